@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
-import { dirname, join, normalize, relative } from 'node:path'
+import { basename, dirname, join, normalize, relative, resolve, sep } from 'node:path'
 import { SUITE_MANIFEST } from '../model/case.js'
 import { UsageError } from '../model/errors.js'
 import { TEXT_LENGTH_MAX } from '../model/limits.js'
@@ -47,9 +47,8 @@ let lastArchive:
   | undefined
 
 function findInArchive(path: string) {
-  let archive = path
-  while (!existsSync(archive) && dirname(archive) !== archive) archive = dirname(archive)
-  if (!isZip(archive)) return undefined
+  const archive = findArchive(path)
+  if (archive === undefined) return undefined
   const { size, mtimeMs } = statSync(archive)
   const key = `${realpathSync(archive)} ${size} ${mtimeMs}`
   if (lastArchive?.key !== key) {
@@ -91,4 +90,23 @@ function readFolder(folder: string) {
     const { code } = error as NodeJS.ErrnoException
     throw new UsageError(`${folder} cannot be read (${code})`, 'make it readable, or move it away')
   }
+}
+
+/** Resolves symbolic links as far as the path exists, so a dangling link or a file in an archive keeps its name. */
+export function resolveRealPath(path: string): string {
+  if (existsSync(path)) return realpathSync(path)
+  const parent = dirname(path)
+  return parent === path ? path : join(resolveRealPath(parent), basename(path))
+}
+
+/** Whether a path is the folder or lies below it. */
+export function isBelow(path: string, folder: string): boolean {
+  return join(resolve(path), sep).startsWith(join(resolve(folder), sep))
+}
+
+/** The zip archive that a path names or lies in. */
+export function findArchive(path: string): string | undefined {
+  let archive = path
+  while (!existsSync(archive) && dirname(archive) !== archive) archive = dirname(archive)
+  return isZip(archive) ? archive : undefined
 }

@@ -80,7 +80,7 @@ export function listRemarks(
   const isShort = place === 'terminal'
   const { notRun, incidents } = isShort ? omitUnconfigured(summary) : summary
   const placesMax = isShort ? PLACES_ON_TERMINAL : PLACES_ON_PAGE
-  const hasInput = input.groups.length > 0
+  const hasInput = input.statements > 0
   const bothSides = formatOnBothSuffix(summary, ' on both sides')
   const isUnchecked = summary.ignored.some(({ what }) => what === WITHOUT_PROFILE.what)
   return dropEmpty([
@@ -134,7 +134,10 @@ export function listRemarks(
     ['Failed as expected', formatGroups(input, 'failed-as-expected', placesMax)],
     [
       'Not executed',
-      hasInput ? formatGroups(input, 'skipped', placesMax) : summary.skipped.map(countText),
+      [
+        ...formatGroups(input, 'skipped', placesMax),
+        ...(hasInput ? [] : summary.skipped.map(countText)),
+      ],
       'not executed: ',
     ],
     ['Sent as simple queries', summary.simplified.map(countText), 'sent as a simple query: '],

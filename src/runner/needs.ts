@@ -20,7 +20,10 @@ async function queryExtensionsOfBothSides(
   ]
 }
 
-async function queryLoadedExtensions(target: Target, scope: Scope): Promise<LoadedExtensions> {
+export async function queryLoadedExtensions(
+  target: Target,
+  scope: Scope,
+): Promise<LoadedExtensions> {
   await target.reset(scope)
   try {
     const session = await target.open('any', scope)

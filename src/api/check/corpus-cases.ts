@@ -1,14 +1,14 @@
-import { existsSync } from 'node:fs'
 import { relative, sep } from 'node:path'
-import { type LoadedCase, loadCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/load.js'
 import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
 import type { CheckContext } from '../../expectations/run-checks.js'
 import { toFileName } from '../../expectations/suite/generate-cases.js'
 import type { SuiteCase } from '../../expectations/suite/suite-folder.js'
-import { pluralize } from '../../report/numbers.js'
+import type { InputAccount } from '../../report/input/input-event.js'
+import { accountForFiles, InputLedger } from '../../runner/input/input-ledger.js'
 import { createNeedsChecker } from '../../runner/needs.js'
-import { CORPUS, corpusFiles } from '../corpus/corpus-folder.js'
-import { anyCasesIn } from '../inputs/case-files.js'
+import { CORPUS, loadCorpus, loadCorpusIfAny } from '../corpus/corpus-folder.js'
+import type { InputCase, Inputs } from '../inputs/load-inputs.js'
 import { requireSecrets } from '../inputs/one-case.js'
 
 /** The folder in the suite that holds the copies of the user's cases. */
@@ -24,14 +24,22 @@ export function toPortablePath(path: string): string {
 }
 
 /** Throws UsageError if a named path has no case. The default folder may be absent or empty. */
-export function listCorpusFiles(paths: readonly string[] | undefined): string[] {
-  if (paths) return corpusFiles(paths).map(toPortablePath)
-  return existsSync(CORPUS) ? anyCasesIn(CORPUS).map(toPortablePath) : []
+export function loadSuiteCorpus(paths: readonly string[] | undefined): Promise<Inputs> {
+  return paths ? loadCorpus(paths) : loadCorpusIfAny(CORPUS)
 }
 
-/** Throws UsageError for a file that cannot be read. */
-export async function loadCorpusCase(file: string): Promise<CorpusCase> {
-  const loaded = await loadCase(file, { environment: process.env })
+/** The events that name the files and statements that the loader skipped. */
+export function accountForSkippedInput({ cases, skipped }: Inputs): readonly InputAccount[] {
+  const statements = cases.flatMap(({ file, loaded }) =>
+    loaded ? [new InputLedger(file).finish({ found: 0, skipped: loaded.skipped })] : [],
+  )
+  return [accountForFiles(skipped), ...statements].filter(({ groups }) => groups.length > 0)
+}
+
+/** Throws UsageError for a case that cannot be read. */
+export function toCorpusCase({ file: path, loaded, broken }: InputCase): CorpusCase {
+  if (broken) throw broken
+  const file = toPortablePath(path)
   const { plan } = loaded.case
   requireSecrets(file, plan.steps, loaded.lines)
   const name = CORPUS_PREFIX + toFileName(file)
@@ -66,9 +74,6 @@ export async function selectRunnable<Case extends CorpusCase>(
     const { loaded, plan, id } = one
     const reason =
       plan.steps.length === 0 ? 'the file has no statement to run' : findUnmetNeed(loaded.needs)
-    for (const [at, input] of loaded.skipped.entries())
-      skipped[`${id.workload} (part ${at + 1})`] =
-        `${pluralize(input.count, input.unit)}: ${input.reason}`
     if (reason !== undefined) {
       skipped[id.workload] = reason
       continue

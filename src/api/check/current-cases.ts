@@ -5,7 +5,8 @@ import type { Manifest } from '../../expectations/suite/manifest.js'
 import { hashPlan, type RecordedCase } from '../../expectations/suite/suite-folder.js'
 import { UsageError } from '../../model/errors.js'
 import type { Plan } from '../../model/plan.js'
-import { type CorpusCase, listCorpusFiles, loadCorpusCase } from './corpus-cases.js'
+import type { Inputs } from '../inputs/load-inputs.js'
+import { type CorpusCase, loadSuiteCorpus, toCorpusCase } from './corpus-cases.js'
 
 /** A case of the suite. `loaded` is set for a corpus file that was added or edited since the recording. */
 export type CurrentCase = RecordedCase & Partial<Pick<CorpusCase, 'loaded'>>
@@ -14,7 +15,11 @@ export interface CurrentCases {
   readonly all: readonly CurrentCase[]
   /** What is not checked, with the reason. */
   readonly skipped: Readonly<Record<string, string>>
+  readonly inputs: readonly Inputs[]
 }
+
+/** Older suites list a file's skipped statements among the skipped cases. The loader reports those on every run. */
+const SKIPPED_STATEMENTS = / \(part \d+\)$/
 
 /** Adds the corpus files that the suite lacks. What was never recorded is expected to pass. Throws UsageError. */
 export async function addUnrecordedFiles(
@@ -22,13 +27,15 @@ export async function addUnrecordedFiles(
   manifest: Manifest,
 ): Promise<CurrentCases> {
   const byName = new Map<string, CurrentCase>(stored.map((one) => [one.name, one]))
-  const skipped = { ...manifest.skipped }
-  for (const file of listFiles(manifest, skipped)) {
-    const current = await loadCorpusCase(file)
+  const skipped = Object.fromEntries(
+    Object.entries(manifest.skipped).filter(([name]) => !SKIPPED_STATEMENTS.test(name)),
+  )
+  const inputs = await loadRemainingPaths(manifest, skipped)
+  for (const current of inputs.flatMap(({ cases }) => cases.map(toCorpusCase))) {
     const old = byName.get(current.name)
     if (old && hashPlan(old.plan) === hashPlan(current.plan)) continue
     if (current.loaded.case.header.known)
-      skipped[file] ??=
+      skipped[current.id.workload] ??=
         'this known difference was added or edited after the suite was recorded; run check --update'
     else
       byName.set(current.name, {
@@ -36,20 +43,24 @@ export async function addUnrecordedFiles(
         expectations: old ? keepUnchangedSteps(old, current.plan) : new Map(),
       })
   }
-  return { all: [...byName.values()], skipped }
+  return { all: [...byName.values()], skipped, inputs }
 }
 
-function listFiles({ corpus }: Manifest, skipped: Record<string, string>): string[] {
-  if (!corpus) return listCorpusFiles(undefined)
-  return corpus.flatMap((path) => {
+async function loadRemainingPaths(
+  { corpus }: Manifest,
+  skipped: Record<string, string>,
+): Promise<readonly Inputs[]> {
+  if (!corpus) return [await loadSuiteCorpus(undefined)]
+  const inputs: Inputs[] = []
+  for (const path of corpus) {
     try {
-      return listCorpusFiles([path])
+      inputs.push(await loadSuiteCorpus([path]))
     } catch (error) {
       if (!(error instanceof UsageError)) throw error
       skipped[path] = `only the recorded copies were checked: ${error.message}`
-      return []
     }
-  })
+  }
+  return inputs
 }
 
 /** The recorded results still apply to the steps before the first edit, and so do the failures at the end. */

@@ -28,11 +28,12 @@ import { STEPS_MAX } from '../run/run.js'
 import type { CheckJob } from './check.js'
 import type { CheckRequest } from './check-request.js'
 import {
+  accountForSkippedInput,
   CORPUS_PREFIX,
   type CorpusCase,
-  listCorpusFiles,
-  loadCorpusCase,
+  loadSuiteCorpus,
   selectRunnable,
+  toCorpusCase,
   toPortablePath,
 } from './corpus-cases.js'
 import { describeEnvironment } from './recorded-settings.js'
@@ -46,8 +47,8 @@ interface Selection {
 export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
   const { flags, kept, manifest, runs } = request
   const paths = flags.corpus?.map(toPortablePath) ?? kept?.corpus
-  const corpus: CorpusCase[] = []
-  for (const file of listCorpusFiles(paths)) corpus.push(await loadCorpusCase(file))
+  const inputs = await loadSuiteCorpus(paths)
+  const corpus = inputs.cases.map(toCorpusCase)
   const stored = selectStored(request)
   return async (opened, { emit, secrets }) => {
     emit({ type: 'checks-started', mode: 'update', source: flags.expected })
@@ -61,6 +62,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     const skipped = { ...generated.skipped, ...own.skipped }
     for (const [workload, because] of Object.entries(skipped))
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
+    for (const account of accountForSkippedInput(inputs)) emit(account)
     const detail = describeRemovedFiles(request, corpus)
     if (detail) emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
     const recorded = await recordSuite([...generated.cases, ...own.cases], context, emit)

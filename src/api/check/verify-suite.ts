@@ -8,7 +8,7 @@ import { createMasker } from '../../report/mask.js'
 import { requireSecrets } from '../inputs/one-case.js'
 import type { CheckJob } from './check.js'
 import { type CheckRequest, isPartial } from './check-request.js'
-import { selectRunnable, toPortablePath } from './corpus-cases.js'
+import { accountForSkippedInput, selectRunnable, toPortablePath } from './corpus-cases.js'
 import { addUnrecordedFiles, type CurrentCase } from './current-cases.js'
 import { applyRecordedSettings } from './recorded-settings.js'
 import { selectCases } from './select-cases.js'
@@ -32,7 +32,7 @@ export async function prepareVerification(
       ? (readPrevious(source, one.name) ?? new Map())
       : readExpectations(source, one.name, manifest.cases[one.name]?.checks),
   }))
-  const { all, skipped } = await addUnrecordedFiles(stored, manifest)
+  const { all, skipped, inputs } = await addUnrecordedFiles(stored, manifest)
   const { part = 1, of = 1 } = search.shard ?? {}
   const wanted = selectCases(all, request).filter((_, at) => (at + 1) % of === part % of)
   for (const { name, plan } of wanted) requireSecrets(name, plan.steps)
@@ -52,6 +52,9 @@ export async function prepareVerification(
     )
     for (const [workload, because] of isPartial(flags) ? [] : rest)
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
+    // Only one shard reports them, so that merged reports count them once.
+    if (!isPartial(flags) && part === 1)
+      for (const account of inputs.flatMap(accountForSkippedInput)) emit(account)
     const suiteFlags = toPortablePath(source) === DEFAULT_FOLDER ? [] : ['--expected', source]
     if (!update) return checkSuite({ all, selected, bail, suiteFlags }, context, emit)
     const toRecord = selected.map(({ name, id, plan, expectations, loaded }) =>
@@ -87,7 +90,7 @@ async function dropUnrunnable(
         workload,
         index: 0,
         because,
-        isLeftOut: !files.some(({ id }) => id.workload === workload),
+        isLeftOut: false,
       })
   const unrecorded = runnable.cases.map((one) => ({
     expectations: new Map(),

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { parseCount } from '../../config/duration.js'
 import { resolveSetting } from '../../config/settings.js'
+import { accountForFiles } from '../../runner/input/input-ledger.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import {
   type CorpusCaseResult,
@@ -8,9 +9,10 @@ import {
   checkCases,
 } from '../../runner/replay/check-cases.js'
 import { describeBrokenFile } from '../inputs/case-files.js'
+import type { InputCase } from '../inputs/load-inputs.js'
 import type { RunOptions } from '../options.js'
 import { executeReplayRun, resolveReplaySettings } from '../replay/replay-run.js'
-import { corpusFiles, readCorpus } from './corpus-folder.js'
+import { loadCorpus } from './corpus-folder.js'
 
 /** With more workers, contention between cases outweighs the time saved. */
 const WORKERS_DEFAULT_MAX = 4
@@ -29,24 +31,23 @@ export async function checkCorpus(
 ): Promise<CorpusCheckOutcome> {
   const settings = resolveReplaySettings({ ...options, name: options.name ?? 'corpus-check' })
   const workers = resolveWorkerCount(options)
-  const files = await loadCorpusFiles(names)
+  const { cases, skipped } = await loadCorpus(names)
+  const files = cases.map(toCorpusFile)
   const plan = {
     verb: 'corpus check',
     needsCapabilities: true,
     cases: files.map(({ file }) => file),
   }
   const results: CorpusCaseResult[] = []
-  const outcome = await executeReplayRun(settings, plan, (run) =>
-    checkCases(files, { ...run, workers, onResult: (result) => results.push(result) }),
-  )
+  const outcome = await executeReplayRun(settings, plan, (run) => {
+    if (skipped.length > 0) run.record.emit(accountForFiles(skipped))
+    return checkCases(files, { ...run, workers, onResult: (result) => results.push(result) })
+  })
   return { ...outcome, results, caseCount: files.length }
 }
 
-export async function loadCorpusFiles(names: readonly string[]): Promise<readonly CorpusFile[]> {
-  const entries = await readCorpus(corpusFiles(names))
-  return entries.map(({ file, loaded, broken }) =>
-    loaded ? { file, loaded } : { file, ...describeBrokenFile(file, broken) },
-  )
+export function toCorpusFile({ file, loaded, broken }: InputCase): CorpusFile {
+  return loaded ? { file, loaded } : { file, ...describeBrokenFile(file, broken) }
 }
 
 function resolveWorkerCount(flags: RunOptions): number {

@@ -1,53 +1,35 @@
-import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
-import pLimit from 'p-limit'
-import { isFolder, type LoadedCase, loadCase } from '../../cases/import/load.js'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { findArchive, isFolder } from '../../files/file-tree.js'
 import { findUnusedPath } from '../../files/new-files.js'
 import { UsageError } from '../../model/errors.js'
 import { writeOrThrowUsageError } from '../../model/write-errors.js'
 import { slugify } from '../../triage/identity/case-name.js'
-import { looksLikeFolder, requireCaseFiles } from '../inputs/case-files.js'
+import { looksLikeFolder } from '../inputs/case-files.js'
+import { type Inputs, type InputsOptions, loadInputs } from '../inputs/load-inputs.js'
 
 export const CORPUS = 'corpus'
 
 export type CorpusKind = 'seed' | 'regression' | 'known' | 'case'
 
-export type CorpusEntry = { readonly file: string; readonly kind: CorpusKind } & (
-  | { readonly loaded: LoadedCase; readonly broken?: undefined }
-  | { readonly loaded?: undefined; readonly broken: UsageError }
-)
-
-const OPEN_FILES_MAX = 32
-
-/**
- * The named files and the cases in the named folders, deduplicated and sorted by path. Throws
- * UsageError if there are none.
- */
-export function corpusFiles(names: readonly string[]): readonly string[] {
+/** Loads the named paths, or else the default corpus, with each case once and sorted by path. Throws UsageError. */
+export async function loadCorpus(
+  names: readonly string[],
+  options: InputsOptions = {},
+): Promise<Inputs> {
   const asked = names.length > 0 ? names : [CORPUS]
-  const files = asked.flatMap((name) => {
-    if (!existsSync(name)) throw missingPathError(name)
-    return isFolder(name) ? requireCaseFiles(name) : [name]
-  })
-  return [...dedupeByRealPath([...new Set(files)])].sort()
+  const missing = asked.find((name) => !existsSync(name) && findArchive(name) === undefined)
+  if (missing !== undefined) throw missingPathError(missing)
+  const inputs = await loadInputs(asked, options)
+  const cases = new Map(inputs.cases.map((one) => [one.file, one])).values()
+  return { ...inputs, cases: [...cases].sort((a, b) => (a.file < b.file ? -1 : 1)) }
 }
 
-/**
- * Keeps one path per file, preferring the real path: `--delete` must not mistake two paths to one
- * file for two copies.
- */
-function dedupeByRealPath(files: readonly string[]): readonly string[] {
-  const names = new Map<string, string>()
-  for (const file of files) {
-    const real = resolveRealPath(file)
-    if (!names.has(real) || resolve(file) === real) names.set(real, file)
-  }
-  return [...names.values()]
-}
-
-/** A dangling symbolic link counts as a separate, unreadable file. */
-function resolveRealPath(file: string): string {
-  return existsSync(file) ? realpathSync(file) : join(realpathSync(dirname(file)), basename(file))
+/** Loads a folder that may be absent or empty. */
+export async function loadCorpusIfAny(folder: string): Promise<Inputs> {
+  return isFolder(folder)
+    ? loadCorpus([folder], { mayBeEmpty: true })
+    : { cases: [], streamed: [], skipped: [] }
 }
 
 function missingPathError(name: string): UsageError {
@@ -59,28 +41,6 @@ function missingPathError(name: string): UsageError {
   )
 }
 
-/** Reads every file. A broken file is returned with its error and does not stop the others. */
-export function readCorpus(
-  files: readonly string[],
-  load: (file: string) => Promise<LoadedCase> = loadCase,
-): Promise<readonly CorpusEntry[]> {
-  const limit = pLimit(OPEN_FILES_MAX)
-  return Promise.all(files.map((file) => limit(() => readEntry(file, load))))
-}
-
-async function readEntry(
-  file: string,
-  load: (file: string) => Promise<LoadedCase>,
-): Promise<CorpusEntry> {
-  const kind = classifyCorpusFile(file)
-  try {
-    return { file, kind, loaded: await load(file) }
-  } catch (error) {
-    if (error instanceof UsageError) return { file, kind, broken: error }
-    throw error
-  }
-}
-
 const KINDS: Readonly<Record<string, CorpusKind>> = {
   seeds: 'seed',
   regressions: 'regression',
@@ -88,7 +48,7 @@ const KINDS: Readonly<Record<string, CorpusKind>> = {
 }
 
 /** The nearest parent folder named seeds, regressions or known determines the kind. */
-function classifyCorpusFile(file: string): CorpusKind {
+export function classifyCorpusFile(file: string): CorpusKind {
   const folder = file
     .split(/[\\/]/)
     .slice(0, -1)

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { extname, join } from 'node:path'
+import { extname, join, resolve } from 'node:path'
 import { isBlob } from '../../cases/blob.js'
-import { explainCompanion, type FolderEntry, scanFolder } from '../../cases/import/folder.js'
+import { type FolderEntry, scanFolder } from '../../cases/import/folder.js'
 import { isStandardInput } from '../../cases/import/format.js'
-import { isFolder, isZip, listFiles } from '../../files/file-tree.js'
+import { isFolder, isZip, listFiles, resolveRealPath } from '../../files/file-tree.js'
 import { describeReadError } from '../../files/read-bytes.js'
 import { UsageError } from '../../model/errors.js'
 
@@ -13,42 +13,63 @@ export function isFindingId(word: string): boolean {
   return FINDING_ID.test(word)
 }
 
+export interface FindOptions {
+  /** The folder in which finding ids are looked up. */
+  readonly reports?: string
+  /** Accepts a folder without cases. */
+  readonly mayBeEmpty?: boolean
+  /** Reads folders as if the files with these absolute paths had been deleted. */
+  readonly without?: ReadonlySet<string>
+}
+
 /**
- * Resolves arguments (files, folders, finding ids, blobs) to case files. Throws UsageError if one
- * has no case.
+ * The loader's first step: resolves files, folders, archives, finding ids and tokens to cases and
+ * skipped files. Throws UsageError if an argument has no case.
  */
-export function resolveCaseFiles(names: readonly string[], reports: string): readonly string[] {
-  return names.flatMap((name) => {
-    if (isFindingId(name)) return [requireFindingCaseFile(name, reports)]
-    if (looksLikeFolder(name) && !existsSync(name)) throw buildMissingFolderError(name)
-    return isFolder(name) ? requireCaseFiles(name) : [name]
+export async function findInputs(
+  names: readonly string[],
+  options: FindOptions,
+): Promise<readonly FolderEntry[]> {
+  const found: (readonly FolderEntry[])[] = []
+  for (const name of names) {
+    const entries = await resolveArgument(name, options)
+    if (!options.mayBeEmpty && entries.every(({ skipReason }) => skipReason))
+      throw buildNoCasesError(name, entries)
+    found.push(entries)
+  }
+  return skipAliases(found.flat())
+}
+
+async function resolveArgument(
+  name: string,
+  { reports = 'reports', without }: FindOptions,
+): Promise<readonly FolderEntry[]> {
+  if (isFindingId(name)) return [{ path: requireFindingCaseFile(name, reports) }]
+  if (isBlob(name) || isStandardInput(name)) return [{ path: name }]
+  const files = listFiles(name)?.filter((file) => !without?.has(resolve(name, file)))
+  if (files && !(files.length === 1 && isZip(name))) return scanFolder(name, files)
+  if (looksLikeFolder(name) && !existsSync(name)) throw buildMissingFolderError(name)
+  return without?.has(resolve(name)) ? [] : [{ path: name }]
+}
+
+/** Keeps one path per case, preferably the real one: `--delete` must not mistake two paths to one file for two copies. */
+function skipAliases(entries: readonly FolderEntry[]): readonly FolderEntry[] {
+  const identify = (path: string): string =>
+    isBlob(path) || isStandardInput(path) ? path : resolveRealPath(path)
+  const chosen = new Map<string, string>()
+  for (const { path } of entries.filter(({ skipReason }) => !skipReason)) {
+    const real = identify(path)
+    if (!chosen.has(real) || resolve(path) === real) chosen.set(real, path)
+  }
+  return entries.map((entry) => {
+    const first = entry.skipReason ? entry.path : chosen.get(identify(entry.path))
+    return first === entry.path
+      ? entry
+      : { path: entry.path, skipReason: `is the same as ${first}` }
   })
 }
 
-/**
- * Like resolveCaseFiles, but searches folders and zip archives for every format, and also returns
- * the skipped files.
- */
-export async function findInputs(names: readonly string[], reports: string) {
-  const found: (readonly FolderEntry[])[] = []
-  for (const name of names) {
-    const files =
-      isBlob(name) || isFindingId(name) || isStandardInput(name) ? undefined : listFiles(name)
-    const isOneFile = !files || (files.length === 1 && isZip(name))
-    const entries: readonly FolderEntry[] = isOneFile
-      ? resolveCaseFiles([name], reports).map((path) => ({ path }))
-      : await scanFolder(name, files)
-    if (entries.every(({ skipReason }) => skipReason)) throw buildNoCasesError(name, entries)
-    found.push(entries)
-  }
-  const all = found.flat()
-  return {
-    files: all.filter(({ skipReason }) => !skipReason).map(({ path }) => path),
-    skipped: all.filter(({ skipReason }) => skipReason),
-  }
-}
-
-function buildNoCasesError(folder: string, skipped: readonly FolderEntry[] = []): UsageError {
+function buildNoCasesError(folder: string, skipped: readonly FolderEntry[]): UsageError {
   const isAlembic = skipped.some(({ path }) => /\bversions[\\/].*\.py$/.test(path))
   return new UsageError(
     `${folder} contains no cases (.case.sql, .sql, .jsonl, .test)`,
@@ -93,23 +114,6 @@ export function requireFindingCaseFile(id: string, reports: string): string {
     `no run in ${reports} has the finding ${id}`,
     'set the reports folder with --out, or pass the case file',
   )
-}
-
-export function requireCaseFiles(folder: string): readonly string[] {
-  const files = anyCasesIn(folder)
-  if (files.length > 0) return files
-  throw buildNoCasesError(folder)
-}
-
-/** Corpus commands rewrite and delete files, so they search only for these. */
-const CORPUS_FILE = /\.(?:sql|jsonl|test|test_slow)$/i
-
-/** The cases of a corpus folder, sorted by path. For a finding of a run, only its reduced case. */
-export function anyCasesIn(folder: string): readonly string[] {
-  const files = new Set(listFiles(folder))
-  return [...files]
-    .filter((file) => CORPUS_FILE.test(file) && explainCompanion(file, files) === undefined)
-    .map((file) => join(folder, file))
 }
 
 /** Splits a `file:line: message` error into the line number and a reason that includes the hint. */

@@ -2,12 +2,10 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
 import { formatMissingSecretHint } from '../../cases/file-secrets.js'
-import { getCaseDisplayName, isFolder, loadCase } from '../../cases/import/load.js'
-import { findMigrations } from '../../cases/import/migrations/layout.js'
+import { getCaseDisplayName, type LoadedCase } from '../../cases/import/load.js'
 import { resolveSearch } from '../../config/search-settings.js'
 import { lookUpSecret } from '../../config/secret.js'
 import { resolveReportsFolder, resolveSides, type TargetFlags } from '../../config/settings.js'
-import { listFiles } from '../../files/file-tree.js'
 import { UsageError } from '../../model/errors.js'
 import type { Step } from '../../model/plan.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
@@ -15,7 +13,8 @@ import { readRun } from '../../report/render.js'
 import { findMissingSecret } from '../../runner/required-capabilities.js'
 import type { InputOptions, RunOptions } from '../options.js'
 import { anonymiseLoadedCase, checkAnonymise } from './anonymised.js'
-import { anyCasesIn, isFindingId, resolveCaseFiles } from './case-files.js'
+import { isFindingId } from './case-files.js'
+import { type InputsOptions, loadInputs, printSkippedFiles } from './load-inputs.js'
 
 /** The record of the finding in `<run>/findings/GE-.../case.sql`; undefined for any other file. */
 export function readFindingRecord(file: string) {
@@ -117,26 +116,35 @@ export function parseTargetFlags(words: readonly string[]): TargetFlags {
  */
 export async function loadSingleCase<T extends RunOptions & InputOptions>(word: string, asked: T) {
   checkAnonymise(asked.anonymise)
-  const isMigrations = isFolder(word) && (await findMigrations(word, listFiles(word) ?? []))
-  const file = isMigrations ? word : resolveSingleFile(word, resolveReportsFolder(asked))
+  const { file, loaded } = await loadOnlyCase(word, {
+    ...asked,
+    reports: resolveReportsFolder(asked),
+  })
   // Use the targets of the run that found it, unless the user names others.
   const flags = applyOriginalTargets([file], asked)
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ timeout: flags.timeout, seed: '0' }, config)
-  const loaded = await loadCase(file, { ...flags, environment: process.env })
   const other = anonymiseLoadedCase(loaded, flags.anonymise)
   return { file, name: getCaseDisplayName(file), loaded: other, flags, specs, timeoutMs }
 }
 
-/**
- * Resolves an argument to a single case file. Throws UsageError for a folder that does not contain
- * exactly one case.
- */
-export function resolveSingleFile(word: string, reports: string): string {
-  const [file, ...others] = isFolder(word) ? anyCasesIn(word) : resolveCaseFiles([word], reports)
-  if (file !== undefined && others.length === 0) return file
-  const count = file === undefined ? '' : ` with ${others.length + 1} cases`
-  throw new UsageError(`${word} is a folder${count}`, 'this command takes one case: name its file')
+/** Loads an argument's case, and names the skipped files. Throws UsageError unless it has exactly one valid case. */
+export async function loadOnlyCase(
+  word: string,
+  options: InputsOptions,
+): Promise<{ readonly file: string; readonly loaded: LoadedCase }> {
+  const { cases, skipped } = await loadInputs([word], { ...options, mayBeEmpty: true })
+  printSkippedFiles(skipped)
+  const [one] = cases
+  if (!one || cases.length > 1) {
+    const count = one ? ` with ${cases.length} cases` : ''
+    throw new UsageError(
+      `${word} is a folder${count}`,
+      'this command takes one case: name its file',
+    )
+  }
+  if (one.broken) throw one.broken
+  return one
 }
 
 export function requireSecrets(

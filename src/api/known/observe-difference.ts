@@ -1,6 +1,6 @@
-import { loadCase } from '../../cases/import/load.js'
 import { resolveSearch } from '../../config/search-settings.js'
 import { resolveSides } from '../../config/settings.js'
+import type { Case } from '../../model/case.js'
 import { withBothSides } from '../../runner/lifecycle/both-sides.js'
 import { getAgreementMessage } from '../../targets/absent.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
@@ -14,13 +14,12 @@ import { isUpgrade, type ObservedDifference } from './known-case.js'
  * there is none.
  */
 export async function observeNewDifference(
-  file: string,
+  loaded: Case,
   flags: RunOptions,
   accepted: readonly KnownCase[],
 ): Promise<ObservedDifference | string> {
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ ...flags, seed: '0' }, config)
-  const { case: loaded } = await loadCase(file)
   return withBothSides({ ...specs, timeoutMs, isQuiet: flags.quiet }, async (both) => {
     const { reference, subject, profile } = both.opened.sides
     const trial = await both.tryCase(loaded)

@@ -1,113 +1,124 @@
-import { constants, copyFileSync, existsSync, mkdirSync, readFileSync, unlinkSync } from 'node:fs'
-import { dirname, join, relative, resolve, sep } from 'node:path'
-import { isFolder } from '../../cases/import/load.js'
+import { readFileSync, statSync } from 'node:fs'
+import { basename, dirname, resolve } from 'node:path'
+import type { FolderEntry } from '../../cases/import/folder.js'
 import { hashCaseFile } from '../../corpus/minimize/feature-index.js'
 import { findPinReason } from '../../corpus/minimize/pinned.js'
-import { findUnusedPath } from '../../files/new-files.js'
-import { UsageError } from '../../model/errors.js'
-import { writeOrThrowUsageError } from '../../model/write-errors.js'
-import { printStderrLine } from '../../terminal/lines.js'
-import { corpusFiles } from '../corpus/corpus-folder.js'
-import { anyCasesIn } from '../inputs/case-files.js'
+import {
+  findArchive,
+  isBelow,
+  isFile,
+  readTreeFile,
+  resolveRealPath,
+} from '../../files/file-tree.js'
+import type { InputCase, Inputs } from '../inputs/load-inputs.js'
+import { listUsedFiles } from '../inputs/used-files.js'
 
-export interface MinimizedFile {
-  readonly file: string
-  /** Its key in the feature index. */
+/** A case, which is kept, copied or deleted with all of its `files`. */
+export type MinimizedFile = InputCase & {
+  /** Its key in the feature index, which covers every file that decides its features. */
   readonly key: string
-  /** A hash of this file alone. */
+  /** A hash of its own files. */
   readonly hash: string
-  /** The files that it includes or reads; see resolveDependencies. */
+  /** The other files that it needs. */
   readonly dependencies: readonly string[]
-  /** Why the file is kept even if it adds no feature. Undefined if it is not pinned. */
+  /** Why the case is kept even if it adds no feature. Undefined if it is not pinned. */
   readonly pinned: string | undefined
 }
 
-export function readFilesToMinimize(names: readonly string[]): readonly MinimizedFile[] {
-  return corpusFiles(names).map(readFile)
-}
-
-export function readFolderCasesIfAny(folder: string): readonly MinimizedFile[] {
-  return isFolder(folder) ? anyCasesIn(folder).map(readFile) : []
-}
-
-function readFile(file: string): MinimizedFile {
-  try {
-    const contents = readFileSync(file)
-    const hash = hashCaseFile(file, contents)
-    return {
-      file,
-      key: hash,
-      hash,
-      dependencies: [],
-      pinned: findPinReason(file, contents.toString('utf8')),
-    }
-  } catch {
-    // No other file has this key. The file is reported as broken when it is parsed as a case.
-    return { file, key: `unreadable ${file}`, hash: '', dependencies: [], pinned: undefined }
-  }
-}
-
-export function isBelow(path: string, folder: string): boolean {
-  return `${resolve(path)}${sep}`.startsWith(`${resolve(folder)}${sep}`)
-}
-
-/**
- * Copies cases with their dependencies, keeping their paths relative to `roots`, and returns the
- * path of each case's copy. A case is renamed if its name is taken. Dependencies cannot be renamed,
- * so a conflict between them throws UsageError before anything is copied.
- */
-export function copyCases(
-  folder: string,
-  cases: readonly MinimizedFile[],
+/** Adds what minimization must know about each case that was loaded from `roots`. */
+export function describeCases(
+  { cases, skipped }: Inputs,
   roots: readonly string[],
-): readonly string[] {
-  const rootOf = (file: string) =>
-    roots.find((name) => isBelow(file, name) && resolve(file) !== resolve(name)) ?? dirname(file)
-  const needed = new Map<string, string>()
-  for (const { file, dependencies } of cases) {
-    const root = rootOf(file)
-    for (const from of dependencies) {
-      if (!isBelow(from, root)) {
-        printStderrLine(
-          `warning: ${file} needs ${from}, which is outside of ${root} and is not copied`,
-        )
-        continue
-      }
-      const to = join(folder, relative(root, from))
-      const other = needed.get(to) ?? to
-      if (existsSync(other) && (isFolder(other) || !readFileSync(other).equals(readFileSync(from))))
-        throw new UsageError(
-          `${file} needs ${from}, but a different file has the name ${to}; nothing was copied`,
-          'rename the file, also in the cases that use it',
-        )
-      needed.set(to, from)
+): readonly MinimizedFile[] {
+  return cases.map((one) => {
+    const used = one.loaded ? listUsedFiles(one.file, one.loaded) : findMentioned(one, cases)
+    const files = [...one.files, ...listExportedFiles(one, used)]
+    const others = listCompanions(one, skipped)
+    const hash = hashFiles(files)
+    const included = new Set(one.loaded?.includes)
+    const parts = used.map((path) => (included.has(path) ? hashFile(path) : stampDataFile(path)))
+    const reasons = [
+      ...one.files.map((path) => findPinReason(path, readOrEmpty(path).toString('utf8'))),
+      explainUndeletable(files, roots),
+      others[0] && `its folder also has ${basename(others[0])}`,
+    ]
+    const key = one.loaded ? combineHashes([hash, ...parts]) : `broken ${one.file}`
+    return {
+      ...one,
+      files,
+      hash,
+      key,
+      dependencies: [...used, ...others],
+      pinned: reasons.find(Boolean),
     }
-  }
-  for (const [to, from] of needed) if (!existsSync(to)) copyToNewFile(from, to)
-  return cases.map(({ file }) => {
-    const to = join(folder, relative(rootOf(file), file))
-    return needed.get(to) === resolve(file) ? to : copyToNewFile(file, findUnusedPath(to))
   })
 }
 
-function copyToNewFile(from: string, to: string): string {
-  writeOrThrowUsageError(to, 'name a writable folder', () => {
-    mkdirSync(dirname(to), { recursive: true })
-    copyFileSync(from, to, constants.COPYFILE_EXCL)
-  })
-  return to
+/** The schema and data of an `EXPORT DATABASE` folder are part of its load.sql. */
+function listExportedFiles(
+  { file, loaded }: InputCase,
+  used: readonly string[],
+): readonly string[] {
+  const folder = resolve(dirname(file))
+  const isExport =
+    loaded && basename(file) === 'load.sql' && used.includes(resolve(folder, 'schema.sql'))
+  return isExport ? used.filter((path) => dirname(path) === folder && path !== resolve(file)) : []
 }
 
-/**
- * Deletes a file. Returns false if its contents changed since it was analyzed, or if it cannot be
- * deleted.
- */
-export function deleteIfUnchanged({ file, hash }: MinimizedFile): boolean {
+/** The files in a migration folder that did not run, such as a lock file or a migration in Java. */
+function listCompanions(
+  { file, files }: InputCase,
+  skipped: readonly FolderEntry[],
+): readonly string[] {
+  if (files.includes(file)) return []
+  return skipped
+    .map(({ path }) => resolve(path))
+    .filter((path) => isBelow(path, file) && isFile(path))
+}
+
+function explainUndeletable(
+  files: readonly string[],
+  roots: readonly string[],
+): string | undefined {
+  if (files.some((file) => (findArchive(file) ?? file) !== file)) return 'in an archive'
+  const isInside = (file: string): boolean =>
+    roots.includes(file) ||
+    roots.some((root) => isBelow(resolveRealPath(dirname(file)), resolveRealPath(root)))
+  return files.every(isInside) ? undefined : 'has files outside of the corpus'
+}
+
+/** A case that cannot be loaded is never deleted, and may need any file whose name it contains. */
+function findMentioned(broken: InputCase, cases: readonly InputCase[]): readonly string[] {
+  const text = broken.files.map((file) => readOrEmpty(file).toString('utf8')).join('\n')
+  return cases
+    .flatMap(({ files }) => files)
+    .filter((file) => text.includes(basename(file)) && isFile(file))
+    .map((file) => resolve(file))
+}
+
+export function hashFiles(files: readonly string[]): string {
+  return combineHashes(files.map(hashFile))
+}
+
+function hashFile(path: string): string {
+  return hashCaseFile(path, readOrEmpty(path))
+}
+
+/** Data files can be too large to read on every run. */
+function stampDataFile(path: string): string {
+  const { size, mtimeMs } = statSync(path)
+  return `${size} ${mtimeMs}`
+}
+
+function combineHashes(hashes: readonly string[]): string {
+  return hashes.reduce((before, hash) => hashCaseFile('', Buffer.from(before + hash)))
+}
+
+/** The loader reports why a file cannot be read. */
+function readOrEmpty(path: string): Buffer {
   try {
-    if (hashCaseFile(file, readFileSync(file)) !== hash) return false
-    unlinkSync(file)
-    return true
+    return isFile(path) ? readFileSync(path) : Buffer.from(readTreeFile(path))
   } catch {
-    return false
+    return Buffer.alloc(0)
   }
 }

@@ -1,80 +1,109 @@
-import { loadCase } from '../../cases/import/load.js'
-import type { SideSpecs } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
-import { FEATURE_VERSION, listCaseFeatures } from '../../corpus/features/case-features.js'
-import type { FunctionNames } from '../../corpus/features/reading.js'
-import type { Candidate } from '../../corpus/minimize/candidate.js'
-import { FeatureIndex } from '../../corpus/minimize/feature-index.js'
-import {
-  computeCaseWeights,
-  isNearlySlow,
-  medianMsPerStatement,
-} from '../../corpus/minimize/weight.js'
+import { FEATURE_VERSION } from '../../corpus/features/case-features.js'
+import { FeatureIndex, type ObservedCase } from '../../corpus/minimize/feature-index.js'
+import { isNearlySlow, medianMsPerStatement } from '../../corpus/minimize/weight.js'
 import { assert, UsageError } from '../../model/errors.js'
-import { isTimeout } from '../../model/outcome.js'
-import { statementsOf } from '../../model/plan.js'
+import { groupBy } from '../../model/group-by.js'
 import type { Target } from '../../model/target.js'
 import { roundToTenths } from '../../report/numbers.js'
 import { runInWorkerPool } from '../../runner/loop/worker-pool.js'
-import {
-  measurePlanDurationMs,
-  type ObserveSettings,
-  observePlan,
-  queryFunctionNames,
-} from '../../runner/observe.js'
-import { type OpenedSides, openSides } from '../../sides/sides.js'
+import { queryLoadedExtensions } from '../../runner/needs.js'
+import { measurePlanDurationMs, queryFunctionNames } from '../../runner/observe.js'
 import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
 import type { MinimizedFile } from './minimize-files.js'
+import { needsLake, observeCase } from './observe-case.js'
+import { createReferencePool } from './reference-pool.js'
 
 export interface ObservedCorpus extends CollectedFeatures {
   readonly index: FeatureIndex
   readonly duckdb: string
+  /** Undefined for a case that was not analyzed. */
+  readonly get: (one: MinimizedFile) => ObservedCase | undefined
+  /** Runs cases again, and keeps only the features that both runs have. */
+  readonly rerun: (files: readonly MinimizedFile[]) => Promise<CollectedFeatures>
 }
 
 export interface ObserveOptions extends Omit<CollectOptions, 'index' | 'open'> {
   /** The path of the feature index. */
   readonly index: string
   readonly workers: number
+  /** The folder with the DuckLake extensions. Without it, cases that need a lake are not analyzed. */
+  readonly extensionDirectory: string | undefined
 }
 
 /**
- * Runs the files that are not in the index yet, then calls `use` with the features of all files.
+ * Runs the cases that are not in the index yet, then calls `use` with the features of all cases.
  * Throws UsageError and TargetLost.
  */
 export async function withObservedCorpus<T>(
   files: readonly MinimizedFile[],
-  { index: path, workers, timeoutMs, signal, progress }: ObserveOptions,
+  options: ObserveOptions,
   use: (observed: ObservedCorpus) => Promise<T>,
 ): Promise<T> {
+  const { workers, timeoutMs, extensionDirectory } = options
   const duckdb = readBundledDuckDBVersion()
-  const index = new FeatureIndex(path, { duckdb, version: FEATURE_VERSION, timeoutMs })
-  const references = createReferencePool(workers)
+  const index = new FeatureIndex(options.index, { duckdb, version: FEATURE_VERSION, timeoutMs })
+  const pools = {
+    plain: createReferencePool(workers),
+    lake: createReferencePool(workers, extensionDirectory),
+  }
+  const collect = async (
+    cases: readonly MinimizedFile[],
+    isRerun: boolean,
+  ): Promise<CollectedFeatures> => {
+    const broken = cases.flatMap((one) => findUnrunnable(one, options) ?? [])
+    const runnable = cases.filter((one) => !findUnrunnable(one, options))
+    let observed = 0
+    for (const [{ open }, group] of groupBy(runnable, ({ loaded }) =>
+      loaded && needsLake(loaded) ? pools.lake : pools.plain,
+    )) {
+      const collected = await collectFeatures(group, { ...options, index, open, isRerun })
+      observed += collected.observed
+      broken.push(...collected.broken)
+    }
+    return { observed, broken }
+  }
   try {
-    const how = { index, open: references.open, timeoutMs, signal, progress }
-    return await use({ ...(await collectFeatures(files, how)), index, duckdb })
+    const collected = await collect(files, false)
+    const broken = new Set(collected.broken.map(({ file }) => file))
+    return await use({
+      ...collected,
+      index,
+      duckdb,
+      get: ({ file, key }) => (broken.has(file) ? undefined : index.get(key)),
+      rerun: (cases) => collect(cases, true),
+    })
   } finally {
     index.close()
-    await references.close()
+    await Promise.all([pools.plain.close(), pools.lake.close()])
   }
 }
 
-const DUCKDB_ALONE: SideSpecs = {
-  // With one thread, query plans and run times do not depend on the number of cores.
-  reference: { kind: 'duckdb', name: 'duckdb', threads: 1 },
-  subject: { kind: 'none', name: 'none' },
-  passwords: new Map(),
+/** These reasons hold even if the index has the case's features from an earlier run. */
+function findUnrunnable(
+  { file, loaded, broken }: MinimizedFile,
+  { extensionDirectory }: ObserveOptions,
+): NotAnalyzed | undefined {
+  if (broken) return nameCase(file, broken)
+  if (loaded.case.plan.steps.length === 0)
+    return nameCase(file, {
+      message: loaded.skipped[0]?.reason ?? 'has no statement',
+      hint: 'meet its requirement, or move it out of the folder that you minimize',
+    })
+  if (!needsLake(loaded) || extensionDirectory !== undefined) return undefined
+  return nameCase(file, {
+    message: 'needs DuckLake',
+    hint: 'name the folder with its extensions: --extension-dir FOLDER (docs/guides/ducklake-client.md)',
+  })
 }
 
-/** A lazily started pool of standalone DuckDB instances, each of which runs one case at a time. */
-export function createReferencePool(workers: number) {
-  let opened: Promise<OpenedSides> | undefined
+function nameCase(
+  file: string,
+  { message, hint }: Pick<UsageError, 'message' | 'hint'>,
+): NotAnalyzed {
   return {
-    open: async (): Promise<readonly Target[]> => {
-      opened ??= openSides(DUCKDB_ALONE, () => undefined)
-      const lanes = await (await opened).lanes(workers)
-      return lanes.map(({ reference }) => reference)
-    },
-    close: async (): Promise<void> => (await opened)?.close(),
+    file,
+    error: new UsageError(message.includes(file) ? message : `${file}: ${message}`, hint),
   }
 }
 
@@ -84,98 +113,68 @@ export interface CollectOptions {
   readonly timeoutMs: number
   readonly signal: AbortSignal
   readonly progress: (done: number, all: number) => void
+  readonly isRerun?: boolean
+}
+
+interface NotAnalyzed {
+  readonly file: string
+  readonly error: UsageError
 }
 
 export interface CollectedFeatures {
   readonly observed: number
-  readonly broken: readonly { readonly file: string; readonly error: UsageError }[]
+  readonly broken: readonly NotAnalyzed[]
 }
+
+/** A case that takes longer than this is certainly slow, and is not timed a second time. */
+const TIMED_AGAIN_MS_MAX = 2000
 
 /** Runs each case that is not in the index yet, on any worker, and adds its features. Throws TargetLost. */
 export async function collectFeatures(
   files: readonly MinimizedFile[],
-  { index, open, timeoutMs, signal, progress }: CollectOptions,
+  { index, open, timeoutMs, signal, progress, isRerun }: CollectOptions,
 ): Promise<CollectedFeatures> {
-  const fresh = files.filter(({ key }) => !index.get(key))
+  const fresh = files.flatMap((one) =>
+    one.loaded && (isRerun || !index.get(one.key)) ? [one] : [],
+  )
   if (fresh.length === 0 || signal.aborted) return { observed: 0, broken: [] }
   const lanes = await open()
   const settings = { timeoutMs, nowNs: clock.nowNs, nextScope }
   const [first] = lanes
   assert(first, 'there is no worker')
   const functions = await queryFunctionNames(first, settings)
-  const errors = new Map<string, UsageError>()
+  const extensions = await queryLoadedExtensions(first, nextScope())
+  const errors = new Map<string, NotAnalyzed>()
   let done = 0
-  await runInWorkerPool(fresh, { lanes, signal }, async ({ file, key }, target) => {
+  await runInWorkerPool(fresh, { lanes, signal }, async ({ file, key, loaded }, target) => {
     try {
       // Another file may have had the same contents.
-      if (!index.get(key))
-        index.add({ key, ...(await observeCaseFeatures(file, target, settings, functions)) })
+      const before = index.get(key)
+      if (isRerun || !before) {
+        const seen = await observeCase(loaded, target, { ...settings, functions, extensions })
+        const features = seen.features.filter((one) => !before || before.features.includes(one))
+        if (features.length !== before?.features.length) index.add({ key, ...seen, features })
+      }
     } catch (error) {
       if (!(error instanceof UsageError)) throw error
-      const { message, hint } = error
-      // The error says what the case is missing, but may not name the file.
-      const text = message.includes(file) ? message : `${file}: ${message}`
-      errors.set(file, new UsageError(text, hint))
+      errors.set(file, nameCase(file, error))
     }
     done += 1
     progress(done, fresh.length)
   })
   const observed = new Map(fresh.map((file) => [file.key, file])).values()
-  const costs = [...observed].flatMap(({ file, key }) => {
+  const costs = [...observed].flatMap(({ loaded, key }) => {
     const cost = index.get(key)
-    return cost ? [{ ...cost, file }] : []
+    return cost ? [{ ...cost, plan: loaded.case.plan }] : []
   })
   // A case may have been slow only because the machine was busy, so time slow cases again.
   const middle = medianMsPerStatement(costs)
-  const slow = costs.filter((cost) => cost.ms <= TIMED_AGAIN_MS_MAX && isNearlySlow(cost, middle))
-  await runInWorkerPool(slow, { lanes, signal }, async ({ file, ...before }, target) => {
-    const { plan } = (await loadCase(file)).case
+  const slow = costs.filter(
+    (cost) => !isRerun && cost.ms <= TIMED_AGAIN_MS_MAX && isNearlySlow(cost, middle),
+  )
+  await runInWorkerPool(slow, { lanes, signal }, async ({ plan, ...before }, target) => {
     const ms = roundToTenths(await measurePlanDurationMs(plan, target, settings))
     if (ms < before.ms) index.add({ ...before, ms })
   })
-  const broken = fresh.flatMap(({ file }) => {
-    const error = errors.get(file)
-    return error ? [{ file, error }] : []
-  })
-  return { observed: costs.length, broken }
-}
-
-async function observeCaseFeatures(
-  file: string,
-  target: Target,
-  settings: ObserveSettings,
-  functions: FunctionNames,
-) {
-  const { plan } = (await loadCase(file)).case
-  const seen = await observePlan(plan, target, settings)
-  const isLate = seen.records.some(({ outcomes }) => outcomes.some(isTimeout))
-  return {
-    ms: roundToTenths(seen.ms),
-    statements: statementsOf(plan).length,
-    features: listCaseFeatures(plan, seen, functions),
-    ...(isLate && { timedOutMs: settings.timeoutMs }),
-  }
-}
-
-/** A case that takes longer than this is certainly slow, and is not timed a second time. */
-const TIMED_AGAIN_MS_MAX = 2000
-
-export function buildCandidates(
-  files: readonly MinimizedFile[],
-  index: FeatureIndex,
-  isPinned: (file: MinimizedFile) => boolean,
-): readonly Candidate[] {
-  const known = files.flatMap((file) => {
-    const observed = index.get(file.key)
-    return observed ? [{ file, observed }] : []
-  })
-  const weights = computeCaseWeights(known.map(({ observed }) => observed))
-  return known.map(({ file, observed }, at) => ({
-    name: file.file,
-    features: observed.features,
-    weight: weights[at] ?? 1,
-    isPinned: isPinned(file),
-    wasKept: index.wasKept(file.key),
-    age: index.ageOf(file.key),
-  }))
+  return { observed: costs.length, broken: fresh.flatMap(({ file }) => errors.get(file) ?? []) }
 }

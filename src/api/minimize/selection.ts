@@ -1,7 +1,10 @@
+import type { Candidate } from '../../corpus/minimize/candidate.js'
 import { type CorpusSelection, chooseCases } from '../../corpus/minimize/choose.js'
+import { findSkippedLine } from '../../corpus/minimize/gaps.js'
+import { computeCaseWeights } from '../../corpus/minimize/weight.js'
 import { pinDependencies } from './dependencies.js'
 import type { MinimizedFile } from './minimize-files.js'
-import { buildCandidates, type ObservedCorpus } from './minimize-observe.js'
+import type { ObservedCorpus } from './minimize-observe.js'
 
 /**
  * Repeats the selection with more files pinned, until no kept case depends on a file that would be
@@ -11,13 +14,48 @@ export function chooseWithDependencies(
   files: readonly MinimizedFile[],
   observed: ObservedCorpus,
 ): { readonly choice: CorpusSelection; readonly files: readonly MinimizedFile[] } {
-  const choice = chooseCases(
-    buildCandidates(files, observed.index, ({ pinned }) => pinned !== undefined),
-  )
-  const next = pinDependencies(files, new Set(choice.gone.map(({ name }) => name)))
+  const choice = chooseCases(buildCandidates(files, observed, ({ pinned }) => pinned !== undefined))
+  const next = pinDependencies(files, new Set(choice.gone.map(({ name }) => name)), observed)
   return next.every((one, at) => one === files[at])
     ? { choice, files }
     : chooseWithDependencies(next, observed)
+}
+
+/** Pins the cases that ran only in part, because the features of the rest are unknown. */
+export function pinIncomplete(
+  files: readonly MinimizedFile[],
+  observed: ObservedCorpus,
+): readonly MinimizedFile[] {
+  return files.map((one) => {
+    const line = observed.get(one)?.gapLine ?? (one.loaded && findSkippedLine(one.loaded))
+    return one.pinned || line === undefined ? one : { ...one, pinned: `line ${line} could not run` }
+  })
+}
+
+/** A case with requirements is skipped on some servers, so it never replaces a case without any. */
+export function buildCandidates(
+  files: readonly MinimizedFile[],
+  { index, get }: ObservedCorpus,
+  isPinned: (file: MinimizedFile) => boolean,
+): readonly Candidate[] {
+  const known = files.flatMap((file) => {
+    const observed = get(file)
+    const needs = file.loaded?.needs
+    const hasNeeds = needs !== undefined && (needs.files || needs.extensions.length > 0)
+    return observed ? [{ file, observed, hasNeeds }] : []
+  })
+  const portable = new Set(
+    known.flatMap(({ observed, hasNeeds }) => (hasNeeds ? [] : observed.features)),
+  )
+  const weights = computeCaseWeights(known.map(({ observed }) => observed))
+  return known.map(({ file, observed, hasNeeds }, at) => ({
+    name: file.file,
+    features: observed.features.filter((feature) => !(hasNeeds && portable.has(feature))),
+    weight: weights[at] ?? 1,
+    isPinned: isPinned(file),
+    wasKept: index.wasKept(file.key),
+    age: index.ageOf(file.key),
+  }))
 }
 
 export function selectFiles(

@@ -1,10 +1,4 @@
-import {
-  EmptyLogError,
-  getCaseDisplayName,
-  type LoadedCase,
-  type LoadOptions,
-  loadCase,
-} from '../../cases/import/load.js'
+import { getCaseDisplayName, type LoadedCase, type LoadOptions } from '../../cases/import/load.js'
 import { isLargeFile, type StepsPart } from '../../cases/import/stream/case-stream.js'
 import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
 import { resolveReportsFolder, type SideSpecs } from '../../config/settings.js'
@@ -18,9 +12,9 @@ import {
 } from '../../runner/replay/large-file.js'
 import type { NamedCase } from '../../runner/replay/replay-case.js'
 import { type ReplayFilesOptions, replayFiles } from '../../runner/replay/replay-files.js'
-import { readCorpus } from '../corpus/corpus-folder.js'
 import { anonymiseLoadedCase } from '../inputs/anonymised.js'
-import { describeBrokenFile, findInputs } from '../inputs/case-files.js'
+import { describeBrokenFile } from '../inputs/case-files.js'
+import { loadInputs } from '../inputs/load-inputs.js'
 import { applyOriginalTargets, requireSecrets } from '../inputs/one-case.js'
 import type { InputOptions, RunOptions } from '../options.js'
 import { addFaultsToCases } from './add-faults.js'
@@ -42,7 +36,19 @@ export async function replayInputs(
   given: ReplayOptions,
   { prepareInspection, ...windows }: ReplayHooks = {},
 ): Promise<RunOutcome> {
-  const { files, skipped } = await findInputs(words, resolveReportsFolder(given))
+  // Inspecting, anonymizing and faults need the whole case in memory, so large files are not streamed.
+  const isWhole =
+    prepareInspection !== undefined || given.anonymise !== undefined || given.faults !== undefined
+  const {
+    cases: entries,
+    streamed,
+    skipped,
+  } = await loadInputs(words, {
+    ...given,
+    reports: resolveReportsFolder(given),
+    isStreamed: async (file) => !isWhole && isLargeFile(file, { ...given, ...windows }),
+  })
+  const files = [...entries.map(({ file }) => file), ...streamed]
   const options = applyOriginalTargets(files, given)
   const settings = resolveReplaySettings(options)
   const reading = {
@@ -51,35 +57,17 @@ export async function replayInputs(
     quiet: settings.output.isQuiet,
     environment: process.env,
   }
-  // Inspecting, anonymizing and faults need the whole case in memory, so large files are not streamed.
-  const isWhole =
-    prepareInspection !== undefined ||
-    options.anonymise !== undefined ||
-    options.faults !== undefined
-  const largeFiles: string[] = []
-  for (const file of isWhole ? [] : files)
-    if (await isLargeFile(file, reading)) largeFiles.push(file)
-  const entries = await readCorpus(
-    files.filter((file) => !largeFiles.includes(file)),
-    async (file) =>
-      anonymiseLoadedCase(
-        await loadCase(file, { ...options, environment: process.env }),
-        options.anonymise,
-      ),
-  )
-  const failed = entries.flatMap(({ file, broken }) => (broken ? [{ file, error: broken }] : []))
+  const broken = entries.flatMap(({ file, broken: error }) => (error ? [{ file, error }] : []))
   // A broken file in a folder does not stop the others.
-  const isRefused = (file: string) => words.includes(file) || failed.length === files.length
-  for (const { file, error } of failed) if (isRefused(file)) throw error
-  const broken = failed.filter(({ error }) => !(error instanceof EmptyLogError))
-  for (const { file, error } of failed)
-    if (error instanceof EmptyLogError)
-      skipped.push({ path: file, skipReason: 'is a log without statements' })
+  for (const { file, error } of broken)
+    if (words.includes(file) || broken.length === files.length) throw error
   const cases = entries.flatMap(({ file, loaded }): readonly NamedCase[] =>
-    loaded ? [{ name: getCaseDisplayName(file), loaded }] : [],
+    loaded
+      ? [{ name: getCaseDisplayName(file), loaded: anonymiseLoadedCase(loaded, options.anonymise) }]
+      : [],
   )
   const large: LargeFile[] = []
-  for (const file of largeFiles) {
+  for (const file of streamed) {
     const see = ({ steps, lines }: StepsPart) => requireSecrets(file, steps, lines)
     large.push(await openLargeFile(file, { ...reading, see }))
   }
@@ -91,13 +79,7 @@ export async function replayInputs(
       const about = { workload: file, index: names.length + at, isLeftOut: false }
       run.record.emit({ type: 'case-not-run', ...about, ...describeBrokenFile(file, error) })
     }
-    if (skipped.length > 0)
-      run.record.emit(
-        accountForFiles(
-          skipped,
-          cases.map(({ loaded }) => loaded),
-        ),
-      )
+    if (skipped.length > 0) run.record.emit(accountForFiles(skipped))
     const hasReplicas = run.investigation.oracles.some(({ name }) => name === NODE_ORACLE)
     const variants =
       hasReplicas && options.anonymise === undefined ? await loadVariants(entries, reading) : []

@@ -9,6 +9,8 @@ import { readHead } from './read-input.js'
 /** A case to load, or a file that is skipped. */
 export interface FolderEntry {
   readonly path: string
+  /** The files of a case that consists of several, such as a migration folder. */
+  readonly files?: readonly string[]
   readonly skipReason?: string
 }
 
@@ -19,7 +21,9 @@ export async function scanFolder(
 ): Promise<readonly FolderEntry[]> {
   const migrations = await findMigrations(folder, files)
   const rest = migrations?.others ?? files
-  const entries: FolderEntry[] = migrations ? [{ path: folder }] : []
+  const scripts =
+    migrations && [...migrations.up, ...migrations.down].map((file) => join(folder, file))
+  const entries: FolderEntry[] = scripts ? [{ path: folder, files: scripts }] : []
   const names = new Set(files)
   for (const [name, below] of groupBy(rest, (file) => file.split(sep)[0] ?? '')) {
     const path = join(folder, name)
@@ -41,7 +45,7 @@ export async function scanFolder(
 }
 
 /** Why a file belongs to another case in its folder, or undefined if it does not. */
-export function explainCompanion(file: string, files: ReadonlySet<string>): string | undefined {
+function explainCompanion(file: string, files: ReadonlySet<string>): string | undefined {
   const hasSibling = (name: string) => files.has(join(dirname(file), name))
   if (hasSibling('mismatch.json') && basename(file) !== 'case.sql')
     return 'belongs to a finding, whose case.sql runs'

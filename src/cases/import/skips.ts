@@ -10,6 +10,13 @@ export interface SkippedInput {
   readonly places: readonly SourcePlace[]
 }
 
+/** The reasons to skip a statement that has no bearing on what its case tests. */
+export const INERT = {
+  downMigration: 'is part of a down migration',
+  verification: 'configures the internal verification of DuckDB',
+  sleep: 'only sleeps',
+} as const
+
 const EXAMPLES_MAX = 3
 const EXAMPLE_LENGTH_MAX = 120
 

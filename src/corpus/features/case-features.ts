@@ -14,6 +14,7 @@ import {
 } from './reading.js'
 import { listSyntaxFeatures } from './statement-features.js'
 import { listTypeFeatures } from './type-features.js'
+import { listValueFeatures } from './value-features.js'
 
 const CATALOG_KIND = /^(?:CREATE|DROP|ALTER|ATTACH|DETACH|USE|COMMENT|TRUNCATE)\b/
 
@@ -56,7 +57,7 @@ function classifyRowCount(count: number): string {
 }
 
 /** Increment this whenever the features of an existing case would change. */
-export const FEATURE_VERSION = 1
+export const FEATURE_VERSION = 2
 
 /**
  * Lists a case's features. Their names come from SQL keywords and the reference, never from the
@@ -90,6 +91,7 @@ function* listStatementFeatures(
   yield* listCatalogFeatures(read)
   yield* listTransactionFeatures(read)
   yield* listResultFeatures(read)
+  yield* listValueFeatures(read)
 }
 
 const BEFORE_TABLE = /^(?:FROM|JOIN|INTO|UPDATE|TABLE|VIEW)$/

@@ -12,6 +12,8 @@ export interface Observation {
   readonly records: readonly StepRecord[]
   /** The output of DuckDB's `EXPLAIN (FORMAT JSON)` for each statement that supports it. */
   readonly explained: readonly string[]
+  /** The indexes of the steps that could not run, which have no features. */
+  readonly gaps?: ReadonlySet<number>
 }
 
 /** The built-in function names, in lower case. Any other call is to a macro that the case defines. */
@@ -32,7 +34,7 @@ export interface ParsedPlanStatement {
 
 export function readStatements(
   plan: Plan,
-  { records }: Observation,
+  { records, gaps }: Observation,
 ): readonly ParsedPlanStatement[] {
   const status = new Map<string, TransactionStatus>()
   return plan.steps.flatMap((step, index) => {
@@ -41,7 +43,7 @@ export function readStatements(
     const isFresh = step.kind === 'open' || step.kind === 'close'
     const after = isFresh ? 'I' : (record?.status ?? before)
     status.set(step.session, after)
-    return readStep(step, record?.outcomes ?? [], { before, after })
+    return gaps?.has(index) ? [] : readStep(step, record?.outcomes ?? [], { before, after })
   })
 }
 

@@ -34,7 +34,7 @@ function* listPrefixedTypeEdges(kind: string, type: ParsedType | undefined): Gen
   if (type) for (const edge of listTypeEdges(type)) yield `${kind}:${edge}`
 }
 
-function parseTypeName(name: string): ParsedType | undefined {
+export function parseTypeName(name: string): ParsedType | undefined {
   return readType(significantTokens(name), 0)
 }
 

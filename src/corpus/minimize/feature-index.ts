@@ -18,6 +18,10 @@ const observedLine = z.object({
   features: z.array(z.string()).readonly(),
   /** The statement timeout, if one was hit. With a longer timeout the case may show more features. */
   timedOutMs: z.number().optional(),
+  /** The line of the first statement that could not run. */
+  gapLine: z.number().optional(),
+  /** The names of the objects that the case uses but does not create. */
+  missing: z.array(z.string()).readonly().optional(),
   duckdb: z.string(),
   version: z.number(),
   since: z.number(),

@@ -124,23 +124,28 @@ function countUntested(summary: RunSummary): readonly Count[] {
   const { notRun, incidents } = omitUnconfigured(summary)
   const skippedRuns = notRun.filter(({ isLeftOut }) => isLeftOut)
   const smokeChecks = skippedRuns.filter(({ workload }) => isSmokeCheck(workload)).length
-  const skipped =
-    input.groups.length > 0
-      ? input.groups
-          .filter(({ status }) => status === 'skipped')
-          .map(({ unit, count }) => ({ what: unit, count }))
-      : summary.skipped
+  const skipped = [
+    ...input.groups
+      .filter(({ status }) => status === 'skipped')
+      .map(({ unit, count }) => ({ what: unit, count })),
+    ...(input.statements > 0 ? [] : summary.skipped),
+  ]
   const skippedByUnit = [
     ...groupBy<{ what: string; count: number }, string>(skipped, ({ what }) => what),
   ]
-  const unit = isWorkloadRun(summary) || checks ? 'workload' : 'case'
+  const workloads = skippedRuns.filter(
+    ({ workload }) =>
+      !isSmokeCheck(workload) &&
+      (checks ? summary.started.workloads.includes(workload) : isWorkloadRun(summary)),
+  ).length
   return [
     [
       listIdleWorkloads(summary).length,
       'workload without a finished case',
       'workloads without a finished case',
     ],
-    [skippedRuns.length - smokeChecks, `skipped ${unit}`],
+    [workloads, 'skipped workload'],
+    [skippedRuns.length - smokeChecks - workloads, 'skipped case'],
     [smokeChecks, 'skipped group of smoke checks', 'skipped groups of smoke checks'],
     [notRun.length - skippedRuns.length, 'case that cannot be run', 'cases that cannot be run'],
     ...skippedByUnit.map(

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path'
 import type { FolderEntry } from '../../cases/import/folder.js'
 import type { LoadedCase } from '../../cases/import/load.js'
 import { clipLine } from '../../model/clip.js'
@@ -121,21 +120,15 @@ export function accountForCase(
 }
 
 /** Accounts for the files of a folder that are neither a case nor included by one. */
-export function accountForFiles(
-  skipped: readonly FolderEntry[],
-  cases: readonly LoadedCase[],
-): InputAccount {
-  const included = new Set(cases.flatMap(({ includes = [] }) => includes))
-  const groups = skipped
-    .filter(({ path }) => !included.has(resolve(path)))
-    .map(
-      ({ path: file, skipReason: reason = '' }): InputGroup => ({
-        status: 'skipped',
-        unit: 'file',
-        reason,
-        count: 1,
-        places: [{ file, lines: [] }],
-      }),
-    )
+export function accountForFiles(skipped: readonly FolderEntry[]): InputAccount {
+  const groups = skipped.map(
+    ({ path: file, skipReason: reason = '' }): InputGroup => ({
+      status: 'skipped',
+      unit: 'file',
+      reason,
+      count: 1,
+      places: [{ file, lines: [] }],
+    }),
+  )
   return { type: 'input-accounted', found: 0, groups }
 }

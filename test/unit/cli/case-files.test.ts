@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { anyCasesIn } from '../../../src/api/inputs/case-files.js'
+import { findInputs } from '../../../src/api/inputs/case-files.js'
 
-test('skips cases in node_modules unless that folder is named', () => {
+test('skips cases in node_modules unless that folder is named', async () => {
   const project = mkdtempSync(join(tmpdir(), 'goldeneye-'))
   onTestFinished(() => rmSync(project, { recursive: true }))
   const [own, others] = ['sql/own.sql', 'node_modules/goldeneye/corpus/a.case.sql']
@@ -12,6 +12,8 @@ test('skips cases in node_modules unless that folder is named', () => {
     mkdirSync(dirname(file), { recursive: true })
     writeFileSync(file, 'SELECT 1;')
   }
-  expect(anyCasesIn(project)).toEqual([join(project, own)])
-  expect(anyCasesIn(join(project, 'node_modules'))).toEqual([join(project, others)])
+  expect(await findInputs([project], {})).toEqual([{ path: join(project, own) }])
+  expect(await findInputs([join(project, 'node_modules')], {})).toEqual([
+    { path: join(project, others) },
+  ])
 })

@@ -25,7 +25,7 @@ import {
   type StatementOptions,
 } from '../../plan-builder.js'
 import { MigrationSections } from '../migrations/sections.js'
-import type { SkipCount } from '../skips.js'
+import { INERT, type SkipCount } from '../skips.js'
 import { readArguments, resolveWords } from './arguments.js'
 import { Conditions } from './conditions.js'
 import { readCopyCommand } from './copy-command.js'
@@ -147,7 +147,7 @@ export class ScriptReader {
   }
 
   private explainSkip(): string | undefined {
-    return this.sections.isDown ? 'is part of a down migration' : this.conditions.leftOut()
+    return this.sections.isDown ? INERT.downMigration : this.conditions.leftOut()
   }
 
   /** Reads the next chunk of complete lines. A long COPY is split into one statement per chunk. */

@@ -6,7 +6,7 @@ import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { significantTokens, tokenize } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
 import { IncludedFiles } from '../psql/included-files.js'
-import { SkipCount } from '../skips.js'
+import { INERT, SkipCount } from '../skips.js'
 import { type AdaptedStatement, LakeStatements } from './lake-statements.js'
 import { testNameOf } from './repository.js'
 import { BUILD_DIRECTORY, UNKNOWN_REPOSITORY } from './substitute.js'
@@ -178,7 +178,7 @@ const REPOSITORY_PATH = /^(['"])(?:\.\/)?((?:data|test|third_party|extension)\/[
 const SKIPPED: readonly (readonly [RegExp, string])[] = [
   [
     /^\s*PRAGMA\s+(?:enable_verification|disable_verification|verify_\w+|enable_optimizer_verification)\b/i,
-    'configures the internal verification of DuckDB',
+    INERT.verification,
   ],
   // The statements that open a new session may then fail to parse.
   [

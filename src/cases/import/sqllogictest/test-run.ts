@@ -1,7 +1,7 @@
 import type { ErrorClass } from '../../../model/error-class.js'
 import { formatLimit, STATEMENTS_MAX, TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import { createLookupTable } from '../../../model/word-table.js'
-import type { SkipCount } from '../skips.js'
+import { INERT, type SkipCount } from '../skips.js'
 import type { LoopVariables } from './conditions.js'
 import { evaluateRequirement } from './requirements.js'
 import { replaceKeywords, replaceVariables, type SqlLogicEnvironment } from './substitute.js'
@@ -132,7 +132,7 @@ export class TestRun {
     unzip: () => {
       throw new SkipRestOfFile('unpacks a database file that an older DuckDB has written')
     },
-    sleep: (words, line) => this.skips.add('only sleeps', `sleep ${words.join(' ')}`, { line }),
+    sleep: (words, line) => this.skips.add(INERT.sleep, `sleep ${words.join(' ')}`, { line }),
     'hash-threshold': () => undefined,
     reset: () => undefined,
     tags: () => undefined,

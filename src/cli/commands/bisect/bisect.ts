@@ -1,5 +1,5 @@
-import { resolveSingleFile } from '../../../api/inputs/one-case.js'
-import { getCaseDisplayName, loadCase } from '../../../cases/import/load.js'
+import { loadOnlyCase } from '../../../api/inputs/one-case.js'
+import { getCaseDisplayName } from '../../../cases/import/load.js'
 import { parseDuration } from '../../../config/duration.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
 import {
@@ -36,8 +36,11 @@ const TIMEOUT = '30s'
  * Returns 1 if there is one.
  */
 export async function runBisectCommand(word: string, flags: GivenFlags): Promise<number> {
-  const file = resolveSingleFile(word, resolveReportsFolder(flags))
-  const { case: whole, lines } = await loadCase(file, { ...flags, environment: process.env })
+  const { loaded } = await loadOnlyCase(word, {
+    ...flags,
+    reports: resolveReportsFolder(flags),
+  })
+  const { case: whole, lines } = loaded
   const timeoutMs = parseDuration(flags.timeout ?? TIMEOUT, '--timeout', 1)
   const versions = await listVersionRange(flags)
   const [from] = versions as [DuckDBSpec]

@@ -1,15 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { CORPUS, writeCase } from '../../../api/corpus/corpus-folder.js'
-import { anyCasesIn } from '../../../api/inputs/case-files.js'
-import { readConfirmedMismatch, resolveSingleFile } from '../../../api/inputs/one-case.js'
+import { CORPUS, loadCorpusIfAny, writeCase } from '../../../api/corpus/corpus-folder.js'
+import { loadOnlyCase, readConfirmedMismatch } from '../../../api/inputs/one-case.js'
 import { printCase } from '../../../cases/case-file.js'
 import { addExpectations } from '../../../cases/expectations.js'
-import { isFolder, loadCase } from '../../../cases/import/load.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
 import type { Case } from '../../../model/case.js'
 import { EXIT } from '../../../model/exit-codes.js'
 import type { Step } from '../../../model/plan.js'
+import { pluralize } from '../../../report/numbers.js'
 import { printLine, printStderrLine } from '../../../terminal/lines.js'
 import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
 import type { GivenFlags } from '../flags.js'
@@ -23,7 +22,7 @@ export async function runCorpusAddCommand(word: string, flags: GivenFlags): Prom
   const { case: kept } = source
   const kind = flags.kind ?? (kept.header.finding === undefined ? 'seed' : 'regression')
   const folder = flags.to ?? join(CORPUS, `${kind}s`)
-  const there = findCorpusFileByFinding(kept.header.finding, flags.to ?? CORPUS)
+  const there = await findCorpusFileByFinding(kept.header.finding, flags.to ?? CORPUS)
   if (there !== undefined) {
     printLine(`${kept.header.finding} is already in the corpus: ${there}`)
     return EXIT.agree
@@ -43,8 +42,10 @@ interface Source {
 }
 
 async function loadSourceCase(word: string, flags: GivenFlags): Promise<Source> {
-  const file = resolveSingleFile(word, resolveReportsFolder(flags))
-  const { case: loaded } = await loadCase(file)
+  const { file, loaded: input } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
+  const { case: loaded, skipped } = input
+  for (const { count, unit, reason } of skipped)
+    printStderrLine(`skipped: ${pluralize(count, unit)}, ${reason}`)
   const finding = readConfirmedMismatch(file)
   if (!finding) {
     const isOurs = file.endsWith('.case.sql') && existsSync(file)
@@ -83,14 +84,14 @@ function slugFromFileName(word: string): string | undefined {
   return slug === '' || slug === 'case' ? undefined : slug
 }
 
-/**
- * The first corpus file with this finding in its header. Searches the text instead of parsing, to
- * tolerate broken files.
- */
-function findCorpusFileByFinding(id: string | undefined, corpus: string): string | undefined {
-  if (id === undefined || !isFolder(corpus)) return undefined
-  const header = new RegExp(`^--.*\\bfinding:\\s*${id}\\b`, 'm')
-  return anyCasesIn(corpus).find((file) => header.test(readFileSync(file, 'utf8')))
+/** The first corpus file with this finding in its header. */
+async function findCorpusFileByFinding(
+  id: string | undefined,
+  corpus: string,
+): Promise<string | undefined> {
+  if (id === undefined) return undefined
+  const { cases } = await loadCorpusIfAny(corpus)
+  return cases.find(({ loaded }) => loaded?.case.header.finding === id)?.file
 }
 
 function warnAboutAbsolutePaths(text: string): readonly string[] {

@@ -1,9 +1,9 @@
 import {
-  type CorpusEntry,
   type CorpusKind,
-  corpusFiles,
-  readCorpus,
+  classifyCorpusFile,
+  loadCorpus,
 } from '../../../api/corpus/corpus-folder.js'
+import { type InputCase, printSkippedFiles } from '../../../api/inputs/load-inputs.js'
 import { UsageError } from '../../../model/errors.js'
 import { EXIT } from '../../../model/exit-codes.js'
 import { statementsOf } from '../../../model/plan.js'
@@ -30,7 +30,8 @@ export async function runCorpusListCommand(
   { json, grep }: GivenFlags,
 ): Promise<number> {
   const pattern = grep === undefined ? undefined : parseRegexFlag(grep, '--grep')
-  const entries = await readCorpus(corpusFiles(names))
+  const { cases: entries, skipped } = await loadCorpus(names)
+  printSkippedFiles(skipped)
   const listed = entries.flatMap((entry) => summarizeEntryIfMatching(entry, pattern))
   process.stdout.write(json ? `${JSON.stringify(listed, null, 2)}\n` : formatCaseTable(listed))
   const broken = entries.flatMap((entry) => entry.broken ?? [])
@@ -39,14 +40,14 @@ export async function runCorpusListCommand(
 }
 
 function summarizeEntryIfMatching(
-  entry: CorpusEntry,
+  entry: InputCase,
   pattern: RegExp | undefined,
 ): readonly Listed[] {
   if (!entry.loaded) return []
   const { header, plan } = entry.loaded.case
   const listed: Listed = {
     file: entry.file,
-    kind: entry.kind,
+    kind: classifyCorpusFile(entry.file),
     statements: statementsOf(plan).length,
     sessions: plan.sessions.length,
     features: plan.features,

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs'
 import { writeCase } from '../../../api/corpus/corpus-folder.js'
 import {
+  loadOnlyCase,
   readConfirmedMismatch,
   readFindingRecord,
-  resolveSingleFile,
 } from '../../../api/inputs/one-case.js'
 import {
   buildKnownCase,
@@ -42,7 +42,9 @@ export async function addKnownDifferences(
       'omit --name, or add the differences one at a time',
     )
   // Validate all arguments first, so that a mistyped id does not leave half of them accepted.
-  const files = words.map((word) => resolveSingleFile(word, resolveReportsFolder(flags)))
+  const files: string[] = []
+  for (const word of words)
+    files.push((await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })).file)
   for (const file of files) readConfirmedMismatch(file)
   let exitCode: number = EXIT.agree
   for (const word of words) exitCode = Math.max(exitCode, await addKnownDifference(word, flags))
@@ -66,12 +68,12 @@ export async function addKnownDifference(word: string, flags: GivenFlags): Promi
   const said = parseKnownMetadata(flags)
   const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const accepted = existsSync(folder) ? await loadKnown(folder) : []
-  const file = resolveSingleFile(word, resolveReportsFolder(flags))
+  const { file, loaded } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
   readConfirmedMismatch(file)
   const record = readFindingRecord(file)
   const found =
     (record && readRecordedDifference(record)) ??
-    (await observeNewDifference(file, flags, accepted))
+    (await observeNewDifference(loaded.case, flags, accepted))
   if (typeof found === 'string') {
     printStderrLine(`${getCaseDisplayName(word)}: ${found}`)
     return EXIT.inconclusive

@@ -1,29 +1,28 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { CORPUS } from '../../../api/corpus/corpus-folder.js'
-import { resolveDependencies } from '../../../api/minimize/dependencies.js'
+import { CORPUS, loadCorpus, loadCorpusIfAny } from '../../../api/corpus/corpus-folder.js'
+import { type Inputs, printSkippedFiles } from '../../../api/inputs/load-inputs.js'
+import { copyCases } from '../../../api/minimize/copy-cases.js'
 import {
-  copyCases,
+  type Deletion,
   deleteIfUnchanged,
-  isBelow,
-  type MinimizedFile,
-  readFilesToMinimize,
-  readFolderCasesIfAny,
-} from '../../../api/minimize/minimize-files.js'
+  verifyRemaining,
+} from '../../../api/minimize/delete-cases.js'
+import { describeCases, type MinimizedFile } from '../../../api/minimize/minimize-files.js'
+import { type ObservedCorpus, withObservedCorpus } from '../../../api/minimize/minimize-observe.js'
 import {
   buildCandidates,
-  type ObservedCorpus,
-  withObservedCorpus,
-} from '../../../api/minimize/minimize-observe.js'
-import {
   chooseWithDependencies,
+  pinIncomplete,
   selectFiles,
   storeSelection,
 } from '../../../api/minimize/selection.js'
-import { isFolder } from '../../../cases/import/load.js'
+import { loadConfig } from '../../../config/config.js'
 import { parseCount, parseDuration } from '../../../config/duration.js'
-import { resolveReportsFolder } from '../../../config/settings.js'
-import { type CorpusSelection, chooseCases } from '../../../corpus/minimize/choose.js'
+import { getConfigPathFromEnv } from '../../../config/find-config.js'
+import { resolveReportsFolder, resolveSetting } from '../../../config/settings.js'
+import { chooseCases } from '../../../corpus/minimize/choose.js'
+import { findArchive, isBelow, isFolder } from '../../../files/file-tree.js'
 import { UsageError } from '../../../model/errors.js'
 import { EXIT } from '../../../model/exit-codes.js'
 import { pluralize } from '../../../report/numbers.js'
@@ -54,7 +53,7 @@ interface RunningTask extends MinimizeTask {
 function observeAndConclude(
   files: readonly MinimizedFile[],
   task: MinimizeTask,
-  conclude: (observed: ObservedCorpus, signal: AbortSignal) => Promise<void>,
+  conclude: (observed: ObservedCorpus, signal: AbortSignal) => Promise<number>,
 ): Promise<number> {
   const print = probeProgress(task.isQuiet)
   const progress = (done: number, all: number) =>
@@ -69,7 +68,8 @@ function observeAndConclude(
       }
       for (const { error } of observed.broken)
         printStderrLine(`${error.message}\n  next: ${error.hint}`)
-      await conclude(observed, signal)
+      const exitCode = await conclude(observed, signal)
+      if (exitCode !== EXIT.agree) return exitCode
       const { length: broken } = observed.broken
       return requireEvidence(EXIT.agree, [
         {
@@ -80,7 +80,7 @@ function observeAndConclude(
           shareMin: 1,
           ...(broken > 0 && {
             because: 'they could not be run',
-            next: 'fix or remove the files named above',
+            next: 'follow the advice for each case above',
           }),
         },
       ])
@@ -89,48 +89,64 @@ function observeAndConclude(
 }
 
 async function minimizeCorpus(task: MinimizeTask): Promise<number> {
-  const found = await resolveDependencies(readFilesToMinimize(task.roots))
+  const found = takeCases(await loadCorpus(task.roots), task.roots)
   return observeAndConclude(found, task, async (observed, signal) => {
-    const { choice, files } = chooseWithDependencies(found, observed)
+    const { choice, files } = chooseWithDependencies(pinIncomplete(found, observed), observed)
     storeSelection(choice, files, observed)
     const minimized = { ...observed, choice, files: new Map(files.map((one) => [one.file, one])) }
     process.stdout.write(
       task.flags.json ? formatMinimizeJson(minimized) : formatMinimizeResult(minimized),
     )
-    await applyCorpusSelection(choice, files, { ...task, signal })
+    const names = new Set(choice.gone.map(({ name }) => name))
+    const kept = files.filter(({ file }) => !names.has(file))
+    const gone = files.filter(({ file }) => names.has(file))
+    const { roots, flags } = task
+    if (flags.to !== undefined) {
+      const present = kept.filter(({ file }) => existsSync(findArchive(file) ?? file))
+      copyCases(flags.to, present, roots)
+      printStderrLine(`copied ${pluralize(present.length, 'case')} to ${flags.to}`)
+    }
+    return flags.delete
+      ? confirmAndDelete({ roots, kept, gone }, observed, { ...task, signal })
+      : EXIT.agree
   })
 }
 
-async function applyCorpusSelection(
-  { kept, gone }: CorpusSelection,
-  files: readonly MinimizedFile[],
-  { flags, roots, signal }: RunningTask,
-): Promise<void> {
-  const { to } = flags
-  if (to !== undefined) {
-    copyCases(to, selectFiles(kept, files), roots)
-    printStderrLine(`copied ${pluralize(kept.length, 'case')} to ${to}`)
-  }
-  if (flags.delete) {
-    const names = new Set(gone.map(({ name }) => name))
-    const others = files.filter(({ file }) => names.has(file))
-    await confirmAndDeleteFiles(others, { flags, signal })
-  }
+function takeCases(inputs: Inputs, roots: readonly string[]): readonly MinimizedFile[] {
+  printSkippedFiles(inputs.skipped)
+  return describeCases(inputs, roots)
 }
 
-async function confirmAndDeleteFiles(
-  files: readonly MinimizedFile[],
-  { flags, signal }: Pick<RunningTask, 'flags' | 'signal'>,
-): Promise<void> {
-  if (files.length === 0) return printStderrLine('there is nothing to delete')
-  const count = pluralize(files.length, 'file')
-  printStderrLine(`${count} would be deleted (listed above)`)
-  if (!flags.yes && !(await askForConfirmation(`Delete ${count}?`, signal)))
-    return printStderrLine('nothing was deleted')
-  const left = files.filter((file) => !deleteIfUnchanged(file))
-  printStderrLine(`deleted ${pluralize(files.length - left.length, 'file')}`)
-  for (const { file } of left)
+/** Returns the exit code. */
+async function confirmAndDelete(
+  deletion: Deletion,
+  observed: ObservedCorpus,
+  { flags, signal }: RunningTask,
+): Promise<number> {
+  const { gone } = deletion
+  const count = (cases: readonly MinimizedFile[]): string =>
+    pluralize(cases.flatMap(({ files }) => files).length, 'file')
+  const stop = (message: string, exitCode: number): number => {
+    printStderrLine(message)
+    return exitCode
+  }
+  if (gone.length === 0) return stop('there is nothing to delete', EXIT.agree)
+  printStderrLine(`${count(gone)} would be deleted (listed above)`)
+  if (!flags.yes && !(await askForConfirmation(`Delete ${count(gone)}?`, signal)))
+    return stop('nothing was deleted', EXIT.agree)
+  const problem = await verifyRemaining(deletion, observed)
+  if (signal.aborted) return stop('nothing was deleted', EXIT.interrupted)
+  if (problem !== undefined)
+    return stop(
+      `nothing was deleted: ${problem}\n  next: run the command again; if this recurs, put -- pin in the cases to keep`,
+      EXIT.inconclusive,
+    )
+  printStderrLine('ran the remaining cases again: they have every feature of the others')
+  const deleted = gone.filter(deleteIfUnchanged)
+  printStderrLine(`deleted ${count(deleted)}`)
+  for (const { file } of gone.filter((one) => !deleted.includes(one)))
     printStderrLine(`${file} was not deleted: it has changed, or permission was denied`)
+  return EXIT.agree
 }
 
 /** Whether the user types `yes`. Ctrl-C and the end of the input mean no. */
@@ -147,15 +163,13 @@ async function mergeIntoCorpus(
   folders: readonly string[],
 ): Promise<number> {
   const [into = ''] = roots
-  const corpus = await resolveDependencies(readFolderCasesIfAny(into))
+  const corpus = takeCases(await loadCorpusIfAny(into), roots)
   const has = new Set(corpus.map(({ key }) => key))
-  const fresh = (await resolveDependencies(readFilesToMinimize(folders))).filter(
-    ({ key }) => !has.has(key),
-  )
+  const fresh = takeCases(await loadCorpus(folders), folders).filter(({ key }) => !has.has(key))
   const incoming = fresh.filter((file) => !isKnown(file))
-  return observeAndConclude([...corpus, ...incoming], { roots, ...task }, async ({ index }) => {
+  return observeAndConclude([...corpus, ...incoming], { roots, ...task }, async (observed) => {
     const inCorpus = new Set(corpus)
-    const all = buildCandidates([...corpus, ...incoming], index, (file) => inCorpus.has(file))
+    const all = buildCandidates([...corpus, ...incoming], observed, (file) => inCorpus.has(file))
     const before = chooseCases(all.filter(({ isPinned }) => isPinned))
     const { kept, featuresAfter } = chooseCases(all)
     const taken = kept.filter(({ candidate }) => !candidate.isPinned)
@@ -173,6 +187,7 @@ async function mergeIntoCorpus(
     }
     const json = () => `${JSON.stringify(merged, null, 2)}\n`
     process.stdout.write(task.flags.json ? json() : formatMergeResult(merged, into))
+    return EXIT.agree
   })
 }
 
@@ -201,6 +216,11 @@ export function resolveMinimizeTask(folders: readonly string[], flags: GivenFlag
     index: flags.index ?? join(resolveReportsFolder({}), 'corpus-features.ndjson'),
     workers: parseCount(flags.workers ?? '2', '--workers', { min: 1, max: WORKERS_MAX }),
     timeoutMs: parseDuration(flags.timeout ?? '30s', '--timeout', 1),
+    extensionDirectory: resolveSetting(
+      flags.extensionDir,
+      'extension-dir',
+      loadConfig(getConfigPathFromEnv()).extensionDir,
+    ),
     isQuiet: flags.quiet === true,
   }
 }

@@ -13,7 +13,10 @@ const NAMED_MAX = 3
 
 /** Formats the totals, then one line per kept case and per removable case. */
 export function formatMinimizeResult(minimized: MinimizeResult): string {
-  const { kept, gone } = minimized.choice
+  const {
+    choice: { kept, gone },
+    broken,
+  } = minimized
   const line = ({ name }: Candidate) =>
     `  ${name}  ${Math.round(getCaseDurationMs(name, minimized))} ms`
   const keptLine = ({ candidate, alone }: KeptCase) => {
@@ -29,9 +32,11 @@ export function formatMinimizeResult(minimized: MinimizeResult): string {
     '',
     `${stay}, each with its unique features:`,
     ...kept.map(keptLine),
+    ...(broken.length > 0 ? ['', 'not analyzed, and therefore kept:'] : []),
+    ...broken.map(({ file }) => `  ${file}`),
     '',
     gone.length === 0 ? 'no case can be removed' : go,
-    ...gone.map(line),
+    ...gone.flatMap((one) => [line(one), ...listParts(one, minimized)]),
     '',
   ].join('\n')
 }
@@ -54,8 +59,13 @@ function formatMinimizeTotals(minimized: MinimizeResult): readonly string[] {
     `cases     ${all.length} → ${kept.length}${pinned > 0 ? `, ${pinned} of them pinned` : ''}`,
     `run time  ${seconds(all)} → ${seconds(kept)} on DuckDB ${duckdb}`,
     `index     ${all.length - observed} cached, ${observed} analyzed now`,
-    ...(broken.length > 0 ? [`broken    ${pluralize(broken.length, 'file')}, left unchanged`] : []),
+    ...(broken.length > 0 ? [`also kept ${pluralize(broken.length, 'case')}, not analyzed`] : []),
   ]
+}
+
+/** One line for each further file that is deleted with a case. */
+function listParts({ name }: Candidate, { files }: MinimizeResult): readonly string[] {
+  return (files.get(name)?.files ?? []).filter((file) => file !== name).map((file) => `    ${file}`)
 }
 
 function getCaseDurationMs(name: string, { files, index }: MinimizeResult): number {

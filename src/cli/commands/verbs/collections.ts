@@ -72,6 +72,8 @@ export const COLLECTIONS: Subcommands = {
       Execution: '',
       '--workers <n>': 'run this many DuckDB instances concurrently (default: 2)',
       ...TIMEOUT,
+      '--extension-dir <folder>':
+        'load DuckLake from this folder, to analyze the cases that need it',
       '--index <file>':
         'cache the features of each case in this file (default: reports/corpus-features.ndjson)',
       Output: '',

@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
-import { findInputs } from '../../../../src/api/inputs/case-files.js'
+import { loadInputs } from '../../../../src/api/inputs/load-inputs.js'
 import { loadCase } from '../../../../src/cases/import/load.js'
 import { type Files, listSql, writeFolder, zip } from './inputs.js'
 
@@ -45,7 +45,7 @@ test.each<[string, Files]>([
   ],
 ])('%s runs in version order, from a folder or a zip archive', async (_, files) => {
   for (const path of [writeFolder(files), join(writeFolder({ 'a.zip': zip(files) }), 'a.zip')]) {
-    expect((await findInputs([path], '')).files).toEqual([path])
+    expect((await loadInputs([path])).cases.map(({ file }) => file)).toEqual([path])
     const loaded = await loadCase(path)
     expect(listSql(loaded)).toEqual(['SELECT 1', 'SELECT 2', 'SELECT 3'])
     expect(loaded).toMatchObject({
@@ -66,8 +66,8 @@ test('every file of a project is a case, a migration or skipped', async () => {
     'queries/01.sql': A,
     'queries/02.txt': A,
   })
-  const { files, skipped } = await findInputs([folder], '')
-  expect(files.map((path) => relative(folder, path))).toEqual([
+  const { cases, skipped } = await loadInputs([folder])
+  expect(cases.map(({ file }) => relative(folder, file))).toEqual([
     'db/duck',
     'db/pg',
     'more.zip/a.sql',
@@ -80,4 +80,16 @@ test('every file of a project is a case, a migration or skipped', async () => {
     'db/pg/V2__b.java',
     'more.zip/rows.csv',
   ])
+})
+
+test('a data file is neither a case nor skipped, but a broken case beside it is reported', async () => {
+  const folder = writeFolder({
+    'a.sql': "FROM 'rows.jsonl', 'rows.csv';",
+    'broken.jsonl': '{"a": 1}\n',
+    'rows.csv': 'a\n',
+    'rows.jsonl': '{"a": 1}\n',
+  })
+  const { cases, skipped } = await loadInputs([folder])
+  expect(cases.map(({ file }) => relative(folder, file))).toEqual(['a.sql', 'broken.jsonl'])
+  expect(skipped).toEqual([])
 })

@@ -2,7 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { loadCorpusFiles } from '../../../../../src/api/corpus/corpus-check.js'
+import { toCorpusFile } from '../../../../../src/api/corpus/corpus-check.js'
+import { loadCorpus } from '../../../../../src/api/corpus/corpus-folder.js'
 import { formatCheckTotals } from '../../../../../src/cli/commands/corpus/corpus-check.js'
 import { nextScope } from '../../../../../src/config/surroundings.js'
 import type { EventBody } from '../../../../../src/report/events.js'
@@ -55,7 +56,7 @@ function writeCases(cases: Readonly<Record<string, string>> = CASES): string {
 
 async function check(folder: string, workers: number, timeoutMs = 30_000) {
   const events: EventBody[] = []
-  const entries = await loadCorpusFiles([folder])
+  const entries = (await loadCorpus([folder])).cases.map(toCorpusFile)
   const checked: CorpusCaseResult[] = []
   await checkCases(entries, {
     workers,

@@ -11,12 +11,13 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { readFilesToMinimize } from '../../../../../src/api/minimize/minimize-files.js'
+import { loadCorpus } from '../../../../../src/api/corpus/corpus-folder.js'
+import { describeCases } from '../../../../../src/api/minimize/minimize-files.js'
 import {
   type CollectOptions,
   collectFeatures,
-  createReferencePool,
 } from '../../../../../src/api/minimize/minimize-observe.js'
+import { createReferencePool } from '../../../../../src/api/minimize/reference-pool.js'
 import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import {
   resolveMinimizeTask,
@@ -25,6 +26,7 @@ import {
 import { FeatureIndex } from '../../../../../src/corpus/minimize/feature-index.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { readBundledDuckDBVersion } from '../../../../../src/targets/duckdb/installed.js'
+import { zip } from '../../../../unit/cases/import/inputs.js'
 
 /** Crashes the process with a stack overflow, because DuckDB parses nested JSON recursively. */
 const DEADLY = "SELECT json_structure(repeat('[', 100000) || repeat(']', 100000));\n"
@@ -127,10 +129,11 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
     "/corpus/seeds/broken.case.sql:2: "rows=sometimes" is not a valid value for @compare.
       next: Write \`-- @compare rows=ordered|bag|count|none columns=2:bag,3:ulps=64 because <why>\`, columns being optional.
     2 files would be deleted (listed above)
+    ran the remaining cases again: they have every feature of the others
     deleted 2 files
     checked whether the features of every case are kept: 5 of 6 cases; the rest: they could not be run
     inconclusive: could not verify that the features of every case are kept (5 of 6 cases): they could not be run
-      next: fix or remove the files named above
+      next: follow the advice for each case above
     "
   `)
   expect(filesIn(join(folder, 'corpus'))).toEqual([
@@ -147,7 +150,7 @@ test('counts linked paths as one case, survives link cycles, and reports danglin
   symlinkSync('z.sql', join(corpus, 'a.sql'))
   symlinkSync('nowhere.sql', join(corpus, 'dangling.sql'))
   symlinkSync('..', join(corpus, 'folder.sql', 'around'))
-  const files = readFilesToMinimize([corpus, join(corpus, 'folder.sql', 'around')])
+  const { cases: files } = await loadCorpus([corpus, join(corpus, 'folder.sql', 'around')])
   expect(files.map(({ file }) => file)).toEqual(
     ['dangling.sql', 'folder.sql/in.case.sql', 'z.sql'].map((file) => join(corpus, file)),
   )
@@ -175,7 +178,7 @@ test('--merge adds only cases with new features, and skips duplicates and known 
       next: Export GOLDENEYE_SECRET_NONE, or remove the statements that use it.
     checked whether the features of every case are kept: 3 of 4 cases; the rest: they could not be run
     inconclusive: could not verify that the features of every case are kept (3 of 4 cases): they could not be run
-      next: fix or remove the files named above
+      next: follow the advice for each case above
     ",
       "stdout": "features  14 → 20
     merged    1 of 3 new cases into /corpus
@@ -191,7 +194,7 @@ test('--merge adds only cases with new features, and skips duplicates and known 
 
 test('resumes an interrupted feature collection, and starts no DuckDB once the index is complete', async () => {
   const folder = newFolder({ 'a.sql': 'SELECT 1;', 'b.sql': 'SELECT 2;', 'c.sql': 'SELECT 3;' })
-  const files = readFilesToMinimize([folder])
+  const files = describeCases(await loadCorpus([folder]), [folder])
   const references = createReferencePool(1)
   onTestFinished(() => references.close())
   const observed = async (how: Partial<CollectOptions>): Promise<number> => {
@@ -274,4 +277,123 @@ test('--merge copies nothing if a different file has the name of a dependency', 
     'a different file has the name',
   )
   expect(filesIn(join(folder, 'corpus'))).toEqual(['parts/table.sql'])
+})
+
+const DELETE = { delete: true, yes: true }
+const UPDATE = 'UPDATE t SET k = k + 5;\n'
+const MIGRATIONS = { 'db/V1__create.sql': WRITES, 'db/V2__extend.sql': UPDATE }
+const EVERYTHING = { 'all.sql': `-- pin\n${WRITES}${UPDATE}` }
+
+test.each<[string, Record<string, string>, readonly string[]]>([
+  ['keeps a migration folder as a whole', { ...MIGRATIONS, 'a.sql': `${WRITES}FROM t;` }, []],
+  [
+    'removes a migration folder as a whole',
+    { ...MIGRATIONS, ...EVERYTHING, 'db/U2__extend.sql': UPDATE },
+    [...Object.keys(MIGRATIONS), 'db/U2__extend.sql'],
+  ],
+  [
+    'keeps migrations if one did not run',
+    { ...MIGRATIONS, ...EVERYTHING, 'db/V3__more.java': 'class A {}' },
+    [],
+  ],
+  [
+    'keeps the script that creates the tables of another',
+    { ...EVERYTHING, 'q/1.sql': WRITES, 'q/2.sql': UPDATE, 'spare.sql': WRITES },
+    ['spare.sql'],
+  ],
+  [
+    'keeps a test whose rest is skipped',
+    {
+      ...EVERYTHING,
+      'a.test': `statement ok\n${WRITES.split('\n')[0]}\n\nrestart\n\nstatement ok\nFROM t\n`,
+    },
+    [],
+  ],
+  [
+    'keeps a case that only a case with requirements covers',
+    { 'a.sql': 'SELECT 1;', 'b.test': '# pin\nrequire json\n\nstatement ok\nSELECT 1\n' },
+    [],
+  ],
+  [
+    'keeps the only case with an edge value',
+    { 'a.sql': "-- pin\nSELECT 'a';", 'b.sql': "SELECT 'b';", 'c.sql': "SELECT '';" },
+    ['b.sql'],
+  ],
+])('--delete and --to: %s', async (_, files, removed) => {
+  const folder = newFolder(inCorpus(files))
+  expect((await minimize(folder, { to: join(folder, 'copy') })).code).toBe(0)
+  expect((await minimize(folder, DELETE)).code).toBe(0)
+  for (const root of ['corpus', 'copy'])
+    expect(Object.keys(files).filter((file) => !existsSync(join(folder, root, file)))).toEqual(
+      removed,
+    )
+})
+
+test('keeps and copies the cases whose requirements are not met, and exits 3', async () => {
+  const lake =
+    "require ducklake\n\nstatement ok\nATTACH 'ducklake:__TEST_DIR__/a.db' AS a\n\nstatement ok\n"
+  const files = {
+    'data.sql': "FROM 'absent.csv';",
+    'env.test': 'require-env GOLDENEYE_TEST_UNSET\n\nstatement ok\nSELECT 1\n',
+    'extension.test': 'require spatial\n\nstatement ok\nSELECT 1\n',
+    'flush.test': `${lake}CALL ducklake_flush_inlined_data('a')\n`,
+    'merge.test': `${lake}CALL ducklake_merge_adjacent_files('a')\n`,
+  }
+  vi.stubEnv('GOLDENEYE_EXTENSION_DIR', undefined)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const folder = newFolder(inCorpus(files))
+  const { code, stdout, stderr } = await minimize(folder, DELETE)
+  expect(code).toBe(3)
+  expect(stdout).toContain('5 cases, not analyzed')
+  expect(stderr).toMatch(/merge.test: needs DuckLake\n.*--extension-dir/)
+  await minimize(folder, { to: join(folder, 'copy') })
+  for (const root of ['corpus', 'copy'])
+    expect(readdirSync(join(folder, root))).toEqual(Object.keys(files))
+})
+
+test('--delete deletes nothing if the remaining cases lack a feature that the index claims', async () => {
+  const folder = newFolder(
+    inCorpus({ 'a.sql': '-- pin\nSELECT abs(1);', 'b.sql': 'SELECT sign(1)::INTEGER;' }),
+  )
+  await minimize(folder)
+  const index = join(folder, 'index.ndjson')
+  const [a, b] = readFileSync(index, 'utf8')
+    .split('\n', 2)
+    .map((line) => JSON.parse(line))
+  writeFileSync(index, `${JSON.stringify({ ...a, features: b.features })}\n${JSON.stringify(b)}\n`)
+  const { code, stderr } = await minimize(folder, DELETE)
+  expect(code).toBe(3)
+  expect(stderr).toContain('nothing was deleted: on a second run')
+  expect((await minimize(folder, DELETE)).code).toBe(0)
+  expect(filesIn(join(folder, 'corpus'))).toEqual(['a.sql', 'b.sql'])
+})
+
+test('--delete deletes nothing if the remaining migration folders would merge into one', async () => {
+  const files = {
+    'a/V1__a.sql': `${WRITES}${UPDATE}`,
+    'b/V1__b.sql': WRITES,
+    'c/V2__c.sql': 'SELECT 1;',
+  }
+  const folder = newFolder(inCorpus(files))
+  expect((await minimize(folder, DELETE)).stderr).toContain('would no longer load as the same case')
+  expect(filesIn(join(folder, 'corpus'))).toEqual(Object.keys(files))
+})
+
+test('--delete leaves archives and linked folders alone', async () => {
+  const folder = newFolder({ ...inCorpus(EVERYTHING), 'elsewhere/a.sql': WRITES })
+  writeFileSync(join(folder, 'corpus/more.zip'), zip({ 'a.sql': WRITES, 'b.sql': WRITES }))
+  symlinkSync('../elsewhere', join(folder, 'corpus/link'))
+  expect((await minimize(folder, DELETE)).stderr).toContain('there is nothing to delete')
+  await minimize(folder, { to: join(folder, 'copy') })
+  expect(readdirSync(join(folder, 'copy'))).toEqual(['all.sql', 'link', 'more.zip'])
+})
+
+test('--merge does not mix two migration histories', async () => {
+  const folder = newFolder(inCorpus({ 'db/V1__other.sql': 'SELECT 1;' }))
+  await minimize(folder, { merge: [newFolder(MIGRATIONS)] })
+  expect(filesIn(join(folder, 'corpus'))).toEqual([
+    'db-2/V1__create.sql',
+    'db-2/V2__extend.sql',
+    'db/V1__other.sql',
+  ])
 })

@@ -1,0 +1,62 @@
+import { cpSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { writeFolder } from '../unit/cases/import/inputs.js'
+import { expectExit, lab, read, SMALL } from './check-project.js'
+import { newPlace, type Place } from './cli.js'
+
+const TEAM = {
+  'migrations/V1__create.sql':
+    'CREATE TABLE ropes (meters INTEGER);\nINSERT INTO ropes VALUES (20);\n',
+  'migrations/V2__extend.sql': 'UPDATE ropes SET meters = meters + 5;\n',
+  'migrations/notes.md': 'Notes',
+  'nets.slt': [
+    ...Array(5).fill('PRAGMA enable_verification'),
+    'CREATE TABLE nets AS SELECT 1 AS holes',
+    'UPDATE nets SET holes = holes + 1',
+  ]
+    .map((sql) => `statement ok\n${sql}\n\n`)
+    .join(''),
+}
+const HEALTHY = ['--subject', 'lab:nodes=1']
+
+function newTeam(more = {}): Place {
+  const place = newPlace()
+  cpSync(writeFolder({ ...TEAM, ...more }), join(place.folder, 'team'), { recursive: true })
+  return place
+}
+
+test('check finds regressions in migrations and .slt files, and names what it skips', async () => {
+  const place = newTeam({ 'map.test': 'require spatial\n\nstatement ok\nSELECT 1\n' })
+  const recorded = await expectExit(place, ['check', ...HEALTHY, '--corpus', 'team', ...SMALL], 0)
+  const checked = await expectExit(
+    place,
+    ['check', ...lab('update-applied-twice'), '--reduce-budget', '0'],
+    1,
+  )
+  expect(checked).toMatch(/corpus\/team-migrations-\w{6}\b/)
+  expect(checked).toContain('corpus/team-nets-slt')
+  for (const output of [recorded, checked]) {
+    expect(output).toContain('team/migrations/notes.md')
+    expect(output).toContain('1 skipped case, 1 skipped file, 5 skipped statements')
+    expect(output).not.toContain('skipped workload')
+  }
+})
+
+test.each([
+  [['replay', 'team', '--subject', 'duckdb'], '2 cases'],
+  [['corpus', 'check', 'team', '--subject', 'duckdb'], '0 differ, 2 agree'],
+  [['corpus', 'list', 'team'], /team\/migrations +case +3 .*\nteam\/nets.slt/],
+  [['corpus', 'minimize', 'team'], '2 → 2'],
+])('%j sees the same cases, and names the skipped file', async (args, expected) => {
+  const output = await expectExit(newTeam(), args, 0)
+  expect(output).toMatch(expected)
+  expect(output).toContain('team/migrations/notes.md')
+})
+
+test('commands that take one case accept a migration folder', async () => {
+  const place = newTeam()
+  expect(await expectExit(place, ['corpus', 'add', 'team/migrations'], 0)).toContain('notes.md')
+  expect(read(place, 'corpus/seeds/migrations.case.sql')).toMatch(/CREATE.*INSERT.*UPDATE/s)
+  expect(await expectExit(place, ['reduce', 'team'], 2)).toContain('team is a folder with 2 cases')
+})
