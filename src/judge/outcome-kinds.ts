@@ -1,4 +1,4 @@
-import { type Failure, isDiskFull, isNotSent, type Outcome } from '../model/outcome.js'
+import { type Failure, isDiskFull, isNotSent, isOversized, type Outcome } from '../model/outcome.js'
 import type { Ignored } from '../model/verdict.js'
 import { extractErrorPrefix } from '../sql/duckdb-error.js'
 import { buildDifference, type Described, type Difference, describeOutcome } from './describe.js'
@@ -130,7 +130,7 @@ function compareUnknownOutcomes(
   const sides = [reference, subject].flatMap((one) => (one?.kind === 'unknown' ? [one] : []))
   const isLate = sides.every(({ reason, isTooLarge }) => reason === 'timeout' || isTooLarge)
   const isLarge = subject?.kind === 'unknown' && subject.isTooLarge === true
-  if (isLarge && isAlsoLarge(reference)) {
+  if ((isLarge && isAlsoLarge(reference)) || (isLate && isOversized(reference))) {
     return { kind: 'undecided', because: 'the result is too large to be compared' }
   }
   if (isLate && reference && reference.kind !== 'unknown') {

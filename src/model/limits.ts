@@ -25,6 +25,15 @@ export const NESTING_MAX = 100
 
 export const INCLUDED_FILES_MAX = 1_000
 
+/** A larger result is not read: it would exhaust goldeneye's memory, and no oracle needs it. */
+export const RESULT_BYTES_MAX = 256 * MEGA
+
+export const RESULT_TOO_LARGE = `returns more than ${RESULT_BYTES_MAX / MEGA} MB, which is the limit for one result`
+
+/** Approximate memory overhead of a row and of a cell, in addition to their text. */
+export const ROW_BYTES = 64
+export const CELL_BYTES = 16
+
 /** Formats a limit for messages, such as `64 million` or `10,000`. */
 export function formatLimit(limit: number): string {
   if (limit >= MEGA) return `${Math.floor(limit / MEGA)} million`

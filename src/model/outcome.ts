@@ -99,7 +99,7 @@ export interface Unknown {
   readonly isInvalidated?: true
   /** False if the session could not be opened, so no statement is to blame. */
   readonly isOpened?: false
-  /** goldeneye closed the connection because the result exceeded its memory limit. */
+  /** goldeneye stopped reading, and closed a server's connection, because the result exceeded its memory limit. */
   readonly isTooLarge?: true
   /** The run's time ran out before the endpoint responded. This is not evidence against the endpoint. */
   readonly isCut?: true
@@ -163,6 +163,10 @@ export function isDiskFull(outcome: Outcome | undefined): boolean {
 
 export function isSuccess(outcome: Outcome | undefined): outcome is Rows | Done {
   return outcome?.kind === 'rows' || outcome?.kind === 'done'
+}
+
+export function isOversized(outcome: Outcome | undefined): boolean {
+  return outcome?.kind === 'unknown' && outcome.isTooLarge === true
 }
 
 export function isTimeout(outcome: Outcome): boolean {

@@ -1,6 +1,8 @@
 import { describeOutcome } from '../judge/describe.js'
 import type { StepRecord } from '../model/history.js'
+import { RESULT_TOO_LARGE } from '../model/limits.js'
 import type { Outcome } from '../model/outcome.js'
+import { isOversized } from '../model/outcome.js'
 import type { Statement } from '../model/statement.js'
 import { isAbsent } from '../targets/absent.js'
 import type { Sides, Trial } from '../trial/trial.js'
@@ -56,6 +58,16 @@ export function findBrokenExpectation({ evidence }: Trial): VacuousAgreement | u
     }
   }
   return undefined
+}
+
+/** Finds the first statement whose correct result is too large to compare. */
+export function findOversizedResult({ evidence }: Trial): VacuousAgreement | undefined {
+  const stepIndex = evidence.reference.records.find(({ outcomes }) =>
+    outcomes.some(isOversized),
+  )?.stepIndex
+  return stepIndex === undefined
+    ? undefined
+    : { stepIndex, because: `the statement ${RESULT_TOO_LARGE}; add a LIMIT or aggregate the rows` }
 }
 
 function describeMissingResponse(

@@ -9,6 +9,7 @@ import type { SkipCount } from './skips.js'
 import type { RecordReader } from './stream/record-ends.js'
 import { DbtLogReader, isDbtLog } from './tool-logs/dbt-log.js'
 import { DuckDBLogReader, isDuckDBLog } from './tool-logs/duckdb-log.js'
+import { isSqlMeshLog, SqlMeshLogReader } from './tool-logs/sqlmesh-log.js'
 import { TraceReader } from './trace/trace-records.js'
 
 /** Length of the sample used to detect a format. */
@@ -29,7 +30,14 @@ interface BaseReader {
 
 /** A reader of logs or traces, which hold the statements of several connections. */
 export interface LogFormatReader extends BaseReader {
-  readonly format: 'trace' | 'csvlog' | 'jsonlog' | 'stderr-log' | 'duckdb-log' | 'dbt-log'
+  readonly format:
+    | 'trace'
+    | 'csvlog'
+    | 'jsonlog'
+    | 'stderr-log'
+    | 'duckdb-log'
+    | 'dbt-log'
+    | 'sqlmesh-log'
   readonly open: (source: RecordSource) => Promise<RecordReader>
   /** Whether a PostgreSQL server executed the statements. */
   readonly isPostgres: (head: string) => boolean
@@ -89,6 +97,13 @@ export const READERS: readonly Reader[] = [
     open: async ({ path, head, skips }) => new DuckDBLogReader(path, head, skips),
     isPostgres: () => false,
     howToLog: "DuckDB logs statements after CALL enable_logging('QueryLog').",
+  },
+  {
+    format: 'sqlmesh-log',
+    matches: isSqlMeshLog,
+    open: async () => new SqlMeshLogReader(),
+    isPostgres: () => false,
+    howToLog: 'SQLMesh logs all statements with sqlmesh --debug.',
   },
   {
     format: 'dbt-log',
@@ -154,7 +169,7 @@ function startsWithStatement(head: string): boolean {
 }
 
 export const KNOWN_FORMATS =
-  'goldeneye reads SQL scripts, shell sessions, sqllogictest files, traces, and logs of PostgreSQL, DuckDB and dbt (docs/reference/formats.md).'
+  'goldeneye reads SQL scripts, shell sessions, sqllogictest files, traces, and logs of PostgreSQL, DuckDB, dbt and SQLMesh (docs/reference/formats.md).'
 
 /** Chooses the reader for an input that the user has named. Throws UsageError. */
 export function chooseReader(
@@ -178,8 +193,18 @@ export function chooseReader(
   if (isStandardInput(path)) return SCRIPT
   throw new UsageError(
     `${path}: the format of this file is not recognized.`,
-    `${KNOWN_FORMATS} To read it as SQL, rename it to .sql.`,
+    hasStatementLine(text)
+      ? `${KNOWN_FORMATS} To read it as SQL, rename it to .sql.`
+      : KNOWN_FORMATS,
   )
+}
+
+/** Whether a statement starts on a line after the unrecognized text has ended, so that reading the file as SQL runs something. */
+function hasStatementLine(text: string): boolean {
+  return text
+    .slice(0, HEAD_LENGTH)
+    .split(/;\s*\n/)
+    .some((part) => startsWithSql(part))
 }
 
 export function isStandardInput(path: string): boolean {

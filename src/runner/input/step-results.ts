@@ -1,6 +1,8 @@
 import { clipLine } from '../../model/clip.js'
 import type { Evidence } from '../../model/history.js'
 import type { InputStatus } from '../../model/input.js'
+import { RESULT_TOO_LARGE } from '../../model/limits.js'
+import { isOversized } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import type { Profile } from '../../model/profile.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -66,6 +68,7 @@ function classifyStep({ reference, subject }: Evidence, index: number): StepResu
   const actual = subject.records[index]?.outcomes ?? []
   const expected = isAbsent(reference.target) ? actual : (reference.records[index]?.outcomes ?? [])
   if (actual.length === 0 || expected.length === 0) return undefined
+  if (expected.some(isOversized)) return { status: 'skipped', reason: RESULT_TOO_LARGE }
   const [left, right] = [expected, actual].map((all) => all.find((one) => one.kind === 'error'))
   if (right?.errorClass === 'not-sent') return { status: 'skipped', reason: right.message }
   if (!left || !right) return { status: 'compared', reason: '' }

@@ -31,7 +31,7 @@ import { buildCaseFinishedEvent, countParts } from '../events/case-events.js'
 import { listLossIncidents } from '../events/indeterminate-events.js'
 import { accountForCase } from '../input/input-ledger.js'
 import { StepResults } from '../input/step-results.js'
-import { findBrokenExpectation } from '../vacuous-agreement.js'
+import { findBrokenExpectation, findOversizedResult } from '../vacuous-agreement.js'
 import type { ReplayRun } from './replay-run.js'
 
 export interface NamedCase {
@@ -121,7 +121,7 @@ function reportBrokenExpectation(
   one: NamedCase,
   { index }: ReplayCaseOptions,
 ): readonly EventBody[] {
-  const broken = findBrokenExpectation(trial)
+  const broken = findOversizedResult(trial) ?? findBrokenExpectation(trial)
   if (!broken) return []
   const { stepIndex, because } = broken
   const line = findStepLineNumber(one, trial.evidence.plan.steps[stepIndex])

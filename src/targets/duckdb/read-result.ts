@@ -1,4 +1,5 @@
 import { type DuckDBMaterializedResult, ResultReturnType } from '@duckdb/node-api'
+import { CELL_BYTES, RESULT_BYTES_MAX, RESULT_TOO_LARGE, ROW_BYTES } from '../../model/limits.js'
 import type { Column, Outcome } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { canonicalizeDuckDBValue } from '../../values/duckdb/from-duckdb.js'
@@ -15,12 +16,30 @@ export function readResult(result: DuckDBMaterializedResult): Outcome {
   return readRows(result)
 }
 
+/** The same outcome as for a server's oversized result, so that both are judged alike. */
+const TOO_LARGE: Outcome = {
+  kind: 'unknown',
+  reason: 'connection-lost',
+  detail: `the statement ${RESULT_TOO_LARGE}`,
+  isTooLarge: true,
+}
+
+class LimitExceeded extends Error {}
+
 function readRows(result: DuckDBMaterializedResult): Outcome {
   const columns = readResultColumns(result)
-  return {
-    kind: 'rows',
-    columns: toOutcomeColumns(columns),
-    rows: readResultRows(result, columns, canonicalizeDuckDBValue),
+  let bytes = result.rowCount * (ROW_BYTES + CELL_BYTES * columns.length)
+  try {
+    const rows = readResultRows(result, columns, (value, type) => {
+      const cell = canonicalizeDuckDBValue(value, type)
+      bytes += cell === null ? 0 : Buffer.byteLength(cell)
+      if (bytes > RESULT_BYTES_MAX) throw new LimitExceeded()
+      return cell
+    })
+    return { kind: 'rows', columns: toOutcomeColumns(columns), rows }
+  } catch (error) {
+    if (error instanceof LimitExceeded) return TOO_LARGE
+    throw error
   }
 }
 

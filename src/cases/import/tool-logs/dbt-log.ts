@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util'
-import { significantTokens } from '../../../sql/lexer.js'
 import { type Fields, parseJsonObject } from '../server-log/entries.js'
 import { endOfLines, type RecordReader } from '../stream/record-ends.js'
 import type { TraceRecord } from '../trace/trace-records.js'
 import { explainMissingValues } from './parameters.js'
+import { createRecord, ProjectDatabase } from './project-database.js'
 
 /** `10:00:00.123456 [debug] [Thread-1 (]: `, or `2021-01-01 10:00:00.123456 (Thread-1): ` before dbt 1.0. */
 const ENTRY =
@@ -43,15 +43,12 @@ export class DbtLogReader implements RecordReader {
   private readonly lastByThread = new Map<string, TraceRecord>()
   /** The open connections by name, with the line that opened each and its last statement. */
   private readonly connections = new Map<string, { readonly id: string; sql: string }>()
-  private readonly schemas = new Set<string>()
-  private database: string | undefined
+  private readonly project = new ProjectDatabase(this.records)
   private open: (DbtEntry & { readonly line: number }) | undefined
   private line = 0
 
   read(text: string): void {
-    this.database ??= /\b(?:create|alter)\s[a-z\s]{1,40}("[^"\n]+")\."[^"\n]+"\."/i.exec(
-      text.replaceAll('\\"', '"').replaceAll('\\n', '\n'),
-    )?.[1]
+    this.project.detect(text)
     for (const content of text.replace(/\n$/, '').split('\n')) {
       this.line += 1
       const entry = parseEntry(content)
@@ -85,41 +82,11 @@ export class DbtLogReader implements RecordReader {
     this.connections.set(name, { ...connection, sql })
     const leftOut =
       explainMissingValues(sql) ?? (sql.endsWith('...') ? 'is truncated in the log' : undefined)
-    const record = { ...createRecord(this.relocate(sql, line), line, connection.id), leftOut }
+    const record = {
+      ...createRecord(this.project.relocate(sql, line), line, connection.id),
+      leftOut,
+    }
     this.records.push(record)
     this.lastByThread.set(thread, record)
   }
-
-  /** Removes the project's database from `"database"."schema"."table"`, so that the table is created in the case. */
-  private relocate(sql: string, line: number): string {
-    const tokens = significantTokens(sql)
-    let [result, taken] = ['', 0]
-    for (const [at, { text, start }] of tokens.entries()) {
-      if (text !== this.database || start < taken) continue
-      const [dot, schema, nextDot, table] = tokens.slice(at + 1, at + 5)
-      const isTable = nextDot?.text === '.'
-      const isSchema = /^schema$/i.test(tokens[1]?.text ?? '')
-      if (dot?.text !== '.' || !schema || !(isTable || isSchema)) continue
-      const isDefault = /^"?(?:main|public)"?$/.test(schema.text)
-      if (!isDefault) this.createSchema(schema.text, line)
-      result += sql.slice(taken, start)
-      taken = (isDefault && isTable && table ? table : schema).start
-    }
-    return result + sql.slice(taken)
-  }
-
-  /** dbt creates a schema only in its first run, which the log may not have. */
-  private createSchema(name: string, line: number): void {
-    if (this.schemas.has(name) || !name.startsWith('"')) return
-    this.schemas.add(name)
-    // It goes first, because a transaction that is already open would not see it.
-    this.records.unshift({
-      ...createRecord(`CREATE SCHEMA IF NOT EXISTS ${name}`, line, name),
-      isAdded: true,
-    })
-  }
-}
-
-function createRecord(sql: string, line: number, connection: string): TraceRecord {
-  return { kind: 'statement', sql, line, connection, timeUs: undefined, failed: undefined }
 }

@@ -1,4 +1,5 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
+import { CELL_BYTES, RESULT_BYTES_MAX, ROW_BYTES } from '../../../model/limits.js'
 import type {
   Cell,
   Column,
@@ -30,13 +31,6 @@ import {
 import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
 import { classifyPgError } from '../sqlstate.js'
 import type { ExpectedResponse, Paging } from './message-batch.js'
-
-/** A larger result closes the connection: it would exhaust this process's memory, and no oracle needs it. */
-export const RESULT_BYTES_MAX = 256 << 20
-
-/** Approximate memory overhead of a row and of a cell, in addition to their text. */
-const ROW_BYTES = 64
-const CELL_BYTES = 16
 
 const DATA_ROW = 'D'.charCodeAt(0)
 

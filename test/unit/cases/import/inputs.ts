@@ -50,3 +50,5 @@ export const dbtLine = (message: string) =>
   `\x1b[0m07:08:09.010203 [debug] [Thread-1 (]: ${message}\n`
 export const csvLine = (sql: string) =>
   `${TIME},me,farm,7,[local],6a.7,1,idle,${TIME},3/1,0,LOG,00000,"statement: ${sql}",,,,,,,,,,client backend,,0\n`
+export const sqlMeshLine = (message: string) =>
+  `2026-05-06 07:08:09,010 - MainThread - sqlmesh.core.engine_adapter.base - INFO - ${message} (base.py:100)\n`

@@ -8,6 +8,7 @@ import {
   csvLine,
   dbtLine,
   logLine,
+  sqlMeshLine,
   TIME,
   writeFolder,
 } from '../../../../unit/cases/import/inputs.js'
@@ -81,6 +82,13 @@ const FORMATS: Readonly<Record<string, Format>> = {
     header: 'connection_id,type,message\n',
     write: (sql, index) => `${index % 2},QueryLog,"${sql}"\n`,
     extras: [['1,HTTP,x\n'], ['1,QueryLog,SELECT ?\n', 'skipped']],
+  },
+  sqlmesh: {
+    write: (sql) => sqlMeshLine(`Executing SQL: ${sql}`),
+    extras: [
+      [sqlMeshLine('Evaluating')],
+      [sqlMeshLine('Executing SQL: INSERT INTO t VALUES "<REDACTED VALUES>"'), 'skipped'],
+    ],
   },
   dbt: { write: (sql) => dbtLine(`On master: ${sql}\n`), extras: [[dbtLine('On master: Close')]] },
 }
