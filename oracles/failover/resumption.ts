@@ -3,6 +3,7 @@ import {
   type FaultEvent,
   isSuccess,
   type Mismatch,
+  type Outcome,
 } from '../../src/building-blocks.js'
 import {
   describeFault,
@@ -38,8 +39,11 @@ export function findLateResumption(
     if (!end) continue
     const away = listAffectedNodes(faults, end)
     if (away.size * 2 >= cluster.nodeCount) continue
-    const served = writes.filter(({ node = '' }) => !away.has(node))
-    const gap = findLongestGap(served, { fromNs: fault.completedNs, toNs: end.invokedNs })
+    // The fault strikes at some point during its command, and the node serves clients until then.
+    const served = writes.filter(
+      ({ node = '', completedNs }) => !away.has(node) || completedNs < fault.completedNs,
+    )
+    const gap = findLongestGap(served, { fromNs: fault.invokedNs, toNs: end.invokedNs })
     const overdue = { fromNs: gap.fromNs + limitNs, toNs: gap.toNs }
     if (overdue.fromNs < overdue.toNs && events.some((one) => showsOutage(one, overdue, away)))
       return buildMismatch(fault, gap.toNs - gap.fromNs, limitNs)
@@ -83,7 +87,13 @@ function showsOutage(
   if (event.kind !== 'statement' || event.node === undefined || away.has(event.node)) return false
   const { invokedNs, completedNs, outcomes } = event
   const isBlocked = completedNs - invokedNs > BLOCKED_NS
-  return completedNs > fromNs && invokedNs < toNs && (isBlocked || !outcomes.every(isSuccess))
+  return completedNs > fromNs && invokedNs < toNs && (isBlocked || !outcomes.every(isServed))
+}
+
+/** The clients provoke constraint violations and conflicts, which only a working node can report. */
+function isServed(outcome: Outcome): boolean {
+  if (outcome.kind !== 'error') return isSuccess(outcome)
+  return outcome.errorClass === 'constraint' || /conflict|concurrent update/i.test(outcome.message)
 }
 
 function buildMismatch(fault: FaultEvent, gapNs: bigint, limitNs: bigint): Mismatch {

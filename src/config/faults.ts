@@ -11,6 +11,7 @@ import {
   expandNodeCommand,
   type NodeCommands,
 } from '../targets/postgres-protocol/command-control.js'
+import { EFFECT_WITHIN_MS, type VerifiedAction } from '../targets/postgres-protocol/fault-effect.js'
 import { parseDuration } from './duration.js'
 
 const command = z.string().trim().min(1).optional()
@@ -75,6 +76,21 @@ const verifySchema = z.strictObject({
   corrupt: verifies('corrupt'),
 })
 
+const verifiedWithin = (fault: VerifiedAction) =>
+  duration.describe(`For \`${fault}\`. Default: \`${EFFECT_WITHIN_MS[fault] / 1000}s\`.`)
+
+const verifyWithinSchema = z.strictObject({
+  kill: verifiedWithin('kill'),
+  pause: verifiedWithin('pause'),
+  wipe: verifiedWithin('wipe'),
+  drain: verifiedWithin('drain'),
+  isolate: verifiedWithin('isolate'),
+  'stop-replication': verifiedWithin('stop-replication'),
+  upgrade: verifiedWithin('upgrade'),
+  corrupt: verifiedWithin('corrupt'),
+  restore: verifiedWithin('restore'),
+})
+
 /** A target's `faults` setting. src/targets/postgres-protocol/command-control.ts runs its commands. */
 export const faultsSchema = z
   .strictObject({
@@ -104,6 +120,15 @@ export const faultsSchema = z
     maxLag: duration.describe(
       'How far a ready follower may be behind, unless reads are linearizable. Default: no limit.',
     ),
+    takeoverWithin: duration.describe(
+      'How long to wait for a new leader. Default: `60s`, or `resumeWithin` if that is longer.',
+    ),
+    restartWithin: duration.describe(
+      'How long to wait for a former leader, or a repaired or upgraded node, to come back. Default: `60s`.',
+    ),
+    version: command.describe(
+      'Prints the version that the node is running, which `upgrade` must change. Default: goldeneye queries the node.',
+    ),
     leader: command.describe(
       'Prints the name of the node that accepts writes. Default: goldeneye queries the nodes.',
     ),
@@ -113,6 +138,9 @@ export const faultsSchema = z
     verify: verifySchema
       .optional()
       .describe('Shell commands that confirm each fault. Default: built-in checks.'),
+    verifyWithin: verifyWithinSchema
+      .optional()
+      .describe('How long each fault may take to show its effect after its command.'),
   })
   .superRefine((faults, { addIssue }) => {
     const wrong = (key: string, message: string) =>
@@ -140,6 +168,7 @@ const BACKUP_ACTIONS: readonly NodeAction[] = ['backup', 'restore', 'discard-res
 const NEEDS: readonly (readonly [keyof NodeCommands, readonly (keyof NodeCommands)[]])[] = [
   ['corrupt', ['kill', 'start']],
   ['damages', ['corrupt']],
+  ['version', ['upgrade']],
   ['backup', ['restore']],
   ['restore', ['backup', 'restoreAddress']],
   ['unreadyWithin', ['ready']],

@@ -2,7 +2,7 @@ import { UsageError } from '../model/errors.js'
 
 export interface Setting {
   /**
-   * The allowed values, as shown in messages: `1..9`, `async|sync`, or `NAME (...)` if they are
+   * The allowed values, as shown in messages: `1..9`, `async|sync`, `VERSION`, or `NAME (...)` if they are
    * validated elsewhere.
    */
   readonly takes: string
@@ -55,6 +55,8 @@ function explainInvalidValue(
   value: string | undefined,
 ): string | undefined {
   if (value === undefined || value === '') return 'has no value'
+  if (form === 'VERSION')
+    return /^\d+\.\d+\.\d+$/.test(value) ? undefined : 'is not a version such as 1.4.4'
   const max = /^1\.\.(\d+)$/.exec(form)?.[1]
   if (max !== undefined) {
     const isIn = /^\d+$/.test(value) && Number(value) >= 1 && Number(value) <= Number(max)

@@ -36,6 +36,8 @@ export type TargetSpec =
       readonly name: string
       readonly nodes: number
       readonly mutant: string | undefined
+      /** The DuckDB release that the nodes run until they are upgraded to the bundled one. */
+      readonly duckdb?: string
       /** Set if the lab has a second tenant. */
       readonly tenants?: 2
     }
@@ -113,6 +115,7 @@ const LAB: TargetSettings = {
     mutant: { takes: 'NAME (npx --no-install goldeneye list mutants)' },
     nodes: { takes: `1..${LAB_NODES_MAX}`, usual: '3' },
     tenants: { takes: '1..2', usual: '1' },
+    duckdb: { takes: 'VERSION' },
   },
 }
 
@@ -148,7 +151,14 @@ export function parseTargetSpec(text: string, flag: string): TargetSpec {
       const read = readSettings(rest, flag, LAB)
       const { name, given } = read
       const tenants = countOf(read, 'tenants', LAB) === 2 && { tenants: 2 as const }
-      return { kind, name, nodes: countOf(read, 'nodes', LAB), mutant: given.mutant, ...tenants }
+      return {
+        kind,
+        name,
+        nodes: countOf(read, 'nodes', LAB),
+        mutant: given.mutant,
+        ...tenants,
+        ...(given.duckdb && { duckdb: given.duckdb }),
+      }
     }
     case 'postgres':
       return buildPostgresSpec(readSettings(rest, flag, POSTGRES))

@@ -79,6 +79,7 @@ const DONE: Outcome = { kind: 'done', affected: undefined }
 
 /** A timer may fire slightly early, and the wait must cover the whole period. */
 const TIMER_MARGIN_MS = 100
+const LEADER_POLL_MS = 200
 
 interface ClientGroupContext {
   readonly place: ClientEnvironment
@@ -91,6 +92,7 @@ interface ClientGroupContext {
 class ClientRunner {
   private isUntold = false
   private hasNotedCluster = false
+  private limitEndsMs = 0
 
   constructor(
     private readonly session: string,
@@ -137,12 +139,7 @@ class ClientRunner {
       case 'nodes':
         return this.nodes()
       case 'act':
-        return this.fault(request, () =>
-          place.faults.perform(request.action, request.node, {
-            signal: place.signal,
-            damage: request.damage,
-          }),
-        )
+        return this.act(request)
       case 'actions':
         return { outcomes: [place.faults.listActions()], status: undefined }
       case 'ready':
@@ -150,6 +147,11 @@ class ClientRunner {
       case 'await-unready':
         await this.wait(place.faults.unreadyAfterMs + TIMER_MARGIN_MS)
         return EMPTY_REPLY
+      case 'start-limit':
+        this.limitEndsMs = performance.now() + place.faults.getWaitLimitMs(request.limit)
+        return EMPTY_REPLY
+      case 'retry':
+        return this.retry(request.ms)
       case 'repair':
         return this.repair()
       case 'cut':
@@ -166,6 +168,33 @@ class ClientRunner {
       default:
         return unreachable(request)
     }
+  }
+
+  private async retry(ms: number): Promise<Reply> {
+    if (performance.now() > this.limitEndsMs)
+      return { outcomes: [buildErrorOutcome('the time limit has expired')], status: undefined }
+    await this.wait(ms)
+    return { outcomes: [DONE], status: undefined }
+  }
+
+  private async act({ action, node, damage }: Extract<Request, { kind: 'act' }>): Promise<Reply> {
+    const { faults, signal } = this.around.place
+    const ended = new AbortController()
+    const acting = this.fault({ action, node }, () =>
+      faults.perform(action, node, { signal, damage }),
+    ).finally(() => ended.abort())
+    const watching = this.watchLeader(ended.signal)
+    await Promise.allSettled([acting, watching])
+    await watching
+    return acting
+  }
+
+  /** Verifying a fault can take longer than `resumeWithin`. This records whether there is a leader from then on. */
+  private async watchLeader(signal: AbortSignal): Promise<void> {
+    const { resumeWithinMs } = this.around.place.faults
+    if (resumeWithinMs === undefined) return
+    const sleep = (ms: number) => pause(ms, true, { signal }).catch(() => false)
+    for (let ms = resumeWithinMs; await sleep(ms); ms = LEADER_POLL_MS) await this.nodes()
   }
 
   private async nodes(): Promise<Reply> {

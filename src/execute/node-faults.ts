@@ -7,8 +7,11 @@ import {
   type NodeAction,
   type NodeControl,
   RESTORED_NODE,
+  WAIT_LIMITS_MS,
+  type WaitLimit,
 } from '../model/node-control.js'
 import type { Outcome, Reply, Rows } from '../model/outcome.js'
+import { upgradeNode } from './upgrade-node.js'
 import { buildErrorOutcome } from './write-progress.js'
 
 /** How long a cluster's nodes may take to start, elect a leader and catch up. */
@@ -29,7 +32,7 @@ const ACTION_COLUMNS: Rows['columns'] = [
 const DONE: Outcome = { kind: 'done', affected: undefined }
 
 /** The result of an action, as its event records it. */
-export type ActionResult = Pick<FaultEvent, 'outcome' | 'damage' | 'isRefused'>
+export type ActionResult = Pick<FaultEvent, 'outcome' | 'damage' | 'isRefused' | 'versions'>
 
 interface ActionOptions {
   readonly signal?: AbortSignal
@@ -85,6 +88,10 @@ export class NodeFaults {
     return this.control?.guarantees.resumeWithinMs
   }
 
+  getWaitLimitMs(limit: WaitLimit): number {
+    return this.control?.waitLimitsMs?.[limit] ?? WAIT_LIMITS_MS[limit]
+  }
+
   /** How long a node that a fault has degraded may keep reporting that it is ready. */
   get unreadyAfterMs(): number {
     const { unreadyWithinMs = 0, lagMsMax = 0 } = this.control?.guarantees ?? {}
@@ -97,6 +104,11 @@ export class NodeFaults {
     node: string,
     { signal, damage: wanted }: ActionOptions,
   ): Promise<ActionResult> {
+    if (action === 'upgrade')
+      return upgradeNode(node, {
+        ...{ control: this.control, signal, withinMs: this.getWaitLimitMs('restart') },
+        act: () => this.act(action, node, { signal }),
+      })
     const damage =
       action === 'corrupt' ? chooseDamage(wanted, this.control?.damages ?? []) : undefined
     const mayRefuse = action === 'start' && this.toUndo.get(node)?.has('reseed')
@@ -163,7 +175,8 @@ export class NodeFaults {
     await Promise.all([...toUndo].map(undo))
     const nodes = [...toUndo.keys()].filter((node) => node !== RESTORED_NODE)
     toUndo.clear()
-    const untilMs = performance.now() + HEALTHY_WITHIN_MS
+    const withinMs = Math.max(HEALTHY_WITHIN_MS, this.getWaitLimitMs('restart'))
+    const untilMs = performance.now() + withinMs
     for (;;) {
       const reason = await control.whyUnhealthy()
       if (reason === undefined) return DONE
@@ -171,7 +184,7 @@ export class NodeFaults {
         await Promise.all(nodes.map((node) => waitUntilUp(control, node)))
         return buildErrorOutcome(['the run was interrupted', ...failed].join('; '))
       }
-      const late = `the cluster is not healthy after ${HEALTHY_WITHIN_MS / 1000} s: ${reason}`
+      const late = `the cluster is not healthy after ${withinMs / 1000} s: ${reason}`
       if (performance.now() > untilMs) return buildErrorOutcome([late, ...failed].join('; '))
       await pause(POLL_INTERVAL_MS)
     }

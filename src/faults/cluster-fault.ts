@@ -45,8 +45,8 @@ export type ClusterFault =
   | { readonly kind: 'ignores-quorum' }
   /** An isolated node executes its clients' writes alone, and discards them when it reconnects. */
   | { readonly kind: 'writes-alone' }
-  /** A starting node uses its stored log without validating it. */
-  | { readonly kind: 'trusts-storage' }
+  /** A starting node uses its stored log or snapshot without validating it. */
+  | { readonly kind: 'trusts-storage'; readonly file: 'log' | 'snapshot' }
   /** Every node reports that it is ready, whatever its state. */
   | { readonly kind: 'always-ready' }
   /** A leader that is cut off from the other nodes keeps reporting that it is ready. */

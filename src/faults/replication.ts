@@ -113,7 +113,11 @@ export const RECOVERY = {
   ),
   'damaged-log-served': defineClusterMutant(
     'a node with a corrupt, truncated, stale or foreign log starts and serves wrong rows',
-    { kind: 'trusts-storage' },
+    { kind: 'trusts-storage', file: 'log' },
+  ),
+  'damaged-snapshot-served': defineClusterMutant(
+    'a node with a corrupt, truncated, stale or foreign snapshot starts and serves what it could load',
+    { kind: 'trusts-storage', file: 'snapshot' },
   ),
   'always-ready': defineClusterMutant('a node that is down or cut off reports that it is ready', {
     kind: 'always-ready',

@@ -16,7 +16,11 @@ export interface NodeStart {
   readonly snapshotEvery: number
   readonly library?: string
   readonly copies?: string
+  /** The DuckDB releases that the node has run or may be upgraded to. They must all read its snapshots. */
+  readonly releases?: readonly string[]
   readonly snapshot?: Snapshot
+  /** Set by a mutant: the node loads the snapshot from this folder, and ignores errors. */
+  readonly unvalidatedFolder?: string
   readonly entries: readonly Entry[]
 }
 
@@ -31,11 +35,15 @@ export interface NodeDuties {
 /** The remote calls that the lab makes to a node. */
 export type NodeCalls = {
   /** Resolves once the node accepts clients, or with the reason why it failed to start. */
-  readonly start: (start: NodeStart) => Promise<{ readonly failure?: string }>
+  readonly start: (
+    start: NodeStart,
+  ) => Promise<{ readonly failure?: string; readonly duckdb?: string }>
   readonly execute: (entries: readonly Entry[]) => void
   /** Reports that this session's statement was not logged, because there is no majority. */
   readonly refuse: (session: string) => void
   readonly assign: (duties: NodeDuties) => void
+  /** Saves the committed contents of the in-memory databases to a folder. Undefined if DuckDB cannot copy them. */
+  readonly copyState: (folder: string) => Promise<Snapshot | undefined>
   /** The number of entries that the node has executed. */
   readonly progress: () => number
 }

@@ -1,4 +1,5 @@
 import {
+  DAMAGES,
   type Damage,
   type Guarantees,
   type NodeAction,
@@ -7,7 +8,6 @@ import {
 } from '../model/node-control.js'
 import type { Lab } from './lab.js'
 import { canPause } from './node-process.js'
-import { LAB_DAMAGES } from './stored-log.js'
 
 type Act = (lab: Lab, node: string, damage: Damage) => void | Promise<void>
 
@@ -53,12 +53,13 @@ export function createLabNodeControl(lab: Lab): NodeControl {
     nodes: lab.endpoints.map(({ name }) => name),
     actions: LAB_ACTIONS,
     guarantees: GUARANTEES,
-    damages: LAB_DAMAGES,
+    damages: DAMAGES,
     ownsNodes: true,
     nameAt: (address) => listAddresses().find((one) => one.address === address)?.name,
     addressOf: (node) => listAddresses().find(({ name }) => name === node)?.address,
     leader: async () => lab.leader(),
-    act: async (action, node, damage = LAB_DAMAGES[0]) => ACTS[action]?.(lab, node, damage),
+    act: async (action, node, damage = DAMAGES[0]) => ACTS[action]?.(lab, node, damage),
+    readVersion: async (node) => lab.describeVersion(node),
     isReady: async (node) => lab.isReady(node),
     // A node counts as up once it has replayed the log as of its start.
     whyUnhealthy: async () => {

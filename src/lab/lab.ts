@@ -9,9 +9,9 @@ import { createManagedFolder, type ManagedFolder } from '../targets/processes/ma
 import type { Entry } from './entry.js'
 import { Log } from './log.js'
 import { type LabOfNodes, NodeProcess } from './node-process.js'
+import { NodeStorage } from './node-storage.js'
 import { Replicator } from './replicator.js'
 import type { Snapshot } from './snapshot.js'
-import { StoredLog } from './stored-log.js'
 import {
   applyBackupFault,
   applyStartupFault,
@@ -31,7 +31,7 @@ export interface LabOptions {
   readonly mutations?: Mutations
   /** The number of log entries between snapshots. */
   readonly snapshotEvery?: number
-  /** The path of a DuckDB library for the nodes to use instead of the bundled one. */
+  /** The path of a DuckDB library for the nodes to use instead of the bundled one, until they are upgraded. */
   readonly library?: string
   /** An additional folder, outside the nodes' own, whose files a SELECT may read. */
   readonly copies?: string
@@ -53,6 +53,8 @@ export interface NodeReport {
   readonly role?: 'leader' | 'follower'
   /** The number of the node's software version, which `upgrade` increments. */
   readonly version?: number
+  /** The DuckDB release that the node is running, such as `1.4.4`. */
+  readonly duckdb?: string
   readonly term?: number
   readonly lastIndex?: number
   readonly commitIndex?: number
@@ -209,18 +211,24 @@ export class Lab implements LabOfNodes {
     await this.assign()
   }
 
-  /** Restarts a node with the next version number. All versions run the same code, unless a mutant is enabled. */
+  /** Restarts a node with the next version number. With `library`, it alternates between that and the bundled DuckDB. */
   async upgrade(name: string): Promise<void> {
     await this.stop(name)
     this.node(name).version += 1
     await this.restart(name)
   }
 
-  /** Gives a node that is down a damaged copy of the log. */
-  corrupt(name: string, damage: Damage): void {
+  /** A lab with only one DuckDB release can only simulate an upgrade, and says so. */
+  describeVersion(name: string): string {
+    const { duckdb, version } = this.node(name)
+    return this.options.library ? `DuckDB ${duckdb}` : `simulated version ${version}`
+  }
+
+  /** Gives a node that is down a damaged copy of the log or of a snapshot. */
+  async corrupt(name: string, damage: Damage): Promise<void> {
     const node = this.node(name)
     if (node.processId !== undefined) throw new Error(`${name} is running; stop it first`)
-    this.findStoredLog(node).writeDamaged(this.history.entries, damage)
+    await this.findStorage(node).damage(damage, this.leading)
   }
 
   /** Discards a node's files, and starts it from the cluster's snapshot and log. */
@@ -334,19 +342,8 @@ export class Lab implements LabOfNodes {
     return node.isIsolated && this.fault?.kind === 'writes-alone'
   }
 
-  private findStoredLog({ name }: NodeProcess): StoredLog {
-    return new StoredLog(join(this.options.directory, name), this.id)
-  }
-
-  /** Returns the entries that a starting node replays. Throws if its stored log is unusable. */
-  private recoverLog(node: NodeProcess): Entry[] {
-    const [stored, { entries }] = [this.findStoredLog(node), this.history]
-    if (!stored.exists) return entries
-    if (this.fault?.kind === 'trusts-storage') return stored.readUnvalidated(entries)
-    node.failure = stored.whyUnusable()
-    if (node.failure) throw new Error(`${node.name} failed to start: ${node.failure}`)
-    stored.remove()
-    return entries
+  private findStorage({ name }: NodeProcess): NodeStorage {
+    return new NodeStorage(join(this.options.directory, name), this.id, this.history)
   }
 
   private get fault(): ClusterFault | undefined {
@@ -374,18 +371,21 @@ export class Lab implements LabOfNodes {
 
   private async start(node: NodeProcess): Promise<void> {
     const { options, endpoints, history, fault } = this
-    const { snapshotEvery = SNAPSHOT_EVERY, library, copies } = options
+    const { snapshotEvery = SNAPSHOT_EVERY, copies } = options
+    const library = node.version % 2 === 1 ? options.library : undefined
     if (!this.hasMajority())
       history.entries = applyStartupFault(fault, 'no-majority', history.entries)
     const directory = join(options.directory, node.name)
+    const recovery = this.findStorage(node).recover(node, fault)
     const entries = existsSync(directory)
-      ? this.recoverLog(node)
+      ? recovery.entries
       : applyStartupFault(fault, 'wiped', history.entries)
     this.stoppedOnPurpose.delete(node)
     mkdirSync(directory, { recursive: true })
-    const { snapshot, snapshots } = history
+    const { snapshots } = history
     await node.start({
-      ...{ name: node.name, directory, snapshots, snapshotEvery, library, copies, snapshot },
+      ...{ name: node.name, directory, snapshots, snapshotEvery, library, copies },
+      ...recovery,
       entries: applyStartupFault(fault, 'anywhere', entries),
       port: endpoints.find(({ name }) => name === node.name)?.port ?? 0,
     })
@@ -429,6 +429,7 @@ export class Lab implements LabOfNodes {
       state: 'up',
       role,
       version: node.version,
+      duckdb: node.duckdb,
       term: this.term,
       ...positions,
       leader: this.leader(),

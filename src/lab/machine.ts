@@ -87,6 +87,13 @@ export class Machine {
     }
   }
 
+  /** Runs a call after the entries received so far, and before any later one. */
+  betweenEntries<T>(call: () => Promise<T>): Promise<T> {
+    const result = this.done.then(call)
+    this.done = result.then(() => undefined)
+    return result
+  }
+
   /** Makes every node execute or describe a statement, and returns this node's result. */
   submit(entry: Execute): Promise<EngineResult>
   submit(entry: Describe): Promise<Description>

@@ -15,13 +15,14 @@ const lab: Channel<LabCalls> = new Channel(process, {
     node = startNode(start, lab, duties)
     try {
       await (await node).open()
-      return {}
+      return { duckdb: (await node).duckdb }
     } catch (error) {
       return { failure: error instanceof Error ? error.message : String(error) }
     }
   },
   execute: async (entries: readonly Entry[]) => (await node).machine.push(entries),
   refuse: async (session: string) => (await node).machine.refuse(session),
+  copyState: async (folder: string) => (await node).copyState(folder),
   progress: async () => (await node).machine.index,
   assign: ({ leads, readsEarly, mutants }: NodeDuties) => {
     Object.assign(duties, { leads, readsEarly })

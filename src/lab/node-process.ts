@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { UsageError } from '../model/errors.js'
+import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { prepareLibraryEnvironment } from '../targets/duckdb/other-versions.js'
 import { Channel } from '../targets/processes/channel.js'
 import {
@@ -41,6 +42,9 @@ export class NodeProcess {
   failure: string | undefined
   /** The number of the software version. An upgrade increments it. */
   version = 1
+  /** The DuckDB release that the process reported at its last start. */
+  duckdb: string | undefined
+  private readonly releases = new Set([readBundledDuckDBVersion()])
   /** While the node is isolated: the log entries that have not reached it. */
   private withheld: Entry[] | undefined
   private wasLeader = false
@@ -95,7 +99,9 @@ export class NodeProcess {
       confirm: () => this.lab.confirm(this),
       keep: (snapshot: Snapshot) => this.lab.keep(snapshot),
     })
-    const answer = await this.channel.ask('start', start)
+    const answer = await this.channel.ask('start', { ...start, releases: [...this.releases] })
+    this.duckdb = answer?.duckdb
+    if (this.duckdb) this.releases.add(this.duckdb)
     this.hasStarted = answer !== undefined && answer.failure === undefined
     if (this.isUp) return
     await this.kill()

@@ -1,5 +1,6 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { version } from '@duckdb/node-api'
 import { getClusterFault, type MutantName } from '../faults/mutants.js'
 import type { Channel } from '../targets/processes/channel.js'
 import type { LabCalls, NodeStart } from './calls.js'
@@ -9,7 +10,7 @@ import { Machine, NO_MAJORITY } from './machine.js'
 import { startPgServer } from './pgwire/server.js'
 import { ReadGate } from './read-gate.js'
 import { ClusterSession } from './session.js'
-import { SnapshotTaker } from './snapshot.js'
+import { chooseStorageVersion, type Snapshot, SnapshotTaker } from './snapshot.js'
 
 /** A node's current role and mutants, which may change at any time. */
 export interface CurrentDuties {
@@ -21,6 +22,8 @@ export interface CurrentDuties {
 /** A node that executes the log but does not accept clients yet. */
 export interface StartingNode {
   readonly machine: Machine
+  readonly duckdb: string
+  readonly copyState: (folder: string) => Promise<Snapshot | undefined>
   /** Starts accepting clients once all entries received so far have been executed. */
   readonly open: () => Promise<void>
 }
@@ -30,15 +33,19 @@ export async function startNode(
   lab: Channel<LabCalls>,
   duties: CurrentDuties,
 ): Promise<StartingNode> {
-  const { name, directory, snapshots, snapshot, snapshotEvery, copies } = start
+  const { name, directory, snapshots, snapshot, snapshotEvery, copies, unvalidatedFolder } = start
   const [scratch, files] = [join(directory, 'scratch'), join(directory, 'files')]
   for (const old of [scratch, files]) rmSync(old, { recursive: true, force: true })
   mkdirSync(files)
   process.chdir(files)
-  const folders = [scratch, files, snapshots, ...(copies ? [copies] : [])]
+  const folders = [scratch, files, snapshots, copies ?? [], unvalidatedFolder ?? []].flat()
   const local = await openLocalEngine({ path: ':memory:', folders })
-  const taker = await SnapshotTaker.open(await local.open(), snapshots)
-  if (snapshot) await taker.load(snapshot)
+  const duckdb = version().replace(/^v/, '')
+  const storage = chooseStorageVersion(duckdb, start.releases ?? [])
+  const taker = await SnapshotTaker.open(await local.open(), snapshots, storage)
+  if (snapshot && unvalidatedFolder)
+    await taker.load(snapshot, unvalidatedFolder).catch(() => undefined)
+  else if (snapshot) await taker.load(snapshot)
   const gate = new ReadGate()
   const first = snapshot?.index ?? 0
   let due = first + snapshotEvery
@@ -83,5 +90,7 @@ export async function startNode(
       follows: () => !duties.leads,
     })
   }
-  return { machine, open }
+  const copyState = (folder: string) =>
+    machine.betweenEntries(() => gate.exclusively(() => taker.copyState(machine.index, folder)))
+  return { machine, duckdb, copyState, open }
 }

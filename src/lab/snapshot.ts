@@ -54,10 +54,15 @@ export class SnapshotTaker {
     private readonly folder: string,
     /** The settings at the start of the process. */
     private readonly defaults: ReadonlyMap<string, string>,
+    private readonly storageVersion: string,
   ) {}
 
-  static async open(admin: EngineSession, folder: string): Promise<SnapshotTaker> {
-    return new SnapshotTaker(admin, folder, await readGlobalSettings(admin))
+  static async open(
+    admin: EngineSession,
+    folder: string,
+    storageVersion = 'latest',
+  ): Promise<SnapshotTaker> {
+    return new SnapshotTaker(admin, folder, await readGlobalSettings(admin), storageVersion)
   }
 
   /** Returns how many intervals a due snapshot may wait for the current databases to be detached. */
@@ -97,9 +102,24 @@ export class SnapshotTaker {
     }
   }
 
+  /** Saves only the in-memory databases. That needs no checkpoint, so transactions may be open. */
+  async copyState(index: number, place: string): Promise<Snapshot | undefined> {
+    mkdirSync(join(place, FILES))
+    try {
+      const databases = (await this.databases()).filter(({ path }) => path === undefined)
+      for (const database of databases) await this.save(database, place)
+      return { index, databases, sessions: [], settings: [] }
+    } catch (error) {
+      if (!(error instanceof EngineError)) throw error
+      return undefined
+    }
+  }
+
   /** Restores a snapshot in an empty DuckDB, except for its sessions. */
-  async load({ index, databases, settings }: Snapshot): Promise<void> {
-    const place = join(this.folder, String(index))
+  async load(
+    { index, databases, settings }: Snapshot,
+    place = join(this.folder, String(index)),
+  ): Promise<void> {
     cpSync(join(place, FILES), '.', { recursive: true })
     for (const [name, value] of settings)
       await this.run(`SET GLOBAL ${quoteIdentifier(name)} = ${quoteString(value)}`)
@@ -139,7 +159,7 @@ export class SnapshotTaker {
     { place, isSaved }: { readonly place: string; readonly isSaved: boolean },
   ): Promise<void> {
     const file = quoteString(join(place, `${Buffer.from(name).toString('hex')}.duckdb`))
-    const how = isSaved ? 'READ_ONLY' : "STORAGE_VERSION 'latest'"
+    const how = isSaved ? 'READ_ONLY' : `STORAGE_VERSION '${this.storageVersion}'`
     await this.run(`ATTACH ${file} AS ${COPY} (HIDDEN, ${how})`)
     const [from, to] = isSaved ? [COPY, quoteIdentifier(name)] : [quoteIdentifier(name), COPY]
     try {
@@ -152,6 +172,13 @@ export class SnapshotTaker {
   private async run(sql: string): Promise<void> {
     await this.admin.execute(sql, [])
   }
+}
+
+/** Returns the newest storage format that all of these DuckDB releases can read. */
+export function chooseStorageVersion(own: string, others: readonly string[]): string {
+  const series = [own, ...others].map((release) => release.split('.', 2).join('.'))
+  const [oldest] = series.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+  return oldest === series[0] ? 'latest' : `v${oldest}.0`
 }
 
 /** Reads the global settings, through a session that has not changed any. */

@@ -5,14 +5,6 @@ import type { Damage } from '../model/node-control.js'
 import type { Entry } from './entry.js'
 import { markEntrySkipped } from './wrong-entries.js'
 
-/** The nodes share their snapshots, so only a log can be damaged on a single node. */
-export const LAB_DAMAGES = [
-  'corrupt-log',
-  'truncated-log',
-  'stale-log',
-  'foreign-log',
-] as const satisfies readonly Damage[]
-
 /** The first line of the file. Each further line is a log entry. */
 interface Header {
   readonly cluster: string

@@ -1,4 +1,4 @@
-import type { Damage, Guarantees, NodeAction } from './node-control.js'
+import type { Damage, Guarantees, NodeAction, VersionChange, WaitLimit } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
 import type { Statement } from './statement.js'
 
@@ -44,6 +44,10 @@ export type Request =
   | { readonly kind: 'ready'; readonly node: string }
   /** Waits for as long as a degraded node may keep reporting that it is ready. */
   | { readonly kind: 'await-unready' }
+  /** Starts one of the target's time limits, for the following `retry` requests. */
+  | { readonly kind: 'start-limit'; readonly limit: WaitLimit }
+  /** Waits before another attempt. The reply is an error once the time limit has expired. */
+  | { readonly kind: 'retry'; readonly ms: number }
   /**
    * Undoes all faults and waits until the cluster is healthy. The reply is an error if it does not
    * recover.
@@ -228,6 +232,7 @@ export interface FaultEvent {
   readonly damage?: Damage
   /** Set if `start` failed on a corrupted node, which is a valid reaction to the damage. */
   readonly isRefused?: true
+  readonly versions?: VersionChange
   readonly invokedNs: bigint
   readonly completedNs: bigint
   readonly outcome: Outcome

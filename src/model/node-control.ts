@@ -51,6 +51,17 @@ export interface Guarantees {
   readonly lagMsMax: number | undefined
 }
 
+/** How long goldeneye waits for a new leader, and for a restarting node, unless the target says otherwise. */
+export const WAIT_LIMITS_MS = { takeover: 60_000, restart: 60_000 } as const
+
+export type WaitLimit = keyof typeof WAIT_LIMITS_MS
+
+/** What a node ran before and after `upgrade`. `after` is absent if the node did not report it. */
+export interface VersionChange {
+  readonly before: string
+  readonly after?: string
+}
+
 /**
  * Controls the nodes of a cluster: either the lab's, or the user's through the commands in their
  * config file.
@@ -59,6 +70,7 @@ export interface NodeControl {
   readonly nodes: readonly string[]
   readonly actions: ReadonlySet<NodeAction>
   readonly guarantees: Guarantees
+  readonly waitLimitsMs?: Readonly<Partial<Record<WaitLimit, number>>>
   /** The damages that `corrupt` supports. */
   readonly damages: readonly Damage[]
   /** Set if goldeneye started the nodes, so that they hold no user data. */
@@ -76,6 +88,8 @@ export interface NodeControl {
   act(action: NodeAction, node: string, damage?: Damage): Promise<void>
   /** Whether the node reports that it is ready for clients. */
   isReady(node: string): Promise<boolean>
+  /** Returns the version that the node is running. Throws with the reason if it is unknown. */
+  readVersion?(node: string): Promise<string>
   /** Returns the reason if the action must not run, because it could destroy data or prove nothing. */
   whyUnsafe?(action: NodeAction): Promise<string | undefined>
   /** Starts to observe a node before `action`. Absent if goldeneye owns the processes and so knows their state. */

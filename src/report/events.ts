@@ -164,6 +164,8 @@ const caseFinished = z.object({
   faultSteps: listOf(
     z.object({ action: z.string(), nodes: listOf(z.string()), because: z.string().optional() }),
   ).optional(),
+  /** Set beside `lostWrites` if an oracle found missing or wrong data, which that count may not cover. */
+  hasWrongData: z.boolean().optional(),
   /** If a recorded case no longer reproduces its mismatch: the kind of that mismatch. */
   mended: z.string().optional(),
   nodes: listOf(caseNodeSchema).optional(),
@@ -226,6 +228,8 @@ const faultsCaused = z.object({
       damage: z.string().optional(),
       /** Set if a corrupted node refused to start. */
       isRefused: z.boolean().optional(),
+      /** What the node ran before and after an upgrade. */
+      versions: z.object({ before: z.string(), after: z.string().optional() }).optional(),
       atMs: milliseconds,
       ms: milliseconds,
       /** Why the fault could not be injected. */

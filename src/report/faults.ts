@@ -1,3 +1,4 @@
+import { clip } from '../model/clip.js'
 import { groupBy } from '../model/group-by.js'
 import { UNDONE_BY } from '../model/node-control.js'
 import { createLookupTable } from '../model/word-table.js'
@@ -21,7 +22,7 @@ export function listCaseFaults(
     const end = finished.findLast(
       ({ workload, index }) => workload === one.workload && index === one.index,
     )
-    return { ...one, lostWrites: end?.lostWrites }
+    return { ...one, lostWrites: end?.lostWrites, hasWrongData: end?.hasWrongData }
   })
 }
 
@@ -45,12 +46,21 @@ export function formatFault({
   because,
   damage,
   isRefused,
-}: Pick<Fault, 'action' | 'node' | 'because' | 'damage' | 'isRefused'>): string {
+  versions,
+}: Pick<Fault, 'action' | 'node' | 'because' | 'damage' | 'isRefused' | 'versions'>): string {
   const verb = isRefused ? 'refused to start' : (PAST_TENSE[action] ?? action)
-  const done = damage === undefined ? verb : `${verb} (${damage})`
+  const done = damage === undefined ? verb + formatVersions(versions) : `${verb} (${damage})`
   if (because !== undefined)
     return escapeInvisible(`${action}${node === undefined ? '' : ` of ${node}`} failed`)
   return escapeInvisible(node === undefined ? done : `${node} ${done}`)
+}
+
+const VERSION_LENGTH_MAX = 60
+
+function formatVersions(versions: Fault['versions']): string {
+  if (!versions) return ''
+  const { before, after = 'an unknown version' } = versions
+  return ` from ${clip(before, VERSION_LENGTH_MAX)} to ${clip(after, VERSION_LENGTH_MAX)}`
 }
 
 /** Whether the fault was injected successfully and disrupts a node until it is undone. */
@@ -75,21 +85,26 @@ export function listLeaderPeriods({ leaders, faults, elapsedMs }: CaseFaults) {
 
 /** Example: `failover #0: n1 (leader) killed after 203 writes, writes unavailable for 400 ms, 1,204 writes acknowledged, none lost`. */
 export function formatCaseFaults(one: CaseFaults): string {
-  const { workload, index, faults, sessions, lostWrites } = one
+  const { workload, index, faults, sessions } = one
   const writes = sessions.flatMap((session) => session.writes)
   const isAcknowledged = ({ end }: (typeof writes)[number]) => end === 'acknowledged'
   const acknowledged = sumBy(writes.filter(isAcknowledged), ({ count }) => count)
   const caused = `${escapeInvisible(workload)} #${index}: ${formatDisruptions(one)}`
   if (acknowledged === 0) return `${caused}, which proves nothing: no write was ever acknowledged`
-  // The restored copy is checked separately.
-  const where = faults.some(({ action }) => action === 'restore') ? ' from the live cluster' : ''
-  const lost = lostWrites?.count === 0 ? 'none' : formatCount(lostWrites?.count ?? 0)
   return [
     `${caused} after ${pluralize(faults[0]?.acknowledged ?? 0, 'write')}`,
     formatWriteOutage(faults),
     `${pluralize(acknowledged, 'write')} acknowledged`,
-    lostWrites ? `${lost} lost${where}` : 'losses unknown: the data was not read afterward',
+    formatLosses(one),
   ].join(', ')
+}
+
+function formatLosses({ faults, lostWrites, hasWrongData }: CaseFaults): string {
+  if (!lostWrites) return 'losses unknown: the data was not read afterward'
+  if (lostWrites.count === 0 && hasWrongData) return 'but a data check failed'
+  // The restored copy is checked separately.
+  const where = faults.some(({ action }) => action === 'restore') ? ' from the live cluster' : ''
+  return `${lostWrites.count === 0 ? 'none' : formatCount(lostWrites.count)} lost${where}`
 }
 
 /**
@@ -102,7 +117,9 @@ function formatDisruptions(one: CaseFaults): string {
   const nodes = faults.filter((fault) => disruptsNode({ ...fault, because: undefined }))
   const harm = nodes.length > 0 ? nodes : faults.filter(({ action }) => action !== 'repair')
   return [
-    ...groupBy(harm, (fault) => (disruptsNode(fault) ? fault.action : formatFault(fault))).values(),
+    ...groupBy(harm, (fault) =>
+      disruptsNode(fault) ? fault.action + formatVersions(fault.versions) : formatFault(fault),
+    ).values(),
   ]
     .map((same) => {
       const [first] = same as [Fault]

@@ -61,8 +61,12 @@ function buildFaultClaims(one: CaseFaults, { finished }: RunEvidence): readonly 
     ofNodes.length > 0 ? ofNodes : one.faults.filter(({ action }) => action === 'cut')
   // The time limit may end a run in the middle of a case, which says nothing about the fault commands.
   if (!isFinished) return []
-  return injected.map(({ action, because: failure }) => {
-    const because = failure ?? explainUncounted(one)
+  return injected.map(({ action, because: failure, versions }) => {
+    const unknown =
+      versions && versions.after === undefined
+        ? 'the node did not report its new version; raise "restartWithin" if it takes longer'
+        : undefined
+    const because = failure ?? unknown ?? explainUncounted(one)
     return {
       what: `acknowledged writes survive "${action}"`,
       unit: 'fault',

@@ -91,7 +91,7 @@ function profileForDuckDBVersion(version = ''): Profile {
  * bundled one. Throws UsageError.
  */
 export async function ensureDuckDBLibrary(
-  { version, library }: DuckDBSpec,
+  { version, library }: Partial<DuckDBSpec>,
   { role, onIncident, untimed }: Pick<SideEnvironment, 'role' | 'onIncident' | 'untimed'>,
   { msMax }: { readonly msMax?: number } = {},
 ): Promise<string | undefined> {

@@ -6,6 +6,7 @@ import { createLabNodeControl } from '../lab/lab-control.js'
 import { TargetLost } from '../model/errors.js'
 import { sumProcessTreeUsage } from '../targets/processes/usage.js'
 import { resolveCopiesFolder } from '../targets/user-files.js'
+import { ensureDuckDBLibrary } from './duckdb-side.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
 import { openPgSide } from './pg-side.js'
 
@@ -16,6 +17,7 @@ export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promi
   const lab = await startLabOrThrow(spec, {
     directory: join(around.directory, `lab-${around.role}`),
     copies,
+    library: await ensureDuckDBLibrary({ version: spec.duckdb }, around),
   })
   around.onOpened(() => lab.close())
   const keeper = new LabKeeper(lab, around.onIncident)
@@ -31,7 +33,7 @@ export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promi
 
 async function startLabOrThrow(
   { name, nodes, mutant }: LabSpec,
-  where: Pick<LabOptions, 'directory' | 'copies'>,
+  where: Pick<LabOptions, 'directory' | 'copies' | 'library'>,
 ): Promise<Lab> {
   const mutations = new Set(mutant === undefined ? [] : parseMutants(mutant))
   try {

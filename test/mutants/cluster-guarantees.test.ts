@@ -3,7 +3,10 @@ import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
+import type { Damage } from '../../src/model/node-control.js'
 import type { Plan } from '../../src/model/plan.js'
+import { mismatchesIn } from '../../src/model/verdict.js'
+import { buildCaseFinishedEvent } from '../../src/runner/events/case-events.js'
 import { PROGRAMS } from '../../src/runner/registry.js'
 import { type Sides, tryPlan } from '../../src/trial/trial.js'
 import { failover } from '../../workloads/failover/failover.js'
@@ -21,7 +24,7 @@ async function openLab(mutant?: MutantName): Promise<Sides> {
 }
 
 /** Returns a short plan in which three clients, one on each node, send small writes during this fault. */
-function buildPlan(fault: string, sides: Sides): Plan {
+function buildPlan(fault: string, sides: Sides, damage: Damage): Plan {
   const context = {
     ...contextOf(sides),
     faults: [fault],
@@ -34,7 +37,7 @@ function buildPlan(fault: string, sides: Sides): Plan {
     const needed = plan.clients.filter(({ program }) => program !== 'burst-watcher')
     const clients = needed.map((client) =>
       client.program === 'faults'
-        ? { ...client, args: { ...(client.args as object), before: 40, between: 10 } }
+        ? { ...client, args: { ...(client.args as object), before: 40, between: 10, damage } }
         : client,
     )
     return { ...plan, clients }
@@ -42,9 +45,21 @@ function buildPlan(fault: string, sides: Sides): Plan {
 }
 
 /** Returns each oracle's mismatch code, or the kind of its verdict. */
-async function judge(fault: string, sides: Sides): Promise<Record<string, string | undefined>> {
+async function judge(
+  fault: string,
+  sides: Sides,
+  damage: Damage = 'corrupt-log',
+): Promise<Record<string, string | undefined>> {
   const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
-  const { verdicts } = await tryPlan(buildPlan(fault, sides), sides, ORACLES, settings)
+  const trial = await tryPlan(buildPlan(fault, sides, damage), sides, ORACLES, settings)
+  const { verdicts } = trial
+  const id = { workload: 'failover', index: 0, seed: '0' }
+  const { hasWrongData } = buildCaseFinishedEvent(id, trial, { elapsedMs: 0, newFeatures: [] })
+  const found = verdicts.flatMap(({ verdict }) => mismatchesIn(verdict))
+  // The report must not say "none lost" beside such a finding.
+  if (found.some(({ code }) => code === 'wrong-backup' || code === 'damaged-node-serves'))
+    expect(hasWrongData).toBe(true)
+  if (found.length === 0) expect(hasWrongData).toBeUndefined()
   return Object.fromEntries(
     verdicts.map(({ oracle, verdict }) => [
       oracle.name,
@@ -64,6 +79,12 @@ const GUARANTEES = [
 
 test.each(GUARANTEES)('%s detects %s', async (fault, mutant, code) => {
   expect((await judge(fault, await openLab(mutant)))['cluster-guarantees']).toBe(code)
+})
+
+test('corrupt-follower detects damaged-snapshot-served', async () => {
+  const sides = await openLab('damaged-snapshot-served')
+  const verdicts = await judge('corrupt-follower', sides, 'corrupt-snapshot')
+  expect(verdicts['cluster-guarantees']).toBe('damaged-node-serves')
 })
 
 test('rolling-upgrade detects mixed-versions-skip-entry', async () => {

@@ -10,18 +10,17 @@ import {
   type FaultSchedule,
   findLeaderName,
   listNodes,
+  pollUntil,
   repairCluster,
   waitForTakeover,
   waitForWrites,
 } from './routines.js'
 
 const RETRY_MS = 200
-/** The number of attempts to reach a node that is starting: about 30 seconds. */
+/** The number of attempts to reach a damaged node that is starting: about 30 seconds. */
 const STARTING_ATTEMPTS = 150
 /** The number of attempts to reach a node that should be either up or down already. */
 const SETTLED_ATTEMPTS = 10
-/** A former leader gets about a minute to restart as a follower. */
-const RESTART_ATTEMPTS = 60
 const RESTART_RETRY_MS = 1_000
 /** A damaged node may serve correct rows at first, and wrong ones once it has replayed its log. */
 const DAMAGED_READS = 3
@@ -82,8 +81,7 @@ export const readiness: FaultSchedule = {
       yield* readIfStillReady(node)
       const undo = UNDONE_BY[fault]
       if (actions.includes(undo) && !(yield* applyNodeAction(undo, node))) return
-      for (let left = STARTING_ATTEMPTS; left > 0 && !(yield* readIfReady(node)); left -= 1)
-        yield* waitMilliseconds(RETRY_MS)
+      yield* pollUntil('restart', RETRY_MS, () => readIfReady(node))
       if (!(yield* repairCluster(between))) return
     }
   },
@@ -105,32 +103,29 @@ export const leaderReadiness: FaultSchedule = {
       yield { kind: 'until', writes: 'sent', count: 1 }
       if (!(yield* applyNodeAction('isolate', leader))) return
       yield* waitForTakeover(leader, between)
-      yield* waitForRestart(leader)
-      yield* readIfStillReady(leader)
+      yield* pollUntil('restart', RESTART_RETRY_MS, () => checkFormerLeader(leader))
     }
     yield* repairCluster(between)
   },
 }
 
 /**
- * A leader may step down by restarting. Even a wrong readiness check fails meanwhile, so this waits
- * while the node is not ready and refuses connections.
+ * A leader may step down by restarting. Even a wrong readiness check fails meanwhile, so this returns
+ * false while the node is not ready and accepts no connection.
  */
-function* waitForRestart(node: string): ClientRoutine<void> {
-  for (let left = RESTART_ATTEMPTS; left > 0; left -= 1) {
-    if (isDone(yield { kind: 'ready', node })) return
-    const reply = yield { kind: 'open', node }
-    if (isDone(reply)) return void (yield { kind: 'close' })
-    if (reply.outcomes.some((one) => one.kind === 'unknown' && one.reason === 'timeout')) return
-    yield* waitMilliseconds(RESTART_RETRY_MS)
-  }
+function* checkFormerLeader(node: string): ClientRoutine<boolean> {
+  if (yield* readIfStillReady(node)) return true
+  if (!isDone(yield { kind: 'open', node })) return false
+  yield { kind: 'close' }
+  yield* readIfStillReady(node)
+  return true
 }
 
-/** Reads from a degraded node if it reports ready even after the time that it gets to notice the fault. */
-function* readIfStillReady(node: string): ClientRoutine<void> {
-  if (!isDone(yield { kind: 'ready', node })) return
+/** Like `readIfReady`, but first gives a degraded node the time that it gets to notice the fault. */
+function* readIfStillReady(node: string): ClientRoutine<boolean> {
+  if (!isDone(yield { kind: 'ready', node })) return false
   yield { kind: 'await-unready' }
-  yield* readIfReady(node)
+  return yield* readIfReady(node)
 }
 
 /** Returns whether the node is ready. If it then fails to serve, a second check shows whether it still claims to be. */

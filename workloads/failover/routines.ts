@@ -1,9 +1,11 @@
-import type { Damage, FaultAction, NodeAction, Reply } from '../../src/building-blocks.js'
-import {
-  type ClientRoutine,
-  isDone,
-  waitMilliseconds,
-} from '../attach-storm/at-once/client-routines.js'
+import type {
+  Damage,
+  FaultAction,
+  NodeAction,
+  Reply,
+  WaitLimit,
+} from '../../src/building-blocks.js'
+import { type ClientRoutine, isDone } from '../attach-storm/at-once/client-routines.js'
 import type { Pin } from './pinned-writer.js'
 
 /** A sequence of faults to inject while clients write. It ends with all nodes up again. */
@@ -33,8 +35,6 @@ export interface WritesBetween {
 }
 
 export const POLL_MS = 100
-/** The maximum number of polls while waiting for a new leader. */
-const LEADER_POLLS_MAX = 600
 
 export interface NodeInCluster {
   readonly name: string
@@ -44,6 +44,16 @@ export interface NodeInCluster {
 /** Waits until `count` more writes are acknowledged. The schedule continues even if they never are. */
 export function* waitForWrites(count: number): ClientRoutine<void> {
   yield { kind: 'until', writes: 'acknowledged', count }
+}
+
+/** Repeats an attempt until it returns true, or until the target's time limit expires. */
+export function* pollUntil(
+  limit: WaitLimit,
+  intervalMs: number,
+  attempt: () => ClientRoutine<boolean>,
+): ClientRoutine<void> {
+  yield { kind: 'start-limit', limit }
+  while (!(yield* attempt())) if (!isDone(yield { kind: 'retry', ms: intervalMs })) return
 }
 
 export function* applyNodeAction(action: NodeAction, node: string): ClientRoutine<boolean> {
@@ -62,11 +72,10 @@ export function* failLeader(fault: FaultAction, between: number): ClientRoutine<
 
 /** An unresponsive node keeps its clients waiting, so their connections are cut once there is a new leader. */
 export function* waitForTakeover(before: string, between: number): ClientRoutine<void> {
-  for (let left = LEADER_POLLS_MAX; left > 0; left -= 1) {
+  yield* pollUntil('takeover', POLL_MS, function* () {
     const leader = findLeaderName(yield* listNodes())
-    if (leader !== undefined && leader !== before) break
-    yield* waitMilliseconds(POLL_MS)
-  }
+    return leader !== undefined && leader !== before
+  })
   yield { kind: 'cut' }
   yield* waitForWrites(between)
 }

@@ -43,3 +43,14 @@ function findServedRows(outcome: Outcome): readonly Row[] | undefined {
 export function describeRead({ outcome }: NodeRead, problem?: string): string {
   return outcome.kind === 'rows' && problem !== undefined ? problem : describeOutcome(outcome)
 }
+
+/** A node may fence itself by rejecting logins. Its error shows that clients can reach it. */
+export function isRejectedLogin(
+  event: ClientEvent,
+): event is Extract<ClientEvent, { kind: 'connection' }> {
+  return (
+    event.kind === 'connection' &&
+    event.outcome.kind === 'error' &&
+    event.outcome.sqlstate !== undefined
+  )
+}

@@ -1,10 +1,4 @@
-import {
-  agree,
-  type ClientEvent,
-  type FaultEvent,
-  isSuccess,
-  type Verdict,
-} from '../../../src/building-blocks.js'
+import { agree, type FaultEvent, isSuccess, type Verdict } from '../../../src/building-blocks.js'
 import { collectWrites, findEndOfFault, formatSeconds } from '../history.js'
 import {
   buildInconclusive,
@@ -12,6 +6,7 @@ import {
   explainUntested,
   type FaultHistory,
 } from './fault-history.js'
+import { isRejectedLogin } from './node-reads.js'
 
 /** A period in which some nodes had no majority. It starts once the faults were verified. */
 interface Minority {
@@ -81,15 +76,4 @@ function findLostMajority({ events, faults, nodeCount }: FaultHistory): Minority
   if (!first || attempts.some(({ outcome }) => outcome.kind !== 'unknown')) return undefined
   const has = (node: string | undefined) => node !== undefined && !down.has(node)
   return { fault, has, fromNs: fault.completedNs, toNs: first.invokedNs }
-}
-
-/** A node may fence itself by rejecting logins. Its error shows that clients can reach it. */
-function isRejectedLogin(
-  event: ClientEvent,
-): event is Extract<ClientEvent, { kind: 'connection' }> {
-  return (
-    event.kind === 'connection' &&
-    event.outcome.kind === 'error' &&
-    event.outcome.sqlstate !== undefined
-  )
 }

@@ -9,14 +9,20 @@ import {
   verdictOf,
   writesIn,
 } from '../../../src/building-blocks.js'
-import { describeFault, listNotes, type TimedNote, toNanoseconds } from '../history.js'
+import {
+  describeFault,
+  findEndOfFault,
+  listNotes,
+  type TimedNote,
+  toNanoseconds,
+} from '../history.js'
 import {
   buildViolation,
   explainUntested,
   type FaultHistory,
   hasLinearizableReads,
 } from './fault-history.js'
-import { describeRead, listNodeReads, type NodeRead } from './node-reads.js'
+import { describeRead, isRejectedLogin, listNodeReads, type NodeRead } from './node-reads.js'
 import { findShownWrites, findWrongRows } from './served-rows.js'
 
 type Check = TimedNote<'ready'>
@@ -46,7 +52,35 @@ export function judgeReadiness(history: FaultHistory): Verdict {
   if (!reads.some(({ rows }) => rows !== undefined))
     return explainUntested(history, 'no node reported ready; check the "ready" command')
   const isDegraded = faults.some(({ action, outcome }) => findUndo(action) && isSuccess(outcome))
-  return isDegraded ? agree() : explainUntested(history, 'there was no follower to degrade')
+  const untested = isDegraded
+    ? explainUntestedLeader(history, reads)
+    : 'there was no follower to degrade'
+  return untested === undefined ? agree() : explainUntested(history, untested)
+}
+
+/** Any readiness check fails on a node that is down, so an isolated leader must be seen running once it has a successor. */
+function explainUntestedLeader(
+  { events, faults }: FaultHistory,
+  reads: readonly NodeRead[],
+): string | undefined {
+  const leaders = listNotes(events, 'leader')
+  const fault = faults.find(
+    ({ action, node, invokedNs }) =>
+      action === 'isolate' && leaders.findLast(({ atNs }) => atNs < invokedNs)?.node === node,
+  )
+  if (!fault) return undefined
+  const end = findEndOfFault(fault, faults)
+  const isDuring = (ns: bigint) => ns > fault.invokedNs && (!end || ns < end.invokedNs)
+  const takeover = leaders.find(({ node, atNs }) => node && node !== fault.node && isDuring(atNs))
+  if (!takeover)
+    return `no node took over from ${fault.node}; raise "takeoverWithin" if an election takes longer`
+  const isAfter = ({ node, invokedNs }: { node?: string; invokedNs: bigint }) =>
+    node === fault.node && invokedNs > takeover.atNs && isDuring(invokedNs)
+  // Only the last login counts, because a node also rejects logins while it shuts down.
+  const login = events.filter((event) => event.kind === 'connection').findLast(isAfter)
+  const isRunning = login && (isSuccess(login.outcome) || isRejectedLogin(login))
+  if (isRunning || reads.some((read) => read.rows && isAfter(read))) return undefined
+  return `the former leader ${fault.node} stayed down or unreachable while it was isolated; raise "restartWithin" if it takes longer to restart`
 }
 
 /** A failed read counts if the node was ready before and after it, and had had time to notice its last fault. */

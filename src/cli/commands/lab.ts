@@ -102,10 +102,10 @@ function formatLabState({
   const hosts = endpoints.map(({ host, port }) => `${host}:${port}`).join(',')
   return [
     `${pluralize(nodes.length, 'node')} in ${directory}, ${leader === undefined ? 'no leader' : `${leader} leads`}${mutants.length > 0 ? `, mutant ${mutants.join(', ')}` : ''}`,
-    ...nodes.map(({ name, state, appliedIndex, reason, version = 1 }) => {
+    ...nodes.map(({ name, state, appliedIndex, reason, duckdb, version = 1 }) => {
       const endpoint = endpoints.find((one) => one.name === name)
       const applied = appliedIndex === undefined ? '' : `  applied ${appliedIndex}`
-      return `${name}  ${state.padEnd(7)} ${endpoint?.host}:${endpoint?.port}${applied}${version > 1 ? `  version ${version}` : ''}${reason ? `  ${reason}` : ''}`
+      return `${name}  ${state.padEnd(7)} ${endpoint?.host}:${endpoint?.port}${applied}${version > 1 ? `  version ${version}, DuckDB ${duckdb}` : ''}${reason ? `  ${reason}` : ''}`
     }),
     `npx --no-install goldeneye run --profile lab --subject 'postgres://goldeneye@${hosts}/lab'`,
   ]

@@ -1,9 +1,11 @@
 import { listCatalogRejections } from '../../model/catalog-query.js'
+import type { ClientEvent } from '../../model/client.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
 import { isNotSent, isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
-import { NODE_ORACLE } from '../../model/verdict.js'
+import { isDataMismatch } from '../../model/severity.js'
+import { mismatchesIn, NODE_ORACLE } from '../../model/verdict.js'
 import { mergeReasons, UNSENT_STATEMENT } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -83,6 +85,15 @@ function describeFaultSteps({ evidence: { subject }, verdicts }: Trial) {
   }))
 }
 
+/** The count covers only the final reads. Data can also be missing from an earlier read, one node or a backup. */
+function describeLosses(clients: readonly (readonly ClientEvent[])[], { verdicts }: Trial) {
+  const lostWrites = countLostWrites(clients)
+  const hasWrongData = verdicts
+    .flatMap(({ verdict }) => mismatchesIn(verdict))
+    .some(({ mismatch }) => isDataMismatch(mismatch))
+  return { lostWrites, ...(lostWrites && hasWrongData && { hasWrongData }) }
+}
+
 export function buildCaseFinishedEvent(
   id: CaseId,
   trial: Trial,
@@ -133,7 +144,7 @@ export function buildCaseFinishedEvent(
     ...(concurrent && {
       clients: [...countClientActivity(concurrent)],
       load: summarizeClientLoad(concurrent),
-      lostWrites: countLostWrites(concurrent.clients),
+      ...describeLosses(concurrent.clients, trial),
     }),
     ...(nodes && { nodes }),
     ...(subject.faults && { faultSteps: describeFaultSteps(trial) }),

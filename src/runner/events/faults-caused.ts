@@ -39,13 +39,14 @@ export function buildFaultsCausedEvent(
     leaders: listLeaderNotes(events, sinceMs),
     ...describeChecks(events, sinceMs),
     faults: faults.map((fault, place) => {
-      const { action, node, outcome, damage, isRefused } = fault
+      const { action, node, outcome, damage, isRefused, versions } = fault
       const atMs = sinceMs(fault.invokedNs)
       const endMs = sinceMs(fault.completedNs)
       const next = faults[place + 1]
       return {
         ...{ action, node, atMs, ms: endMs - atMs },
         ...(damage && { damage }),
+        ...(versions && { versions }),
         ...(isRefused && { isRefused }),
         ...(!isSuccess(outcome) && {
           because: outcome.kind === 'error' ? outcome.message : summarizeFailure(outcome),

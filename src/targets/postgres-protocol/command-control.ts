@@ -6,12 +6,14 @@ import {
   type NodeControl,
   RESTORED_NODE,
   UNDONE_BY,
+  WAIT_LIMITS_MS,
 } from '../../model/node-control.js'
 import { quoteShellWord } from '../../model/shell-word.js'
 import { runCommand } from '../processes/user-command.js'
 import { type ClusterNodes, splitAddress } from './cluster-nodes.js'
 import { pingEndpoint } from './connection/ping.js'
 import { observeFault, type VerifiedAction } from './fault-effect.js'
+import { queryNodeVersion } from './node-version.js'
 import { acceptsClients } from './node-witness.js'
 
 /** Commands from the user's config file that act on a cluster's nodes or query their state. */
@@ -20,6 +22,8 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   readonly nodes: Readonly<Record<string, string>>
   /** Prints the name of the node that accepts writes. */
   readonly leader?: string
+  /** Prints the version that a node is running. */
+  readonly version?: string
   /** Succeeds once the cluster is healthy. */
   readonly healed?: string
   /** For each fault, a command that succeeds once it is in effect. It replaces goldeneye's own check. */
@@ -32,6 +36,10 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   readonly resumeWithin?: number
   readonly unreadyWithin?: number
   readonly maxLag?: number
+  /** These are not promises, only how long goldeneye waits. */
+  readonly takeoverWithin?: number
+  readonly restartWithin?: number
+  readonly verifyWithin?: Readonly<Partial<Record<VerifiedAction, number>>>
 }
 
 const DEFAULT_RESUME_WITHIN_MS = 60_000
@@ -149,6 +157,11 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
     nodes: [...nodes.keys()],
     actions: listConfiguredActions(commands),
     guarantees: readGuarantees(commands),
+    waitLimitsMs: {
+      takeover:
+        commands.takeoverWithin ?? Math.max(WAIT_LIMITS_MS.takeover, commands.resumeWithin ?? 0),
+      restart: commands.restartWithin,
+    },
     damages: commands.damages ?? DAMAGES,
     nameAt,
     addressOf: (node) => addresses.get(node),
@@ -165,9 +178,18 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
         peers: cluster.all.filter((one) => one.address !== address).map(({ settings }) => settings),
         isLeader: async () => (await findLeader()) === node,
         verifyCommand: verify && expandNodeCommand(verify, node, address, damage),
+        withinMs: commands.verifyWithin?.[action as VerifiedAction],
       })
     },
     act: run,
+    readVersion: async (node) => {
+      const address = addresses.get(node) ?? ''
+      if (commands.version === undefined)
+        return queryNodeVersion(cluster.findNodeAt(address).settings)
+      const printed = await runCommand(expandNodeCommand(commands.version, node, address))
+      if (printed === '') throw new Error('the "version" command printed nothing')
+      return printed
+    },
     isReady: (node) =>
       run('ready', node).then(
         () => commands.ready !== undefined,

@@ -8,8 +8,8 @@ import type { ConnectionSettings } from './settings/connection-settings.js'
 
 export type VerifiedAction = FaultAction | 'upgrade'
 
-/** How long a fault may take to become visible after its command. */
-const EFFECT_WITHIN_MS: Readonly<Record<VerifiedAction, number>> = {
+/** How long a fault may take to become visible after its command, by default. */
+export const EFFECT_WITHIN_MS: Readonly<Record<VerifiedAction, number>> = {
   kill: 5_000,
   pause: 5_000,
   wipe: 5_000,
@@ -35,6 +35,8 @@ export interface ObservedNode {
   readonly isLeader: () => Promise<boolean>
   /** The user's command that succeeds once the fault is in effect. It replaces the built-in check. */
   readonly verifyCommand: string | undefined
+  /** The user's time limit for the effect. */
+  readonly withinMs: number | undefined
 }
 
 interface Effect {
@@ -58,7 +60,7 @@ export async function observeFault(action: NodeAction, node: ObservedNode): Prom
     verify: async (signal) => {
       if (!effect)
         return `goldeneye cannot observe the effect of "${action}" on this node; add a "verify" command for it`
-      const withinMs = EFFECT_WITHIN_MS[action]
+      const withinMs = node.withinMs ?? EFFECT_WITHIN_MS[action]
       const untilMs = performance.now() + withinMs
       while (!(await effect.isSeen())) {
         if (signal?.aborted) return 'the run was interrupted'

@@ -41,6 +41,11 @@ export class NodeWitness {
     return /due to administrator command/.test(this.link.death ?? '')
   }
 
+  /** The version that the server announced at login. */
+  get serverVersion(): string | undefined {
+    return this.link.reported.get('server_version')
+  }
+
   close(): void {
     this.link.cut()
   }

@@ -3,7 +3,9 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { runClients } from '../../../src/execute/clients.js'
 import { NodeFaults } from '../../../src/execute/node-faults.js'
+import type { Client, ClientEvent } from '../../../src/model/client.js'
 import { RESTORED_NODE } from '../../../src/model/node-control.js'
 import { FaultJournal } from '../../../src/sides/fault-journal.js'
 import { ClusterNodes } from '../../../src/targets/postgres-protocol/cluster-nodes.js'
@@ -15,6 +17,8 @@ import { PgNode } from '../../../src/targets/postgres-protocol/pg-node.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findFreePorts } from '../../../src/targets/processes/free-ports.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
+import { pollUntil } from '../../../workloads/failover/routines.js'
+import { newPlace } from '../../e2e/cli.js'
 
 /** Sets up a node whose commands only log their calls. Nothing listens at its address. */
 async function setUp(overrides: Partial<NodeCommands> = {}) {
@@ -84,4 +88,74 @@ test('a restore never runs on a node, or at an address where a server is running
   })
   await faults.repair()
   expect(listCalls()).toEqual([])
+})
+
+test('an upgrade counts only if the version changes', async () => {
+  const file = join(newPlace().folder, 'version')
+  writeFileSync(file, '')
+  const { faults } = await setUp({
+    ...{ version: `cat '${file}'`, upgrade: `echo 2.0 > '${file}'`, verify: { upgrade: 'true' } },
+  })
+  const upgrade = () => faults.perform('upgrade', 'n1', {})
+  expect((await upgrade()).outcome).toMatchObject({
+    message: expect.stringContaining('printed nothing'),
+  })
+  writeFileSync(file, '1.0')
+  expect(await upgrade()).toMatchObject({
+    outcome: { kind: 'done' },
+    versions: { before: '1.0', after: '2.0' },
+  })
+  expect((await upgrade()).outcome).toMatchObject({
+    message: expect.stringContaining('still runs 2.0'),
+  })
+})
+
+/** Runs a client that sends no statements. */
+function runAlone(faults: NodeFaults, start: () => Client, events: ClientEvent[] = []) {
+  const unused = () => expect.unreachable()
+  const place = {
+    ...{ share: unused, send: unused, reopen: unused, open: unused, close: unused, cut: unused },
+    ...{ faults, nowNs: process.hrtime.bigint },
+    programs: new Map([['p', { name: 'p', summary: '', start }]]),
+  }
+  return runClients([{ session: 'f', program: 'p', args: {}, at: 0 }], place, events)
+}
+
+test('the time limits come from the config', async () => {
+  const { faults } = await setUp({
+    ...{ isolate: 'true', reconnect: 'true', verify: { isolate: 'false' } },
+    ...{ verifyWithin: { isolate: 100 }, takeoverWithin: 1, restartWithin: 1 },
+  })
+  expect(await faults.act('isolate', 'n1')).toMatchObject({
+    message: expect.stringContaining('0.1 s later'),
+  })
+  await faults.repair()
+  for (const limit of ['takeover', 'restart'] as const) {
+    const attempts = await runAlone(faults, () =>
+      pollUntil(limit, 10, function* () {
+        yield { kind: 'ready', node: 'n1' }
+        return false
+      }),
+    )
+    expect([1, 2]).toContain(attempts.length)
+  }
+})
+
+test('the leader is recorded while a fault takes longer to verify than resumeWithin', async () => {
+  const file = join(newPlace().folder, 'verified')
+  const { faults } = await setUp({
+    ...{ leader: 'echo n1', resumeWithin: 1 },
+    ...{ verify: { kill: `test -e '${file}'` }, verifyWithin: { kill: 600_000 } },
+  })
+  const events: ClientEvent[] = []
+  function* kill(): Client {
+    yield { kind: 'act', action: 'kill', node: 'n1' }
+  }
+  const running = runAlone(faults, kill, events)
+  await expect
+    .poll(() => events.at(-1), { timeout: 60_000 })
+    .toMatchObject({ note: { kind: 'leader', node: 'n1' } })
+  writeFileSync(file, '')
+  await running
+  await faults.repair()
 })

@@ -119,7 +119,7 @@ test.each([
 test.each([
   [
     'lab:bogus',
-    'lab takes mutant=NAME (npx --no-install goldeneye list mutants), nodes=1..9, tenants=1..2; for example lab:',
+    'lab takes mutant=NAME (npx --no-install goldeneye list mutants), nodes=1..9, tenants=1..2, duckdb=VERSION; for example lab:',
   ],
   [
     'postgres:bogus',

@@ -190,6 +190,23 @@ describe('readiness', () => {
     )
   })
 
+  test('a former leader must be seen running while it is isolated and has a successor', () => {
+    const isolated = [insert(1), read(5, 'n1', [1]), fault(10, 'isolate', 'n1')]
+    const deposed = [...isolated, note(15, { kind: 'leader', node: 'n2' })]
+    const rejected = connect(20, 'n1', { ...FAILED, sqlstate: '57P03' })
+    const [down, up] = [connect(30, 'n1', LOST), connect(40, 'n1', DONE)]
+    expect(judge(...deposed, down, up)).toBe('agree')
+    expect(judge(...deposed, rejected)).toBe('agree')
+    expect(judge(...deposed, down)).toBe('inconclusive')
+    expect(judge(...deposed, rejected, down)).toBe('inconclusive')
+    expect(judge(...deposed, down, fault(35, 'repair'), up)).toBe('inconclusive')
+    expect(judge(...isolated, up)).toBe('inconclusive')
+    const claim = (ms: number) => note(ms, { kind: 'ready', node: 'n1', isReady: true })
+    expect(judge(...deposed, claim(200), connect(201, 'n1', LOST), claim(203))).toBe(
+      'ready-node-unavailable isolate',
+    )
+  })
+
   test('a node that is never ready proves nothing', () => {
     expect(judge(insert(1), ready(4, false), fault(10, 'kill', 'n3'))).toBe('inconclusive')
   })

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { failover } from '../../../oracles/failover/failover.js'
-import type { ClientEvent, FaultEvent } from '../../../src/model/client.js'
+import type { ClientEvent, FaultEvent, Note } from '../../../src/model/client.js'
 import type { History } from '../../../src/model/history.js'
 import type { Outcome } from '../../../src/model/outcome.js'
 import { statement } from '../../../src/model/statement.js'
@@ -108,4 +108,47 @@ test('a missing takeover does not hide that writes never resume', () => {
   expect(judge(...events, fault('repair', 180_000, 180_100))).toBe(
     'no client can write after kill n1; writes do not resume after repair n1',
   )
+})
+
+describe('resumeWithin, if a fault takes 20 s to verify', () => {
+  const note = (ms: number, what: Note): ClientEvent => ({
+    kind: 'note',
+    session: 'f',
+    atNs: between(ms, ms).invokedNs,
+    note: what,
+  })
+  const guarantees = {
+    hasQuorum: true,
+    resumeWithinMs: 5000,
+    unreadyWithinMs: 0,
+    lagMsMax: undefined,
+  }
+  const on = (node: string, ms: number, outcome: Outcome = DONE) => ({
+    ...write(ms, ms + 1, outcome),
+    node,
+  })
+  const judgeDuring = (...events: readonly ClientEvent[]) =>
+    judge(
+      note(0, { kind: 'cluster', nodeCount: 3, guarantees }),
+      ...[on('n1', 1900), on('n1', 2001), ...events, fault('isolate', 2000, 22_000)],
+      ...[on('n2', 22_001), fault('repair', 23_000, 23_001), on('n2', 24_000)],
+    )
+  const leaderless = note(20_000, { kind: 'leader', node: undefined })
+
+  test('the outage counts from the injection', () => {
+    expect(judgeDuring(leaderless)).toMatch(/^writes were unavailable for 20 s after isolate n1/)
+  })
+
+  test('the time before a slow command takes effect is not an outage', () => {
+    const served = [6000, 10_000, 14_000].map((ms) => on('n1', ms))
+    expect(judgeDuring(...served, on('n1', 18_000), leaderless)).toBe('agree')
+    expect(judgeDuring(...served, leaderless)).toMatch(/^writes were unavailable for 8 s/)
+  })
+
+  test('a constraint violation does not show an outage, but a rejection beside it does', () => {
+    const violation = on('n2', 20_000, { kind: 'error', errorClass: 'constraint', message: 'key' })
+    const rejection = on('n2', 21_000, { kind: 'error', errorClass: 'other', message: 'no leader' })
+    expect(judgeDuring(violation)).toBe('agree')
+    expect(judgeDuring(violation, rejection)).toMatch(/^writes were unavailable/)
+  })
 })

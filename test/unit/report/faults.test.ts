@@ -147,3 +147,24 @@ test('the page opens with the timeline', () => {
     /<h2>Failover timeline<.* 400 ms.*<svg class="chart".*class="facts".*>Oracles</s,
   )
 })
+
+test('an upgrade names both versions, and is no evidence without the new one', () => {
+  const upgrade = (after?: string) => ({
+    faults: [fault('upgrade', { node: 'n2', versions: { before: '1.0', after } })],
+  })
+  expect(said(upgrade('2.0'))).toMatch(/^n2 upgraded from 1.0 to 2.0 after/)
+  expect(findMissingEvidence(summaryOf(upgrade('2.0')).claims)).toBeUndefined()
+  expect(findMissingEvidence(summaryOf(upgrade()).claims)?.reason).toContain('its new version')
+  expect(renderReportPage(summaryOf(upgrade(HOSTILE)), 'r')).not.toContain('<img')
+})
+
+test('does not say "none lost" if an oracle found wrong data', () => {
+  const end = finishedCase(0, {
+    workload: 'failover',
+    lostWrites: { count: 0 },
+    hasWrongData: true,
+  })
+  const page = renderSummaryMarkdown(summarizeRun(numbered([started, CAUSED, end])), 'r')
+  expect(page).toContain('1,203 writes acknowledged, but a data check failed')
+  expect(page).not.toContain('none lost')
+})
