@@ -9,6 +9,7 @@ import type { Expectations } from './expectation.js'
 import { Instability } from './instability.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
+import { dropSharedVariants } from './varying-reference.js'
 import { markVaryingResults } from './varying-results.js'
 
 /** How often a case is run again to confirm a regression that chance or timing could explain. */
@@ -54,7 +55,8 @@ export async function judgeCase(
   const judge = async (run: CheckedRun): Promise<Attempt> => {
     const compare = (one: CheckedRun) => compareRun(one, expected.expectations, context)
     const rerun = async () => compare(await runOnSubject(expected, context))
-    const asRecorded = await markVaryingResults(await compare(run), expected, rerun)
+    const own = await dropSharedVariants(await compare(run), expected.expectations, context)
+    const asRecorded = await markVaryingResults(own, expected, rerun)
     const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
     const verdict = moved
       ? await judgeOnNewVersion(asRecorded, expected.expectations, moved)

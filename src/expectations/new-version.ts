@@ -1,12 +1,9 @@
 import { findDifferingSteps } from '../runner/changes/all-changes.js'
-import { executeWithRejections } from '../trial/permitted-rejections.js'
-import { executeOnTarget, judgeWithOracles } from '../trial/trial.js'
 import { formatCheckId, parseStepIndex } from './check-result.js'
-import { checkTrial } from './check-trial.js'
 import { type Change, isRegression } from './compare.js'
 import { type CaseVerdict, compareRun } from './compare-run.js'
 import type { Expectations } from './expectation.js'
-import type { CheckContext } from './run-checks.js'
+import { type CheckContext, rerunReference } from './run-checks.js'
 
 /**
  * Judges the subject's results again with the DuckDB version to which the server has moved. Where
@@ -17,26 +14,17 @@ export async function judgeOnNewVersion(
   expectations: Expectations,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const { sides, settings, oracles } = context
-  const { profile } = sides
+  const { profile } = context.sides
   const { evidence } = old.run.trial
-  const history = await executeWithRejections(evidence, (plan) =>
-    executeOnTarget(plan, sides.reference, { settings, oracles, profile }),
-  )
-  // The replay of concurrent clients has no final state if their order is unknown.
-  const reference = evidence.reference.state.length > 0 ? history : { ...history, state: [] }
-  const trial = judgeWithOracles({ ...evidence, reference }, sides, oracles)
-  const again = await compareRun(
-    { trial, results: checkTrial(trial, profile) },
-    expectations,
-    context,
-  )
+  const run = await rerunReference(old.run, context)
+  const { reference } = run.trial.evidence
+  const again = await compareRun(run, expectations, context)
   const changedSteps = new Set(findDifferingSteps({ ...evidence, subject: reference }, profile))
   // A statement that fails in the new version has no rows to check, and creates no object.
   const isGone = (change: Change): boolean =>
     !change.result &&
     (change.section === 'state'
-      ? changedSteps.size > 0 && trial.evidence.subject.state[0]?.kind === 'state'
+      ? changedSteps.size > 0 && evidence.subject.state[0]?.kind === 'state'
       : changedSteps.has(parseStepIndex(change) ?? -1))
   const sections = new Set(old.changes.filter(isRegression).map(({ section }) => section))
   const remaining = again.changes.filter(

@@ -1,8 +1,15 @@
 import type { Plan } from '../model/plan.js'
 import { judgeDeterministicResults } from '../triage/attribution/reference-stability.js'
 import type { Investigation } from '../triage/investigate/investigate.js'
+import { executeWithRejections } from '../trial/permitted-rejections.js'
 import { retryFailedLogin } from '../trial/retry-login.js'
-import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
+import {
+  executeOnTarget,
+  judgeWithOracles,
+  type Sides,
+  type Trial,
+  tryPlan,
+} from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { CheckResults } from './check-result.js'
 import { checkTrial } from './check-trial.js'
@@ -61,4 +68,19 @@ export async function dropNondeterministic(
     judgeDeterministicResults(run.trial, sides, options),
   )
   return { trial, results: checkTrial(trial, sides.profile) }
+}
+
+/** Judges the subject's results against a new run of the context's reference. */
+export async function rerunReference(
+  { trial: { evidence } }: CheckedRun,
+  { sides, settings, oracles }: CheckContext,
+): Promise<CheckedRun> {
+  const { profile } = sides
+  const history = await executeWithRejections(evidence, (plan) =>
+    executeOnTarget(plan, sides.reference, { settings, oracles, profile }),
+  )
+  // The replay of concurrent clients has no final state if their order is unknown.
+  const reference = evidence.reference.state.length > 0 ? history : { ...history, state: [] }
+  const trial = judgeWithOracles({ ...evidence, reference }, sides, oracles)
+  return { trial, results: checkTrial(trial, profile) }
 }

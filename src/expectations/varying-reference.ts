@@ -1,0 +1,46 @@
+import { formatCheckId, isFatal } from './check-result.js'
+import { compareResults, isRegression } from './compare.js'
+import type { CaseVerdict } from './compare-run.js'
+import type { Expectations } from './expectation.js'
+import { type CheckContext, rerunReference } from './run-checks.js'
+
+const RERUNS_MAX = 30
+
+/**
+ * A DuckDB release can corrupt tables at random, in the server and in the reference alike, and a few
+ * reference runs often agree by chance. In a case whose tables have varied on the reference, a
+ * regression is therefore dropped if some further run of the reference agrees with the server.
+ */
+export async function dropSharedVariants(
+  verdict: CaseVerdict,
+  expectations: Expectations,
+  context: CheckContext,
+): Promise<CaseVerdict> {
+  const { concurrent, unrepeated } = verdict.run.trial.evidence
+  const hasVaried =
+    (unrepeated?.objects.length ?? 0) > 0 ||
+    [...expectations.values()].some((one) => one.section === 'state' && one.status === 'optional')
+  if (concurrent || !hasVaried) return verdict
+  const candidates = verdict.changes.filter(
+    (one) => isRegression(one) && !isFatal(one.result?.failure),
+  )
+  let left = candidates
+  for (let count = 0; count < RERUNS_MAX && left.length > 0; count += 1) {
+    const { results } = await rerunReference(verdict.run, context)
+    const ids = new Set(
+      compareResults(expectations, results).filter(isRegression).map(formatCheckId),
+    )
+    // A check that a rerun did not execute has not passed. Only an oracle's anomalies vanish when they pass.
+    left = left.filter(
+      (one) =>
+        ids.has(formatCheckId(one)) ||
+        (!one.section.startsWith('oracle') && !results.has(formatCheckId(one))),
+    )
+  }
+  const shared = new Set(candidates.filter((one) => !left.includes(one)))
+  return {
+    ...verdict,
+    changes: verdict.changes.filter((one) => !shared.has(one)),
+    nondeterministic: verdict.nondeterministic + shared.size,
+  }
+}
