@@ -1,7 +1,9 @@
 import { type Dirent, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseDuration } from '../config/duration.js'
+import type { LakeStorageConfig } from '../config/lake-storage.js'
 import {
+  getLoginTarget,
   resolveReportsFolder,
   resolveSetting,
   resolveSides,
@@ -9,7 +11,7 @@ import {
   type TargetFlags,
 } from '../config/settings.js'
 import { clock } from '../config/surroundings.js'
-import type { TargetSpec } from '../config/target-spec.js'
+import { isExternalServer, type TargetSpec } from '../config/target-spec.js'
 import { UsageError } from '../model/errors.js'
 import { EXIT } from '../model/exit-codes.js'
 import type { Outcome } from '../model/outcome.js'
@@ -19,6 +21,7 @@ import { formatDuration, pluralize } from '../report/numbers.js'
 import { readRun } from '../report/render.js'
 import { findRunFolders } from '../report/runs.js'
 import { printRepairCommands } from '../sides/fault-journal.js'
+import { buildStorageError, createLakeStorage } from '../sides/lake-storage.js'
 import { lookUpRunState } from '../sides/own-run.js'
 import { resolveEndpoints } from '../sides/pg-side.js'
 import { connectForQuackCleanup } from '../sides/quack-side.js'
@@ -39,7 +42,7 @@ import { type CleaningRules, type CleanupDecision, decideCleanup } from '../targ
 import { printStderrLine } from '../terminal/lines.js'
 
 interface Leftover {
-  readonly kind: LeftoverObject['kind'] | 'folder'
+  readonly kind: LeftoverObject['kind'] | 'folder' | 'prefix'
   readonly name: string
   /** Returns the reason if the removal fails. */
   readonly remove: () => Promise<string | undefined>
@@ -58,7 +61,7 @@ export async function cleanLeftovers(
   }
   // Print the repair commands first, because connecting to a paused node would hang.
   printUnrepairedFaults(flags)
-  return cleanEndpoint(flags, { rules, isDry: dryRun, print })
+  return cleanSubject(flags, { rules, isDry: dryRun, print })
 }
 
 /** Removes only what the given processes created, unless they are still running on this machine. Throws UsageError. */
@@ -67,7 +70,7 @@ export async function removeLeftoversOf(
   flags: TargetFlags,
 ): Promise<void> {
   const rules = { nowMs: clock.nowMs(), olderThanMs: 0, runNamed: lookUpRunState }
-  await cleanEndpoint(flags, { rules, isDry: false, print: printStderrLine, owners })
+  await cleanSubject(flags, { rules, isDry: false, print: printStderrLine, owners })
 }
 
 /** How many of the latest runs `clean` searches for unrepaired faults. */
@@ -100,6 +103,31 @@ interface CleanOptions extends Omit<RemovalOptions, 'say'> {
   readonly owners?: readonly string[]
 }
 
+async function cleanSubject(flags: TargetFlags, options: CleanOptions): Promise<number> {
+  const { subject, lakeStorage } = resolveSides({ ...flags, reference: 'none' })
+  // A resumed run has used the storage only if its subject is a DuckLake client.
+  if (!lakeStorage || (options.owners && subject.kind !== 'ducklake')) return cleanEndpoint(flags, options)
+  const exitCode = isExternalServer(getLoginTarget(subject)) ? await cleanEndpoint(flags, options) : EXIT.agree
+  return Math.max(exitCode, await cleanStorage(lakeStorage, options))
+}
+
+async function cleanStorage(config: LakeStorageConfig, { rules, isDry, print, owners }: CleanOptions): Promise<number> {
+  const storage = createLakeStorage(config)
+  const names = await storage.listOwnNames().catch((error: Error) => {
+    throw buildStorageError(config, error.message)
+  })
+  const found = names
+    .map((name): Leftover => ({ kind: 'prefix', name, remove: () => storage.remove(name) }))
+    .filter((one) => isOwnedBy(owners, one))
+  if (found.length > 0) return removeAll(found, { rules, isDry, say: print })
+  if (!owners) print(`nothing in ${config.prefix} has a name that begins with goldeneye_`)
+  return EXIT.agree
+}
+
+function isOwnedBy(owners: CleanOptions['owners'], { name }: Leftover): boolean {
+  return owners?.includes(parseOwnName(name)?.run ?? '') ?? true
+}
+
 async function cleanEndpoint(flags: TargetFlags, options: CleanOptions): Promise<number> {
   const endpoint = resolveEndpointToClean(flags)
   const exitCode = await cleanLogin(endpoint, options)
@@ -129,8 +157,7 @@ async function cleanLogin(
       cluster: spec.kind === 'pg' ? spec.cluster : undefined,
     }))
   try {
-    const isOwned = ({ name }: Leftover) => owners?.includes(parseOwnName(name)?.run ?? '') ?? true
-    const found = (await listLeftovers(endpoint, spec)).filter(isOwned)
+    const found = (await listLeftovers(endpoint, spec)).filter((one) => isOwnedBy(owners, one))
     if (found.length === 0) {
       const places = endpoints.map(formatAddress).join(', ') || spec.name
       if (!owners) say(`nothing on ${places} has a name that begins with goldeneye_`)

@@ -12,6 +12,7 @@ import { clusterSchema } from './cluster.js'
 import { faultsSchema } from './faults.js'
 import { findNearestConfigFile, getImportedSettings, isCodeConfig } from './find-config.js'
 import { hooksSchema } from './hooks.js'
+import { lakeStorageSchema } from './lake-storage.js'
 import { serverFactsSchema } from './server-facts.js'
 import { LAB_NODES_MAX, POSTGRES_READS, QUACK_ADDRESS, REPLICATIONS } from './target-spec.js'
 
@@ -222,6 +223,11 @@ const configSchema = z.strictObject({
     .string()
     .optional()
     .describe('The folder with DuckDB extensions, for Quack and DuckLake targets.'),
+  lakeStorage: lakeStorageSchema
+    .optional()
+    .describe(
+      "The S3 location for the data files of the subject's DuckLake client. Default: a temporary folder.",
+    ),
   knownDifferences: z
     .string()
     .optional()
@@ -276,8 +282,9 @@ function suggestKey(issue: z.core.$ZodIssue): string | undefined {
     ['faults', faultsSchema.shape],
     ['cluster', clusterSchema.shape],
     ['hooks', hooksSchema.shape],
+    ['lakeStorage', lakeStorageSchema.shape],
   ])
-  const known = path.length === 0 ? configSchema.shape : sections.get(path[2])
+  const known = path.length === 0 ? configSchema.shape : sections.get(path[2] ?? path[0])
   return findNearestWord(keys[0] ?? '', Object.keys(known || {}))
 }
 

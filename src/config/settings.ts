@@ -10,6 +10,7 @@ import { toClusterSettings } from './cluster.js'
 import { type Config, loadConfig } from './config.js'
 import { parseDuration } from './duration.js'
 import { getConfigPathFromEnv } from './find-config.js'
+import type { LakeStorageConfig } from './lake-storage.js'
 import { listConfiguredLogins } from './logins.js'
 import { listLogins } from './second-login.js'
 import {
@@ -55,6 +56,7 @@ export interface SideSpecs {
   readonly isRecording?: boolean
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory?: string
+  readonly lakeStorage?: LakeStorageConfig
   readonly unprotected?: string
   /** For each side, the database that the user declared disposable. */
   readonly scratch?: Readonly<Partial<Record<'reference' | 'subject' | 'baseline', string>>>
@@ -143,7 +145,8 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const reference = applyPostgresDir(resolve(referenceText ?? 'duckdb', '--reference'), flags)
   const subjectText = chooseSubject(flags, config)
   const subject = resolve(subjectText, '--subject')
-  const configured = config.targets[subjectText]
+  const findTarget = (name = '') => config.targets[name] ?? config.targets[extractLakeCatalogTarget(name) ?? '']
+  const configured = findTarget(subjectText)
   const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
   const refined = applyPostgresDir(applyTargetFlags(subject, flags), flags)
   const baselineText = findBaselineRun(flags)
@@ -185,7 +188,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     baseline: scratchOf(baselineText),
   }
   const hooksOf = (name = '') => {
-    const target = config.targets[name] ?? config.targets[extractLakeCatalogTarget(name) ?? '']
+    const target = findTarget(name)
     return target?.kind === 'pg' ? target.hooks : undefined
   }
   const crashes = readReferenceCrashes(flags)
@@ -198,6 +201,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     restart,
     serverLog,
     faults,
+    lakeStorage: config.lakeStorage,
     hooks: { subject: hooksOf(subjectText), baseline: hooksOf(baselineText) },
     config,
   }

@@ -44,6 +44,7 @@ export async function ensureLakeClient(around: SideEnvironment): Promise<string>
   await untimed(() =>
     installLakeExtensions({
       folder,
+      usesS3: around.lakeStorage !== undefined,
       release: version && { version, library },
       repository: process.env.GOLDENEYE_EXTENSION_REPOSITORY,
       httpProxy: process.env.http_proxy ?? process.env.HTTP_PROXY,

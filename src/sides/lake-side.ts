@@ -7,6 +7,7 @@ import { openLakeTarget } from '../targets/ducklake/open-lake.js'
 import { ducklake } from '../targets/profile/ducklake.js'
 import { ensureDuckDBLibrary, reportTargetReplaced } from './duckdb-side.js'
 import { ensureLakeClient } from './lake-client.js'
+import { openLakeStorage } from './lake-storage.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 /** Opens the catalog and the real DuckLake client that uses it. Throws LakeUnavailable. */
@@ -16,17 +17,18 @@ export async function openLakeSide(
   openCatalog: (spec: TargetSpec) => Promise<OpenedSide>,
 ): Promise<OpenedSide> {
   const extensionDirectory = await ensureLakeClient(around)
-  const version = findLakeExtensions(extensionDirectory).missingRelease
+  const version = findLakeExtensions(extensionDirectory, around.lakeStorage !== undefined).missingRelease
   const library = await ensureDuckDBLibrary(
     { kind: 'duckdb', name: spec.name, threads: 1, version },
     around,
   )
+  const storage = around.lakeStorage && (await openLakeStorage(around.lakeStorage, around))
   const opened = spec.catalog && (await openCatalog(spec.catalog))
   const open = async (name: string, catalog: LakeCatalog): Promise<DuckLakeTarget> => {
     const { directory, secrets } = around
     const onReplaced = (death: string) => reportTargetReplaced(name, death, around.onIncident)
     const common = { name, label: spec.name, directory, onReplaced }
-    const options = { ...common, extensionDirectory, library, secrets }
+    const options = { ...common, extensionDirectory, library, secrets, lakeStorage: storage }
     const target = await openLakeTarget(options, catalog)
     around.onOpened(() => target.close())
     return target

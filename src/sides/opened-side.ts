@@ -1,3 +1,4 @@
+import type { LakeStorageConfig } from '../config/lake-storage.js'
 import type { TargetSpec } from '../config/target-spec.js'
 import type { Profile } from '../model/profile.js'
 import type { ProcessUsage, Target } from '../model/target.js'
@@ -39,6 +40,7 @@ export interface SideEnvironment {
   readonly skipsCancelProbe?: boolean
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory: string | undefined
+  readonly lakeStorage?: LakeStorageConfig
   /** For an endpoint that goldeneye started: the folder with copies of the user's files. */
   readonly copies?: string
   readonly usage?: () => ProcessUsage | undefined

@@ -249,6 +249,7 @@ class Opener {
       passwords: this.specs.passwords,
       faults: role === 'subject' ? this.specs.faults : undefined,
       extensionDirectory: this.specs.extensionDirectory,
+      lakeStorage: role === 'subject' || role === 'baseline' ? this.specs.lakeStorage : undefined,
       onOpened: (close) => this.closers.push(close),
       untimed: this.care.untimed ?? ((work) => work()),
       onIncident: this.onIncident,

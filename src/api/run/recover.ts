@@ -45,7 +45,9 @@ async function runRepair({ node }: FaultState, command: string): Promise<boolean
 /** Drops the schemas that earlier processes of a resumed run left on the subject. */
 export async function removeLeftovers({ flags, specs, resumed }: RunRequest): Promise<void> {
   const owners = resumed ? listOwners(resumed) : []
-  if (owners.length === 0 || !['pg', 'quack'].includes(getLoginTarget(specs.subject).kind)) return
+  const hasServer = ['pg', 'quack'].includes(getLoginTarget(specs.subject).kind)
+  const hasStorage = specs.subject.kind === 'ducklake' && specs.lakeStorage !== undefined
+  if (owners.length === 0 || !(hasServer || hasStorage)) return
   try {
     await removeLeftoversOf(owners, flags)
   } catch (error) {

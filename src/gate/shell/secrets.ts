@@ -1,6 +1,7 @@
 import { unescape as unescapeUrlPart } from 'node:querystring'
 import { stripVTControlCharacters } from 'node:util'
 import type { Config } from '../../config/config.js'
+import { listKeyVariables } from '../../config/lake-storage.js'
 import { listConfiguredLogins } from '../../config/logins.js'
 import { clip } from '../../model/clip.js'
 import { escapeForRegExp, MASK, replacePasswords } from '../../model/secret.js'
@@ -24,7 +25,7 @@ export function listTargetPasswords(config: Config, env: NodeJS.ProcessEnv): rea
   const variables = logins.flatMap(({ password }) => password?.env ?? [])
   return [
     ...urls.flatMap((url) => extractPasswords(url ?? '')),
-    ...variables.flatMap((name) => env[name] ?? []),
+    ...[...variables, ...listKeyVariables(config.lakeStorage)].flatMap((name) => env[name] ?? []),
   ]
 }
 

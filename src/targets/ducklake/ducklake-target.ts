@@ -1,3 +1,4 @@
+import type { LakeStorage } from './s3/lake-storage.js'
 import { TargetLost } from '../../model/errors.js'
 import type { NodeChoice } from '../../model/plan.js'
 import type { StateOptions, StateReport, StateUnavailable } from '../../model/state.js'
@@ -26,6 +27,7 @@ export interface LakeParts {
   /** A DuckDB with the extensions loaded. */
   readonly client: DuckDBTarget
   readonly catalog: LakeCatalog
+  readonly storage?: LakeStorage
   readonly extensionVersion: string
 }
 
@@ -46,13 +48,14 @@ export class DuckLakeTarget implements Target {
   }
 
   async reset(scope: Scope): Promise<void> {
-    const { client, catalog } = this.parts
+    const { client, catalog, storage } = this.parts
     await makeSchema(catalog, scope)
     try {
       await client.reset(scope)
       // Ignore errors: an extension version without this setting has nothing to reset.
       await client.administer(READING_RESET, scope)
-      for (const sql of buildCreateSecrets(catalog)) await this.administerOrThrow(sql, scope)
+      for (const sql of buildCreateSecrets(catalog, storage)) await this.administerOrThrow(sql, scope)
+      if (storage) await this.createStorageSecret(storage, scope)
     } catch (error) {
       await dropSchema(catalog, scope)
       throw error
@@ -60,7 +63,7 @@ export class DuckLakeTarget implements Target {
   }
 
   async open(node: NodeChoice, scope: Scope): Promise<Session> {
-    return new LakeSession(await this.parts.client.open(node, scope))
+    return new LakeSession(await this.parts.client.open(node, scope), this.parts.storage)
   }
 
   state(
@@ -71,12 +74,14 @@ export class DuckLakeTarget implements Target {
   }
 
   async clean(scope: Scope): Promise<void> {
-    const { client, catalog } = this.parts
-    for (const sql of buildDropSecrets(catalog)) {
+    const { client, catalog, storage } = this.parts
+    const ofStorage = storage ? [`DROP SECRET IF EXISTS ${nameStorageSecret(scope)}`] : []
+    for (const sql of [...buildDropSecrets(catalog), ...ofStorage]) {
       // A process that died has lost its secrets.
       await client.administer(sql, scope).catch(() => undefined)
     }
     await client.clean(scope)
+    await storage?.remove(scope.schema)
     await dropSchema(catalog, scope)
   }
 
@@ -84,8 +89,21 @@ export class DuckLakeTarget implements Target {
     await this.parts.client.close()
   }
 
+  /** Binds no placeholders, because a key may contain text that looks like one. */
+  private async createStorageSecret(storage: LakeStorage, scope: Scope): Promise<void> {
+    const options = storage.printSecretOptions(scope.schema)
+    const outcome = await this.parts.client.run(`CREATE SECRET ${nameStorageSecret(scope)} (${options})`)
+    // The later lines quote the statement.
+    if (outcome.kind === 'error')
+      throw new TargetLost(this.facts.name, storage.maskKeys(outcome.message.split('\n')[0] ?? ''))
+  }
+
   private async administerOrThrow(sql: string, scope: Scope): Promise<void> {
     const outcome = await this.parts.client.administer(sql, scope)
     if (outcome.kind === 'error') throw new TargetLost(this.facts.name, outcome.message)
   }
+}
+
+function nameStorageSecret({ schema }: Scope): string {
+  return `${schema}_storage`
 }

@@ -1,3 +1,4 @@
+import type { LakeStorage } from './s3/lake-storage.js'
 import type { Scope, Target } from '../../model/target.js'
 import { quoteString } from '../../sql/identifiers.js'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'
@@ -23,10 +24,10 @@ const ENDPOINT_SECRET = '${db:endpoint}'
  * Builds the statements that create a scope's secrets. Only the endpoint secret holds the password,
  * and it stays in memory.
  */
-export function buildCreateSecrets(catalog: LakeCatalog): readonly string[] {
+export function buildCreateSecrets(catalog: LakeCatalog, storage?: LakeStorage): readonly string[] {
   const place = [
     "METADATA_SCHEMA '${schema}'",
-    "DATA_PATH '${dir:lake}/data/'",
+    `DATA_PATH '${storage?.formatUrl('${schema}') ?? '${dir:lake}'}/data/'`,
     ...(catalog.kind === 'file'
       ? ["METADATA_PATH '${dir:lake}/catalog.ducklake'"]
       : [

@@ -21,7 +21,7 @@ export class LakeUnavailable extends UsageError {
   constructor(action: 'installed' | 'loaded', reason: string) {
     super(
       `the ducklake extension cannot be ${action}: ${reason.split('\n')[0]}`,
-      'name the folder that holds ducklake.duckdb_extension and postgres_scanner.duckdb_extension with --extension-dir, see docs/guides/ducklake-client.md',
+      'name the folder that holds ducklake.duckdb_extension and postgres_scanner.duckdb_extension (for S3, also httpfs.duckdb_extension) with --extension-dir, see docs/guides/ducklake-client.md',
     )
   }
 }
@@ -41,9 +41,10 @@ export interface LakeExtensions {
 }
 
 /** Finds the extensions in a folder, and the DuckDB that they were built for. Throws LakeUnavailable. */
-export function findLakeExtensions(folder: string): LakeExtensions {
-  const loadable = findLoadableExtensions(folder, EXTENSIONS)
-  const found = loadable.kind === 'found' ? loadable : (findNewestRelease(folder) ?? loadable)
+export function findLakeExtensions(folder: string, usesS3 = false): LakeExtensions {
+  const names = listExtensions(usesS3)
+  const loadable = findLoadableExtensions(folder, names)
+  const found = loadable.kind === 'found' ? loadable : (findNewestRelease(folder, names) ?? loadable)
   if (found.kind === 'missing') throw new LakeUnavailable('loaded', found.reason)
   const { files } = found
   const release = readRelease(files[0] as string)
@@ -53,14 +54,18 @@ export function findLakeExtensions(folder: string): LakeExtensions {
     : { files, release, missingRelease: release }
 }
 
+function listExtensions(usesS3 = false): readonly string[] {
+  return usesS3 ? [...EXTENSIONS, 'httpfs'] : EXTENSIONS
+}
+
 /** Searches the layouts of INSTALL and of pip. */
-function findNewestRelease(folder: string) {
+function findNewestRelease(folder: string, names: readonly string[]) {
   return [folder, join(folder, 'duckdb_extension_ducklake', 'extensions')]
     .flatMap((parent) => (existsSync(parent) ? readdirSync(parent) : []))
     .filter((name) => /^v\d/.test(name))
     .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))
     .map((version) =>
-      findExtensionFiles(folder, EXTENSIONS, { version, platform: detectDuckDBPlatform() }),
+      findExtensionFiles(folder, names, { version, platform: detectDuckDBPlatform() }),
     )
     .find(({ kind }) => kind === 'found')
 }
@@ -88,6 +93,7 @@ export interface ReleaseToLoad {
 
 export interface InstallOptions {
   readonly folder: string
+  readonly usesS3?: boolean
   /** A URL or folder that replaces DuckDB's own repository. */
   readonly repository?: string
   readonly httpProxy?: string
@@ -99,12 +105,13 @@ export interface InstallOptions {
 /** Runs DuckDB's INSTALL unless the folder already has the extensions. Throws LakeUnavailable. */
 export async function installLakeExtensions(options: InstallOptions): Promise<void> {
   const { folder, release } = options
+  const names = listExtensions(options.usesS3)
   const present = release
-    ? findExtensionFiles(folder, EXTENSIONS, {
+    ? findExtensionFiles(folder, names, {
         version: `v${release.version}`,
         platform: detectDuckDBPlatform(),
       })
-    : findLoadableExtensions(folder, EXTENSIONS)
+    : findLoadableExtensions(folder, names)
   if (present.kind === 'found') return
   options.onInstall()
   const failures: string[] = []
@@ -137,7 +144,7 @@ async function runInstall(module: string | undefined, options: InstallOptions): 
   const timer = setTimeout(() => void child.kill('the download took too long'), INSTALL_MS_MAX)
   try {
     const source = repository ? ` FROM ${quoteString(repository)}` : ''
-    const sql = EXTENSIONS.map((name) => `FORCE INSTALL ${name}${source}`).join('; ')
+    const sql = listExtensions(options.usesS3).map((name) => `FORCE INSTALL ${name}${source}`).join('; ')
     await child.request({ op: 'open', session: 1, schema: 'main' })
     const { reply } = await child.request({
       op: 'send',

@@ -1,10 +1,11 @@
+import type { LakeStorage } from './s3/lake-storage.js'
 import type { Outcome, Reply } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
 import type { Limits, Session, Shell } from '../../model/target.js'
 
-/** Rewrites the client's error messages so that the endpoint's error comes first instead of last. */
+/** A session of the client, whose results do not depend on where the data files are, and whose errors start with their cause. */
 export class LakeSession implements Session {
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: Session, private readonly storage?: LakeStorage) {}
 
   get shell(): Shell | undefined {
     return this.session.shell
@@ -12,7 +13,7 @@ export class LakeSession implements Session {
 
   async send(statement: Statement, limits: Limits): Promise<Reply> {
     const reply = await this.session.send(statement, limits)
-    return { ...reply, outcomes: reply.outcomes.map(moveErrorCauseFirst) }
+    return { ...reply, outcomes: reply.outcomes.map((one) => normalizeOutcome(one, this.storage)) }
   }
 
   cancel(): Promise<void> {
@@ -24,10 +25,13 @@ export class LakeSession implements Session {
   }
 }
 
-function moveErrorCauseFirst(outcome: Outcome): Outcome {
-  return outcome.kind === 'error'
-    ? { ...outcome, message: moveCauseFirst(outcome.message) }
-    : outcome
+function normalizeOutcome(outcome: Outcome, storage: LakeStorage | undefined): Outcome {
+  if (outcome.kind === 'error')
+    return { ...outcome, message: moveCauseFirst(storage?.maskKeys(outcome.message) ?? outcome.message) }
+  if (outcome.kind !== 'rows' || !storage) return outcome
+  const url = storage.formatUrl('${schema}')
+  const rows = outcome.rows.map((row) => row.map((cell) => cell?.replaceAll(url, '${dir:lake}') ?? null))
+  return { ...outcome, rows }
 }
 
 /** DuckDB appends a native stack trace to some errors. */

@@ -1,3 +1,4 @@
+import type { LakeStorage } from './s3/lake-storage.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'
 import { DuckLakeTarget } from './ducklake-target.js'
 import type { LakeCatalog } from './lake-catalog.js'
@@ -9,6 +10,8 @@ const RETRY_WAIT_MS = 5
 export interface LakeOptions
   extends Omit<DuckDBTargetOptions, 'extensions' | 'settings' | 'reachesEndpoint'> {
   readonly extensionDirectory: string
+  /** Holds the data files. Default: the scope's folder. */
+  readonly lakeStorage?: LakeStorage
 }
 
 /** Starts DuckDB with the extensions loaded. Downloads nothing. Throws LakeUnavailable. */
@@ -16,10 +19,10 @@ export async function openLakeTarget(
   options: LakeOptions,
   catalog: LakeCatalog,
 ): Promise<DuckLakeTarget> {
-  const { extensionDirectory, ...others } = options
-  const { files: extensions, module } = findLakeExtensions(extensionDirectory)
-  const settings = { threads: '1', ducklake_retry_wait_ms: String(RETRY_WAIT_MS) }
-  const reachesEndpoint = catalog.kind === 'endpoint'
+  const { extensionDirectory, lakeStorage: storage, ...others } = options
+  const { files: extensions, module } = findLakeExtensions(extensionDirectory, storage !== undefined)
+  const settings = { threads: '1', ducklake_retry_wait_ms: String(RETRY_WAIT_MS), ...storage?.clientSettings }
+  const reachesEndpoint = catalog.kind === 'endpoint' || storage !== undefined
   const how = { settings, extensions, module, reachesEndpoint }
   const client = await openDuckDBTarget({ ...others, ...how }).catch((error: Error) => {
     throw new LakeUnavailable('loaded', error.message)
@@ -27,6 +30,7 @@ export async function openLakeTarget(
   return new DuckLakeTarget({
     client,
     catalog,
+    storage,
     extensionVersion: await queryDuckLakeVersion(client),
   })
 }

@@ -1,0 +1,70 @@
+import * as z from 'zod'
+import { UsageError } from '../model/errors.js'
+import type { S3Settings } from '../targets/ducklake/s3/s3-client.js'
+
+/** No part of the prefix starts with a dot, and none needs quoting in a URL, a glob or SQL. */
+const S3_PATH = /^s3:\/\/[a-z0-9][a-z0-9.-]*(?:\/[\w-][\w.-]*)*\/?$/
+const ENDPOINT = /^https?:\/\/(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?\/?$/i
+
+const variable = z.strictObject(
+  { env: z.string().min(1).describe('The name of the environment variable.') },
+  'must name an environment variable, as in { "env": "LAKE_KEY" }',
+)
+
+/** The `lakeStorage` setting. */
+export const lakeStorageSchema = z.strictObject({
+  endpoint: z
+    .string()
+    .refine(
+      (text) => ENDPOINT.test(text) && URL.canParse(text),
+      'must be a URL without a path or login, such as https://s3.example:9000',
+    )
+    .describe('The URL of the S3 server, such as `https://s3.example:9000`.'),
+  prefix: z
+    .string()
+    .regex(S3_PATH, 'must have the form s3://bucket/prefix, with letters, digits, "_", "-" and "."')
+    .describe('An existing bucket and a prefix, such as `s3://lake/tests`.'),
+  region: z
+    .string()
+    .regex(/^[\w-]+$/, 'must be a region such as us-east-1')
+    .default('us-east-1')
+    .describe('The region for which requests are signed.'),
+  urlStyle: z
+    .enum(['path', 'vhost'])
+    .default('path')
+    .describe('Whether the bucket is part of the path or of the host name.'),
+  keyId: variable.describe('Where to read the access key id.'),
+  secret: variable.describe('Where to read the secret access key.'),
+  sessionToken: variable.optional().describe('Where to read the session token of temporary keys.'),
+})
+
+export type LakeStorageConfig = z.output<typeof lakeStorageSchema>
+
+export function listKeyVariables(config: LakeStorageConfig | undefined): readonly string[] {
+  return [config?.keyId, config?.secret, config?.sessionToken].flatMap((key) => key?.env ?? [])
+}
+
+/** Reads the keys from the configured variables, and from nowhere else. Throws UsageError. */
+export function resolveS3Settings(config: LakeStorageConfig): S3Settings {
+  const { endpoint, prefix, region, urlStyle, keyId, secret, sessionToken } = config
+  const [bucket = '', ...parts] = prefix.slice('s3://'.length).split('/').filter(Boolean)
+  return {
+    endpoint: new URL(endpoint),
+    bucket,
+    prefix: parts.map((part) => `${part}/`).join(''),
+    region,
+    urlStyle,
+    keyId: readKey(keyId.env, 'keyId'),
+    secret: readKey(secret.env, 'secret'),
+    sessionToken: sessionToken && readKey(sessionToken.env, 'sessionToken'),
+  }
+}
+
+function readKey(name: string, setting: string): string {
+  const value = process.env[name]?.trim()
+  if (value) return value
+  throw new UsageError(
+    `lakeStorage.${setting} is read from ${name}, which is not set`,
+    `export ${name} before you run goldeneye; it does not look for keys anywhere else`,
+  )
+}
