@@ -87,6 +87,7 @@ export { LOCATION } from './model/mismatch-location.js'
 
 /** @internal The model: plans, results and targets. */
 
+export { listLakeFaultFailures } from './judge/lake-fault-failures.js'
 export type { AllowedPart, AllowedRows, AllowedValues } from './model/allowed-rows.js'
 export * from './model/case.js'
 export * from './model/catalog-query.js'
@@ -101,6 +102,7 @@ export { type FaultRecord, listResetSessions } from './model/fault-step.js'
 export { groupBy } from './model/group-by.js'
 export * from './model/history.js'
 export * from './model/known.js'
+export * from './model/lake-audit.js'
 export type { Anomaly, MismatchCode, MismatchFacts } from './model/mismatch-code.js'
 export { describeMissingCapabilities } from './model/missing-capabilities.js'
 export * from './model/node-control.js'

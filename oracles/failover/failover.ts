@@ -12,6 +12,7 @@ import {
   type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
+import { findLostSnapshots } from '../lake-model/lost-snapshots.js'
 import {
   collectWrites,
   describeFault,
@@ -39,8 +40,9 @@ export const failover = defineOracle({
   mayMissCanary: true,
   appliesTo: ({ concurrent, subject }) =>
     subject.faults !== undefined || listFaultEvents(concurrent?.clients.flat() ?? []).length > 0,
-  judge: ({ concurrent, subject }) => {
-    if (subject.faults) return judgeFaultSteps(subject.faults)
+  judge: (evidence) => {
+    const { concurrent, subject } = evidence
+    if (subject.faults) return judgeFaultSteps(subject.faults, findLostSnapshots(evidence))
     const events = concurrent?.clients.flat() ?? []
     const faults = listFaultEvents(events)
     const writes = collectWrites(events)
@@ -65,12 +67,13 @@ export const failover = defineOracle({
 })
 
 /** A step that repeats its fault counts as verified if the last attempt is. */
-function judgeFaultSteps(faults: readonly FaultRecord[]): Verdict {
+function judgeFaultSteps(faults: readonly FaultRecord[], losses: readonly Mismatch[]): Verdict {
   const describe = ({ action, nodes }: FaultRecord): string =>
     [action, ...nodes.map(({ name }) => name)].join(' ')
   const found = faults.flatMap((one) =>
     one.failure ? buildFailoverMismatch(one.failure.code, describe(one), one.failure.detail) : [],
   )
+  found.unshift(...losses)
   const failed = faults.find(
     ({ unverified, stepIndex }, at) =>
       unverified !== undefined && faults[at + 1]?.stepIndex !== stepIndex,

@@ -7,6 +7,7 @@ import {
   distinctIgnored,
   type Evidence,
   type History,
+  LAKE_ORACLE,
   type Mismatch,
   type Outcome,
   type Prediction,
@@ -16,13 +17,14 @@ import {
   verdictOf,
 } from '../../src/building-blocks.js'
 import { differential } from '../differential/differential.js'
+import { judgeAudit } from './audit.js'
 import { listIndependentMismatches } from './consequences.js'
 import { classifyError, classifyStatement, listOperations } from './describe.js'
 import type { LakeSql } from './lake-sql.js'
-import { listSnapshotChecks, ORACLE, parseStep, predictLakeOutcomes } from './predict.js'
+import { listSnapshotChecks, parseStep, predictLakeOutcomes } from './predict.js'
 
 export const lakeModel = defineOracle({
-  name: ORACLE,
+  name: LAKE_ORACLE,
   summary:
     'Reads, time travel and the change feed of a DuckLake match plain DuckDB tables that received the same writes.',
   judgesSubjectAlone: true,
@@ -35,7 +37,7 @@ export const lakeModel = defineOracle({
 })
 
 function listPredictions({ predictions }: History): readonly Prediction[] {
-  return predictions?.get(ORACLE) ?? []
+  return predictions?.get(LAKE_ORACLE) ?? []
 }
 
 function judgeAgainstLakeModel(evidence: Evidence, profile: Profile): Verdict {
@@ -56,6 +58,18 @@ function judgeAgainstLakeModel(evidence: Evidence, profile: Profile): Verdict {
     const because =
       'the subject differs from both the model and the reference; see the oracle differential'
     return { kind: 'inconclusive', because, stepIndex: found[0].stepIndex, ignored }
+  }
+  for (const final of predictions.filter(
+    ({ stepIndex }) => stepIndex === evidence.plan.steps.length,
+  )) {
+    if (final.kind === 'unpredicted')
+      return {
+        kind: 'inconclusive',
+        because: `the model does not know the snapshots: ${final.because}`,
+        ignored,
+      }
+    const wrong = judgeAudit(evidence.subject, final.outcomes, profile)
+    if (wrong.length > 0) return verdictOf(wrong, ignored)
   }
   if (skipped.length * 2 <= predictions.length) return agree(ignored)
   const because = `the model skipped most statements: ${skipped.at(-1)?.because}`

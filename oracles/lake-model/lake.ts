@@ -2,6 +2,7 @@ import {
   type Failure,
   isSuccess,
   type Outcome,
+  type StepRecord,
   statementKind,
   volatileCall,
 } from '../../src/building-blocks.js'
@@ -61,7 +62,7 @@ export class Lake {
   private access: { readonly isReadOnly: boolean; readonly snapshotId?: number } | undefined
 
   constructor(
-    private readonly mirror: Mirror,
+    readonly mirror: Mirror,
     private readonly attachment: Attachment,
   ) {}
 
@@ -77,6 +78,15 @@ export class Lake {
 
   closeSession(name: string): void {
     this.sessions.delete(name)
+  }
+
+  /** Records a statement that a fault made fail. It has no effect, except that a failed COMMIT ends its transaction. */
+  fail(name: string, status: StepRecord['status']): void {
+    const session = this.session(name)
+    if (status === 'E') session.status = 'failed'
+    if (status !== 'I') return
+    session.status = 'idle'
+    session.transaction = undefined
   }
 
   /** Applies a statement and returns its expected outcome, or undefined if any outcome is acceptable. Throws Unmodelled. */

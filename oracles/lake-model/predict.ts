@@ -1,7 +1,10 @@
 import {
   type Check,
+  endsSession,
   type History,
   isSuccess,
+  LAKE_ORACLE,
+  listLakeFaultFailures,
   type Outcome,
   type Plan,
   type Prediction,
@@ -14,11 +17,11 @@ import {
   statementsOf,
   withMirrorDatabase,
 } from '../../src/building-blocks.js'
+import { predictAudit } from './audit.js'
 import { isQuery, Lake } from './lake.js'
 import { type Attachment, LakeSql, readAttachment } from './lake-sql.js'
 import { Mirror, Unmodelled } from './mirror.js'
-
-export const ORACLE = 'lake-model'
+import { followRepeatedCommits } from './repeated-commits.js'
 
 export function parseStep({ sql }: Statement): readonly LakeSql[] {
   return splitStatements(sql).map(({ text }) => new LakeSql(text))
@@ -34,14 +37,16 @@ function mayCommit(sent: Statement): boolean {
   return parseStep(sent).some((sql) => !isQuery(sql) && !/^(?:SET|USE|DETACH)$/.test(sql.word(0)))
 }
 
-/** Lists the lake's snapshot ids after each step that may commit. */
+/** Lists the lake's snapshots after each step that may commit or lose one. */
 export function listSnapshotChecks(plan: Plan): readonly Check[] {
   const lake = plan.clients ? undefined : findLake(plan)
   if (!lake) return []
-  const query = statement(`SELECT snapshot_id FROM ducklake_snapshots(${quoteString(lake.alias)})`)
-  const check = { oracle: ORACLE, label: 'snapshots', about: lake.alias, statement: query }
+  const query = statement(
+    `SELECT snapshot_id, snapshot_time FROM ducklake_snapshots(${quoteString(lake.alias)})`,
+  )
+  const check = { oracle: LAKE_ORACLE, label: 'snapshots', about: lake.alias, statement: query }
   return plan.steps.flatMap((step, after) =>
-    step.kind === 'statement' && mayCommit(step.statement)
+    step.kind === 'fault' || (step.kind === 'statement' && mayCommit(step.statement))
       ? [{ ...check, after, session: step.session }]
       : [],
   )
@@ -54,19 +59,54 @@ export async function predictLakeOutcomes(
 ): Promise<readonly Prediction[]> {
   const attachment = findLake(plan)
   if (!attachment || history.target.profile !== 'ducklake') return []
-  const checks = history.checks?.filter(({ check }) => check.oracle === ORACLE) ?? []
+  const checks = history.checks?.filter(({ check }) => check.oracle === LAKE_ORACLE) ?? []
   const listed = new Map(checks.map(({ check, outcome }) => [check.after, outcome]))
+  const failed = new Set(listLakeFaultFailures(plan, history))
   return withMirrorDatabase(async (run) => {
     const lake = new Lake(await Mirror.open(run), attachment)
     const predictions: Prediction[] = []
+    let wasAttached = false
     for (const record of history.records) {
       const sent = statementAt(plan, record.stepIndex)
-      if (sent) predictions.push(...(await predictStep(lake, sent, record)))
+      if (failed.has(record)) lake.fail(record.session, record.status)
+      else if (record.effect?.commits !== undefined)
+        await followRepeatedCommits(lake, record, {
+          statements: listOwnStatements(plan, record),
+          listed: listed.get(record.stepIndex),
+        })
+      else if (sent) predictions.push(...(await predictStep(lake, sent, record)))
       else if (plan.steps[record.stepIndex]?.kind === 'close') lake.closeSession(record.session)
       observeSnapshots(lake, listed.get(record.stepIndex))
+      wasAttached ||= lake.isAttached
     }
-    return predictions
+    if (!history.lakeReads || !wasAttached) return predictions
+    return [...predictions, ...(await predictFinalReads(lake, history, attachment))]
   })
+}
+
+/** These predictions have the index after the last step. */
+async function predictFinalReads(
+  lake: Lake,
+  { records, lakeReads = [] }: History,
+  { path }: Attachment,
+): Promise<readonly Prediction[]> {
+  const step = { stepIndex: records.length, isWrite: false }
+  if (path !== 'ducklake:${db:lake}')
+    return [{ ...step, kind: 'unpredicted', because: "the lake is not in the subject's catalog" }]
+  if (records.some(endsSession))
+    return [{ ...step, kind: 'unpredicted', because: 'a statement got no response' }]
+  const because = lake.lostBecause
+  // A snapshot that no step has listed must not change any table.
+  const listed = lakeReads[0]?.outcome
+  if (listed?.kind === 'rows') lake.snapshots.observe(listed.rows.map(([id]) => Number(id)))
+  const outcomes = await predictAudit(lakeReads, because ? undefined : lake)
+  const predicted = { ...step, kind: 'predicted', outcomes } as const
+  return because ? [predicted, { ...step, kind: 'unpredicted', because }] : [predicted]
+}
+
+function listOwnStatements(plan: Plan, { stepIndex, session }: StepRecord): readonly LakeSql[] {
+  const steps = plan.steps.slice(0, stepIndex).filter((step) => step.session === session)
+  return statementsOf({ ...plan, steps }).flatMap(parseStep)
 }
 
 function observeSnapshots(lake: Lake, listed: Outcome | undefined): void {

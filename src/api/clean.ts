@@ -1,7 +1,7 @@
 import { type Dirent, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseDuration } from '../config/duration.js'
-import type { LakeStorageConfig } from '../config/lake-storage.js'
+import { type LakeStorageConfig, mergeRepairCommands } from '../config/lake-storage.js'
 import {
   getLoginTarget,
   resolveReportsFolder,
@@ -78,14 +78,16 @@ const RUNS_READ_MAX = 20
 
 /** Only prints: the user may have repaired the node since, and a second `start` can harm a running node. */
 function printUnrepairedFaults(flags: TargetFlags): void {
-  const { subject, faults } = resolveSides({ ...flags, reference: 'none' })
+  const specs = resolveSides({ ...flags, reference: 'none' })
+  const { name } = getLoginTarget(specs.subject)
+  const faults = mergeRepairCommands(specs)
   if (!faults) return
   for (const folder of findRunFolders(resolveReportsFolder(flags))
     .slice(-RUNS_READ_MAX)
     .toReversed()) {
     try {
       const run = readRun(folder)
-      if (run.subject?.name !== subject.name) continue
+      if (![name, `ducklake:${name}`].includes(run.subject?.name ?? '')) continue
       printRepairCommands(run.unrepaired, faults)
       // A run injects faults only into a healthy cluster, so older faults were repaired by then.
       if (run.unrepaired.length > 0 || run.faults.some((one) => one.faults.some(disruptsNode)))
@@ -106,12 +108,18 @@ interface CleanOptions extends Omit<RemovalOptions, 'say'> {
 async function cleanSubject(flags: TargetFlags, options: CleanOptions): Promise<number> {
   const { subject, lakeStorage } = resolveSides({ ...flags, reference: 'none' })
   // A resumed run has used the storage only if its subject is a DuckLake client.
-  if (!lakeStorage || (options.owners && subject.kind !== 'ducklake')) return cleanEndpoint(flags, options)
-  const exitCode = isExternalServer(getLoginTarget(subject)) ? await cleanEndpoint(flags, options) : EXIT.agree
+  if (!lakeStorage || (options.owners && subject.kind !== 'ducklake'))
+    return cleanEndpoint(flags, options)
+  const exitCode = isExternalServer(getLoginTarget(subject))
+    ? await cleanEndpoint(flags, options)
+    : EXIT.agree
   return Math.max(exitCode, await cleanStorage(lakeStorage, options))
 }
 
-async function cleanStorage(config: LakeStorageConfig, { rules, isDry, print, owners }: CleanOptions): Promise<number> {
+async function cleanStorage(
+  config: LakeStorageConfig,
+  { rules, isDry, print, owners }: CleanOptions,
+): Promise<number> {
   const storage = createLakeStorage(config)
   const names = await storage.listOwnNames().catch((error: Error) => {
     throw buildStorageError(config, error.message)

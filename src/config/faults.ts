@@ -5,6 +5,7 @@ import {
   type FaultAction,
   type NodeAction,
   RESTORED_NODE,
+  type StorageAction,
   UNDONE_BY,
 } from '../model/node-control.js'
 import {
@@ -60,7 +61,7 @@ const acts = {
     'Restores the latest backup into a separate server at `restoreAddress`, and starts it.',
   ),
   'discard-restore': command.describe('Stops and deletes the server that `restore` created.'),
-} satisfies Readonly<Record<NodeAction, typeof command>>
+} satisfies Readonly<Record<Exclude<NodeAction, StorageAction>, typeof command>>
 
 const verifies = (fault: NodeAction) =>
   command.describe(`Exits 0 once \`${fault}\` has taken effect.`)
@@ -142,7 +143,7 @@ export const faultsSchema = z
       .optional()
       .describe('How long each fault may take to show its effect after its command.'),
   })
-  .superRefine((faults, { addIssue }) => {
+  .superRefine((faults: NodeCommands, { addIssue }) => {
     const wrong = (key: string, message: string) =>
       addIssue({ code: 'custom', path: [key], message })
     const given = (Object.keys(acts) as NodeAction[]).filter((key) => faults[key] !== undefined)

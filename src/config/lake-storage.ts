@@ -1,6 +1,8 @@
 import * as z from 'zod'
 import { UsageError } from '../model/errors.js'
+import { STORAGE_NODE } from '../model/node-control.js'
 import type { S3Settings } from '../targets/ducklake/s3/s3-client.js'
+import type { NodeCommands } from '../targets/postgres-protocol/command-control.js'
 
 /** No part of the prefix starts with a dot, and none needs quoting in a URL, a glob or SQL. */
 const S3_PATH = /^s3:\/\/[a-z0-9][a-z0-9.-]*(?:\/[\w-][\w.-]*)*\/?$/
@@ -19,7 +21,7 @@ export const lakeStorageSchema = z.strictObject({
       (text) => ENDPOINT.test(text) && URL.canParse(text),
       'must be a URL without a path or login, such as https://s3.example:9000',
     )
-    .describe('The URL of the S3 server, such as `https://s3.example:9000`.'),
+    .describe('The HTTP or HTTPS URL of the S3 server, without a path.'),
   prefix: z
     .string()
     .regex(S3_PATH, 'must have the form s3://bucket/prefix, with letters, digits, "_", "-" and "."')
@@ -36,12 +38,39 @@ export const lakeStorageSchema = z.strictObject({
   keyId: variable.describe('Where to read the access key id.'),
   secret: variable.describe('Where to read the secret access key.'),
   sessionToken: variable.optional().describe('Where to read the session token of temporary keys.'),
+  faults: z
+    .strictObject({
+      'stop-storage': z.string().trim().min(1).describe('Makes the storage unavailable.'),
+      'start-storage': z.string().trim().min(1).describe('Makes it available again.'),
+    })
+    .optional()
+    .describe('The shell commands for `--faults storage-outage`.'),
 })
 
 export type LakeStorageConfig = z.output<typeof lakeStorageSchema>
 
 export function listKeyVariables(config: LakeStorageConfig | undefined): readonly string[] {
   return [config?.keyId, config?.secret, config?.sessionToken].flatMap((key) => key?.env ?? [])
+}
+
+/** Describes the storage as a cluster of one node. Undefined if it has no fault commands. */
+export function toStorageCommands(config: LakeStorageConfig | undefined): NodeCommands | undefined {
+  if (!config?.faults) return undefined
+  const { hostname, port, protocol } = new URL(config.endpoint)
+  const address = `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`
+  return { ...config.faults, nodes: { [STORAGE_NODE]: address } }
+}
+
+/** The commands that can repair what a run has left broken, in the cluster or in the storage. */
+export function mergeRepairCommands({
+  faults,
+  lakeStorage,
+}: {
+  readonly faults?: NodeCommands
+  readonly lakeStorage?: LakeStorageConfig
+}): NodeCommands | undefined {
+  const storage = toStorageCommands(lakeStorage)
+  return storage ? { ...faults, ...storage, nodes: { ...faults?.nodes, ...storage.nodes } } : faults
 }
 
 /** Reads the keys from the configured variables, and from nowhere else. Throws UsageError. */

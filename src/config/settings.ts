@@ -145,7 +145,8 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const reference = applyPostgresDir(resolve(referenceText ?? 'duckdb', '--reference'), flags)
   const subjectText = chooseSubject(flags, config)
   const subject = resolve(subjectText, '--subject')
-  const findTarget = (name = '') => config.targets[name] ?? config.targets[extractLakeCatalogTarget(name) ?? '']
+  const findTarget = (name = '') =>
+    config.targets[name] ?? config.targets[extractLakeCatalogTarget(name) ?? '']
   const configured = findTarget(subjectText)
   const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
   const refined = applyPostgresDir(applyTargetFlags(subject, flags), flags)

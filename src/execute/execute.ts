@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Check } from '../model/check.js'
 import type { ClientEvent, ClientGroup, OwnLoad } from '../model/client.js'
 import { Interrupted, unreachable } from '../model/errors.js'
-import type { FaultStep } from '../model/fault-step.js'
+import { type FaultStep, hasFaultSteps } from '../model/fault-step.js'
 import type { History, StepRecord } from '../model/history.js'
 import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../model/liveness-check.js'
 import type { Reply } from '../model/outcome.js'
@@ -113,7 +113,15 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
     const state = execution.readState
       ? await target.state(execution.scope, execution.stateOptions)
       : []
-    return { target: target.facts, ...done, state: usesSecrets(plan) ? state.map(dropRows) : state }
+    const lakeReads =
+      hasFaultSteps(plan) &&
+      (await target.lake?.audit(execution.scope, execution.limits, execution.stateOptions))
+    return {
+      target: target.facts,
+      ...done,
+      ...(lakeReads && { lakeReads }),
+      state: usesSecrets(plan) ? state.map(dropRows) : state,
+    }
   } finally {
     const keep = execution.watch?.keep
     await (keep ? keep(target, execution.scope) : target.clean(execution.scope))

@@ -15,10 +15,16 @@ export type NodeFaultName = keyof typeof NODE_FAULTS
 
 /**
  * - `kill-in-commit` commits the session's transaction, and kills its node meanwhile.
+ * - `storage-outage` stops the S3 storage of a DuckLake client.
  * - `recover` ends the current fault. So do the next fault and the end of the case.
  * - `use-recovered` recovers, and moves all sessions to the recovered node if it accepts writes.
  */
-export const ACTIONS_WITHOUT_NODE = ['kill-in-commit', 'recover', 'use-recovered'] as const
+export const ACTIONS_WITHOUT_NODE = [
+  'kill-in-commit',
+  'storage-outage',
+  'recover',
+  'use-recovered',
+] as const
 
 export type Fault =
   | {
@@ -70,7 +76,15 @@ export function hasFaultSteps({ steps }: Pick<Plan, 'steps'>): boolean {
 /** The node commands that a fault needs. Empty for a step that only ends one. */
 export function listNeededActions(fault: Fault): readonly NodeAction[] {
   if ('node' in fault) return NODE_FAULTS[fault.action]
+  if (fault.action === 'storage-outage') return ['stop-storage']
   return fault.action === 'kill-in-commit' ? ['kill'] : []
+}
+
+/** Names the place in the config file where a command belongs. */
+export function describeCommandSetting(action: NodeAction): string {
+  return action === 'stop-storage'
+    ? '"lakeStorage.faults", and a DuckLake client'
+    : 'the target\'s "faults"'
 }
 
 /** The sessions that lose their transaction and temporary objects in this step. */

@@ -2,6 +2,7 @@ import type { AllowedRows } from './allowed-rows.js'
 import type { CheckRecord } from './check.js'
 import type { ClientEvent, OwnLoad } from './client.js'
 import type { FaultRecord, SessionEffect } from './fault-step.js'
+import type { LakeRead } from './lake-audit.js'
 import type { Reply } from './outcome.js'
 import { isDiskFull, isNotSent } from './outcome.js'
 import type { Plan } from './plan.js'
@@ -50,6 +51,8 @@ export interface History {
   readonly writes?: ReadonlyMap<string, number>
   /** The faults that the plan's steps injected. Set on the subject only. */
   readonly faults?: readonly FaultRecord[]
+  /** Set for a DuckLake client, if the plan has fault steps. */
+  readonly lakeReads?: readonly LakeRead[]
   readonly checks?: readonly CheckRecord[]
   /** The results that oracles predicted from this history, by oracle name. */
   readonly predictions?: ReadonlyMap<string, readonly Prediction[]>

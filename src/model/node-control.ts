@@ -11,6 +11,7 @@ export const UNDONE_BY = {
   isolate: 'reconnect',
   corrupt: 'reseed',
   restore: 'discard-restore',
+  'stop-storage': 'start-storage',
 } as const
 
 export type FaultAction = keyof typeof UNDONE_BY
@@ -24,6 +25,11 @@ export type NodeAction =
 
 /** The name of the separate server that `restore` creates. It is not one of the cluster's nodes. */
 export const RESTORED_NODE = 'restored-copy'
+
+/** The name under which faults of a lake's S3 storage are logged. */
+export const STORAGE_NODE = 'lake-storage'
+
+export type StorageAction = 'stop-storage' | 'start-storage'
 
 /** What `corrupt` can do to a node's files. A foreign file comes from a different cluster. */
 export const DAMAGES = [

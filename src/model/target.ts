@@ -1,4 +1,5 @@
-import type { NodeControl } from './node-control.js'
+import type { LakeRead } from './lake-audit.js'
+import type { NodeAction, NodeControl } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
 import type { Driver, NodeChoice } from './plan.js'
 import type { Profile } from './profile.js'
@@ -142,6 +143,8 @@ export interface Target {
    * Returns undefined if there is none yet.
    */
   relocate?(scope: Scope, request: RelocationRequest): Promise<Relocation | undefined>
+  /** Set for the DuckLake client. Its `control` is that of its catalog. */
+  readonly lake?: LakeAccess
   /** Set only if the user configured the log's location. */
   readonly log?: ServerLog
   /** Each plan runs on this reference first, and is not sent to this target if it crashes there. */
@@ -159,6 +162,27 @@ export interface Target {
    */
   keep?(scope: Scope, folder: string, how?: { readonly isCopy: boolean }): Promise<Kept>
   close(): Promise<void>
+}
+
+/** What lies behind a DuckLake client. */
+export interface LakeAccess {
+  /** Undefined if the catalog is a file. */
+  readonly catalog?: TargetFacts
+  /** Whether the client can move to another catalog node. */
+  readonly failsOver: boolean
+  /** Set if the user configured a storage outage. */
+  readonly storage?: NodeControl
+  /** Returns the address of the catalog node that the client connects to. */
+  findNode(): Promise<string | undefined>
+  /** Reads every snapshot of the scope's lake through every catalog node. The case cannot continue afterwards. */
+  audit(scope: Scope, limits: Limits, options?: StateOptions): Promise<readonly LakeRead[]>
+}
+
+/** The fault commands of a target and its storage. Undefined if there are none. */
+export function listFaultActions({ control, lake }: Target): ReadonlySet<NodeAction> | undefined {
+  return lake?.storage
+    ? new Set([...(control?.actions ?? []), ...lake.storage.actions])
+    : control?.actions
 }
 
 /** One logical connection, which runs one statement at a time. */

@@ -7,7 +7,7 @@ import { openLakeTarget } from '../targets/ducklake/open-lake.js'
 import { ducklake } from '../targets/profile/ducklake.js'
 import { ensureDuckDBLibrary, reportTargetReplaced } from './duckdb-side.js'
 import { ensureLakeClient } from './lake-client.js'
-import { openLakeStorage } from './lake-storage.js'
+import { openLakeStorage, openStorageControl } from './lake-storage.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 /** Opens the catalog and the real DuckLake client that uses it. Throws LakeUnavailable. */
@@ -17,18 +17,29 @@ export async function openLakeSide(
   openCatalog: (spec: TargetSpec) => Promise<OpenedSide>,
 ): Promise<OpenedSide> {
   const extensionDirectory = await ensureLakeClient(around)
-  const version = findLakeExtensions(extensionDirectory, around.lakeStorage !== undefined).missingRelease
+  const version = findLakeExtensions(
+    extensionDirectory,
+    around.lakeStorage !== undefined,
+  ).missingRelease
   const library = await ensureDuckDBLibrary(
     { kind: 'duckdb', name: spec.name, threads: 1, version },
     around,
   )
   const storage = around.lakeStorage && (await openLakeStorage(around.lakeStorage, around))
+  const storageControl = storage && openStorageControl(storage, around)
   const opened = spec.catalog && (await openCatalog(spec.catalog))
   const open = async (name: string, catalog: LakeCatalog): Promise<DuckLakeTarget> => {
     const { directory, secrets } = around
     const onReplaced = (death: string) => reportTargetReplaced(name, death, around.onIncident)
     const common = { name, label: spec.name, directory, onReplaced }
-    const options = { ...common, extensionDirectory, library, secrets, lakeStorage: storage }
+    const options = {
+      ...common,
+      extensionDirectory,
+      library,
+      secrets,
+      lakeStorage: storage,
+      storageControl,
+    }
     const target = await openLakeTarget(options, catalog)
     around.onOpened(() => target.close())
     return target
@@ -53,6 +64,12 @@ function resolveLakeCatalog(opened: OpenedSide | undefined): LakeCatalog {
       'use a target with a URL',
     )
   // If followers are read-only, the client needs all endpoints to find the writable one.
-  const reached = profile.followers === 'read-only' ? endpoints : [first]
+  if (profile.followers === 'read-only') return { kind: 'endpoint', target, endpoints }
+  // The client pools its connections, so it may mix nodes only if none of them serves stale reads.
+  const { writes, reads } = target.facts.topology ?? {}
+  const failsOver = target.control && writes === 'all' && reads === 'linearizable'
+  const reached = failsOver
+    ? endpoints.map((one) => ({ ...one, sessionAttributes: 'any' as const }))
+    : [first]
   return { kind: 'endpoint', target, endpoints: reached }
 }

@@ -1,8 +1,15 @@
-import { type LakeStorageConfig, resolveS3Settings } from '../config/lake-storage.js'
+import {
+  type LakeStorageConfig,
+  resolveS3Settings,
+  toStorageCommands,
+} from '../config/lake-storage.js'
 import { clock, nextScope } from '../config/surroundings.js'
 import { UsageError } from '../model/errors.js'
+import type { NodeControl } from '../model/node-control.js'
 import { LakeStorage } from '../targets/ducklake/s3/lake-storage.js'
 import { S3Client } from '../targets/ducklake/s3/s3-client.js'
+import { createStorageControl } from '../targets/ducklake/s3/storage-control.js'
+import { FaultJournal } from './fault-journal.js'
 import type { SideEnvironment } from './opened-side.js'
 import { markRunActive } from './own-run.js'
 
@@ -35,4 +42,18 @@ export async function openLakeStorage(
   const reason = await storage.probe(nextScope().schema)
   if (reason !== undefined) throw buildStorageError(config, reason)
   return storage
+}
+
+/** Returns the journaled control of the subject's storage, if it has fault commands. */
+export function openStorageControl(
+  storage: LakeStorage,
+  around: SideEnvironment,
+): NodeControl | undefined {
+  const commands = around.role === 'subject' ? toStorageCommands(around.lakeStorage) : undefined
+  if (!commands) return undefined
+  // All probes use one name, so that the last removes what an interrupted one has left.
+  const { schema } = nextScope()
+  return new FaultJournal(commands, around).watch(
+    createStorageControl(commands, () => storage.probe(schema)),
+  )
 }

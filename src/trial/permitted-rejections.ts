@@ -1,7 +1,9 @@
+import { listLakeFaultFailures } from '../judge/lake-fault-failures.js'
 import type { ErrorClass } from '../model/error-class.js'
 import type { Evidence, History, StepRecord } from '../model/history.js'
 import { mapStatements, type Plan, statementAt } from '../model/plan.js'
 import { statement } from '../model/statement.js'
+import { statementKind } from '../sql/statement-kind.js'
 
 /** These errors say that the statement ran into a missing object or wrong data, not that it is unsupported. */
 const NOT_REJECTIONS: ReadonlySet<ErrorClass> = new Set([
@@ -17,13 +19,15 @@ const NOT_REJECTIONS: ReadonlySet<ErrorClass> = new Set([
 /** Servers also use the SQLSTATE of internal errors as a default, so only DuckDB's own wording counts. */
 const INTERNAL_ERROR = /\b(?:INTERNAL|FATAL) Error\b/
 
-/** Lists the steps that the subject rejected, and was allowed to (`Statement.mayReject`). */
+/** Lists the steps that the subject rejected, and was allowed to (`Statement.mayReject`, or a fault behind a DuckLake client). */
 export function listPermittedRejections({
   plan,
   reference,
   subject,
 }: Evidence): readonly StepRecord[] {
+  const failed = new Set(listLakeFaultFailures(plan, subject).map(({ stepIndex }) => stepIndex))
   return subject.records.filter(({ stepIndex, outcomes: [outcome, ...more] }) => {
+    if (failed.has(stepIndex)) return true
     if (!statementAt(plan, stepIndex)?.mayReject || outcome?.kind !== 'error' || more.length > 0)
       return false
     const expected = reference.records[stepIndex]?.outcomes[0]
@@ -45,9 +49,7 @@ export async function executeWithRejections(
   const history = await execute(
     mapStatements(
       plan,
-      (_, at) =>
-        byStep.has(at) &&
-        statement(byStep.get(at)?.status === 'E' ? "SELECT error('rejected')" : 'SELECT 1'),
+      ({ sql }, at) => byStep.has(at) && statement(chooseStandIn(sql, byStep.get(at)?.status)),
     ),
   )
   const records = history.records.map((record) => ({
@@ -55,4 +57,9 @@ export async function executeWithRejections(
     outcomes: (byStep.get(record.stepIndex) ?? record).outcomes,
   }))
   return { ...history, records }
+}
+
+function chooseStandIn(sql: string, status: StepRecord['status']): string {
+  if (status === 'E') return "SELECT error('rejected')"
+  return /^(?:COMMIT|ROLLBACK)$/.test(statementKind(sql)) ? 'ROLLBACK' : 'SELECT 1'
 }

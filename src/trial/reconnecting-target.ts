@@ -139,6 +139,11 @@ export class ReconnectingTarget implements AllMembers<Target> {
     return this.target.control
   }
 
+  get lake(): Target['lake'] {
+    const { lake } = this.target
+    return lake && { ...lake, audit: (...call) => this.times.asked(lake.audit(...call)) }
+  }
+
   get log() {
     return this.target.log
   }

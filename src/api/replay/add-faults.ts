@@ -1,10 +1,11 @@
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
 import { insertFaults } from '../../generate/faults/insert-faults.js'
+import { attachesLake, insertLakeFaults } from '../../generate/faults/lake-faults.js'
 import { spreadPositions } from '../../generate/faults/positions.js'
 import { resolveScenario } from '../../generate/faults/scenarios.js'
 import { UsageError } from '../../model/errors.js'
 import { type Fault, hasFaultSteps } from '../../model/fault-step.js'
-import type { Target } from '../../model/target.js'
+import { listFaultActions, type Target } from '../../model/target.js'
 import { usesSecondLogin } from '../../model/tenants.js'
 import type { NamedCase } from '../../runner/replay/replay-case.js'
 
@@ -17,7 +18,7 @@ export function addFaultsToCases(
   names: string | undefined,
   subject: Target,
 ): readonly NamedCase[] {
-  const nodes = { nodeActions: subject.control?.actions, nodeCount: subject.control?.nodes.length }
+  const nodes = { nodeActions: listFaultActions(subject), nodeCount: subject.control?.nodes.length }
   const faults = [...new Set(names?.split(',').map((name) => name.trim()))].flatMap((name) =>
     resolveScenario(name, nodes),
   )
@@ -40,7 +41,9 @@ function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
       `${one.name} has concurrent clients or a second login, so --faults cannot add steps to it.`,
       'Replay it without --faults.',
     )
-  const plan = insertFaults(given, faults, spreadPositions(given, faults.length))
+  const plan = attachesLake(given)
+    ? insertLakeFaults(given, faults)
+    : insertFaults(given, faults, spreadPositions(given, faults.length))
   const indexes = new Map(given.steps.map((step, index) => [step, index]))
   const origins = plan.steps.map((step) => indexes.get(step) ?? -1)
   const sources =

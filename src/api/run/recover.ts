@@ -1,3 +1,4 @@
+import { mergeRepairCommands } from '../../config/lake-storage.js'
 import { getLoginTarget } from '../../config/settings.js'
 import { UsageError } from '../../model/errors.js'
 import type { FaultState } from '../../model/node-control.js'
@@ -17,12 +18,13 @@ export async function repairFaults(request: RunRequest): Promise<RunRequest> {
   const { specs, search, resumed } = request
   if (!resumed) return request
   const { unrepaired } = resumed.summary
-  printRepairCommands(unrepaired, specs.faults)
+  const commands = mergeRepairCommands(specs)
+  printRepairCommands(unrepaired, commands)
   const isAlive = listOwners(resumed).some((owner) => lookUpRunState(owner).kind === 'alive')
   if (isAlive || isRunComplete(resumed, search.durationMs)) return request
   const events: RunEvent[] = [...resumed.events]
   for (const fault of unrepaired) {
-    const command = findRepairCommand(fault, specs.faults)
+    const command = findRepairCommand(fault, commands)
     if (command === undefined || !(await runRepair(fault, command))) continue
     const envelope = { v: EVENT_VERSION, seq: events.length, t: events.at(-1)?.t ?? 0 } as const
     events.push({ ...envelope, type: 'incident', ...describeFault({ ...fault, isRepaired: true }) })

@@ -5,6 +5,7 @@ import { getCustomWorkloadsAndOracles } from '../../config/find-config.js'
 import { findBaselineRun, isByUrl } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
+import { listFaultActions } from '../../model/target.js'
 import { probeSharedSql } from '../../probe/shared-sql.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import type { EventBody } from '../../report/events.js'
@@ -168,7 +169,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
         clients: search,
         ducklake: search.ducklake,
         faults: search.faults,
-        nodeActions: sides.subject.control?.actions,
+        nodeActions: listFaultActions(sides.subject),
         ownsNodes: sides.subject.control?.ownsNodes,
         nodeCount: sides.subject.control?.nodes.length,
         wanted: guidance && createStatementScorer(guidance),

@@ -8,8 +8,14 @@ import {
   type UnopenedSubject,
 } from '../../api/run/simulate-plan.js'
 import { printCase } from '../../cases/case-file.js'
+import { toStorageCommands } from '../../config/lake-storage.js'
 import { hasSecondLogin } from '../../config/second-login.js'
-import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../config/settings.js'
+import {
+  getLoginTarget,
+  listTargetFlags,
+  resolveSetting,
+  toCommandLineArgs,
+} from '../../config/settings.js'
 import { nextScope } from '../../config/surroundings.js'
 import { planOf } from '../../generate/sample.js'
 import { caseSeed } from '../../generate/seed.js'
@@ -49,21 +55,22 @@ export async function printDryRun(asked: GivenFlags): Promise<number> {
   const { able, unable } = supports.divide(workloads)
   const read = await readKnownFolder(flags, config.knownDifferences)
   const known = selectKnownDifferences(read, oracles, subject)
+  const server = getLoginTarget(specs.subject)
+  const storage = specs.subject.kind === 'ducklake' && toStorageCommands(specs.lakeStorage)
+  const actions =
+    server.kind === 'lab' ? LAB_ACTIONS : specs.faults && listConfiguredActions(specs.faults)
   const context = {
     supports: supports.has,
     maxSteps: STEPS_MAX,
     clients: search,
     ducklake: search.ducklake,
     faults: search.faults,
-    ownsNodes: specs.subject.kind === 'lab',
-    nodeActions:
-      specs.subject.kind === 'lab'
-        ? LAB_ACTIONS
-        : specs.faults && listConfiguredActions(specs.faults),
+    ownsNodes: server.kind === 'lab',
+    nodeActions: storage
+      ? new Set([...(actions ?? []), ...listConfiguredActions(storage)])
+      : actions,
     nodeCount:
-      specs.subject.kind === 'lab'
-        ? specs.subject.nodes
-        : specs.faults && Object.keys(specs.faults.nodes).length,
+      server.kind === 'lab' ? server.nodes : specs.faults && Object.keys(specs.faults.nodes).length,
     wanted: guidance && createStatementScorer(guidance),
   }
   // Without --cases, print one case per workload. The count in the config file is meant for real

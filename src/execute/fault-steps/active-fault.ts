@@ -19,7 +19,8 @@ export class ActiveFault {
     private readonly sessions: OpenSessions,
     private readonly signal: AbortSignal | undefined,
   ) {
-    this.faults = new NodeFaults(sessions.target.control)
+    const { control, lake } = sessions.target
+    this.faults = new NodeFaults(record.action === 'storage-outage' ? lake?.storage : control)
   }
 
   get addresses(): readonly string[] {

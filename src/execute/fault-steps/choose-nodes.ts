@@ -1,5 +1,10 @@
-import { type Fault, listNeededActions, printFault } from '../../model/fault-step.js'
-import type { Target } from '../../model/target.js'
+import {
+  describeCommandSetting,
+  type Fault,
+  listNeededActions,
+  printFault,
+} from '../../model/fault-step.js'
+import { listFaultActions, type Target, type TargetFacts } from '../../model/target.js'
 
 const ROLES: readonly string[] = ['leader', 'follower']
 const GROUPS: readonly string[] = ['majority', 'all']
@@ -18,18 +23,26 @@ export function chooseNodes(
   return nodes.filter((_, index) => String(index) === choice)
 }
 
+/** The facts of the cluster that faults hit. For a DuckLake client, that is its catalog. */
+export function getClusterFacts({ facts, lake }: Target): TargetFacts {
+  return lake?.catalog ?? facts
+}
+
 /** The config file may list only some of a cluster's nodes. */
-export function countNodes({ control, facts }: Target): number {
+export function countNodes(target: Target): number {
+  const { control } = target
+  const facts = getClusterFacts(target)
   return Math.max(control?.nodes.length ?? 0, facts.topology?.hasEntry ? 0 : facts.nodes.length)
 }
 
 /** Returns why a target cannot take a fault, or why the fault could destroy the only copy of its data. */
 export function explainImpossibleFault(fault: Fault, target: Target): string | undefined {
-  const { control, facts } = target
+  const { control } = target
+  const facts = getClusterFacts(target)
   const needed = listNeededActions(fault)
-  const missing = needed.find((action) => !control?.actions.has(action))
+  const missing = needed.find((action) => !listFaultActions(target)?.has(action))
   const name = `"${printFault(fault)}"`
-  if (missing) return `${name} needs the command "${missing}" in the target's "faults"`
+  if (missing) return `${name} needs the command "${missing}" in ${describeCommandSetting(missing)}`
   if (!control || !('node' in fault)) return undefined
   const { node } = fault
   if (!ROLES.includes(node) && chooseNodes(node, control.nodes, undefined).length === 0)

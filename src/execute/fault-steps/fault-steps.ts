@@ -5,11 +5,12 @@ import {
   listNeededActions,
   type SessionEffect,
 } from '../../model/fault-step.js'
+import { STORAGE_NODE } from '../../model/node-control.js'
 import type { Plan } from '../../model/plan.js'
 import type { Limits, Relocation } from '../../model/target.js'
 import type { OpenSessions } from '../open-sessions.js'
 import { ActiveFault } from './active-fault.js'
-import { chooseNodes, countNodes, explainImpossibleFault } from './choose-nodes.js'
+import { chooseNodes, countNodes, explainImpossibleFault, getClusterFacts } from './choose-nodes.js'
 import { LostSessions } from './lost-sessions.js'
 import { RepeatedTransaction } from './repeated-transaction.js'
 
@@ -54,6 +55,8 @@ export class FaultSteps {
     if (!this.context.injectsFaults) return this.repeatEffect(step, running)
     await this.recover(lost)
     if ('node' in fault) await this.inject(fault.node, running)
+    if (fault.action === 'storage-outage')
+      await this.begin([STORAGE_NODE], running)?.inject(listNeededActions(fault))
     if (fault.action === 'use-recovered') await this.moveToRecovered(lost)
     const commits = fault.action === 'kill-in-commit' && (await this.killInCommit(session, running))
     return { lost: await lost.reconnect(), ...commits }
@@ -76,7 +79,7 @@ export class FaultSteps {
   ): Promise<SessionEffect> {
     const transaction = RepeatedTransaction.find(this.plan, stepIndex, this.context)
     await transaction?.commitUntil(() => transaction.commits >= (effect.commits ?? 0))
-    await lost.drop((name) => effect.lost.includes(name))
+    await lost.dropNamed(effect.lost)
     await lost.dropUnresponsive()
     await lost.reconnect()
     return effect
@@ -90,7 +93,7 @@ export class FaultSteps {
     const nodes = chooseNodes(choice, control?.nodes ?? [], leader)
     const active = this.begin(nodes, running)
     if (!active) return
-    // Behind a load balancer, any session may be on the node.
+    // Behind a load balancer or a DuckLake client, any session may be on the node.
     const isIndirect =
       facts.topology?.hasEntry || active.addresses.some((one) => !facts.nodes.includes(one))
     const isAffected = (name: string, address: string): boolean =>
@@ -117,12 +120,14 @@ export class FaultSteps {
       return {}
     }
     for (let kills = 1; ; kills += 1) {
-      const node = sessions.nodeOf(session)
-      const nodes = sessions.target.control?.nodes.filter((one) => one === node) ?? []
+      const { control, lake } = sessions.target
+      const node = lake ? control?.nameAt((await lake.findNode()) ?? '') : sessions.nodeOf(session)
+      const nodes = control?.nodes.filter((one) => one === node) ?? []
       const active = this.begin(nodes, running)
       if (!active) break
       const isInjected = await killWhileCommitting(active, transaction)
-      await lost.drop((name) => name === session || !sessions.get(name)?.isIdle)
+      await lost.dropNamed([session])
+      await lost.drop((name) => !sessions.get(name)?.isIdle)
       // Until the node is back, the others may be unable to decide its transaction.
       await this.recover(lost)
       if (!isInjected || transaction.hasUnknownCommit) break
@@ -130,7 +135,7 @@ export class FaultSteps {
       await lost.reconnect()
       if (kills === COMMIT_KILLS_MAX || !(await transaction.begin())) break
     }
-    await lost.drop((name) => name === session)
+    await lost.dropNamed([session])
     return { commits: transaction.commits, hasUnknownCommit: transaction.hasUnknownCommit }
   }
 
@@ -154,9 +159,10 @@ export class FaultSteps {
   /** If the other nodes cannot serve the case, the fault ends at once. */
   private async continueWithout(active: ActiveFault, lost: LostSessions): Promise<void> {
     const { target } = this.context.sessions
-    const { tables, writes = 'all' } = target.facts.topology ?? {}
+    const { tables, writes = 'all' } = getClusterFacts(target).topology ?? {}
     const mayContinue =
       active.record.nodes.length * 2 < countNodes(target) &&
+      target.lake?.failsOver !== false &&
       tables === 'replicated' &&
       (typeof writes === 'string' || writes.some((one) => !active.addresses.includes(one)))
     const relocation = mayContinue ? await active.awaitTakeover() : undefined

@@ -17,8 +17,14 @@ export class LostSessions {
 
   /** Closes the open sessions that match. `address` is that of the session's node. */
   async drop(isLost: (name: string, address: string) => boolean): Promise<void> {
-    for (const [name, { node = '' }] of this.sessions.plain()) {
-      if (!isLost(name, node)) continue
+    // The DuckLake client has its own connections, and how it copes with their loss is part of the test.
+    if (this.sessions.target.lake) return
+    const lost = [...this.sessions.plain()].filter(([name, { node = '' }]) => isLost(name, node))
+    await this.dropNamed(lost.map(([name]) => name))
+  }
+
+  async dropNamed(names: readonly string[]): Promise<void> {
+    for (const name of names.filter((one) => this.sessions.get(one))) {
       this.names.add(name)
       this.suspended.set(name, await this.sessions.suspend(name))
     }

@@ -7,6 +7,8 @@ const COMMIT_TABLES = ['kept_debit', 'kept_credit', 'kept_audit']
 
 /** Where a scenario goes, as the number of the plan's steps that come before each part. */
 export interface FaultPositions {
+  /** Where the statements before the fault go. Default: first. */
+  readonly setup?: number
   /** One for each fault, in ascending order. */
   readonly starts: readonly number[]
   /** Where the case moves to the recovered node. */
@@ -17,14 +19,19 @@ export interface FaultPositions {
 export function insertFaults(
   plan: Plan,
   faults: readonly Fault[],
-  { starts, end }: FaultPositions,
-  { before = [], during = [], after = [] }: Partial<AroundFault> = {},
+  { setup = 0, starts, end }: FaultPositions,
+  {
+    before = [],
+    during = [],
+    after = [],
+    schema,
+  }: Partial<AroundFault> & { readonly schema?: string } = {},
 ): Plan {
   const listAddedSteps = (position: number): readonly Step[] => [
-    ...(position === 0 ? before.map(toStep) : []),
+    ...(position === setup ? before.map(toStep) : []),
     ...faults.flatMap((fault, index) =>
       starts[index] === position
-        ? [...buildFaultSteps(fault), ...(index === 0 ? during.map(toStep) : [])]
+        ? [...buildFaultSteps(fault, schema), ...(index === 0 ? during.map(toStep) : [])]
         : [],
     ),
     ...(position === end
@@ -44,14 +51,15 @@ export function insertFaults(
   }
 }
 
-function buildFaultSteps(fault: Fault): readonly Step[] {
+function buildFaultSteps(fault: Fault, schema?: string): readonly Step[] {
   const step: Step = { kind: 'fault', session: FAULT_SESSION, fault }
   if (fault.action !== 'kill-in-commit') return [step]
-  const counts = COMMIT_TABLES.map((name) => `(SELECT count(*) FROM ${name}) AS ${name}`)
+  const prefix = schema === undefined ? '' : `${schema}.`
+  const counts = COMMIT_TABLES.map((name) => `(SELECT count(*) FROM ${prefix}${name}) AS ${name}`)
   const setup = [
-    ...COMMIT_TABLES.map((name) => `CREATE TABLE ${name} (id INTEGER)`),
+    ...COMMIT_TABLES.map((name) => `CREATE TABLE ${prefix}${name} (id INTEGER)`),
     'BEGIN',
-    ...COMMIT_TABLES.map((name) => `INSERT INTO ${name} VALUES (1)`),
+    ...COMMIT_TABLES.map((name) => `INSERT INTO ${prefix}${name} VALUES (1)`),
   ]
   return [
     ...setup.map((sql) => toStep(statement(sql))),

@@ -1,5 +1,10 @@
 import { UsageError } from '../../model/errors.js'
-import { type Fault, listNeededActions, type NodeFaultName } from '../../model/fault-step.js'
+import {
+  describeCommandSetting,
+  type Fault,
+  listNeededActions,
+  type NodeFaultName,
+} from '../../model/fault-step.js'
 import type { WorkloadContext } from '../../model/workload.js'
 
 /** Lists the faults of a scenario in order. Each ends before the next begins. */
@@ -28,6 +33,7 @@ export const STEP_SCENARIOS: ReadonlyMap<string, Scenario> = new Map<string, Sce
   ['rebuild-follower', once('rebuild', 'follower')],
   ['rolling-restart', onEachNode('drain')],
   ['coordinator-loss', () => [{ action: 'kill-in-commit' }]],
+  ['storage-outage', () => [{ action: 'storage-outage' }]],
 ])
 
 /** Throws UsageError if the scenario does not exist, or if the target lacks one of its commands. */
@@ -45,6 +51,6 @@ export function resolveScenario(
   if (missing === undefined) return faults
   throw new UsageError(
     `the fault "${name}" is not available for this target`,
-    `it needs "${missing}" in the target's "faults"; see docs/guides/failover.md`,
+    `it needs "${missing}" in ${describeCommandSetting(missing)}; see docs/guides/failover.md`,
   )
 }

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import type { Workload } from '../../model/workload.js'
 import { diceOf } from '../dice.js'
 import { insertFaults } from './insert-faults.js'
+import { attachesLake, insertLakeFaults } from './lake-faults.js'
 import { listPersistedObjects } from './persisted-objects.js'
 import { drawPositions } from './positions.js'
 import { resolveScenario } from './scenarios.js'
@@ -24,6 +25,7 @@ export function withFaults(workload: Workload, names: readonly string[]): Worklo
       return fc.tuple(workload.plan(context), fc.integer()).map(([plan, seed]) => {
         const dice = diceOf(seed)
         const faults = dice.pick(scenarios)
+        if (attachesLake(plan)) return insertLakeFaults(plan, faults, dice)
         return insertFaults(plan, faults, drawPositions(plan, faults.length, dice), objects)
       })
     },

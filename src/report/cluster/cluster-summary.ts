@@ -73,6 +73,8 @@ export function formatCluster(
   cluster: ClusterSummary | undefined,
   subject: TargetFacts | undefined,
 ): readonly string[] {
+  // The address of a DuckLake client lists the hosts of its catalog.
+  if (subject?.profile === 'ducklake') return []
   if (!cluster)
     return subject?.nodes.length === 1 && subject.address.includes(',') ? [ONE_HOST_SELECTED] : []
   const isLocal = cluster.tables === 'local'

@@ -2,6 +2,7 @@ import { listCatalogRejections } from '../../model/catalog-query.js'
 import type { ClientEvent } from '../../model/client.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
+import { LAKE_ORACLE } from '../../model/lake-audit.js'
 import { isNotSent, isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
 import { isDataMismatch } from '../../model/severity.js'
@@ -69,15 +70,21 @@ export function listBlockedStatements({ subject }: Evidence): readonly CountedRe
     )
 }
 
-function describeRejections({ rejected = [] }: Evidence): readonly CountedReason[] {
-  const because = 'the server rejects a statement that is hard to replicate, which is allowed'
+function describeRejections({ rejected = [], subject }: Evidence): readonly CountedReason[] {
+  const because = subject.lakeReads
+    ? 'a fault made it fail, which is allowed if it has no effect'
+    : 'the server rejects a statement that is hard to replicate, which is allowed'
   return rejected.length > 0 ? [{ what: 'statement', because, count: rejected.length }] : []
 }
 
 /** A fault counts only if it had its effect, and if the nodes were compared afterwards. */
-function describeFaultSteps({ evidence: { subject }, verdicts }: Trial) {
+function describeFaultSteps(trial: Trial) {
+  const {
+    evidence: { subject },
+    verdicts,
+  } = trial
   const nodes = verdicts.find(({ oracle }) => oracle.name === NODE_ORACLE)?.verdict
-  const unread = nodes?.kind === 'inconclusive' ? nodes.because : undefined
+  const unread = nodes?.kind === 'inconclusive' ? nodes.because : explainUncheckedLake(trial)
   return subject.faults?.map(({ action, nodes, unverified }) => ({
     action,
     nodes: nodes.map(({ name }) => name),
@@ -92,6 +99,14 @@ function describeLosses(clients: readonly (readonly ClientEvent[])[], { verdicts
     .flatMap(({ verdict }) => mismatchesIn(verdict))
     .some(({ mismatch }) => isDataMismatch(mismatch))
   return { lostWrites, ...(lostWrites && hasWrongData && { hasWrongData }) }
+}
+
+function explainUncheckedLake({ evidence, verdicts }: Trial): string | undefined {
+  if (!evidence.subject.lakeReads) return undefined
+  if (evidence.upstreamFrom !== undefined) return 'the case hits an upstream bug'
+  const verdict = verdicts.find(({ oracle }) => oracle.name === LAKE_ORACLE)?.verdict
+  if (!verdict) return `the oracle ${LAKE_ORACLE} did not check the snapshots`
+  return verdict.kind === 'inconclusive' ? verdict.because : undefined
 }
 
 export function buildCaseFinishedEvent(

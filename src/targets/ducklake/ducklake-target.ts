@@ -1,23 +1,34 @@
-import type { LakeStorage } from './s3/lake-storage.js'
 import { TargetLost } from '../../model/errors.js'
+import type { LakeRead } from '../../model/lake-audit.js'
+import type { NodeControl } from '../../model/node-control.js'
 import type { NodeChoice } from '../../model/plan.js'
 import type { StateOptions, StateReport, StateUnavailable } from '../../model/state.js'
 import {
   IN_PROCESS,
+  type LakeAccess,
+  type Limits,
+  type Relocation,
+  type RelocationRequest,
   type Scope,
   type Session,
   type Target,
   type TargetFacts,
 } from '../../model/target.js'
+import { wrapWithOverrides } from '../../model/wrap.js'
 import type { DuckDBTarget } from '../duckdb/duckdb-target.js'
+import { auditLake } from './audit-lake.js'
 import {
   buildCreateSecrets,
   buildDropSecrets,
   dropSchema,
+  findConnectedNode,
+  formatDataPath,
   type LakeCatalog,
+  listCatalogNodes,
   makeSchema,
 } from './lake-catalog.js'
 import { LakeSession } from './lake-session.js'
+import type { LakeStorage } from './s3/lake-storage.js'
 
 /** Plans may change this process-wide setting for reading the catalog, so each case resets it. */
 const READING_RESET = 'RESET GLOBAL pg_use_text_protocol'
@@ -28,15 +39,18 @@ export interface LakeParts {
   readonly client: DuckDBTarget
   readonly catalog: LakeCatalog
   readonly storage?: LakeStorage
+  readonly storageControl?: NodeControl
   readonly extensionVersion: string
 }
 
 /** DuckDB with the ducklake extension. The plan itself attaches the lake, so that an error of ATTACH is an outcome. */
 export class DuckLakeTarget implements Target {
   readonly facts: TargetFacts
+  readonly control: NodeControl | undefined
+  readonly lake: LakeAccess
 
   constructor(private readonly parts: LakeParts) {
-    const { client, catalog, extensionVersion } = parts
+    const { client, catalog, extensionVersion, storageControl } = parts
     const { name, version, nodes } = client.facts
     this.facts = {
       name,
@@ -45,6 +59,23 @@ export class DuckLakeTarget implements Target {
       address: catalog.kind === 'file' ? IN_PROCESS : catalog.target.facts.address,
       nodes,
     }
+    const server = catalog.kind === 'endpoint' ? catalog : undefined
+    this.control = server?.target.control
+    this.lake = {
+      catalog: server?.target.facts,
+      failsOver:
+        !!server && (server.endpoints.length > 1 || !!server.target.facts.topology?.hasEntry),
+      storage: storageControl && shortenRequestsInOutage(storageControl, client),
+      findNode: () => findConnectedNode(catalog),
+      audit: (...call) => this.audit(...call),
+    }
+  }
+
+  /** Only waits for the catalog. The client chooses its node itself. */
+  async relocate(scope: Scope, request: RelocationRequest): Promise<Relocation | undefined> {
+    const { catalog } = this.parts
+    if (catalog.kind === 'file') return { home: IN_PROCESS, usable: [] }
+    return catalog.target.relocate?.(scope, request)
   }
 
   async reset(scope: Scope): Promise<void> {
@@ -54,7 +85,8 @@ export class DuckLakeTarget implements Target {
       await client.reset(scope)
       // Ignore errors: an extension version without this setting has nothing to reset.
       await client.administer(READING_RESET, scope)
-      for (const sql of buildCreateSecrets(catalog, storage)) await this.administerOrThrow(sql, scope)
+      for (const sql of buildCreateSecrets(catalog, storage))
+        await this.administerOrThrow(sql, scope)
       if (storage) await this.createStorageSecret(storage, scope)
     } catch (error) {
       await dropSchema(catalog, scope)
@@ -89,10 +121,39 @@ export class DuckLakeTarget implements Target {
     await this.parts.client.close()
   }
 
+  private async audit(
+    scope: Scope,
+    limits: Limits,
+    options?: StateOptions,
+  ): Promise<readonly LakeRead[]> {
+    const { client, catalog, storage } = this.parts
+    const reads: LakeRead[] = []
+    // If the client has died, the session reports that.
+    const prepare = (sql: string) => client.administer(sql, scope).catch(() => undefined)
+    const session = await this.open('leader', scope)
+    try {
+      // Empty the cache, which would hide a file that the storage has damaged.
+      await prepare('SET GLOBAL enable_external_file_cache = false')
+      await prepare('RESET GLOBAL enable_external_file_cache')
+      for (const [node, alone] of await listCatalogNodes(catalog, scope, options)) {
+        for (const sql of [...buildDropSecrets(catalog), ...buildCreateSecrets(alone, storage)])
+          await prepare(sql)
+        reads.push(
+          ...(await auditLake(session, { node, dataPath: formatDataPath(storage), limits })),
+        )
+      }
+      return reads
+    } finally {
+      await session.close()
+    }
+  }
+
   /** Binds no placeholders, because a key may contain text that looks like one. */
   private async createStorageSecret(storage: LakeStorage, scope: Scope): Promise<void> {
     const options = storage.printSecretOptions(scope.schema)
-    const outcome = await this.parts.client.run(`CREATE SECRET ${nameStorageSecret(scope)} (${options})`)
+    const outcome = await this.parts.client.run(
+      `CREATE SECRET ${nameStorageSecret(scope)} (${options})`,
+    )
     // The later lines quote the statement.
     if (outcome.kind === 'error')
       throw new TargetLost(this.facts.name, storage.maskKeys(outcome.message.split('\n')[0] ?? ''))
@@ -106,4 +167,19 @@ export class DuckLakeTarget implements Target {
 
 function nameStorageSecret({ schema }: Scope): string {
   return `${schema}_storage`
+}
+
+/** By default, the client waits two minutes for a silent server, which would be reported as a hang. */
+function shortenRequestsInOutage(control: NodeControl, client: DuckDBTarget): NodeControl {
+  return wrapWithOverrides(control, {
+    act: async (action, node) => {
+      const settings =
+        action === 'stop-storage'
+          ? ['SET GLOBAL http_timeout = 2', 'SET GLOBAL http_retries = 0']
+          : ['RESET GLOBAL http_timeout', 'RESET GLOBAL http_retries']
+      // The storage must be repaired even if the client has died.
+      for (const sql of settings) await client.run(sql).catch(() => undefined)
+      await control.act(action, node)
+    },
+  })
 }

@@ -1,8 +1,10 @@
-import type { LakeStorage } from './s3/lake-storage.js'
+import type { StateOptions } from '../../model/state.js'
 import type { Scope, Target } from '../../model/target.js'
 import { quoteString } from '../../sql/identifiers.js'
+import { moveToAddress } from '../postgres-protocol/cluster-nodes.js'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'
 import { toLibpqParameters } from '../postgres-protocol/settings/libpq-parameters.js'
+import type { LakeStorage } from './s3/lake-storage.js'
 
 /** Where a lake keeps its catalog: in a DuckDB file of its scope, or in a schema of an endpoint. */
 export type LakeCatalog =
@@ -27,7 +29,7 @@ const ENDPOINT_SECRET = '${db:endpoint}'
 export function buildCreateSecrets(catalog: LakeCatalog, storage?: LakeStorage): readonly string[] {
   const place = [
     "METADATA_SCHEMA '${schema}'",
-    `DATA_PATH '${storage?.formatUrl('${schema}') ?? '${dir:lake}'}/data/'`,
+    `DATA_PATH '${formatDataPath(storage)}'`,
     ...(catalog.kind === 'file'
       ? ["METADATA_PATH '${dir:lake}/catalog.ducklake'"]
       : [
@@ -38,6 +40,36 @@ export function buildCreateSecrets(catalog: LakeCatalog, storage?: LakeStorage):
   const lake = `CREATE SECRET ${LAKE_SECRET} (TYPE ducklake, ${place.join(', ')})`
   if (catalog.kind === 'file') return [lake]
   return [buildEndpointSecret(catalog.endpoints), lake]
+}
+
+export function formatDataPath(storage: LakeStorage | undefined): string {
+  return `${storage?.formatUrl('${schema}') ?? '${dir:lake}'}/data/`
+}
+
+/** Waits until the nodes have caught up, and returns the catalog as each one alone serves it. The node that took the writes is first. */
+export async function listCatalogNodes(
+  catalog: LakeCatalog,
+  scope: Scope,
+  options: StateOptions | undefined,
+): Promise<ReadonlyMap<string, LakeCatalog>> {
+  if (catalog.kind === 'file' || catalog.target.facts.topology?.tables !== 'replicated')
+    return new Map([['the catalog', catalog]])
+  const { target, endpoints } = catalog
+  const states = await target.state(scope, { ...options, expected: [] })
+  return new Map(
+    states.map(({ node }) => [
+      target.control?.nameAt(node) ?? node,
+      { ...catalog, endpoints: [moveToAddress(endpoints[0] as ConnectionSettings, node)] },
+    ]),
+  )
+}
+
+/** The address of the node that a new connection of the client reaches. Only known if the nodes can be controlled. */
+export async function findConnectedNode(catalog: LakeCatalog): Promise<string | undefined> {
+  if (catalog.kind === 'file') return undefined
+  const { control, facts } = catalog.target
+  if (facts.topology?.writes !== 'leader') return facts.nodes[0]
+  return control?.addressOf((await control.leader()) ?? '')
 }
 
 export function buildDropSecrets({ kind }: LakeCatalog): readonly string[] {

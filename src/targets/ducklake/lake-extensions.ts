@@ -44,7 +44,8 @@ export interface LakeExtensions {
 export function findLakeExtensions(folder: string, usesS3 = false): LakeExtensions {
   const names = listExtensions(usesS3)
   const loadable = findLoadableExtensions(folder, names)
-  const found = loadable.kind === 'found' ? loadable : (findNewestRelease(folder, names) ?? loadable)
+  const found =
+    loadable.kind === 'found' ? loadable : (findNewestRelease(folder, names) ?? loadable)
   if (found.kind === 'missing') throw new LakeUnavailable('loaded', found.reason)
   const { files } = found
   const release = readRelease(files[0] as string)
@@ -144,7 +145,9 @@ async function runInstall(module: string | undefined, options: InstallOptions): 
   const timer = setTimeout(() => void child.kill('the download took too long'), INSTALL_MS_MAX)
   try {
     const source = repository ? ` FROM ${quoteString(repository)}` : ''
-    const sql = listExtensions(options.usesS3).map((name) => `FORCE INSTALL ${name}${source}`).join('; ')
+    const sql = listExtensions(options.usesS3)
+      .map((name) => `FORCE INSTALL ${name}${source}`)
+      .join('; ')
     await child.request({ op: 'open', session: 1, schema: 'main' })
     const { reply } = await child.request({
       op: 'send',

@@ -1,11 +1,14 @@
-import type { LakeStorage } from './s3/lake-storage.js'
 import type { Outcome, Reply } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
 import type { Limits, Session, Shell } from '../../model/target.js'
+import type { LakeStorage } from './s3/lake-storage.js'
 
 /** A session of the client, whose results do not depend on where the data files are, and whose errors start with their cause. */
 export class LakeSession implements Session {
-  constructor(private readonly session: Session, private readonly storage?: LakeStorage) {}
+  constructor(
+    private readonly session: Session,
+    private readonly storage?: LakeStorage,
+  ) {}
 
   get shell(): Shell | undefined {
     return this.session.shell
@@ -27,10 +30,15 @@ export class LakeSession implements Session {
 
 function normalizeOutcome(outcome: Outcome, storage: LakeStorage | undefined): Outcome {
   if (outcome.kind === 'error')
-    return { ...outcome, message: moveCauseFirst(storage?.maskKeys(outcome.message) ?? outcome.message) }
+    return {
+      ...outcome,
+      message: moveCauseFirst(storage?.maskKeys(outcome.message) ?? outcome.message),
+    }
   if (outcome.kind !== 'rows' || !storage) return outcome
   const url = storage.formatUrl('${schema}')
-  const rows = outcome.rows.map((row) => row.map((cell) => cell?.replaceAll(url, '${dir:lake}') ?? null))
+  const rows = outcome.rows.map((row) =>
+    row.map((cell) => cell?.replaceAll(url, '${dir:lake}') ?? null),
+  )
   return { ...outcome, rows }
 }
 

@@ -1,8 +1,9 @@
-import type { LakeStorage } from './s3/lake-storage.js'
+import type { NodeControl } from '../../model/node-control.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'
 import { DuckLakeTarget } from './ducklake-target.js'
 import type { LakeCatalog } from './lake-catalog.js'
 import { findLakeExtensions, LakeUnavailable } from './lake-extensions.js'
+import type { LakeStorage } from './s3/lake-storage.js'
 
 /** Milliseconds before the client first retries a commit. Short, because the other clients run on this machine, too. */
 const RETRY_WAIT_MS = 5
@@ -12,6 +13,7 @@ export interface LakeOptions
   readonly extensionDirectory: string
   /** Holds the data files. Default: the scope's folder. */
   readonly lakeStorage?: LakeStorage
+  readonly storageControl?: NodeControl
 }
 
 /** Starts DuckDB with the extensions loaded. Downloads nothing. Throws LakeUnavailable. */
@@ -19,9 +21,16 @@ export async function openLakeTarget(
   options: LakeOptions,
   catalog: LakeCatalog,
 ): Promise<DuckLakeTarget> {
-  const { extensionDirectory, lakeStorage: storage, ...others } = options
-  const { files: extensions, module } = findLakeExtensions(extensionDirectory, storage !== undefined)
-  const settings = { threads: '1', ducklake_retry_wait_ms: String(RETRY_WAIT_MS), ...storage?.clientSettings }
+  const { extensionDirectory, lakeStorage: storage, storageControl, ...others } = options
+  const { files: extensions, module } = findLakeExtensions(
+    extensionDirectory,
+    storage !== undefined,
+  )
+  const settings = {
+    threads: '1',
+    ducklake_retry_wait_ms: String(RETRY_WAIT_MS),
+    ...storage?.clientSettings,
+  }
   const reachesEndpoint = catalog.kind === 'endpoint' || storage !== undefined
   const how = { settings, extensions, module, reachesEndpoint }
   const client = await openDuckDBTarget({ ...others, ...how }).catch((error: Error) => {
@@ -31,6 +40,7 @@ export async function openLakeTarget(
     client,
     catalog,
     storage,
+    storageControl,
     extensionVersion: await queryDuckLakeVersion(client),
   })
 }

@@ -94,7 +94,7 @@ function getCommandTimeoutMs(action: NodeAction): number | undefined {
   return COPYING_ACTIONS.includes(action) ? COPY_TIMEOUT_MS : undefined
 }
 
-function readGuarantees({
+export function readGuarantees({
   quorum = false,
   resumeWithin,
   unreadyWithin,

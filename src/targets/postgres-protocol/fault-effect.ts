@@ -6,7 +6,7 @@ import { runCommand } from '../processes/user-command.js'
 import { acceptsClients, NodeWitness } from './node-witness.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 
-export type VerifiedAction = FaultAction | 'upgrade'
+export type VerifiedAction = Exclude<FaultAction, 'stop-storage'> | 'upgrade'
 
 /** How long a fault may take to become visible after its command, by default. */
 export const EFFECT_WITHIN_MS: Readonly<Record<VerifiedAction, number>> = {

@@ -9,7 +9,7 @@ export interface S3Settings extends S3Keys {
   readonly urlStyle: 'path' | 'vhost'
 }
 
-const REQUEST_MS_MAX = 15_000
+const REQUEST_MS_MAX = 30_000
 
 /** The requests that goldeneye itself sends. Keys are relative to the configured prefix. Every method throws on failure. */
 export class S3Client {
@@ -45,7 +45,9 @@ export class S3Client {
   private buildUrl(key: string, query: Readonly<Record<string, string | undefined>> = {}): URL {
     const { endpoint, bucket, urlStyle } = this.settings
     const root = urlStyle === 'path' ? `${endpoint.host}/${bucket}` : `${bucket}.${endpoint.host}`
-    const url = new URL(`${endpoint.protocol}//${root}/${key.split('/').map(encodeUrlPart).join('/')}`)
+    const url = new URL(
+      `${endpoint.protocol}//${root}/${key.split('/').map(encodeUrlPart).join('/')}`,
+    )
     url.search = Object.entries(query)
       .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${encodeUrlPart(value)}`))
       .join('&')

@@ -1,0 +1,53 @@
+import { setTimeout as pause } from 'node:timers/promises'
+import { type NodeControl, STORAGE_NODE } from '../../../model/node-control.js'
+import {
+  expandNodeCommand,
+  listConfiguredActions,
+  type NodeCommands,
+  readGuarantees,
+} from '../../postgres-protocol/command-control.js'
+import { runCommand } from '../../processes/user-command.js'
+
+const EFFECT_WITHIN_MS = 10_000
+const POLL_MS = 200
+
+/** Controls the storage as a cluster of one node. `probe` returns the reason if the storage cannot be used. */
+export function createStorageControl(
+  commands: NodeCommands,
+  probe: () => Promise<string | undefined>,
+): NodeControl {
+  const address = commands.nodes[STORAGE_NODE] ?? ''
+  const isUp = async (): Promise<boolean> => (await probe()) === undefined
+  const awaitOutage = async (signal?: AbortSignal): Promise<string | undefined> => {
+    const untilMs = performance.now() + EFFECT_WITHIN_MS
+    while (await isUp()) {
+      if (signal?.aborted) return 'the run was interrupted'
+      if (performance.now() > untilMs)
+        return `the command succeeded, but ${EFFECT_WITHIN_MS / 1000} s later the storage still works`
+      await pause(POLL_MS)
+    }
+    return undefined
+  }
+  return {
+    nodes: [STORAGE_NODE],
+    actions: listConfiguredActions(commands),
+    guarantees: readGuarantees(commands),
+    damages: [],
+    addressOf: () => address,
+    nameAt: (one) => (one === address ? STORAGE_NODE : undefined),
+    act: async (action, node) => {
+      await runCommand(expandNodeCommand(commands[action] ?? '', node, address))
+    },
+    isReady: isUp,
+    leader: async () => STORAGE_NODE,
+    observe: async (action) => ({
+      verify: action === 'stop-storage' ? awaitOutage : async () => undefined,
+      close: () => undefined,
+    }),
+    isUp,
+    whyUnhealthy: async () => {
+      const reason = await probe()
+      return reason && `the storage cannot be used: ${reason}`
+    },
+  }
+}

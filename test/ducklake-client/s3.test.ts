@@ -1,0 +1,191 @@
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { resolveSides } from '../../src/config/settings.js'
+import type { Reply } from '../../src/model/outcome.js'
+import { statement } from '../../src/model/statement.js'
+import { wrapWithOverrides } from '../../src/model/wrap.js'
+import { type OpenedSides, openSides } from '../../src/sides/sides.js'
+import { absentTarget } from '../../src/targets/absent.js'
+import type { Sides } from '../../src/trial/trial.js'
+import { expectUsageError, goldeneye, newPlace, runFolder } from '../e2e/cli.js'
+import { findExtensions } from './extensions.js'
+import { listProblems, runLakeCase } from './run-with-faults.js'
+import { KEYS, type S3Server, startS3Server, WEED } from './seaweedfs.js'
+
+const extensions = WEED
+  ? findExtensions(['ducklake', 'postgres-scanner', 'httpfs'])
+  : { missing: 'SeaweedFS (weed) is not on the PATH' }
+if ('missing' in extensions) process.stderr.write(`SKIPPED: a lake on S3; ${extensions.missing}\n`)
+
+const ENV = { LAKE_ID: KEYS.keyId, LAKE_PASS: KEYS.secret }
+const ABANDONED = 'goldeneye_htkxx_3fa9b2_c1'
+const FOREIGN = [`other/${ABANDONED}/a`, 'tests/goldeneye_mine/a', 'tests/users.parquet']
+const OUTAGE = '-- @fault storage-outage\nINSERT INTO LAKE.t FROM range(30);\n-- @fault recover'
+
+describe.skipIf('missing' in extensions)('a lake on S3', () => {
+  const incidents: string[] = []
+  let server: S3Server
+  let directory: string
+  let opened: OpenedSides
+
+  function writeConfig(folder: string): string {
+    const { endpoint, outageFile } = server
+    const faults = { 'stop-storage': `touch ${outageFile}`, 'start-storage': `rm ${outageFile}` }
+    const keys = { keyId: { env: 'LAKE_ID' }, secret: { env: 'LAKE_PASS' } }
+    const lakeStorage = { endpoint, prefix: 's3://lake/tests', ...keys, faults }
+    const extensionDir = 'folder' in extensions ? extensions.folder : ''
+    const file = join(folder, 'goldeneye.config.json')
+    writeFileSync(
+      file,
+      JSON.stringify({ subject: 'ducklake', reference: 'ducklake', extensionDir, lakeStorage }),
+    )
+    return file
+  }
+
+  /** Returns sides without a reference, whose client runs `instead` for the statements that start with `start`. */
+  function mutate(
+    start: string,
+    instead: (send: (sql?: string) => Promise<Reply>) => Promise<Reply>,
+  ): Sides {
+    const { sides } = opened
+    const subject = wrapWithOverrides(sides.subject, {
+      open: async (node, scope) => {
+        const session = await sides.subject.open(node, scope)
+        return wrapWithOverrides(session, {
+          send: (sent, limits) => {
+            const send = (sql = sent.sql) => session.send(statement(sql), limits)
+            return sent.sql.startsWith(start) ? instead(send) : send()
+          },
+        })
+      },
+    })
+    return { ...sides, subject, reference: absentTarget }
+  }
+
+  const listKeys = async () => (await server.bucket.list('')).toSorted()
+
+  beforeAll(async () => {
+    server = await startS3Server()
+    directory = mkdtempSync(join(tmpdir(), 'goldeneye-s3-config-'))
+    for (const key of FOREIGN) await server.bucket.request('PUT', key, 'x')
+    for (const [name, value] of Object.entries(ENV)) vi.stubEnv(name, value)
+    opened = await openSides(resolveSides({ config: writeConfig(directory) }), ({ detail }) =>
+      incidents.push(detail),
+    )
+  })
+  afterAll(async () => {
+    vi.unstubAllEnvs()
+    await opened?.close()
+    await server.stop()
+    rmSync(directory, { recursive: true })
+  })
+
+  test('data operations may fail in an outage, and only the files of the case are removed', async () => {
+    const trial = await runLakeCase(
+      `CREATE TABLE LAKE.p (v VARCHAR);
+      ALTER TABLE LAKE.p SET PARTITIONED BY (v);
+      INSERT INTO LAKE.p SELECT 'a b/ü&%+' FROM range(20);
+      -- @fault storage-outage
+      INSERT INTO LAKE.t FROM range(30);
+      BEGIN;
+      INSERT INTO LAKE.t VALUES (1);
+      INSERT INTO LAKE.t FROM range(30);
+      COMMIT;
+      CREATE TABLE LAKE."Mixed Case" (k INTEGER);
+      -- @fault recover
+      INSERT INTO LAKE.t FROM range(40);
+      SELECT value FROM LAKE.options() WHERE option_name = 'data_path';`,
+      opened.sides,
+    )
+    expect(listProblems(trial)).toEqual([])
+    expect(trial.evidence.rejected?.map(({ stepIndex }) => stepIndex)).toEqual([6, 9])
+    expect(incidents).toEqual(['injecting fault: stop-storage', 'repaired fault: stop-storage'])
+    expect(await listKeys()).toEqual(FOREIGN)
+  })
+
+  test('catches a failed write that becomes visible', async () => {
+    const sides = mutate('INSERT', (send) =>
+      send('INSERT INTO ${db:lake}.t VALUES (0)').then(() => send()),
+    )
+    expect(listProblems(await runLakeCase(OUTAGE, sides))).toEqual(['snapshot has the wrong rows'])
+  })
+
+  test.each([
+    ['DELETE', undefined, 'snapshot refers to a missing file'],
+    ['PUT', 'damaged', 'snapshot cannot be read'],
+  ] as const)(
+    'catches a %s of a cached file that only an old snapshot needs',
+    async (method, body, symptom) => {
+      const sides = mutate('DROP', async (send) => {
+        for (const key of await listKeys())
+          if (!FOREIGN.includes(key)) await server.bucket.request(method, key, body)
+        return send()
+      })
+      expect(
+        listProblems(await runLakeCase(`FROM LAKE.t;\n${OUTAGE}\nDROP TABLE LAKE.t;`, sides)),
+      ).toEqual([symptom])
+    },
+  )
+
+  test('an outage that did not happen is not verified', async () => {
+    const observer = await opened.sides.subject.lake?.storage?.observe?.(
+      'stop-storage',
+      'lake-storage',
+    )
+    expect(await observer?.verify(AbortSignal.abort())).toBeDefined()
+  })
+
+  test("the client has no keys outside the case's prefix, and its errors show none", async () => {
+    const { evidence } = await runLakeCase(
+      `SELECT content FROM read_text('s3://lake/tests/users.parquet');
+      SELECT error(secret_string) FROM duckdb_secrets() WHERE type = 's3';`,
+      { ...opened.sides, reference: absentTarget },
+    )
+    expect(evidence.subject.records.slice(2).flatMap(({ outcomes }) => outcomes)).toMatchObject([
+      { message: expect.stringContaining('403') },
+      { message: expect.stringContaining('key_id=***') },
+    ])
+  })
+
+  test('run --faults storage-outage passes, and writes no key', async () => {
+    const place = newPlace()
+    writeConfig(place.folder)
+    const args = 'run ducklake-client --faults storage-outage --cases 1 --seed 1 --timeout 5m'
+    const { code, stdout, stderr } = await goldeneye(place, args.split(' '), ENV)
+    expect(stdout).toContain('survive "storage-outage": 1 of 1 fault')
+    expect(code).toBe(0)
+    const folder = runFolder(place) ?? ''
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) =>
+      join(folder, name),
+    )
+    const texts = files
+      .filter((file) => statSync(file).isFile())
+      .map((file) => readFileSync(file, 'utf8'))
+    expect([stdout, stderr, ...texts].join()).not.toMatch(/KEYID4711|\+4712/)
+    expect(await listKeys()).toEqual(FOREIGN)
+  })
+
+  test.each([
+    [
+      { AWS_ACCESS_KEY_ID: KEYS.keyId, AWS_SECRET_ACCESS_KEY: KEYS.secret },
+      'LAKE_ID, which is not set',
+      'export LAKE_ID',
+    ],
+    [{ ...ENV, LAKE_PASS: 'wrong' }, 'HTTP 403 (SignatureDoesNotMatch)', 'check "lakeStorage"'],
+  ])('rejects missing or wrong keys (%#)', async (env, says, next) => {
+    const place = newPlace()
+    writeConfig(place.folder)
+    expectUsageError(place, await goldeneye(place, ['run', 'ducklake-client'], env), { says, next })
+  })
+
+  test('clean removes only the prefix of a killed run', async () => {
+    const place = newPlace()
+    writeConfig(place.folder)
+    await server.bucket.request('PUT', `tests/${ABANDONED}/data/it's (a)*.parquet`, 'x')
+    const { stdout } = await goldeneye(place, ['clean', '--older-than', '0'], ENV)
+    expect(stdout).toContain(`removed  prefix ${ABANDONED}`)
+    expect(await listKeys()).toEqual(FOREIGN)
+  })
+})
