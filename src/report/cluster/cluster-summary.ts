@@ -15,6 +15,8 @@ export interface ClusterSummary extends Topology {
   }[]
   /** The number of cases after which the nodes differed, including recorded and known ones. */
   readonly diverged: number
+  /** Set if a case had fault steps, which may explain why its nodes differ. */
+  readonly hasFaults?: true
   /** The hash of each node's final state, for every case in which the nodes were compared. */
   readonly states: readonly {
     readonly workload: string
@@ -41,7 +43,13 @@ export function summarizeCluster(
     comparisons: states.filter(({ hashes }) => hashes[node] !== undefined).length,
   }))
   const diverged = finished.filter((one) => findVerdict(one)?.verdict === 'mismatch').length
-  return { ...subject.topology, nodes, diverged, states }
+  return {
+    ...subject.topology,
+    nodes,
+    diverged,
+    states,
+    ...(finished.some(({ faultSteps }) => faultSteps) && { hasFaults: true }),
+  }
 }
 
 function findVerdict({ verdicts }: FinishedCase): FinishedCase['verdicts'][number] | undefined {
@@ -89,12 +97,12 @@ export function formatCluster(
   ]
 }
 
-function describeAgreement({ states, diverged }: ClusterSummary): readonly string[] {
+function describeAgreement({ states, diverged, hasFaults }: ClusterSummary): readonly string[] {
   if (states.length === 0)
     return ['replication was not tested, because the nodes were not compared after any case']
   if (diverged === 0) return []
   const hint =
-    diverged === states.length
+    diverged === states.length && !hasFaults
       ? '; if tables are node-local, set "cluster": {"tables": "local"}'
       : ''
   return [`the nodes DIFFER after ${diverged} of ${pluralize(states.length, 'case')}${hint}`]

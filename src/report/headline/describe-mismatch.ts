@@ -161,7 +161,12 @@ function renderErrorClass(facts: MismatchFacts): MismatchText | undefined {
 }
 
 function renderNodes(facts: MismatchFacts): MismatchText | undefined {
-  const { name = '', detail, nodes = [] } = facts
+  const { name = '', detail, nodes = [], variant = '', expected, actual } = facts
+  const [lacking, having] = expected === 'absent' ? nodes : nodes.toReversed()
+  if (detail === undefined && [expected, actual].includes('absent')) {
+    const object = `${variant} ${variant.endsWith('s') ? 'of ' : ''}${shortenObjectName(name)}`
+    return { problem: `node ${lacking} lacks the ${object}, which ${having} has` }
+  }
   if (detail === undefined)
     return renderObject(facts, `nodes ${nodes.join(' and ')} differ in`, (a, b) => `${a} vs. ${b}`)
   return {
