@@ -14,7 +14,7 @@ const NODE_BOUND = new Set([
 
 /** Process-wide settings that would break the node or let it access files outside its directory. */
 const UNSAFE_SETTING =
-  /^(access_mode|allow|autoinstall|autoload|custom_|debug_|disabled_filesystems|duckdb_api|enable_external|enable_object|extension_|external_threads|force_|home_directory|http|lock_|log|max_memory|memory_limit|max_temp|password|profiling_output|profile_output|s3_|secret|storage_|temp_directory|threads|user|username|wal_|worker_threads)/i
+  /^(access_mode|allow|autoinstall|autoload|block_allocator|custom_|debug_|disabled_filesystems|duckdb_api|enable_external|enable_object|extension_|external_threads|force_|home_directory|http|lock_|log|max_memory|memory_limit|max_temp|password|profiling_output|profile_output|s3_|secret|storage_|temp_directory|threads|user|username|wal_|worker_threads)/i
 
 /** Returns why a statement cannot be replicated exactly, or undefined if it can. */
 export function findReplicationObstacle(

@@ -24,6 +24,7 @@ test.each([
   ["ATTACH 'postgres:dbname=x' AS a", 'refuse'],
   ["ATTACH 'a.sqlite' AS a (TYPE sqlite)", 'refuse'],
   ["COPY t TO 'x.csv'", 'refuse'],
+  ["SET block_allocator_memory = '1GB'", 'refuse'],
   ["COPY (FROM read_blob('a.wal')) TO 'b.wal' (FORMAT blob)", 'logged'],
   ["COPY (FROM read_blob('/a')) TO 'b' (FORMAT blob)", 'refuse'],
   ["COPY t TO '../x' (FORMAT parquet)", 'refuse'],

@@ -5,11 +5,12 @@ import { type Comparison, statement } from '../../../model/statement.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { significantTokens, tokenize } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
+import { tokenizeWithDepth } from '../../../sql/token-depth.js'
 import { IncludedFiles } from '../psql/included-files.js'
 import { INERT, SkipCount } from '../skips.js'
 import { type AdaptedStatement, LakeStatements } from './lake-statements.js'
 import { testNameOf } from './repository.js'
-import { BUILD_DIRECTORY, UNKNOWN_REPOSITORY } from './substitute.js'
+import { BUILD_DIRECTORY, TEST_DIRECTORY, UNKNOWN_REPOSITORY } from './substitute.js'
 import { TestFile } from './test-file.js'
 import { TestRun, type UnrolledStep } from './test-run.js'
 
@@ -47,7 +48,7 @@ function findChangedSetting(sql: string): string | undefined {
 
 /** Catalogs that list the objects of all users, the state of the server, or its internal ids. */
 const CATALOG =
-  /\b(?:information_schema\s*\.|pg_catalog\s*\.|pg_\w+|sqlite_(?:master|schema)|duckdb_(?:databases|schemas|tables|views|columns|constraints|indexes|sequences|types|functions|dependencies|settings|memory|temporary_files|secrets|extensions|logs|log_contexts|connections|prepared_statements)\s*\(|pragma_(?:database_list|database_size|metadata_info|platform|user_agent)\b)/i
+  /\b(?:information_schema\s*\.|pg_catalog\s*\.|pg_\w+|sqlite_(?:master|schema)|duckdb_(?:databases|schemas|tables|views|columns|constraints|indexes|sequences|types|functions|dependencies|settings|memory|temporary_files|secrets|extensions|logs|log_contexts|connections|prepared_statements|logs_parsed|external_file_cache|connection_count|approx_database_count)\b|pragma_(?:database_list|database_size|metadata_info|platform|user_agent)\b)/i
 const SHOWS =
   /^\s*(?:(?:show|describe)\s+(?:all\s+tables|databases|schemas)|pragma\s+(?:database_list|database_size|show_databases|show_tables_expanded|platform|user_agent|version))\b/i
 
@@ -228,6 +229,14 @@ function adaptStatement(sql: string, repository: string | undefined): AdaptedSta
   return resolveRepositoryPaths(sql, repository)
 }
 
+/** A COPY may read test data, as long as it writes to the test's own folder. */
+function mayWriteTestData(sql: string): boolean {
+  if (!WRITES.test(sql)) return false
+  const tokens = tokenizeWithDepth(sql)
+  const target = tokens.find(({ depth }, at) => depth === 0 && tokens[at - 1]?.word === 'TO')
+  return !target?.token.text.startsWith(`'${TEST_DIRECTORY}`)
+}
+
 function resolveRepositoryPaths(sql: string, repository: string | undefined): AdaptedStatement {
   const tokens = tokenize(sql)
   const paths = tokens.filter(({ text }) => REPOSITORY_PATH.test(text))
@@ -236,7 +245,7 @@ function resolveRepositoryPaths(sql: string, repository: string | undefined): Ad
     return { kind: 'leave', because: 'reads test data files; pass their folder with --test-data' }
   }
   if (paths.length === 0 && !isAbsolute) return { kind: 'send', sql }
-  if (WRITES.test(sql)) {
+  if (splitStatements(sql).some(({ text }) => mayWriteTestData(text))) {
     return { kind: 'leave', because: 'would write to the test data files' }
   }
   const full = tokens.map(({ text }) => {

@@ -54,8 +54,12 @@ export class TestRun {
   private readonly closed = new Set<string>()
   /** The variables that the file has required or set. Other environment variables never reach a statement. */
   private readonly environment = new Map<string, string>()
-  /** Whether `load` has opened a database file, whose contents survive a restart. */
-  private isStored = false
+  /** The database file that `load` has opened, whose contents survive a restart. */
+  private storedFile: string | undefined
+  /** Whether the file was reopened read-only. The case's schema stays writable. */
+  private isReadOnly = false
+  /** Whether the statements so far have only changed settings. */
+  private isEmpty = true
   /** The number of records and loop iterations so far, and the total length of their SQL. */
   private recordCount = 0
   private length = 0
@@ -81,6 +85,11 @@ export class TestRun {
     const text = this.text(sql, turn)
     this.length += text.length
     if (this.length > TEXT_LENGTH_MAX) throw new SkipRestOfFile(TOO_LONG)
+    if (this.isReadOnly && more.mayFail) {
+      this.skips.add('expects a read-only database', text, more)
+      return
+    }
+    this.isEmpty &&= ONE_SETTING.test(text)
     this.used.add(session)
     if (this.closed.delete(session)) this.steps.push({ kind: 'open', session })
     this.steps.push({ kind: 'statement', session, sql: text, ...more })
@@ -125,7 +134,7 @@ export class TestRun {
     load: ([path = '', mode], _, turn) => this.load(this.text(path, turn), mode),
     restart: () => {
       // A database file survives a restart, so clients only notice that their connections are new.
-      if (!this.isStored) throw new SkipRestOfFile('restarts a database that is only in memory')
+      if (!this.storedFile) throw new SkipRestOfFile('restarts a database that is only in memory')
       for (const session of this.used) this.close(session)
     },
     reconnect: () => this.close(MAIN_SESSION),
@@ -160,15 +169,21 @@ export class TestRun {
     this.environment.set(name, value)
   }
 
-  /** Every case starts with an empty database, so a `load` of a new one at the beginning of a file needs no step. */
+  /** Every case starts with an empty database, so a `load` of a new one needs no step while nothing was created. */
   private load(file: string, mode?: string): void {
-    if (mode?.toLowerCase() === 'readonly') throw new SkipRestOfFile('opens its database read-only')
-    this.isStored = file.startsWith('${dir:')
-    if (file !== '' && file !== ':memory:' && !this.isStored)
+    this.isReadOnly = mode?.toLowerCase() === 'readonly'
+    if (this.isReadOnly && file !== this.storedFile)
+      throw new SkipRestOfFile('opens its database read-only')
+    this.storedFile = file.startsWith('${dir:') ? file : undefined
+    if (file !== '' && file !== ':memory:' && !this.storedFile)
       throw new SkipRestOfFile('opens a database file that a different DuckDB has written')
-    if (this.used.size > 0) throw new SkipRestOfFile('opens another database as its main one')
+    if (!this.isEmpty && !this.isReadOnly)
+      throw new SkipRestOfFile('opens another database as its main one')
+    for (const session of this.used) this.close(session)
   }
 }
+
+const ONE_SETTING = /^\s*(?:set|reset|pragma)\b[^;]*;?\s*$/i
 
 interface SentStatement
   extends Omit<Extract<UnrolledStep, { kind: 'statement' }>, 'kind' | 'session'> {

@@ -174,3 +174,29 @@ test('any file is converted or rejected with a line number', () => {
     { numRuns: 200 },
   )
 })
+
+test('a COPY may read test data if it writes to the test folder', () => {
+  const copy = (to: string) => `COPY (FROM 'data/a.csv') TO '${to}'`
+  expect(texts(ok(copy('{TEMP_DIR}/b')), '/suite')).toHaveLength(1)
+  expect(texts(ok(`${copy('{TEMP_DIR}/b')}; ${copy('data/b')}`), '/suite')).toEqual([])
+})
+
+test('continues after a load that follows only settings, or that reopens the database read-only', () => {
+  const load = 'load __TEST_DIR__/x.db'
+  const start = `${ok('SET VARIABLE x = 1')}${load}\n\n${ok('CREATE TABLE t (k INT)')}`
+  const rest = `statement error\nDROP TABLE t\n----\n\n${ok('FROM t')}`
+  expect(texts(`${start}${load} readonly\n\n${rest}`).slice(1)).toEqual([
+    'CREATE TABLE t (k INT)',
+    'FROM t',
+  ])
+  expect(convert(`${start}${load} readonly\n\n${rest}`)).toMatchObject({
+    found: 4,
+    skipped: [{ count: 1 }],
+  })
+  expect(convert(`${start}${load}\n\n${rest}`)).toMatchObject({ found: 4, skipped: [{ count: 2 }] })
+})
+
+test('a system view is server-wide like its function, but a table with a similar name is compared', () => {
+  const { plan } = convert(ok('FROM duckdb_logs') + ok('FROM duckdb_logs_copy')).case
+  expect(statementsOf(plan).map(({ compare }) => compare?.rows)).toEqual(['none', undefined])
+})
