@@ -148,7 +148,7 @@ export class Lake {
     const isConflict = actual.kind === 'error' && /conflict/i.test(actual.message)
     if (isConflict && this.hasConcurrentWork(session)) return undefined
     // Invalid arguments are the case's fault. This prefix marks a failure of the client's own catalog queries.
-    const isBroken = actual.kind === 'error' && /\bFailed to /.test(actual.message)
+    const isBroken = actual.kind === 'error' && /\bFailed to (?!cast value)/.test(actual.message)
     return isBroken && !this.access?.isReadOnly ? SUCCESS : undefined
   }
 

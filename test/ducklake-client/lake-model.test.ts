@@ -130,6 +130,11 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
   const INLINE = `CALL LAKE.set_option('data_inlining_row_limit', 10)\n${INSERT}`
 
   test.each([
+    [
+      'an argument of the wrong type',
+      "CALL ducklake_merge_adjacent_files('LAKE', 't', max_compacted_files => -1)",
+      'Failed to cast',
+    ],
     ['concurrent flushes', `${INLINE}\nBEGIN\n${FLUSH}\nb: ${FLUSH}\nCOMMIT`, 'Conflict'],
     [
       'a write and a compaction in one transaction',
@@ -145,14 +150,17 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     expect(verdicts[0]?.verdict.kind).toBe('agree')
   })
 
-  test('reports a conflict of a flush that runs alone', async () => {
-    const failing = mutate(
-      client,
-      'FROM ducklake_flush',
-      "SELECT error('Failed to flush: conflict') --",
-    )
-    expect(findFirstMismatch(await runScript(FLUSH, failing))?.mismatch.code).toBe('lake-model')
-  })
+  test.each(['conflict', 'Failed to cast value'])(
+    'reports a lone flush that fails: %s',
+    async (cause) => {
+      const failing = mutate(
+        client,
+        'FROM ducklake_flush',
+        `SELECT error('Failed to flush: ${cause}') --`,
+      )
+      expect(findFirstMismatch(await runScript(FLUSH, failing))?.mismatch.code).toBe('lake-model')
+    },
+  )
 
   test('is inconclusive after a write that it cannot follow', async () => {
     const { verdicts } = await runScript('DELETE FROM LAKE.t WHERE rowid = 0\nFROM LAKE.t', client)

@@ -89,11 +89,12 @@ export function convertSqlLogicTest(
   let uuids = 0
   const nextUuid = () => `00000000-0000-4000-8000-${(++uuids).toString(16).padStart(12, '0')}`
   const surroundings = { testName: testNameOf(fileName), repository, environment, nextUuid }
-  const run = new TestRun(surroundings, skips)
+  const run = new TestRun(surroundings)
   const files = new IncludedFiles(fileName)
   const places = { folders: [folder, root], root }
-  const file = new TestFile(text, fileName, { run, skips, files, places, around: [] })
+  const file = new TestFile(text, fileName, { run, files, places, around: [] })
   file.follow()
+  for (const { reason, text: sql, line } of run.skipped) skips.add(reason, sql, { line })
   const usesLake = run.extensions.has('ducklake') || /'ducklake:/i.test(text)
   const lake = usesLake ? new LakeStatements() : undefined
   const adapt = (sql: string): AdaptedStatement => {

@@ -3,7 +3,6 @@ import { NESTING_MAX } from '../../../model/limits.js'
 import { createLookupTable } from '../../../model/word-table.js'
 import { classifyDuckDBError } from '../../../sql/duckdb-error.js'
 import type { IncludedFiles, IncludeSearchPath } from '../psql/included-files.js'
-import type { SkipCount } from '../skips.js'
 import { evaluateComparison, expandForeachValues } from './conditions.js'
 import { readIncludes } from './includes.js'
 import { isRustDialect, isRustHead, RustSettings } from './rust-dialect.js'
@@ -43,7 +42,6 @@ interface Head {
 
 interface Shared {
   readonly run: TestRun
-  readonly skips: SkipCount
   readonly files: IncludedFiles
   readonly places: IncludeSearchPath
   readonly around: string[]
@@ -78,12 +76,13 @@ export class TestFile {
   follow(): void {
     const { run } = this.shared
     while (this.at < this.lines.length) {
-      const [at, before] = [this.at, run.steps.length]
+      const [at, before, skippedBefore] = [this.at, run.steps.length, run.skipped.length]
       try {
         this.next(OUTSIDE_LOOP)
       } catch (error) {
         if (!(error instanceof SkipRestOfFile)) throw error
         run.steps.length = error.isWhole ? 0 : before
+        run.skipped.length = error.isWhole ? 0 : skippedBefore
         this.at = error.isWhole ? 0 : at
         this.countRest(error.reason)
       }
@@ -146,14 +145,18 @@ export class TestFile {
 
   private skipLines(reason: string): undefined {
     const [word] = this.lineAt().split(/\s/)
-    if (reason !== '' && (word === 'statement' || word === 'query')) this.skipRecord(reason)
+    if (reason !== '' && (word === 'statement' || word === 'query')) {
+      // A loop may repeat a skipped record, so it counts toward the limit too.
+      if (this.shared.around.length > 0) this.shared.run.count()
+      this.skipRecord(reason)
+    }
     while (this.at < this.lines.length && !endsText(this.lineAt())) this.at += 1
     // The result of a query may contain lines that begin with `#`.
     if (this.lineAt().startsWith('#') && word === 'query') this.block()
   }
 
   private skipRecord(reason: string): void {
-    this.shared.skips.add(reason, this.lineAt(this.at + 1), { line: this.mainLine ?? this.at + 1 })
+    this.shared.run.skip(reason, this.lineAt(this.at + 1), this.mainLine ?? this.at + 1)
   }
 
   private countRest(reason: string): void {
@@ -163,7 +166,7 @@ export class TestFile {
 
   private runRecord(head: Head, turn: LoopIteration): boolean {
     const { line, word, words } = head
-    const { run, skips } = this.shared
+    const { run } = this.shared
     if (this.dialect === 'rust' && this.settings.take(word, words)) return true
     switch (word) {
       case 'statement':
@@ -191,7 +194,7 @@ export class TestFile {
         if (words[0] === 'unskip') this.skipLevel = Math.max(0, this.skipLevel - 1)
         return true
       case 'system':
-        skips.add('runs a shell command', this.text(line), { line: this.mainLine ?? line })
+        run.skip('runs a shell command', this.text(line), this.mainLine ?? line)
         this.result(this.dialect === 'rust')
         return true
     }

@@ -1,7 +1,7 @@
 import type { ErrorClass } from '../../../model/error-class.js'
 import { formatLimit, STATEMENTS_MAX, TEXT_LENGTH_MAX } from '../../../model/limits.js'
 import { createLookupTable } from '../../../model/word-table.js'
-import { INERT, type SkipCount } from '../skips.js'
+import { INERT } from '../skips.js'
 import type { LoopVariables } from './conditions.js'
 import { evaluateRequirement } from './requirements.js'
 import { replaceKeywords, replaceVariables, type SqlLogicEnvironment } from './substitute.js'
@@ -49,6 +49,7 @@ type Control = (words: readonly string[], line: number, turn: LoopIteration) => 
 /** The state of a file's interpretation: its steps so far, its sessions and its requirements. */
 export class TestRun {
   steps: UnrolledStep[] = []
+  readonly skipped: { readonly reason: string; readonly text: string; readonly line: number }[] = []
   readonly extensions = new Set<string>()
   private readonly used = new Set<string>()
   private readonly closed = new Set<string>()
@@ -64,10 +65,11 @@ export class TestRun {
   private recordCount = 0
   private length = 0
 
-  constructor(
-    private readonly surroundings: SqlLogicEnvironment,
-    private readonly skips: SkipCount,
-  ) {}
+  constructor(private readonly surroundings: SqlLogicEnvironment) {}
+
+  skip(reason: string, text: string, line: number): void {
+    this.skipped.push({ reason, text, line })
+  }
 
   count(): void {
     this.recordCount += 1
@@ -86,7 +88,7 @@ export class TestRun {
     this.length += text.length
     if (this.length > TEXT_LENGTH_MAX) throw new SkipRestOfFile(TOO_LONG)
     if (this.isReadOnly && more.mayFail) {
-      this.skips.add('expects a read-only database', text, more)
+      this.skip('expects a read-only database', text, more.line)
       return
     }
     this.isEmpty &&= ONE_SETTING.test(text)
@@ -141,7 +143,7 @@ export class TestRun {
     unzip: () => {
       throw new SkipRestOfFile('unpacks a database file that an older DuckDB has written')
     },
-    sleep: (words, line) => this.skips.add(INERT.sleep, `sleep ${words.join(' ')}`, { line }),
+    sleep: (words, line) => this.skip(INERT.sleep, `sleep ${words.join(' ')}`, line),
     'hash-threshold': () => undefined,
     reset: () => undefined,
     tags: () => undefined,

@@ -200,3 +200,9 @@ test('a system view is server-wide like its function, but a table with a similar
   const { plan } = convert(ok('FROM duckdb_logs') + ok('FROM duckdb_logs_copy')).case
   expect(statementsOf(plan).map(({ compare }) => compare?.rows)).toEqual(['none', undefined])
 })
+
+test('counts a skipped statement once if its loop or file is skipped later', () => {
+  const body = `onlyif mysql\n${ok('SELECT 1')}${ok('SELECT 2')}`
+  expect(convert(`${body}require windows\n`).found).toBe(2)
+  expect(convert(`loop i 0 2\n\n${body}restart\n\nendloop\n`).found).toBe(2)
+})
