@@ -122,6 +122,8 @@ export * from './model/workload.js'
 
 /** @internal Reading SQL, types and values. */
 
+export { STEP_SCENARIOS } from './generate/faults/scenarios.js'
+export { chooseNodes, type Fault, listNeededActions, NODE_FAULTS } from './model/fault-step.js'
 export { hasAnswer } from './model/history.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
 export { identifierName, quoteIdentifier, quoteString } from './sql/identifiers.js'
@@ -136,6 +138,7 @@ export { duckdbGrammar } from './targets/duckdb/grammar.js'
 export { withMirrorDatabase } from './targets/ducklake/mirror-database.js'
 export { type DuckType, parseDuckType } from './types/duck-type.js'
 export { lostOnWire } from './types/loss-on-wire.js'
+export { listDifferingObjects } from './values/compare/states.js'
 export { duckdbTextOf } from './values/duckdb/canonical-to-duckdb.js'
 export { sentText } from './values/postgres/cell-encoding.js'
 export { columnReader } from './values/postgres/column-reader.js'

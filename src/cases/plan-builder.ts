@@ -336,7 +336,7 @@ const POSTGRES_HINT =
   '`-- @postgres SELECT 1`: the PostgreSQL version of the statement, as JSON if it has several lines'
 const DATA_HINT =
   '`-- @data hex 00ff`, `-- @data "a text as JSON"` or `-- @data none` before COPY ... FROM STDIN'
-const FAULT_HINT = `\`-- @fault ${Object.keys(NODE_FAULTS).join('|')} leader|follower|NODE\` or \`-- @fault ${ACTIONS_WITHOUT_NODE.join('|')}\``
+const FAULT_HINT = `\`-- @fault ${Object.keys(NODE_FAULTS).join('|')} leader|follower|NODE\`, \`-- @fault corrupt follower truncated-snapshot\` or \`-- @fault ${ACTIONS_WITHOUT_NODE.join('|')}\``
 const CANCEL_HINT = 'Name a session that a `-- @session` line declares.'
 const EXPECT_HINT = '`-- @expect ok` or an error class such as `catalog`, `binder`, `constraint`'
 const COMPARE_HINT =

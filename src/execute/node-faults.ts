@@ -102,7 +102,7 @@ export class NodeFaults {
   async perform(
     action: NodeAction,
     node: string,
-    { signal, damage: wanted }: ActionOptions,
+    { signal, damage: wanted, onStart }: ActionOptions,
   ): Promise<ActionResult> {
     if (action === 'upgrade')
       return upgradeNode(node, {
@@ -112,7 +112,7 @@ export class NodeFaults {
     const damage =
       action === 'corrupt' ? chooseDamage(wanted, this.control?.damages ?? []) : undefined
     const mayRefuse = action === 'start' && this.toUndo.get(node)?.has('reseed')
-    const outcome = await this.act(action, node, { signal, damage })
+    const outcome = await this.act(action, node, { signal, damage, onStart })
     if (mayRefuse && outcome.kind === 'error')
       return { outcome: { kind: 'done', affected: 0 }, isRefused: true }
     return { outcome, ...(damage && { damage }) }

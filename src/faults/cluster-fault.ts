@@ -26,11 +26,11 @@ export type ClusterFault =
   | { readonly kind: 'reads-early'; readonly node: FaultyNode }
   /**
    * The last `last` matching log entries are skipped or duplicated: on any starting node, on a
-   * wiped node, or on all nodes after a loss of majority.
+   * wiped or upgraded node, or on all nodes after a loss of majority.
    */
   | (WrongTimes & {
       readonly kind: 'starts'
-      readonly where: 'anywhere' | 'wiped' | 'no-majority'
+      readonly where: 'anywhere' | 'wiped' | 'upgraded' | 'no-majority'
       readonly statements: RegExp
       readonly last: number
     })

@@ -4,13 +4,16 @@ import { type ClusterMutant, defineClusterMutant } from './cluster-fault.js'
 const START = String.raw`^(?:\s|--.*\n|/\*[^*]*\*/)*`
 const CREATE = String.raw`create\s+(?:or\s+replace\s+)?`
 
+function skipAll(pattern: string) {
+  const statements = new RegExp(`${START}${pattern}\\b`, 'i')
+  return { statements, last: Number.POSITIVE_INFINITY, times: 0 } as const
+}
+
 function defineLoss(what: string, pattern: string): ClusterMutant {
   return defineClusterMutant(`a node whose files were deleted is rebuilt without ${what}`, {
     kind: 'starts',
     where: 'wiped',
-    statements: new RegExp(`${START}${pattern}\\b`, 'i'),
-    last: Number.POSITIVE_INFINITY,
-    times: 0,
+    ...skipAll(pattern),
   })
 }
 
@@ -24,6 +27,12 @@ export const LOST_OBJECTS = {
   'rebuild-loses-comments': defineLoss('comments', String.raw`comment\s+on`),
   'rebuild-loses-alters': defineLoss('the effects of ALTER TABLE', String.raw`alter\s+table`),
   'rebuild-loses-databases': defineLoss('attached databases', 'attach'),
+  'upgrade-loses-macros': defineClusterMutant('an upgraded node starts without its macros', {
+    ...{ kind: 'starts', where: 'upgraded', ...skipAll(`${CREATE}(?:macro|function)`) },
+  }),
+  'backup-loses-views': defineClusterMutant('a backup lacks all views', {
+    ...{ kind: 'backs-up', ...skipAll(`${CREATE}view`) },
+  }),
   'commit-half-applied': defineClusterMutant(
     "when a node is killed, the first INSERT of its clients' last transaction is applied on its own",
     { kind: 'ends', writes: 'split' },

@@ -383,10 +383,11 @@ export class Lab implements LabOfNodes {
     this.stoppedOnPurpose.delete(node)
     mkdirSync(directory, { recursive: true })
     const { snapshots } = history
+    const kept = node.version > 1 ? applyStartupFault(fault, 'upgraded', entries) : entries
     await node.start({
       ...{ name: node.name, directory, snapshots, snapshotEvery, library, copies },
       ...recovery,
-      entries: applyStartupFault(fault, 'anywhere', entries),
+      entries: applyStartupFault(fault, 'anywhere', kept),
       port: endpoints.find(({ name }) => name === node.name)?.port ?? 0,
     })
   }

@@ -160,7 +160,11 @@ export class SnapshotTaker {
   ): Promise<void> {
     const file = quoteString(join(place, `${Buffer.from(name).toString('hex')}.duckdb`))
     const how = isSaved ? 'READ_ONLY' : `STORAGE_VERSION '${this.storageVersion}'`
-    await this.run(`ATTACH ${file} AS ${COPY} (HIDDEN, ${how})`)
+    await this.run(`ATTACH ${file} AS ${COPY} (HIDDEN, ${how})`).catch((error: Error) => {
+      // DuckDB 1.4 cannot hide a database.
+      if (!/Unrecognized option.*hidden/i.test(error.message)) throw error
+      return this.run(`ATTACH ${file} AS ${COPY} (${how})`)
+    })
     const [from, to] = isSaved ? [COPY, quoteIdentifier(name)] : [quoteIdentifier(name), COPY]
     try {
       await this.run(`COPY FROM DATABASE ${from} TO ${to}`)

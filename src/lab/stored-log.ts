@@ -77,7 +77,7 @@ function computeChecksum(lines: readonly string[]): string {
   return createHash('sha256').update(lines.join('\n')).digest('hex')
 }
 
-/** Flips a bit in each digit that ends a parenthesis, as in `VALUES (7, 4)`. The line stays valid JSON. */
+/** Flips a bit in each digit that ends a parenthesis, as in `VALUES (7, 4)`, and adds a byte so that every line changes. The line stays valid JSON. */
 function changeLastDigit(line: string): string {
-  return line.replaceAll(/[0-9](?=\))/g, (digit) => String(Number(digit) ^ 1))
+  return `${line} `.replaceAll(/[0-9](?=\))/g, (digit) => String(Number(digit) ^ 1))
 }

@@ -1,6 +1,7 @@
 import type { StepRecord } from './history.js'
-import type { NodeAction } from './node-control.js'
+import { DAMAGES, type Damage, type NodeAction, type VersionChange } from './node-control.js'
 import type { Plan, Step } from './plan.js'
+import type { NodeState } from './state.js'
 
 /** The faults that a step can inject into nodes, with the commands that each one runs. */
 export const NODE_FAULTS = {
@@ -9,6 +10,9 @@ export const NODE_FAULTS = {
   pause: ['pause'],
   isolate: ['isolate'],
   rebuild: ['kill', 'wipe'],
+  upgrade: ['upgrade'],
+  corrupt: ['kill', 'start', 'corrupt', 'reseed'],
+  backup: ['backup', 'restore'],
 } as const satisfies Readonly<Record<string, readonly NodeAction[]>>
 
 export type NodeFaultName = keyof typeof NODE_FAULTS
@@ -31,6 +35,8 @@ export type Fault =
       readonly action: NodeFaultName
       /** `leader`, `follower`, `majority`, `all`, a node's name or its zero-based index. */
       readonly node: string
+      /** For `corrupt`. If the target does not support it, it applies another one. */
+      readonly damage?: Damage
     }
   | { readonly action: (typeof ACTIONS_WITHOUT_NODE)[number] }
 
@@ -59,6 +65,12 @@ export interface FaultRecord {
   readonly nodes: readonly { readonly name: string; readonly address: string | undefined }[]
   /** Why the fault proves nothing, such as a command that had no effect. */
   readonly unverified?: string
+  readonly versions?: VersionChange
+  readonly damage?: Damage
+  /** Set if a damaged node did not serve its state, which is a valid reaction. */
+  readonly isRefused?: true
+  /** The state of an intact node, and then that of the damaged node or the restored server at the same time. */
+  readonly states?: readonly NodeState[]
   /** How the cluster failed to cope with the fault. */
   readonly failure?: {
     readonly code: 'no-takeover' | 'no-recovery' | 'writes-not-resumed'
@@ -96,8 +108,24 @@ export function listResetSessions(
   return record?.effect?.lost ?? []
 }
 
+/** Resolves a step's choice to node names. Empty if no node fits. */
+export function chooseNodes(
+  choice: string,
+  nodes: readonly string[],
+  leader: string | undefined,
+): readonly string[] {
+  if (nodes.includes(choice)) return [choice]
+  if (choice === 'all') return nodes
+  if (choice === 'majority') return nodes.slice(0, Math.floor(nodes.length / 2) + 1)
+  if (choice === 'leader') return nodes.filter((node) => node === leader)
+  if (choice === 'follower') return nodes.filter((node) => node !== leader).slice(-1)
+  return nodes.filter((_, index) => String(index) === choice)
+}
+
 export function printFault(fault: Fault): string {
-  return 'node' in fault ? `${fault.action} ${fault.node}` : fault.action
+  return 'node' in fault
+    ? [fault.action, fault.node, fault.damage ?? []].flat().join(' ')
+    : fault.action
 }
 
 /** Parses the value of a `@fault` directive. Returns undefined if it is malformed. */
@@ -105,6 +133,8 @@ export function parseFault(text: string): Fault | undefined {
   const [word = '', node, ...rest] = text.split(/[ \t]+/)
   const action = ACTIONS_WITHOUT_NODE.find((one) => one === word)
   if (node === undefined) return action && { action }
+  const damage = DAMAGES.find((one) => one === rest.join(' '))
+  if (word === 'corrupt' && damage) return { action: word, node, damage }
   const isValid = Object.hasOwn(NODE_FAULTS, word) && rest.length === 0
   return isValid ? { action: word as NodeFaultName, node } : undefined
 }

@@ -51,5 +51,7 @@ export interface StateOptions {
   readonly isAfterFault?: boolean
   /** Waits for the nodes to agree only a little longer than they have needed so far. */
   readonly isLagWaitShort?: boolean
+  /** Reads the servers at these addresses instead of the case's nodes. With `mayLag`, they get time to agree as far as the profile allows. */
+  readonly servers?: { readonly addresses: readonly string[]; readonly mayLag: boolean }
   readonly signal?: AbortSignal
 }

@@ -169,3 +169,11 @@ export const OUTAGE_ORACLE = 'no-outage'
 
 /** The oracle that compares the nodes of a cluster with each other. */
 export const NODE_ORACLE = 'node-agreement'
+
+/** The oracle that compares a damaged node or a restored backup with an intact node. */
+export const GUARANTEES_ORACLE = 'cluster-guarantees'
+
+/** Whether an oracle only compares the subject's servers with each other in this trial. No wrong result explains their difference. */
+export function comparesServers({ name }: Oracle, { subject }: Evidence): boolean {
+  return name === NODE_ORACLE || (name === GUARANTEES_ORACLE && subject.faults !== undefined)
+}

@@ -133,6 +133,14 @@ const clientLoadSchema = z.object({
 
 const lostWriteSchema = z.object({ session: z.string(), what: z.string(), atMs: milliseconds })
 
+const faultDetails = {
+  damage: z.string().optional(),
+  /** Set if a corrupted node refused to start or to serve. */
+  isRefused: z.boolean().optional(),
+  /** What the node ran before and after an upgrade. */
+  versions: z.object({ before: z.string(), after: z.string().optional() }).optional(),
+}
+
 const caseFinished = z.object({
   type: z.literal('case-finished'),
   ...ofCase,
@@ -162,7 +170,12 @@ const caseFinished = z.object({
     .optional(),
   /** The faults that the case's steps injected. `because` says why one proves nothing. */
   faultSteps: listOf(
-    z.object({ action: z.string(), nodes: listOf(z.string()), because: z.string().optional() }),
+    z.object({
+      action: z.string(),
+      nodes: listOf(z.string()),
+      because: z.string().optional(),
+      ...faultDetails,
+    }),
   ).optional(),
   /** Set beside `lostWrites` if an oracle found missing or wrong data, which that count may not cover. */
   hasWrongData: z.boolean().optional(),
@@ -225,11 +238,7 @@ const faultsCaused = z.object({
     z.object({
       action: z.string(),
       node: z.string().optional(),
-      damage: z.string().optional(),
-      /** Set if a corrupted node refused to start. */
-      isRefused: z.boolean().optional(),
-      /** What the node ran before and after an upgrade. */
-      versions: z.object({ before: z.string(), after: z.string().optional() }).optional(),
+      ...faultDetails,
       atMs: milliseconds,
       ms: milliseconds,
       /** Why the fault could not be injected. */

@@ -55,6 +55,21 @@ export function formatFault({
   return escapeInvisible(node === undefined ? done : `${node} ${done}`)
 }
 
+/** One line for each change of version and each damage in a run's fault steps, such as `n1, n2 upgraded from 1.0 to 2.0`. */
+export function formatFaultSteps(
+  steps: NonNullable<EventOf<'case-finished'>['faultSteps']>,
+): readonly string[] {
+  const shown = steps.filter(({ versions, damage, because }) => (versions ?? damage) && !because)
+  const groups = groupBy(shown, (step) => {
+    const reaction = step.isRefused ? ' and refused to serve' : ' and served clients'
+    return formatFault({ ...step, isRefused: false }) + (step.damage ? reaction : '')
+  })
+  return [...groups].map(([text, same]) => {
+    const names = new Set(same.flatMap(({ nodes }) => nodes))
+    return `${escapeInvisible([...names].join(', '))} ${text}`
+  })
+}
+
 const VERSION_LENGTH_MAX = 60
 
 function formatVersions(versions: Fault['versions']): string {

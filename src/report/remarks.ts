@@ -13,7 +13,7 @@ import { listCheckRemarks } from './checks/check-format.js'
 import { formatFailedStatements, isUnreadable } from './conclusion.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
-import { formatCaseFaults } from './faults.js'
+import { formatCaseFaults, formatFaultSteps } from './faults.js'
 import type { FindingSummary } from './findings.js'
 import {
   describeSevereDuplicates,
@@ -114,6 +114,7 @@ export function listRemarks(
     ['Versions', [formatVersionWarning(summary)], ''],
     // Report files have a table for each case with faults.
     ['Faults', isShort ? summary.faults.map(formatCaseFaults) : [], ''],
+    ['Upgrades and damage', formatFaultSteps(summary.faultSteps), ''],
     ['Unreachable', summary.lost.map((one) => formatLostTarget(one, summary)), '! ', 'info'],
     ['Untriaged mismatches', formatUntriaged(summary), summary.checks ? undefined : '! ', 'info'],
     ['Cannot be run', notRun.filter((one) => !one.isLeftOut).map(formatCaseNotRun), '! ', 'info'],

@@ -8,9 +8,9 @@ import type { Profile } from '../model/profile.js'
 import { isProtocolTestCode } from '../model/protocol-test.js'
 import { severityRank } from '../model/severity.js'
 import {
+  comparesServers,
   type Mismatch,
   mismatchesIn,
-  NODE_ORACLE,
   type Oracle,
   type Verdict,
 } from '../model/verdict.js'
@@ -65,9 +65,10 @@ export function listCaseDifferences(
   const verdicts = trial.verdicts.toSorted((one, other) => rankVerdict(one) - rankVerdict(other))
   for (const { oracle, verdict } of verdicts) {
     // No wrong result explains why nodes differ from each other.
-    const end = oracle.name === NODE_ORACLE ? undefined : blockedAt
+    const isOfNodes = comparesServers(oracle, trial.evidence)
+    const end = isOfNodes ? undefined : blockedAt
     if (end !== undefined && oracle.judgesSubjectAlone) continue
-    const isStateIntact = oracle.name === NODE_ORACLE || found.every(leavesStateIntact)
+    const isStateIntact = isOfNodes || found.every(leavesStateIntact)
     const mismatches = mismatchesIn(verdict).filter(
       (one) =>
         (end === undefined || (one.stepIndex ?? end) < end) &&

@@ -1,6 +1,6 @@
 import { statementAt } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
-import { NODE_ORACLE } from '../model/verdict.js'
+import { comparesServers } from '../model/verdict.js'
 import { isRead } from '../sql/statement-kind.js'
 import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
@@ -37,7 +37,7 @@ export async function isolateDifference(
   context: TriageContext,
 ): Promise<IsolatedMismatch> {
   // The comparison of the nodes does not depend on what the other oracles find.
-  if (difference.oracle.name === NODE_ORACLE) {
+  if (comparesServers(difference.oracle, trial.evidence)) {
     const oracle = focusOnDivergedObject(difference)
     return { trial, oracle, mismatch: difference.mismatch, oracles: [oracle] }
   }

@@ -58,10 +58,15 @@ function describeRecord(record: StepRecord | undefined): string {
 }
 
 function describeFaultResult({ faults = [], records }: History, index: number): string {
-  const { nodes = [], unverified } = faults.findLast(({ stepIndex }) => stepIndex === index) ?? {}
+  const {
+    nodes = [],
+    unverified,
+    versions,
+  } = faults.findLast(({ stepIndex }) => stepIndex === index) ?? {}
   const { lost = [], commits } = records[index]?.effect ?? {}
   return [
     ...nodes.map(({ name, address }) => `${name} at ${address}`),
+    ...(versions?.after === undefined ? [] : [`from ${versions.before} to ${versions.after}`]),
     ...(unverified === undefined ? [] : [`not verified: ${unverified}`]),
     ...(commits === undefined ? [] : [`acknowledged commits: ${commits}`]),
     ...(lost.length === 0 ? [] : [`reconnected: ${lost.join(', ')}`]),

@@ -1,4 +1,10 @@
-import { RESTORED_NODE, ROWS_OF_NODE, statement, UNDONE_BY } from '../../src/building-blocks.js'
+import {
+  NODE_FAULTS,
+  RESTORED_NODE,
+  ROWS_OF_NODE,
+  statement,
+  UNDONE_BY,
+} from '../../src/building-blocks.js'
 import {
   type ClientRoutine,
   isDone,
@@ -27,7 +33,7 @@ const DAMAGED_READS = 3
 
 /** Damages the files of a killed follower, starts it, and reads from it directly. */
 export const corruptFollower: FaultSchedule = {
-  needs: ['kill', 'start', 'corrupt', 'reseed'],
+  needs: NODE_FAULTS.corrupt,
   needsFollower: true,
   needsBursts: true,
   isOptIn: true,
@@ -136,7 +142,7 @@ function* readIfReady(node: string): ClientRoutine<boolean> {
 
 /** Takes a backup under load, restores it into a separate server, and reads that. */
 export const backupRestore: FaultSchedule = {
-  needs: ['backup', 'restore'],
+  needs: NODE_FAULTS.backup,
   needsBursts: true,
   run: function* ({ before, between }) {
     yield { kind: 'note', note: { kind: 'tests', guarantee: 'backup' } }

@@ -1,10 +1,4 @@
-import type {
-  Damage,
-  FaultAction,
-  NodeAction,
-  Reply,
-  WaitLimit,
-} from '../../src/building-blocks.js'
+import type { Damage, NodeAction, Reply, WaitLimit } from '../../src/building-blocks.js'
 import { type ClientRoutine, isDone } from '../attach-storm/at-once/client-routines.js'
 import type { Pin } from './pinned-writer.js'
 
@@ -58,16 +52,6 @@ export function* pollUntil(
 
 export function* applyNodeAction(action: NodeAction, node: string): ClientRoutine<boolean> {
   return isDone(yield { kind: 'act', action, node })
-}
-
-/** Injects a fault into the leader, waits for its successor, and repairs the cluster. */
-export function* failLeader(fault: FaultAction, between: number): ClientRoutine<void> {
-  // If there is no leader, the action fails and reports that.
-  const before = findLeaderName(yield* listNodes()) ?? 'leader'
-  yield { kind: 'until', writes: 'sent', count: 1 }
-  if (!(yield* applyNodeAction(fault, before))) return
-  yield* waitForTakeover(before, between)
-  yield* repairCluster(between)
 }
 
 /** An unresponsive node keeps its clients waiting, so their connections are cut once there is a new leader. */

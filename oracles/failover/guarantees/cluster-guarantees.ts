@@ -1,11 +1,13 @@
 import {
   defineOracle,
+  GUARANTEES_ORACLE,
   isSuccess,
   type TestedGuarantee,
   type Verdict,
 } from '../../../src/building-blocks.js'
 import { listFaultEvents, listNotes } from '../history.js'
 import { judgeBackup } from './backup.js'
+import { judgeCopiedStates, listCopyFaults } from './copied-state.js'
 import { judgeDamagedStorage } from './damaged-storage.js'
 import { buildInconclusive, explainUntested, type FaultHistory } from './fault-history.js'
 import { judgeQuorum } from './quorum.js'
@@ -19,12 +21,13 @@ const JUDGES: Readonly<Record<TestedGuarantee, (history: FaultHistory) => Verdic
 }
 
 export const clusterGuarantees = defineOracle({
-  name: 'cluster-guarantees',
+  name: GUARANTEES_ORACLE,
   summary:
     'A minority acknowledges no write, ready nodes serve, damaged nodes serve no wrong data, and backups restore.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
-  appliesTo: ({ concurrent }) => {
+  appliesTo: ({ concurrent, subject }) => {
+    if (subject.faults) return listCopyFaults(subject.faults).length > 0
     const events = concurrent?.clients.flat() ?? []
     const guarantee = listNotes(events, 'tests')[0]?.guarantee
     // With asynchronous replication, a minority acknowledges writes by design.
@@ -32,7 +35,8 @@ export const clusterGuarantees = defineOracle({
       return listNotes(events, 'cluster')[0]?.guarantees.hasQuorum === true
     return guarantee !== undefined
   },
-  judge: ({ concurrent }, profile) => {
+  judge: ({ concurrent, subject }, profile) => {
+    if (subject.faults) return judgeCopiedStates(subject)
     const events = concurrent?.clients.flat() ?? []
     const [[tests], [cluster]] = [listNotes(events, 'tests'), listNotes(events, 'cluster')]
     if (!tests || !cluster) return buildInconclusive('no fault commands are configured')

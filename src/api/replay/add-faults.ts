@@ -1,10 +1,11 @@
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
-import { insertFaults } from '../../generate/faults/insert-faults.js'
+import { type FaultPositions, insertFaults } from '../../generate/faults/insert-faults.js'
 import { attachesLake, insertLakeFaults } from '../../generate/faults/lake-faults.js'
 import { spreadPositions } from '../../generate/faults/positions.js'
 import { resolveScenario } from '../../generate/faults/scenarios.js'
 import { UsageError } from '../../model/errors.js'
 import { type Fault, hasFaultSteps } from '../../model/fault-step.js'
+import type { Plan } from '../../model/plan.js'
 import { listFaultActions, type Target } from '../../model/target.js'
 import { usesSecondLogin } from '../../model/tenants.js'
 import type { NamedCase } from '../../runner/replay/replay-case.js'
@@ -43,7 +44,7 @@ function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
     )
   const plan = attachesLake(given)
     ? insertLakeFaults(given, faults)
-    : insertFaults(given, faults, spreadPositions(given, faults.length))
+    : insertFaults(given, faults, placeFaults(given, faults))
   const indexes = new Map(given.steps.map((step, index) => [step, index]))
   const origins = plan.steps.map((step) => indexes.get(step) ?? -1)
   const sources =
@@ -60,5 +61,15 @@ function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
       sources: origins.map((at) => sources[at]),
       lines: loaded.lines && origins.map((at) => loaded.lines?.[at] ?? 1),
     },
+  }
+}
+
+/** A backup, and the read of a damaged node, see only what exists by then, so they come after the last statement. */
+function placeFaults(plan: Plan, faults: readonly Fault[]): FaultPositions {
+  const { starts, end } = spreadPositions(plan, faults.length)
+  const { length } = plan.steps
+  return {
+    starts: starts.map((start, at) => (faults[at]?.action === 'backup' ? length : start)),
+    end: faults.at(-1)?.action === 'corrupt' ? length : end,
   }
 }

@@ -97,7 +97,8 @@ const TRIGGER_HINTS: Readonly<Record<string, string>> = {
   writes: 'shown by write-bursts --sessions 20',
   tenant: 'shown by tenants',
   recovery: 'shown by failover',
-  'fault-steps': 'shown by typed-mutations --faults rebuild-follower,coordinator-loss',
+  'fault-steps':
+    'shown by typed-mutations --faults rebuild-follower,coordinator-loss,rolling-upgrade,backup-restore',
   isolation: 'shown by transactions',
   robustness: 'shown by protocol-robustness or protocol-states',
 }

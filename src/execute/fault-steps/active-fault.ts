@@ -12,6 +12,8 @@ const POLL_INTERVAL_MS = 200
 
 /** One fault on the subject. The caller must call `repair`, however the case ends. */
 export class ActiveFault {
+  /** Runs once before the recovery, unless the case is cut short. */
+  beforeRecovery: (() => Promise<void>) | undefined
   private readonly faults: NodeFaults
 
   constructor(
@@ -30,13 +32,19 @@ export class ActiveFault {
   /** Returns whether every command had its effect. It stops at the first that did not, so a running node is never wiped. */
   async inject(actions: readonly NodeAction[], onStart?: () => void): Promise<boolean> {
     for (const { name } of this.record.nodes)
-      for (const action of actions) {
-        const outcome = await this.faults.act(action, name, { signal: this.signal, onStart })
-        if (outcome.kind !== 'error') continue
-        this.markUnverified(outcome.message)
-        return false
-      }
+      for (const action of actions) if (!(await this.perform(action, name, onStart))) return false
     return true
+  }
+
+  /** Runs one command and records its details. Returns whether it had its effect. */
+  async perform(action: NodeAction, node: string, onStart?: () => void): Promise<boolean> {
+    const options = { signal: this.signal, damage: this.record.damage, onStart }
+    const { outcome, ...details } = await this.faults.perform(action, node, options)
+    this.record = { ...this.record, ...details }
+    if (outcome.kind === 'error') this.markUnverified(outcome.message)
+    else if (details.versions && details.versions.after === undefined)
+      this.markUnverified('the node did not report its new version within "restartWithin"')
+    return outcome.kind !== 'error'
   }
 
   markUnverified(reason: string): void {
@@ -50,6 +58,9 @@ export class ActiveFault {
 
   /** Repairs the nodes, and waits until the cluster accepts writes. */
   async recover(preferred?: string): Promise<Relocation | undefined> {
+    const { beforeRecovery } = this
+    this.beforeRecovery = undefined
+    await beforeRecovery?.()
     await this.repair()
     const away = this.record.failure?.code === 'no-recovery' ? this.addresses : []
     return this.awaitWrites({ away, preferred }, 'writes-not-resumed')

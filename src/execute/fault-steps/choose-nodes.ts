@@ -1,4 +1,5 @@
 import {
+  chooseNodes,
   describeCommandSetting,
   type Fault,
   listNeededActions,
@@ -8,20 +9,6 @@ import { listFaultActions, type Target, type TargetFacts } from '../../model/tar
 
 const ROLES: readonly string[] = ['leader', 'follower']
 const GROUPS: readonly string[] = ['majority', 'all']
-
-/** Resolves a step's choice to node names. Empty if no node fits. */
-export function chooseNodes(
-  choice: string,
-  nodes: readonly string[],
-  leader: string | undefined,
-): readonly string[] {
-  if (nodes.includes(choice)) return [choice]
-  if (choice === 'all') return nodes
-  if (choice === 'majority') return nodes.slice(0, Math.floor(nodes.length / 2) + 1)
-  if (choice === 'leader') return nodes.filter((node) => node === leader)
-  if (choice === 'follower') return nodes.filter((node) => node !== leader).slice(-1)
-  return nodes.filter((_, index) => String(index) === choice)
-}
 
 /** The facts of the cluster that faults hit. For a DuckLake client, that is its catalog. */
 export function getClusterFacts({ facts, lake }: Target): TargetFacts {
@@ -47,9 +34,15 @@ export function explainImpossibleFault(fault: Fault, target: Target): string | u
   const { node } = fault
   if (!ROLES.includes(node) && chooseNodes(node, control.nodes, undefined).length === 0)
     return `${name} names no node: choose from ${[...ROLES, ...GROUPS, ...control.nodes].join(', ')}`
+  if (target.lake && (fault.action === 'backup' || fault.action === 'corrupt'))
+    return `${name} is not available for a DuckLake client: test the catalog with ducklake-metadata`
+  if (fault.action === 'corrupt' && node === 'leader')
+    return `${name} could spread the damage: choose a follower`
+  if ((fault.action === 'backup' || fault.action === 'upgrade') && GROUPS.includes(node))
+    return `${name} must name a single node`
   const hasCopy =
     countNodes(target) > 1 && facts.topology?.tables !== 'local' && !GROUPS.includes(node)
-  return needed.includes('wipe') && !hasCopy
+  return (needed.includes('wipe') || needed.includes('corrupt')) && !hasCopy
     ? `${name} would delete data that no other node may have`
     : undefined
 }

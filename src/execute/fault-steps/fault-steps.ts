@@ -1,4 +1,5 @@
 import {
+  chooseNodes,
   type Fault,
   type FaultRecord,
   type FaultStep,
@@ -7,12 +8,15 @@ import {
 } from '../../model/fault-step.js'
 import { STORAGE_NODE } from '../../model/node-control.js'
 import type { Plan } from '../../model/plan.js'
+import type { StateOptions } from '../../model/state.js'
 import type { Limits, Relocation } from '../../model/target.js'
 import type { OpenSessions } from '../open-sessions.js'
 import { ActiveFault } from './active-fault.js'
-import { chooseNodes, countNodes, explainImpossibleFault, getClusterFacts } from './choose-nodes.js'
+import { countNodes, explainImpossibleFault, getClusterFacts } from './choose-nodes.js'
+import { corruptNode } from './corrupt-node.js'
 import { LostSessions } from './lost-sessions.js'
 import { RepeatedTransaction } from './repeated-transaction.js'
+import { restoreBackup } from './restore-backup.js'
 
 /** A kill that falls between two commits is repeated, up to this many kills in all. */
 const COMMIT_KILLS_MAX = 5
@@ -20,6 +24,7 @@ const COMMIT_KILLS_MAX = 5
 interface FaultContext {
   readonly sessions: OpenSessions
   readonly limits: Limits
+  readonly stateOptions?: StateOptions
   /** Otherwise the target is a reference, and only repeats the step's `effect`. */
   readonly injectsFaults?: boolean
 }
@@ -66,11 +71,24 @@ export class FaultSteps {
   async finish(): Promise<void> {
     await this.active?.recover()
     this.active = undefined
+    await this.completeRollout()
   }
 
   /** Repairs the nodes of a case that was cut short. */
   async abort(): Promise<void> {
     await this.active?.repair()
+  }
+
+  /** A reduced case may upgrade only some nodes. The next case must not start on mixed versions. */
+  private async completeRollout(): Promise<void> {
+    const { sessions, limits } = this.context
+    const upgrades = this.records.filter(({ action }) => action === 'upgrade')
+    const done = upgrades.flatMap(({ nodes }) => nodes.map(({ name }) => name))
+    if (done.length === 0) return
+    const lost = new LostSessions(sessions, limits)
+    const stepIndex = this.plan.steps.length
+    for (const node of sessions.target.control?.nodes.filter((one) => !done.includes(one)) ?? [])
+      await this.inject(node, { stepIndex, fault: { action: 'upgrade', node }, lost })
   }
 
   private async repeatEffect(
@@ -89,10 +107,17 @@ export class FaultSteps {
     const { sessions } = this.context
     const { control, facts } = sessions.target
     const { fault, lost } = running
+    // A bad upgrade must not reach every node.
+    if (fault.action === 'upgrade' && this.records.some(isFailedUpgrade)) return
     const leader = await control?.leader()
     const nodes = chooseNodes(choice, control?.nodes ?? [], leader)
     const active = this.begin(nodes, running)
     if (!active) return
+    const context = { ...this.context, plan: this.plan }
+    if (fault.action === 'backup') {
+      await restoreBackup(active, context)
+      return this.recover(lost)
+    }
     // Behind a load balancer or a DuckLake client, any session may be on the node.
     const isIndirect =
       facts.topology?.hasEntry || active.addresses.some((one) => !facts.nodes.includes(one))
@@ -104,8 +129,11 @@ export class FaultSteps {
     // Only a crash ends a transaction at a known time. Any other would keep its locks, or delay a shutdown.
     const actions = listNeededActions(fault)
     if (!actions.includes('kill')) await lost.drop(isAffected)
-    const isInjected = await active.inject(actions)
+    const isInjected = await (fault.action === 'corrupt'
+      ? corruptNode(active, context)
+      : active.inject(actions))
     await lost.drop(isAffected)
+    if (fault.action === 'upgrade') return this.recover(lost)
     // A load balancer may keep sending clients to a node that still accepts connections.
     const mayBeReached = isIndirect && (fault.action === 'pause' || fault.action === 'isolate')
     await (isInjected && !mayBeReached ? this.continueWithout(active, lost) : this.recover(lost))
@@ -147,7 +175,12 @@ export class FaultSteps {
   ): ActiveFault | undefined {
     const { sessions, limits } = this.context
     const nodes = names.map((name) => ({ name, address: sessions.target.control?.addressOf(name) }))
-    const one = new ActiveFault({ stepIndex, action: fault.action, nodes }, sessions, limits.signal)
+    const damage = 'damage' in fault && { damage: fault.damage }
+    const one = new ActiveFault(
+      { stepIndex, action: fault.action, nodes, ...damage },
+      sessions,
+      limits.signal,
+    )
     this.all.push(one)
     const reason =
       explainImpossibleFault(fault, sessions.target) ?? (names.length > 0 ? undefined : withoutNode)
@@ -182,6 +215,10 @@ export class FaultSteps {
     const relocation = await last.recover(last.addresses[0])
     if (relocation) await lost.drop((_, address) => address !== relocation.home)
   }
+}
+
+function isFailedUpgrade({ action, unverified, failure }: FaultRecord): boolean {
+  return action === 'upgrade' && (unverified ?? failure) !== undefined
 }
 
 async function dropUnusable(relocation: Relocation | undefined, lost: LostSessions): Promise<void> {

@@ -9,7 +9,7 @@ const COMMIT_TABLES = ['kept_debit', 'kept_credit', 'kept_audit']
 export interface FaultPositions {
   /** Where the statements before the fault go. Default: first. */
   readonly setup?: number
-  /** One for each fault, in ascending order. */
+  /** One for each fault. */
   readonly starts: readonly number[]
   /** Where the case moves to the recovered node. */
   readonly end: number

@@ -19,7 +19,7 @@ const onEachNode =
   (length) =>
     Array.from({ length }, (_, index) => ({ action, node: String(index) }))
 
-/** The values of `--faults` that can be steps of a sequential case. */
+/** The values of `--faults` that can be steps of a sequential case. The failover workload runs them under load. */
 export const STEP_SCENARIOS: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
   ['kill-leader', once('kill', 'leader')],
   ['kill-follower', once('kill', 'follower')],
@@ -32,6 +32,9 @@ export const STEP_SCENARIOS: ReadonlyMap<string, Scenario> = new Map<string, Sce
   ['rebuild-leader', once('rebuild', 'leader')],
   ['rebuild-follower', once('rebuild', 'follower')],
   ['rolling-restart', onEachNode('drain')],
+  ['rolling-upgrade', onEachNode('upgrade')],
+  ['corrupt-follower', once('corrupt', 'follower')],
+  ['backup-restore', once('backup', 'leader')],
   ['coordinator-loss', () => [{ action: 'kill-in-commit' }]],
   ['storage-outage', () => [{ action: 'storage-outage' }]],
 ])

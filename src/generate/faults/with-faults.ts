@@ -1,4 +1,5 @@
 import fc from 'fast-check'
+import { DAMAGES } from '../../model/node-control.js'
 import type { Workload } from '../../model/workload.js'
 import { diceOf } from '../dice.js'
 import { insertFaults } from './insert-faults.js'
@@ -24,7 +25,11 @@ export function withFaults(workload: Workload, names: readonly string[]): Worklo
       const objects = isClient ? undefined : listPersistedObjects(context.supports)
       return fc.tuple(workload.plan(context), fc.integer()).map(([plan, seed]) => {
         const dice = diceOf(seed)
-        const faults = dice.pick(scenarios)
+        const faults = dice
+          .pick(scenarios)
+          .map((fault) =>
+            fault.action === 'corrupt' ? { ...fault, damage: dice.pick(DAMAGES) } : fault,
+          )
         if (attachesLake(plan)) return insertLakeFaults(plan, faults, dice)
         return insertFaults(plan, faults, drawPositions(plan, faults.length, dice), objects)
       })

@@ -6,7 +6,7 @@ import { LAKE_ORACLE } from '../../model/lake-audit.js'
 import { isNotSent, isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
 import { isDataMismatch } from '../../model/severity.js'
-import { mismatchesIn, NODE_ORACLE } from '../../model/verdict.js'
+import { GUARANTEES_ORACLE, mismatchesIn, NODE_ORACLE } from '../../model/verdict.js'
 import { mergeReasons, UNSENT_STATEMENT } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -85,11 +85,16 @@ function describeFaultSteps(trial: Trial) {
   } = trial
   const nodes = verdicts.find(({ oracle }) => oracle.name === NODE_ORACLE)?.verdict
   const unread = nodes?.kind === 'inconclusive' ? nodes.because : explainUncheckedLake(trial)
-  return subject.faults?.map(({ action, nodes, unverified }) => ({
-    action,
-    nodes: nodes.map(({ name }) => name),
-    because: unverified ?? unread,
-  }))
+  const unjudged = verdicts.some(({ oracle }) => oracle.name === GUARANTEES_ORACLE)
+    ? undefined
+    : `the oracle ${GUARANTEES_ORACLE} did not compare the servers`
+  return subject.faults?.map(
+    ({ action, nodes, unverified, states, versions, damage, isRefused }) => ({
+      ...{ action, versions, damage, isRefused },
+      nodes: nodes.map(({ name }) => name),
+      because: unverified ?? (states && unjudged) ?? unread,
+    }),
+  )
 }
 
 /** The count covers only the final reads. Data can also be missing from an earlier read, one node or a backup. */

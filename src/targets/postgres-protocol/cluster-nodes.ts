@@ -59,8 +59,11 @@ export class ClusterNodes {
    * uses the URL's login, and only supports connection attempts.
    */
   findNodeAt(address: string): PgNode {
-    const known = this.all.find((node) => node.address === address)
-    if (known) return known
+    return this.all.find((node) => node.address === address) ?? this.createNodeAt(address)
+  }
+
+  /** Returns a node with the URL's login and with connections of its own. */
+  createNodeAt(address: string): PgNode {
     const { settings, limits } = this.all[0] as PgNode
     return new PgNode(moveToAddress(settings, address), this.behavior, limits.cancelGraceMs)
   }

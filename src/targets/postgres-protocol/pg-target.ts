@@ -294,10 +294,12 @@ export class PgTarget implements Target {
 
   async state(scope: Scope, options: StateOptions = {}): Promise<readonly NodeState[]> {
     const { schema } = scope
+    const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
+    const servers = options.servers?.addresses.map((address) => this.nodes.createNodeAt(address))
+    if (servers) return this.states.readAndClose(servers, { ...options, schema, mayHaveMacros })
     await this.replication.awaitHome(scope)
     const nodes = await this.nodes.having(scope)
     for (const { address } of nodes) await this.options.catchUp?.wait(address)
-    const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
     return this.states.read(nodes, { ...options, schema, mayHaveMacros })
   }
 

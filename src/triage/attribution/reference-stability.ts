@@ -2,7 +2,7 @@ import { findNondeterministicResults, mergeNondeterministic } from '../../judge/
 import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
-import { mismatchesIn, NODE_ORACLE, type Oracle } from '../../model/verdict.js'
+import { comparesServers, mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { executeWithRejections } from '../../trial/permitted-rejections.js'
 import { judgeSubject } from '../../trial/shared-mismatches.js'
 import {
@@ -83,7 +83,7 @@ export async function checkReferenceStability(
   options: RepeatOptions,
 ): Promise<StabilityResult> {
   // Nodes must agree with each other whether or not the reference is deterministic.
-  if (oracle.name === NODE_ORACLE) return { found: { trial, oracle, mismatch } }
+  if (comparesServers(oracle, trial.evidence)) return { found: { trial, oracle, mismatch } }
   const { evidence } = trial
   const { plan, reference } = evidence
   const error = await findErrorFromOtherClient({ trial, oracle, mismatch }, sides, options.settings)

@@ -3,7 +3,7 @@ import { hasFaultSteps } from '../../model/fault-step.js'
 import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../model/plan.js'
 import { usesSecondLogin } from '../../model/tenants.js'
 import type { Oracle } from '../../model/verdict.js'
-import { NODE_ORACLE } from '../../model/verdict.js'
+import { comparesServers } from '../../model/verdict.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
@@ -122,7 +122,7 @@ export async function investigateMismatch(
   const all = enableReferenceRerunsIfUsed(quick, found.trial)
   // Earlier oracles must still agree, or else reduction has drifted to a different mismatch. Later
   // oracles are not used.
-  const isOfNodes = found.oracle.name === NODE_ORACLE
+  const isOfNodes = comparesServers(found.oracle, found.trial.evidence)
   const oracles = isOfNodes
     ? [found.oracle]
     : all.oracles.slice(0, all.oracles.indexOf(found.oracle) + 1)

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { clusterGuarantees } from '../../../oracles/failover/guarantees/cluster-guarantees.js'
+import { judgeCopiedStates } from '../../../oracles/failover/guarantees/copied-state.js'
 import {
   type ClientEvent,
   type FaultEvent,
@@ -255,4 +256,21 @@ describe('backup', () => {
     expect(judge(...start, connect(30, RESTORED_NODE, LOST))).toBe('inconclusive')
     expect(judge(...start, read(30, RESTORED_NODE, [...early, ...late, 22]))).toBe('inconclusive')
   })
+})
+
+test('a backup step finds different rows, unless a statement may still have been running', () => {
+  const states = ['2 rows', '1 rows'].map(
+    (digest) => ({ kind: 'state', node: 'n1', objects: new Map([['rows:t', digest]]) }) as const,
+  )
+  const judge = (outcome: Outcome) =>
+    judgeCopiedStates({
+      target: { name: '', version: '', profile: '', address: '', nodes: [] },
+      records: [{ stepIndex: 0, session: 'a', outcomes: [outcome], status: 'I', ...at(0) }],
+      faults: [{ stepIndex: 1, action: 'backup', nodes: [], states }],
+      state: [],
+    })
+  expect(judge(FAILED)).toMatchObject({
+    summary: 'the restored backup differs from n1 in the rows of t',
+  })
+  expect(judge({ ...LOST, reason: 'timeout' }).kind).toBe('inconclusive')
 })

@@ -54,6 +54,27 @@ export class StateReader {
     )
   }
 
+  /** Reads the servers of `StateOptions.servers`, any of which may be down. */
+  async readAndClose(
+    servers: readonly PgNode[],
+    request: StateRequest,
+  ): Promise<readonly NodeState[]> {
+    const { profile, topology } = this
+    // A read-only standby lags while it recovers, whatever its clients see otherwise.
+    const isCurrent = profile.reads === 'linearizable' && profile.followers !== 'read-only'
+    for (const server of servers) server.mayFail = true
+    try {
+      if (request.servers?.mayLag && !isCurrent) return await this.read(servers, request)
+      // A new reader has seen no lag, so its short wait allows none.
+      return await new StateReader(profile, topology).read(servers, {
+        ...request,
+        isLagWaitShort: true,
+      })
+    } finally {
+      await Promise.all(servers.map((server) => server.close()))
+    }
+  }
+
   private async readUntilAgreed(
     nodes: readonly PgNode[],
     request: StateRequest,
