@@ -55,6 +55,8 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly nextScope: () => Scope
   /** Aborting this signal stops a running trial, which throws Interrupted. */
   readonly signal?: AbortSignal
+  /** Keeps the run's time limit from ending a case during a fault, when its objects could not be dropped. */
+  readonly outlastTimeLimit?: (work: () => Promise<History>) => Promise<History>
   /** The programs that a plan's concurrent clients run. */
   readonly programs?: ClientPrograms
   /** Maximum number of points within a plan at which an oracle may send checks. */
@@ -390,7 +392,9 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     return buildWithheldHistory(plan, target.facts)
   }
   const execution = buildExecutionOptions(plan, target, side)
-  const history = await executePlan(plan, target, execution)
+  const execute = () => executePlan(plan, target, execution)
+  const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
+  const history = await (outlast ? outlast(execute) : execute())
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
     const settings = { ...side.settings, retriesHang: false }
     return executeOnTarget(plan, target, { ...side, settings, scope: undefined })

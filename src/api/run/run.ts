@@ -180,6 +180,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       before: parts.resumed,
       settings: {
         ...buildTrialSettings(search.timeoutMs, limit.cut),
+        outlastTimeLimit: (work) => limit.outlast(work),
         watches: watchLongCases((text) => record.within(text)),
       },
       nowMs: clock.nowMs,

@@ -128,8 +128,7 @@ const GROUPS: readonly ObjectGroup[] = [
     ],
   },
   { needs: ['attach-file'], ...buildDatabaseGroup('kept_file', '${dir:kept}/kept.duckdb') },
-  // Only replication can bring an in-memory database back.
-  { needs: ['attach-memory', 'replicas'], ...buildDatabaseGroup('kept_memory', ':memory:') },
+  { needs: ['attach-memory'], ...buildDatabaseGroup('kept_memory', ':memory:') },
 ]
 
 /** Creates, changes and uses one of every kind of object that DuckDB persists, so that a single fault tests them all. */

@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events'
+import { Interrupted } from '../../model/errors.js'
 
 /** How long the current case may continue after the time limit, to confirm and reduce its findings. */
 const GRACE_MS = 5_000
@@ -21,6 +22,7 @@ export class TimeLimit {
   private readonly ending = new AbortController()
   private readonly timers = new Set<NodeJS.Timeout>()
   private isOpen = false
+  private isExtended = false
   private running: { readonly timer: NodeJS.Timeout; readonly endMs: number } | undefined
 
   /**
@@ -69,6 +71,24 @@ export class TimeLimit {
       return await work()
     } finally {
       this.stopIn(Math.max(leftMs, 0))
+    }
+  }
+
+  /**
+   * Lets `work` finish even after the time limit, and then allows one more grace period. A signal still
+   * ends the run. Throws Interrupted if the limit has been extended before.
+   */
+  async outlast<T>(work: () => Promise<T>): Promise<T> {
+    const { running } = this
+    if (!running) return work()
+    if (this.isExtended) throw new Interrupted()
+    clearTimeout(running.timer)
+    try {
+      return await work()
+    } finally {
+      const leftMs = running.endMs - performance.now()
+      this.isExtended = leftMs < GRACE_MS
+      this.stopIn(Math.max(leftMs, GRACE_MS))
     }
   }
 

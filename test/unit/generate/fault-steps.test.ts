@@ -5,8 +5,11 @@ import { diceOf } from '../../../src/generate/dice.js'
 import { insertFaults } from '../../../src/generate/faults/insert-faults.js'
 import { drawPositions, spreadPositions } from '../../../src/generate/faults/positions.js'
 import { resolveScenario } from '../../../src/generate/faults/scenarios.js'
+import { withFaults } from '../../../src/generate/faults/with-faults.js'
 import { LAB_ACTIONS } from '../../../src/lab/lab-control.js'
 import { FAULT_SESSION } from '../../../src/model/fault-step.js'
+import { statementsOf } from '../../../src/model/plan.js'
+import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 
 const toPlan = (sql: string) => parseCase(sql, 'case').plan
 
@@ -40,5 +43,21 @@ test.each(['', 'kill', 'kill n1 n2', 'recover n1', 'constructor n1'])(
   '"@fault %s" is rejected',
   (text) => {
     expect(() => toPlan(`-- @fault ${text}\nSELECT 1;`)).toThrow('not a valid value for @fault')
+  },
+)
+
+test.each([true, false])(
+  'cases attach databases only if replication restores them: %s',
+  (isReplicated) => {
+    const supports = (name: string) => isReplicated || name !== 'replicas'
+    const context = { supports, maxSteps: 80, nodeActions: LAB_ACTIONS }
+    const plans = fc.sample(withFaults(typedMutations, ['kill-all']).plan(context), {
+      seed: 1,
+      numRuns: 20,
+    })
+    const attaches = plans.map((plan) =>
+      statementsOf(plan).some(({ sql }) => sql.startsWith('ATTACH')),
+    )
+    expect(new Set(attaches)).toEqual(new Set([isReplicated]))
   },
 )
