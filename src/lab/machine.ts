@@ -5,7 +5,7 @@ import { CHANGES_ROWS } from '../faults/shapes.js'
 import type { Description } from '../targets/duckdb/describe.js'
 import { EngineError, type EngineResult, type EngineSession, type Login } from './engine.js'
 import type { Abort, Describe, Entry, Execute } from './entry.js'
-import { findAttachedFile } from './local/full-path.js'
+import { findWrittenFile } from './local/full-path.js'
 import type { LocalEngine } from './local-engine.js'
 import type { ReadGate } from './read-gate.js'
 import type { SavedSession } from './snapshot.js'
@@ -214,9 +214,9 @@ export class Machine {
     { engine }: MachineSession,
     { sql, parameters }: Execute,
   ): Promise<EngineResult> {
-    const file = findAttachedFile(sql)
+    const file = findWrittenFile(sql)
     // DuckDB creates the file but not its folder.
-    if (file) mkdirSync(dirname(file.path), { recursive: true })
+    if (file) mkdirSync(dirname(file), { recursive: true })
     // Otherwise the files of all cases pile up, and every snapshot copies them.
     const [, finishedCase] = /^DROP SCHEMA "(goldeneye_\w+)" CASCADE$/.exec(sql) ?? []
     if (finishedCase) rmSync(finishedCase, { recursive: true, force: true })

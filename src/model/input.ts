@@ -10,6 +10,8 @@ export interface SourcePlace {
 export interface SourceStatement extends SourcePlace {
   /** The input says that it fails or may fail. */
   readonly mayFail?: boolean
+  /** Its original SQL, if translation changed it. */
+  readonly written?: string
 }
 
 /** The possible results of an input statement. If it became several steps, the result latest in this list counts. */

@@ -147,6 +147,8 @@ export interface Statement {
   readonly protocolTest?: ProtocolTest
   /** A server may reject the statement, provided that it then has no effect. */
   readonly mayReject?: true
+  /** `replay` added this query to read a loaded table. It is compared, but not counted as a statement. */
+  readonly isSample?: true
   /** The expected error class, or `ok`. Undefined if the workload does not know. */
   readonly expect?: ErrorClass | 'ok'
   readonly compare?: Comparison

@@ -1,5 +1,6 @@
 import { clip } from '../model/clip.js'
 import { UsageError } from '../model/errors.js'
+import { LAKE_ORACLE } from '../model/lake-audit.js'
 import type { FaultState } from '../model/node-control.js'
 import { type CaseTables, countSmokeChecks, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
 import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
@@ -13,6 +14,7 @@ import {
   isCounted,
   listFailingWithDuplicates,
 } from './findings.js'
+import { explainInputGap } from './input/input-gaps.js'
 import type { InputSummary } from './input/input-summary.js'
 import { type KnownSummary, listSeenKnownDifferences } from './known.js'
 import { formatCount, formatPercent, pluralize } from './numbers.js'
@@ -216,15 +218,19 @@ function explainNothingJudged(evidence: ConclusionFacts) {
           : 'raise --duration, or raise --cases if this shard got none'
     return { reason: 'no case was finished', next }
   }
+  const gap = evidence.input && explainInputGap(evidence.input)
+  if (gap) return gap
   const failed = failures.reduce((sum, { count }) => sum + count, 0)
   if (failed * 2 > totals.statements) {
     const first = evidence.input?.firstFailures[0]
     const isDefinition = first !== undefined && /^create table\b/i.test(first.sql)
     const next = isUnreadable(evidence)
       ? 'check that the input is DuckDB SQL; DuckDB cannot parse it'
-      : isDefinition
-        ? `fix or remove the statement at ${first.file}:${first.line}; later failures usually follow from it`
-        : suggestMissingTablesFix(workloads.map(({ workload }) => workload))
+      : evidence.input?.skipped && !first
+        ? 'see "not executed" for the reasons, and for the flags that allow these statements'
+        : isDefinition
+          ? `fix or remove the statement at ${first.file}:${first.line}; later failures usually follow from it`
+          : suggestMissingTablesFix(workloads.map(({ workload }) => workload))
     const most = failures.slice(0, FAILURES_SHOWN_MAX).map(formatCountedFailure).join(', ')
     return { reason: `${describeUnexecuted(failed, evidence)}: ${most}`, next }
   }
@@ -270,7 +276,13 @@ function explainNothingJudged(evidence: ConclusionFacts) {
   // A claim with a next step explains more than an oracle that has no verdict because of it.
   const explained = findMissingEvidence(evidence.claims.filter(({ next }) => next !== undefined))
   if (explained) return explained
-  const silent = oracles.find((one) => one.inconclusive > 0 && one.agree + one.mismatch === 0)
+  // The lake model follows only a part of SQL. For a user's script, the reference lake is the evidence.
+  const isCompared =
+    evidence.input?.compared &&
+    oracles.some(({ oracle, agree }) => oracle === 'differential' && agree > 0)
+  const silent = oracles
+    .filter(({ oracle }) => !isCompared || oracle !== LAKE_ORACLE)
+    .find((one) => one.inconclusive > 0 && one.agree + one.mismatch === 0)
   return (
     silent && {
       reason: `${silent.oracle} could not judge any case: ${silent.because[0]?.because}`,
@@ -280,11 +292,15 @@ function explainNothingJudged(evidence: ConclusionFacts) {
 }
 
 function describeUnexecuted(count: number, evidence: ConclusionFacts): string {
-  const { failures, totals } = evidence
+  const { failures, totals, input } = evidence
   const unsent = failures.filter(({ what }) => what === UNSENT_STATEMENT).length
   if (unsent === failures.length)
     return `${formatCount(count)} of ${pluralize(totals.statements, 'statement')} not sent`
   const where = formatOnBothSuffix(evidence, ' on both sides')
+  if (input?.failedOnBoth) {
+    const skipped = input.skipped > 0 ? `, and ${formatCount(input.skipped)} skipped` : ''
+    return `${formatFailedStatements(input.failedOnBoth, input.statements)}${where}${skipped}`
+  }
   return `${formatFailedStatements(count, totals.statements)}${where}${unsent > 0 ? ' or were not sent' : ''}`
 }
 
@@ -334,6 +350,12 @@ function countInconclusive(oracles: CaseTables['oracles']): number {
   return oracles.reduce((total, oracle) => total + oracle.inconclusive, 0)
 }
 
+/** The totals count only what was sent, so they cannot show that a part of the input was skipped. */
+function countExecuted({ input, totals }: ConclusionFacts) {
+  if (!input || input.skipped + input.failedOnBoth === 0) return totals
+  return { statements: input.statements, executedOnBoth: input.compared + input.failedAsExpected }
+}
+
 function formatTotals(evidence: ConclusionFacts): string {
   const { totals, workloads, findings, oracles } = evidence
   const smokeChecks = countSmokeChecks(workloads)
@@ -344,12 +366,13 @@ function formatTotals(evidence: ConclusionFacts): string {
   const once = causes.length - causes.filter(isCounted).length - versions - before - upstream
   const inconclusive = countInconclusive(oracles)
   const seen = listSeenKnownDifferences(evidence.known).length
-  const done = formatPercent(totals.executedOnBoth, totals.statements)
+  const { statements, executedOnBoth } = countExecuted(evidence)
+  const done = formatPercent(executedOnBoth, statements)
   return [
     `${pluralize(findings.filter(isCounted).length, 'finding')} after ${pluralize(totals.cases - smokeChecks, 'case')}`,
     ...(smokeChecks > 0 ? [pluralize(smokeChecks, 'smoke check')] : []),
-    pluralize(totals.statements, 'statement') +
-      (totals.statements > 0 ? ` (${done} executed${formatOnBothSuffix(evidence)})` : ''),
+    pluralize(statements, 'statement') +
+      (statements > 0 ? ` (${done} executed${formatOnBothSuffix(evidence)})` : ''),
     ...(totals.clientStatements > 0
       ? [pluralize(totals.clientStatements, 'concurrent statement')]
       : []),

@@ -32,6 +32,7 @@ import {
   formatVersionWarning,
   groupText,
 } from './format.js'
+import { formatGap } from './input/input-gaps.js'
 import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
 import {
   formatExpiredDifferences,
@@ -110,6 +111,7 @@ export function listRemarks(
       '! first failure: ',
       'info',
     ],
+    ['Untested input', input.gaps.map(formatGap)],
     ['Detected', [formatServerFacts(summary.subject?.server)], 'detected: '],
     ['Versions', [formatVersionWarning(summary)], ''],
     // Report files have a table for each case with faults.
@@ -218,7 +220,11 @@ function describeMostlyFailing(summary: RunSummary): readonly string[] {
       : `do they need ${needed}?`
   // Without unexpected failures or skips, the statements were meant to fail.
   if (summary.failures.length + summary.skipped.length === 0) return []
-  return summary.workloads
+  const { input, workloads } = summary
+  // For a single input, repeat the figures of its "input" line.
+  const isOneInput = workloads.length === 1 && input.statements > 0 && summary.notRun.length === 0
+  return workloads
+    .map((one) => (isOneInput ? { ...one, ...input } : one))
     .filter(({ statements, failedOnBoth }) => failedOnBoth * 2 > statements)
     .map(({ workload, statements, failedOnBoth }) => {
       const count = formatFailedStatements(failedOnBoth, statements)

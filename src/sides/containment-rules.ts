@@ -2,6 +2,7 @@ import { getLoginTarget, type SideSpecs } from '../config/settings.js'
 import { isExternalServer, type TargetSpec } from '../config/target-spec.js'
 import type { ContainmentRules } from '../targets/containment/containment.js'
 import { FunctionCatalog } from '../targets/containment/functions.js'
+import type { FileCopies } from '../targets/containment/read-files.js'
 
 /**
  * What plans may do outside their own schemas. The rules are the same on both sides, and stricter
@@ -20,6 +21,7 @@ export function buildContainmentRules(specs: SideSpecs): ContainmentRules {
     functions: isOwnServer ? undefined : new FunctionCatalog(),
     traits: isOwnServer ? undefined : new Set(),
     hasFiles: sides.every(hasFiles),
+    copies: describeCopies(specs),
     isOff: specs.unprotected !== undefined,
   }
 }
@@ -34,4 +36,15 @@ function isDisposable(specs: SideSpecs, role: (typeof ROLES)[number]): boolean {
 function hasFiles(spec: TargetSpec): boolean {
   if (spec.kind === 'postgres' || spec.kind === 'quack') return false
   return spec.kind !== 'pg' || spec.profile === 'lab' || spec.files !== undefined
+}
+
+function describeCopies({ reference, subject }: SideSpecs): FileCopies {
+  const present = [reference, subject].filter(({ kind }) => kind !== 'none')
+  if (present.every(getsCopies)) return 'all'
+  return present.some(getsCopies) ? 'some' : 'none'
+}
+
+/** A lab that was started separately can read only its own folder. */
+function getsCopies(spec: TargetSpec): boolean {
+  return hasFiles(spec) && !(spec.kind === 'pg' && spec.profile === 'lab')
 }

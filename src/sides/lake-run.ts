@@ -73,13 +73,18 @@ export async function openSidesForRun(
     return { opened: await openSides(specs, onIncident, care), withoutClient: undefined }
   } catch (error) {
     if (!(error instanceof LakeUnavailable)) throw error
-    const [reference, subject] = [
-      getCatalogTarget(specs.reference),
-      getCatalogTarget(specs.subject),
-    ]
-    const baseline = specs.baseline && getCatalogTarget(specs.baseline)
-    const opened = await openSides({ ...specs, reference, subject, baseline }, onIncident, care)
+    const opened = await openSides(removeLakeClients(specs), onIncident, care)
     return { opened, withoutClient: `${error.message}; ${error.hint}` }
+  }
+}
+
+/** The same sides with each DuckLake client replaced by its catalog database. */
+export function removeLakeClients(specs: SideSpecs): SideSpecs {
+  return {
+    ...specs,
+    reference: getCatalogTarget(specs.reference),
+    subject: getCatalogTarget(specs.subject),
+    baseline: specs.baseline && getCatalogTarget(specs.baseline),
   }
 }
 

@@ -16,7 +16,7 @@ export interface ReadPath {
 type ReadKind = 'data' | 'database' | 'folder'
 
 /** A cheap prefilter that avoids tokenizing most texts. */
-const MAY_HAVE_PATH = /['"][^'"]*[./][^'"]*['"]/
+const MAY_HAVE_PATH = /['"][^'"]*[./][^'"]*['"]|\b(?:copy|import|read_|parquet_)/i
 const READS_FILES = /^(?:READ_\w+|PARQUET_\w+|SNIFF_CSV|GLOB|ST_READ\w*)$/
 /** DuckDB treats a table name as a file only if it has one of these extensions. */
 const DATA_FILE = /\.(?:csv|tsv|parquet|json|ndjson|jsonl|txt|xlsx|arrow|db|duckdb)(?:\.\w+)?$/i
@@ -58,16 +58,25 @@ function classifyRead(
     return at === findAttachPathIndex(tokens) && isReadOnly(tokens.map(({ token }) => token))
       ? 'database'
       : undefined
-  if (verb === 'COPY' && before === 'FROM') return 'data'
+  if (verb === 'COPY' && before === 'FROM' && tokens[at]?.depth === 0) return 'data'
   if (isArgument) return 'data'
   if (!DATA_FILE.test(path)) return undefined
+  if (before === 'FROM' && isInExpression(tokens, at)) return undefined
   const isTable = BEFORE_TABLE.has(before) || (before === ',' && isAmongTables(tokens, at))
   return isTable ? 'data' : undefined
 }
 
+/** `a IS DISTINCT FROM 'a.csv'`, `trim('a' FROM 'a.csv')` */
+function isInExpression(tokens: readonly TokenWithDepth[], at: number): boolean {
+  return tokens[at - 2]?.word === 'DISTINCT' || findEnclosingCall(tokens, at) === 'TRIM'
+}
+
+/** Only the first argument names files, alone or in a list. */
 function isReaderArgument(tokens: readonly TokenWithDepth[], at: number): boolean {
-  const before = tokens[at - 1]?.word ?? ''
-  return /^[([,]$/.test(before) && READS_FILES.test(findEnclosingCall(tokens, at))
+  const open = findIndexBefore(tokens, at, ({ word }) => !/^(?:,|['"].*)$/s.test(word))
+  const isListed = tokens[open]?.word === '['
+  const call = !isListed ? at - 2 : open - (tokens[open - 1]?.word === 'ARRAY' ? 3 : 2)
+  return tokens[call + 1]?.word === '(' && READS_FILES.test(tokens[call]?.word ?? '')
 }
 
 function findAttachPathIndex(tokens: readonly TokenWithDepth[]): number {
@@ -109,4 +118,24 @@ function findIndexBefore(
   let index = Math.min(at, tokens.length) - 1
   while (index >= 0 && !isMatch(tokens[index] as TokenWithDepth)) index -= 1
   return index
+}
+
+/** Whether a path names a remote location: `s3://bucket/x`, `postgres:dbname=x`. */
+export function isRemotePath(path: string): boolean {
+  return /^[a-z][a-z0-9+]+:/i.test(path)
+}
+
+/** Whether a file name matches one segment of a DuckDB glob pattern. */
+export function matchesGlob(name: string, pattern: string): boolean {
+  const source = pattern.replaceAll(/\[!?[\w-]+\]|\*+|\W/g, (part) => {
+    if (part.startsWith('*')) return '.*'
+    if (part.length > 1) return part.replace('!', '^')
+    return part === '?' ? '.' : `\\${part}`
+  })
+  try {
+    return new RegExp(`^${source}$`, 's').test(name)
+  } catch {
+    // A reversed range, such as [9-0], matches nothing.
+    return false
+  }
 }

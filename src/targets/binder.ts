@@ -54,8 +54,8 @@ export interface FilesDirectory {
   readonly kind: 'shared' | 'endpoint'
   readonly directory: string
   /**
-   * The folder with copies of the user's files, for a DuckDB that goldeneye runs. Undefined for
-   * external endpoints.
+   * The folder with copies of the user's files, for a DuckDB that goldeneye runs. An external
+   * endpoint gets them in the case's part of the shared folder.
    */
   readonly copies?: string
 }
@@ -116,11 +116,11 @@ export class Binder {
    * synchronously, which preserves statement order.
    */
   withCopies(sql: string): string | Promise<string> {
-    const { copies } = this.options.files
-    const paths = copies === undefined ? [] : readPaths(sql)
-    if (copies === undefined || paths.length === 0) return sql
-    this.copies = copies
-    return redirectPathsToCopies(sql, paths, copies)
+    const { copies, kind } = this.options.files
+    const paths = copies === undefined && kind === 'endpoint' ? [] : readPaths(sql)
+    if (paths.length === 0) return sql
+    this.copies = copies ?? this.makeDirectory('copies')
+    return redirectPathsToCopies(sql, paths, this.copies)
   }
 
   /** Replaces bound values with their placeholders, and paths of copies with the original paths. */

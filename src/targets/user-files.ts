@@ -1,11 +1,16 @@
 import { constants } from 'node:fs'
 import { chmod, copyFile, mkdir, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
 import { basename, dirname, join, parse, relative, resolve } from 'node:path'
+import { isFile } from '../files/file-tree.js'
 import { homeDirectory } from '../files/home-directory.js'
 import { UsageError } from '../model/errors.js'
+import type { Outcome } from '../model/outcome.js'
 import { describeWriteError } from '../model/write-errors.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
-import type { ReadPath } from '../sql/read-paths.js'
+import { significantTokens } from '../sql/lexer.js'
+import { isReadOnly, matchesGlob, type ReadPath } from '../sql/read-paths.js'
+import { statementKind } from '../sql/statement-kind.js'
+import { parseStringLiteral } from '../sql/string-value.js'
 
 /** The folder for copies of the user's files, inside a run's directory. */
 export function resolveCopiesFolder(directory: string): string {
@@ -56,7 +61,7 @@ async function expandGlob(path: string): Promise<readonly string[]> {
     )
     found = (await Promise.all(next)).flat()
   }
-  const isFile = await Promise.all(
+  const areFiles = await Promise.all(
     found.map((one) =>
       stat(one).then(
         (s) => s.isFile(),
@@ -64,16 +69,14 @@ async function expandGlob(path: string): Promise<readonly string[]> {
       ),
     ),
   )
-  return found.filter((_, at) => isFile[at])
+  return found.filter((_, at) => areFiles[at])
 }
 
 async function listMatches(folder: string, pattern: string): Promise<readonly string[]> {
   const isDeep = pattern === '**'
   const names = await readdir(folder, { recursive: isDeep }).catch(() => [])
   if (isDeep) return [folder, ...names.map((name) => join(folder, name))]
-  const parts = pattern.replaceAll(/[.+^${}()|\\]/g, '\\$&').replaceAll('[!', '[^')
-  const fits = new RegExp(`^${parts.replaceAll('*', '.*').replaceAll('?', '.')}$`, 's')
-  return names.filter((name) => fits.test(name)).map((name) => join(folder, name))
+  return names.filter((name) => matchesGlob(name, pattern)).map((name) => join(folder, name))
 }
 
 /** Copies in progress. Both sides of a run may request the same copy concurrently. */
@@ -109,4 +112,22 @@ async function refreshStaleCopy(file: string, copy: string): Promise<void> {
       'set TMPDIR to a folder with enough space for the files that your statements read',
     )
   }
+}
+
+const NOT_FOUND =
+  /No files found that match|Cannot (?:open|access) (?:file|directory)|could not open file|disabled by configuration|which is not there/i
+
+/** A server that cannot open one of the user's files did not get it, so its error is not a result. */
+export function excuseMissingFile(outcome: Outcome): Outcome {
+  if (outcome.kind !== 'error' || !NOT_FOUND.test(outcome.message)) return outcome
+  const message =
+    'the server cannot open a file that it reads; check that the file exists, and that the server sees the --subject-files folder at the same path'
+  return { kind: 'error', errorClass: 'not-sent', message }
+}
+
+/** Whether an ATTACH would open an existing file for writing. A case gets a new, empty one instead. */
+export function attachesExistingFile(sql: string): boolean {
+  const tokens = statementKind(sql) === 'ATTACH' ? significantTokens(sql) : []
+  const token = tokens.find(({ kind }) => kind === 'string')
+  return token !== undefined && !isReadOnly(tokens) && isFile(parseStringLiteral(token.text))
 }

@@ -69,6 +69,13 @@ export function findStepSkipReason(
   if (step?.kind !== 'statement' || !left || !right) return undefined
   const { sql, expect } = step.statement
   const rules = { comparison: { rows: 'none', because: '' }, profile } as const
+  // Only one side executed it, for example because the other has no access to a file.
+  for (const [one, other] of [
+    [left, right],
+    [right, left],
+  ])
+    if (one?.kind === 'error' && one.errorClass === 'not-sent' && isSuccess(other))
+      return one.message
   if (left.kind !== 'error') {
     const isRefused =
       right.kind === 'error' && compareOutcomes(left, right, rules).kind === 'undecided'

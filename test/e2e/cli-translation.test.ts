@@ -75,9 +75,16 @@ const LAKE_TEST = [
   'query I\nSELECT table_name FROM meta.ducklake_table\n----\nbuoys',
 ].join('\n\n')
 
-test('a DuckLake test file asks for the client', async () => {
-  const { code, stdout } = await runOn(LAKE_TEST, ['replay', 'bay.test', '--subject', 'duckdb'])
-  expect(stdout).toContain('--reference ducklake')
+test('a DuckLake test file asks for the extension', async () => {
+  const { code, stdout } = await runOn(LAKE_TEST, [
+    'replay',
+    'bay.test',
+    '--subject',
+    'duckdb',
+    '--extension-dir',
+    '.',
+  ])
+  expect(stdout).toContain('with --extension-dir')
   expect(code).toBe(3)
 })
 

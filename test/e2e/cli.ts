@@ -79,6 +79,8 @@ export function environment(place: Place, env: Readonly<Record<string, string>>)
     HOME: homedir(),
     TMPDIR: place.temporary,
     XDG_STATE_HOME: join(place.folder, 'state'),
+    // No test may download the DuckLake extensions from the internet.
+    GOLDENEYE_EXTENSION_REPOSITORY: join(place.folder, 'no-extensions'),
     ...env,
   }
 }

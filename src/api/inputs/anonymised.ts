@@ -36,9 +36,13 @@ export function applyAnonymiseFlag(whole: Case, flag: string | undefined): Anony
 }
 
 export function anonymiseLoadedCase(loaded: LoadedCase, flag: string | undefined): LoadedCase {
-  return flag === undefined
-    ? loaded
-    : { ...loaded, case: applyAnonymiseFlag(loaded.case, flag).case }
+  if (flag === undefined) return loaded
+  // Reports quote a skipped statement that later ones need.
+  const skipped = loaded.skipped.map((one) => ({
+    ...one,
+    setups: one.setups?.map((setup) => ({ ...setup, sql: '' })),
+  }))
+  return { ...loaded, skipped, case: applyAnonymiseFlag(loaded.case, flag).case }
 }
 
 /**

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
 import { formatMissingSecretHint } from '../../cases/file-secrets.js'
+import { needsLakeClient } from '../../cases/import/duckdb/lake-script.js'
 import { getCaseDisplayName, type LoadedCase } from '../../cases/import/load.js'
 import { resolveSearch } from '../../config/search-settings.js'
 import { lookUpSecret } from '../../config/secret.js'
@@ -11,6 +12,7 @@ import type { Step } from '../../model/plan.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import { readRun } from '../../report/render.js'
 import { findMissingSecret } from '../../runner/required-capabilities.js'
+import { addLakeClients } from '../../sides/lake-run.js'
 import type { InputOptions, RunOptions } from '../options.js'
 import { anonymiseLoadedCase, checkAnonymise } from './anonymised.js'
 import { isFindingId } from './case-files.js'
@@ -121,7 +123,8 @@ export async function loadSingleCase<T extends RunOptions & InputOptions>(word: 
     reports: resolveReportsFolder(asked),
   })
   // Use the targets of the run that found it, unless the user names others.
-  const flags = applyOriginalTargets([file], asked)
+  const targets = applyOriginalTargets([file], asked)
+  const flags = needsLakeClient(loaded.case.plan) ? addLakeClients(targets) : targets
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ timeout: flags.timeout, seed: '0' }, config)
   const other = anonymiseLoadedCase(loaded, flags.anonymise)

@@ -1,5 +1,5 @@
 import { resolveSearch } from '../../config/search-settings.js'
-import { resolveSides } from '../../config/settings.js'
+import { resolveSides, type SideSpecs } from '../../config/settings.js'
 import type { TargetFacts } from '../../model/target.js'
 import { executeRun, type RunSpec } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
@@ -7,6 +7,8 @@ import { ALL_DONE } from '../../runner/loop/run-loop.js'
 import { selectOracles } from '../../runner/registry.js'
 import { buildReplayInvestigation, type ReplayRun } from '../../runner/replay/replay-run.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
+import { openRestartedSides } from '../../sides/restarted-sides.js'
+import type { OpenedSides } from '../../sides/sides.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
 import { CHECKPOINTS_EVERYWHERE } from '../../trial/trial.js'
 import { readKnownFolder, startKnown } from '../known/known-folder.js'
@@ -40,9 +42,12 @@ export interface ReplayPlan {
 export async function executeReplayRun(
   settings: ReplaySettings,
   plan: ReplayPlan,
-  work: (run: ReplayRun) => Promise<unknown>,
+  work: (
+    run: ReplayRun,
+    openOtherSides: (specs: SideSpecs) => Promise<ReplayRun>,
+  ) => Promise<unknown>,
 ): Promise<RunOutcome> {
-  const { flags, config, search } = settings
+  const { flags, config } = settings
   const folder = await readKnownFolder(flags, config.knownDifferences)
   return executeRun(buildRunSpec(settings, plan), async ({ opened, record, signal }) => {
     const { emit } = record
@@ -50,22 +55,50 @@ export async function executeReplayRun(
     const oracles = plan.reference
       ? settings.oracles
       : filterSupportedOracles(settings.oracles, opened.sides, emit)
-    const basic = buildReplayInvestigation(opened, { oracles, signal, timeoutMs: search.timeoutMs })
-    const investigation = {
-      ...basic,
-      settings: { ...basic.settings, checkpointsMax: CHECKPOINTS_EVERYWHERE },
-      reduceBudgetMs: search.reduceBudgetMs,
-      baseline: opened.baseline,
-      grammar: duckdbGrammar,
-    }
-    await work({
+    const investigation = buildInvestigation(opened, { ...settings, oracles }, signal)
+    const run = {
       opened,
       record,
       investigation,
       known: startKnown(folder, opened, { oracles, emit }),
-    })
+    }
+    const others: OpenedSides[] = []
+    const openOtherSides = async (specs: SideSpecs): Promise<ReplayRun> => {
+      const other = await openRestartedSides(
+        { ...specs, skipsCancelProbe: true },
+        (incident) => emit({ type: 'incident', ...incident }),
+        { signal },
+      )
+      others.push(other)
+      const supported = filterSupportedOracles(settings.oracles, other.sides, emit)
+      return {
+        ...run,
+        opened: other,
+        investigation: buildInvestigation(other, { ...settings, oracles: supported }, signal),
+      }
+    }
+    try {
+      await work(run, openOtherSides)
+    } finally {
+      for (const other of others) await other.close()
+    }
     return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
   })
+}
+
+function buildInvestigation(
+  opened: OpenedSides,
+  { oracles, search }: ReplaySettings,
+  signal: AbortSignal,
+): ReplayRun['investigation'] {
+  const basic = buildReplayInvestigation(opened, { oracles, signal, timeoutMs: search.timeoutMs })
+  return {
+    ...basic,
+    settings: { ...basic.settings, checkpointsMax: CHECKPOINTS_EVERYWHERE },
+    reduceBudgetMs: search.reduceBudgetMs,
+    baseline: opened.baseline,
+    grammar: duckdbGrammar,
+  }
 }
 
 function buildRunSpec(

@@ -18,7 +18,8 @@ import { loadInputs } from '../inputs/load-inputs.js'
 import { applyOriginalTargets, requireSecrets } from '../inputs/one-case.js'
 import type { InputOptions, RunOptions } from '../options.js'
 import { addFaultsToCases } from './add-faults.js'
-import { executeReplayRun, resolveReplaySettings } from './replay-run.js'
+import { executeWithLakeClients } from './lake-clients.js'
+import { resolveReplaySettings } from './replay-run.js'
 
 export interface ReplayOptions extends RunOptions, InputOptions {}
 
@@ -74,7 +75,8 @@ export async function replayInputs(
   for (const { name, loaded } of cases) requireSecrets(name, loaded.case.plan.steps, loaded.lines)
   const inspect = prepareInspection?.(cases, settings.specs)
   const names = [...cases, ...large].map(({ name }) => name)
-  return executeReplayRun(settings, { verb: 'replay', cases: names }, async (run) => {
+  const plan = { verb: 'replay', cases: names, loaded: cases }
+  return executeWithLakeClients(settings, plan, async (run, lake) => {
     for (const [at, { file, error }] of broken.entries()) {
       const about = { workload: file, index: names.length + at, isLeftOut: false }
       run.record.emit({ type: 'case-not-run', ...about, ...describeBrokenFile(file, error) })
@@ -86,7 +88,7 @@ export async function replayInputs(
     return replayFiles(
       { cases: addFaultsToCases(cases, options.faults, run.opened.sides.subject), large, variants },
       run,
-      { ...windows, inspect },
+      { ...windows, inspect, lake },
     )
   })
 }

@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import { UsageError } from '../../model/errors.js'
 import { hasCaseTitle } from './plain-sql.js'
+import type { Origin } from './postgres/origin.js'
 import { isTranscript, startsWithSql } from './psql/transcript.js'
 import { isContainerLog, unwrapContainerLog } from './server-log/container.js'
 import { CSVLOG } from './server-log/entries.js'
@@ -205,6 +206,13 @@ function hasStatementLine(text: string): boolean {
     .slice(0, HEAD_LENGTH)
     .split(/;\s*\n/)
     .some((part) => startsWithSql(part))
+}
+
+/** Which system executed the statements of a log. A trace may come from either. */
+export function detectLogOrigin(reader: LogFormatReader, head: string): Origin {
+  const isPostgres = reader.isPostgres(head)
+  const isUnknown = reader.format === 'trace' || /Registered adapter: (?!duckdb)/.test(head)
+  return { isPostgres, isDuckDB: !isPostgres && !isUnknown }
 }
 
 export function isStandardInput(path: string): boolean {

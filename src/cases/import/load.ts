@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { basename, dirname, join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { isFolder, listFiles } from '../../files/file-tree.js'
 import type { Case } from '../../model/case.js'
 import { UsageError } from '../../model/errors.js'
@@ -8,8 +8,10 @@ import { statementsOf } from '../../model/plan.js'
 import { abbreviateBlob, decodeBlob, isBlob } from '../blob.js'
 import { redactFileSecrets } from '../file-secrets.js'
 import { DatabaseChoice } from './databases.js'
+import { adaptDuckDBInput } from './duckdb/adapt.js'
 import {
   chooseReader,
+  detectLogOrigin,
   HEAD_LENGTH,
   isStandardInput,
   KNOWN_FORMATS,
@@ -42,6 +44,8 @@ export interface LoadedCase {
   readonly needs?: FileNeeds
   /** Whether it is a sqllogictest file, which may have statements that fail on purpose, or none. */
   readonly isTest?: boolean
+  /** Whether a script was read as DuckDB's SQL, because translation would have changed it needlessly. */
+  readonly isDuckDB?: boolean
   /** Caveats about the input for the report, as sentences without a final period. */
   readonly remarks?: readonly string[]
   /** The text of standard input, which cannot be read a second time. */
@@ -144,24 +148,16 @@ function loadBlob(word: string): LoadedCase {
 async function loadScript(
   text: string,
   path: string,
-  { fromDatabase, keepsVolatile }: LoadOptions,
+  { fromDatabase, keepsVolatile, isDuckDB: known }: LoadOptions,
 ): Promise<LoadedCase> {
   const { convertScript } = await import('./stream/script-steps.js')
-  const { plan, ...read } = convertScript(prependExportedSchema(text, path), path, {
-    fromDatabase,
-    keepsVolatile,
-  })
-  return { case: { header: {}, plan }, ...read }
-}
-
-/**
- * Prepends schema.sql to the load.sql of an `EXPORT DATABASE` folder, and reads its CSV files with
- * `\copy`.
- */
-function prependExportedSchema(text: string, path: string): string {
-  if (basename(path) !== 'load.sql' || !existsSync(join(dirname(path), 'schema.sql'))) return text
-  const copy = /^COPY (.*?) FROM '(?:[^'\n]*[\\/])?([^'\\/\n]+\.csv)'/gm
-  return `\\i schema.sql ${text.replaceAll(copy, "\\copy $1 from '$2'")}`
+  const { readInBestDialect } = await import('./duckdb/dialect.js')
+  const { plan, ...read } = await readInBestDialect(
+    text,
+    (isDuckDB) => convertScript(text, path, { fromDatabase, keepsVolatile, isDuckDB }),
+    known,
+  )
+  return adaptDuckDBInput({ case: { header: {}, plan }, ...read }, path)
 }
 
 function loadSqlLogicTest(text: string, path: string, options: LoadOptions): LoadedCase {
@@ -190,13 +186,13 @@ async function loadRecords(
   const found = countRecords(records) + skips.total
   const choice = new DatabaseChoice(path, options.fromDatabase)
   choice.count(records)
-  const isPostgres = options.reader.isPostgres(head)
+  const origin = detectLogOrigin(options.reader, head)
   const { plan, lines, sources, skipped, remarks } = convertRecords(choice.select(records, skips), {
     skips,
-    isPostgres,
+    ...origin,
     keepsVolatile: options.keepsVolatile,
   })
-  return {
+  const loaded = {
     case: { header: {}, plan },
     found,
     skipped,
@@ -204,4 +200,7 @@ async function loadRecords(
     sources,
     remarks: [...log.remarks(), ...choice.remarks(), ...remarks],
   }
+  return origin.isDuckDB
+    ? adaptDuckDBInput(loaded, path, { hasSeeds: options.reader.format === 'dbt-log' })
+    : loaded
 }

@@ -1,6 +1,7 @@
 import { clipLine } from '../../model/clip.js'
 import { type InputUnit, PLACES_MAX, type SourcePlace } from '../../model/input.js'
 import { redactSecrets } from '../../sql/secrets.js'
+import { describeSkippedSetup, SETUPS_MAX, type SkippedSetup } from './skipped-setup.js'
 
 export interface SkippedInput {
   readonly reason: string
@@ -8,6 +9,13 @@ export interface SkippedInput {
   readonly count: number
   readonly examples: readonly string[]
   readonly places: readonly SourcePlace[]
+  readonly setups?: readonly SkippedSetup[]
+}
+
+interface SkippedPlace extends SourcePlace {
+  readonly unit?: InputUnit
+  /** The input relies on the statement, unlike on a down migration, for example. */
+  readonly isNeeded?: boolean
 }
 
 /** The reasons to skip a statement that has no bearing on what its case tests. */
@@ -22,6 +30,7 @@ const EXAMPLE_LENGTH_MAX = 120
 
 interface Skipped extends SkippedInput {
   count: number
+  setups?: readonly SkippedSetup[]
   readonly examples: string[]
   readonly places: SourcePlace[]
 }
@@ -32,7 +41,7 @@ export class SkipCount {
   total = 0
   private readonly groups = new Map<string, Skipped>()
 
-  add(reason: string, text: string, place: SourcePlace & { readonly unit?: InputUnit }): void {
+  add(reason: string, text: string, place: SkippedPlace): void {
     const { line, file, unit = 'statement' } = place
     const key = `${unit} ${reason}`
     const group = this.groups.get(key) ?? { reason, unit, count: 0, examples: [], places: [] }
@@ -40,6 +49,10 @@ export class SkipCount {
     group.count += 1
     if (unit === 'statement') this.total += 1
     if (group.places.length < PLACES_MAX) group.places.push({ line, file })
+    const { setups = [] } = group
+    const isTracked = place.isNeeded && unit === 'statement' && setups.length < SETUPS_MAX
+    const setup = isTracked && describeSkippedSetup(text, reason, place)
+    if (setup) group.setups = [...setups, setup]
     if (group.examples.length >= EXAMPLES_MAX) return
     const example = clipLine(redactSecrets(text), EXAMPLE_LENGTH_MAX)
     if (!group.examples.includes(example)) group.examples.push(example)
@@ -49,7 +62,7 @@ export class SkipCount {
   addRemoved(
     reasons: readonly string[],
     text: string,
-    place: SourcePlace & { readonly runs: boolean },
+    place: SkippedPlace & { readonly runs: boolean },
   ): void {
     for (const [index, reason] of reasons.entries())
       this.add(reason, text, { ...place, unit: place.runs || index > 0 ? 'clause' : 'statement' })

@@ -15,7 +15,12 @@ export async function loadVolatileVariant(
   // Every replacement leaves a remark or a skipped statement.
   if (!translated.remarks?.length && translated.skipped.length === 0) return undefined
   const { plan } = (
-    await loadCase(path, { ...options, keepsVolatile: true, piped: translated.piped })
+    await loadCase(path, {
+      ...options,
+      keepsVolatile: true,
+      isDuckDB: translated.isDuckDB,
+      piped: translated.piped,
+    })
   ).case
   const known = new Set(statementsOf(translated.case.plan).map(({ sql }) => sql))
   if (statementsOf(plan).every(({ sql }) => known.has(sql))) return undefined

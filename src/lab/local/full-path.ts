@@ -1,7 +1,9 @@
 import { resolve } from 'node:path'
 import { quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
+import { tokenizeWithDepth } from '../../sql/token-depth.js'
 
 /** For an ATTACH of a file, returns its absolute path and the token that names it. */
 export function findAttachedFile(sql: string) {
@@ -20,4 +22,12 @@ export function makeAttachPathAbsolute(sql: string): string {
   if (!file) return sql
   const { start, text } = file.token
   return `${sql.slice(0, start)}${quoteString(file.path)}${sql.slice(start + text.length)}`
+}
+
+/** The absolute path of the file that an ATTACH or a COPY ... TO may create. */
+export function findWrittenFile(sql: string): string | undefined {
+  if (statementKind(sql) !== 'COPY') return findAttachedFile(sql)?.path
+  const tokens = tokenizeWithDepth(sql)
+  const path = tokens.find(({ depth }, at) => depth === 0 && tokens[at - 1]?.word === 'TO')?.token
+  return path?.kind === 'string' ? resolve(parseStringLiteral(path.text)) : undefined
 }

@@ -14,6 +14,15 @@ const inputGroup = z.object({
 
 const inputFailure = z.object({ file: z.string(), line: count, sql: z.string(), error: z.string() })
 
+/** A statement that left a part of its input untested: a load or ATTACH that did not run, or one that rewriting broke. */
+const inputGap = inputFailure.extend({
+  kind: z.enum(['load', 'attach', 'rewrite']),
+  /** The affected statements, including this one. */
+  statements: count,
+  /** It is in a sqllogictest file. */
+  isTest: z.boolean().optional(),
+})
+
 /** The result of everything in one replayed input. The groups of statements add up to `found`. */
 export const inputAccounted = z.object({
   type: z.literal('input-accounted'),
@@ -23,8 +32,10 @@ export const inputAccounted = z.object({
   transactionControl: count.optional(),
   /** The first statement that failed on both sides although the input does not expect it. */
   firstFailure: inputFailure.optional(),
+  gaps: z.array(inputGap).optional(),
 })
 
 export type InputAccount = z.output<typeof inputAccounted>
+export type InputGap = z.output<typeof inputGap>
 export type InputGroup = z.output<typeof inputGroup>
 export type InputFailure = z.output<typeof inputFailure>

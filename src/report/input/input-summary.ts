@@ -29,6 +29,7 @@ export function summarizeInput(accounts: readonly InputAccount[]) {
     failedOnBoth: countOf('failed'),
     skipped: countOf('skipped'),
     firstFailures: accounts.flatMap(({ firstFailure }) => firstFailure ?? []),
+    gaps: accounts.flatMap(({ gaps = [] }) => gaps),
     groups,
   }
 }

@@ -26,6 +26,7 @@ export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>)
   const first = isAbsent(reference.target) ? other : reference
   for (const record of first.records) {
     if (steps && !steps.has(record.stepIndex)) continue
+    if (statementAt(evidence.plan, record.stepIndex)?.isSample) continue
     const subject = other.records[record.stepIndex]
     for (const [index, outcome] of record.outcomes.entries()) {
       const answer = subject?.outcomes[index]
@@ -198,10 +199,10 @@ export function countSharedFailures(
   if (isAbsent(reference.target)) return []
   const failures: CountedReason[] = []
   for (const { stepIndex, outcomes } of reference.records) {
-    const { expect = 'ok', mayReject } = statementAt(plan, stepIndex) ?? {}
+    const { expect = 'ok', mayReject, isSample } = statementAt(plan, stepIndex) ?? {}
     // A statement may need an object whose creation the server rejected.
     const isExpectedToFail = expect !== 'ok' || (mayReject && rejected !== undefined)
-    if (isExpectedToFail || steps?.has(stepIndex) === false) continue
+    if (isExpectedToFail || isSample || steps?.has(stepIndex) === false) continue
     for (const [index, outcome] of outcomes.entries()) {
       if (outcome.kind !== 'error' || !NEVER_EXECUTED.has(outcome.errorClass)) continue
       const answer = subject.records[stepIndex]?.outcomes[index]

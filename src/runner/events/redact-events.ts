@@ -67,6 +67,7 @@ export class Redactor {
                 : redactQuotedText(redactErrorMessage(group.reason)),
           })),
           firstFailure: event.firstFailure && { ...event.firstFailure, sql: '', error: WITHHELD },
+          gaps: event.gaps?.map((gap) => ({ ...gap, sql: '', error: WITHHELD })),
         }
       case 'claim':
         return redactVerdictReason(event)

@@ -1,6 +1,10 @@
 import type { FolderEntry } from '../../cases/import/folder.js'
 import type { LoadedCase } from '../../cases/import/load.js'
-import { clipLine } from '../../model/clip.js'
+import {
+  describeSkippedSetup,
+  printInputSql,
+  type SkippedSetup,
+} from '../../cases/import/skipped-setup.js'
 import {
   INPUT_STATUSES,
   PLACES_MAX,
@@ -8,12 +12,16 @@ import {
   type SourceStatement,
 } from '../../model/input.js'
 import type { Step } from '../../model/plan.js'
-import type { InputAccount, InputFailure, InputGroup } from '../../report/input/input-event.js'
-import { redactSecrets } from '../../sql/secrets.js'
+import type {
+  InputAccount,
+  InputFailure,
+  InputGap,
+  InputGroup,
+} from '../../report/input/input-event.js'
+import { MissingSetup } from './missing-setup.js'
 import { NOT_REACHED, type StepResult, type StepResults } from './step-results.js'
 
 const GROUPS_MAX = 1_000
-const SQL_LENGTH_MAX = 80
 const TRANSACTION_CONTROL = /^\s*(?:begin|start|commit|end|rollback|abort)\b[\w\s,]*;?$/i
 
 /** Gives each statement of one input exactly one result. Its memory is bounded, whatever the size of the input. */
@@ -27,7 +35,15 @@ export class InputLedger {
     | { readonly source: SourceStatement; result: StepResult; isControl: boolean }
     | undefined
 
-  constructor(private readonly name: string) {}
+  private readonly missing = new MissingSetup()
+  private limitation: InputGap | undefined
+
+  constructor(
+    private readonly name: string,
+    skipped: LoadedCase['skipped'] = [],
+  ) {
+    for (const setup of skipped.flatMap(({ setups = [] }) => setups)) this.missing.add(setup)
+  }
 
   /** Steps must be added in order. */
   addStep(step: Step, source: SourceStatement | undefined, observed: StepResult): void {
@@ -35,13 +51,8 @@ export class InputLedger {
     const { sql, expect = 'ok' } = step.statement
     const isExpected = observed.status === 'failed' && (source.mayFail || expect !== 'ok')
     const result: StepResult = isExpected ? { status: 'failed-as-expected', reason: '' } : observed
-    if (result.status === 'failed')
-      this.firstFailure ??= {
-        file: source.file ?? this.name,
-        line: source.line,
-        sql: clipLine(redactSecrets(sql), SQL_LENGTH_MAX),
-        error: result.reason,
-      }
+    const isMeantToRun = !source.mayFail && expect === 'ok' && result.reason !== NOT_REACHED
+    if (isMeantToRun) this.followCauses(sql, source, result)
     if (this.open?.source !== source) this.closeStatement()
     this.open ??= { source, result, isControl: true }
     this.open.isControl &&= TRANSACTION_CONTROL.test(sql)
@@ -49,9 +60,54 @@ export class InputLedger {
     if (rank(result) > rank(this.open.result)) this.open.result = result
   }
 
+  private followCauses(
+    sql: string,
+    source: SourceStatement,
+    { status, reason, isLimitation }: StepResult,
+  ): void {
+    const cause = this.missing.follow(sql, source)
+    if (status === 'compared') return
+    const describe = () => this.toFailure({ ...source, sql: printInputSql(sql), reason })
+    if (status === 'failed')
+      this.firstFailure ??= cause
+        ? this.toFailure({ ...cause, reason: `skipped: ${cause.reason}` })
+        : describe()
+    if (isLimitation) {
+      this.limitation ??= { ...describe(), kind: 'rewrite', statements: 0 }
+      this.limitation.statements += 1
+    } else if (!cause) {
+      const setup = describeSkippedSetup(sql, reason, source)
+      // A load that both sides reject leaves its table empty, too.
+      if (status === 'skipped' || setup?.kind === 'load') this.missing.add(setup)
+    }
+  }
+
+  private toFailure({
+    file = this.name,
+    line,
+    sql,
+    reason,
+  }: Omit<SkippedSetup, 'kind' | 'name'>): InputFailure {
+    return { file, line, sql, error: reason }
+  }
+
+  private listGaps(isTest: boolean | undefined): InputGap[] {
+    const setups = this.missing.listNeeded().map(
+      ([setup, count]): InputGap => ({
+        ...this.toFailure(setup),
+        kind: setup.kind === 'attach' ? 'attach' : 'load',
+        statements: count + 1,
+      }),
+    )
+    return [...setups, ...(this.limitation ? [this.limitation] : [])].map((gap) => ({
+      ...gap,
+      isTest,
+    }))
+  }
+
   /** Adds what the reader skipped. `isCutShort`: the replay stopped before the end of the input. */
   finish(
-    { found, skipped }: Pick<LoadedCase, 'found' | 'skipped'>,
+    { found, skipped, isTest }: Pick<LoadedCase, 'found' | 'skipped' | 'isTest'>,
     isCutShort = false,
   ): InputAccount {
     this.closeStatement()
@@ -66,6 +122,7 @@ export class InputLedger {
       groups: [...this.groups.values()],
       transactionControl: this.transactionControl,
       firstFailure: this.firstFailure,
+      gaps: this.listGaps(isTest),
     }
   }
 
@@ -104,7 +161,7 @@ export function accountForCase(
   loaded: LoadedCase,
   results: StepResults,
 ): InputAccount {
-  const ledger = new InputLedger(name)
+  const ledger = new InputLedger(name, loaded.skipped)
   const {
     sources,
     lines,

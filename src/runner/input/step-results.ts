@@ -13,6 +13,8 @@ import { findStepSkipReason } from '../../trial/one-sided.js'
 export interface StepResult {
   readonly status: InputStatus
   readonly reason: string
+  /** The statement failed only because goldeneye rewrote it. */
+  readonly isLimitation?: boolean
 }
 
 export const NOT_REACHED = 'was not reached, because the case ended early'
@@ -31,6 +33,12 @@ export class StepResults {
 
   skip(step: Step, reason: string): void {
     this.results.set(step, { status: 'skipped', reason })
+  }
+
+  blameRewriting(step: Step): void {
+    const reason =
+      'it works as written, but fails after goldeneye rewrites it (a limitation of goldeneye)'
+    this.results.set(step, { status: 'skipped', reason, isLimitation: true })
   }
 
   /** Marks the queries that are skipped because of a known difference. */
@@ -70,7 +78,8 @@ function classifyStep({ reference, subject }: Evidence, index: number): StepResu
   if (actual.length === 0 || expected.length === 0) return undefined
   if (expected.some(isOversized)) return { status: 'skipped', reason: RESULT_TOO_LARGE }
   const [left, right] = [expected, actual].map((all) => all.find((one) => one.kind === 'error'))
-  if (right?.errorClass === 'not-sent') return { status: 'skipped', reason: right.message }
+  const unsent = [left, right].find((one) => one?.errorClass === 'not-sent')
+  if (unsent) return { status: 'skipped', reason: unsent.message }
   if (!left || !right) return { status: 'compared', reason: '' }
   return {
     status: 'failed',

@@ -11,6 +11,7 @@ import { formatCount, formatPercent, formatRate, pluralize } from '../../report/
 import { printStderrLine } from '../../terminal/lines.js'
 import { ChangedLines } from '../changes/changed-lines.js'
 import { InputLedger } from '../input/input-ledger.js'
+import { streamWithTableSamples } from '../input/table-samples.js'
 import { FileLog } from '../windows/file-log.js'
 import { replayWindows, type WindowsProgress } from '../windows/replay-windows.js'
 import { Totals } from '../windows/totals.js'
@@ -60,7 +61,7 @@ export async function replayLargeFile(
   const { sides } = opened
   const startedMs = clock.nowMs()
   const totals = new Totals()
-  const ledger = new InputLedger(name)
+  const ledger = new InputLedger(name, stream.skipped())
   let isCutShort = false
   const id = { workload: name, index }
   const say = (detail: string) => emitSubjectNote(run, `${name}: ${detail}`)
@@ -81,7 +82,7 @@ export async function replayLargeFile(
     record.within(`${counts}, ${pluralize(findings, 'finding')}: ${name}`)
   }
   try {
-    await replayWindows(stream.parts(), {
+    await replayWindows(streamWithTableSamples(stream.parts(), sides), {
       ...{ sides, investigation, known, log, totals, ledger, tell, windowSteps },
       from: { ...id, seed: '0' },
       remark: say,

@@ -30,6 +30,7 @@ import type { PlanWithoutKnown } from '../changes/all-changes.js'
 import { buildCaseFinishedEvent, countParts } from '../events/case-events.js'
 import { listLossIncidents } from '../events/indeterminate-events.js'
 import { accountForCase } from '../input/input-ledger.js'
+import { markRewriteFailures } from '../input/rewrite-failures.js'
 import { StepResults } from '../input/step-results.js'
 import { findBrokenExpectation, findOversizedResult } from '../vacuous-agreement.js'
 import type { ReplayRun } from './replay-run.js'
@@ -82,6 +83,7 @@ export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
   const inParts = triaged.whole ? countParts(triaged.whole).executedOnBoth : 0
   for (const [evidence] of triaged.whole?.done ?? []) results.observeRest(evidence)
   if (triaged.whole) results.observeRest(triaged.whole.trial.evidence)
+  if (place.isNamed && !investigation.signal?.aborted) await markRewriteFailures(original, results)
   const account = accountForCase(one.name, original, results)
   // The errors that a test file expects count as executed.
   const expected = original.isTest

@@ -1,6 +1,7 @@
+import { needsLakeClient } from '../../cases/import/duckdb/lake-script.js'
 import type { LoadedCase } from '../../cases/import/load.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
-import type { EventBody } from '../../report/events.js'
+import type { EventBody, EventOf } from '../../report/events.js'
 import { listCauseMatches } from '../../triage/accepted/cause-match.js'
 import type { Trial, TrialSettings } from '../../trial/trial.js'
 import { removeKnownDifferences } from '../changes/all-changes.js'
@@ -11,6 +12,7 @@ import {
 } from '../changes/report-upgrade.js'
 import { accountForCase } from '../input/input-ledger.js'
 import { StepResults } from '../input/step-results.js'
+import { addTableSamples } from '../input/table-samples.js'
 import { runPipeline } from '../loop/run-loop.js'
 import { createNeedsChecker } from '../needs.js'
 import { type LargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
@@ -25,7 +27,12 @@ export interface CaseInspection {
   close(): void
 }
 
+/** The run on DuckLake clients, or the reason why there is none. */
+export type LakeRun = ReplayRun | { readonly because: string }
+
 export interface ReplayFilesOptions extends WindowOptions {
+  /** For the cases that attach a lake, unless the main sides are DuckLake clients. */
+  readonly lake?: LakeRun
   /** If set, each case runs only once, under this inspection. */
   readonly inspect?: (one: NamedCase, run: ReplayRun) => CaseInspection
 }
@@ -52,18 +59,29 @@ export async function replayFiles(
   const { settings, signal } = run.investigation
   const needs = cases.map(({ loaded }) => loaded.needs)
   const findUnmetNeed = await createNeedsChecker(needs, run.opened.sides, settings.nextScope)
+  const { lake = run } = options
+  const findUnmetLakeNeed =
+    lake === run || 'because' in lake
+      ? findUnmetNeed
+      : await createNeedsChecker(needs, lake.opened.sides, settings.nextScope)
   const compared: ReplayedCase[] = []
   await runPipeline({
     source: [...cases, ...large, ...variants].entries(),
     signal,
     run: async ([index, file]) => {
       if ('stream' in file) return replayLargeFile(file, index, { ...options, run })
-      if (variants.includes(file)) return replayVariant(file, run, index)
-      const one = skipKnownReads(file, run.known)
-      const because = findUnmetNeed(one.loaded.needs) ?? findEmptyCaseReason(one.loaded)
-      if (because !== undefined) return reportSkippedFile(file, run, { index, because })
-      const replayed = await replayFile(one, run, { ...options, index })
-      if (options.upgrade) compared.push(replayed)
+      const on = needsLakeClient(file.loaded.case.plan) ? lake : run
+      if (variants.includes(file)) return on === run ? replayVariant(file, run, index) : undefined
+      if ('because' in on) return reportSkippedFile(file, run, { index, ...on, isLeftOut: false })
+      const loaded = options.inspect ? file.loaded : addTableSamples(file.loaded, on.opened.sides)
+      const one = skipKnownReads({ ...file, loaded }, run.known)
+      const because =
+        (on === run ? findUnmetNeed : findUnmetLakeNeed)(loaded.needs) ??
+        findEmptyCaseReason(one.loaded)
+      if (because !== undefined)
+        return reportSkippedFile(file, run, { index, because, isLeftOut: true })
+      const replayed = await replayFile(one, on, { ...options, index })
+      if (options.upgrade && on === run) compared.push(replayed)
     },
   })
   // A cause that one file reveals also explains the changes in the others, so this comes last.
@@ -126,10 +144,10 @@ export function watchProgress(
 function reportSkippedFile(
   { name: workload, loaded }: NamedCase,
   { record }: ReplayRun,
-  { index, because }: { readonly index: number; readonly because: string },
+  { index, because, isLeftOut }: Pick<EventOf<'case-not-run'>, 'index' | 'because' | 'isLeftOut'>,
 ): void {
-  record.emit({ type: 'case-not-run', workload, index, because, isLeftOut: true })
-  record.emit(accountForCase(workload, loaded, new StepResults(because)))
+  record.emit({ type: 'case-not-run', workload, index, because, isLeftOut })
+  record.emit({ ...accountForCase(workload, loaded, new StepResults(because)), gaps: [] })
 }
 
 function findEmptyCaseReason({ case: { plan }, skipped }: LoadedCase): string | undefined {

@@ -33,6 +33,8 @@ export interface ObjectName {
   readonly isFixed?: true
   /** The name may be that of a setting: `SHOW x` shows a table or a setting. */
   readonly maybeSetting?: true
+  /** A qualifier may be the function's first argument: `name.upper()`. */
+  readonly maybeMethod?: true
 }
 
 /** The last part of a name, without quotes and in lower case: `t` for `main."T"`. */
@@ -144,7 +146,12 @@ class Finder {
     const named = NAME_RULES[rule]
     if (rule === 'BaseTableName') this.table(node, place)
     else if (named) this.add(named, node)
-    else if (FUNCTION_RULES.has(rule)) this.add(['function', place.use], node)
+    else if (FUNCTION_RULES.has(rule))
+      this.add(
+        ['function', place.use],
+        node,
+        rule === 'FunctionIdentifier' ? { maybeMethod: true } : {},
+      )
     else {
       const creates = NAMED_BY[rule]
       if (creates) this.created(creates, node, this.isTemporary(node))
@@ -187,7 +194,12 @@ class Finder {
   }
 
   private table(node: SyntaxNode, { visible, use }: NameContext): void {
-    const isExpression = node.end === node.start + 1 && visible.has(this.nameAt(node.start))
+    // `recurring.c` reads a recursive CTE that has USING KEY.
+    const isRecurring =
+      this.word(node.start) === 'RECURRING' &&
+      this.tokens.some((_, at) => this.word(at) === 'USING' && this.word(at + 1) === 'KEY')
+    const isExpression =
+      node.end === node.start + (isRecurring ? 3 : 1) && visible.has(this.nameAt(node.end - 1))
     if (use !== 'reads' || !isExpression) this.add(['table', use], node)
   }
 

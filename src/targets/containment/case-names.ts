@@ -1,5 +1,7 @@
 import { identifierName } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
+import type { ObjectKind } from '../../sql/names/object-names.js'
+import { WrittenFiles } from './written-files.js'
 
 /**
  * Schemas and databases that every server has. A case never writes to them, except for its
@@ -23,12 +25,16 @@ const OWN = /^(?:__ducklake_metadata_)?\$\{(?:schema|schema:[a-z][a-z0-9_]*|db:[
 export class CaseNames {
   readonly databases = new Set<string>()
   readonly schemas = new Set<string>()
-  /** For each table name, the schemas (with their database) in which the case has created such a table. */
-  readonly tables = new Map<string, Set<string>>()
+  /** The schemas (with their database) in which the case has created each object, by `buildObjectKey`. */
+  readonly places = new Map<string, Set<string>>()
   readonly types = new Set<string>()
   readonly functions = new Set<string>()
-  /** Files that the case wrote: the path in the input, and the path that was sent. */
-  readonly files = new Map<string, string>()
+  readonly files = new WrittenFiles()
+}
+
+/** A function or type may have the same name as a table. */
+export function buildObjectKey(kind: ObjectKind, name: string): string {
+  return kind === 'function' || kind === 'type' ? `${kind} ${name}` : name
 }
 
 export interface NamePart {

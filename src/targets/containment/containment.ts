@@ -2,14 +2,16 @@ import { type Token, wordOf } from '../../sql/lexer.js'
 import { getUnqualifiedName, type ObjectName } from '../../sql/names/object-names.js'
 import type { ParsedStatement, StatementReader } from '../../sql/names/statement-facts.js'
 import { splitStatements } from '../../sql/split.js'
-import { CaseNames, toNamePart } from './case-names.js'
+import { buildObjectKey, CaseNames, toNamePart } from './case-names.js'
 import { mapDefaultSchemaChange, type TokenEdits } from './default-schema.js'
 import { redirectFiles } from './files.js'
 import { FunctionCatalog } from './functions.js'
-import { mapObjectName } from './map-names.js'
+import { mapObjectName, type NameMappingContext } from './map-names.js'
 import { usesSessionState } from './pooled-state.js'
+import { type FileCopies, redirectReads } from './read-files.js'
 import type { SessionNamespace } from './session-namespace.js'
 import { checkStatementKind } from './statement-kinds.js'
+import { findNewName, followTemporaryNames } from './temporary-names.js'
 import { type SentName, WalReplayGuard } from './wal-replay.js'
 
 /**
@@ -26,6 +28,7 @@ export interface ContainmentRules {
   readonly isDisposable?: boolean
   /** The endpoint has a folder for the case's files. */
   readonly hasFiles: boolean
+  readonly copies?: FileCopies
   /** The functions that are safe to call on a shared server. */
   readonly functions?: FunctionCatalog
   /** Each server adds its traits when it is opened. All sides share the set, so they skip the same statements. */
@@ -90,7 +93,16 @@ export class Containment {
     for (const slice of splitStatements(sql)) {
       const before = place
       const statement = this.reader.read(slice.text)
-      const contained = this.statement(statement, place, { temporarySchema, keepsBare })
+      const reads = redirectReads(slice.text, statement, {
+        names: this.names,
+        copies: this.rules.copies,
+      })
+      if ('refused' in reads) return buildRejection(reads.refused)
+      const contained = this.statement(statement, place, {
+        temporarySchema,
+        keepsBare,
+        paths: reads.edits,
+      })
       if ('because' in contained) return this.addFlagHint(contained)
       const text = applyTokenEdits(slice.text, statement.tokens, contained.edits)
       own.push({ ...slice, text })
@@ -119,13 +131,13 @@ export class Containment {
   private statement(
     { tokens, facts }: ParsedStatement,
     session: SessionNamespace,
-    { temporarySchema, keepsBare }: StatementNaming,
+    { temporarySchema, keepsBare, paths }: StatementNaming,
   ): StatementEdits | ContainmentRefusal {
     if (!facts) return checkUnparsed(tokens, session)
     const { traits } = this.rules
     if (traits?.has('transaction-pool') && usesSessionState(tokens, facts))
       return buildRejection(POOLED)
-    const edits: TokenEdits = new Map()
+    const edits: TokenEdits = new Map(paths)
     let to = session.at
     for (const statement of facts.statements) {
       const because = checkStatementKind(statement, tokens, facts, this.rules)
@@ -145,10 +157,15 @@ export class Containment {
       for (const [at, text] of [...files.edits, ...(move?.edits ?? [])]) edits.set(at, text)
       to = move?.to ?? to
     }
-    this.useWrittenFiles(tokens, edits)
     for (const name of facts.names) this.recordCreated(name, tokens)
     const bareEdits: TokenEdits = new Map(edits)
-    const place = { names: this.names, session, temporarySchema, keepsUnqualified: false }
+    let place: NameMappingContext = {
+      names: this.names,
+      session,
+      temporarySchema,
+      homeDatabase: this.homeDatabase,
+      keepsUnqualified: false,
+    }
     const sent: SentName[] = []
     const changes = facts.names.some(({ use }) => use !== 'reads')
     for (const name of facts.names) {
@@ -156,8 +173,13 @@ export class Containment {
       const mapped = mapObjectName(name, tokens, place)
       const refused = this.callRefusal(name, tokens, session) ?? mapped.refused
       if (refused !== undefined) return buildRejection(refused)
-      if (name.kind === 'table' && name.use === 'creates')
-        this.recordTable(name, tokens, mapped.text)
+      if (name.use === 'creates' || findNewName(name, tokens))
+        this.recordPlace(name, tokens, mapped.text)
+      if (name.use === 'creates' && facts.statements.some(({ rule }) => rule === 'CreateViewStmt'))
+        place = {
+          ...place,
+          view: { name: getUnqualifiedName(name, tokens), qualifier: getQualifier(mapped.text) },
+        }
       replaceNameTokens(edits, name, mapped.text)
       sent.push({ name, text: mapped.text })
       if (!keepsBare) continue
@@ -180,7 +202,7 @@ export class Containment {
       edits,
       bareEdits,
       changes,
-      after: { at: to, temporary: addTemporaryNames(facts.names, tokens, session) },
+      after: followTemporaryNames(facts.names, tokens, { ...session, at: to }),
     }
   }
 
@@ -215,7 +237,10 @@ export class Containment {
     const called = getUnqualifiedName(name, tokens)
     // For example, `${db:lake}.snapshots()`.
     const isQualified = name.end > name.start + 1 && toNamePart(tokens[name.start] as Token).isOwn
-    const isOwn = isQualified || this.names.functions.has(called) || temporary.has(called)
+    const isOwn =
+      isQualified ||
+      this.names.functions.has(called) ||
+      temporary.has(buildObjectKey('function', called))
     return functions.refusal(called, tokens.slice(name.end, name.end + 5), isOwn)
   }
 
@@ -231,21 +256,14 @@ export class Containment {
     if (name.kind in known) known[name.kind as keyof typeof known].add(last)
   }
 
-  private recordTable(name: ObjectName, tokens: readonly Token[], sent: string): void {
-    if (name.isTemporary) return
-    const { tables } = this.names
-    const last = getUnqualifiedName(name, tokens)
-    const places = tables.get(last) ?? new Set()
-    places.add(sent.slice(0, sent.lastIndexOf('.')))
-    tables.set(last, places)
-  }
-
-  private useWrittenFiles(tokens: readonly Token[], edits: TokenEdits): void {
-    if (this.names.files.size === 0) return
-    for (const [at, { kind, text }] of tokens.entries()) {
-      const own = kind === 'string' ? this.names.files.get(text.slice(1, -1)) : undefined
-      if (own !== undefined && !edits.has(at)) edits.set(at, `'${own}'`)
-    }
+  private recordPlace(name: ObjectName, tokens: readonly Token[], sent: string): void {
+    if (name.isTemporary || name.kind === 'schema' || name.kind === 'database') return
+    const { places } = this.names
+    const key = buildObjectKey(
+      name.kind,
+      findNewName(name, tokens) ?? getUnqualifiedName(name, tokens),
+    )
+    places.set(key, (places.get(key) ?? new Set<string>()).add(getQualifier(sent)))
   }
 }
 
@@ -253,6 +271,8 @@ interface StatementNaming {
   readonly temporarySchema: string
   /** Whether `bareEdits` are needed. */
   readonly keepsBare: boolean
+  /** The edits of the paths that the statement reads. */
+  readonly paths: TokenEdits
 }
 
 interface StatementEdits {
@@ -293,15 +313,8 @@ function checkUnparsed(
   return { edits: new Map(), bareEdits: new Map(), changes: false, after: session }
 }
 
-function addTemporaryNames(
-  names: readonly ObjectName[],
-  tokens: readonly Token[],
-  { temporary }: SessionNamespace,
-): ReadonlySet<string> {
-  const made = names
-    .filter(({ isTemporary }) => isTemporary)
-    .map((name) => getUnqualifiedName(name, tokens))
-  return made.length === 0 ? temporary : new Set([...temporary, ...made])
+function getQualifier(name: string): string {
+  return name.slice(0, name.lastIndexOf('.'))
 }
 
 function replaceNameTokens(edits: TokenEdits, { start, end }: ObjectName, text: string): void {

@@ -1,20 +1,14 @@
 import { basename } from 'node:path'
 import type { Token } from '../../sql/lexer.js'
 import type { StatementNode } from '../../sql/names/statement-facts.js'
-import { isReadOnly } from '../../sql/read-paths.js'
+import { isReadOnly, isRemotePath } from '../../sql/read-paths.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
 import { buildDatabasePlaceholder, type CaseNames, toNamePart } from './case-names.js'
 import type { TokenEdits } from './default-schema.js'
 
-/** Files that an input writes go to this folder instead. It is deleted with the case. */
-const OWN_FOLDER = '${dir:files}'
-
 /** Matches a file in one of the case's folders, or one of the case's lakes. */
 const OWN_PATH = /^(?:ducklake:)?\$\{(?:dir|db):[^}]*\}(?!.*\.\.)/
 const IN_MEMORY = /^(?:$|:memory:)/
-
-/** Matches a remote location instead of a local file: `s3://bucket/x`, `postgres:dbname=x`. */
-const REMOTE_PATH = /^[a-z][a-z0-9+]+:/i
 
 /** The edits that redirect a statement to the case's files, or the reason why it is not sent. */
 export type FileEdits = { readonly edits: TokenEdits } | { readonly refused: string }
@@ -41,13 +35,16 @@ export function redirectFiles(
   const isAttached = statement.rule === 'AttachStatement'
   const isInMemory = isAttached && IN_MEMORY.test(path)
   // A DuckDB that goldeneye started gets a copy of a read-only database (see user-files.ts).
-  const isCopied = isOwnServer && isAttached && isReadOnly(tokens) && !REMOTE_PATH.test(path)
+  const isCopied =
+    isOwnServer &&
+    isAttached &&
+    isReadOnly(tokens) &&
+    !isRemotePath(path) &&
+    !names.files.find(path)
   if (!isInMemory && !isCopied && !OWN_PATH.test(path)) {
-    if (REMOTE_PATH.test(path)) return { refused: `it writes to ${path.split(/[:?]/)[0]}:` }
+    if (isRemotePath(path)) return { refused: `it writes to ${path.split(/[:?]/)[0]}:` }
     if (!hasFiles) return { refused: 'it writes a file on the server (--subject-files allows it)' }
-    const own = `${OWN_FOLDER}/${basename(path).replaceAll(/^\.+|[^\w.-]/g, '_')}`
-    names.files.set(path, own)
-    edits.set(at, `'${own}'`)
+    edits.set(at, `'${names.files.add(path)}'`)
   }
   const option = findUnsafeOption(statement.rule, tokens.slice(at + 1, statement.end))
   if (option !== undefined)

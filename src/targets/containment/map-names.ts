@@ -1,9 +1,10 @@
-import { identifierName, quoteString } from '../../sql/identifiers.js'
+import { identifierName, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
 import type { ObjectName } from '../../sql/names/object-names.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
 import {
   buildDatabasePlaceholder,
+  buildObjectKey,
   buildSchemaPlaceholder,
   type CaseNames,
   HOME,
@@ -11,7 +12,7 @@ import {
   type NamePart,
   toNamePart,
 } from './case-names.js'
-import type { SessionNamespace } from './session-namespace.js'
+import { NEW_SESSION, type SessionNamespace } from './session-namespace.js'
 
 export interface MappedName {
   readonly text: string
@@ -24,6 +25,9 @@ export interface NameMappingContext {
   readonly session: SessionNamespace
   /** The schema of temporary objects: `temp`, or `pg_temp` on PostgreSQL. */
   readonly temporarySchema: string
+  readonly homeDatabase: string | undefined
+  /** The view that the statement creates. DuckDB searches its schema first. */
+  readonly view?: { readonly name: string; readonly qualifier: string }
   /** Leaves unqualified names as they are, because the session's default is one of the case's databases. */
   readonly keepsUnqualified: boolean
 }
@@ -95,10 +99,37 @@ function mapNameParts(
   if (name.kind === 'owner') return mapOwnedByName(name, tokens, context)
   if (!second) return { text: mapUnqualified(name, tokens[0] as Token, context) }
   if (first.isOwn || first.isTemporary) return { text: whole }
+  // DuckDB searches temp.main first.
+  if (parts.length === 2 && first.name === 'main' && isTemporaryObject(name, second.name, context))
+    return { text: `${context.temporarySchema}.${second.text}` }
   if (first.isSystem) return { text: whole, ...rejectSystemWrite(name, whole) }
   if (name.kind === 'function' && name.use === 'reads' && isBuiltIn(parts, context))
     return { text: parts.at(-1)?.text ?? whole }
+  // In parentheses, the column cannot be taken for one of the user's schemas.
+  if (isMethodCall(name, parts, context))
+    return {
+      text: `(${parts
+        .slice(0, -1)
+        .map(({ text }) => text)
+        .join('.')}).${parts.at(-1)?.text}`,
+    }
   return { text: [...mapQualifier(parts.slice(0, -1), context), parts.at(-1)?.text].join('.') }
+}
+
+/** As in DuckDB, `a.f()` means `f(a)` unless a schema `a` has the function. PostgreSQL has no such calls. */
+function isMethodCall(
+  { maybeMethod, use }: Naming,
+  parts: readonly NamePart[],
+  { names, temporarySchema }: NameMappingContext,
+): boolean {
+  if (!maybeMethod || use !== 'reads' || temporarySchema === 'pg_temp') return false
+  const [qualifier, called] = parts.slice(-2) as [NamePart, NamePart]
+  if (qualifier.isOwn || qualifier.name === 'public' || qualifier.name === 'main') return false
+  if (names.databases.has(qualifier.name)) return false
+  return !(
+    names.functions.has(called.name) &&
+    (qualifier.isHome || names.schemas.has(qualifier.name))
+  )
 }
 
 function rejectSystemWrite({ use }: Naming, whole: string): Pick<MappedName, 'refused'> {
@@ -123,41 +154,54 @@ function mapQualifier(parts: readonly NamePart[], context: NameMappingContext): 
     return [buildDatabasePlaceholder(first.name), ...parts.slice(1).map(({ text }) => text)]
   // Drop the database from `crm.sales.t`: it is the input's source database, and the case keeps all
   // schemas in one database.
-  if (second) return mapQualifier(parts.slice(1), context)
   const { database } = context.session.at
+  if (database !== undefined && first.name === 'memory' && context.homeDatabase) {
+    const atHome = { ...context, session: NEW_SESSION }
+    return [quoteIdentifier(context.homeDatabase), ...mapQualifier(parts.slice(1), atHome)]
+  }
+  if (second) return mapQualifier(parts.slice(1), context)
   if (database !== undefined && isInAttached(first)) return [database, first.text]
   return [first.isHome ? HOME : buildSchemaPlaceholder(first.name)]
 }
 
+function isTemporaryObject(
+  { kind, use }: Naming,
+  bare: string,
+  { session }: NameMappingContext,
+): boolean {
+  return use !== 'creates' && session.temporary.has(buildObjectKey(kind, bare))
+}
+
 function mapUnqualified(name: Naming, token: Token, context: NameMappingContext): string {
-  const { names, session, temporarySchema, keepsUnqualified } = context
+  const { names, temporarySchema, keepsUnqualified } = context
   const { text } = token
   const bare = identifierName(text).toLowerCase()
   if (name.isTemporary || (token.kind === 'string' && name.kind === 'table')) return text
   if (name.kind === 'type' && name.use === 'reads' && !names.types.has(bare)) return text
   if (name.kind === 'function' && name.use === 'reads' && !names.functions.has(bare)) return text
-  if (session.temporary.has(bare)) {
+  if (isTemporaryObject(name, bare, context)) {
     // If the temporary object is missing on a node, its bare name could resolve to one of the user's.
     const isHarmless = name.kind === 'type' && name.use === 'reads'
     return isHarmless ? text : `${temporarySchema}.${text}`
   }
-  if (name.kind === 'table' && name.use === 'reads' && !names.tables.has(bare)) {
+  if (name.kind === 'table' && name.use === 'reads' && !names.places.has(bare)) {
     if (name.maybeSetting || SYSTEM_VIEW.test(bare) || FILE.test(bare)) return text
   }
-  return keepsUnqualified ? text : `${findTableSchema(bare, name, context)}.${text}`
+  return keepsUnqualified ? text : `${findSchema(bare, name, context)}.${text}`
 }
 
 /**
- * Finds the first schema in the search path that has the table. The input's default schema comes
+ * Finds the first schema in the search path that has the object. The input's default schema comes
  * last, as in DuckDB.
  */
-function findTableSchema(
+function findSchema(
   bare: string,
-  { use }: Naming,
-  { names, session }: NameMappingContext,
+  { kind, use }: Naming,
+  { names, session, view }: NameMappingContext,
 ): string {
   const { qualifier, further = [], database } = session.at
-  const places = names.tables.get(bare)
+  const places = names.places.get(buildObjectKey(kind, bare))
+  if (view && view.name !== bare && places?.has(view.qualifier)) return view.qualifier
   if (use === 'creates' || database !== undefined || !places) return qualifier
   return [qualifier, ...further, HOME].find((one) => places.has(one)) ?? qualifier
 }
@@ -204,14 +248,17 @@ function mapOwnedByName(
 function isTable(part: NamePart, partCount: number, context: NameMappingContext): boolean {
   const { names, session } = context
   if (part.isOwn || part.isHome || part.isSystem || names.schemas.has(part.name)) return false
-  return partCount > 2 || names.tables.has(part.name) || session.temporary.has(part.name)
+  return partCount > 2 || names.places.has(part.name) || session.temporary.has(part.name)
 }
 
 /** `a.b.c` may be a field of a column, so a part is mapped only if it is known as a schema or database. */
 function mapColumnReference(parts: readonly NamePart[], context: NameMappingContext): string {
   const [first, second] = parts as readonly [NamePart, NamePart]
   const texts = parts.map(({ text }) => text)
-  const isDatabase = parts.length > 3 && !first.isOwn && (second.isHome || second.isOwn)
+  const isDatabase =
+    parts.length > 3 &&
+    !first.isOwn &&
+    (second.isHome || second.isOwn || (first.isHome && context.names.schemas.has(second.name)))
   if (isDatabase) return [...mapQualifier(parts.slice(0, 2), context), ...texts.slice(2)].join('.')
   const { databases, schemas } = context.names
   const isKnown = first.isHome || databases.has(first.name) || schemas.has(first.name)

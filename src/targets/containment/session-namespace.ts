@@ -18,8 +18,10 @@ export const HOME_DEFAULT_SCHEMA: DefaultSchema = { qualifier: HOME }
  */
 export interface SessionNamespace {
   readonly at: DefaultSchema
-  /** Names of its temporary objects, in lower case. */
+  /** Its temporary objects, by `buildObjectKey`. */
   readonly temporary: ReadonlySet<string>
+  /** In a transaction, the temporary names that a ROLLBACK restores. */
+  readonly committed?: ReadonlySet<string>
 }
 
 export const NEW_SESSION: SessionNamespace = { at: HOME_DEFAULT_SCHEMA, temporary: new Set() }

@@ -44,8 +44,9 @@ export class DuckDBChild {
   /** Describes how the process ended; undefined while it runs. */
   death: string | undefined
 
-  private constructor({ module, environment }: InstanceSettings) {
+  private constructor({ module, environment, workingDirectory }: InstanceSettings) {
     this.process = fork(resolveCompiledProgram('src/targets/duckdb/child.ts'), [], {
+      cwd: workingDirectory,
       execArgv: [
         ...buildYarnPnpArguments(),
         ...(module === undefined ? [] : buildRedirectArguments(module)),

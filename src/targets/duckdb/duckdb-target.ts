@@ -72,7 +72,7 @@ export interface DuckDBTargetOptions {
   readonly onReplaced?: (death: string) => void
 }
 
-const OWN_PROCESS: ContainmentRules = { isOwnServer: true, hasFiles: true }
+const OWN_PROCESS: ContainmentRules = { isOwnServer: true, hasFiles: true, copies: 'all' }
 
 const INTERRUPT_GRACE_MS = 2000
 const START_ATTEMPTS_MAX = 3

@@ -38,6 +38,8 @@ export interface InstanceSettings {
   readonly library?: string
   /** Extra environment variables that locate the library. */
   readonly environment?: Readonly<Record<string, string>>
+  /** The folder in which relative paths start. Default: that of this process. */
+  readonly workingDirectory?: string
   readonly creation: Readonly<Record<string, string>>
   /** The only folders whose files the instance can use (see confine); undefined for all. */
   readonly folders: readonly string[] | undefined

@@ -10,17 +10,23 @@ type Values = ReadonlyMap<string, string | null>
 /** Undoes the global settings of one case on a server that goldeneye started, as the reference does by restarting. */
 export class GlobalSettings {
   private saved: Promise<readonly Values[]> | undefined
+  private readonly undoing = new Set<string>()
 
   constructor(private readonly nodes: readonly PgNode[]) {}
 
   /** Saves the settings before the first statement that may change one for all sessions. */
   async before(sql: string): Promise<void> {
+    for (const { text } of splitStatements(sql)) {
+      const undo = findUndoStatement(text)
+      if (undo !== undefined) this.undoing.add(undo)
+    }
     if (!splitStatements(sql).some(({ text }) => isGlobal(text))) return
     this.saved ??= Promise.all(this.nodes.map(readValues))
     await this.saved
   }
 
   async restore(): Promise<void> {
+    for (const node of this.nodes) for (const sql of this.undoing) await node.query(sql)
     for (const [at, saved] of ((await this.saved) ?? []).entries()) {
       const node = this.nodes[at] as PgNode
       const changed = async () =>
@@ -36,6 +42,22 @@ export class GlobalSettings {
         )
     }
   }
+}
+
+/** Undoes shared state that duckdb_settings() does not list. */
+function findUndoStatement(sql: string): string | undefined {
+  if (!/^(?:pragma|call)\b|^create\b.*\bsecret\b/is.test(sql)) return undefined
+  const text = significantTokens(sql)
+    .map((token) => token.text)
+    .join(' ')
+  if (/^pragma "?disable_checkpoint_on_shutdown\b/i.test(text))
+    return 'PRAGMA enable_checkpoint_on_shutdown'
+  if (/^(?:pragma|call) "?enable_logging\b/i.test(text))
+    return 'CALL disable_logging(); CALL truncate_duckdb_logs()'
+  const secret =
+    /^create (?:or replace )?(?:temp\w* )?secret (?:if not exists )?(\w+|"[^"]+")?/i.exec(text)
+  if (!secret) return undefined
+  return `DROP SECRET IF EXISTS ${secret[1] ?? `__default_${/\btype '?(\w+)/i.exec(text)?.[1]}`}`
 }
 
 function isGlobal(sql: string): boolean {

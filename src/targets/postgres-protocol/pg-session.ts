@@ -4,11 +4,13 @@ import { type Statement, statement } from '../../model/statement.js'
 import type { Limits, Session, Shell } from '../../model/target.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import { quoteString } from '../../sql/identifiers.js'
+import { readPaths } from '../../sql/read-paths.js'
 import { isRead } from '../../sql/statement-kind.js'
 import type { Binder } from '../binder.js'
 import { HOME } from '../containment/case-names.js'
 import type { ContainedStatement, Containment } from '../containment/containment.js'
 import { SessionGuard } from '../containment/session-guard.js'
+import { excuseMissingFile } from '../user-files.js'
 import type { Checkpoints } from './checkpoints.js'
 import type { WriteBarrier } from './cluster/write-barrier.js'
 import type { PreparedName, WireReply, WireStatement } from './connection/message-batch.js'
@@ -137,7 +139,9 @@ export class PgSession implements Session {
     if (reply.status === 'I' && (contained.changes || !isRead(text))) barrier?.recordWrite()
     if (reply.status === 'I') await hooks?.afterTransaction(this)
     await this.host.checkpoints?.after(text, reply)
-    return this.guard.asWritten(sql, binder.redactReply(reply))
+    const mayLackFile = !reply.outcomes.every(isSuccess) && readPaths(contained.sql).length > 0
+    const outcomes = mayLackFile ? reply.outcomes.map(excuseMissingFile) : reply.outcomes
+    return this.guard.asWritten(sql, binder.redactReply({ ...reply, outcomes }))
   }
 
   /**

@@ -9,7 +9,7 @@ test.each([
     ['data/b.parquet', 'c.json.gz', 'd.tsv'],
   ],
   ["SELECT trim('x.y' FROM 'a.b'), '1.5' IN ('/x', 'e.csv')", []],
-  ["FROM read_csv(['a.txt', 'b/*'], delim = '/', names = ['x.y'])", ['a.txt', 'b/*', 'x.y']],
+  ["FROM read_csv(['a.txt', 'b/*'], delim = '/', names = ['x.y'])", ['a.txt', 'b/*']],
   ["SELECT (SELECT count(*) FROM glob('/data/*.csv'))", ['/data/*.csv']],
   ["COPY t FROM './a.dat' (HEADER); COPY t TO './b.dat'", ['./a.dat']],
   ["ATTACH 'a.db' (READ_ONLY); ATTACH 'b.db' (READ_ONLY false); ATTACH 'c.db'", ['a.db']],

@@ -1,6 +1,8 @@
 import { join } from 'node:path'
 import { UsageError } from '../../../model/errors.js'
 import { formatLimit, TEXT_LENGTH_MAX } from '../../../model/limits.js'
+import { adaptDuckDBInput } from '../duckdb/adapt.js'
+import { readInBestDialect } from '../duckdb/dialect.js'
 import type { LoadedCase, LoadOptions } from '../load.js'
 import { readInput } from '../read-input.js'
 import { rejectUnsendable } from '../reject-unsendable.js'
@@ -14,12 +16,20 @@ export async function loadMigrations(
   options: LoadOptions,
 ): Promise<LoadedCase> {
   const texts = await readAll(folder, [...up, ...down], options)
-  const script = new ScriptSteps(folder, {
-    head: [...texts.values()].join('\n'),
-    keepsVolatile: options.keepsVolatile,
-  })
+  const head = [...texts.values()].join('\n')
+  const { plan, ...read } = await readInBestDialect(head, (isDuckDB) =>
+    convertFiles(
+      new ScriptSteps(folder, { head, isDuckDB, keepsVolatile: options.keepsVolatile }),
+      texts,
+      up.length,
+    ),
+  )
+  return adaptDuckDBInput({ case: { header: {}, plan }, ...read }, folder)
+}
+
+function convertFiles(script: ScriptSteps, texts: ReadonlyMap<string, string>, upCount: number) {
   const parts = [...texts].map(([path, text], index) => {
-    script.openFile({ path, head: text, isDownMigration: index >= up.length })
+    script.openFile({ path, head: text, isDownMigration: index >= upCount })
     const part = script.read(text, true)
     rejectUnsendable(part, path)
     return { ...part, includes: script.includes }
@@ -30,7 +40,7 @@ export async function loadMigrations(
     features: [],
   }
   return {
-    case: { header: {}, plan },
+    plan,
     found: script.found,
     skipped: script.skipped(),
     remarks: script.remarks(),

@@ -5,7 +5,7 @@ import { callsUserFunction } from './constraints.js'
 import type { Context } from './context.js'
 import { rewriteLiteral } from './expressions.js'
 import { extractNameParts } from './names.js'
-import { printNextvalCall, type Sequence } from './sequences.js'
+import { printNextvalCall, resolveSequenceName, type Sequence } from './sequences.js'
 import { findNodes, type Range, type Source, unwrapNode } from './source.js'
 import { isMissingFunction, RANDOM_FUNCTIONS } from './unsupported.js'
 
@@ -52,12 +52,56 @@ export function makeDefaultDeterministic(
     source.replace(place, '')
     return {}
   }
-  const replaced = context.origin.keepsVolatile ? [] : calls
-  for (const { name, from, to } of replaced) {
+  const needsSequence =
+    !context.origin.keepsVolatile && replaceVolatileCalls(source, place, context)
+  const text = unwrapNode('A_Const', expression)?.sval?.sval
+  const list =
+    text && rewriteLiteral(text, { isList: type.endsWith(']'), isBytes: false, hasZone: false })
+  if (list) source.replace(value, `${list.text}::${type}`)
+  return {
+    default: source.written(value),
+    ...(needsSequence && { sequence }),
+  }
+}
+
+/** Replaces the clock and random defaults of a statement and nothing else. Returns the sequences to create first. */
+export function replaceVolatileDefaults(source: Source, context: Context): readonly Sequence[] {
+  const { relation } =
+    unwrapNode('CreateStmt', source.tree) ?? unwrapNode('AlterTableStmt', source.tree) ?? {}
+  if (!relation || context.origin.keepsVolatile) return []
+  const defaults = [
+    ...findNodes('ColumnDef', source.tree).map(({ colname, constraints, typeName }) => ({
+      name: colname,
+      type: extractNameParts(typeName?.names).at(-1) ?? '',
+      expression: findNodes('Constraint', constraints).find(
+        ({ contype }) => contype === 'CONSTR_DEFAULT',
+      )?.raw_expr,
+    })),
+    ...findNodes('AlterTableCmd', source.tree)
+      .filter(({ subtype }) => subtype === 'AT_ColumnDefault')
+      .map(({ name, def }) => ({ name, type: '', expression: def })),
+  ]
+  return defaults.flatMap(({ name = '', ...column }) => {
+    const sequence = { name: resolveSequenceName(relation, name), options: '' }
+    return replaceVolatileCalls(source, { ...column, sequence }, context) ? sequence : []
+  })
+}
+
+/** Returns whether the expression now uses the sequence. */
+function replaceVolatileCalls(
+  source: Source,
+  { expression = {} as Node, type, sequence }: Omit<DefaultPlace, keyof Range>,
+  context: Context,
+): boolean {
+  const calls = findCalls(source, expression, context)
+  const isOneCall =
+    calls.length === 1 && ('FuncCall' in expression || 'SQLValueFunction' in expression)
+  for (const { name, from, to } of calls) {
     const [, clockType, literal] = findClock(name) ?? []
     if (literal) {
       // DuckDB adds a column with a bare literal in one step, and any other with an UPDATE.
-      const isBare = from === value.from && to === value.to && /^(?:timestamp|date)/i.test(type)
+      const isBare =
+        isOneCall && source.word(from - 1) === 'DEFAULT' && /^(?:timestamp|date)/i.test(type)
       source.replace({ from, to }, isBare ? literal : `${clockType} ${literal}`)
       context.note('clock defaults are fixed at 2000-01-01')
     } else if (RANDOM_FUNCTIONS.test(name)) {
@@ -71,14 +115,7 @@ export function makeDefaultDeterministic(
       context.note('random defaults are derived from a sequence')
     }
   }
-  const text = unwrapNode('A_Const', expression)?.sval?.sval
-  const list =
-    text && rewriteLiteral(text, { isList: type.endsWith(']'), isBytes: false, hasZone: false })
-  if (list) source.replace(value, `${list.text}::${type}`)
-  return {
-    default: source.written(value),
-    ...(replaced.some(({ name }) => RANDOM_FUNCTIONS.test(name)) && { sequence }),
-  }
+  return calls.some(({ name }) => RANDOM_FUNCTIONS.test(name))
 }
 
 function findClock(name: string): (typeof CLOCKS)[number] | undefined {

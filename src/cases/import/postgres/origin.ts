@@ -2,6 +2,8 @@
 export interface Origin {
   /** Whether the input was written for PostgreSQL. Otherwise, SQL that is valid in both dialects has DuckDB's meaning. */
   readonly isPostgres: boolean
+  /** Whether DuckDB accepts the input as written. Only its clock and random defaults are replaced. */
+  readonly isDuckDB?: boolean
   /** A script for either dialect keeps its names as written, because stored reduction journals are keyed by its SQL. */
   readonly isScript?: boolean
   /** Leaves clocks and random values as they are, for a case that compares only the nodes of a cluster. */

@@ -6,6 +6,7 @@ import { isPostgresOnlySetting } from '../../../targets/containment/settings.js'
 import { translateAlterTable } from './alter.js'
 import { Context } from './context.js'
 import { createTable, defineView } from './create.js'
+import { replaceVolatileDefaults } from './defaults.js'
 import { dropObjects, PUBLIC_EXISTS, truncateTables } from './drop.js'
 import { createEnum, translateAlterEnum } from './enums.js'
 import { rewriteByteaLiterals, rewriteExpressions } from './expressions.js'
@@ -14,7 +15,7 @@ import { extractNameParts, quoteNames } from './names.js'
 import type { Origin } from './origin.js'
 import { renameObject } from './rename.js'
 import { alignResultTypes, keepPostgresSemantics } from './semantics.js'
-import { translateSequenceOptions } from './sequences.js'
+import { createSequence, translateSequenceOptions } from './sequences.js'
 import { SessionState } from './session-state.js'
 import {
   type DialectTexts,
@@ -57,12 +58,25 @@ export class Translator {
    * changes no definition.
    */
   translate(sql: string, session = '', { fails = false } = {}): Translation {
+    if (this.origin.isDuckDB) return this.keepAsWritten(sql)
     const state = this.sessions.get(session) ?? new SessionState((one) => this.translateCached(one))
     this.sessions.set(session, state)
     this.context.session = state
     const translate = () =>
       sql.includes(';') ? this.translateBatch(sql, state) : state.translate(sql)
     return fails ? state.translateFailing(translate) : translate()
+  }
+
+  /** Only a PostgreSQL server gets casts to DuckDB's result types. */
+  private keepAsWritten(sql: string): Translation {
+    const source = /\b(?:default|avg|extract|date_part)\b/i.test(sql) ? Source.read(sql) : undefined
+    if (!source) return [{ sql }]
+    const select = unwrapNode('SelectStmt', source.tree)
+    if (select) alignResultTypes(source, select, this.origin)
+    return [
+      ...replaceVolatileDefaults(source, this.context).flatMap(createSequence),
+      source.written(),
+    ]
   }
 
   /** Call when a session is closed or reset. */

@@ -82,6 +82,8 @@ export class Types {
     const text = version ?? this.findSubstitute(type)
     if (text === undefined) return
     const range = findTypeNameRange(source, type)
+    // In `INTERVAL '1' DAY`, the modifier follows the value.
+    if (text === 'interval' && range.to === range.from + 1) return
     const { sql: written } = source.written(range)
     if (!version && !/serial/i.test(written)) this.changed.set(written.toLowerCase(), text)
     source.replace(range, text)

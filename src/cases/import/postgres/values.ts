@@ -58,14 +58,18 @@ export function rewriteInsertValues(source: Source, node: InsertStmt, tables: Ta
   for (const row of rows) {
     const parts = source.parts(open)
     const items = unwrapNode('List', row)?.items ?? []
+    // PostgreSQL requires DEFAULT for a generated column. In DuckDB's dialect, the row omits the column.
+    const omitsGenerated =
+      cols.length === 0 && items.some((item, at) => !isKept[at] && !('SetToDefault' in item))
+    const filled = omitsGenerated ? columns.filter((_, at) => isKept[at]) : columns
     for (const [at, item] of items.entries()) {
-      const [column, part] = [columns[at], parts[at]]
+      const [column, part] = [filled[at], parts[at]]
       const constant = unwrapNode('A_Const', item)?.sval?.sval
       const value = column && constant !== undefined ? rewriteLiteral(constant, column) : undefined
       const cast = column?.isList ? `::${column.type}` : ''
       if (value && part) source.replace(part, value.text + cast, value.side)
     }
-    source.removeParts(parts, isKept, 'duckdb')
+    if (!omitsGenerated) source.removeParts(parts, isKept, 'duckdb')
     open = findClosingBracket(source.tokens, open) + 2
   }
 }

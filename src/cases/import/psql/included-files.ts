@@ -70,6 +70,6 @@ export function decodeIfUtf8(bytes: Buffer): string | undefined {
 }
 
 /** Whether a relative path leaves its folder. On Windows, a path on another drive stays absolute. */
-function isOutsideFolder(path: string): boolean {
+export function isOutsideFolder(path: string): boolean {
   return /^\.\.(?:[/\\]|$)/.test(path) || isAbsolute(path)
 }

@@ -24,6 +24,7 @@ import {
   readBatch,
   type StatementOptions,
 } from '../../plan-builder.js'
+import { isExportScript, listImportedScripts } from '../duckdb/exports.js'
 import { MigrationSections } from '../migrations/sections.js'
 import { INERT, type SkipCount } from '../skips.js'
 import { readArguments, resolveWords } from './arguments.js'
@@ -106,6 +107,7 @@ export class ScriptReader {
   private readonly conditions = new Conditions()
   readonly includes: IncludedFiles
   private readonly including: string[]
+  private hasStarted = false
   private buffer = createQueryBuffer()
   /** The previous query, which `\g` resends if the buffer is empty. */
   private last: QueryBuffer | undefined
@@ -153,6 +155,9 @@ export class ScriptReader {
   /** Reads the next chunk of complete lines. A long COPY is split into one statement per chunk. */
   read(text: string, isLast: boolean): void {
     const { rest, mainFile } = this
+    if (!this.hasStarted && isExportScript(mainFile))
+      this.includeFile('schema.sql', this.placeAt(createScriptSource(mainFile, ''), 0))
+    this.hasStarted = true
     const source = { ...createScriptSource(mainFile, rest.text + text, rest.line), isWhole: isLast }
     source.at = rest.at
     this.source(source)
@@ -377,6 +382,10 @@ export class ScriptReader {
       })
   }
 
+  private includeFile(name: string, place: Place): void {
+    this.include({ word: 'i', words: [{ text: name }], written: name, place })
+  }
+
   private include({ word, words, written, place }: Command): void {
     const known = resolveWords(words)
     // `\ir` resolves its path relative to the including file.
@@ -456,6 +465,9 @@ export class ScriptReader {
     this.bound = undefined
     if (reason === undefined) this.last = buffer
     else this.skip(reason, sql, place)
+    const imported = reason === undefined ? listImportedScripts(sql, this.file) : []
+    for (const name of imported) this.includeFile(name, place)
+    if (imported.length > 0) return
     const readsLines = !this.plan.hasData && isCopyFromStdin(sql)
     if (readsLines && hasLinesAfter(source.text, source.at))
       this.copying = {
@@ -517,7 +529,10 @@ export class ScriptReader {
   }
 
   private skip(because: string, text: string, place: Place): void {
-    this.skips.add(because, text, this.locate(place))
+    this.skips.add(because, text, {
+      ...this.locate(place),
+      isNeeded: this.explainSkip() === undefined,
+    })
   }
 
   private restOfLine(source: Source): string {

@@ -7,7 +7,7 @@ import type { SourceStatement } from '../../../model/input.js'
 import type { SessionSpec, Step } from '../../../model/plan.js'
 import { redactFileSecrets, redactSqlSecrets } from '../../file-secrets.js'
 import { DatabaseChoice } from '../databases.js'
-import { chooseReader, isStandardInput } from '../format.js'
+import { chooseReader, detectLogOrigin, isStandardInput } from '../format.js'
 import { readHead } from '../read-input.js'
 import { rejectUnsendable } from '../reject-unsendable.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
@@ -94,8 +94,7 @@ export async function openCaseStream(
   }
   const ofFile = [...ofReader, ...choice.remarks()]
   const skips = new SkipCount()
-  const isPostgres = format.isPostgres(head)
-  const converter = new TraceConverter(left, { skips, isPostgres })
+  const converter = new TraceConverter(left, { skips, ...detectLogOrigin(format, head) })
   async function* streamStepBatches(): AsyncGenerator<StepsPart> {
     for await (const { records, bytesRead } of streamRecords(skips)) {
       for (const record of choice.select(records, skips)) converter.add(record)
@@ -125,8 +124,18 @@ async function openScriptStream(
   const { size } = statSync(path)
   const reader = await import('./script-steps.js')
   const { fromDatabase } = options
+  const { readInBestDialect } = await import('../duckdb/dialect.js')
+  const { isDuckDB } = await readInBestDialect(
+    head,
+    (isDuckDB) => {
+      const script = new reader.ScriptSteps(path, { head, isDuckDB })
+      const { steps, sources } = script.read(head.slice(0, head.lastIndexOf('\n') + 1), false)
+      return { plan: { steps }, sources, isDuckDB }
+    },
+    options.isDuckDB,
+  )
   const newSteps = (choice?: DatabaseChoice) =>
-    new reader.ScriptSteps(path, { head, fromDatabase, choice })
+    new reader.ScriptSteps(path, { head, fromDatabase, choice, isDuckDB })
   let { encoding } = options
   let steps = newSteps()
   async function* readStepBatches(choice?: DatabaseChoice): AsyncGenerator<StepsPart> {

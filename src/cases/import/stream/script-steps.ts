@@ -11,8 +11,9 @@ interface ScriptOptions {
   /** The start of the script, used to detect its dialect and format. */
   readonly head: string
   readonly fromDatabase?: string | undefined
-  /** The statement counts per database, from an earlier pass over the same script. */
   readonly keepsVolatile?: boolean
+  readonly isDuckDB?: boolean
+  /** The statement counts per database, from an earlier pass over the same script. */
   readonly choice?: DatabaseChoice | undefined
 }
 
@@ -30,13 +31,18 @@ export class ScriptSteps {
 
   constructor(
     private readonly path: string,
-    { head, fromDatabase, choice, keepsVolatile }: ScriptOptions,
+    { head, fromDatabase, choice, keepsVolatile, isDuckDB }: ScriptOptions,
   ) {
     const asked = /^\\c(?:onnect)?\s/m.test(head) ? fromDatabase : undefined
     this.choice = choice ?? new DatabaseChoice(path, asked)
     this.isCounted = choice !== undefined
     this.script = new ScriptReader({ path, head }, this.plan, this.skips)
-    this.translator = new Translator({ ...detectOrigin(head), isScript: true, keepsVolatile })
+    this.translator = new Translator({
+      ...detectOrigin(head),
+      isScript: true,
+      keepsVolatile,
+      isDuckDB,
+    })
   }
 
   /** Continues with another file, in the same session and with the same tables. */
@@ -64,9 +70,11 @@ export class ScriptSteps {
     if (!this.isCounted) this.choice.count(read)
     const placed = this.choice
       .select(read, this.skips)
-      .flatMap(({ step, mainLine, line, file }) => {
-        const source = { line, file }
-        return this.translateStep(step, source).map((one) => ({ step: one, mainLine, source }))
+      .flatMap(({ step, sql, mainLine, line, file }) => {
+        const steps = this.translateStep(step, { line, file })
+        const isChanged = steps.some((one) => one.kind === 'statement' && one.statement.sql !== sql)
+        const source = { line, file, ...(isChanged && { written: sql }) }
+        return steps.map((one) => ({ step: one, mainLine, source }))
       })
     return {
       steps: placed.map(({ step }) => step),
@@ -104,7 +112,11 @@ export class ScriptSteps {
     const parts = this.translator.translate(statement.sql, step.session, { fails })
     const texts = parts.filter((part) => typeof part !== 'string')
     const reasons = parts.filter((part) => typeof part === 'string')
-    this.skips.addRemoved(reasons, statement.sql, { ...place, runs: texts.length > 0 })
+    this.skips.addRemoved(reasons, statement.sql, {
+      ...place,
+      isNeeded: true,
+      runs: texts.length > 0,
+    })
     return texts.map((text) => ({ ...step, statement: { ...statement, ...text } }))
   }
 }
@@ -124,6 +136,7 @@ export function convertScript(
     lines,
     sources,
     found: script.found,
+    isDuckDB: options.isDuckDB,
     skipped: script.skipped(),
     remarks: script.remarks(),
     includes: script.includes,

@@ -11,6 +11,8 @@ const ENTRY =
 const INVOCATION = /^={10,} .* ={10,}\s*$/
 const QUERY = /^On "?([^\s"]+)"?:\s(.*)$/s
 const FAILURE = /^(?:\w+ adapter: )?(?:\w+ error:|Error running SQL)/
+/** dbt appends three dots to the statement that loads a seed, even if it has cut nothing off. */
+const WHOLE_COPY = /^((?:\/\*.*?\*\/\s*)?COPY\s.*\sFROM\s+'[^\n]*'\s*\([^()]*\));?\s*\.\.\.$/is
 
 interface DbtEntry {
   readonly thread: string
@@ -73,7 +75,7 @@ export class DbtLogReader implements RecordReader {
       Object.assign(this.lastByThread.get(thread) ?? {}, { failed: 'other' })
     if (message.startsWith('SQL status')) this.lastByThread.delete(thread)
     const [, name, text = ''] = QUERY.exec(message) ?? []
-    const sql = text.trim()
+    const sql = text.trim().replace(WHOLE_COPY, '$1')
     if (name === undefined || /^(?:No close available|cache miss)/.test(sql)) return
     const connection = this.connections.get(name) ?? { id: `${line}`, sql: '' }
     if (sql === 'Close') this.connections.delete(name)

@@ -85,9 +85,10 @@ export function rewriteCopyToStdout(sql: string): string {
   return `SELECT ${open ? sql.slice(open.start + 1, last.start).trim() : '*'} FROM ${table}`
 }
 
+const READS_FILES = /^(?:read_\w+|parquet_\w+|glob)$/i
 const UNREPLAYABLE_CALLS: readonly (readonly [RegExp, string])[] = [
   [/^duckdb_secrets$/i, 'reads the client’s secrets'],
-  [/^(?:read_\w+|parquet_\w+|glob)$/i, 'reads data files that are not in the recording'],
+  [READS_FILES, 'reads data files that are not in the recording'],
   [/^(?:version|to_regclass|pg_\w+)$/i, 'reads PostgreSQL system information'],
 ]
 const UNREPLAYABLE_WORDS: readonly (readonly [RegExp, string])[] = [
@@ -105,15 +106,23 @@ const SERVER_WIDE =
   /^(?:create|drop|alter) (?:database|role|user|group|tablespace|system|extension|server|publication|subscription)$/i
 const OUTSIDE_THE_CASE = 'changes objects outside the schema of the case'
 
-/** Why this statement cannot be replayed without its original client. `hasData`: the rows of a COPY were recorded. */
-export function explainUnreplayable(sql: string, { hasData = false } = {}): string | undefined {
+/**
+ * Why this statement cannot be replayed without its original client. `hasData`: the rows of a COPY
+ * were recorded. `hasLocalFiles`: its paths refer to this machine, as in a script.
+ */
+export function explainUnreplayable(
+  sql: string,
+  { hasData = false, hasLocalFiles = false } = {},
+): string | undefined {
   const tokens = tokenize(sql).filter(isSignificant)
-  const byKind = hasData ? undefined : UNREPLAYABLE_KINDS[statementKind(sql)]
+  const kind = statementKind(sql)
+  const byKind =
+    hasData || (hasLocalFiles && kind === 'COPY') ? undefined : UNREPLAYABLE_KINDS[kind]
   if (byKind !== undefined) return byKind
   const [first, second] = tokens.map(({ text }) => text)
   if (SERVER_WIDE.test(`${first} ${second}`)) return OUTSIDE_THE_CASE
   for (const [index, token] of tokens.entries()) {
-    if (token.kind !== 'word') continue
+    if (token.kind !== 'word' || (hasLocalFiles && READS_FILES.test(token.text))) continue
     const rules = tokens[index + 1]?.text === '(' ? UNREPLAYABLE_CALLS : UNREPLAYABLE_WORDS
     const reason = rules.find(([pattern]) => pattern.test(token.text))?.[1]
     if (reason !== undefined) return reason

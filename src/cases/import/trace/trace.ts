@@ -2,6 +2,7 @@ import type { SourceStatement } from '../../../model/input.js'
 import type { Plan, SessionSpec, Step } from '../../../model/plan.js'
 import { statement } from '../../../model/statement.js'
 import { statementKind } from '../../../sql/statement-kind.js'
+import type { Origin } from '../postgres/origin.js'
 import type { DialectTexts } from '../postgres/source.js'
 import { Translator } from '../postgres/translator.js'
 import { endsTransaction } from '../server-log/waits.js'
@@ -26,11 +27,8 @@ export interface TracePlan {
   readonly remarks: readonly string[]
 }
 
-interface ConvertOptions {
+interface ConvertOptions extends Origin {
   readonly skips: SkipCount
-  /** Whether the statements ran on PostgreSQL itself, rather than on a compatible server. */
-  readonly isPostgres: boolean
-  readonly keepsVolatile?: boolean
 }
 
 /**
@@ -65,6 +63,7 @@ export class TraceConverter {
   private statements = 0
   private readonly skips: SkipCount
   private readonly translator: Translator
+  private readonly isDuckDB: boolean
 
   /** `left` holds each connection's number of remaining records, and is decremented in place. */
   constructor(
@@ -72,6 +71,7 @@ export class TraceConverter {
     { skips, ...origin }: ConvertOptions,
   ) {
     this.skips = skips
+    this.isDuckDB = origin.isDuckDB ?? false
     this.translator = new Translator(origin)
   }
 
@@ -150,7 +150,7 @@ export class TraceConverter {
   private textsOf(record: TraceRecord, session: string): readonly DialectTexts[] {
     const { connection, line, leftOut } = record
     if (leftOut !== undefined) {
-      this.skips.add(leftOut, record.sql, { line })
+      this.skips.add(leftOut, record.sql, { line, isNeeded: this.isDuckDB })
       return []
     }
     const originals = splitStatementTexts(record.sql)
@@ -175,7 +175,7 @@ export class TraceConverter {
     for (const original of originals) {
       const sql = rewriteCopyToStdout(original)
       const hasData = record.sent?.copyData !== undefined
-      const reason = explainUnreplayable(sql, { hasData })
+      const reason = explainUnreplayable(sql, { hasData, hasLocalFiles: this.isDuckDB })
       if (reason !== undefined) reasons.push(reason)
       else {
         kept.push(this.onCommit.withoutClause(connection, sql))
@@ -189,7 +189,11 @@ export class TraceConverter {
     const all = whole === '' ? [] : this.translator.translate(whole, connection, { fails })
     const texts = all.filter((one) => typeof one !== 'string')
     reasons.push(...all.filter((one) => typeof one === 'string'))
-    this.skips.addRemoved(reasons, record.sql, { line, runs: texts.length > 0 })
+    this.skips.addRemoved(reasons, record.sql, {
+      line,
+      isNeeded: this.isDuckDB,
+      runs: texts.length > 0,
+    })
     return texts.map(({ sql, postgres }) => ({
       sql: bound(sql),
       ...(postgres !== undefined && { postgres: bound(postgres) }),

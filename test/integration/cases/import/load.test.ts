@@ -169,8 +169,15 @@ test('the load.sql of EXPORT DATABASE includes its schema and data files', async
   const { case: loaded } = await loadCase(file('export/load.sql', load))
   expect(statementsOf(loaded.plan)).toMatchObject([
     { sql: 'CREATE TABLE t (i INTEGER)' },
-    { sql: "COPY t FROM STDIN (FORMAT 'csv', header 1)", copyData: { text: 'i\n1\n' } },
+    { sql: "INSERT INTO t VALUES ('1')" },
   ])
+  const text = `i\n${'123456789\n'.repeat(500_000)}`
+  file('export/t.csv', text)
+  const large = await loadCase(file('export/load.sql', load))
+  expect(statementsOf(large.case.plan)[1]).toMatchObject({
+    sql: "COPY t FROM STDIN (FORMAT 'csv', header 1)",
+    copyData: { text },
+  })
 })
 
 test('rejects a custom-format dump', async () => {

@@ -114,7 +114,9 @@ test.each([
     const lab = await startLab({ nodes: 1, mutations: new Set(['default-as-null']) })
     onTestFinished(() => lab.close())
     const file = join(folder, `${mutant}.sql`)
-    const writes = 'CREATE TABLE t (k INTEGER DEFAULT 4); INSERT INTO t VALUES (DEFAULT); COMMIT;'
+    // The query prevents a sample of the table, so only the final state shows the bug.
+    const writes =
+      'CREATE TABLE t (k INTEGER DEFAULT 4); SELECT k::TEXT AS k FROM t; INSERT INTO t VALUES (DEFAULT); COMMIT;'
     writeFileSync(file, `${first} ${writes}`)
     const subject = `postgres://me@127.0.0.1:${lab.endpoints[0]?.port}/lab`
     const { all } = await eventsOf(file, subject, { fromBytes: 0 }, mutant)

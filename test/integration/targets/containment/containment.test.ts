@@ -389,7 +389,7 @@ test("writes files to the case's folder and reads them back from there", () => {
   expect(sent(statements, OWN)).toEqual([
     "COPY ${schema}.t TO '${dir:files}/x.csv'",
     "SELECT * FROM '${dir:files}/x.csv', 'y.csv'",
-    "ATTACH '${dir:files}/b.db' AS ${db:b}",
+    "ATTACH '${dir:files2}/b.db' AS ${db:b}",
     'FROM ${db:b}.t',
   ])
 })

@@ -68,13 +68,13 @@ function written(name: string, text: string): string {
 const GIVEN_MAX = 2_000_000
 
 async function asCase(path: string): Promise<void> {
-  const { case: loaded } = await loadCase(path)
+  const { case: loaded } = await loadCase(path, { isDuckDB: false })
   const given = statementsOf(loaded.plan).reduce((sum, { sql }) => sum + 1 + sql.length, 0)
   expect(given).toBeLessThan(GIVEN_MAX)
 }
 
 async function inPieces(path: string): Promise<void> {
-  const stream = await openCaseStream(path, { pieceLength: 200 })
+  const stream = await openCaseStream(path, { pieceLength: 200, isDuckDB: false })
   for await (const _ of stream.parts());
 }
 

@@ -1,0 +1,64 @@
+import type { SourceStatement } from '../../../model/input.js'
+import type { Step } from '../../../model/plan.js'
+import { isRead } from '../../../sql/statement-kind.js'
+import { detectOrigin } from '../postgres/origin.js'
+import { attachesLake } from './lake-script.js'
+import { findFailingStatements } from './trial-run.js'
+
+interface Reading {
+  readonly plan: { readonly steps: readonly Step[] }
+  readonly sources: readonly (SourceStatement | undefined)[]
+}
+
+/**
+ * Reads a script as DuckDB's SQL, unless fewer statements fail on a private DuckDB once it is
+ * translated from PostgreSQL's. Most scripts read the same either way, and are not executed.
+ * `known` is the result of an earlier decision.
+ */
+export async function readInBestDialect<T extends Reading>(
+  text: string,
+  read: (isDuckDB: boolean) => T,
+  known?: boolean,
+): Promise<T> {
+  if (known !== undefined) return read(known)
+  const translated = read(false)
+  if (detectOrigin(text).isPostgres || hasPostgresBytes(text)) return translated
+  const written = read(true)
+  if (attachesLake({ sessions: [], features: [], ...written.plan })) return written
+  const [before, after] = [listSql(written), listSql(translated)]
+  if (before.length === after.length && before.every((sql, at) => sql === after[at]))
+    return translated
+  const errors = await weighErrors(written, new Set(after))
+  return errors > 0 && (await weighErrors(translated, new Set(before))) < errors
+    ? translated
+    : written
+}
+
+/** DuckDB accepts `'\x00ff'::bytea`, but reads only the first byte as hexadecimal. */
+function hasPostgresBytes(text: string): boolean {
+  return /\bbytea\b/i.test(text) && /'\\x[\da-f]{4}/i.test(text)
+}
+
+function listSql({ plan }: Reading): readonly string[] {
+  return plan.steps.map((step) => (step.kind === 'statement' ? step.statement.sql : ''))
+}
+
+/** SQL that does not parse counts twice, which decides the dialect of a script whose tables are missing. */
+async function weighErrors(
+  { plan, sources }: Reading,
+  other: ReadonlySet<string>,
+): Promise<number> {
+  const steps = plan.steps.flatMap((step, at) => {
+    const { sql = '', expect = 'ok' } = step.kind === 'statement' ? step.statement : {}
+    return isRead(sql) && other.has(sql)
+      ? []
+      : { step, source: expect === 'ok' ? sources[at] : undefined }
+  })
+  // The guard provides the schema `public`, without which both readings would fail alike.
+  let weight = 0
+  // A script may violate a constraint on purpose, which is no reason to omit the constraint.
+  for (const outcome of (await findFailingStatements(steps, 'guarded')).values())
+    if (outcome.kind === 'error' && outcome.errorClass !== 'constraint')
+      weight += outcome.errorClass === 'parser' || outcome.errorClass === 'not-sent' ? 2 : 1
+  return weight
+}

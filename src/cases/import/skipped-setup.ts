@@ -1,0 +1,56 @@
+import { clipLine } from '../../model/clip.js'
+import type { SourcePlace } from '../../model/input.js'
+import { identifierName } from '../../sql/identifiers.js'
+import { significantTokens, wordOf } from '../../sql/lexer.js'
+import { redactSecrets } from '../../sql/secrets.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { findWrittenObject } from '../../sql/written-object.js'
+
+/** A statement that did not run, and that later statements may need. */
+export interface SkippedSetup extends SourcePlace {
+  readonly kind: 'load' | 'attach' | 'definition'
+  /** The lowercase name of the object. Undefined if the statement loads a whole database. */
+  readonly name: string | undefined
+  readonly sql: string
+  readonly reason: string
+}
+
+/** The most skipped setup statements that are tracked for one input or reason. */
+export const SETUPS_MAX = 200
+const SQL_LENGTH_MAX = 80
+const READS_FILE = /\b(?:read_\w+|\w+_scan|st_read)\s*\(|\b(?:from|join)\s+(?:'|"[^"]*\.\w+")/i
+
+export function printInputSql(sql: string): string {
+  return clipLine(redactSecrets(sql), SQL_LENGTH_MAX)
+}
+
+/** Returns undefined if nothing can depend on the statement. */
+export function describeSkippedSetup(
+  sql: string,
+  reason: string,
+  { line, file }: SourcePlace,
+): SkippedSetup | undefined {
+  const provided = findProvided(sql.replace(/^\\(?=copy)/, ''))
+  return provided && { ...provided, line, file, reason, sql: printInputSql(sql) }
+}
+
+function findProvided(sql: string): Pick<SkippedSetup, 'kind' | 'name'> | undefined {
+  const kind = statementKind(sql)
+  if (kind === 'IMPORT') return { kind: 'load', name: undefined }
+  if (kind === 'ATTACH') return { kind: 'attach', name: findAlias(sql) }
+  const imported =
+    /^\.import\s.*\s"?(\w+)"?\s*$|\bducklake_add_data_files\s*\([^,]*,\s*'([^']*)'/i.exec(sql)
+  if (imported) return { kind: 'load', name: (imported[1] ?? imported[2])?.toLowerCase() }
+  const name = findWrittenObject(sql)?.name
+  if (name === undefined) return undefined
+  // dbt inserts the rows of a seed as parameters, and ends the logged statement with three dots.
+  if (kind === 'COPY' || READS_FILE.test(sql) || sql.endsWith('...')) return { kind: 'load', name }
+  return kind.startsWith('CREATE') ? { kind: 'definition', name } : undefined
+}
+
+function findAlias(sql: string): string {
+  const tokens = significantTokens(sql)
+  const alias = tokens.find((_, at) => wordOf(tokens[at - 1]) === 'AS')?.text
+  const path = tokens.find(({ kind }) => kind === 'string')?.text ?? ''
+  return identifierName(alias ?? /([^/:.']*)[^/:']*'$/.exec(path)?.[1] ?? '').toLowerCase()
+}

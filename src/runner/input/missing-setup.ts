@@ -1,0 +1,56 @@
+import { SETUPS_MAX, type SkippedSetup } from '../../cases/import/skipped-setup.js'
+import type { SourcePlace } from '../../model/input.js'
+import { identifierName } from '../../sql/identifiers.js'
+import { significantTokens } from '../../sql/lexer.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { findWrittenObject } from '../../sql/written-object.js'
+
+/** Finds the statements of an input that need an earlier one which did not run. */
+export class MissingSetup {
+  /** The number of statements that need each skipped one. */
+  private readonly dependents = new Map<SkippedSetup, number>()
+  /** The objects that were built from missing ones. */
+  private readonly derived = new Map<string, SkippedSetup>()
+  /** Set while the script believes that it is in a database that was never attached. */
+  private used: SkippedSetup | undefined
+  private hasQuery = false
+
+  add(setup: SkippedSetup | undefined): void {
+    if (setup && this.dependents.size < SETUPS_MAX) this.dependents.set(setup, 0)
+  }
+
+  /** Follows the next statement, and returns the skipped one that it needs. */
+  follow(sql: string, place: SourcePlace): SkippedSetup | undefined {
+    const kind = statementKind(sql)
+    this.hasQuery ||= kind === 'SELECT'
+    if (this.dependents.size === 0 || /^(?:DROP|DETACH|ATTACH)/.test(kind)) return undefined
+    const written = findWrittenObject(sql)
+    const names = new Set(
+      significantTokens(sql).map(({ text }) => identifierName(text).toLowerCase()),
+    )
+    if (written && kind.startsWith('CREATE')) names.delete(written.name)
+    const named = this.findNamed(names, place)
+    if (kind === 'USE') this.used = named
+    const cause = named ?? this.used
+    if (!cause) return undefined
+    this.dependents.set(cause, (this.dependents.get(cause) ?? 0) + 1)
+    if (written && this.derived.size < SETUPS_MAX)
+      this.derived.set((written.renamed ?? written).name, cause)
+    return cause
+  }
+
+  /** The skipped loads and ATTACH statements that the input needed. Without queries, loading is its whole point. */
+  listNeeded(): readonly (readonly [setup: SkippedSetup, dependents: number])[] {
+    return [...this.dependents].filter(
+      ([{ kind }, count]) => kind !== 'definition' && (count > 0 || !this.hasQuery),
+    )
+  }
+
+  private findNamed(names: ReadonlySet<string>, place: SourcePlace): SkippedSetup | undefined {
+    const direct = [...this.dependents.keys()].find(
+      ({ name, file, line }) =>
+        (file !== place.file || line <= place.line) && (name === undefined || names.has(name)),
+    )
+    return direct ?? [...this.derived].find(([name]) => names.has(name))?.[1]
+  }
+}

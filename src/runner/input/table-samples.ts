@@ -1,0 +1,124 @@
+import type { LoadedCase } from '../../cases/import/load.js'
+import type { StepsPart } from '../../cases/import/stream/case-stream.js'
+import type { SourceStatement } from '../../model/input.js'
+import type { Step } from '../../model/plan.js'
+import { statement } from '../../model/statement.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
+import type { Sides } from '../../trial/trial.js'
+
+const SAMPLE_ROWS = 1_000
+const TABLES_MAX = 1_000
+const CHANGES_NAMES = /^\s*(?:use|detach|(?:re)?set\s+(?:\w+\s+)?(?:search_path|schema))\b/i
+
+type Steps = Pick<StepsPart, 'steps' | 'lines' | 'sources'>
+
+interface PlacedStep {
+  readonly step: Step
+  readonly line: number
+  readonly source?: SourceStatement
+}
+
+interface LoadedTable extends WrittenObject {
+  readonly session: string
+  readonly line: number
+}
+
+/**
+ * Adds a query for each table to an input that only loads data. The final state is compared as
+ * checksums, which do not show what a client would receive.
+ */
+export function addTableSamples(loaded: LoadedCase, sides: Sides): LoadedCase {
+  const {
+    lines,
+    sources,
+    case: { plan },
+  } = loaded
+  if (!lines || !sources || loaded.isTest || plan.clients || plan.steps.some(readsRows))
+    return loaded
+  const { steps, ...places } = new TableSampler(sides).extend(
+    { steps: plan.steps, lines, sources },
+    true,
+  )
+  return { ...loaded, ...places, case: { ...loaded.case, plan: { ...plan, steps } } }
+}
+
+/** Does the same for a streamed file, until its first query. */
+export async function* streamWithTableSamples(
+  parts: AsyncIterable<StepsPart>,
+  sides: Sides,
+): AsyncGenerator<StepsPart> {
+  const sampler = new TableSampler(sides)
+  let last: StepsPart | undefined
+  let hasQuery = false
+  for await (last of parts) {
+    hasQuery ||= last.steps.some(readsRows)
+    yield hasQuery ? last : { ...last, ...sampler.extend(last, false) }
+  }
+  if (last && !hasQuery)
+    yield { ...last, ...sampler.extend({ steps: [], lines: [], sources: [] }, true) }
+}
+
+/** Load scripts and dbt's tests often count rows, which shows none of their values. */
+function readsRows(step: Step): boolean {
+  if (step.kind !== 'statement') return false
+  const { sql } = step.statement
+  return (
+    statementKind(sql) === 'SELECT' &&
+    /\bfrom\b/i.test(sql) &&
+    !/\bselect\s+(?:'[^']*'[\w\s]*,\s*)?count\s*\(/i.test(sql)
+  )
+}
+
+/** Reads each table in the session that filled it, as late as its name still means the same. */
+class TableSampler {
+  private readonly tables = new Map<string, LoadedTable>()
+  private readonly order: string
+
+  /** The order makes the sample of a large table comparable. PostgreSQL sorts text differently, and some types not at all. */
+  constructor({ reference, subject }: Sides) {
+    this.order = reference.facts.duckdb && subject.facts.duckdb ? ' ORDER BY 1 DESC NULLS LAST' : ''
+  }
+
+  extend({ steps, lines, sources }: Steps, isLast: boolean): Steps {
+    const all = steps.flatMap((step, at): readonly PlacedStep[] => {
+      const line = lines[at] ?? 1
+      const isDue =
+        step.kind === 'statement' ? CHANGES_NAMES.test(step.statement.sql) : step.kind === 'close'
+      if (step.kind === 'statement')
+        this.follow(step.statement.sql, { session: step.session, line })
+      return [...(isDue ? this.takeSamples(step.session) : []), { step, line, source: sources[at] }]
+    })
+    if (isLast) all.push(...this.takeSamples())
+    return {
+      steps: all.map(({ step }) => step),
+      lines: all.map(({ line }) => line),
+      sources: all.map(({ source }) => source),
+    }
+  }
+
+  private follow(sql: string, place: Pick<LoadedTable, 'session' | 'line'>): void {
+    const table = findWrittenObject(sql)
+    if (!table) return
+    const kind = statementKind(sql)
+    const keyOf = ({ text }: WrittenObject): string => text.replaceAll('"', '').toLowerCase()
+    const wasLoaded = (kind === 'DROP TABLE' || table.renamed) && this.tables.delete(keyOf(table))
+    const isFilled =
+      /^(?:INSERT|COPY|MERGE)$/.test(kind) ||
+      (kind === 'CREATE TABLE' && /\b(?:select|from|values|pivot)\b/i.test(sql))
+    const loaded = isFilled ? table : wasLoaded && table.renamed
+    if (loaded && this.tables.size < TABLES_MAX)
+      this.tables.set(keyOf(loaded), { ...loaded, ...place })
+  }
+
+  private takeSamples(ofSession?: string): readonly PlacedStep[] {
+    return [...this.tables].flatMap(([key, { text, session, line }]) => {
+      if (session !== (ofSession ?? session)) return []
+      this.tables.delete(key)
+      const query = statement(`SELECT * FROM ${text}${this.order} LIMIT ${SAMPLE_ROWS}`, {
+        isSample: true,
+      })
+      return { step: { kind: 'statement', session, statement: query }, line }
+    })
+  }
+}

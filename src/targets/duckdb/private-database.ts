@@ -1,0 +1,95 @@
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Outcome } from '../../model/outcome.js'
+import type { Step } from '../../model/plan.js'
+import { Binder } from '../binder.js'
+import { HOME } from '../containment/case-names.js'
+import { Containment, type ContainmentRules, UNPROTECTED } from '../containment/containment.js'
+import { getSharedStatementReader } from '../containment/reader.js'
+import { createManagedFolder } from '../processes/managed-folder.js'
+import { resolveCopiesFolder } from '../user-files.js'
+import { DuckDBChild } from './child-process.js'
+import { DuckDBSession, type SessionHost } from './duckdb-session.js'
+
+/** Executes a step. Returns its last outcome, or undefined if it is not a statement. */
+export type RunStep = (step: Step) => Promise<Outcome | undefined>
+
+/** `as-written` sends SQL unchanged. `guarded` rewrites its names and paths, as for any case. */
+export type PrivateMode = 'as-written' | 'guarded'
+
+const GUARDED: ContainmentRules = { isOwnServer: true, hasFiles: true, copies: 'all' }
+const SCHEMA = 'goldeneye_private'
+const TIMEOUT_MS = 20_000
+
+/**
+ * Lends `work` an empty DuckDB that is neither side of a run. It can access only a temporary
+ * folder, which gets copies of the files that statements read. After a timeout or a crash, every
+ * outcome is `unknown`.
+ */
+export async function withPrivateDatabase<T>(
+  mode: PrivateMode,
+  work: (run: RunStep) => Promise<T>,
+): Promise<T> {
+  const folder = createManagedFolder('goldeneye-')
+  let child: DuckDBChild | undefined
+  try {
+    const workingDirectory = join(folder.path, 'work')
+    mkdirSync(workingDirectory)
+    child = await DuckDBChild.start({
+      creation: { threads: '1', memory_limit: '1GB' },
+      global: {},
+      folders: [folder.path],
+      workingDirectory,
+      reusesPrepared: false,
+    })
+    if (mode === 'guarded') await child.run(`CREATE SCHEMA ${SCHEMA}`)
+    const files = {
+      kind: 'shared',
+      directory: folder.path,
+      copies: resolveCopiesFolder(folder.path),
+    } as const
+    const host: SessionHost = {
+      child,
+      binder: new Binder(SCHEMA, { files, secrets: (name) => `secret_${name}` }),
+      containment: new Containment(
+        await getSharedStatementReader(),
+        mode === 'guarded' ? GUARDED : UNPROTECTED,
+      ),
+      interruptGraceMs: 0,
+      log: ignore,
+      onIncident: ignore,
+      onClose: ignore,
+    }
+    return await work(createStepRunner(host, mode === 'guarded' ? SCHEMA : 'main'))
+  } finally {
+    await child?.kill()
+    await folder.close()
+  }
+}
+
+function createStepRunner(host: SessionHost, schema: string): RunStep {
+  const sessions = new Map<string, DuckDBSession>()
+  let count = 0
+  return async (step) => {
+    if (step.kind === 'close') {
+      await sessions.get(step.session)?.close()
+      sessions.delete(step.session)
+    }
+    if (step.kind !== 'statement') return undefined
+    if (step.statement.sql.includes(HOME))
+      await host.child.run(`CREATE SCHEMA IF NOT EXISTS ${SCHEMA}`).catch(ignore)
+    if (!sessions.has(step.session)) {
+      count += 1
+      await host.child
+        .request({ op: 'open', session: count, schema })
+        .catch((error: Error) => host.child.kill(error.message))
+      sessions.set(step.session, new DuckDBSession(count, host))
+    }
+    const reply = await sessions.get(step.session)?.send(step.statement, { timeoutMs: TIMEOUT_MS })
+    const outcome = reply?.outcomes.at(-1)
+    if (outcome?.kind === 'unknown') await host.child.kill()
+    return outcome
+  }
+}
+
+function ignore(): void {}
