@@ -4,13 +4,15 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { differential } from '../../oracles/differential/differential.js'
 import { lakeModel } from '../../oracles/lake-model/lake-model.js'
-import { planOfSessions } from '../../src/model/plan.js'
+import { predictLakeOutcomes } from '../../oracles/lake-model/predict.js'
+import { type Plan, planOfSessions, type Step } from '../../src/model/plan.js'
 import type { Target } from '../../src/model/target.js'
+import { mismatchesIn } from '../../src/model/verdict.js'
 import { wrapWithOverrides } from '../../src/model/wrap.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { openLakeTarget } from '../../src/targets/ducklake/open-lake.js'
 import { ducklake } from '../../src/targets/profile/ducklake.js'
-import { findFirstMismatch, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { executeOnTarget, findFirstMismatch, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { findExtensions } from './extensions.js'
 
 const extensions = findExtensions()
@@ -24,17 +26,22 @@ const SETUP = `ATTACH 'ducklake:LAKE' AS LAKE (DATA_INLINING_ROW_LIMIT 0)
 
 let scopeCount = 0
 
-function runScript(script: string, subject: Target, reference = absentTarget): Promise<Trial> {
+const SETTINGS = {
+  timeoutMs: 300_000,
+  nowNs: () => process.hrtime.bigint(),
+  nextScope: () => ({ schema: `goldeneye_model_${++scopeCount}` }),
+}
+
+function buildPlan(script: string): Plan {
   const lines = `${SETUP}\n${script}`.replaceAll('LAKE', () => '${db:lake}').split(/\n\s*/)
-  const plan = planOfSessions(
+  return planOfSessions(
     lines.map((line) => (line.startsWith('b: ') ? ['b', line.slice(3)] : ['a', line])),
   )
+}
+
+function runScript(script: string, subject: Target, reference = absentTarget): Promise<Trial> {
   const oracles = reference === absentTarget ? [lakeModel] : [differential, lakeModel]
-  return tryPlan(plan, { reference, subject, profile: ducklake }, oracles, {
-    timeoutMs: 300_000,
-    nowNs: () => process.hrtime.bigint(),
-    nextScope: () => ({ schema: `goldeneye_model_${++scopeCount}` }),
-  })
+  return tryPlan(buildPlan(script), { reference, subject, profile: ducklake }, oracles, SETTINGS)
 }
 
 /** Wraps a client so that it replaces `from` with `to` in each statement. */
@@ -159,6 +166,45 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
         `SELECT error('Failed to flush: ${cause}') --`,
       )
       expect(findFirstMismatch(await runScript(FLUSH, failing))?.mismatch.code).toBe('lake-model')
+    },
+  )
+
+  test.each([
+    { made: 2, commits: 2, hasUnknownCommit: true, problems: [] },
+    { made: 3, commits: 2, hasUnknownCommit: true, problems: [] },
+    { made: 3, commits: 2, hasUnknownCommit: false, problems: ['snapshot has the wrong rows'] },
+    { made: 4, commits: 2, hasUnknownCommit: true, problems: ['snapshot has the wrong rows'] },
+    { made: 1, commits: 2, hasUnknownCommit: true, problems: ['snapshot has the wrong rows'] },
+  ])(
+    'judges $made commits if $commits were acknowledged (unknown: $hasUnknownCommit)',
+    async ({ made, problems, ...seen }) => {
+      const given = buildPlan(`BEGIN\n${INSERT}`)
+      // As a reference, the client commits as often as the effect says.
+      const step: Step = {
+        kind: 'fault',
+        session: 'a',
+        fault: { action: 'kill-in-commit' },
+        effect: { lost: ['a'], commits: made },
+      }
+      const plan = { ...given, steps: [...given.steps, step] }
+      const ran = await executeOnTarget(plan, client, {
+        settings: SETTINGS,
+        oracles: [lakeModel],
+        profile: ducklake,
+      })
+      const records = ran.records.map((one) => ({
+        ...one,
+        effect: one.effect && { ...one.effect, ...seen },
+      }))
+      const predictions = new Map([
+        [lakeModel.name, await predictLakeOutcomes(plan, { ...ran, records })],
+      ])
+      const verdict = lakeModel.judge(
+        { plan, reference: ran, subject: { ...ran, records, predictions } },
+        ducklake,
+      )
+      expect(verdict.kind).not.toBe('inconclusive')
+      expect(mismatchesIn(verdict).map(({ facts }) => facts?.variant)).toEqual(problems)
     },
   )
 

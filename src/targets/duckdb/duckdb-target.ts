@@ -49,6 +49,8 @@ export interface DuckDBTargetOptions {
    * catalog on an endpoint.
    */
   readonly reachesEndpoint?: boolean
+  /** Prefixes in object storage that the file access restrictions allow. */
+  readonly remoteFolders?: readonly string[]
   /**
    * Reuses prepared statements. Off by default, because DuckDB 1.5.6 then returns wrong values with
    * ORDER BY.
@@ -105,7 +107,11 @@ function buildInstanceSettings(options: DuckDBTargetOptions): InstanceSettings {
   return {
     folders: reachesEndpoint
       ? undefined
-      : [resolveTargetFolder(options), resolveCopiesFolder(directory)],
+      : [
+          resolveTargetFolder(options),
+          resolveCopiesFolder(directory),
+          ...(options.remoteFolders ?? []),
+        ],
     module,
     library,
     environment: library === undefined ? undefined : prepareLibraryEnvironment(library, directory),

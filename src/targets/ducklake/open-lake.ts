@@ -31,8 +31,9 @@ export async function openLakeTarget(
     ducklake_retry_wait_ms: String(RETRY_WAIT_MS),
     ...storage?.clientSettings,
   }
-  const reachesEndpoint = catalog.kind === 'endpoint' || storage !== undefined
-  const how = { settings, extensions, module, reachesEndpoint }
+  const reachesEndpoint = catalog.kind === 'endpoint'
+  const remoteFolders = storage && [storage.formatUrl('')]
+  const how = { settings, extensions, module, reachesEndpoint, remoteFolders }
   const client = await openDuckDBTarget({ ...others, ...how }).catch((error: Error) => {
     throw new LakeUnavailable('loaded', error.message)
   })
