@@ -18,7 +18,7 @@ export function logTarget(target: Target, log: Logger, pending: PendingOperation
     connections += 1
     return log.child({ connection: connections, schema })
   }
-  const { attempt, control } = target
+  const { attempt, control, lake } = target
   return wrapWithOverrides(target, {
     // A target that is unreachable is retried by resetting it again.
     reset: async (...given) => {
@@ -48,6 +48,13 @@ export function logTarget(target: Target, log: Logger, pending: PendingOperation
         )
         if (made.kind !== 'open') return made
         return { ...made, session: logSession(made.session, operation.log, pending) }
+      },
+    }),
+    ...(lake && {
+      lake: {
+        ...lake,
+        storage: lake.storage && logControl(lake.storage, log, pending),
+        audit: (...given) => trackInScope('snapshots', given[0], () => lake.audit(...given)),
       },
     }),
     ...(control && { control: logControl(control, log, pending) }),

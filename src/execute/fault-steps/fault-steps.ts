@@ -136,6 +136,10 @@ export class FaultSteps {
     if (fault.action === 'upgrade') return this.recover(lost)
     // A load balancer may keep sending clients to a node that still accepts connections.
     const mayBeReached = isIndirect && (fault.action === 'pause' || fault.action === 'isolate')
+    // A DuckLake client would wait on its pooled connections, but its catalog can fail over first.
+    const catalog = sessions.target.lake?.catalog
+    if (isInjected && mayBeReached && catalog && !catalog.topology?.hasEntry)
+      await this.continueWithout(active, lost)
     await (isInjected && !mayBeReached ? this.continueWithout(active, lost) : this.recover(lost))
   }
 
