@@ -99,6 +99,13 @@ export function describeCommandSetting(action: NodeAction): string {
     : 'the target\'s "faults"'
 }
 
+/** Until the subject has run, a reference assumes that a fault is harmless and that a commit succeeds. */
+export function getEffect({ effect, fault, session }: FaultStep): SessionEffect {
+  return (
+    effect ?? (fault.action === 'kill-in-commit' ? { lost: [session], commits: 1 } : { lost: [] })
+  )
+}
+
 /** The sessions that lose their transaction and temporary objects in this step. */
 export function listResetSessions(
   step: Step | undefined,

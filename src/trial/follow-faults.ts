@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { SessionEffect } from '../model/fault-step.js'
+import { getEffect } from '../model/fault-step.js'
 import type { Evidence, History } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
@@ -33,7 +34,7 @@ export async function followFaults(
 /** Returns the same plan if it has these effects already. */
 function addEffects(plan: Plan, effects: readonly (SessionEffect | undefined)[]): Plan {
   const steps = plan.steps.map((step, at) =>
-    step.kind === 'fault' && !isDeepStrictEqual(step.effect ?? { lost: [] }, effects[at])
+    step.kind === 'fault' && !isDeepStrictEqual(getEffect(step), effects[at])
       ? { ...step, effect: effects[at] }
       : step,
   )

@@ -3,6 +3,7 @@ import {
   type Fault,
   type FaultRecord,
   type FaultStep,
+  getEffect,
   listNeededActions,
   type SessionEffect,
 } from '../../model/fault-step.js'
@@ -57,7 +58,7 @@ export class FaultSteps {
     const { fault, session } = step
     const lost = new LostSessions(this.context.sessions, this.context.limits)
     const running = { stepIndex, fault, lost }
-    if (!this.context.injectsFaults) return this.repeatEffect(step, running)
+    if (!this.context.injectsFaults) return this.repeatEffect(getEffect(step), running)
     await this.recover(lost)
     if ('node' in fault) await this.inject(fault.node, running)
     if (fault.action === 'storage-outage')
@@ -92,7 +93,7 @@ export class FaultSteps {
   }
 
   private async repeatEffect(
-    { effect = { lost: [] } }: FaultStep,
+    effect: SessionEffect,
     { stepIndex, lost }: Running,
   ): Promise<SessionEffect> {
     const transaction = RepeatedTransaction.find(this.plan, stepIndex, this.context)
