@@ -16,3 +16,8 @@ test('a result above the limit does not hide a bug in the same file', async () =
   const place = newProject(`SELECT 'nan'::DOUBLE;\n${LARGE}`)
   await expectExit(place, ['replay', 'corpus', ...lab('nan-as-null'), '--reduce-budget', '0'], 1)
 })
+
+test('a result that is measured first is still read completely', async () => {
+  const place = newProject("SELECT i, repeat('x', 5000) || i FROM range(11000) AS r(i);\n")
+  await expectExit(place, ['replay', 'corpus', '--subject', 'lab:nodes=1'], 0)
+})

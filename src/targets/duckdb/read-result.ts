@@ -1,6 +1,10 @@
-import { type DuckDBMaterializedResult, ResultReturnType } from '@duckdb/node-api'
+import {
+  type DuckDBDataChunk,
+  type DuckDBMaterializedResult,
+  ResultReturnType,
+} from '@duckdb/node-api'
 import { CELL_BYTES, RESULT_BYTES_MAX, RESULT_TOO_LARGE, ROW_BYTES } from '../../model/limits.js'
-import type { Column, Outcome } from '../../model/outcome.js'
+import type { Cell, Column, Outcome } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { canonicalizeDuckDBValue } from '../../values/duckdb/from-duckdb.js'
 import { type ResultColumn, readResultColumns } from './describe.js'
@@ -24,23 +28,25 @@ const TOO_LARGE: Outcome = {
   isTooLarge: true,
 }
 
-class LimitExceeded extends Error {}
+/** Beyond this size, the rest of a result is measured before any more of it is kept. */
+const MEASURED_FROM_BYTES = RESULT_BYTES_MAX / 8
 
 function readRows(result: DuckDBMaterializedResult): Outcome {
   const columns = readResultColumns(result)
+  const read = createChunkReader(columns, canonicalizeDuckDBValue)
+  const chunks: Cell[][][] = []
   let bytes = result.rowCount * (ROW_BYTES + CELL_BYTES * columns.length)
-  try {
-    const rows = readResultRows(result, columns, (value, type) => {
-      const cell = canonicalizeDuckDBValue(value, type)
-      bytes += cell === null ? 0 : Buffer.byteLength(cell)
-      if (bytes > RESULT_BYTES_MAX) throw new LimitExceeded()
-      return cell
-    })
-    return { kind: 'rows', columns: toOutcomeColumns(columns), rows }
-  } catch (error) {
-    if (error instanceof LimitExceeded) return TOO_LARGE
-    throw error
+  for (let k = 0; k < result.chunkCount && bytes <= RESULT_BYTES_MAX; k += 1) {
+    const chunk = result.getChunk(k)
+    const rows = read(chunk)
+    if (bytes <= MEASURED_FROM_BYTES) chunks.push(rows)
+    // This frees DuckDB's copy now, because garbage collection does not see its size.
+    else chunk.reset()
+    for (const row of rows) for (const cell of row) bytes += Buffer.byteLength(cell ?? '')
   }
+  if (bytes > RESULT_BYTES_MAX) return TOO_LARGE
+  while (chunks.length < result.chunkCount) chunks.push(read(result.getChunk(chunks.length)))
+  return { kind: 'rows', columns: toOutcomeColumns(columns), rows: chunks.flat() }
 }
 
 export function toOutcomeColumns(columns: readonly ResultColumn[]): readonly Column[] {
@@ -53,19 +59,24 @@ export function readResultRows<C>(
   columns: readonly ResultColumn[],
   cellOf: (value: unknown, type: DuckType) => C,
 ): C[][] {
-  const rows: C[][] = []
+  const read = createChunkReader(columns, cellOf)
+  return Array.from({ length: result.chunkCount }, (_, k) => read(result.getChunk(k))).flat()
+}
+
+function createChunkReader<C>(
+  columns: readonly ResultColumn[],
+  cellOf: (value: unknown, type: DuckType) => C,
+): (chunk: DuckDBDataChunk) => C[][] {
   const types = columns.map(({ type }) => parseDuckType(type))
   const readers = types.map(createItemReader)
-  for (let k = 0; k < result.chunkCount; k += 1) {
-    const chunk = result.getChunk(k)
-    const first = rows.length
-    for (let i = 0; i < chunk.rowCount; i += 1) rows.push(new Array<C>(types.length))
+  return (chunk) => {
+    const rows = Array.from({ length: chunk.rowCount }, () => new Array<C>(types.length))
     types.forEach((type, column) => {
       const vector = readByLibrary(() => chunk.getColumnVector(column))
       const read = readers[column] as ItemReader
-      for (let i = 0; i < chunk.rowCount; i += 1)
-        (rows[first + i] as C[])[column] = cellOf(read(vector, i), type)
+      for (let i = 0; i < rows.length; i += 1)
+        (rows[i] as C[])[column] = cellOf(read(vector, i), type)
     })
+    return rows
   }
-  return rows
 }

@@ -29,8 +29,7 @@ export function formatMinimizeResult(minimized: MinimizeResult): string {
   const go = `${pluralize(gone.length, 'case')} can be removed without losing any feature:`
   return [
     ...formatMinimizeTotals(minimized),
-    '',
-    `${stay}, each with its unique features:`,
+    ...(kept.length > 0 ? ['', `${stay}, each with its unique features:`] : []),
     ...kept.map(keptLine),
     ...(broken.length > 0 ? ['', 'not analyzed, and therefore kept:'] : []),
     ...broken.map(({ file }) => `  ${file}`),
