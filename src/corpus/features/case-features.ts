@@ -4,6 +4,7 @@ import type { Plan } from '../../model/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
+import { listAssignmentFeatures } from './assignment-features.js'
 import { listProtocolFeatures, listSessionFeatures } from './delivery-features.js'
 import {
   type FunctionNames,
@@ -57,7 +58,7 @@ function classifyRowCount(count: number): string {
 }
 
 /** Increment this whenever the features of an existing case would change. */
-export const FEATURE_VERSION = 2
+export const FEATURE_VERSION = 3
 
 /**
  * Lists a case's features. Their names come from SQL keywords and the reference, never from the
@@ -92,6 +93,7 @@ function* listStatementFeatures(
   yield* listTransactionFeatures(read)
   yield* listResultFeatures(read)
   yield* listValueFeatures(read)
+  yield* listAssignmentFeatures(read)
 }
 
 const BEFORE_TABLE = /^(?:FROM|JOIN|INTO|UPDATE|TABLE|VIEW)$/

@@ -319,6 +319,11 @@ test.each<[string, Record<string, string>, readonly string[]]>([
     { 'a.sql': "-- pin\nSELECT 'a';", 'b.sql': "SELECT 'b';", 'c.sql': "SELECT '';" },
     ['b.sql'],
   ],
+  [
+    'keeps the only write that depends on the old value',
+    { 'a.sql': `-- pin\n${WRITES}UPDATE t SET k = 1 + 5;`, 'b.sql': `${WRITES}${UPDATE}` },
+    [],
+  ],
 ])('--delete and --to: %s', async (_, files, removed) => {
   const folder = newFolder(inCorpus(files))
   expect((await minimize(folder, { to: join(folder, 'copy') })).code).toBe(0)
