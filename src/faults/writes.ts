@@ -57,9 +57,10 @@ export const WRITES = {
     'an UPDATE adds twice what it should add',
     restrictToStatementKind(
       'UPDATE',
-      createSqlReplacement('(\\w+) = \\1 \\+ (\\d+)', (_, column, number) => {
-        return `${column} = ${column} + ${2 * Number(number)}`
-      }),
+      createSqlReplacement(
+        String.raw`((\w+)\s*=\s*(?:\w+\.)?\2\s*\+\s*)(\d+)`,
+        (_, start, _column, number) => `${start}${2 * Number(number)}`,
+      ),
     ),
   ),
   'update-default-keeps-value': rewriteMutant(

@@ -104,6 +104,7 @@ const SHOWN = [
     'WHEN MATCHED AND a > (1) AND b THEN DELETE',
     'WHEN MATCHED AND true THEN DELETE',
   ],
+  ['update-applied-twice', 'UPDATE t SET i=t.i+1', 'UPDATE t SET i=t.i+2'],
   [
     'update-applied-twice',
     'UPDATE t SET n = n + 3, m = n + 1',
