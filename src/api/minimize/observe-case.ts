@@ -1,3 +1,4 @@
+import { attachesLake } from '../../cases/import/duckdb/lake-script.js'
 import type { LoadedCase } from '../../cases/import/load.js'
 import { listCaseFeatures } from '../../corpus/features/case-features.js'
 import type { FunctionNames } from '../../corpus/features/reading.js'
@@ -14,8 +15,8 @@ export interface CaseEnvironment extends ObserveSettings {
   readonly extensions: ReadonlySet<string> | undefined
 }
 
-export function needsLake({ needs }: LoadedCase): boolean {
-  return needs !== undefined && (needs.lake === true || needs.extensions.includes('ducklake'))
+export function needsLake({ needs, case: { plan } }: LoadedCase): boolean {
+  return needs?.extensions.includes('ducklake') === true || attachesLake(plan)
 }
 
 /** Runs a case and returns its entry for the feature index. Throws UsageError if its requirements are not met. */

@@ -282,6 +282,11 @@ test('--merge copies nothing if a different file has the name of a dependency', 
 const DELETE = { delete: true, yes: true }
 const UPDATE = 'UPDATE t SET k = k + 5;\n'
 const MIGRATIONS = { 'db/V1__create.sql': WRITES, 'db/V2__extend.sql': UPDATE }
+const exported = (folder: string, header = ''): Record<string, string> => ({
+  [`${folder}/schema.sql`]: 'CREATE TABLE t(k INTEGER);\n',
+  [`${folder}/load.sql`]: `${header}COPY t FROM 'out/t.csv' (FORMAT 'csv', header 1);\n`,
+  [`${folder}/t.csv`]: 'k\n1\n',
+})
 const EVERYTHING = { 'all.sql': `-- pin\n${WRITES}${UPDATE}` }
 
 test.each<[string, Record<string, string>, readonly string[]]>([
@@ -324,6 +329,11 @@ test.each<[string, Record<string, string>, readonly string[]]>([
     { 'a.sql': `-- pin\n${WRITES}UPDATE t SET k = 1 + 5;`, 'b.sql': `${WRITES}${UPDATE}` },
     [],
   ],
+  [
+    'removes an export as a whole',
+    { ...exported('a', '-- pin\n'), ...exported('b') },
+    Object.keys(exported('b')),
+  ],
 ])('--delete and --to: %s', async (_, files, removed) => {
   const folder = newFolder(inCorpus(files))
   expect((await minimize(folder, { to: join(folder, 'copy') })).code).toBe(0)
@@ -343,13 +353,14 @@ test('keeps and copies the cases whose requirements are not met, and exits 3', a
     'extension.test': 'require spatial\n\nstatement ok\nSELECT 1\n',
     'flush.test': `${lake}CALL ducklake_flush_inlined_data('a')\n`,
     'merge.test': `${lake}CALL ducklake_merge_adjacent_files('a')\n`,
+    'saved.case.sql': "-- goldeneye case 1\nATTACH 'ducklake:${db:lake}' AS ${db:lake};\n",
   }
   vi.stubEnv('GOLDENEYE_EXTENSION_DIR', undefined)
   onTestFinished(() => void vi.unstubAllEnvs())
   const folder = newFolder(inCorpus(files))
   const { code, stdout, stderr } = await minimize(folder, DELETE)
   expect(code).toBe(3)
-  expect(stdout).toContain('5 cases, not analyzed')
+  expect(stdout).toContain('6 cases, not analyzed')
   expect(stderr).toMatch(/merge.test: needs DuckLake\n.*--extension-dir/)
   await minimize(folder, { to: join(folder, 'copy') })
   for (const root of ['corpus', 'copy'])
