@@ -1,9 +1,9 @@
-import { clip } from '../model/clip.js'
 import { groupBy } from '../model/group-by.js'
 import { UNDONE_BY } from '../model/node-control.js'
 import { createLookupTable } from '../model/word-table.js'
 import { sumBy } from './case-tables.js'
 import type { EventOf } from './events.js'
+import { clipAroundDifference } from './headline/change-format.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import type { ReportTable } from './tables.js'
 import { escapeInvisible } from './visible.js'
@@ -70,12 +70,10 @@ export function formatFaultSteps(
   })
 }
 
-const VERSION_LENGTH_MAX = 60
-
 function formatVersions(versions: Fault['versions']): string {
   if (!versions) return ''
   const { before, after = 'an unknown version' } = versions
-  return ` from ${clip(before, VERSION_LENGTH_MAX)} to ${clip(after, VERSION_LENGTH_MAX)}`
+  return ` from ${clipAroundDifference(before, after).join(' to ')}`
 }
 
 /** Whether the fault was injected successfully and disrupts a node until it is undone. */

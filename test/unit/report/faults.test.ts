@@ -168,3 +168,11 @@ test('does not say "none lost" if an oracle found wrong data', () => {
   expect(page).toContain('1,203 writes acknowledged, but a data check failed')
   expect(page).not.toContain('none lost')
 })
+
+test('long versions are clipped around their difference', () => {
+  const prefix = 'PostgreSQL 15.0 on x86_64-pc-linux-gnu, compiled by gcc, 64-bit, DuckDB'
+  const versions = { before: `${prefix} 1.4.4`, after: `${prefix} 1.5.2` }
+  expect(said({ faults: [fault('upgrade', { node: 'n2', versions })] })).toMatch(
+    /1\.4\.4 to .*1\.5\.2/,
+  )
+})
