@@ -192,7 +192,9 @@ CREATE SCHEMA other; BEGIN; SET LOCAL search_path = other; COMMIT; SELECT v FROM
     writeFileSync(join(place.folder, 'app.log'), lines.join(''))
     const { code, stdout } = await start(place, ['replay', 'app.log', '--subject', url('postgres')])
       .ended
-    expect(stdout).toMatch(/verdict {2}0 findings.*100% executed on both/)
+    expect(stdout).toContain('14 statements: 13 compared, 1 skipped')
+    expect(stdout).toMatch(/not executed: 1 statement, .*savepoint/i)
+    expect(stdout).toMatch(/verdict {2}0 findings.*93% executed on both/)
     expect(code).toBe(0)
   })
 
