@@ -78,7 +78,9 @@ const GUARANTEES = [
 ] as const
 
 test.each(GUARANTEES)('%s detects %s', async (fault, mutant, code) => {
-  expect((await judge(fault, await openLab(mutant)))['cluster-guarantees']).toBe(code)
+  expect((await judge(fault, await openLab(mutant), 'truncated-log'))['cluster-guarantees']).toBe(
+    code,
+  )
 })
 
 test('corrupt-follower detects damaged-snapshot-served', async () => {
