@@ -8,6 +8,7 @@ import { statement } from '../../src/model/statement.js'
 import { wrapWithOverrides } from '../../src/model/wrap.js'
 import { type OpenedSides, openSides } from '../../src/sides/sides.js'
 import { absentTarget } from '../../src/targets/absent.js'
+import { LakeStorage } from '../../src/targets/ducklake/s3/lake-storage.js'
 import type { Sides } from '../../src/trial/trial.js'
 import { expectUsageError, goldeneye, newPlace, runFolder } from '../e2e/cli.js'
 import { findExtensions } from './extensions.js'
@@ -180,6 +181,13 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
     const place = newPlace()
     writeConfig(place.folder)
     expectUsageError(place, await goldeneye(place, ['run', 'ducklake-client'], env), { says, next })
+  })
+
+  test('removes a test object whose write completes late', async () => {
+    const storage = new LakeStorage(server.bucket)
+    await storage.probe(ABANDONED)
+    await server.bucket.request('PUT', `${ABANDONED}/probe`, 'x')
+    expect([await storage.finish(), await listKeys()]).toEqual([[], FOREIGN])
   })
 
   test('clean removes only the prefix of a killed run', async () => {

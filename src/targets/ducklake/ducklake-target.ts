@@ -71,9 +71,10 @@ export class DuckLakeTarget implements Target {
     }
   }
 
-  /** Only waits for the catalog. The client chooses its node itself. */
+  /** Called after each fault. It only waits for the catalog. The client chooses its node itself. */
   async relocate(scope: Scope, request: RelocationRequest): Promise<Relocation | undefined> {
-    const { catalog } = this.parts
+    const { catalog, storage } = this.parts
+    storage?.removeAgainAtEnd(scope.schema)
     if (catalog.kind === 'file') return { home: IN_PROCESS, usable: [] }
     return catalog.target.relocate?.(scope, request)
   }

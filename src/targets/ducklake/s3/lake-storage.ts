@@ -13,6 +13,8 @@ const PROBE_BODY = 'goldeneye'.repeat(1000)
 export class LakeStorage {
   /** The sub-prefixes that could not be removed so far. */
   private readonly unremoved = new Set<string>()
+  /** A write that timed out may still complete after its sub-prefix was removed. */
+  private readonly suspects = new Set<string>()
 
   constructor(private readonly client: S3Client) {}
 
@@ -63,8 +65,8 @@ export class LakeStorage {
     try {
       // List first: some servers create a missing bucket at the first write.
       await this.client.list(key)
+      this.removeAgainAtEnd(name)
       await this.client.request('PUT', key, PROBE_BODY)
-      this.unremoved.add(name)
       await this.client.request('GET', key)
       return await this.remove(name)
     } catch (error) {
@@ -72,10 +74,10 @@ export class LakeStorage {
     }
   }
 
-  /** Lists the sub-prefixes whose names start like goldeneye's. Throws on failure. */
+  /** Lists the sub-prefixes that hold objects and whose names start like goldeneye's. Throws on failure. */
   async listOwnNames(): Promise<readonly string[]> {
-    const keys = await this.client.list(OWN_PREFIX, '/')
-    return keys.filter((key) => key.endsWith('/')).map((key) => key.slice(0, -1))
+    const keys = await this.client.list(OWN_PREFIX)
+    return [...new Set(keys.flatMap((key) => /^([^/]+)\/.*[^/]$/s.exec(key)?.[1] ?? []))]
   }
 
   /** Deletes every object of a sub-prefix. Returns the reason if that fails. */
@@ -94,9 +96,14 @@ export class LakeStorage {
     }
   }
 
-  /** Retries the removals that failed, and returns the URLs of the sub-prefixes that remain. */
+  removeAgainAtEnd(name: string): void {
+    this.suspects.add(name)
+  }
+
+  /** Repeats the removals that failed or may have come too early, and returns the URLs of the sub-prefixes that remain. */
   async finish(): Promise<readonly string[]> {
-    await Promise.all([...this.unremoved].map((name) => this.remove(name)))
+    const names = new Set([...this.unremoved, ...this.suspects])
+    await Promise.all([...names].map((name) => this.remove(name)))
     return [...this.unremoved].map((name) => `${this.formatUrl(name)}/`)
   }
 }

@@ -18,13 +18,13 @@ export class S3Client {
     private readonly nowMs: () => number,
   ) {}
 
-  /** Lists the objects whose keys start with `start`. With a delimiter, deeper keys are grouped into their common prefixes. */
-  async list(start: string, delimiter?: '/'): Promise<readonly string[]> {
+  /** Lists the objects whose keys start with `start`. */
+  async list(start: string): Promise<readonly string[]> {
     const prefix = this.settings.prefix + start
     const keys: string[] = []
     let token: string | undefined
     do {
-      const query = { 'continuation-token': token, delimiter, 'list-type': '2', prefix }
+      const query = { 'continuation-token': token, 'list-type': '2', prefix }
       const page = parseListing(await this.send({ method: 'GET', url: this.buildUrl('', query) }))
       keys.push(...page.keys)
       if (token && page.token === token) throw new Error('the listing repeats a page')
@@ -78,10 +78,7 @@ export class S3Client {
 function parseListing(xml: string): { readonly keys: readonly string[]; readonly token?: string } {
   const root = xml.includes('<ListBucketResult') ? parseXml(xml).root : undefined
   if (!root) throw new Error('the response is not an S3 listing')
-  const keys = [
-    ...listChildren(root, 'Contents').flatMap((one) => listChildren(one, 'Key')),
-    ...listChildren(root, 'CommonPrefixes').flatMap((one) => listChildren(one, 'Prefix')),
-  ]
+  const keys = listChildren(root, 'Contents').flatMap((one) => listChildren(one, 'Key'))
   const [token] = listChildren(root, 'NextContinuationToken')
   return { keys: keys.map(({ text }) => text), token: token?.text }
 }
