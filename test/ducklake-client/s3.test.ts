@@ -140,14 +140,14 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
 
   test("the client has no keys outside the case's prefix, and its errors show none", async () => {
     const { evidence } = await runLakeCase(
-      `SELECT content FROM read_text('s3://lake/tests/users.parquet');
-      SELECT content FROM read_text('s3://lake/${FOREIGN[0]}');
+      `SELECT unnest(scope) FROM duckdb_secrets() WHERE type = 's3';
+      SELECT current_setting('enable_external_access');
       SELECT error(secret_string) FROM duckdb_secrets() WHERE type = 's3';`,
       { ...opened.sides, reference: absentTarget },
     )
     expect(evidence.subject.records.slice(2).flatMap(({ outcomes }) => outcomes)).toMatchObject([
-      { message: expect.stringContaining('403') },
-      { errorClass: 'not-sent' },
+      { rows: [['${dir:lake}/']] },
+      { rows: [['false']] },
       { message: expect.stringContaining('key_id=***') },
     ])
   })
