@@ -6,7 +6,7 @@ import type { Relocation, RelocationRequest } from '../../model/target.js'
 import { NodeFaults } from '../node-faults.js'
 import type { OpenSessions } from '../open-sessions.js'
 
-/** How long a case waits for a node that accepts writes, unless `resumeWithin` allows more. */
+/** How long a case waits for a node that accepts writes, unless `takeoverWithin` or `resumeWithin` allows more. */
 const WRITES_WITHIN_MS = 120_000
 const POLL_INTERVAL_MS = 200
 
@@ -76,7 +76,11 @@ export class ActiveFault {
     code: 'no-takeover' | 'writes-not-resumed',
   ): Promise<Relocation | undefined> {
     const { target, scope } = this.sessions
-    const limitMs = Math.max(WRITES_WITHIN_MS, this.faults.resumeWithinMs ?? 0)
+    const limitMs = Math.max(
+      WRITES_WITHIN_MS,
+      this.faults.getWaitLimitMs('takeover'),
+      this.faults.resumeWithinMs ?? 0,
+    )
     const untilMs = performance.now() + limitMs
     while (performance.now() < untilMs) {
       if (this.signal?.aborted) throw new Interrupted()

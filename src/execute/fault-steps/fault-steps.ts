@@ -80,15 +80,15 @@ export class FaultSteps {
     await this.active?.repair()
   }
 
-  /** A reduced case may upgrade only some nodes. The next case must not start on mixed versions. */
+  /** Keeps the lab's next case from starting on mixed versions. A user's node is upgraded only if a step names it. */
   private async completeRollout(): Promise<void> {
     const { sessions, limits } = this.context
     const upgrades = this.records.filter(({ action }) => action === 'upgrade')
     const done = upgrades.flatMap(({ nodes }) => nodes.map(({ name }) => name))
-    if (done.length === 0) return
+    if (done.length === 0 || !sessions.target.control?.ownsNodes) return
     const lost = new LostSessions(sessions, limits)
     const stepIndex = this.plan.steps.length
-    for (const node of sessions.target.control?.nodes.filter((one) => !done.includes(one)) ?? [])
+    for (const node of sessions.target.control.nodes.filter((one) => !done.includes(one)))
       await this.inject(node, { stepIndex, fault: { action: 'upgrade', node }, lost })
   }
 
