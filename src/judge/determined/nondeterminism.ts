@@ -63,6 +63,7 @@ export function findNondeterministicColumns(
     ),
     ...findIndirectFloatHazards(shape, reference.columns, isProven),
     ...findDistinctOnHazards(shape, reference),
+    ...findLakeFileHazards(shape, reference),
   ]
   const unsure = columns.find(({ index, rule }) => index < 0 || !isFloatRule(rule))
   const byIndex = new Map(columns.map((hazard) => [hazard.index, hazard]))
@@ -71,6 +72,21 @@ export function findNondeterministicColumns(
   const comparesRows = !shape.isUnionAll || shape.distinct === 'all'
   if (comparesRows) return { columns: [], whole: compareOnlyColumns(unsure.because) }
   return { columns: [...byIndex.values()] }
+}
+
+const LISTS_LAKE_FILES = /^(?:DUCKLAKE_LIST_FILES|(?:DUCKLAKE_)?TABLE_INFO)$/
+/** A delete file contains the path of its data file, so its size depends on the lake's folder. */
+const LAKE_PATH_COLUMN = /^(?:data_file|delete_file(?:_size_bytes|_footer_size)?)$/
+
+function findLakeFileHazards(
+  { tokens }: QueryShape,
+  { columns }: Rows,
+): readonly NondeterministicColumn[] {
+  if (!tokens.some(({ word }) => LISTS_LAKE_FILES.test(word))) return []
+  const because = "it depends on the path of the lake's files"
+  return columns.flatMap(({ name }, index) =>
+    LAKE_PATH_COLUMN.test(name) ? { index, rule: 'presence' as const, because } : [],
+  )
 }
 
 function isFloatRule(rule: CellRule): boolean {
