@@ -138,6 +138,9 @@ export class PlanBuilder {
 
   private directiveIn(comment: string): DirectiveText | undefined {
     const found = readDirective(comment)
+    // As a comment, a misspelled fault would let the file pass without it.
+    if (found && /^faults?$/i.test(found.name) && parseFault(found.value.toLowerCase()))
+      return found
     return found &&
       (this.isTitled || (isDirectiveName(found.name) && !ONLY_IN_CASE_FILES.has(found.name)))
       ? found

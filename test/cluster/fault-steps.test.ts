@@ -34,7 +34,7 @@ test('the main workloads and a migration pass through faults by plain URL, and l
     await project.run(`run ${workloads} --faults rebuild-follower --cases 3 --seed 1`, 0),
   ).toContain('rows and objects survive "rebuild": 3 of 3 faults')
   const replayed = await project.replay(MIGRATION, 0, '--faults kill-leader,isolate-follower')
-  expect(replayed).toContain('"kill": 1 of 1 fault')
+  expect(replayed).toContain('"kill": 2 of 2 faults')
   expect(replayed).toContain('"isolate": 1 of 1 fault')
   expect(await listLeftovers(hosts)).toEqual([])
 })

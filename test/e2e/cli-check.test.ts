@@ -54,7 +54,9 @@ test('check passes with old bugs and fixes, and fails for a new bug in the same 
 test('shards add up, a gate can run check, and a damaged suite is a usage error', async () => {
   const place = newProject(`${SCRIPT}GRANT ALL ON t TO somebody;\n`)
   const check = ['check', '--subject', 'duckdb']
-  expect(await expectExit(place, [...check, ...SMALL], 0)).toMatch(/corpus\/a.sql.*1 statement/)
+  expect(await expectExit(place, [...check, ...SMALL], 0)).toContain(
+    'not executed: 1 statement, only PostgreSQL has GRANT (corpus/a.sql:5)',
+  )
   await expectExit(place, [...check, '--shard', '1/2', '--out', 'shards'], 0)
   await expectExit(place, ['report', 'merge', 'shards'], 3)
   await expectExit(place, [...check, '--shard', '2/2', '--out', 'shards'], 0)

@@ -1,10 +1,10 @@
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
-import { type FaultPositions, insertFaults } from '../../generate/faults/insert-faults.js'
+import { insertFaults } from '../../generate/faults/insert-faults.js'
 import { attachesLake, insertLakeFaults } from '../../generate/faults/lake-faults.js'
 import { spreadPositions } from '../../generate/faults/positions.js'
 import { resolveScenario } from '../../generate/faults/scenarios.js'
 import { UsageError } from '../../model/errors.js'
-import { type Fault, hasFaultSteps } from '../../model/fault-step.js'
+import { type Fault, listNeededActions } from '../../model/fault-step.js'
 import type { Plan } from '../../model/plan.js'
 import { listFaultActions, type Target } from '../../model/target.js'
 import { usesSecondLogin } from '../../model/tenants.js'
@@ -36,15 +36,19 @@ export function addFaultsToCases(
 function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
   const { loaded } = one
   const { plan: given, header } = loaded.case
-  if (given.steps.length === 0 || hasFaultSteps(given)) return one
+  if (given.steps.length === 0) return one
+  if (
+    given.steps.some((step) => step.kind === 'fault' && listNeededActions(step.fault).length > 0)
+  ) {
+    const remark = 'skipping --faults, because the file has its own @fault steps'
+    return { ...one, loaded: { ...loaded, remarks: [...(loaded.remarks ?? []), remark] } }
+  }
   if (given.clients || usesSecondLogin(given))
     throw new UsageError(
       `${one.name} has concurrent clients or a second login, so --faults cannot add steps to it.`,
       'Replay it without --faults.',
     )
-  const plan = attachesLake(given)
-    ? insertLakeFaults(given, faults)
-    : insertFaults(given, faults, placeFaults(given, faults))
+  const plan = attachesLake(given) ? insertLakeFaults(given, faults) : insertIntoFile(given, faults)
   const indexes = new Map(given.steps.map((step, index) => [step, index]))
   const origins = plan.steps.map((step) => indexes.get(step) ?? -1)
   const sources =
@@ -64,12 +68,24 @@ function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
   }
 }
 
-/** A backup, and the read of a damaged node, see only what exists by then, so they come after the last statement. */
-function placeFaults(plan: Plan, faults: readonly Fault[]): FaultPositions {
+/**
+ * A recovery, a backup and the read of a damaged node test only what exists by then. So a restart in the
+ * middle is repeated after the last statement, and the other two are postponed until then.
+ */
+function insertIntoFile(plan: Plan, faults: readonly Fault[]): Plan {
   const { starts, end } = spreadPositions(plan, faults.length)
   const { length } = plan.steps
-  return {
+  const first = insertFaults(plan, faults, {
     starts: starts.map((start, at) => (faults[at]?.action === 'backup' ? length : start)),
     end: faults.at(-1)?.action === 'corrupt' ? length : end,
-  }
+  })
+  const again = faults.filter(
+    ({ action }, at) => RESTARTS.includes(action) && starts[at] !== length,
+  )
+  const last = first.steps.length
+  return again.length === 0
+    ? first
+    : insertFaults(first, again, { starts: again.map(() => last), end: last })
 }
+
+const RESTARTS: readonly Fault['action'][] = ['kill', 'drain', 'rebuild']

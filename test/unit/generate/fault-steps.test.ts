@@ -61,3 +61,7 @@ test.each([true, false])(
     expect(new Set(attaches)).toEqual(new Set([isReplicated]))
   },
 )
+
+test.each(['faults', 'Fault'])('"@%s kill leader" is not taken for a comment', (name) => {
+  expect(() => toPlan(`-- @${name} kill leader\nSELECT 1;`)).toThrow('is not a directive')
+})
