@@ -120,8 +120,11 @@ test('recognizes a finding folder that was copied without its run', async () => 
   cpSync(at('reports/2026-11-22T100000Z-run-a/findings/GE-7f3a9c21'), at('mine'), {
     recursive: true,
   })
-  const file = await add(at('mine'))
-  expect(file).toBe('corpus/regressions/type-select-sum-decimal.case.sql')
+  const file = 'corpus/regressions/type-select-sum-decimal.case.sql'
+  const skipped = ['finding.md', 'mismatch.json', 'original.case.sql'].map(
+    (name) => `skipped: mine/${name} belongs to a finding, whose case.sql runs`,
+  )
+  expect(await add(at('mine'))).toBe([...skipped, file].join('\n'))
   expect(readFileSync(at(file), 'utf8')).toContain('-- @expect ok\nSELECT sum(c0) FROM t0;')
   const record = readFileSync(at('mine/mismatch.json'), 'utf8')
   writeText('mine/mismatch.json', record.replace('"confirmed"', '"unconfirmed"'))
@@ -144,6 +147,7 @@ test('converts a shell script and a blob to cases, and warns about absolute path
   const sql = writeText('session.sql', ".mode csv\nSELECT * FROM '/data/mine/x.csv';\n")
   expect(await add(sql)).toBe(
     [
+      'skipped: 1 statement, is a shell command',
       'corpus/regressions/session.case.sql',
       'corpus/regressions/session.case.sql: the case uses /data/mine/x.csv, which may not exist on other machines; use ${dir:x} as a folder placeholder',
     ].join('\n'),
