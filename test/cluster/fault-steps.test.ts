@@ -36,6 +36,13 @@ test('the main workloads and a migration pass through faults by plain URL, and l
   const replayed = await project.replay(MIGRATION, 0, '--faults kill-leader,isolate-follower')
   expect(replayed).toContain('"kill": 2 of 2 faults')
   expect(replayed).toContain('"isolate": 1 of 1 fault')
+  expect(
+    await project.replay(
+      'CREATE VIEW v AS SELECT 1;\n-- @fault kill n3\n',
+      3,
+      '--oracle differential',
+    ),
+  ).toContain('did not compare the nodes')
   expect(await listLeftovers(hosts)).toEqual([])
 })
 

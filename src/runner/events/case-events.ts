@@ -89,11 +89,16 @@ function describeFaultSteps(trial: Trial) {
   const unjudged = verdicts.some(({ oracle }) => oracle.name === GUARANTEES_ORACLE)
     ? undefined
     : `the oracle ${GUARANTEES_ORACLE} did not compare the servers`
+  const isReplicated = subject.target.topology?.tables === 'replicated'
+  const uncompared =
+    isReplicated && subject.state.length === 0
+      ? `the oracle ${NODE_ORACLE} did not compare the nodes`
+      : undefined
   return subject.faults?.map(
     ({ action, nodes, unverified, states, versions, damage, isRefused }) => ({
       ...{ action, versions, damage, isRefused },
       nodes: nodes.map(({ name }) => name),
-      because: unverified ?? (states && unjudged) ?? unread,
+      because: unverified ?? (states && unjudged) ?? unread ?? uncompared,
     }),
   )
 }
