@@ -1,6 +1,6 @@
 /**
- * The API for workloads and oracles, which import nothing else from src/. docs/guides/extending.md
- * describes these names.
+ * The private entry point of the built-in workloads and oracles, which import nothing else from
+ * src/. The package exports only the names in index.ts.
  */
 
 export { defineWorkload } from './generate/define.js'
