@@ -1,14 +1,18 @@
 import { writeFileSync } from 'node:fs'
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
-import { AGGREGATING } from '../workloads/queries/functions/notes.js'
+import { AGGREGATING } from '../src/generate/queries/functions/notes.js'
 import {
   AGGREGATE_FORMS,
   SCALAR_FORMS,
   SYNTAX_FORMS,
   WINDOW_FORMS,
-} from '../workloads/queries/functions/table.js'
-import { expandOverloadTemplate, HOLE } from '../workloads/queries/functions/template.js'
-import { CONSTANTS, formatCastLiteral, QUERY_TYPES } from '../workloads/queries/functions/types.js'
+} from '../src/generate/queries/functions/table.js'
+import { expandOverloadTemplate, HOLE } from '../src/generate/queries/functions/template.js'
+import {
+  CONSTANTS,
+  formatCastLiteral,
+  QUERY_TYPES,
+} from '../src/generate/queries/functions/types.js'
 import { notCalledBecause } from './parts/not-called.js'
 
 /**
@@ -17,7 +21,7 @@ import { notCalledBecause } from './parts/not-called.js'
  * bundled DuckDB lists. Each form is called with sample values to learn whether it is valid, its
  * return type, and whether it fails for some values.
  */
-const TABLE = new URL('../workloads/queries/functions/table.ts', import.meta.url)
+const TABLE = new URL('../src/generate/queries/functions/table.ts', import.meta.url)
 const HEADER = `/**
  * How queries call functions and write expressions: names, and their forms (template.ts) with what each returns. \`?\` follows a
  * type if the form fails for limits of types, \`!\` if it fails for ordinary values, too, \`*\` a DECIMAL of any width. Forms may

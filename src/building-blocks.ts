@@ -39,6 +39,55 @@ export { addStorage, withStorage } from './generate/storage/with-storage.js'
 export * from './generate/table.js'
 export * from './generate/writer.js'
 
+/** @internal The query generator. */
+
+export { drawBlock, RESULT_ROWS_MAX } from './generate/queries/blocks.js'
+export { drawQuerySwarm, drawSome, type QuerySwarm } from './generate/queries/constructs.js'
+export {
+  buildSchemaScope,
+  createQueryDraft,
+  type Draft,
+  type QuerySchema,
+  type QueryTable,
+} from './generate/queries/draft.js'
+export {
+  drawBooleanExpression,
+  drawTypedExpression,
+  type Operand,
+  wrapInTry,
+} from './generate/queries/expressions.js'
+export { type Form, listFunctionNames } from './generate/queries/functions/forms.js'
+export {
+  formatCastLiteral,
+  QUERY_TYPES,
+  type QueryType,
+} from './generate/queries/functions/types.js'
+export {
+  createQueryGenerator,
+  type GivenTable,
+  type QueryGenerator,
+} from './generate/queries/given-tables.js'
+export {
+  drawParameterizedQuery,
+  type ParameterizedQuery,
+} from './generate/queries/statements/prepared.js'
+export type { QueryKind } from './generate/queries/statements/query.js'
+export {
+  drawAggregateQuery,
+  drawColumnFunctionQuery,
+  drawFunctionCallQuery,
+  drawMacroQuery,
+  drawRandomQuery,
+  drawWholeTableQuery,
+} from './generate/queries/statements/selects.js'
+export { drawSpecialFormQuery } from './generate/queries/statements/shapes.js'
+export {
+  drawDistinctOnQuery,
+  drawLimitQuery,
+  drawOrderByQuery,
+  drawOrderDependentAggregate,
+} from './generate/queries/statements/ties.js'
+
 /** @internal Judging results, for the built-in oracles and for backward compatibility. */
 
 export { AffectedObjects } from './judge/affected-objects.js'

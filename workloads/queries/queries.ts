@@ -4,50 +4,52 @@ import {
   type Dice,
   defineWorkload,
   diceOf,
+  drawAggregateQuery,
+  drawColumnFunctionQuery,
+  drawDistinctOnQuery,
+  drawFunctionCallQuery,
+  drawLimitQuery,
+  drawMacroQuery,
+  drawOrderByQuery,
+  drawOrderDependentAggregate,
+  drawQuerySwarm,
+  drawRandomQuery,
+  drawSpecialFormQuery,
+  drawWholeTableQuery,
+  listFunctionNames,
   planFrom,
+  type QueryKind,
   statementsOf,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
-import { listFunctionNames } from './functions/forms.js'
+import { UNUSUAL_NAMES } from '../unusual-names.js'
 import { addRandomRowChange, createViewOrMacro } from './schema/definitions.js'
 import { createTables } from './schema/tables.js'
 import { sendFailingQuery } from './statements/failures.js'
 import { sendPreparedQuery } from './statements/prepared.js'
-import {
-  addAggregateQuery,
-  addColumnFunctionQuery,
-  addFunctionCallQuery,
-  addMacroQuery,
-  addRandomQuery,
-  addWholeTableQuery,
-} from './statements/selects.js'
-import { addSpecialFormQuery } from './statements/shapes.js'
-import {
-  addDistinctOnQuery,
-  addLimitQuery,
-  addOrderByQuery,
-  addOrderDependentAggregate,
-} from './statements/ties.js'
 import { addQueriesOnUncommittedRows } from './statements/transactions.js'
-import { drawSwarm } from './swarm.js'
-import { createQueryWorld, forkWorld, mergeWorld, type World } from './world.js'
+import { createQueryWorld, forkWorld, mergeWorld, sendQuery, type World } from './world.js'
 
 type Act = (world: World, dice: Dice) => void
 
+function read(kind: QueryKind): Act {
+  return (world, dice) => sendQuery(world, dice, kind)
+}
+
 /** The weight of each kind of statement in wide cases and in dense cases. */
 const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
-  [30, 0, addFunctionCallQuery],
-  [6, 20, addColumnFunctionQuery],
-  [20, 62, addRandomQuery],
-  [10, 4, addAggregateQuery],
-  [10, 3, addSpecialFormQuery],
+  [30, 0, read((draft) => drawFunctionCallQuery(draft, UNUSUAL_NAMES))],
+  [6, 20, read(drawColumnFunctionQuery)],
+  [20, 62, read(drawRandomQuery)],
+  [10, 4, read(drawAggregateQuery)],
+  [10, 3, read(drawSpecialFormQuery)],
   [6, 2, sendPreparedQuery],
-  [3, 1, addOrderByQuery],
-  [4, 1, addLimitQuery],
-  [4, 1, addOrderDependentAggregate],
-  [3, 1, addDistinctOnQuery],
-  [1, 0, addMacroQuery],
-  [1, 0, addWholeTableQuery],
+  [3, 1, read(drawOrderByQuery)],
+  [4, 1, read(drawLimitQuery)],
+  [4, 1, read(drawOrderDependentAggregate)],
+  [3, 1, read(drawDistinctOnQuery)],
+  [1, 0, read(drawMacroQuery)],
+  [1, 0, read(drawWholeTableQuery)],
   [4, 2, addRandomRowChange],
   [0, 1, addQueriesOnUncommittedRows],
   [2, 2, createViewOrMacro],
@@ -103,7 +105,7 @@ export const queries = defineWorkload({
   plan: (context) =>
     fc.integer({ min: 0, max: 0x7fff_ffff }).map((salt) => {
       const dice = diceOf(salt)
-      const world = createQueryWorld(context, drawSwarm(context, dice))
+      const world = createQueryWorld(context, drawQuerySwarm(context, dice))
       createTables(world, dice)
       const { wanted } = context
       const act = (draw: () => Act) => {

@@ -1,9 +1,16 @@
 import {
-  type Comparison,
-  type Delivery,
+  anySession,
+  createQueryDraft,
   type Dice,
+  type Draft,
+  type Form,
   newScript,
-  type Parameter,
+  type Operand,
+  type ParameterizedQuery,
+  type QueryKind,
+  type QuerySchema,
+  type QuerySwarm,
+  type QueryTable,
   reach,
   type Script,
   type SessionSpec,
@@ -11,31 +18,22 @@ import {
   statement,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import type { Named } from './expressions.js'
-import type { Form } from './functions/forms.js'
-import type { Swarm } from './swarm.js'
 
 const SESSIONS: readonly SessionSpec[] = [
   { name: 'a', node: 'leader' },
   { name: 'b', node: 'follower' },
 ]
 
-/** A column of a table, view or subquery. Its `sql` is its name. */
-export type Column = Named
-
-export interface Table {
-  readonly name: string
-  columns: readonly Column[]
-  /** The names of the columns that form a unique key, or undefined if there is no key. */
-  readonly keys: readonly string[] | undefined
+export interface Table extends QueryTable {
+  columns: readonly Operand[]
   rows: number
   /** The columns that an UPDATE may set, which excludes keys and constrained columns. Empty for views. */
   readonly changeable: readonly string[]
 }
 
-export interface World {
+export interface World extends QuerySchema {
   readonly script: Script
-  readonly swarm: Swarm
+
   readonly hasTransactions: boolean
   readonly countStepsLeft: () => number
   /** Whether the plan uses temporary tables in a single session, because the login cannot create schemas. */
@@ -49,16 +47,16 @@ export interface World {
   readonly prepared: PreparedQuery[]
 }
 
-interface PreparedQuery {
+interface PreparedQuery extends ParameterizedQuery {
   readonly session: string
-  readonly sql: string
-  readonly compare: Comparison | undefined
-  readonly values: (dice: Dice) => readonly Parameter[]
 }
 
 const WRITER = 'a'
 
-export function createQueryWorld({ supports, maxSteps }: WorkloadContext, swarm: Swarm): World {
+export function createQueryWorld(
+  { supports, maxSteps }: WorkloadContext,
+  swarm: QuerySwarm,
+): World {
   const isTemporary = !supports('schemas')
   const isAlone = isTemporary || !supports('multi-session')
   const script = newScript(isAlone ? SESSIONS.slice(0, 1) : SESSIONS)
@@ -107,29 +105,13 @@ export function tryChange(world: World, sql: string): void {
   send(world.script, WRITER, statement(sql))
 }
 
-/**
- * Adds a query on a random session. The query is allowed to fail. Without `compare`, the judge
- * infers which parts of the result are deterministic.
- */
-export function sendRead(world: World, dice: Dice, sql: string, compare?: Comparison): void {
-  const session = dice.pick(world.script.sessions).name
-  send(world.script, session, statement(sql, { compare }))
+/** Adds a query on a random session. The query is allowed to fail. */
+export function sendQuery(world: World, dice: Dice, kind: QueryKind): void {
+  const query = kind(startDraft(world, dice))
+  if (!query) return
+  send(world.script, anySession(world, dice), statement(query.sql, { compare: query.compare }))
 }
 
-export function addPreparedExecution(
-  world: World,
-  { session, sql, compare, values }: PreparedQuery,
-  dice: Dice,
-): void {
-  const delivery: Delivery = 'prepared'
-  send(world.script, session, statement(sql, { params: values(dice), delivery, compare }))
+export function startDraft(world: World, dice: Dice): Draft {
+  return createQueryDraft(world, dice, world.script.features)
 }
-
-/** Omits the comparison half of the time, to exercise the judge's own inference. */
-export function maybeOmitComparison(dice: Dice, compare: Comparison): Comparison | undefined {
-  return dice.chance(1, 2) ? compare : undefined
-}
-
-export const TOTAL: Comparison = { rows: 'ordered', because: 'ordered by a unique key' }
-export const BAG: Comparison = { rows: 'bag', because: 'no ORDER BY' }
-export const ONE_ROW: Comparison = { rows: 'ordered', because: 'one row' }

@@ -4,12 +4,12 @@ import { notCalledBecause } from '../../../bench/parts/not-called.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import {
   buildScope,
-  drawExpression,
   drawFormCall,
+  drawTypedExpression,
   wrapInTry,
-} from '../../../workloads/queries/expressions.js'
-import { getSharedVocabulary } from '../../../workloads/queries/functions/forms.js'
-import { formatCastLiteral, QUERY_TYPES } from '../../../workloads/queries/functions/types.js'
+} from '../../../src/generate/queries/expressions.js'
+import { getSharedVocabulary } from '../../../src/generate/queries/functions/forms.js'
+import { formatCastLiteral, QUERY_TYPES } from '../../../src/generate/queries/functions/types.js'
 
 const types = [...QUERY_TYPES.values()]
 const EXPRESSION_COUNT = 25
@@ -52,7 +52,7 @@ test.each(types.map(({ key }) => key))(
     )
     const dice = diceOf(11)
     const drawn = Array.from({ length: EXPRESSION_COUNT }, (_, at) => {
-      return wrapInTry(drawExpression(key, scope, at % 4, dice))
+      return wrapInTry(drawTypedExpression(key, scope, at % 4, dice))
     })
     expect(drawn.filter((sql) => /^TRY\(.*(?:coalesce|ifnull)\(/.test(sql))).toEqual([])
     const expected = await typeOf(`NULL::${QUERY_TYPES.get(key)?.sql}`)

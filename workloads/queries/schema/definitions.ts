@@ -1,8 +1,15 @@
-import { type Dice, reach } from '../../../src/building-blocks.js'
-import { drawBlock, ROWS_MAX } from '../blocks.js'
-import { buildWorldScope, createQueryDraft } from '../draft.js'
-import { drawCondition, drawExpression, wrapInTry } from '../expressions.js'
-import { type Column, sendChange, type Table, tryChange, type World } from '../world.js'
+import {
+  buildSchemaScope,
+  type Dice,
+  drawBlock,
+  drawBooleanExpression,
+  drawTypedExpression,
+  type Operand,
+  RESULT_ROWS_MAX,
+  reach,
+  wrapInTry,
+} from '../../../src/building-blocks.js'
+import { sendChange, startDraft, type Table, tryChange, type World } from '../world.js'
 
 export function createViewOrMacro(world: World, dice: Dice): void {
   if (dice.chance(1, 2)) createView(world, dice)
@@ -10,8 +17,8 @@ export function createViewOrMacro(world: World, dice: Dice): void {
 }
 
 function createView(world: World, dice: Dice): void {
-  const block = drawBlock(createQueryDraft(world, dice), 1)
-  if (block.rows > ROWS_MAX) return
+  const block = drawBlock(startDraft(world, dice), 1)
+  if (block.rows > RESULT_ROWS_MAX) return
   reach(world, 'view')
   const name = `v${world.views.length}`
   const kind = world.isTemporary ? 'TEMP VIEW' : 'VIEW'
@@ -28,7 +35,7 @@ function createMacro(world: World, dice: Dice): void {
   const types = [dice.pick(PARAMETERS), dice.pick(PARAMETERS)]
   const names = types.map((type, at) => ({ sql: `p${at}`, type, hasEdges: false }))
   const returns = dice.pick(['i32', 'text', 'bool', 'date', 'i32[]'])
-  const body = wrapInTry(drawExpression(returns, buildWorldScope(world, names), 2, dice))
+  const body = wrapInTry(drawTypedExpression(returns, buildSchemaScope(world, names), 2, dice))
   const kind = world.isTemporary ? 'TEMP MACRO' : 'MACRO'
   tryChange(world, `CREATE ${kind} ${name}(p0, p1) AS ${body}`)
   world.macros.push({
@@ -58,9 +65,11 @@ function addRandomUpdate(world: World, table: Table, dice: Dice): void {
   const column = table.columns[at]
   if (!column) return
   reach(world, 'update')
-  const scope = buildWorldScope(world, table.columns)
-  const value = drawExpression(column.type, scope, 2, dice)
-  const condition = dice.chance(1, 3) ? drawCondition(scope, 1, dice) : drawRowFilter(table, dice)
+  const scope = buildSchemaScope(world, table.columns)
+  const value = drawTypedExpression(column.type, scope, 2, dice)
+  const condition = dice.chance(1, 3)
+    ? drawBooleanExpression(scope, 1, dice)
+    : drawRowFilter(table, dice)
   tryChange(
     world,
     `UPDATE ${table.name} SET ${column.sql} = ${wrapInTry(value)} WHERE ${condition}`,
@@ -71,7 +80,7 @@ function addRandomUpdate(world: World, table: Table, dice: Dice): void {
 
 function addRandomDelete(world: World, table: Table, dice: Dice): void {
   reach(world, 'delete')
-  const more = drawCondition(buildWorldScope(world, table.columns), 2, dice)
+  const more = drawBooleanExpression(buildSchemaScope(world, table.columns), 2, dice)
   tryChange(world, `DELETE FROM ${table.name} WHERE ${drawRowFilter(table, dice)} AND ${more}`)
 }
 
@@ -88,7 +97,7 @@ function insertAgain(world: World, table: Table, dice: Dice): void {
   const { name, keys } = table
   if (table.rows * 2 > TABLE_ROWS_MAX) return
   reach(world, 'insert-select')
-  const item = ({ sql }: Column) => (keys?.includes(sql) ? `${sql} + 10000` : sql)
+  const item = ({ sql }: Operand) => (keys?.includes(sql) ? `${sql} + 10000` : sql)
   const source = `SELECT ${table.columns.map(item).join(', ')} FROM ${name}`
   const condition = keys ? `k <= ${5 + dice.below(10)}` : drawRowFilter(table, dice)
   sendChange(

@@ -1,7 +1,13 @@
-import { type Dice, reach } from '../../../src/building-blocks.js'
-import { formatCastLiteral, QUERY_TYPES, type QueryType } from '../functions/types.js'
-import { drawSome } from '../swarm.js'
-import { type Column, sendChange, type World } from '../world.js'
+import {
+  type Dice,
+  drawSome,
+  formatCastLiteral,
+  type Operand,
+  QUERY_TYPES,
+  type QueryType,
+  reach,
+} from '../../../src/building-blocks.js'
+import { sendChange, type World } from '../world.js'
 
 /** Servers often lack these types. A separate table keeps the other queries running. */
 const NEWER_TYPES = new Set(['variant', 'geometry', 'timens', 'bignum'])
@@ -17,7 +23,7 @@ const LARGE_SPREAD = 1500
 const COLUMNS_MIN = 3
 const COLUMNS_SPREAD = 6
 
-interface DrawnColumn extends Column {
+interface DrawnColumn extends Operand {
   readonly definition: string
   readonly isNullable: boolean
   readonly values: readonly string[]
@@ -85,7 +91,7 @@ function createTable(world: World, { index, types, hasKey }: TableLayout, dice: 
   const kind = world.isTemporary ? 'TEMP TABLE' : 'TABLE'
   sendChange(world, `CREATE ${kind} ${name} (${definitions.join(', ')})`)
   const rows = fillTable(world, { name, columns, hasKey, index }, dice)
-  const key: Column = { sql: 'k', type: 'i32', hasEdges: false }
+  const key: Operand = { sql: 'k', type: 'i32', hasEdges: false }
   world.tables.push({
     name,
     columns: [

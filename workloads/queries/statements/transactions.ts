@@ -1,7 +1,11 @@
-import { type Dice, reach } from '../../../src/building-blocks.js'
+import {
+  type Dice,
+  drawAggregateQuery,
+  drawRandomQuery,
+  reach,
+} from '../../../src/building-blocks.js'
 import { addRandomRowChange } from '../schema/definitions.js'
-import { sendChange, type World } from '../world.js'
-import { addAggregateQuery, addRandomQuery } from './selects.js'
+import { sendChange, sendQuery, type World } from '../world.js'
 
 const STEPS_MAX = 5
 
@@ -11,7 +15,7 @@ export function addQueriesOnUncommittedRows(world: World, dice: Dice): void {
   reach(world, 'uncommitted-changes')
   sendChange(world, 'BEGIN')
   addRandomRowChange(world, dice)
-  addRandomQuery(world, dice)
-  addAggregateQuery(world, dice)
+  sendQuery(world, dice, drawRandomQuery)
+  sendQuery(world, dice, drawAggregateQuery)
   sendChange(world, 'ROLLBACK')
 }

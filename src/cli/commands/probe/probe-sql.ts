@@ -1,14 +1,14 @@
+import { nextScope, readPackageVersion } from '../../../config/surroundings.js'
 import {
   type Form,
   type Forms,
   getSharedVocabulary,
-} from '../../../../workloads/queries/functions/forms.js'
+} from '../../../generate/queries/functions/forms.js'
 import {
   CONSTANTS,
   formatCastLiteral,
   QUERY_TYPES,
-} from '../../../../workloads/queries/functions/types.js'
-import { nextScope, readPackageVersion } from '../../../config/surroundings.js'
+} from '../../../generate/queries/functions/types.js'
 import { EXIT } from '../../../model/exit-codes.js'
 import { diffContracts, formatProbeChanges } from '../../../probe/changes.js'
 import {

@@ -1,6 +1,7 @@
-import { type Dice, reach } from '../../../src/building-blocks.js'
+import type { Dice } from '../../dice.js'
+import { type Draft, type QuerySchema, type QueryTable, recordFeature } from '../draft.js'
 import { QUERY_TYPES } from '../functions/types.js'
-import { maybeOmitComparison, sendRead, type Table, TOTAL, type World } from '../world.js'
+import { buildQuery, maybeOmitComparison, type Query, TOTAL } from './query.js'
 
 /**
  * Sort key types for the queries in this file, which can have several correct results. The judge
@@ -10,8 +11,8 @@ import { maybeOmitComparison, sendRead, type Table, TOTAL, type World } from '..
 const SORTED = new Set(['i32', 'text', 'f64', 'date', 'dec', 'bool', 'ts', 'i64', 'enum', 'i32[]'])
 const ROWS_MAX = 200
 
-function drawColumns(world: World, dice: Dice) {
-  const tables = world.tables.filter(({ keys, rows }) => keys && rows <= ROWS_MAX)
+function drawColumns(schema: QuerySchema, dice: Dice) {
+  const tables = schema.tables.filter(({ keys, rows }) => keys && rows <= ROWS_MAX)
   if (tables.length === 0) return undefined
   const table = dice.pick(tables)
   const by = dice.pick(table.columns.filter(({ sql, type }) => sql !== 'k' && SORTED.has(type)))
@@ -19,62 +20,60 @@ function drawColumns(world: World, dice: Dice) {
   return { table: table.name, by: by.sql, other: other.sql, isExact: isExact(table, by.sql) }
 }
 
-function isExact({ columns }: Table, name: string): boolean {
+function isExact({ columns }: QueryTable, name: string): boolean {
   const type = columns.find(({ sql }) => sql === name)?.type ?? ''
   return QUERY_TYPES.get(type)?.isExact === true
 }
 
 const DIRECTIONS = ['', '', ' DESC', ' ASC NULLS FIRST', ' DESC NULLS LAST']
 
-export function addOrderByQuery(world: World, dice: Dice): void {
-  const drawn = drawColumns(world, dice)
-  if (!drawn) return
+export function drawOrderByQuery(draft: Draft): Query | undefined {
+  const { schema, dice } = draft
+  const drawn = drawColumns(schema, dice)
+  if (!drawn) return undefined
   const { table, by, other } = drawn
   const order = `${by}${dice.pick(DIRECTIONS)}`
   if (dice.chance(1, 2)) {
-    reach(world, 'order-total')
-    sendRead(
-      world,
-      dice,
+    recordFeature(draft, 'order-total')
+    return buildQuery(
       `SELECT k, ${by}, ${other} AS x FROM ${table} ORDER BY ${order}, k`,
       maybeOmitComparison(dice, TOTAL),
     )
-    return
   }
-  reach(world, 'order-with-ties')
-  sendRead(world, dice, `SELECT ${by}, k FROM ${table} ORDER BY ${order}`)
+  recordFeature(draft, 'order-with-ties')
+  return buildQuery(`SELECT ${by}, k FROM ${table} ORDER BY ${order}`)
 }
 
-export function addLimitQuery(world: World, dice: Dice): void {
-  const drawn = drawColumns(world, dice)
-  if (!drawn) return
+export function drawLimitQuery(draft: Draft): Query | undefined {
+  const { schema, dice } = draft
+  const drawn = drawColumns(schema, dice)
+  if (!drawn) return undefined
   const { table, by, other } = drawn
   const cut = `LIMIT ${1 + dice.below(8)}${dice.chance(1, 2) ? ` OFFSET ${dice.below(6)}` : ''}`
   const kinds = [
     () => {
-      reach(world, 'limit-total')
+      recordFeature(draft, 'limit-total')
       const sql = `SELECT k, ${by}, ${other} AS x FROM ${table} ORDER BY ${by}, k ${cut}`
-      sendRead(world, dice, sql, maybeOmitComparison(dice, TOTAL))
+      return buildQuery(sql, maybeOmitComparison(dice, TOTAL))
     },
     () => {
-      reach(world, 'limit-cuts-ties')
-      sendRead(
-        world,
-        dice,
+      recordFeature(draft, 'limit-cuts-ties')
+      return buildQuery(
         `SELECT ${by}, k FROM ${table} ORDER BY ${by}${dice.pick(DIRECTIONS)} ${cut}`,
       )
     },
     () => {
-      reach(world, 'limit-without-order')
-      sendRead(world, dice, `SELECT k, ${other} AS x FROM ${table} ${cut}`)
+      recordFeature(draft, 'limit-without-order')
+      return buildQuery(`SELECT k, ${other} AS x FROM ${table} ${cut}`)
     },
   ]
-  dice.pick(kinds)()
+  return dice.pick(kinds)()
 }
 
-export function addOrderDependentAggregate(world: World, dice: Dice): void {
-  const drawn = drawColumns(world, dice)
-  if (!drawn?.isExact) return
+export function drawOrderDependentAggregate(draft: Draft): Query | undefined {
+  const { schema, dice } = draft
+  const drawn = drawColumns(schema, dice)
+  if (!drawn?.isExact) return undefined
   const { table, by } = drawn
   const [feature, call] = dice.pick([
     ['aggregate-chosen', 'any_value(k)'],
@@ -88,13 +87,14 @@ export function addOrderDependentAggregate(world: World, dice: Dice): void {
     ['aggregate-unordered', 'list(DISTINCT i)'],
     ['aggregate-ordered-with-ties', 'list(k ORDER BY i)'],
   ] as const)
-  reach(world, feature)
-  sendRead(world, dice, `SELECT ${by}, ${call} AS x FROM ${table} GROUP BY ${by}`)
+  recordFeature(draft, feature)
+  return buildQuery(`SELECT ${by}, ${call} AS x FROM ${table} GROUP BY ${by}`)
 }
 
-export function addDistinctOnQuery(world: World, dice: Dice): void {
-  const drawn = drawColumns(world, dice)
-  if (!drawn?.isExact) return
+export function drawDistinctOnQuery(draft: Draft): Query | undefined {
+  const { schema, dice } = draft
+  const drawn = drawColumns(schema, dice)
+  if (!drawn?.isExact) return undefined
   const { table, by } = drawn
   const kinds = [
     [
@@ -105,6 +105,6 @@ export function addDistinctOnQuery(world: World, dice: Dice): void {
     ['window-with-ties', `SELECT k, ${by}, row_number() OVER (ORDER BY ${by}) AS x FROM ${table}`],
   ] as const
   const [feature, sql] = dice.pick(kinds)
-  reach(world, feature)
-  sendRead(world, dice, sql)
+  recordFeature(draft, feature)
+  return buildQuery(sql)
 }

@@ -9,10 +9,9 @@ import {
   recordFeature,
   shouldUse,
 } from './draft.js'
-import { drawLiteral, type Named } from './expressions.js'
+import { drawLiteral, type Operand } from './expressions.js'
 import { drawJoin, drawLateralJoin } from './joins.js'
 import { OUTER_ROWS_MAX } from './subqueries.js'
-import type { Column } from './world.js'
 
 export const SMALL_ROWS_MAX = 60
 const JOIN_COUNTS = [0, 0, 0, 0, 1, 1, 1, 1, 2, 3]
@@ -51,7 +50,7 @@ export function drawSource(draft: Draft, depth: number): Relation {
 
 /** Draws a table, view, CTE or subquery, without an alias. */
 function drawInput(draft: Draft, depth: number): Block {
-  const { dice, world, ctes, outer } = draft
+  const { dice, schema, ctes, outer } = draft
   if (shouldUse(draft, 'empty', 10)) {
     recordFeature(draft, 'provably-empty')
     const input = drawInput(draft, depth)
@@ -65,13 +64,13 @@ function drawInput(draft: Draft, depth: number): Block {
     const block = drawBlock(draft, depth - 1)
     return { ...block, sql: `(${block.sql})` }
   }
-  const tables = world.views.length > 0 && dice.chance(1, 6) ? world.views : world.tables
+  const tables = schema.views.length > 0 && dice.chance(1, 6) ? schema.views : schema.tables
   const inputs = tables.map((table) => ({ ...table, sql: table.name }))
   return dice.pick(inputs.some(isAffordable) ? inputs.filter(isAffordable) : inputs)
 }
 
 export function drawKeyedSource(draft: Draft): Relation {
-  const keyed = draft.world.tables.filter(({ keys }) => keys !== undefined)
+  const keyed = draft.schema.tables.filter(({ keys }) => keys !== undefined)
   const table = draft.dice.pick(keyed)
   return addAlias(draft, table.name, table)
 }
@@ -83,7 +82,7 @@ export function addAlias(
     columns,
     keys,
     rows,
-  }: Pick<Relation, 'keys' | 'rows'> & { readonly columns: readonly Column[] },
+  }: Pick<Relation, 'keys' | 'rows'> & { readonly columns: readonly Operand[] },
 ): Relation {
   const alias = generateUniqueAlias(draft)
   return {
@@ -94,14 +93,14 @@ export function addAlias(
   }
 }
 
-const known = new WeakMap<readonly Column[], Map<string, readonly Named[]>>()
+const known = new WeakMap<readonly Operand[], Map<string, readonly Operand[]>>()
 
 /**
  * Returns the columns as `alias.name`. Cached, because a plan reads each table dozens of times,
  * mostly under the same alias.
  */
-function qualifyColumns(columns: readonly Column[], alias: string): readonly Named[] {
-  const byAlias = known.get(columns) ?? new Map<string, readonly Named[]>()
+function qualifyColumns(columns: readonly Operand[], alias: string): readonly Operand[] {
+  const byAlias = known.get(columns) ?? new Map<string, readonly Operand[]>()
   known.set(columns, byAlias)
   const named =
     byAlias.get(alias) ?? columns.map((column) => ({ ...column, sql: `${alias}.${column.sql}` }))

@@ -246,5 +246,5 @@ export function isExact({ type }: { readonly type: string }): boolean {
 
 /** Two VARIANTs can only be compared if they hold values of one type. */
 export function isComparable({ type }: { readonly type: string }): boolean {
-  return type !== 'variant'
+  return !/variant/i.test(type)
 }

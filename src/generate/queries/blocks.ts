@@ -12,7 +12,7 @@ import { drawPivot, drawRecursion, drawUnnest, drawUnpivot } from './reshape.js'
 import { drawLimit, drawProjection, drawSelect } from './select.js'
 
 /** The most rows that a query without an aggregate returns. */
-export const ROWS_MAX = 200
+export const RESULT_ROWS_MAX = 200
 
 /** Draws any query. `depth` is the number of levels that may be nested in it. */
 export function drawBlock(draft: Draft, depth: number): Block {

@@ -1,9 +1,9 @@
-import { buildWorldScope, type Draft, type Relation, recordFeature, shouldUse } from './draft.js'
+import { buildSchemaScope, type Draft, type Relation, recordFeature, shouldUse } from './draft.js'
 import {
+  drawBooleanExpression,
   drawCallOn,
-  drawCondition,
   drawLiteral,
-  type Named,
+  type Operand,
   wrapInTryKeepingType,
 } from './expressions.js'
 import { isComparable } from './functions/types.js'
@@ -31,8 +31,8 @@ export function drawWhere(draft: Draft, from: Relation, depth: number): string {
 }
 
 /** Draws a condition on the columns, mostly in the forms that optimizers rewrite. */
-export function drawPredicate(draft: Draft, columns: readonly Named[], depth = 2): string {
-  const { world, dice } = draft
+export function drawPredicate(draft: Draft, columns: readonly Operand[], depth = 2): string {
+  const { schema, dice } = draft
   if (depth > 0 && dice.chance(1, 3)) {
     // Several tests of one column make ranges that overlap or contradict each other.
     const tested = dice.chance(1, 3) ? [dice.pick(columns)] : columns
@@ -48,12 +48,12 @@ export function drawPredicate(draft: Draft, columns: readonly Named[], depth = 2
   }
   if (shouldUse(draft, 'empty', 16)) return dice.pick([...NEVER_TRUE, 'true'])
   if (shouldUse(draft, 'functions', 3))
-    return drawCondition(buildWorldScope(world, columns), 1 + dice.below(2), dice)
+    return drawBooleanExpression(buildSchemaScope(schema, columns), 1 + dice.below(2), dice)
   return drawTest(draft, drawOperand(draft, columns), columns)
 }
 
 /** Tests a value for NULL, or compares it with constants and columns of its type. */
-export function drawTest(draft: Draft, value: Named, columns: readonly Named[]): string {
+export function drawTest(draft: Draft, value: Operand, columns: readonly Operand[]): string {
   const { dice } = draft
   const not = dice.pick(['', 'NOT '])
   if (value.type === 'text' && dice.chance(1, 3)) return `${value.sql} ${not}${drawLike(draft)}`
@@ -74,17 +74,24 @@ function drawLike({ dice }: Draft): string {
 }
 
 /** Draws a column of the same type, or a constant if there is none. */
-export function drawPeer({ dice }: Draft, { type }: Named, columns: readonly Named[]): Named {
+export function drawPeer(
+  { dice }: Draft,
+  { type, values, hasEdges }: Operand,
+  columns: readonly Operand[],
+): Operand {
   const same = columns.filter((column) => column.type === type)
-  return same.length > 0 ? dice.pick(same) : drawLiteral(type, dice)
+  if (same.length > 0) return dice.pick(same)
+  return values?.length && dice.chance(3, 4)
+    ? { sql: dice.pick(values), type, hasEdges }
+    : drawLiteral(type, dice)
 }
 
 /** Lists the pairs of columns that can be compared. */
 export function listPairs(
-  left: readonly Named[],
-  right: readonly Named[],
-): readonly (readonly [Named, Named])[] {
-  const isInteger = ({ type }: Named) => /^i\d+$/.test(type)
+  left: readonly Operand[],
+  right: readonly Operand[],
+): readonly (readonly [Operand, Operand])[] {
+  const isInteger = ({ type }: Operand) => /^i\d+$/.test(type)
   return left
     .filter(isComparable)
     .flatMap((one) =>
@@ -95,7 +102,11 @@ export function listPairs(
 }
 
 /** Draws a comparison between two relations, for a join or a correlation. */
-export function drawLink(draft: Draft, left: readonly Named[], right: readonly Named[]): string {
+export function drawLink(
+  draft: Draft,
+  left: readonly Operand[],
+  right: readonly Operand[],
+): string {
   const { dice } = draft
   const pairs = listPairs(left, right)
   if (pairs.length === 0 || dice.chance(1, 10)) return drawPredicate(draft, [...left, ...right])
@@ -106,17 +117,17 @@ export function drawLink(draft: Draft, left: readonly Named[], right: readonly N
 }
 
 /** Draws a column or an expression over one. */
-export function drawOperand(draft: Draft, columns: readonly Named[]): Named {
-  const { world, dice } = draft
+export function drawOperand(draft: Draft, columns: readonly Operand[]): Operand {
+  const { schema, dice } = draft
   const column = dice.pick(columns)
   if (shouldUse(draft, 'functions', 2))
-    return wrapInTryKeepingType(drawCallOn(column, buildWorldScope(world, columns), dice))
+    return wrapInTryKeepingType(drawCallOn(column, buildSchemaScope(schema, columns), dice))
   if (dice.chance(1, 20)) return drawLiteral(column.type, dice)
   return dice.chance(1, 4) ? drawVariation(draft, column, columns) : column
 }
 
 /** Adds or removes NULLs, or does arithmetic with a constant. Keeps the type and cannot fail. */
-function drawVariation(draft: Draft, value: Named, columns: readonly Named[]): Named {
+function drawVariation(draft: Draft, value: Operand, columns: readonly Operand[]): Operand {
   const { dice } = draft
   const { sql, type, hasEdges } = value
   if (/^i(?:32|64)$/.test(type) && !hasEdges && dice.chance(1, 2)) {

@@ -10,7 +10,7 @@ import {
   recordFeature,
   shouldUse,
 } from './draft.js'
-import type { Named } from './expressions.js'
+import type { Operand } from './expressions.js'
 import { isComparable, isExact } from './functions/types.js'
 import { addAlias } from './relations.js'
 import { drawFiltered } from './select.js'
@@ -40,7 +40,7 @@ export function drawSubqueryTest(draft: Draft, from: Relation, depth: number): s
   )
   const not = dice.pick(['', 'NOT '])
   if (dice.chance(1, 3) || !block.columns.every(isComparable)) return `${not}EXISTS (${block.sql})`
-  const peer = (column: Named) => drawPeer(draft, column, from.columns).sql
+  const peer = (column: Operand) => drawPeer(draft, column, from.columns).sql
   if (!isCorrelated && block.columns.length === 2)
     return `(${block.columns.map(peer).join(', ')}) ${not}IN (${block.sql})`
   const inner = addAlias(draft, `(${block.sql})`, block)
@@ -50,7 +50,7 @@ export function drawSubqueryTest(draft: Draft, from: Relation, depth: number): s
   return `${peer(column)} ${dice.pick([`${not}IN`, quantified])} (${query})`
 }
 
-export function drawScalarSubquery(draft: Draft, from: Relation, depth: number): Named {
+export function drawScalarSubquery(draft: Draft, from: Relation, depth: number): Operand {
   const { dice } = draft
   recordFeature(draft, 'subquery-as-value')
   const inner = drawFiltered(correlateIfOuterIsSmall(draft, from), depth - 1)

@@ -1,80 +1,80 @@
-import type { Dice } from '../../../src/building-blocks.js'
-import { drawBlock, ROWS_MAX } from '../blocks.js'
+import { drawBlock, RESULT_ROWS_MAX } from '../blocks.js'
 import { drawWhere } from '../conditions.js'
-import { buildWorldScope, createQueryDraft, type Draft, recordFeature } from '../draft.js'
-import { drawCondition, drawExpression, wrapInTry } from '../expressions.js'
+import { buildSchemaScope, type Draft, type QueryTable, recordFeature } from '../draft.js'
+import { drawBooleanExpression, drawTypedExpression, wrapInTry } from '../expressions.js'
 import { isExact } from '../functions/types.js'
 import { drawKeyedSource, SMALL_ROWS_MAX } from '../relations.js'
-import { BAG, ONE_ROW, sendRead, type Table, TOTAL, type World } from '../world.js'
+import { BAG, buildQuery, ONE_ROW, type Query, TOTAL } from './query.js'
 
-/** Sends a query form that is specific to DuckDB or cannot be nested in other queries. */
-export function addSpecialFormQuery(world: World, dice: Dice): void {
+/** Draws a query form that is specific to DuckDB or cannot be nested in other queries. */
+export function drawSpecialFormQuery(draft: Draft): Query | undefined {
+  const { dice } = draft
   const kinds = [
-    addUnnestQuery,
-    addTableSampleQuery,
-    addRowidQuery,
-    addImplicitJoinQuery,
-    addImplicitJoinQuery,
-    addStarExpressionQuery,
-    addStarExpressionQuery,
-    addDescribeOrExplainQuery,
+    drawUnnestQuery,
+    drawTableSampleQuery,
+    drawRowidQuery,
+    drawImplicitJoinQuery,
+    drawImplicitJoinQuery,
+    drawStarExpressionQuery,
+    drawStarExpressionQuery,
+    drawDescribeOrExplainQuery,
   ]
-  dice.pick(kinds)(createQueryDraft(world, dice))
+  return dice.pick(kinds)(draft)
 }
 
 function isSmall({ rows }: { readonly rows: number }): boolean {
   return rows <= SMALL_ROWS_MAX
 }
 
-function addUnnestQuery(draft: Draft): void {
-  const { world, dice } = draft
+function drawUnnestQuery(draft: Draft): Query {
+  const { schema, dice } = draft
   recordFeature(draft, 'unnest')
   const from = drawKeyedSource(draft)
-  const scope = buildWorldScope(world, from.columns)
+  const scope = buildSchemaScope(schema, from.columns)
   const type = dice.pick(['struct', 'i32[][]'])
-  const list = wrapInTry(drawExpression(type, scope, 2, dice))
+  const list = wrapInTry(drawTypedExpression(type, scope, 2, dice))
   const [key] = from.keys ?? []
-  const where = from.rows > ROWS_MAX ? ` WHERE ${key} < 50` : drawWhere(draft, from, 0)
+  const where = from.rows > RESULT_ROWS_MAX ? ` WHERE ${key} < 50` : drawWhere(draft, from, 0)
   const how = type === 'i32[][]' && dice.chance(1, 2) ? ', recursive := true' : ''
-  sendRead(world, dice, `SELECT ${key} AS x0, unnest(${list}${how}) FROM ${from.sql}${where}`, BAG)
+  return buildQuery(`SELECT ${key} AS x0, unnest(${list}${how}) FROM ${from.sql}${where}`, BAG)
 }
 
 /** Samples either all rows or none, so that the result is deterministic. */
-function addTableSampleQuery(draft: Draft): void {
-  const { world, dice } = draft
+function drawTableSampleQuery(draft: Draft): Query {
+  const { schema, dice } = draft
   recordFeature(draft, 'sample')
-  const { name, columns } = dice.pick(world.tables)
+  const { name, columns } = dice.pick(schema.tables)
   const size = dice.pick(['100%', '0%', '5000 ROWS'])
   const method = size.endsWith('%') ? dice.pick(['bernoulli', 'system']) : 'reservoir'
   const sample = `TABLESAMPLE ${method}(${size}) REPEATABLE (${dice.below(100)})`
   const list = `count(*) AS n, count(${dice.pick(columns).sql}) AS m`
-  const condition = drawCondition(buildWorldScope(world, columns), 2, dice)
-  sendRead(world, dice, `SELECT ${list} FROM ${name} ${sample} WHERE ${condition}`, ONE_ROW)
+  const condition = drawBooleanExpression(buildSchemaScope(schema, columns), 2, dice)
+  return buildQuery(`SELECT ${list} FROM ${name} ${sample} WHERE ${condition}`, ONE_ROW)
 }
 
 /** Row ids are nondeterministic, so these queries rely only on their being unique. */
-function addRowidQuery(draft: Draft): void {
-  const { world, dice } = draft
+function drawRowidQuery(draft: Draft): Query {
+  const { schema, dice } = draft
   recordFeature(draft, 'rowid')
-  const { name, columns } = dice.pick(world.tables)
-  const condition = drawCondition(buildWorldScope(world, columns), 2, dice)
+  const { name, columns } = dice.pick(schema.tables)
+  const condition = drawBooleanExpression(buildSchemaScope(schema, columns), 2, dice)
   const some = `SELECT rowid FROM ${name} WHERE ${condition}`
   const kinds = [
     `SELECT count(DISTINCT rowid) AS n, count(*) AS m FROM ${name} WHERE ${condition}`,
     `SELECT count(*) AS n FROM ${name} AS a JOIN (${some}) AS b ON a.rowid = b.rowid`,
     `SELECT count(*) AS n FROM ${name} WHERE rowid IN (${some})`,
   ]
-  sendRead(world, dice, dice.pick(kinds), ONE_ROW)
+  return buildQuery(dice.pick(kinds), ONE_ROW)
 }
 
 /**
- * Sends a NATURAL, USING or POSITIONAL join. The inputs are sorted for POSITIONAL, and have two
+ * Draws a NATURAL, USING or POSITIONAL join. The inputs are sorted for POSITIONAL, and have two
  * columns otherwise.
  */
-function addImplicitJoinQuery(draft: Draft): void {
-  const { world, dice } = draft
-  const small = world.tables.filter(isSmall)
-  if (small.length === 0) return
+function drawImplicitJoinQuery(draft: Draft): Query | undefined {
+  const { schema, dice } = draft
+  const small = schema.tables.filter(isSmall)
+  if (small.length === 0) return undefined
   const [left, right] = [dice.pick(small), dice.pick(small)]
   const shared = left.columns.filter(
     (column) =>
@@ -87,13 +87,10 @@ function addImplicitJoinQuery(draft: Draft): void {
     recordFeature(draft, 'join-positional')
     const side = (name: string) =>
       `(SELECT k, i FROM ${name} ORDER BY k LIMIT ${1 + dice.below(20)})`
-    sendRead(
-      world,
-      dice,
+    return buildQuery(
       `SELECT a.k AS x0, b.k AS x1, a.i AS x2 FROM ${side(left.name)} AS a POSITIONAL JOIN ${side(right.name)} AS b`,
       BAG,
     )
-    return
   }
   const column = shared.length > 0 ? dice.pick(shared).sql : 'i'
   const kind = dice.pick(['', 'LEFT ', 'FULL ', 'RIGHT '])
@@ -102,20 +99,20 @@ function addImplicitJoinQuery(draft: Draft): void {
   recordFeature(draft, isNatural ? 'join-natural' : 'join-using')
   const join = isNatural ? `NATURAL ${kind}JOIN` : `${kind}JOIN`
   const using = isNatural ? '' : ` USING (${column})`
-  sendRead(
-    world,
-    dice,
+  return buildQuery(
     `SELECT * FROM ${side(left.name, 'p')} AS a ${join} ${side(right.name, 'q')} AS b${using}`,
     BAG,
   )
 }
 
 /** Selects columns with `* EXCLUDE`, `* REPLACE`, `* RENAME` or `COLUMNS()`. */
-function addStarExpressionQuery(draft: Draft): void {
-  const { world, dice } = draft
-  const { name, columns, rows }: Table = dice.pick(world.tables)
+function drawStarExpressionQuery(draft: Draft): Query {
+  const { schema, dice } = draft
+  const { name, columns, rows }: QueryTable = dice.pick(schema.tables)
   const [one, other] = [dice.pick(columns), dice.pick(columns.filter(isExact))]
-  const value = wrapInTry(drawExpression(other.type, buildWorldScope(world, columns), 1, dice))
+  const value = wrapInTry(
+    drawTypedExpression(other.type, buildSchemaScope(schema, columns), 1, dice),
+  )
   const [feature, list] = dice.pick([
     ['star-exclude', `* EXCLUDE (${one.sql})`],
     ['star-replace', `* REPLACE (${value} AS ${other.sql})`],
@@ -126,18 +123,18 @@ function addStarExpressionQuery(draft: Draft): void {
     ['columns-in-call', `count(COLUMNS(* EXCLUDE (${one.sql})))`],
   ])
   recordFeature(draft, feature)
-  const where = rows > ROWS_MAX ? ' WHERE i % 97 = 1' : ''
-  sendRead(world, dice, `SELECT ${list} FROM ${name}${where}`, BAG)
+  const where = rows > RESULT_ROWS_MAX ? ' WHERE i % 97 = 1' : ''
+  return buildQuery(`SELECT ${list} FROM ${name}${where}`, BAG)
 }
 
 /**
- * Sends DESCRIBE, SUMMARIZE or EXPLAIN for a query. A query plan is engine-specific, so only its
+ * Draws DESCRIBE, SUMMARIZE or EXPLAIN for a query. A query plan is engine-specific, so only its
  * result columns are compared.
  */
-function addDescribeOrExplainQuery(draft: Draft): void {
-  const { world, dice } = draft
+function drawDescribeOrExplainQuery(draft: Draft): Query {
+  const { dice } = draft
   const verb = dice.pick(['DESCRIBE', 'SUMMARIZE', 'EXPLAIN', 'EXPLAIN ANALYZE'])
   recordFeature(draft, verb.toLowerCase().replace(' ', '-'))
   const { sql } = drawBlock(draft, dice.below(2))
-  sendRead(world, dice, `${verb} ${sql}`, verb === 'DESCRIBE' ? TOTAL : undefined)
+  return buildQuery(`${verb} ${sql}`, verb === 'DESCRIBE' ? TOTAL : undefined)
 }

@@ -1,7 +1,13 @@
-import type { CellRule } from '../../src/building-blocks.js'
+import type { CellRule } from '../../model/statement.js'
 import { drawOperand, drawPredicate } from './conditions.js'
-import { buildWorldScope, type Draft, drawOrder, type Relation, shouldUse } from './draft.js'
-import { drawExpression, type Named, pickOverload, type Scope, wrapInTry } from './expressions.js'
+import { buildSchemaScope, type Draft, drawOrder, type Relation, shouldUse } from './draft.js'
+import {
+  drawTypedExpression,
+  type Operand,
+  pickOverload,
+  type Scope,
+  wrapInTry,
+} from './expressions.js'
 import type { Form } from './functions/forms.js'
 import { AGGREGATING } from './functions/notes.js'
 import { CONSTANTS, QUERY_TYPES } from './functions/types.js'
@@ -46,8 +52,8 @@ export interface Aggregate {
 
 /** Draws an aggregate over a relation. With `isExact`, draws only deterministic aggregates. */
 export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): Aggregate {
-  const { world, dice } = draft
-  const scope = buildWorldScope(world, from.columns)
+  const { schema, dice } = draft
+  const scope = buildSchemaScope(schema, from.columns)
   for (;;) {
     if (dice.chance(isExact ? 3 : 1, 6)) {
       const common = drawCommonAggregate(draft, from.columns)
@@ -71,18 +77,18 @@ export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): A
 }
 
 /** Draws one of the aggregates that optimizers have special rules for. */
-export function drawCommonAggregate(draft: Draft, columns: readonly Named[]): Named {
+export function drawCommonAggregate(draft: Draft, columns: readonly Operand[]): Operand {
   const { dice } = draft
   const value = drawOperand(draft, columns)
   const argument = `${dice.chance(1, 4) ? 'DISTINCT ' : ''}${value.sql}`
-  const call = (sql: string, type: string): Named => ({ sql, type, hasEdges: value.hasEdges })
+  const call = (sql: string, type: string): Operand => ({ sql, type, hasEdges: value.hasEdges })
   const calls = [call('count(*)', 'i64'), call(`count(${argument})`, 'i64')]
   if (QUERY_TYPES.get(value.type)?.isExact) {
     calls.push(call(`min(${argument})`, value.type), call(`max(${argument})`, value.type))
     if (
       QUERY_TYPES.has(`${value.type}[]`) &&
       columns.includes(value) &&
-      draft.world.tables.every(({ rows }) => rows <= LIST_ROWS_MAX)
+      draft.schema.tables.every(({ rows }) => rows <= LIST_ROWS_MAX)
     )
       calls.push({
         sql: `list(${argument} ${drawOrder([value.sql], dice)})`,
@@ -97,7 +103,7 @@ export function drawCommonAggregate(draft: Draft, columns: readonly Named[]): Na
   return dice.pick(calls)
 }
 
-export function drawFilter(draft: Draft, columns: readonly Named[]): string {
+export function drawFilter(draft: Draft, columns: readonly Operand[]): string {
   return draft.dice.chance(1, 6) ? ` FILTER (WHERE ${drawPredicate(draft, columns, 0)})` : ''
 }
 
@@ -124,7 +130,7 @@ export function drawAggregateCall(draft: Draft, form: Form, scope: Scope): strin
     const constants = CONSTANTS[hole]
     if (constants) sql += dice.pick(constants)
     else if (fails === 'never' && hole !== 'f64') {
-      const argument = drawExpression(
+      const argument = drawTypedExpression(
         hole,
         scope,
         shouldUse(draft, 'functions') ? dice.below(3) : 0,

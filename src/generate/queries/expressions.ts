@@ -1,4 +1,4 @@
-import type { Dice } from '../../src/building-blocks.js'
+import type { Dice } from '../dice.js'
 import {
   classifyLooseness,
   type Form,
@@ -10,37 +10,44 @@ import { UNORDERED, UNSAFE_IN_TRY } from './functions/notes.js'
 import { CONSTANTS, formatCastLiteral, QUERY_TYPES, type QueryType } from './functions/types.js'
 
 /** A typed operand, such as a column or a macro parameter. */
-export interface Named {
+export interface Operand {
   readonly sql: string
   readonly type: string
   /** Whether it may hold boundary values, on which some functions fail. */
   readonly hasEdges: boolean
   /** It contains an aggregate or a window function, which TRY does not accept. */
   readonly rejectsTry?: boolean
+  /** Typed literals that occur in the column. Conditions prefer them, so that they select some rows. */
+  readonly values?: readonly string[]
 }
 
 /** The columns and functions that an expression can use. */
 export interface Scope {
-  readonly byType: ReadonlyMap<string, readonly Named[]>
+  readonly byType: ReadonlyMap<string, readonly Operand[]>
   readonly vocabulary: Vocabulary
   readonly rejectsTry: boolean
 }
 
 export function buildScope(
-  all: readonly Named[],
+  all: readonly Operand[],
   available: Vocabulary = getSharedVocabulary(),
 ): Scope {
-  const byType = new Map<string, readonly Named[]>()
+  const byType = new Map<string, readonly Operand[]>()
   for (const one of all) byType.set(one.type, [...(byType.get(one.type) ?? []), one])
   return { byType, vocabulary: available, rejectsTry: all.some((one) => one.rejectsTry) }
 }
 
-export interface Expression extends Named {
+export interface Expression extends Operand {
   readonly isRisky?: boolean
   readonly isConstant?: boolean
 }
 
-export function drawExpression(type: string, scope: Scope, depth: number, dice: Dice): Expression {
+export function drawTypedExpression(
+  type: string,
+  scope: Scope,
+  depth: number,
+  dice: Dice,
+): Expression {
   const forms = depth > 0 ? scope.vocabulary.returning.get(type) : undefined
   if (!forms || dice.chance(1, 6)) return drawLeaf(type, scope, dice)
   const drawn = drawFormCall(pickOverload(dice.pick(forms), scope, dice), scope, depth - 1, dice)
@@ -54,7 +61,7 @@ export function pickOverload(forms: readonly Form[], { byType }: Scope, dice: Di
 }
 
 /** Draws a call of any function that accepts the column's type. */
-export function drawCallOn(column: Named, scope: Scope, dice: Dice): Expression {
+export function drawCallOn(column: Operand, scope: Scope, dice: Dice): Expression {
   const forms = scope.vocabulary.accepting.get(column.type)
   if (!forms) return column
   const call = drawFormCall(dice.pick(dice.pick(forms)), scope, dice.pick([0, 0, 0, 1]), dice)
@@ -78,7 +85,7 @@ export function drawFormCall(form: Form, scope: Scope, depth: number, dice: Dice
     const constants = CONSTANTS[hole]
     if (constants) return dice.pick(constants)
     const innerDepth = depth > 0 && !isDelicate ? dice.below(depth + 1) : 0
-    const argument = drawExpression(hole, scope, innerDepth, dice)
+    const argument = drawTypedExpression(hole, scope, innerDepth, dice)
     isRisky ||= argument.isRisky === true || (argument.hasEdges && fails === 'at-limits')
     hasEdges ||= argument.hasEdges
     isConstant &&= argument.isConstant === true
@@ -152,12 +159,12 @@ export function wrapInTry({ sql, isRisky }: Expression): string {
 }
 
 /** Like `wrapInTry`, but keeps the type information. */
-export function wrapInTryKeepingType(expression: Expression): Named {
+export function wrapInTryKeepingType(expression: Expression): Operand {
   return { sql: wrapInTry(expression), type: expression.type, hasEdges: expression.hasEdges }
 }
 
-export function drawCondition(scope: Scope, depth: number, dice: Dice): string {
-  return wrapInTry(drawExpression('bool', scope, depth, dice))
+export function drawBooleanExpression(scope: Scope, depth: number, dice: Dice): string {
+  return wrapInTry(drawTypedExpression('bool', scope, depth, dice))
 }
 
 /**

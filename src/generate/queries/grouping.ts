@@ -1,9 +1,9 @@
 import { type Aggregate, drawAggregate } from './aggregates.js'
 import { drawOperand, drawPredicate } from './conditions.js'
+import { drawSome } from './constructs.js'
 import { type Draft, type Relation, recordFeature, shouldUse } from './draft.js'
-import type { Named } from './expressions.js'
+import type { Operand } from './expressions.js'
 import { isExact } from './functions/types.js'
-import { drawSome } from './swarm.js'
 
 interface Grouping {
   /** The columns to select: the keys first, and then the aggregates. */
@@ -60,10 +60,10 @@ export function drawGrouping(draft: Draft, from: Relation, options: GroupingOpti
  * Draws grouping keys whose equal values are identical, so that it does not matter which value
  * represents a group.
  */
-function drawKeys(draft: Draft, from: Relation): readonly Named[] {
+function drawKeys(draft: Draft, from: Relation): readonly Operand[] {
   const { dice } = draft
   // Thousands of groups take long, and their rows are not returned anyway.
-  const isKey = ({ sql }: Named) => from.rows > GROUPS_MAX && from.keys?.includes(sql) === true
+  const isKey = ({ sql }: Operand) => from.rows > GROUPS_MAX && from.keys?.includes(sql) === true
   const columns = from.columns.filter((column) => isExact(column) && !isKey(column))
   return drawSome(columns, dice.pick([1, 1, 2, 2, 3]), dice).map((column) => {
     const key = dice.chance(1, 2) ? drawOperand(draft, [column]) : column
@@ -87,7 +87,7 @@ function drawSets({ dice }: Draft, terms: readonly string[]): string {
   ])
 }
 
-function drawHaving(draft: Draft, from: Relation, by: readonly Named[]): string {
+function drawHaving(draft: Draft, from: Relation, by: readonly Operand[]): string {
   const { sql, type = '-', hasEdges } = drawAggregate(draft, from, true)
   const operands = [...by.filter((key) => from.columns.includes(key)), { sql, type, hasEdges }]
   return ` HAVING ${drawPredicate(

@@ -2,38 +2,43 @@ import { drawLink, drawPeer, drawPredicate } from './conditions.js'
 import {
   aliasSelectItems,
   type Block,
-  buildWorldScope,
+  buildSchemaScope,
   type Draft,
   generateUniqueAlias,
   recordFeature,
 } from './draft.js'
-import { drawExpression, drawLiteral, type Named, wrapInTryKeepingType } from './expressions.js'
+import {
+  drawLiteral,
+  drawTypedExpression,
+  type Operand,
+  wrapInTryKeepingType,
+} from './expressions.js'
 import { isExact } from './functions/types.js'
 import { drawSource, SMALL_ROWS_MAX } from './relations.js'
 import { drawFiltered } from './select.js'
 
-function buildNamedColumn(sql: string, type: string, hasEdges = false): Named {
+function buildNamedColumn(sql: string, type: string, hasEdges = false): Operand {
   return { sql, type, hasEdges }
 }
 
-function drawExact({ dice }: Draft, columns: readonly Named[]): Named {
+function drawExact({ dice }: Draft, columns: readonly Operand[]): Operand {
   const exact = columns.filter(isExact)
   return exact.length > 0 ? dice.pick(exact) : drawLiteral('i32', dice)
 }
 
-function selectFrom(items: readonly Named[], from: string, rows: number): Block {
+function selectFrom(items: readonly Operand[], from: string, rows: number): Block {
   const { list, columns } = aliasSelectItems(items)
   return { sql: `SELECT ${list} FROM ${from}`, columns, keys: undefined, rows }
 }
 
 export function drawUnnest(draft: Draft, depth: number): Block {
-  const { world, dice } = draft
+  const { schema, dice } = draft
   recordFeature(draft, 'unnest')
   const from = drawFiltered(draft, depth)
   const lists = Array.from({ length: 1 + dice.below(2) }, () => {
     const type = dice.pick(['i32', 'i32', 'text', 'date', 'i64', 'i32[]'])
     const list = wrapInTryKeepingType(
-      drawExpression(`${type}[]`, buildWorldScope(world, from.columns), 1, dice),
+      drawTypedExpression(`${type}[]`, buildSchemaScope(schema, from.columns), 1, dice),
     )
     return buildNamedColumn(`unnest(${list.sql})`, type, true)
   })
@@ -85,7 +90,7 @@ export function drawUnpivot(draft: Draft, depth: number): Block {
 
 /** Draws a recursive CTE. A counter bounds its depth, and a step with a join removes duplicates. */
 export function drawRecursion(draft: Draft, depth: number): Block {
-  const { world, dice } = draft
+  const { schema, dice } = draft
   recordFeature(draft, 'cte-recursive')
   const name = `r${generateUniqueAlias(draft)}`
   const from = drawFiltered(draft, depth - 1)
@@ -102,7 +107,7 @@ export function drawRecursion(draft: Draft, depth: number): Block {
   const next = drawPeer(draft, value, hasJoin ? [value, ...other.columns] : [value])
   const levels = 2 + dice.below(3)
   const isKeyed =
-    world.swarm.sql?.syntax.has('recursive-key-aggregate') &&
+    schema.swarm.sql?.syntax.has('recursive-key-aggregate') &&
     from.rows <= SMALL_ROWS_MAX &&
     dice.chance(1, 3)
   const key = isKeyed ? ` USING KEY (v, ${dice.pick(['min', 'max'])}(n))` : ''

@@ -1,17 +1,17 @@
-import type { Dice } from '../../src/building-blocks.js'
+import type { Dice } from '../dice.js'
 import { drawAggregateCall, drawCommonAggregate, drawFilter, isExactForm } from './aggregates.js'
 import { drawPeer } from './conditions.js'
+import { drawSome } from './constructs.js'
 import {
-  buildWorldScope,
+  buildSchemaScope,
   type Draft,
   drawOrder,
   generateUniqueAlias,
   type Relation,
   recordFeature,
 } from './draft.js'
-import type { Named } from './expressions.js'
+import type { Operand } from './expressions.js'
 import { isExact } from './functions/types.js'
-import { drawSome } from './swarm.js'
 
 /** Frame bounds in ascending order. */
 const BOUNDS = [
@@ -26,19 +26,19 @@ const BOUNDS = [
 /** Functions that give tied rows the same value. */
 const RANKS = /^(?:rank|dense_rank|rank_dense|percent_rank|cume_dist)$/
 
-export interface WindowCall extends Named {
+export interface WindowCall extends Operand {
   /** Its entry in the WINDOW clause, if the window is named. */
   readonly definition?: string
 }
 
-interface Call extends Named {
+interface Call extends Operand {
   readonly readsFrame: boolean
 }
 
 interface Window {
-  readonly columns: readonly Named[]
-  readonly partition: readonly Named[]
-  readonly order: readonly Named[]
+  readonly columns: readonly Operand[]
+  readonly partition: readonly Operand[]
+  readonly order: readonly Operand[]
   /**
    * Whether the order has no ties, or only ties between interchangeable rows. If so,
    * position-dependent functions and ROWS frames are safe.
@@ -62,7 +62,7 @@ export function drawWindow(draft: Draft, { columns, keys }: Relation): WindowCal
 }
 
 /** Draws a window with ties. The result is a deterministic multiset if the query reads no other columns. */
-export function drawTiedWindow(draft: Draft, columns: readonly Named[]): WindowCall {
+export function drawTiedWindow(draft: Draft, columns: readonly Operand[]): WindowCall {
   recordFeature(draft, 'window-equal-ties')
   const split = draft.dice.below(columns.length + 1)
   return drawOver(draft, {
@@ -122,7 +122,7 @@ function drawFrame(window: Window, allowsExclude: boolean, dice: Dice): string {
 }
 
 function drawCall(draft: Draft, window: Window): Call {
-  const { world, dice } = draft
+  const { schema, dice } = draft
   const { columns, isTotal } = window
   if (isTotal && dice.chance(1, 4)) return drawNavigation(draft, columns)
   if (dice.chance(2, 5)) {
@@ -131,19 +131,19 @@ function drawCall(draft: Draft, window: Window): Call {
   }
   if (isTotal && dice.chance(1, 4))
     return { sql: 'row_number()', type: 'i64', hasEdges: false, readsFrame: false }
-  const { windows, aggregates } = world.swarm.vocabulary
+  const { windows, aggregates } = schema.swarm.vocabulary
   const isAggregate = dice.chance(1, 3)
   const form = dice.pick(dice.pick(isAggregate ? aggregates : windows))
   const { name, returns: type } = form
   const isDetermined = isAggregate ? isExactForm(form) : isTotal || RANKS.test(name)
   const fits = isDetermined && !form.isWide && (name !== 'fill' || hasNumericOrder(window))
-  const sql = fits ? drawAggregateCall(draft, form, buildWorldScope(world, columns)) : undefined
+  const sql = fits ? drawAggregateCall(draft, form, buildSchemaScope(schema, columns)) : undefined
   if (!sql || !type) return drawCall(draft, window)
   return { sql, type, hasEdges: true, readsFrame: isAggregate || name.endsWith('_value') }
 }
 
 /** Draws a function that reads a column of another row. */
-function drawNavigation(draft: Draft, columns: readonly Named[]): Call {
+function drawNavigation(draft: Draft, columns: readonly Operand[]): Call {
   const { dice } = draft
   const value = dice.pick(columns)
   const shift = dice.pick([

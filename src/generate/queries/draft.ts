@@ -1,17 +1,40 @@
-import { type Dice, reach } from '../../src/building-blocks.js'
-import { buildScope, type Named, type Scope } from './expressions.js'
+import type { Dice } from '../dice.js'
+import type { Construct, QuerySwarm } from './constructs.js'
+import { buildScope, type Operand, type Scope } from './expressions.js'
+import type { Form } from './functions/forms.js'
 import { isExact } from './functions/types.js'
-import type { Construct } from './swarm.js'
-import type { Column, World } from './world.js'
+
+/** A table, a view or a file scan. */
+export interface QueryTable {
+  /** The SQL that follows FROM. */
+  readonly name: string
+  /** Each column's `sql` is its name. */
+  readonly columns: readonly Operand[]
+  /** The names of the columns that form a unique key, or undefined if there is no key. */
+  readonly keys: readonly string[] | undefined
+  /** An estimated upper bound on the row count. */
+  readonly rows: number
+}
+
+/** The objects that queries can read, and the SQL that they can use. */
+export interface QuerySchema {
+  readonly swarm: QuerySwarm
+  readonly tables: readonly QueryTable[]
+  readonly views: readonly QueryTable[]
+  /** Macro signatures, in the same format as function overloads. */
+  readonly macros: readonly Form[]
+}
 
 /** The context in which a query or subquery is generated. */
 export interface Draft {
-  readonly world: World
+  readonly schema: QuerySchema
   readonly dice: Dice
+  /** Collects the features that the statement covers. */
+  readonly features: Set<string>
   /** The visible CTEs. Their `sql` is their name. */
   readonly ctes: readonly Block[]
   /** The columns of enclosing queries, for correlation. */
-  readonly outer: readonly Named[]
+  readonly outer: readonly Operand[]
   /** Shared by the whole statement. */
   readonly used: { aliases: number }
 }
@@ -19,12 +42,16 @@ export interface Draft {
 /** Nesting stops at this many relations, which keeps statements readable and fast. */
 const ALIASES_MAX = 6
 
-export function createQueryDraft(world: World, dice: Dice): Draft {
-  return { world, dice, ctes: [], outer: [], used: { aliases: 0 } }
+export function createQueryDraft(
+  schema: QuerySchema,
+  dice: Dice,
+  features = new Set<string>(),
+): Draft {
+  return { schema, dice, features, ctes: [], outer: [], used: { aliases: 0 } }
 }
 
 /** Makes columns visible to a subquery. Decorrelation merges equal values, so they must be identical. */
-export function exposeOuterColumns(draft: Draft, columns: readonly Named[]): Draft {
+export function exposeOuterColumns(draft: Draft, columns: readonly Operand[]): Draft {
   return { ...draft, outer: [...draft.outer, ...columns.filter(isExact)] }
 }
 
@@ -39,22 +66,22 @@ export function canNest({ used }: Draft, depth: number): boolean {
 }
 
 /** Decides whether to use a construct. If the case enables it, the probability is 1 / `odds`. */
-export function shouldUse({ world, dice }: Draft, construct: Construct, odds = 1): boolean {
-  return world.swarm.constructs.has(construct) && dice.chance(1, odds)
+export function shouldUse({ schema, dice }: Draft, construct: Construct, odds = 1): boolean {
+  return schema.swarm.constructs.has(construct) && dice.chance(1, odds)
 }
 
-export function recordFeature({ world }: Draft, feature: string): void {
-  reach(world, feature)
+export function recordFeature({ features }: Draft, feature: string): void {
+  features.add(feature)
 }
 
-export function buildWorldScope({ swarm }: World, columns: readonly Named[]): Scope {
+export function buildSchemaScope({ swarm }: QuerySchema, columns: readonly Operand[]): Scope {
   return buildScope(columns, swarm.vocabulary)
 }
 
 export interface Relation {
   readonly sql: string
   /** Each column's `sql` is qualified with the alias, such as `a.i`. */
-  readonly columns: readonly Named[]
+  readonly columns: readonly Operand[]
   /** Columns that form a unique key, so that sorting by them gives a total order. */
   readonly keys: readonly string[] | undefined
   /** An estimated upper bound on the row count. */
@@ -65,7 +92,7 @@ export interface Relation {
 export interface Block {
   readonly sql: string
   /** Each column's `sql` is its output name. */
-  readonly columns: readonly Column[]
+  readonly columns: readonly Operand[]
   readonly keys: readonly string[] | undefined
   readonly rows: number
   /** Whether the query ends with an ORDER BY under which only identical rows tie. */
@@ -73,9 +100,9 @@ export interface Block {
 }
 
 /** Names select items x0, x1 and so on. */
-export function aliasSelectItems(items: readonly Named[]): {
+export function aliasSelectItems(items: readonly Operand[]): {
   list: string
-  columns: readonly Column[]
+  columns: readonly Operand[]
 } {
   return {
     list: items.map(({ sql }, at) => `${sql} AS x${at}`).join(', '),

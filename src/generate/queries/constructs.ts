@@ -1,4 +1,5 @@
-import type { Dice, WorkloadContext } from '../../src/building-blocks.js'
+import type { WorkloadContext } from '../../model/workload.js'
+import type { Dice } from '../dice.js'
 import { getSharedVocabulary, type Vocabulary } from './functions/forms.js'
 
 const CONSTRUCTS = [
@@ -14,7 +15,7 @@ export type Construct = (typeof CONSTRUCTS)[number]
  * The settings of one case. Each case enables a random subset of constructs, so that those few
  * are combined often (Groce et al., "Swarm Testing", ISSTA 2012).
  */
-export interface Swarm {
+export interface QuerySwarm {
   /** Dense cases have tiny tables with few types and values, so that rows collide. */
   readonly isDense: boolean
   readonly constructs: ReadonlySet<Construct>
@@ -22,7 +23,7 @@ export interface Swarm {
   readonly sql: WorkloadContext['sql']
 }
 
-export function drawSwarm({ sql }: WorkloadContext, dice: Dice): Swarm {
+export function drawQuerySwarm({ sql }: Pick<WorkloadContext, 'sql'>, dice: Dice): QuerySwarm {
   const isDense = dice.chance(2, 3)
   const tenths = isDense ? 2 + dice.below(4) : 8
   const constructs = new Set(CONSTRUCTS.filter(() => dice.chance(tenths, 10)))

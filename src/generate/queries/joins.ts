@@ -1,5 +1,6 @@
 import { drawBlock } from './blocks.js'
 import { drawLink, drawPeer, drawPredicate, listPairs } from './conditions.js'
+import type { Construct } from './constructs.js'
 import {
   type Draft,
   exposeOuterColumns,
@@ -8,11 +9,10 @@ import {
   recordFeature,
   shouldUse,
 } from './draft.js'
-import type { Named } from './expressions.js'
+import type { Operand } from './expressions.js'
 import { isExact } from './functions/types.js'
 import { addAlias } from './relations.js'
 import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
-import type { Construct } from './swarm.js'
 
 /** The most pairs of rows that a join may compare, unless it is on a key. */
 const PAIRS_MAX = 2500
@@ -98,12 +98,12 @@ function drawOn(draft: Draft, { left, right }: Sides): string {
   return ` ON ${terms.join(dice.chance(1, 5) ? ' OR ' : ' AND ')}`
 }
 
-function isUnique({ keys }: Relation, columns: readonly Named[]): boolean {
+function isUnique({ keys }: Relation, columns: readonly Operand[]): boolean {
   return keys?.every((key) => columns.some(({ sql }) => sql === key)) ?? false
 }
 
 /** A join that picks among tied rows exposes only the columns on which they tie. */
-function restrictToTiedColumns(relation: Relation, columns: readonly Named[]): Relation {
+function restrictToTiedColumns(relation: Relation, columns: readonly Operand[]): Relation {
   return isUnique(relation, columns) ? relation : { ...relation, columns, keys: undefined }
 }
 
@@ -137,11 +137,11 @@ function joinAsOf(draft: Draft, sides: Sides): Relation | undefined {
 }
 
 function joinNearest(draft: Draft, sides: Sides): Relation | undefined {
-  const { world, dice } = draft
+  const { schema, dice } = draft
   const pairs = listPairs(sides.left.columns, sides.right.columns).filter((pair) =>
     pair.every(({ type }) => type === 'i32'),
   )
-  if (!world.swarm.sql?.syntax.has('nearest-join') || pairs.length === 0 || !isSmall(draft, sides))
+  if (!schema.swarm.sql?.syntax.has('nearest-join') || pairs.length === 0 || !isSmall(draft, sides))
     return undefined
   const [one, other] = dice.pick(pairs)
   // The fraction gives different values different distances.
@@ -155,7 +155,8 @@ function joinNearest(draft: Draft, sides: Sides): Relation | undefined {
 }
 
 function joinByType(draft: Draft, sides: Sides): Relation | undefined {
-  if (!draft.world.swarm.sql?.syntax.has('join-by-type') || !isSmall(draft, sides)) return undefined
+  if (!draft.schema.swarm.sql?.syntax.has('join-by-type') || !isSmall(draft, sides))
+    return undefined
   const type = draft.dice.pick(['RIGHT_SEMI', 'RIGHT_ANTI', 'SEMI', 'ANTI', 'LEFT', 'INNER'])
   return buildJoinRelation(sides, `JOIN BY (TYPE ${type})`, drawOn(draft, sides))
 }

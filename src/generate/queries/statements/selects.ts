@@ -1,19 +1,11 @@
-import {
-  type CellRule,
-  type ColumnRule,
-  type Comparison,
-  type Dice,
-  quoteIdentifier,
-  reach,
-} from '../../../src/building-blocks.js'
-import { UNUSUAL_NAMES } from '../../unusual-names.js'
-import { drawBlock, ROWS_MAX } from '../blocks.js'
+import type { CellRule, ColumnRule, Comparison } from '../../../model/statement.js'
+import { quoteIdentifier } from '../../../sql/identifiers.js'
+import { drawBlock, RESULT_ROWS_MAX } from '../blocks.js'
 import { drawTest, drawWhere } from '../conditions.js'
 import {
   aliasSelectItems,
   type Block,
-  buildWorldScope,
-  createQueryDraft,
+  buildSchemaScope,
   type Draft,
   recordFeature,
 } from '../draft.js'
@@ -28,7 +20,7 @@ import {
 import { isExact } from '../functions/types.js'
 import { drawGrouping } from '../grouping.js'
 import { drawFrom, drawKeyedSource } from '../relations.js'
-import { BAG, maybeOmitComparison, ONE_ROW, sendRead, TOTAL, type World } from '../world.js'
+import { BAG, buildQuery, maybeOmitComparison, ONE_ROW, type Query, TOTAL } from './query.js'
 
 const ITEMS_MAX = 4
 const CALLS_MAX = 10
@@ -41,31 +33,37 @@ const DEPTHS = [0, 1, 1, 1, 2, 2, 3]
 const LIBM_TOLERANCE: CellRule = { ulps: 16 }
 
 /** Calls random functions on the rows of a table. */
-export function addFunctionCallQuery(world: World, dice: Dice): void {
-  const draft = createQueryDraft(world, dice)
+export function drawFunctionCallQuery(draft: Draft, unusualNames: readonly string[]): Query {
+  const { schema, dice } = draft
   recordFeature(draft, 'functions')
   const from = drawKeyedSource(draft)
-  const scope = buildWorldScope(world, from.columns)
+  const scope = buildSchemaScope(schema, from.columns)
   const count = 1 + dice.below(ITEMS_MAX)
   const items = Array.from({ length: count }, () => drawItem(scope, dice.below(3), dice))
-  const names = drawNames(draft, items)
+  const names = drawNames(draft, items, unusualNames)
   const list = items.map(({ sql }, at) => `${sql} AS ${names[at]}`).join(', ')
   const [key = ''] = from.keys ?? []
   const where =
-    from.rows > ROWS_MAX ? ` WHERE ${key} % 97 = ${dice.below(9)}` : drawWhere(draft, from, 0)
+    from.rows > RESULT_ROWS_MAX
+      ? ` WHERE ${key} % 97 = ${dice.below(9)}`
+      : drawWhere(draft, from, 0)
   const sql = `SELECT ${key} AS x0, ${list} FROM ${from.sql}${where}`
   const columns = buildLooseColumnRules(items)
   const isOrdered = dice.chance(1, 3)
   const order = isOrdered ? ` ORDER BY ${key}` : ''
-  sendRead(world, dice, `${sql}${order}`, { ...(isOrdered ? TOTAL : BAG), columns })
+  return buildQuery(`${sql}${order}`, { ...(isOrdered ? TOTAL : BAG), columns })
 }
 
 /** Draws result column names. Some are unusual, because clients look up columns by their exact name. */
-function drawNames(draft: Draft, items: readonly Item[]): readonly string[] {
+function drawNames(
+  draft: Draft,
+  items: readonly Item[],
+  unusualNames: readonly string[],
+): readonly string[] {
   if (!draft.dice.chance(1, 8)) return items.map((_, at) => `x${at + 1}`)
   recordFeature(draft, 'unusual-names')
-  const first = draft.dice.below(UNUSUAL_NAMES.length)
-  const names = items.map((_, at) => UNUSUAL_NAMES[(first + at) % UNUSUAL_NAMES.length] ?? '')
+  const first = draft.dice.below(unusualNames.length)
+  const names = items.map((_, at) => unusualNames[(first + at) % unusualNames.length] ?? '')
   return names.map(quoteIdentifier)
 }
 
@@ -80,11 +78,11 @@ function buildLooseColumnRules(items: readonly Item[]): readonly ColumnRule[] {
  * Calls functions on the columns of any relation and tests their results. Optimizers fold such tests
  * using the range and nullability that they derive for each function.
  */
-export function addColumnFunctionQuery(world: World, dice: Dice): void {
-  const draft = createQueryDraft(world, dice)
+export function drawColumnFunctionQuery(draft: Draft): Query {
+  const { schema, dice } = draft
   recordFeature(draft, 'column-functions')
   const from = drawFrom(draft, dice.pick([0, 0, 1]))
-  const scope = buildWorldScope(world, from.columns)
+  const scope = buildSchemaScope(schema, from.columns)
   const byType = [...scope.byType.values()]
   const items = Array.from({ length: 2 + dice.below(CALLS_MAX - 1) }, () => {
     const call = wrapInTryKeepingType(drawCallOn(dice.pick(dice.pick(byType)), scope, dice))
@@ -92,7 +90,7 @@ export function addColumnFunctionQuery(world: World, dice: Dice): void {
     return { sql: `(${drawTest(draft, call, from.columns)})`, type: 'bool', hasEdges: false }
   })
   const { list, columns } = aliasSelectItems(items)
-  sendBlock(draft, {
+  return finishQuery(draft, {
     sql: `SELECT ${list} FROM ${from.sql}`,
     columns,
     keys: undefined,
@@ -100,13 +98,13 @@ export function addColumnFunctionQuery(world: World, dice: Dice): void {
   })
 }
 
-export function addRandomQuery(world: World, dice: Dice): void {
-  const draft = createQueryDraft(world, dice)
-  sendBlock(draft, drawBlock(draft, dice.pick(DEPTHS)))
+export function drawRandomQuery(draft: Draft): Query {
+  const { dice } = draft
+  return finishQuery(draft, drawBlock(draft, dice.pick(DEPTHS)))
 }
 
-function sendBlock(draft: Draft, block: Block): void {
-  sendRead(draft.world, draft.dice, ...chooseOrderAndComparison(draft, block))
+function finishQuery(draft: Draft, block: Block): Query {
+  return buildQuery(...chooseOrderAndComparison(draft, block))
 }
 
 function chooseOrderAndComparison(
@@ -114,7 +112,7 @@ function chooseOrderAndComparison(
   { sql, keys, rows, columns, isSorted }: Block,
 ): [string, Comparison] {
   const { dice } = draft
-  const isLong = rows > ROWS_MAX
+  const isLong = rows > RESULT_ROWS_MAX
   if (isSorted && !isLong) return [sql, TOTAL]
   if (keys?.length === 0) return [sql, ONE_ROW]
   if (keys && !isSorted && (isLong || dice.chance(1, 3))) {
@@ -130,7 +128,7 @@ function chooseOrderAndComparison(
   if (!isLong) return [sql, BAG]
   if (columns.every(isExact))
     return [
-      `SELECT *, count(*) AS n FROM (${sql}) AS q GROUP BY ALL ORDER BY ALL LIMIT ${ROWS_MAX}`,
+      `SELECT *, count(*) AS n FROM (${sql}) AS q GROUP BY ALL ORDER BY ALL LIMIT ${RESULT_ROWS_MAX}`,
       TOTAL,
     ]
   const counts = ['count(*)', ...columns.map((column) => `count(${column.sql})`)]
@@ -142,8 +140,8 @@ function chooseOrderAndComparison(
  * Queries random aggregates. Those that depend on row order or summation order are compared with a
  * looser rule.
  */
-export function addAggregateQuery(world: World, dice: Dice): void {
-  const draft = createQueryDraft(world, dice)
+export function drawAggregateQuery(draft: Draft): Query {
+  const { dice } = draft
   const from = drawFrom(draft, dice.below(2))
   const where = drawWhere(draft, from, 1)
   const { items, clause, keys } = drawGrouping(draft, from, { isExact: false, allowsAll: true })
@@ -153,28 +151,29 @@ export function addAggregateQuery(world: World, dice: Dice): void {
   const compare: Comparison = { ...(keys?.length === 0 ? ONE_ROW : BAG), columns }
   const isPlain = columns.length === 0 && !clause.includes('HAVING')
   const sql = `SELECT ${list} FROM ${from.sql}${where}${clause}`
-  sendRead(world, dice, sql, isPlain ? maybeOmitComparison(dice, compare) : compare)
+  return buildQuery(sql, isPlain ? maybeOmitComparison(dice, compare) : compare)
 }
 
 /**
  * Reads the key and two random columns of every row of the largest table, which may span several
  * DuckDB vectors.
  */
-export function addWholeTableQuery(world: World, dice: Dice): void {
-  const [table] = world.tables.toSorted((one, other) => other.rows - one.rows)
-  if (!table?.keys) return
-  reach(world, 'whole-table')
+export function drawWholeTableQuery(draft: Draft): Query | undefined {
+  const { schema, dice } = draft
+  const [table] = schema.tables.toSorted((one, other) => other.rows - one.rows)
+  if (!table?.keys) return undefined
+  recordFeature(draft, 'whole-table')
   const columns = [dice.pick(table.columns), dice.pick(table.columns)].map(({ sql }) => sql)
-  sendRead(world, dice, `SELECT k, ${columns.join(', ')} FROM ${table.name} ORDER BY k`, TOTAL)
+  return buildQuery(`SELECT k, ${columns.join(', ')} FROM ${table.name} ORDER BY k`, TOTAL)
 }
 
-export function addMacroQuery(world: World, dice: Dice): void {
-  if (world.macros.length === 0) return
-  const draft = createQueryDraft(world, dice)
+export function drawMacroQuery(draft: Draft): Query | undefined {
+  const { schema, dice } = draft
+  if (schema.macros.length === 0) return undefined
   const from = drawKeyedSource(draft)
-  const scope = buildWorldScope(world, from.columns)
-  const calls = [0, 1].map(() => wrapInTry(drawFormCall(dice.pick(world.macros), scope, 1, dice)))
+  const scope = buildSchemaScope(schema, from.columns)
+  const calls = [0, 1].map(() => wrapInTry(drawFormCall(dice.pick(schema.macros), scope, 1, dice)))
   const [key = ''] = from.keys ?? []
   const sql = `SELECT ${key} AS x0, ${calls.join(' AS x1, ')} AS x2 FROM ${from.sql}`
-  sendRead(world, dice, `${sql} ORDER BY ${key} LIMIT ${ROWS_MAX}`, TOTAL)
+  return buildQuery(`${sql} ORDER BY ${key} LIMIT ${RESULT_ROWS_MAX}`, TOTAL)
 }

@@ -1,20 +1,20 @@
 import { drawOperand, drawPredicate, drawWhere } from './conditions.js'
+import { drawSome } from './constructs.js'
 import {
   aliasSelectItems,
   type Block,
-  buildWorldScope,
+  buildSchemaScope,
   type Draft,
   drawOrder,
   type Relation,
   recordFeature,
   shouldUse,
 } from './draft.js'
-import { drawExpression, type Named, wrapInTryKeepingType } from './expressions.js'
+import { drawTypedExpression, type Operand, wrapInTryKeepingType } from './expressions.js'
 import { isExact } from './functions/types.js'
 import { drawGrouping } from './grouping.js'
 import { drawFrom } from './relations.js'
 import { canUseSubquery, drawScalarSubquery, drawSubqueryTest } from './subqueries.js'
-import { drawSome } from './swarm.js'
 import { drawTiedWindow, drawWindow, type WindowCall } from './window-calls.js'
 
 /**
@@ -22,7 +22,7 @@ import { drawTiedWindow, drawWindow, type WindowCall } from './window-calls.js'
  * operands available to later clauses.
  */
 interface Select extends Relation {
-  readonly items: readonly Named[]
+  readonly items: readonly Operand[]
 }
 
 /** Draws a SELECT whose clauses are chosen independently of each other. */
@@ -41,14 +41,14 @@ export function drawSelect(draft: Draft, depth: number): Block {
 }
 
 /** Draws a SELECT with the same column types as `like`. */
-export function drawProjection(draft: Draft, depth: number, like: readonly Named[]): Block {
-  const { world, dice } = draft
+export function drawProjection(draft: Draft, depth: number, like: readonly Operand[]): Block {
+  const { schema, dice } = draft
   const from = drawFiltered(draft, depth)
-  const scope = buildWorldScope(world, from.columns)
+  const scope = buildSchemaScope(schema, from.columns)
   const { list, columns } = aliasSelectItems(
     like.map(({ type }) =>
       wrapInTryKeepingType(
-        drawExpression(type, scope, shouldUse(draft, 'functions', 3) ? 1 : 0, dice),
+        drawTypedExpression(type, scope, shouldUse(draft, 'functions', 3) ? 1 : 0, dice),
       ),
     ),
   )
@@ -64,7 +64,7 @@ function selectRows(draft: Draft, from: Relation, depth: number): Select {
   const { dice } = draft
   const keys = dice.chance(1, 3) ? from.columns.filter(({ sql }) => from.keys?.includes(sql)) : []
   const visible = dice.chance(1, 4) ? [...from.columns, ...draft.outer] : from.columns
-  const bool = (sql: string): Named => ({ sql: `(${sql})`, type: 'bool', hasEdges: false })
+  const bool = (sql: string): Operand => ({ sql: `(${sql})`, type: 'bool', hasEdges: false })
   const values = Array.from({ length: 1 + dice.below(3) }, () => {
     if (canUseSubquery(draft, from, depth) && dice.chance(1, 4))
       return dice.chance(1, 2)
