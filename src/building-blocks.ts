@@ -64,7 +64,7 @@ export {
 } from './generate/queries/functions/types.js'
 export {
   createQueryGenerator,
-  type GivenTable,
+  type GivenTable as GivenQueryTable,
   type QueryGenerator,
 } from './generate/queries/given-tables.js'
 export {
@@ -87,6 +87,37 @@ export {
   drawOrderByQuery,
   drawOrderDependentAggregate,
 } from './generate/queries/statements/ties.js'
+
+/** @internal The shared generator of tables and writes. */
+
+export { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from './generate/comparisons.js'
+export { drawEnabled, pickAny, pickSome, pickWeighted, shuffle } from './generate/swarm.js'
+export { ROW_WRITES, SCHEMA_CHANGES } from './generate/writes/actions.js'
+export { drawBlueprint } from './generate/writes/blueprints.js'
+export {
+  createWriteGenerator,
+  type GivenColumn,
+  type GivenTable,
+  type WriteGenerator,
+} from './generate/writes/given-tables.js'
+export { drawRows } from './generate/writes/inserts.js'
+export { chooseSqlDialect, type Language } from './generate/writes/language.js'
+export { drawMigration } from './generate/writes/migrations.js'
+export { applyMove, drawMove, type Outline, readAllTables } from './generate/writes/moves.js'
+export { readTable, TABLE_READS } from './generate/writes/reads.js'
+export { drawWriteStyle } from './generate/writes/style.js'
+export { createFilledTable } from './generate/writes/tables.js'
+export { beginTransaction, finishTransaction } from './generate/writes/transactions.js'
+export { drawNewRow } from './generate/writes/values.js'
+export {
+  type Action,
+  type Column as WriteColumn,
+  createWriteWorld,
+  isInKey,
+  listNames,
+  listStored,
+  type Turn,
+} from './generate/writes/world.js'
 
 /** @internal Judging results, for the built-in oracles and for backward compatibility. */
 

@@ -1,5 +1,4 @@
 import {
-  type Comparison,
   type Dice,
   type NodeChoice,
   newScript,
@@ -39,7 +38,4 @@ export function pickMatchingSession(
   return fit.length === 0 ? undefined : dice.pick(fit)
 }
 
-export const ORDERED: Comparison = { rows: 'ordered', because: 'ORDER BY is total' }
-export const ONE_ROW: Comparison = { rows: 'ordered', because: 'at most one row' }
-export const ANY_ORDER: Comparison = { rows: 'bag', because: 'no ORDER BY' }
-export const RETURNED: Comparison = { rows: 'bag', because: 'RETURNING has no order' }
+export { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from '../src/building-blocks.js'

@@ -1,15 +1,20 @@
 import {
+  type Action,
   type CopyFormat,
   copyRows,
+  drawNewRow,
+  drawRows,
   hasCopyForm,
+  isInKey,
+  listNames,
+  listStored,
   reach,
   send,
   statement,
+  type Turn,
   type TypedText,
+  type WriteColumn,
 } from '../../src/building-blocks.js'
-import { drawRows } from './inserts.js'
-import { drawNewRow } from './values.js'
-import { type Action, type Column, isInKey, listNames, listStored, type Turn } from './world.js'
 
 export const COPY_IN: Action = { name: 'copy-in', kind: 'insert', weight: 6, run: copyIn }
 
@@ -38,11 +43,11 @@ function copyIn(turn: Turn): void {
   reach(world, `copy-in-${format}`)
 }
 
-function isFreeText({ table }: Turn, column: Column): boolean {
+function isFreeText({ table }: Turn, column: WriteColumn): boolean {
   return column.type === 'VARCHAR' && !column.usedBy && !isInKey(table, column)
 }
 
-function drawManyRows(turn: Turn, columns: readonly Column[]): readonly TypedText[][] {
+function drawManyRows(turn: Turn, columns: readonly WriteColumn[]): readonly TypedText[][] {
   reach(turn.world, 'copy-in-many')
   const isText = columns.map((column) => isFreeText(turn, column))
   return Array.from({ length: MANY_ROWS }, () =>

@@ -1,7 +1,12 @@
-import { type Statement, send, statement } from '../../src/building-blocks.js'
-import { readTable } from './reads.js'
-import { finishTransaction } from './transactions.js'
-import type { Action, Turn } from './world.js'
+import {
+  type Action,
+  finishTransaction,
+  readTable,
+  type Statement,
+  send,
+  statement,
+  type Turn,
+} from '../../src/building-blocks.js'
 
 const RUNTIME_ERRORS = [
   "SELECT 'x'::INTEGER AS x",

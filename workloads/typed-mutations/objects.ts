@@ -1,13 +1,14 @@
 import {
+  type Action,
   type ErrorClass,
   freshNumber,
+  type Language,
   send,
   sessionsIn,
   statement,
+  type Turn,
 } from '../../src/building-blocks.js'
 import { ORDERED } from '../plan-state.js'
-import type { Language } from './language.js'
-import type { Action, Turn } from './world.js'
 
 /** One statement of a script, and the error that it must give. */
 type Line = string | readonly [sql: string, expect: ErrorClass]

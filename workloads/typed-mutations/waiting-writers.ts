@@ -1,7 +1,13 @@
-import { freshNumber, send, statement } from '../../src/building-blocks.js'
+import {
+  type Action,
+  beginTransaction,
+  finishTransaction,
+  freshNumber,
+  send,
+  statement,
+  type Turn,
+} from '../../src/building-blocks.js'
 import { ANY_ORDER } from '../plan-state.js'
-import { beginTransaction, finishTransaction } from './transactions.js'
-import type { Action, Turn } from './world.js'
 
 /** In PostgreSQL, a write conflict blocks. It needs a known row and a fixed order of steps, so it gets its own table. */
 export const WAITING_WRITER: Action = {
@@ -15,8 +21,8 @@ export const WAITING_WRITER: Action = {
 /** The second writer fails after a COMMIT and succeeds after a ROLLBACK. */
 function writeAfterWaiting(first: Turn): void {
   const { world, dice } = first
-  const { script, language, swarm } = world
-  if (swarm.sessionCount === 1) return
+  const { script, language, style } = world
+  if (style.sessionCount === 1) return
   const second = {
     ...first,
     session: dice.pick(script.sessions.filter(({ name }) => name !== first.session)).name,

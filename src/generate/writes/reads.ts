@@ -1,19 +1,18 @@
 import { type OrderByItemBuilder, sql } from 'kysely'
-import {
-  asParameter,
-  columnType,
-  NUL_TEXT,
-  reach,
-  send,
-  statement,
-} from '../../src/building-blocks.js'
-import { ANY_ORDER, ONE_ROW, ORDERED } from '../plan-state.js'
+import { statement } from '../../model/statement.js'
+import { NUL_TEXT } from '../columns/texts.js'
+import { columnType } from '../columns/types.js'
+import { ANY_ORDER, ONE_ROW, ORDERED } from '../comparisons.js'
+import { reach } from '../plan-state.js'
+import { send } from '../script.js'
+import { pickAny, pickSome } from '../swarm.js'
+import { asParameter } from '../writer.js'
 import { drawFilter, eb, selectFrom } from './expressions.js'
 import { canIndex } from './indexes.js'
-import { drawPositions, getValue, pickAny, pickSome } from './values.js'
+import { drawPositions, getValue } from './values.js'
 import { type Action, listNames, sendQuery, type Turn } from './world.js'
 
-export const READS: readonly Action[] = [
+export const TABLE_READS: readonly Action[] = [
   { name: 'filter', kind: 'read', weight: 2, run: readFiltered },
   { name: 'index-lookup', kind: 'read', weight: 2, run: readByIndex },
   { name: 'null-order', kind: 'read', weight: 2, run: readSorted },
@@ -29,7 +28,7 @@ function selectColumns({ table }: Turn) {
 }
 
 export function readTable(turn: Turn): void {
-  if (turn.world.swarm.traits.has('write-many')) readAggregates(turn)
+  if (turn.world.style.traits.has('write-many')) readAggregates(turn)
   else sendQuery(turn, selectColumns(turn), { compare: ANY_ORDER })
 }
 
@@ -73,14 +72,14 @@ function readSorted(turn: Turn): void {
 
 function readAggregates(turn: Turn): void {
   const { world, table } = turn
-  const items = table.columns.flatMap(({ name, type, isSmall }) => {
-    const canSum = columnType(type).summable && (isSmall || !world.swarm.traits.has('write-many'))
+  const items = table.columns.flatMap(({ name, type, isSmall }, index) => {
+    const canSum = columnType(type).summable && (isSmall || !world.style.traits.has('write-many'))
     const functions = [
       'count',
       ...(world.language.hasExtremes(type) ? ['min', 'max'] : []),
       ...(canSum ? ['sum'] : []),
     ]
-    return functions.map((one) => eb.fn(one, [name]).as(`${name}_${one}`))
+    return functions.map((one) => eb.fn(one, [name]).as(`${one}_${index}`))
   })
   const query = selectFrom(table.name).select([eb.fn.countAll().as('row_count'), ...items])
   sendQuery(turn, query, { compare: ONE_ROW })

@@ -1,10 +1,13 @@
 import { type ColumnDefinitionBuilder, type CreateTableBuilder, type Expression, sql } from 'kysely'
-import { builder, columnType, freshNumber, reach } from '../../src/building-blocks.js'
+import { columnType } from '../columns/types.js'
+import { builder } from '../kysely.js'
+import { freshNumber, reach } from '../plan-state.js'
+import { pickAny } from '../swarm.js'
+import type { Blueprint, ColumnBlueprint } from './blueprints.js'
 import { drawFilter, eb, isComparable, listAlike, selectFrom } from './expressions.js'
 import { canIndex, createIndex } from './indexes.js'
 import { fillTable } from './inserts.js'
-import type { Blueprint, ColumnBlueprint } from './swarm.js'
-import { CHECK_LIMIT, drawNonNull, isInteger, pickAny } from './values.js'
+import { CHECK_LIMIT, drawNonNull, isInteger } from './values.js'
 import {
   type Action,
   type Actor,
@@ -48,7 +51,7 @@ export function drawDefault(actor: Actor, column: Column): Expression<unknown> {
 }
 
 /** Creates a table with its first rows and indexes. It takes the place and the name of `replaced`. */
-export function createTable(actor: Actor, blueprint: Blueprint, replaced?: Table): void {
+export function createFilledTable(actor: Actor, blueprint: Blueprint, replaced?: Table): void {
   const { world, dice } = actor
   const id = replaced?.id ?? freshNumber(world)
   const draft = {
@@ -70,7 +73,7 @@ export function createTable(actor: Actor, blueprint: Blueprint, replaced?: Table
   setTable(actor, id, turn.table)
   world.nextKeys.delete(id)
   fillTable(turn)
-  if (world.swarm.traits.has('index') && dice.chance(3, 4)) createIndex(turn)
+  if (world.style.traits.has('index') && dice.chance(3, 4)) createIndex(turn)
 }
 
 /** Names the columns, and drops the parts of a blueprint that contradict each other. */
@@ -104,7 +107,7 @@ function resolveTableBlueprint(
 
 function drawReference(turn: Turn): Reference | undefined {
   const { world, table, dice } = turn
-  if (!world.swarm.traits.has('foreign-key')) return undefined
+  if (!world.style.traits.has('foreign-key')) return undefined
   const isOwnParent = !world.language.isShared && dice.chance(1, 8)
   const parents = isOwnParent ? [table] : listTables(turn).filter(({ id }) => id !== table.id)
   const references = parents.flatMap((parent) =>
@@ -181,7 +184,7 @@ function defineColumn(
 
 function addTable(turn: Turn): void {
   const { world, table, dice } = turn
-  if (listTables(turn).length < TABLES_MAX) createTable(turn, dice.pick(world.blueprints))
+  if (listTables(turn).length < TABLES_MAX) createFilledTable(turn, dice.pick(world.blueprints))
   else if (dice.chance(2, 3)) dropTable(turn)
   else
     sendDdl(
@@ -217,5 +220,5 @@ function replaceTable(turn: Turn): void {
   const { world, table, dice } = turn
   if (isParent(turn)) return
   if (world.language.isShared || dice.chance(1, 2)) dropTable(turn)
-  createTable(turn, dice.pick(world.blueprints), table)
+  createFilledTable(turn, dice.pick(world.blueprints), table)
 }

@@ -1,5 +1,8 @@
 import { type OnConflictBuilder, sql } from 'kysely'
-import { type AnySchema, builder, reach, type TypedText } from '../../src/building-blocks.js'
+import type { TypedText } from '../columns/scalar.js'
+import { type AnySchema, builder } from '../kysely.js'
+import { reach } from '../plan-state.js'
+import { pickAny, shuffle } from '../swarm.js'
 import {
   drawAssignments,
   drawCondition,
@@ -17,8 +20,6 @@ import {
   drawPositions,
   drawRow,
   getValue,
-  pickAny,
-  shuffle,
 } from './values.js'
 import {
   type Action,
@@ -92,15 +93,15 @@ export function fillTable(turn: Turn): void {
 }
 
 function drawFirstRowCount({ world, dice }: Turn): number {
-  if (world.swarm.isSparse) return 1 + dice.below(2)
+  if (world.style.isSparse) return 1 + dice.below(2)
   // A parent table needs the whole domain, or most writes to its children fail.
-  const isFull = world.swarm.traits.has('foreign-key') || dice.chance(2, 3)
+  const isFull = world.style.traits.has('foreign-key') || dice.chance(2, 3)
   return isFull ? DOMAIN_SIZE : dice.below(DOMAIN_SIZE)
 }
 
 function insertMany(turn: Turn): boolean {
   const { world, table, dice } = turn
-  const query = world.swarm.traits.has('write-many') && dice.chance(2, 3) && selectManyRows(turn)
+  const query = world.style.traits.has('write-many') && dice.chance(2, 3) && selectManyRows(turn)
   if (query) sendQuery(turn, builder.insertInto(table.name).expression(query))
   return Boolean(query)
 }

@@ -1,5 +1,7 @@
 import { type AliasedExpression, type Expression, type SqlBool, sql } from 'kysely'
-import { builder, reach } from '../../src/building-blocks.js'
+import { builder } from '../kysely.js'
+import { reach } from '../plan-state.js'
+import { pickAny } from '../swarm.js'
 import {
   drawCondition,
   eb,
@@ -18,7 +20,6 @@ import {
   drawRow,
   getValue,
   isInteger,
-  pickAny,
 } from './values.js'
 import { type Column, isInKey, listNames, listStored, listTables, type Turn } from './world.js'
 

@@ -1,7 +1,10 @@
 import { sql } from 'kysely'
-import { builder, columnType, freshNumber, reach } from '../../src/building-blocks.js'
+import { columnType } from '../columns/types.js'
+import { builder } from '../kysely.js'
+import { freshNumber, reach } from '../plan-state.js'
+import { pickAny, pickSome } from '../swarm.js'
 import { isComparable } from './expressions.js'
-import { isInteger, pickAny, pickSome } from './values.js'
+import { isInteger } from './values.js'
 import {
   type Action,
   type Actor,

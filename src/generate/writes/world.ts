@@ -1,14 +1,13 @@
-import {
-  type Dice,
-  reach,
-  type Statement,
-  send,
-  statementWriter,
-} from '../../src/building-blocks.js'
-import type { PlanState } from '../plan-state.js'
+import type { Statement } from '../../model/statement.js'
+import type { WorkloadContext } from '../../model/workload.js'
+import type { Dice } from '../dice.js'
+import { reach } from '../plan-state.js'
+import { type Script, send } from '../script.js'
+import { statementWriter } from '../writer.js'
+import type { Blueprint } from './blueprints.js'
 import { printQuery, type Query } from './compile.js'
 import type { Language } from './language.js'
-import type { Blueprint, Swarm } from './swarm.js'
+import type { WriteStyle } from './style.js'
 
 export interface Column {
   /** Unique in the case, so a statement that assumes the wrong table definition fails to bind. */
@@ -16,6 +15,8 @@ export interface Column {
   readonly type: string
   /** Its values come from a tiny domain. Other columns get boundary values. */
   readonly isSmall: boolean
+  /** Replaces the values of its type. Without any, the column gets only NULL. */
+  readonly values?: readonly string[]
   readonly isRequired?: boolean
   readonly isGenerated?: boolean
   /** Declared unique by CREATE TABLE, so it is certain to have no duplicates. */
@@ -55,12 +56,19 @@ export interface OpenTransaction {
   isOutdated: boolean
 }
 
-export interface World extends PlanState {
+export interface WorldSettings {
+  readonly script: Script
+  readonly context: WorkloadContext
   readonly language: Language
-  readonly swarm: Swarm
+  readonly style: WriteStyle
   /** The case runs in a database that it attaches itself. */
   readonly isScratch: boolean
   readonly blueprints: readonly Blueprint[]
+}
+
+/** The state of the generator while it writes one case. */
+export interface World extends WorldSettings {
+  nextNumber: number
   readonly tables: Map<number, Table>
   readonly open: Map<string, OpenTransaction>
   /** For each table, the first position in the value domain that no plain INSERT has used as a key. */
@@ -69,6 +77,18 @@ export interface World extends PlanState {
   readonly deletedFrom: Set<number>
   /** The names of the columns that an ALTER has tried to give another type. */
   readonly retyped: Set<string>
+}
+
+export function createWriteWorld(settings: WorldSettings): World {
+  return {
+    ...settings,
+    nextNumber: 0,
+    tables: new Map(),
+    open: new Map(),
+    nextKeys: new Map(),
+    deletedFrom: new Set(),
+    retyped: new Set(),
+  }
 }
 
 /** A session that is about to send a statement. */
@@ -137,7 +157,7 @@ type Annotations = Pick<Statement, 'expect' | 'compare'>
 export function sendQuery(actor: Actor, query: Query, more: Annotations = {}): void {
   const { world, session, dice } = actor
   const delivery = dice.pick(['simple', 'simple', 'simple', 'extended', 'prepared'] as const)
-  const writer = statementWriter(delivery, !world.swarm.isSmall && dice.chance(1, 2))
+  const writer = statementWriter(delivery, !world.style.isSmall && dice.chance(1, 2))
   const text = printQuery(query, (value) => world.language.cast(writer.value(value)))
   const sent = writer.done(text, more)
   reach(world, sent.params.length > 0 ? 'parameter' : 'literal')

@@ -1,5 +1,8 @@
 import { type RawBuilder, sql } from 'kysely'
-import { type Dice, drawPresent, literal, type TypedText } from '../../src/building-blocks.js'
+import { drawPresent, type TypedText } from '../columns/scalar.js'
+import type { Dice } from '../dice.js'
+import { pickSome } from '../swarm.js'
+import { literal } from '../writer.js'
 import type { Language } from './language.js'
 import { type Actor, type Column, isInKey, type Turn } from './world.js'
 
@@ -13,11 +16,14 @@ export const SMALL_STRUCT = 'STRUCT(a INTEGER, "b c" VARCHAR)'
 const DOMAINS: Readonly<Record<string, (n: number) => string>> = {
   INTEGER: String,
   BIGINT: String,
+  SMALLINT: String,
   // Prefixes of each other, and strings too long for DuckDB to inline.
   VARCHAR: (n) => ['a', 'ab', ''][n] ?? `a long shared prefix ${n}`,
   'DECIMAL(18,2)': (n) => `${n}.25`,
   DOUBLE: (n) => `${n}.5`,
   DATE: (n) => new Date(Date.UTC(2000, 0, 1 + n)).toISOString().slice(0, 10),
+  TIMESTAMP: (n) =>
+    new Date(Date.UTC(1999, 11, 31, 11 * n)).toISOString().slice(0, 19).replace('T', ' '),
   UUID: (n) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`,
   'INTEGER[]': (n) => ['[]', '[NULL]'][n] ?? `[${n}, 1]`,
   [SMALL_STRUCT]: (n) => `{'a': ${n}, 'b c': ${n % 2 ? 'NULL' : 'x'}}`,
@@ -31,21 +37,25 @@ export function isInteger({ type, isSmall }: Column): boolean {
   return isSmall && (type === 'INTEGER' || type === 'BIGINT')
 }
 
-export function getValue({ world }: Actor, { type, isSmall }: Column, position: number): TypedText {
-  const { edges } = world.language.typeNamed(type)
+export function getValue(
+  { world }: Actor,
+  { type, isSmall, values }: Column,
+  position: number,
+): TypedText {
+  const edges = values ?? world.language.typeNamed(type).edges
   const text = isSmall ? DOMAINS[type]?.(position) : edges[position % edges.length]
   return { type, text: text ?? null }
 }
 
 export function drawNonNull(actor: Actor, column: Column): TypedText {
   const { world, dice } = actor
-  return column.isSmall
+  return column.isSmall || column.values
     ? getValue(actor, column, dice.below(DOMAIN_SIZE))
     : drawPresent(world.language.typeNamed(column.type), dice)
 }
 
 export function drawCell(actor: Actor, column: Column): TypedText {
-  const isNull = !column.isRequired && actor.dice.chance(actor.world.swarm.isSparse ? 2 : 1, 5)
+  const isNull = !column.isRequired && actor.dice.chance(actor.world.style.isSparse ? 2 : 1, 5)
   return isNull ? { type: column.type, text: null } : drawNonNull(actor, column)
 }
 
@@ -72,18 +82,4 @@ export function buildTypedLiteral({ world }: Actor, value: TypedText): RawBuilde
   const text =
     value.text === null ? `NULL::${value.type}` : literal(value, value.type !== 'INTEGER')
   return sql.raw(world.language.cast(text))
-}
-
-/** Between one and `countMax` of the items in random order, or none if there are none. */
-export function pickSome<T>(dice: Dice, items: readonly T[], countMax = items.length): T[] {
-  return shuffle(dice, items).slice(0, 1 + dice.below(Math.max(1, countMax)))
-}
-
-export function pickAny<T>(dice: Dice, items: readonly T[]): T | undefined {
-  return items.length === 0 ? undefined : dice.pick(items)
-}
-
-export function shuffle<T>(dice: Dice, items: readonly T[]): T[] {
-  const left = [...items]
-  return items.flatMap(() => left.splice(dice.below(left.length), 1))
 }

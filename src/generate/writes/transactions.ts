@@ -1,4 +1,5 @@
-import { begin, finish, reach, send } from '../../src/building-blocks.js'
+import { reach } from '../plan-state.js'
+import { begin, finish, send } from '../script.js'
 import { type Action, type Actor, isParent, listTables, setTable, type Turn } from './world.js'
 
 const REPEATABLE_READ = 'BEGIN ISOLATION LEVEL REPEATABLE READ'
@@ -16,7 +17,7 @@ export function beginTransaction(actor: Actor): void {
   })
   // A transaction takes its snapshot with its first read.
   const [table] = listTables(actor)
-  if (table && world.swarm.sessionCount > 1)
+  if (table && world.style.sessionCount > 1)
     send(script, session, `SELECT count(*) AS row_count FROM ${table.name}`)
 }
 

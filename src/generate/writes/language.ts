@@ -1,10 +1,6 @@
-import {
-  COLUMN_TYPES,
-  columnType,
-  filterSharedTypes,
-  type ScalarType,
-  type WorkloadContext,
-} from '../../src/building-blocks.js'
+import { filterSharedTypes, type WorkloadContext } from '../../model/workload.js'
+import type { ScalarType } from '../columns/scalar.js'
+import { COLUMN_TYPES, columnType } from '../columns/types.js'
 
 /** DuckDB's own SQL, or the part of it that PostgreSQL understands with the same meaning. */
 interface Dialect {

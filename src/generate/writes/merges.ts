@@ -1,5 +1,6 @@
 import { type MergeResult, sql, type WheneableMergeQueryBuilder } from 'kysely'
-import { type AnySchema, builder, reach } from '../../src/building-blocks.js'
+import { type AnySchema, builder } from '../kysely.js'
+import { reach } from '../plan-state.js'
 import {
   drawAssignments,
   drawCondition,

@@ -1,8 +1,11 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from 'kysely'
-import { type AnySchema, builder, columnType, reach } from '../../src/building-blocks.js'
-import { RETURNED } from '../plan-state.js'
+import { columnType } from '../columns/types.js'
+import { RETURNED } from '../comparisons.js'
+import { type AnySchema, builder } from '../kysely.js'
+import { reach } from '../plan-state.js'
+import { pickAny, pickSome } from '../swarm.js'
 import type { Query } from './compile.js'
-import { buildTypedLiteral, drawCell, drawNonNull, isInteger, pickAny, pickSome } from './values.js'
+import { buildTypedLiteral, drawCell, drawNonNull, isInteger } from './values.js'
 import {
   type Column,
   isInKey,
@@ -27,8 +30,10 @@ export function isComparable({ isSmall, type }: Column): boolean {
   return isSmall && !columnType(type).nested
 }
 
-export function listAlike(scope: Scope, { type, isSmall }: Column): Scope {
-  return scope.filter((other) => other.type === type && other.isSmall === isSmall)
+export function listAlike(scope: Scope, { type, isSmall, values }: Column): Scope {
+  return scope.filter(
+    (other) => other.type === type && other.isSmall === isSmall && other.values === values,
+  )
 }
 
 /** A condition without subqueries that never fails. */
@@ -70,7 +75,7 @@ export function drawFilter(turn: Turn): Expression<SqlBool> {
 
 function drawSubquery(turn: Turn, column: Column) {
   const { world, dice } = turn
-  if (!world.swarm.traits.has('subquery') || dice.chance(1, 2)) return undefined
+  if (!world.style.traits.has('subquery') || dice.chance(1, 2)) return undefined
   const other = dice.pick(listTables(turn))
   const scope = qualifyColumns('q', other.columns)
   const found = pickAny(dice, listAlike(scope, column))
@@ -135,7 +140,7 @@ function drawAssigned(turn: Turn, column: Column, source: Scope): Expression<unk
 /** Sends a write, in some cases with RETURNING. The clause is appended as text because some writes are `sql` templates. */
 export function sendWrite(turn: Turn, write: Query, canReturn = true): void {
   const { world, table, dice } = turn
-  const { traits } = world.swarm
+  const { traits } = world.style
   const isEnabled =
     world.language.hasReturning && traits.has('returning') && !traits.has('write-many')
   if (!canReturn || !isEnabled || dice.chance(1, 2)) {

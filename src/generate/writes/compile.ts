@@ -6,7 +6,7 @@ import {
   type RawNode,
   type RootOperationNode,
 } from 'kysely'
-import type { TypedText } from '../../src/building-blocks.js'
+import type { TypedText } from '../columns/scalar.js'
 
 /** A kysely query, schema builder or `sql` template. */
 export interface Query {
@@ -16,6 +16,13 @@ export interface Query {
 /** Prints a query with upper-case keywords and unquoted names. `printValue` returns a literal or a parameter. */
 export function printQuery(query: Query, printValue: (value: TypedText) => string): string {
   return new PlainCompiler(printValue).compileQuery(query.toOperationNode(), QUERY_ID).sql
+}
+
+const AS_WRITTEN = '#'
+
+/** Wraps a quoted or qualified name so that it is printed unchanged. kysely would split it at dots and spaces. */
+export function protectName(nameSql: string): string {
+  return `${AS_WRITTEN}${Buffer.from(nameSql).toString('hex')}`
 }
 
 const QUERY_ID = createQueryId()
@@ -30,7 +37,7 @@ class PlainCompiler extends PostgresQueryCompiler {
   }
 
   protected override visitIdentifier({ name }: IdentifierNode): void {
-    super.append(name)
+    super.append(name.startsWith(AS_WRITTEN) ? Buffer.from(name.slice(1), 'hex').toString() : name)
   }
 
   protected override visitOrAction({ action }: OrActionNode): void {

@@ -1,5 +1,6 @@
 import { sql } from 'kysely'
-import { builder } from '../../src/building-blocks.js'
+import { builder } from '../kysely.js'
+import { pickAny } from '../swarm.js'
 import {
   drawAssignments,
   drawCondition,
@@ -9,7 +10,7 @@ import {
   sendWrite,
 } from './expressions.js'
 import { drawJoin } from './sources.js'
-import { drawNonNull, pickAny } from './values.js'
+import { drawNonNull } from './values.js'
 import { type Action, isInKey, isParent, listStored, sendDdl, type Turn } from './world.js'
 
 export const UPDATES: readonly Action[] = [

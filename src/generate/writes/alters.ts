@@ -1,10 +1,13 @@
 import { sql } from 'kysely'
-import { builder, columnType, freshNumber } from '../../src/building-blocks.js'
+import { columnType } from '../columns/types.js'
+import { builder } from '../kysely.js'
+import { freshNumber } from '../plan-state.js'
+import { pickAny, pickSome } from '../swarm.js'
 import type { Query } from './compile.js'
 import { drawScalar } from './expressions.js'
 import { canIndex, canValidate } from './indexes.js'
 import { createColumnFromBlueprint, drawDefault } from './tables.js'
-import { isInteger, pickAny, pickSome, SMALL_STRUCT } from './values.js'
+import { isInteger, SMALL_STRUCT } from './values.js'
 import {
   type Action,
   type Column,

@@ -1,0 +1,81 @@
+import type { Dice } from '../dice.js'
+import { anySession, reach } from '../plan-state.js'
+import { pickAny, pickWeighted } from '../swarm.js'
+import type { Blueprint } from './blueprints.js'
+import { readByIndex, readTable } from './reads.js'
+import type { WriteStyle } from './style.js'
+import { beginTransaction, canRun, finishTransaction, recordWrite } from './transactions.js'
+import { type Action, type Actor, listTables, type Turn } from './world.js'
+
+const FINISH_PERCENT = 30
+
+/** One action, with its session and the transaction boundaries around it. */
+export interface Move {
+  readonly action: Action
+  readonly sessionIndex: number
+  readonly begins: boolean
+  readonly finishes: boolean
+  /** Random by default. */
+  readonly finishesWith?: 'COMMIT' | 'ROLLBACK'
+}
+
+/** The tables of a case and what happens to them, before names and values are chosen. */
+export interface Outline {
+  readonly style: WriteStyle
+  readonly blueprints: readonly Blueprint[]
+  readonly moves: readonly Move[]
+}
+
+/** Draws the session and the transaction boundaries independently of the action. */
+export function drawMove({ actions, sessionCount, beginPercent }: WriteStyle, dice: Dice): Move {
+  return {
+    action: pickWeighted(dice, actions),
+    // The first session does most of the work, so the others hold old snapshots.
+    sessionIndex: dice.chance(1, 2) ? 0 : dice.below(sessionCount),
+    begins: dice.chance(beginPercent, 100),
+    finishes: dice.chance(FINISH_PERCENT, 100),
+  }
+}
+
+export function applyMove(actor: Actor, { action, begins, finishes, finishesWith }: Move): void {
+  const { world, session, dice } = actor
+  const isBeginning = begins && !world.open.has(session)
+  if (isBeginning) beginTransaction(actor)
+  // Some transactions only hold a snapshot for now.
+  if (isBeginning && world.style.sessionCount > 1 && dice.chance(1, 3)) return
+  const table = pickAny(dice, listTables(actor))
+  if (table) runAction({ ...actor, table }, action)
+  if (finishes) finishTransaction(actor, finishesWith)
+}
+
+function runAction(turn: Turn, action: Action): void {
+  if (tryAction(turn, action) && action.kind !== 'read' && turn.dice.chance(2, 5)) readBack(turn)
+}
+
+/** Runs an action, and returns whether it sent anything. */
+export function tryAction(turn: Turn, action: Action): boolean {
+  const { world } = turn
+  const stepCount = world.script.steps.length
+  if (canRun(turn, action)) action.run(turn)
+  if (world.script.steps.length === stepCount) return false
+  reach(world, action.name)
+  if (action.kind !== 'read') recordWrite(turn, action)
+  return true
+}
+
+/** Reads a changed table before later writes can hide a wrong row. */
+function readBack(turn: Turn): void {
+  const { world, dice } = turn
+  const reader = { ...turn, session: dice.chance(1, 2) ? anySession(world, dice) : turn.session }
+  const table = listTables(reader).find(({ id }) => id === turn.table.id)
+  if (!table) return
+  if (reader.session !== turn.session) reach(world, 'read-elsewhere')
+  dice.pick([readTable, readTable, readTable, readByIndex])({ ...reader, table })
+}
+
+export function readAllTables(actor: Actor): void {
+  for (const table of listTables(actor)) {
+    readTable({ ...actor, table })
+    readByIndex({ ...actor, table })
+  }
+}
