@@ -1,4 +1,5 @@
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../../api/known/known-folder.js'
+import type { SearchOptions } from '../../api/options.js'
 import { STEPS_MAX } from '../../api/run/run.js'
 import { listSmokeChecks, runRequest } from '../../api/run/run-request.js'
 import {
@@ -39,13 +40,12 @@ import { printLine } from '../../terminal/lines.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { selectApplicableKnown } from '../../triage/accepted/known-events.js'
 import { addSecondLoginCapability } from '../../trial/tenants.js'
-import type { GivenFlags } from './flags.js'
 
 /**
  * `goldeneye run --dry-run`: prints what a run with the same flags would send to the subject,
  * without connecting.
  */
-export async function printDryRun(asked: GivenFlags): Promise<number> {
+export async function printDryRun(asked: SearchOptions): Promise<number> {
   const request = runRequest(asked)
   const { flags, config, specs, search, workloads, oracles, guidance } = request
   const subject = describeSubjectOffline(specs.subject)

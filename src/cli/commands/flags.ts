@@ -1,4 +1,4 @@
-import type { InputOptions, SearchOptions, ShadowOptions } from '../../api/options.js'
+import type { InputOptions, SearchOptions } from '../../api/options.js'
 
 export type FlagText =
   | string
@@ -21,54 +21,17 @@ export type FlagText =
  */
 export type Flags = Readonly<Record<string, FlagText>>
 
-/**
- * The flags of all commands, as parsed by commander. The files in verbs/ define and describe each
- * command's flags.
- */
-export interface GivenFlags extends SearchOptions, InputOptions, ShadowOptions {
-  readonly against?: string
-  readonly anyTypes?: boolean
-  readonly applies?: string
-  readonly cert?: string
-  readonly check?: boolean
-  readonly delete?: boolean
-  readonly directory?: string
-  readonly disk?: string
-  readonly dryRun?: boolean
-  readonly duckdb?: string
-  readonly expires?: string
-  readonly feature?: readonly string[]
-  readonly for?: string
-  readonly force?: boolean
-  readonly format?: string
-  readonly from?: string
-  readonly grep?: string
-  readonly html?: string
-  readonly index?: string
-  readonly issue?: string
-  readonly journal?: string
-  /** For probes, the path of the JSON file to write. For other commands, whether to print JSON. */
-  readonly json?: boolean | string
-  readonly keep?: boolean
-  readonly key?: string
-  readonly lastFailed?: boolean
+/** The flags that the command line reads itself. Each command in src/api/ declares its other flags. */
+export interface GivenFlags extends SearchOptions, InputOptions {
   readonly bail?: boolean
-  readonly kind?: string
-  readonly listen?: string
-  readonly maxExecutions?: string
-  readonly merge?: readonly string[]
-  readonly nodes?: string
-  readonly olderThan?: string
-  readonly output?: string
-  readonly owner?: string
-  readonly reason?: string
+  readonly dryRun?: boolean
+  readonly grep?: string
+  readonly against?: string
+  readonly json?: boolean
+  readonly keep?: boolean
   readonly runs?: string
-  readonly speed?: boolean
   readonly step?: boolean
   readonly strict?: boolean
-  readonly type?: readonly string[]
-  readonly values?: string
-  readonly yes?: boolean
 }
 
 export const CONFIG: Flags = {

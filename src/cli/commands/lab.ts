@@ -16,13 +16,20 @@ import { unknownNameError } from '../../model/nearest.js'
 import { pluralize } from '../../report/numbers.js'
 import { ensureDuckDBLibrary } from '../../sides/duckdb-side.js'
 import { printLine, printStderrLine } from '../../terminal/lines.js'
-import type { GivenFlags } from './flags.js'
+
+export interface LabFlags {
+  readonly nodes?: string
+  readonly mutant?: string
+  readonly duckdb?: string
+  readonly directory?: string
+  readonly json?: boolean
+}
 
 /** `goldeneye lab <action> [node]`: controls a lab cluster that runs in the background until `lab down`. */
 export async function runLabCommand(
   action: string,
   node: string | undefined,
-  flags: GivenFlags,
+  flags: LabFlags,
 ): Promise<number> {
   switch (action) {
     case 'up': {
@@ -86,7 +93,7 @@ function requireNodeArgument(action: string, node: string | undefined): string {
   )
 }
 
-function printLabState(state: LabState, { json }: GivenFlags): void {
+function printLabState(state: LabState, { json }: LabFlags): void {
   process.stdout.write(
     json ? `${JSON.stringify(state, null, 2)}\n` : `${formatLabState(state).join('\n')}\n`,
   )

@@ -1,4 +1,3 @@
-import { clock } from '../../config/surroundings.js'
 import { clip } from '../../model/clip.js'
 import { detectTerminal } from '../../report/console/terminal.js'
 import { writeOwn } from '../../terminal/guard.js'
@@ -13,12 +12,12 @@ export type ProgressPrinter = (line: string, isLast: boolean) => void
 export function probeProgress(isQuiet: boolean): ProgressPrinter {
   if (isQuiet) return () => undefined
   const { live, columns } = detectTerminal(process.stderr, process.env)
-  let lastMs = clock.nowMs()
+  let lastMs = performance.now()
   return (line, isLast) => {
     if (live) {
       writeOwn(process.stderr, `\r\u001b[2K${isLast ? '' : clip(line, columns - 1)}`, 'colours')
-    } else if (clock.nowMs() - lastMs >= PROGRESS_EVERY_MS) {
-      lastMs = clock.nowMs()
+    } else if (performance.now() - lastMs >= PROGRESS_EVERY_MS) {
+      lastMs = performance.now()
       printStderrLine(line)
     }
   }

@@ -1,4 +1,5 @@
 import { loadOnlyCase } from '../../../api/inputs/one-case.js'
+import type { InputOptions, RunOptions } from '../../../api/options.js'
 import { getCaseDisplayName } from '../../../cases/import/load.js'
 import { parseDuration } from '../../../config/duration.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
@@ -25,7 +26,11 @@ import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import type { Trial } from '../../../trial/trial.js'
 import { explainUnparsableCase } from '../../../trial/unreadable.js'
 import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
+
+export interface BisectFlags extends RunOptions, InputOptions {
+  readonly from?: string
+  readonly to?: string
+}
 
 type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 
@@ -35,7 +40,7 @@ const TIMEOUT = '30s'
  * `goldeneye bisect <case>`: finds the first DuckDB version whose results differ from --from.
  * Returns 1 if there is one.
  */
-export async function runBisectCommand(word: string, flags: GivenFlags): Promise<number> {
+export async function runBisectCommand(word: string, flags: BisectFlags): Promise<number> {
   const { loaded } = await loadOnlyCase(word, {
     ...flags,
     reports: resolveReportsFolder(flags),
@@ -123,7 +128,7 @@ function listFinalStateMismatches({ verdicts }: Trial) {
  * The versions from --from to --to, inclusive. If --from is a library path, its version is unknown
  * and only the two ends are returned.
  */
-async function listVersionRange({ from, to }: GivenFlags): Promise<readonly DuckDBSpec[]> {
+async function listVersionRange({ from, to }: BisectFlags): Promise<readonly DuckDBSpec[]> {
   const known = [...(await listAvailableVersions(getDuckDBCacheFolder()))].sort(compareVersions)
   const first = parseDuckDBVersion(from ?? known[0] ?? getBundledDuckDBVersion(), '--from')
   const last = parseDuckDBVersion(to ?? getBundledDuckDBVersion(), '--to')

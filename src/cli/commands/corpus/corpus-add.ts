@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { CORPUS, loadCorpusIfAny, writeCase } from '../../../api/corpus/corpus-folder.js'
 import { loadOnlyCase, readConfirmedMismatch } from '../../../api/inputs/one-case.js'
+import type { RunOptions } from '../../../api/options.js'
 import { printCase } from '../../../cases/case-file.js'
 import { addExpectations } from '../../../cases/expectations.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
@@ -11,13 +12,17 @@ import type { Step } from '../../../model/plan.js'
 import { pluralize } from '../../../report/numbers.js'
 import { printLine, printStderrLine } from '../../../terminal/lines.js'
 import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
-import type { GivenFlags } from '../flags.js'
+
+export interface CorpusAddFlags extends RunOptions {
+  readonly to?: string
+  readonly kind?: string
+}
 
 /**
  * `goldeneye corpus add`: saves a case under a descriptive name. Never adds a finding twice or
  * overwrites a file.
  */
-export async function runCorpusAddCommand(word: string, flags: GivenFlags): Promise<number> {
+export async function runCorpusAddCommand(word: string, flags: CorpusAddFlags): Promise<number> {
   const source = await loadSourceCase(word, flags)
   const { case: kept } = source
   const kind = flags.kind ?? (kept.header.finding === undefined ? 'seed' : 'regression')
@@ -41,7 +46,7 @@ interface Source {
   readonly name: string
 }
 
-async function loadSourceCase(word: string, flags: GivenFlags): Promise<Source> {
+async function loadSourceCase(word: string, flags: CorpusAddFlags): Promise<Source> {
   const { file, loaded: input } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
   const { case: loaded, skipped } = input
   for (const { count, unit, reason } of skipped)

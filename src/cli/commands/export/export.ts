@@ -5,6 +5,7 @@ import {
   formatKeptValues,
 } from '../../../api/inputs/anonymised.js'
 import { loadSingleCase, readFindingRecord } from '../../../api/inputs/one-case.js'
+import type { InputOptions, RunOptions } from '../../../api/options.js'
 import { encodeBlob } from '../../../cases/blob.js'
 import { printCase } from '../../../cases/case-file.js'
 import { exportScript } from '../../../cases/export/script.js'
@@ -32,7 +33,12 @@ import { buildFindingEvents } from '../../../triage/finding-events.js'
 import { investigateMismatch } from '../../../triage/investigate/investigate.js'
 import { collectReferenceResults } from '../../../triage/reference-answers.js'
 import { executeOnTarget, findFirstMismatch, type Trial } from '../../../trial/trial.js'
-import type { GivenFlags } from '../flags.js'
+
+export interface ExportFlags extends RunOptions, InputOptions {
+  readonly format?: string
+  readonly output?: string
+  readonly check?: boolean
+}
 
 type ExportFormat = 'case' | 'sql' | 'test' | 'script' | 'issue' | 'blob'
 
@@ -42,7 +48,7 @@ type ExportRequest = Awaited<ReturnType<typeof resolveExportRequest>>
  * `goldeneye export <case>`. Returns 3 if the anonymized case behaves differently, or if there is
  * no mismatch to report.
  */
-export async function exportCase(word: string, flags: GivenFlags): Promise<number> {
+export async function exportCase(word: string, flags: ExportFlags): Promise<number> {
   const target = flags.output === undefined ? undefined : { path: flags.output, flag: '--output' }
   if (target) refuseToOverwrite([target])
   const request = await resolveExportRequest(word, flags)
@@ -54,7 +60,7 @@ export async function exportCase(word: string, flags: GivenFlags): Promise<numbe
   return exitCode
 }
 
-async function resolveExportRequest(word: string, asked: GivenFlags) {
+async function resolveExportRequest(word: string, asked: ExportFlags) {
   const { anonymise } = asked
   const format = asked.format as ExportFormat
   checkAnonymise(anonymise)

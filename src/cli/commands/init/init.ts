@@ -1,4 +1,5 @@
 import { toStorableUrl } from '../../../api/init/storable-url.js'
+import type { RunOptions } from '../../../api/options.js'
 import { parseDuration } from '../../../config/duration.js'
 import { resolveSetting } from '../../../config/settings.js'
 import { parseTargetSpec, type TargetSpec } from '../../../config/target-spec.js'
@@ -10,7 +11,6 @@ import { resolveEndpoints } from '../../../sides/pg-side.js'
 import { formatAddress } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 import type { ConnectionParameter } from '../../../targets/postgres-protocol/settings/parameters.js'
 import { printLine } from '../../../terminal/lines.js'
-import type { GivenFlags } from '../flags.js'
 import { createConfig, createWorkflow } from './project-files.js'
 
 const COMMAND = 'npx --no-install goldeneye'
@@ -18,7 +18,7 @@ const REVIEW_CLUSTER =
   'Review "cluster" in the config file. It declares what the nodes guarantee: see docs/guides/clusters.md.'
 
 /** `goldeneye init`: tests the connection, then creates the project files that are missing. Throws UsageError. */
-export async function runInitCommand(flags: GivenFlags): Promise<number> {
+export async function runInitCommand(flags: RunOptions): Promise<number> {
   const subject = resolveSubject(flags)
   const waitMs = parseDuration(resolveSetting(flags.wait, 'wait') ?? '0', '--wait')
   const passwords = new Map<TargetSpec, string>()
@@ -50,7 +50,7 @@ export async function runInitCommand(flags: GivenFlags): Promise<number> {
   return EXIT.agree
 }
 
-function resolveSubject(flags: GivenFlags): Extract<TargetSpec, { kind: 'pg' }> {
+function resolveSubject(flags: RunOptions): Extract<TargetSpec, { kind: 'pg' }> {
   const text = resolveSetting(flags.subject, 'subject')?.trim()
   const hint = `${COMMAND} init --subject postgres://user@host:5432/db`
   if (!text) throw new UsageError('init needs the URL of the server to test', hint)

@@ -12,6 +12,7 @@ import {
 } from '../../../api/known/known-case.js'
 import { getTodayIsoDate, resolveKnownFolder } from '../../../api/known/known-folder.js'
 import { observeNewDifference } from '../../../api/known/observe-difference.js'
+import type { RunOptions } from '../../../api/options.js'
 import { printCase } from '../../../cases/case-file.js'
 import { getCaseDisplayName } from '../../../cases/import/load.js'
 import { readConditions } from '../../../cases/known-conditions.js'
@@ -29,12 +30,20 @@ import { mayDependOnEarlierSteps } from '../../../triage/accepted/known-differen
 import { isExpired } from '../../../triage/accepted/known-events.js'
 import { loadKnown } from '../../../triage/accepted/load.js'
 import { buildCaseSlug, slugify } from '../../../triage/identity/case-name.js'
-import type { GivenFlags } from '../flags.js'
+
+export interface KnownAddFlags extends RunOptions {
+  readonly issue?: string
+  readonly reason?: string
+  readonly owner?: string
+  readonly expires?: string
+  readonly applies?: string
+  readonly anyTypes?: boolean
+}
 
 /** Marks several differences as known with the same reason. Returns the highest exit code. */
 export async function addKnownDifferences(
   words: readonly string[],
-  flags: GivenFlags,
+  flags: KnownAddFlags,
 ): Promise<number> {
   if (words.length > 1 && flags.name !== undefined)
     throw new UsageError(
@@ -64,7 +73,7 @@ export async function addKnownDifferences(
  * `goldeneye known add`: marks a difference as known, using its run's record. A case without a
  * record is run first.
  */
-export async function addKnownDifference(word: string, flags: GivenFlags): Promise<number> {
+export async function addKnownDifference(word: string, flags: KnownAddFlags): Promise<number> {
   const said = parseKnownMetadata(flags)
   const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const accepted = existsSync(folder) ? await loadKnown(folder) : []
@@ -127,7 +136,13 @@ export async function addKnownDifference(word: string, flags: GivenFlags): Promi
   return EXIT.agree
 }
 
-function parseKnownMetadata({ issue, reason, owner, expires, applies }: GivenFlags): KnownMetadata {
+function parseKnownMetadata({
+  issue,
+  reason,
+  owner,
+  expires,
+  applies,
+}: KnownAddFlags): KnownMetadata {
   const conditions = applies === undefined ? undefined : readConditions(applies.trim())
   if (expires !== undefined && !isDay(expires))
     throw new UsageError(`--expires "${expires}" is not a valid date`, 'write it as 2027-02-01')

@@ -17,6 +17,7 @@ import {
   selectFiles,
   storeSelection,
 } from '../../../api/minimize/selection.js'
+import type { RunOptions } from '../../../api/options.js'
 import { loadConfig } from '../../../config/config.js'
 import { parseCount, parseDuration } from '../../../config/duration.js'
 import { getConfigPathFromEnv } from '../../../config/find-config.js'
@@ -31,8 +32,16 @@ import { printStderrLine } from '../../../terminal/lines.js'
 import { Dialogue } from '../../dialogue.js'
 import { probeProgress } from '../../output/probe-progress.js'
 import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
 import { formatMergeResult, formatMinimizeJson, formatMinimizeResult } from './minimize-format.js'
+
+export interface MinimizeFlags extends RunOptions {
+  readonly to?: string
+  readonly delete?: boolean
+  readonly yes?: boolean
+  readonly merge?: readonly string[]
+  readonly index?: string
+  readonly json?: boolean
+}
 
 /**
  * `goldeneye corpus minimize`: selects the cheapest cases that cover all features of the corpus.
@@ -40,7 +49,7 @@ import { formatMergeResult, formatMinimizeJson, formatMinimizeResult } from './m
  */
 export function runCorpusMinimizeCommand(
   folders: readonly string[],
-  flags: GivenFlags,
+  flags: MinimizeFlags,
 ): Promise<number> {
   const task = resolveMinimizeTask(folders, flags)
   return flags.merge ? mergeIntoCorpus(task, flags.merge) : minimizeCorpus(task)
@@ -200,7 +209,7 @@ export type MinimizeTask = ReturnType<typeof resolveMinimizeTask>
 
 const WORKERS_MAX = 64
 
-export function resolveMinimizeTask(folders: readonly string[], flags: GivenFlags) {
+export function resolveMinimizeTask(folders: readonly string[], flags: MinimizeFlags) {
   const roots = folders.length > 0 ? folders : [CORPUS]
   rejectConflictingFlags(flags)
   if (flags.to !== undefined) validateDestinationFolder(flags.to, roots)
@@ -225,7 +234,7 @@ export function resolveMinimizeTask(folders: readonly string[], flags: GivenFlag
   }
 }
 
-function rejectConflictingFlags({ to, merge, yes, ...flags }: GivenFlags): void {
+function rejectConflictingFlags({ to, merge, yes, ...flags }: MinimizeFlags): void {
   const given = [to && '--to', flags.delete && '--delete', merge && '--merge'].filter(Boolean)
   if (given.length > 1)
     throw new UsageError(`${given.join(' and ')} cannot be used together`, 'pass only one of them')

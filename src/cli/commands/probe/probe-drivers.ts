@@ -7,8 +7,7 @@ import { probePage, probeText } from '../../../probe/document.js'
 import { DRIVER_TRAITS } from '../../../probe/driver-traits.js'
 import { buildDriversDocument, formatDriversJson, probeDrivers } from '../../../probe/drivers.js'
 import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
-import { requireWireProtocol, runProbeCommand } from './probe.js'
+import { type ProbeFlags, requireWireProtocol, runProbeCommand } from './probe.js'
 import { applyClaim, buildDriversClaim } from './probe-claims.js'
 
 const TIMEOUT_MS = 10_000
@@ -17,7 +16,7 @@ const TIMEOUT_MS = 10_000
  * `goldeneye probe drivers`: checks for which drivers the endpoint responds like PostgreSQL.
  * Returns the exit code.
  */
-export async function probeDriversOf(flags: GivenFlags): Promise<number> {
+export async function probeDriversOf(flags: ProbeFlags): Promise<number> {
   requireWireProtocol(flags)
   return runProbeCommand(flags, async ({ reference, subject, profile, ...opened }) => {
     const { print, write, progress, signal, date, hasColours } = opened

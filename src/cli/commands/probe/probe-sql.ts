@@ -25,15 +25,14 @@ import { probePage, probeText } from '../../../probe/document.js'
 import { escapeInvisible } from '../../../report/visible.js'
 import { printStderrLine } from '../../../terminal/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
-import { runProbeCommand } from './probe.js'
+import { type ProbeFlags, runProbeCommand } from './probe.js'
 import { applyClaim, buildFeaturesClaim } from './probe-claims.js'
 
 /**
  * `goldeneye probe sql`: reports which DuckDB SQL the endpoint supports or, with --against, what
  * changed. Returns the exit code.
  */
-export async function probeSql(flags: GivenFlags): Promise<number> {
+export async function probeSql(flags: ProbeFlags): Promise<number> {
   const { feature, against, output } = flags
   const before = against === undefined ? undefined : readContract(against)
   return runProbeCommand(flags, async ({ reference, subject, profile, ...opened }) => {

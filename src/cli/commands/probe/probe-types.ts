@@ -20,11 +20,10 @@ import { escapeInvisible } from '../../../report/visible.js'
 import { printProfileFile, readProfileFile } from '../../../targets/profile/profile-file.js'
 import { getBaseTypeName } from '../../../types/duck-type.js'
 import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
-import { requireWireProtocol, runProbeCommand } from './probe.js'
+import { type ProbeFlags, requireWireProtocol, runProbeCommand } from './probe.js'
 import { applyClaim, buildTypesClaim } from './probe-claims.js'
 
-function resolveProbedTypes({ type: names }: GivenFlags): readonly ProbedType[] | undefined {
+function resolveProbedTypes({ type: names }: ProbeFlags): readonly ProbedType[] | undefined {
   const found = names?.flatMap((name) => {
     const types = findProbedTypesByName(name)
     if (types.length > 0) return types
@@ -41,7 +40,7 @@ const VALUES_DEFAULT = '20'
  * `goldeneye probe types`: compares every type with DuckDB, as a result and as a parameter. Returns
  * the exit code.
  */
-export async function probeTypes(flags: GivenFlags): Promise<number> {
+export async function probeTypes(flags: ProbeFlags): Promise<number> {
   requireWireProtocol(flags)
   const values = parseCount(flags.values ?? VALUES_DEFAULT, '--values', { min: 0 })
   const { seed } = resolveSearch({ seed: flags.seed }, resolveSides(flags).config)
@@ -72,7 +71,7 @@ export async function probeTypes(flags: GivenFlags): Promise<number> {
  * `goldeneye probe profile`: writes the endpoint's profile or, with --against, reports what
  * changed. Returns the exit code.
  */
-export async function probeProfile(flags: GivenFlags): Promise<number> {
+export async function probeProfile(flags: ProbeFlags): Promise<number> {
   requireWireProtocol(flags)
   const types = resolveProbedTypes(flags)
   const before = flags.against === undefined ? undefined : readProfileFile(flags.against)

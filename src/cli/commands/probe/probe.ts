@@ -1,3 +1,4 @@
+import type { RunOptions } from '../../../api/options.js'
 import { resolveSides, type TargetFlags } from '../../../config/settings.js'
 import { clock, nextScope } from '../../../config/surroundings.js'
 import { refuseToOverwrite, writeNewFile } from '../../../files/new-files.js'
@@ -13,7 +14,17 @@ import { openSides } from '../../../sides/sides.js'
 import { writeOwn } from '../../../terminal/guard.js'
 import { printStderrLine } from '../../../terminal/lines.js'
 import { type ProgressPrinter, probeProgress } from '../../output/probe-progress.js'
-import type { GivenFlags } from '../flags.js'
+
+export interface ProbeFlags extends RunOptions {
+  readonly type?: readonly string[]
+  readonly feature?: readonly string[]
+  readonly values?: string
+  readonly against?: string
+  readonly html?: string
+  readonly json?: string
+  readonly output?: string
+  readonly force?: boolean
+}
 
 export interface Probe {
   readonly reference: ProbeSession
@@ -33,11 +44,11 @@ type Ask = (opened: Probe) => Promise<number>
  * Opens standalone DuckDB and the endpoint, calls `ask`, and returns its exit code. Throws
  * UsageError and TargetLost.
  */
-export function runProbeCommand(flags: GivenFlags, ask: Ask): Promise<number> {
+export function runProbeCommand(flags: ProbeFlags, ask: Ask): Promise<number> {
   return runInterruptibly((signal) => runProbeOnSides(ask, flags, signal))
 }
 
-async function runProbeOnSides(ask: Ask, flags: GivenFlags, signal: AbortSignal): Promise<number> {
+async function runProbeOnSides(ask: Ask, flags: ProbeFlags, signal: AbortSignal): Promise<number> {
   const { config: _, ...specs } = resolveSides({ ...flags, reference: 'duckdb' })
   const files = (['html', 'json', 'output'] as const).flatMap((name) => {
     const path = flags[name]
@@ -90,7 +101,7 @@ export function requireWireProtocol(flags: TargetFlags): void {
  * `goldeneye probe ducklake`: checks whether the endpoint can host a DuckLake catalog. Returns the
  * exit code.
  */
-export async function probeDucklake(flags: GivenFlags): Promise<number> {
+export async function probeDucklake(flags: ProbeFlags): Promise<number> {
   requireWireProtocol(flags)
   return runProbeCommand(flags, async ({ subject: { target, scope }, print, hasColours }) => {
     const fitness = await probeDuckLakeFitness(target, scope)

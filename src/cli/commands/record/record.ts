@@ -21,13 +21,20 @@ import { recordSession } from '../../../traffic/proxy/session-recorder.js'
 import { TraceFile } from '../../../traffic/proxy/trace-file.js'
 import { TraceLog } from '../../../traffic/proxy/trace-log.js'
 import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
+
+export interface RecordFlags {
+  readonly to?: string
+  readonly listen?: string
+  readonly cert?: string
+  readonly key?: string
+  readonly out?: string
+}
 
 /**
  * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.
  * Returns the exit code.
  */
-export async function runRecordCommand(flags: GivenFlags): Promise<number> {
+export async function runRecordCommand(flags: RecordFlags): Promise<number> {
   const { to = '', listen = '' } = flags
   const address = parseListenAddress(listen)
   const endpoints = resolveUpstreamEndpoints(to)

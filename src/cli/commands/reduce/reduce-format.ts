@@ -9,7 +9,7 @@ import { splitStatements } from '../../../sql/split.js'
 import { isAgreement } from '../../../targets/absent.js'
 import type { Finding } from '../../../triage/investigate/finding.js'
 import type { ShrinkProgress } from '../../../triage/investigate/shrink.js'
-import type { GivenFlags } from '../flags.js'
+import type { ReduceFlags } from './reduce-flags.js'
 
 const MATTERED_SHOWN_MAX = 6
 
@@ -63,7 +63,7 @@ export function formatUnconfirmedReason({ of, instead }: Pick<Finding, 'of' | 'i
 }
 
 /** The command that continues a reduction. `--output` gets the name of a file that does not exist yet. */
-export function resumeCommand(name: string, flags: GivenFlags): string {
+export function resumeCommand(name: string, flags: ReduceFlags): string {
   const { timeout, reduceBudget, maxExecutions, workers, journal, out } = flags
   const output = flags.output === undefined ? undefined : findUnusedPath(flags.output)
   const given = { timeout, reduceBudget, maxExecutions, workers, journal, out, output }
@@ -74,7 +74,7 @@ export function resumeCommand(name: string, flags: GivenFlags): string {
 export function formatCaseCommand(
   verb: string,
   name: string,
-  flags: GivenFlags,
+  flags: ReduceFlags,
   more = {},
 ): string {
   const words = [name, ...listTargetFlags(flags), ...toCommandLineArgs(more)].map(quoteShellWord)

@@ -43,7 +43,7 @@ import { type IsolatedMismatch, isolateDifference } from '../../../triage/isolat
 import { findRecordedMismatch } from '../../../triage/unreduced.js'
 import { findFirstMismatch } from '../../../trial/trial.js'
 import { explainUnparsableCase } from '../../../trial/unreadable.js'
-import type { GivenFlags } from '../flags.js'
+import type { ReduceFlags } from './reduce-flags.js'
 import {
   formatCaseCommand,
   formatReductionResult,
@@ -69,7 +69,7 @@ type ReduceRequest = Awaited<ReturnType<typeof resolveReduceRequest>>
  * `goldeneye reduce <case>`: prints the minimal case that reproduces the same mismatch. Returns 3
  * if there is none.
  */
-export async function runReduceCommand(word: string, flags: GivenFlags): Promise<number> {
+export async function runReduceCommand(word: string, flags: ReduceFlags): Promise<number> {
   const request = await resolveReduceRequest(word, flags)
   const { specs, timeoutMs, loaded } = request
   const oracles = selectOracles(flags.oracle ?? listQueryingOracles(loaded.case.plan))
@@ -77,7 +77,7 @@ export async function runReduceCommand(word: string, flags: GivenFlags): Promise
   return withBothSides(options, (both) => reduceOn(both, request))
 }
 
-async function resolveReduceRequest(word: string, flags: GivenFlags) {
+async function resolveReduceRequest(word: string, flags: ReduceFlags) {
   const cores = Math.min(WORKERS_MAX, availableParallelism())
   const most = flags.maxExecutions ?? String(EXECUTIONS_MAX)
   const request = {

@@ -1,4 +1,6 @@
 import { join } from 'node:path'
+import type { SearchOptions } from '../../../api/options.js'
+import { replayInputs } from '../../../api/replay/replay.js'
 import { findNewestRun, resolveReportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { EXIT } from '../../../model/exit-codes.js'
@@ -6,14 +8,12 @@ import { listFailingWithDuplicates } from '../../../report/findings.js'
 import { readRun } from '../../../report/render.js'
 import { printLine } from '../../../terminal/lines.js'
 import { requireEvidence } from '../../output/verdict.js'
-import type { GivenFlags } from '../flags.js'
-import { runReplayCommand } from './replay.js'
 
 /**
  * `goldeneye run --last-failed`: replays the reduced cases of the last run's findings, optionally
  * only those of the named workloads.
  */
-export async function replayLastFailed(flags: GivenFlags): Promise<number> {
+export async function replayLastFailed(flags: SearchOptions): Promise<number> {
   const reports = resolveReportsFolder(flags)
   const folder = findNewestRun(reports)
   if (folder === undefined)
@@ -23,11 +23,8 @@ export async function replayLastFailed(flags: GivenFlags): Promise<number> {
   const failed = listFailingWithDuplicates(findings).filter(
     ({ workload }) => names.length === 0 || names.includes(workload),
   )
-  if (failed.length > 0)
-    return runReplayCommand(
-      failed.map(({ id }) => join(folder, 'findings', id, 'case.sql')),
-      flags,
-    )
+  const files = failed.map(({ id }) => join(folder, 'findings', id, 'case.sql'))
+  if (files.length > 0) return (await replayInputs(files, flags)).exitCode
   printLine(`nothing to run: the last run, ${folder}, has no findings`)
   const claim = {
     what: 'the last run left nothing to fix',

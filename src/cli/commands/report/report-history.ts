@@ -1,4 +1,5 @@
 import { join, relative } from 'node:path'
+import type { RunOptions } from '../../../api/options.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
 import { UsageError } from '../../../model/errors.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
@@ -9,10 +10,9 @@ import { formatDisplayPath, writeFileAtomically } from '../../../report/render.j
 import { findRunFolders } from '../../../report/runs.js'
 import { summarizeRun } from '../../../report/summary.js'
 import { printLine, printStderrLine } from '../../../terminal/lines.js'
-import type { GivenFlags } from '../flags.js'
 
 /** `goldeneye report history`: writes one page that summarizes all runs in a folder. */
-export async function reportHistory(named: string | undefined, flags: GivenFlags): Promise<number> {
+export async function reportHistory(named: string | undefined, flags: RunOptions): Promise<number> {
   const folder = named ?? resolveReportsFolder(flags)
   const runs = findRunFolders(folder).flatMap((run) => readPast(run, folder))
   // Sort by start time, not by folder name: a merged run's folder is created after the run.

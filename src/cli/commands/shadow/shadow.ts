@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import type { ShadowOptions } from '../../../api/options.js'
 import {
   buildListenError,
   isLoopback,
@@ -29,8 +30,15 @@ import { type ProxyOptions, SessionProxy } from '../../../traffic/proxy/session-
 import { FollowedSession } from '../../../traffic/stream/followed-session.js'
 import { SERVER_KEY } from '../../../traffic/stream/format.js'
 import { TrafficWriter } from '../../../traffic/stream/writer.js'
-import type { GivenFlags } from '../flags.js'
 import { setGroupPriority } from './priority.js'
+
+export interface ShadowFlags extends ShadowOptions {
+  readonly listen?: string
+  readonly cert?: string
+  readonly key?: string
+  readonly for?: string
+  readonly disk?: string
+}
 
 const DISK_DEFAULT = '1GB'
 const UNITS: Readonly<Record<string, number>> = { KB: 1 << 10, MB: 1 << 20, GB: 1 << 30 }
@@ -43,7 +51,7 @@ const TICK_MS = 250
  * `goldeneye shadow`: forwards application traffic to its server. A separate process compares the
  * candidate, so that the comparison can never block an application. Returns the exit code.
  */
-export async function runShadowCommand(flags: GivenFlags): Promise<number> {
+export async function runShadowCommand(flags: ShadowFlags): Promise<number> {
   const { to = '', listen = '' } = flags
   const address = parseListenAddress(listen)
   const endpoints = resolveUpstreamEndpoints(to)
@@ -117,7 +125,7 @@ class Comparison {
 
   constructor(
     private readonly folder: ManagedFolder,
-    private readonly flags: GivenFlags,
+    private readonly flags: ShadowFlags,
     private readonly options: { readonly bytesMax: number; readonly signal: AbortSignal },
   ) {}
 

@@ -1,9 +1,15 @@
+import type { InputOptions, RunOptions } from '../../../api/options.js'
 import { toDuckDBTargetName } from '../../../config/target-spec.js'
 import { UsageError } from '../../../model/errors.js'
 import { getBundledDuckDBVersion } from '../../../sides/own-version.js'
 import { printStderrLine } from '../../../terminal/lines.js'
-import type { GivenFlags } from '../flags.js'
 import { withVersionFlagNames } from './own-flags.js'
+
+export interface UpgradeFlags extends RunOptions, InputOptions {
+  readonly from?: string
+  readonly to?: string
+  readonly speed?: boolean
+}
 
 /**
  * `goldeneye upgrade [file...]`: replays files, or runs generated cases, on two DuckDB versions.
@@ -11,7 +17,7 @@ import { withVersionFlagNames } from './own-flags.js'
  */
 export async function runUpgradeCommand(
   files: readonly string[],
-  { from, to = '', duration, seed, speed = true, ...flags }: GivenFlags,
+  { from, to = '', duration, seed, speed = true, ...flags }: UpgradeFlags,
 ): Promise<number> {
   if (from === 'none')
     throw new UsageError(
@@ -36,8 +42,12 @@ export async function runUpgradeCommand(
       `${unused} applies only to generated queries, but files were given`,
       'Omit either the flag or the files.',
     )
-  const { runReplayCommand: replay } = await import('../replay/replay.js')
-  return runOnVersions(sides, () => replay(files, { ...flags, ...sides }, { upgrade: { speed } }))
+  const { replayInputs } = await import('../../../api/replay/replay.js')
+  return runOnVersions(
+    sides,
+    async () =>
+      (await replayInputs(files, { ...flags, ...sides }, { upgrade: { speed } })).exitCode,
+  )
 }
 
 /**

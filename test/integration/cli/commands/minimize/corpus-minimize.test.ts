@@ -18,8 +18,8 @@ import {
   collectFeatures,
 } from '../../../../../src/api/minimize/minimize-observe.js'
 import { createReferencePool } from '../../../../../src/api/minimize/reference-pool.js'
-import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import {
+  type MinimizeFlags,
   resolveMinimizeTask,
   runCorpusMinimizeCommand,
 } from '../../../../../src/cli/commands/minimize/corpus-minimize.js'
@@ -61,7 +61,7 @@ const filesIn = (folder: string): readonly string[] =>
     .sort()
 
 /** Runs the command on a folder's `corpus` and returns its output, without timings and paths. */
-async function minimize(folder: string, flags: GivenFlags = {}) {
+async function minimize(folder: string, flags: MinimizeFlags = {}) {
   const stdout = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   const said = (spy: typeof stdout) =>
@@ -222,7 +222,7 @@ test('resumes an interrupted feature collection, and starts no DuckDB once the i
 test('rejects invalid or conflicting flags before running anything', () => {
   const folder = newFolder({ 'corpus/a.sql': 'SELECT 1;', 'used/b.sql': 'SELECT 1;' })
   const corpus = join(folder, 'corpus')
-  const refused: readonly (readonly [readonly string[], GivenFlags])[] = [
+  const refused: readonly (readonly [readonly string[], MinimizeFlags])[] = [
     [[corpus], { to: join(folder, 'used') }],
     [[corpus], { to: join(corpus, 'a.sql') }],
     [[corpus], { to: join(corpus, 'new') }],

@@ -12,9 +12,11 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { encodeBlob } from '../../../../../src/cases/blob.js'
 import { parseCase } from '../../../../../src/cases/case-file.js'
-import { runCorpusAddCommand } from '../../../../../src/cli/commands/corpus/corpus-add.js'
+import {
+  type CorpusAddFlags,
+  runCorpusAddCommand,
+} from '../../../../../src/cli/commands/corpus/corpus-add.js'
 import { runCorpusListCommand } from '../../../../../src/cli/commands/corpus/corpus-list.js'
-import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { renderRun } from '../../../../../src/report/render.js'
 import { findingEvents, finishedCase, numbered, started } from '../../../report/synthetic-run.js'
@@ -70,14 +72,14 @@ function writeRun(name: string, told: Partial<typeof TOLD> = {}): void {
   renderRun(at(`reports/${name}`), [])
 }
 
-async function add(word: string, flags: GivenFlags = {}): Promise<string> {
+async function add(word: string, flags: CorpusAddFlags = {}): Promise<string> {
   printed = ''
   const to = flags.to ?? at('corpus/regressions')
   expect(await runCorpusAddCommand(word, { out: at('reports'), ...flags, to })).toBe(0)
   return printed.trim()
 }
 
-async function refusal(word: string, flags: GivenFlags = {}): Promise<string> {
+async function refusal(word: string, flags: CorpusAddFlags = {}): Promise<string> {
   const error: unknown = await add(word, flags).catch((thrown: unknown) => thrown)
   if (!(error instanceof UsageError)) throw error
   return `${error.message} / ${error.hint}`.replaceAll(`${folder}/`, '')
@@ -171,7 +173,7 @@ test('explains why a case cannot be added, and writes nothing', async () => {
   expect(readdirSync(folder).sort()).toEqual(['reports', 'x.sql'])
 })
 
-async function list(flags: GivenFlags = {}): Promise<{ code: number; text: string }> {
+async function list(flags: CorpusAddFlags = {}): Promise<{ code: number; text: string }> {
   printed = ''
   const code = await runCorpusListCommand([at('corpus')], flags)
   return { code, text: printed }
