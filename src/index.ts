@@ -8,7 +8,7 @@ export {
   replayCases,
   runCampaign,
   type SidesOptions,
-} from './api/public.js'
+} from './api/public/run.js'
 export { parseCase } from './cases/case-file.js'
 export { printDelivery } from './cases/wire-form.js'
 export type { ConfigFile } from './config/config.js'

@@ -9,7 +9,7 @@ import { describeFault, findRepairCommand, printRepairCommands } from '../../sid
 import { lookUpRunState } from '../../sides/own-run.js'
 import { runCommand } from '../../targets/processes/user-command.js'
 import { printStderrLine } from '../../terminal/lines.js'
-import { removeLeftoversOf } from '../clean.js'
+import { removeLeftoversOf } from '../clean/clean.js'
 import { isRunComplete, type ResumedRun } from './resume.js'
 import type { RunRequest } from './run-request.js'
 

@@ -10,11 +10,8 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { addKnownDifference, addKnownDifferences } from '../../../src/api/known/known-add.js'
 import { readKnownFolder } from '../../../src/api/known/known-folder.js'
-import {
-  addKnownDifference,
-  addKnownDifferences,
-} from '../../../src/cli/commands/known/known-add.js'
 import { runKnownCheckCommand } from '../../../src/cli/commands/known/known-check.js'
 import { runKnownListCommand } from '../../../src/cli/commands/known/known-list.js'
 import { runReplayCommand } from '../../../src/cli/commands/replay/replay.js'

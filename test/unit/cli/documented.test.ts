@@ -45,7 +45,7 @@ test('docs/guides/extending.md mentions every public export', () => {
   const listed = [...forUsers.matchAll(/^export .*\{(.*)\}/gm)].flatMap(([, names = '']) =>
     names.split(',').map((name) => name.replace('type ', '').trim()),
   )
-  const own = [...read('src/api/public.ts').matchAll(/^export (?:async )?\w+ (\w+)/gm)]
+  const own = [...read('src/api/public/run.ts').matchAll(/^export (?:async )?\w+ (\w+)/gm)]
   const names = [...listed, ...own.map(([, name = '']) => name)]
   expect(names.length).toBeGreaterThan(20)
   expect(names.filter((name) => !read('docs/guides/extending.md').includes(`\`${name}\``))).toEqual(

@@ -16,7 +16,7 @@ import { formatGateConclusion } from '../../../report/gate/verdicts.js'
 import { formatDisplayPath, writeFileAtomically } from '../../../report/render.js'
 import { escapeInvisible } from '../../../report/visible.js'
 import { printLine, printStderrLine } from '../../../terminal/lines.js'
-import { requireEvidence } from '../../output/verdict.js'
+import { requireEvidence } from '../../../terminal/summary.js'
 import type { GivenFlags } from '../flags.js'
 import { VERBS } from '../verbs/verbs.js'
 

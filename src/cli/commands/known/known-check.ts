@@ -3,8 +3,8 @@ import { EXIT } from '../../../model/exit-codes.js'
 import type { KnownUse } from '../../../report/known.js'
 import { pluralize } from '../../../report/numbers.js'
 import { escapeInvisible } from '../../../report/visible.js'
+import { requireEvidence } from '../../../terminal/summary.js'
 import type { ReviewReason } from '../../../triage/accepted/health.js'
-import { requireEvidence } from '../../output/verdict.js'
 import type { GivenFlags } from '../flags.js'
 
 /**

@@ -1,7 +1,7 @@
 import { type ReplayHooks, replayInputs } from '../../../api/replay/replay.js'
+import { inspectCase, validateInspectionFlags } from '../../../api/replay/step/watches.js'
 import type { WindowOptions } from '../../../runner/replay/large-file.js'
 import type { GivenFlags } from '../flags.js'
-import { inspectCase, validateInspectionFlags } from './step/watches.js'
 
 /** `goldeneye replay <file...>`. Returns the exit code. */
 export async function runReplayCommand(

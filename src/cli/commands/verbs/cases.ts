@@ -78,8 +78,8 @@ export const RUN: Subcommands = {
       await checkFlags(options)
       const asked = { ...options, workload: [...workloads, ...(options.workload ?? [])] }
       if (options.lastFailed)
-        return (await import('../replay/last-failed.js')).replayLastFailed(asked)
-      if (options.dryRun) return (await import('../dry-run.js')).printDryRun(asked)
+        return (await import('../../../api/run/last-failed.js')).replayLastFailed(asked)
+      if (options.dryRun) return (await import('../../../api/run/dry-run.js')).printDryRun(asked)
       const { searchForBugs } = await import('../../../api/run/run.js')
       return (await searchForBugs(asked)).exitCode
     },
@@ -135,7 +135,7 @@ export const CASES: Subcommands = {
       ...OUTPUT,
     },
     run: async (files, options) =>
-      (await import('../upgrade/upgrade.js')).runUpgradeCommand(files, options),
+      (await import('../../../api/upgrade/upgrade.js')).runUpgradeCommand(files, options),
   },
   bisect: {
     says: 'find the first DuckDB version that returns a different result',
@@ -150,8 +150,8 @@ export const CASES: Subcommands = {
       ...READING,
     },
     run: async (word, options) => {
-      const { withVersionFlagNames: inOwnFlags } = await import('../upgrade/own-flags.js')
-      const { runBisectCommand: bisect } = await import('../bisect/bisect.js')
+      const { withVersionFlagNames: inOwnFlags } = await import('../../../api/upgrade/own-flags.js')
+      const { runBisectCommand: bisect } = await import('../../../api/bisect/bisect.js')
       return inOwnFlags(() => bisect(word, options))
     },
   },
@@ -165,7 +165,8 @@ export const CASES: Subcommands = {
       ...PROXY_FLAGS,
       '--out <file>': 'write the trace to this file (default: recorded-<time>.jsonl)',
     },
-    run: async (options) => (await import('../record/record.js')).runRecordCommand(options),
+    run: async (options) =>
+      (await import('../../../api/record/record.js')).runRecordCommand(options),
   },
   shadow: {
     says: "mirror an application's live traffic to a candidate server, and compare the results",
@@ -192,7 +193,8 @@ export const CASES: Subcommands = {
       ...KNOWN,
       ...OUTPUT,
     },
-    run: async (options) => (await import('../shadow/shadow.js')).runShadowCommand(options),
+    run: async (options) =>
+      (await import('../../../api/shadow/shadow.js')).runShadowCommand(options),
   },
   reduce: {
     says: 'reduce a case to a minimal one that reproduces the same mismatch',
@@ -217,7 +219,7 @@ export const CASES: Subcommands = {
       ...ANONYMISE,
     },
     run: async (file, options) =>
-      (await import('../reduce/reduce.js')).runReduceCommand(file, options),
+      (await import('../../../api/reduce/reduce.js')).runReduceCommand(file, options),
   },
   export: {
     says: 'convert a case to SQL, a DuckDB test, a script, a bug report or a token',
@@ -237,7 +239,8 @@ export const CASES: Subcommands = {
       ...ANONYMISE,
       ...TARGETS,
     },
-    run: async (word, options) => (await import('../export/export.js')).exportCase(word, options),
+    run: async (word, options) =>
+      (await import('../../../api/export/export.js')).exportCase(word, options),
   },
 }
 

@@ -35,7 +35,7 @@ export const COLLECTIONS: Subcommands = {
       ...CONFIG,
     },
     run: async (word, options) =>
-      (await import('../corpus/corpus-add.js')).runCorpusAddCommand(word, options),
+      (await import('../../../api/corpus/corpus-add.js')).runCorpusAddCommand(word, options),
   },
   'corpus check': {
     says: 'replay the corpus, and fail if a seed or regression case has a mismatch',
@@ -81,7 +81,10 @@ export const COLLECTIONS: Subcommands = {
       ...QUIET,
     },
     run: async (folders, options) =>
-      (await import('../minimize/corpus-minimize.js')).runCorpusMinimizeCommand(folders, options),
+      (await import('../../../api/minimize/corpus-minimize.js')).runCorpusMinimizeCommand(
+        folders,
+        options,
+      ),
   },
   known: { says: 'manage known differences: add, list and check' },
   'known add': {
@@ -106,7 +109,7 @@ export const COLLECTIONS: Subcommands = {
       ...TIMEOUT,
     },
     run: async (words, options) =>
-      (await import('../known/known-add.js')).addKnownDifferences(words, options),
+      (await import('../../../api/known/known-add.js')).addKnownDifferences(words, options),
   },
   'known list': {
     says: 'list the known differences, without connecting to a database',

@@ -42,7 +42,7 @@ export const PROBES: Subcommands = {
       ...PAGES,
       ...WRITES,
     },
-    run: async (options) => (await import('../probe/probe-types.js')).probeTypes(options),
+    run: async (options) => (await import('../../../api/probe/probe-types.js')).probeTypes(options),
   },
   'probe sql': {
     says: 'test which DuckDB statements, clauses, types and functions the server supports (its SQL contract)',
@@ -57,12 +57,13 @@ export const PROBES: Subcommands = {
       '--against <file>': 'print what changed since that contract was written',
       ...WRITES,
     },
-    run: async (options) => (await import('../probe/probe-sql.js')).probeSql(options),
+    run: async (options) => (await import('../../../api/probe/probe-sql.js')).probeSql(options),
   },
   'probe drivers': {
     says: 'test which drivers work with the server: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy and others',
     flags: { ...PROBED, ...PAGES, ...WRITES },
-    run: async (options) => (await import('../probe/probe-drivers.js')).probeDriversOf(options),
+    run: async (options) =>
+      (await import('../../../api/probe/probe-drivers.js')).probeDriversOf(options),
   },
   'probe profile': {
     says: "write a profile of the server's capabilities and type formats, for use with --profile",
@@ -73,11 +74,12 @@ export const PROBES: Subcommands = {
       '--against <file>': 'print what changed since that profile was written',
       ...WRITES,
     },
-    run: async (options) => (await import('../probe/probe-types.js')).probeProfile(options),
+    run: async (options) =>
+      (await import('../../../api/probe/probe-types.js')).probeProfile(options),
   },
   'probe ducklake': {
     says: 'test whether the server meets each requirement of a DuckLake catalog',
     flags: PROBED,
-    run: async (options) => (await import('../probe/probe.js')).probeDucklake(options),
+    run: async (options) => (await import('../../../api/probe/probe.js')).probeDucklake(options),
   },
 }

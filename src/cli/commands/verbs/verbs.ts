@@ -13,7 +13,7 @@ const INIT: Subcommands = {
       '--subject <url>': 'test this server, such as postgres://me@host:5432/db (required)',
       '--wait <time>': 'wait this long for the server to accept connections (default: 0s)',
     },
-    run: async (options) => (await import('../init/init.js')).runInitCommand(options),
+    run: async (options) => (await import('../../../api/init/init.js')).runInitCommand(options),
   },
 }
 
@@ -48,7 +48,7 @@ const OTHERS: Subcommands = {
     takes: { '[folder]': 'the folder that contains the runs (default: reports)' },
     flags: CONFIG,
     run: async (folder, options) =>
-      (await import('../report/report-history.js')).reportHistory(folder, options),
+      (await import('../../../api/report/report-history.js')).reportHistory(folder, options),
   },
   'report merge': {
     says: 'merge shard results into one report and exit code',
@@ -59,13 +59,14 @@ const OTHERS: Subcommands = {
       ...CONFIG,
     },
     run: async (folders, options) =>
-      (await import('../../../api/merge-shards.js')).mergeShards(folders, options).exitCode,
+      (await import('../../../api/report/merge-shards.js')).mergeShards(folders, options).exitCode,
   },
   list: {
     says: 'list the available workloads, oracles, mutants, profiles, types, features or invariants',
     takes: { '[what]': 'workloads | oracles | mutants | profiles | types | features | invariants' },
     flags: JSON_TEXT,
-    run: async (what, options) => (await import('../list.js')).runListCommand(what, options),
+    run: async (what, options) =>
+      (await import('../../../api/list/list.js')).runListCommand(what, options),
   },
   lab: {
     says: 'start or stop a local test cluster, or inject faults into its nodes',
@@ -85,7 +86,7 @@ const OTHERS: Subcommands = {
       '--json': 'print JSON (status only)',
     },
     run: async (action, node, options) =>
-      (await import('../lab.js')).runLabCommand(action, node, options),
+      (await import('../../../api/lab/lab.js')).runLabCommand(action, node, options),
   },
   clean: {
     says: 'remove the objects that killed runs left on a server',
@@ -100,7 +101,7 @@ const OTHERS: Subcommands = {
       ...CONFIG,
     },
     run: async (options) =>
-      (await import('../../../api/clean.js')).cleanLeftovers(options, printLine),
+      (await import('../../../api/clean/clean.js')).cleanLeftovers(options, printLine),
   },
 }
 

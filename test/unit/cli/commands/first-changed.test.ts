@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { findFirstChanged } from '../../../../src/cli/commands/bisect/bisect.js'
+import { findFirstChanged } from '../../../../src/api/bisect/bisect.js'
 
 test('finds the first differing item in a logarithmic number of checks', () =>
   fc.assert(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withVersionFlagNames } from '../../../../src/cli/commands/upgrade/own-flags.js'
+import { withVersionFlagNames } from '../../../../src/api/upgrade/own-flags.js'
 import { UsageError } from '../../../../src/model/errors.js'
 
 test('messages name the flags that the user typed', async () => {

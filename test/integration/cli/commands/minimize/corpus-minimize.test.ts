@@ -12,17 +12,17 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { loadCorpus } from '../../../../../src/api/corpus/corpus-folder.js'
+import {
+  type MinimizeFlags,
+  resolveMinimizeTask,
+  runCorpusMinimizeCommand,
+} from '../../../../../src/api/minimize/corpus-minimize.js'
 import { describeCases } from '../../../../../src/api/minimize/minimize-files.js'
 import {
   type CollectOptions,
   collectFeatures,
 } from '../../../../../src/api/minimize/minimize-observe.js'
 import { createReferencePool } from '../../../../../src/api/minimize/reference-pool.js'
-import {
-  type MinimizeFlags,
-  resolveMinimizeTask,
-  runCorpusMinimizeCommand,
-} from '../../../../../src/cli/commands/minimize/corpus-minimize.js'
 import { FeatureIndex } from '../../../../../src/corpus/minimize/feature-index.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { readBundledDuckDBVersion } from '../../../../../src/targets/duckdb/installed.js'

@@ -10,13 +10,14 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { encodeBlob } from '../../../../../src/cases/blob.js'
-import { parseCase } from '../../../../../src/cases/case-file.js'
 import {
   type CorpusAddFlags,
   runCorpusAddCommand,
-} from '../../../../../src/cli/commands/corpus/corpus-add.js'
+} from '../../../../../src/api/corpus/corpus-add.js'
+import { encodeBlob } from '../../../../../src/cases/blob.js'
+import { parseCase } from '../../../../../src/cases/case-file.js'
 import { runCorpusListCommand } from '../../../../../src/cli/commands/corpus/corpus-list.js'
+import type { GivenFlags } from '../../../../../src/cli/commands/flags.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { renderRun } from '../../../../../src/report/render.js'
 import { findingEvents, finishedCase, numbered, started } from '../../../report/synthetic-run.js'
@@ -173,7 +174,7 @@ test('explains why a case cannot be added, and writes nothing', async () => {
   expect(readdirSync(folder).sort()).toEqual(['reports', 'x.sql'])
 })
 
-async function list(flags: CorpusAddFlags = {}): Promise<{ code: number; text: string }> {
+async function list(flags: GivenFlags = {}): Promise<{ code: number; text: string }> {
   printed = ''
   const code = await runCorpusListCommand([at('corpus')], flags)
   return { code, text: printed }

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { parseCase } from '../../../../../src/cases/case-file.js'
-import { formatNotReproduced } from '../../../../../src/cli/commands/reduce/reduce.js'
+import { formatNotReproduced } from '../../../../../src/api/reduce/reduce.js'
 import {
   formatUnconfirmedReason,
   measurePlanSize,
   resumeCommand,
-} from '../../../../../src/cli/commands/reduce/reduce-format.js'
+} from '../../../../../src/api/reduce/reduce-format.js'
+import { parseCase } from '../../../../../src/cases/case-file.js'
 
 test('distinguishes a mismatch that does not reproduce from one that changes on each run', () => {
   expect(formatUnconfirmedReason({ of: 23, instead: ['every oracle agrees'] })).toBe(

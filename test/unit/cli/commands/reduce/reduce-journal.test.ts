@@ -9,7 +9,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, expect, test } from 'vitest'
-import { openJournal, type ReduceJournalKey } from '../../../../../src/api/reduce-journal.js'
+import { openJournal, type ReduceJournalKey } from '../../../../../src/api/reduce/reduce-journal.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { createMasker } from '../../../../../src/report/mask.js'
 

@@ -1,0 +1,47 @@
+import { type ContractReport, countBehaviours } from '../../probe/contract/report.js'
+import type { ProbeDocument } from '../../probe/document.js'
+import type { DriversReport } from '../../probe/drivers.js'
+import { computeMatrixTotals, type MatrixReport } from '../../probe/report.js'
+import { findMissingEvidence } from '../../report/claims.js'
+import type { Claim } from '../../report/events.js'
+
+export function buildTypesClaim({ endpoint, rows }: MatrixReport): Claim {
+  return {
+    what: `${endpoint.name} preserves values`,
+    unit: 'type',
+    asked: rows.length,
+    verified: rows.filter((row) => computeMatrixTotals({ rows: [row] }).comparisons > 0).length,
+    because: 'no value could be compared',
+    next: 'choose types that the server supports with --type',
+  }
+}
+
+/** A rejected feature is a result: the probe exists to find out which ones the server supports. */
+export function buildFeaturesClaim({ endpoint, features }: ContractReport): Claim {
+  return {
+    what: `${endpoint.name} runs DuckDB's SQL`,
+    unit: 'feature',
+    asked: features.length,
+    verified: features.length - countBehaviours(features)['not asked'],
+    because: 'not sent to the server',
+    next: 'choose other features with --feature; --json lists why each one was skipped',
+  }
+}
+
+export function buildDriversClaim({ endpoint, drivers }: DriversReport): Claim {
+  return {
+    what: `drivers work with ${endpoint.name}`,
+    unit: 'driver',
+    asked: drivers.length,
+    verified: drivers.filter(({ fails, unsent }) => fails || unsent === undefined).length,
+    because: 'the statement guard blocked a statement',
+  }
+}
+
+/** Keeps the verdict on a probe's page consistent with its exit code. */
+export function applyClaim(document: ProbeDocument, claim: Claim): ProbeDocument {
+  const missing = document.verdict === 'agree' && findMissingEvidence([claim])
+  if (!missing) return document
+  const conclusion = `inconclusive: ${missing.reason}; ${document.conclusion}`
+  return { ...document, verdict: 'inconclusive', conclusion }
+}

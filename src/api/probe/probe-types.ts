@@ -1,0 +1,102 @@
+import { parseCount } from '../../config/duration.js'
+import { resolveSearch } from '../../config/search-settings.js'
+import { resolveSides } from '../../config/settings.js'
+import { readPackageVersion } from '../../config/surroundings.js'
+import { EXIT } from '../../model/exit-codes.js'
+import { unknownNameError } from '../../model/nearest.js'
+import { diffProfiles, formatProbeChanges } from '../../probe/changes.js'
+import { probePage, probeText } from '../../probe/document.js'
+import { learnProfile } from '../../probe/learn.js'
+import { probeMatrix } from '../../probe/matrix.js'
+import { buildMatrixDocument, formatMatrixJson } from '../../probe/matrix-document.js'
+import { computeMatrixTotals } from '../../probe/report.js'
+import { findProbedTypesByName, PROBED_TYPES, type ProbedType } from '../../probe/values/types.js'
+import { pluralize } from '../../report/numbers.js'
+import { escapeInvisible } from '../../report/visible.js'
+import { printProfileFile, readProfileFile } from '../../targets/profile/profile-file.js'
+import { requireEvidence } from '../../terminal/summary.js'
+import { getBaseTypeName } from '../../types/duck-type.js'
+import { type ProbeFlags, requireWireProtocol, runProbeCommand } from './probe.js'
+import { applyClaim, buildTypesClaim } from './probe-claims.js'
+
+function resolveProbedTypes({ type: names }: ProbeFlags): readonly ProbedType[] | undefined {
+  const found = names?.flatMap((name) => {
+    const types = findProbedTypesByName(name)
+    if (types.length > 0) return types
+    const known = PROBED_TYPES.flatMap(({ type }) => [type.name, getBaseTypeName(type)])
+    const next = 'for example --type DATE, or --type LIST'
+    throw unknownNameError('there is no type', name.toUpperCase(), known, next)
+  })
+  return found && [...new Set(found)]
+}
+
+const VALUES_DEFAULT = '20'
+
+/**
+ * `goldeneye probe types`: compares every type with DuckDB, as a result and as a parameter. Returns
+ * the exit code.
+ */
+export async function probeTypes(flags: ProbeFlags): Promise<number> {
+  requireWireProtocol(flags)
+  const values = parseCount(flags.values ?? VALUES_DEFAULT, '--values', { min: 0 })
+  const { seed } = resolveSearch({ seed: flags.seed }, resolveSides(flags).config)
+  const types = resolveProbedTypes(flags)
+  return runProbeCommand(flags, async ({ progress, print, write, hasColours, ...sides }) => {
+    let comparisons = 0
+    const report = await probeMatrix(sides, {
+      ...sides,
+      seed,
+      values,
+      types,
+      onRow: (row, done, of) => {
+        comparisons += computeMatrixTotals({ rows: [row] }).comparisons
+        const counts = `${done}/${of} types, ${pluralize(comparisons, 'comparison')}`
+        progress(`${counts}  ${escapeInvisible(row.type)}`, done === of)
+      },
+    })
+    const claim = buildTypesClaim(report)
+    const document = applyClaim(buildMatrixDocument(report), claim)
+    write('html', () => probePage(document, readPackageVersion()))
+    write('json', () => formatMatrixJson(report))
+    print(probeText(document, hasColours))
+    return requireEvidence(EXIT[document.verdict], [claim], flags)
+  })
+}
+
+/**
+ * `goldeneye probe profile`: writes the endpoint's profile or, with --against, reports what
+ * changed. Returns the exit code.
+ */
+export async function probeProfile(flags: ProbeFlags): Promise<number> {
+  requireWireProtocol(flags)
+  const types = resolveProbedTypes(flags)
+  const before = flags.against === undefined ? undefined : readProfileFile(flags.against)
+  return runProbeCommand(flags, async ({ progress, print, write, ...sides }) => {
+    let probedCount = 0
+    const after = await learnProfile({
+      ...sides,
+      base: sides.profile,
+      types,
+      onType: (type, done, of) => {
+        probedCount = done
+        progress(`${done}/${of} types  ${escapeInvisible(type)}`, done === of)
+      },
+    })
+    write('output', () => printProfileFile(after))
+    if (!before) {
+      if (flags.output === undefined) print(printProfileFile(after))
+      return EXIT.agree
+    }
+    const shared = Object.entries(before.types).filter(([name]) => !types || name in after.types)
+    const changes = diffProfiles({ ...before, types: Object.fromEntries(shared) }, after)
+    const versions = `${escapeInvisible(before.endpoint)} → ${escapeInvisible(after.endpoint)}`
+    print(formatProbeChanges(changes, `${flags.against}: ${versions}`))
+    const claim = {
+      what: `the profile of ${sides.subject.target.facts.name} is unchanged`,
+      unit: 'type',
+      asked: (types ?? PROBED_TYPES).length,
+      verified: probedCount,
+    }
+    return requireEvidence(changes.length > 0 ? EXIT.findings : EXIT.agree, [claim], flags)
+  })
+}

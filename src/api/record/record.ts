@@ -1,0 +1,117 @@
+import { clock } from '../../config/surroundings.js'
+import { stripUrlPassword } from '../../config/target-spec.js'
+import { findUnusedPath, refuseToOverwrite } from '../../files/new-files.js'
+import { EXIT } from '../../model/exit-codes.js'
+import { quoteShellWord } from '../../model/shell-word.js'
+import { describeWriteError, writeOrThrowUsageError } from '../../model/write-errors.js'
+import { pluralize } from '../../report/numbers.js'
+import { Interrupt } from '../../runner/lifecycle/interrupt.js'
+import { formatAddress } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import { printLine, printStderrLine } from '../../terminal/lines.js'
+import { requireEvidence } from '../../terminal/summary.js'
+import { SessionProxy } from '../../traffic/proxy/session-proxy.js'
+import { recordSession } from '../../traffic/proxy/session-recorder.js'
+import { TraceFile } from '../../traffic/proxy/trace-file.js'
+import { TraceLog } from '../../traffic/proxy/trace-log.js'
+import {
+  buildListenError,
+  isLoopback,
+  loadTlsCertificate,
+  parseListenAddress,
+  requireReachableServer,
+  resolveUpstreamEndpoints,
+} from '../shadow/proxy-options.js'
+
+export interface RecordFlags {
+  readonly to?: string
+  readonly listen?: string
+  readonly cert?: string
+  readonly key?: string
+  readonly out?: string
+}
+
+/**
+ * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.
+ * Returns the exit code.
+ */
+export async function runRecordCommand(flags: RecordFlags): Promise<number> {
+  const { to = '', listen = '' } = flags
+  const address = parseListenAddress(listen)
+  const endpoints = resolveUpstreamEndpoints(to)
+  const certificate = loadTlsCertificate(flags)
+  const path = flags.out ?? findUnusedPath(`recorded-${formatFileNameTimestamp()}.jsonl`)
+  refuseToOverwrite([{ path, flag: '--out' }])
+  await requireReachableServer(endpoints)
+  if (!isLoopback(address.host))
+    printStderrLine(
+      `warning: anyone who can reach ${address.host} can also reach ${endpoints.map(formatAddress)}`,
+    )
+  let isWhole = true
+  const onFailure = (error: unknown) => {
+    isWhole = false
+    printStderrLine(
+      `${path} cannot be written (${describeWriteError(error)}): recording has stopped, but traffic is still forwarded`,
+    )
+  }
+  const open = () => new TraceFile(path, onFailure)
+  const file = writeOrThrowUsageError(path, 'choose a different file with --out', open)
+  const log = new TraceLog((line) => file.write(line), clock.microseconds())
+  try {
+    const follow = (startup: Readonly<Record<string, string>>) => recordSession(log, startup)
+    const options = { endpoints, follow, say: printStderrLine, certificate }
+    const proxy = await SessionProxy.listen(address, options).catch((error: unknown) => {
+      throw buildListenError(address, error)
+    })
+    const place = formatAddress({ host: address.host, port: proxy.port })
+    // Ctrl-C is the normal way to end a recording, not a failure.
+    const interrupt = new Interrupt('\nstopping the recording')
+    printStderrLine(
+      `recording to ${path}: connect to ${place} instead of ${endpoints.map(formatAddress)}; press Ctrl-C to stop`,
+    )
+    await interrupt.wait().finally(() => interrupt.close())
+    await proxy.close()
+  } finally {
+    file.close()
+  }
+  printLine(formatRecordingSummary(log, file, to).join('\n'))
+  if (!isWhole) return EXIT.inconclusive
+  const { statements } = log.counts
+  return requireEvidence(EXIT.agree, [
+    {
+      what: 'the traffic was recorded',
+      unit: 'statement',
+      asked: statements,
+      verified: statements,
+      ...(statements === 0 && {
+        because: 'no application sent a statement',
+        next: 'connect the application to the --listen address',
+      }),
+    },
+  ])
+}
+
+/** Example: `20261221-151802`, in UTC. */
+function formatFileNameTimestamp(): string {
+  const time = new Date(clock.nowMs()).toISOString()
+  return time.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
+}
+
+function formatRecordingSummary(
+  { counts }: TraceLog,
+  file: TraceFile,
+  to: string,
+): readonly string[] {
+  const { sessions, statements, unfollowed } = counts
+  if (file.isEmpty) return ['no client connected, so no file was written']
+  const what = `${pluralize(sessions, 'session')} and ${pluralize(statements, 'statement')}`
+  const subject = quoteShellWord(stripUrlPassword(to))
+  return [
+    `${what} in ${file.path}`,
+    ...[...new Set(unfollowed)].map((why) => `  ${why}`),
+    ...(statements === 0
+      ? []
+      : [
+          `  next: npx --no-install goldeneye replay ${quoteShellWord(file.path)} --subject ${subject}`,
+        ]),
+  ]
+}
