@@ -206,12 +206,28 @@ export { STEP_SCENARIOS } from './generate/faults/scenarios.js'
 export { chooseNodes, type Fault, listNeededActions, NODE_FAULTS } from './model/fault-step.js'
 export { hasAnswer } from './model/history.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
-export { identifierName, quoteIdentifier, quoteString } from './sql/identifiers.js'
+export type { Alteration } from './sql/ddl/alteration.js'
+export type { ColumnDefinition, ConstraintDefinition } from './sql/ddl/definitions.js'
+export { type Ddl, listDdl, readDdl } from './sql/ddl/read-ddl.js'
+export {
+  identifierName,
+  normalizeIdentifier,
+  quoteIdentifier,
+  quoteString,
+} from './sql/identifiers.js'
 export { significantTokens, type Token, wordOf } from './sql/lexer.js'
 export type { Grammar } from './sql/peg/grammar.js'
 export { parseText, type SyntaxNode, type SyntaxTree } from './sql/peg/parse.js'
 export { lastName, listIn, nodeOf, nodesOf, textOf } from './sql/peg/tree.js'
 export { splitStatements } from './sql/split.js'
+export { SqlText } from './sql/sql-text.js'
+export {
+  changesRows,
+  changesSchema,
+  endsTransaction,
+  isDml,
+  mayChangeRows,
+} from './sql/statement-classes.js'
 export { statementKind } from './sql/statement-kind.js'
 export { copiedRows } from './targets/duckdb/copy-in/read-rows.js'
 export { duckdbGrammar } from './targets/duckdb/grammar.js'

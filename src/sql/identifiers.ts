@@ -12,3 +12,13 @@ export function identifierName(text: string): string {
 export function quoteString(text: string): string {
   return `'${text.replaceAll("'", "''")}'`
 }
+
+/** The form in which DuckDB compares names: without quotes and in lower case. */
+export function normalizeIdentifier(text = ''): string {
+  return identifierName(text).toLowerCase()
+}
+
+/** The name that PostgreSQL reads: only an unquoted identifier is folded to lower case. */
+export function foldPostgresIdentifier(text: string): string {
+  return text.startsWith('"') ? identifierName(text) : text.toLowerCase()
+}
