@@ -50,6 +50,7 @@ async function mergeTable(mirror: Mirror, versions: ThreeWay<TableVersion>): Pro
   return {
     ...(own.name === base.name ? head : own),
     mirror: await mirror.copy((isAltered ? own : head).mirror, rows),
+    layout: (own.layout === base.layout ? head : own).layout,
     log: [...head.log, ...ours],
   }
 }

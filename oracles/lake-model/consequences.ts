@@ -1,12 +1,14 @@
 import {
   type Evidence,
   type Mismatch,
+  normalizeIdentifier,
+  readDdl,
+  SqlText,
   statementAt,
   statementsOf,
 } from '../../src/building-blocks.js'
 import { classifyStatement } from './describe.js'
 import { isQuery } from './lake.js'
-import type { LakeSql } from './lake-sql.js'
 import { parseStep } from './predict.js'
 
 /** Maps each table to itself, and each view to itself and the tables that it reads. */
@@ -45,7 +47,7 @@ export function listIndependentMismatches(
   return mismatches
 }
 
-function mapSources(statements: readonly LakeSql[]): Sources {
+function mapSources(statements: readonly SqlText[]): Sources {
   const sources = new Map<string, readonly string[]>()
   for (const sql of statements) {
     const name = findNewName(sql)
@@ -56,13 +58,15 @@ function mapSources(statements: readonly LakeSql[]): Sources {
   return sources
 }
 
-function findNewName(sql: LakeSql): string | undefined {
-  const phrases = sql.word(0) === 'CREATE' ? ['IF NOT EXISTS', 'VIEW', 'TABLE'] : ['RENAME TO']
-  const phrase = phrases.find((one) => sql.has(one))
-  return phrase && sql.readPath(sql.find(phrase) + phrase.split(' ').length).parts.at(-1)
+function findNewName(sql: SqlText): string | undefined {
+  const { kind = '', name, alteration } = readDdl(sql.text) ?? {}
+  if (alteration?.action === 'RENAME TO') return normalizeIdentifier(alteration.value)
+  return name && /^CREATE (?:TABLE|VIEW)$/.test(kind)
+    ? new SqlText(name).listNames().at(-1)
+    : undefined
 }
 
 /** Includes names in strings, which is how DuckLake's functions take a table. */
-function listTables(sql: LakeSql, sources: Sources): readonly string[] {
+function listTables(sql: SqlText, sources: Sources): readonly string[] {
   return sql.tokens.flatMap((_, at) => sources.get(sql.name(at)) ?? [])
 }

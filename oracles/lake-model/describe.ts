@@ -1,12 +1,18 @@
-import { type Outcome, type Plan, statementKind, statementsOf } from '../../src/building-blocks.js'
-import { findMaintenance, type LakeSql } from './lake-sql.js'
+import {
+  type Outcome,
+  type Plan,
+  type SqlText,
+  statementKind,
+  statementsOf,
+} from '../../src/building-blocks.js'
+import { findMaintenance, listLakeCalls } from './lake-sql.js'
 import { parseStep } from './predict.js'
 
 /** Classifies the statement with the wrong result. Finding ids depend on these names. */
-export function classifyStatement(sql: LakeSql): string {
+export function classifyStatement(sql: SqlText): string {
   const kind = findMaintenance(sql) ?? statementKind(sql.text)
   if (kind !== 'SELECT') return kind
-  if (sql.listCalls().some((name) => name.startsWith('table_'))) return 'change feed'
+  if (listLakeCalls(sql).some((name) => name.startsWith('table_'))) return 'change feed'
   return sql.has('AT (') ? 'time travel' : 'read'
 }
 
@@ -56,7 +62,7 @@ export function listOperations(plan: Plan, stepIndex: number): readonly string[]
   return [...operations].sort()
 }
 
-function classifyLakeOperation(sql: LakeSql): readonly string[] {
+function classifyLakeOperation(sql: SqlText): readonly string[] {
   const kind = findMaintenance(sql) ?? statementKind(sql.text)
   if (kind === 'ALTER TABLE')
     return [`ALTER ${ALTER_FORMS.find((form) => sql.has(form)) ?? 'TABLE'}`]

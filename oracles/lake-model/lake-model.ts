@@ -12,6 +12,7 @@ import {
   type Outcome,
   type Prediction,
   type Profile,
+  type SqlText,
   statementAt,
   type Verdict,
   verdictOf,
@@ -20,7 +21,6 @@ import { differential } from '../differential/differential.js'
 import { judgeAudit } from './audit.js'
 import { listIndependentMismatches } from './consequences.js'
 import { classifyError, classifyStatement, listOperations } from './describe.js'
-import type { LakeSql } from './lake-sql.js'
 import { listSnapshotChecks, parseStep, predictLakeOutcomes } from './predict.js'
 
 export const lakeModel = defineOracle({
@@ -130,7 +130,7 @@ function compareStep(
 }
 
 /** The lake chooses its own row ids, so they are not compared, and neither is anything computed from them. */
-function chooseComparison(sql: LakeSql, expected: Outcome): Determined {
+function chooseComparison(sql: SqlText, expected: Outcome): Determined {
   // The model has resolved the variables.
   const determined = determinedBy(
     { sql: sql.text.replaceAll(/\bgetvariable\b/gi, 'lower') },

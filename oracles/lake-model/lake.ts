@@ -1,17 +1,21 @@
 import {
+  changesSchema,
   type Failure,
   isSuccess,
   type Outcome,
+  readDdl,
+  type SqlText,
   type StepRecord,
   statementKind,
   volatileCall,
 } from '../../src/building-blocks.js'
 import { mergeCommit } from './commit.js'
+import { applyDdl, type LakeDdl, mayRejectDdl, resolveDdl } from './ddl.js'
 import {
   type Attachment,
   DESTRUCTIVE,
   findMaintenance,
-  type LakeSql,
+  listLakeCalls,
   readAttachment,
 } from './lake-sql.js'
 import { type Mirror, Rejected, type Tables, Unmodelled } from './mirror.js'
@@ -35,8 +39,13 @@ interface Session {
   readonly variables: Map<string, string>
 }
 
+interface WriteContext {
+  readonly session: Session
+  readonly view: LakeView
+  readonly actual: Outcome
+}
+
 const SUCCESS: Outcome = { kind: 'done', affected: undefined }
-const DML = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE)$/
 const KEEPS_TABLES =
   /^(?:CALL|COMMENT|DESCRIBE|SHOW|SUMMARIZE|CREATE SCHEMA|\w+ (?:VIEW|MACRO|FUNCTION))$/
 /** The client rejects such a transaction on purpose, but only at COMMIT. */
@@ -52,7 +61,7 @@ const STORAGE_DEPENDENT = [
   'DISTINCT ON',
 ]
 
-/** The sessions, transactions and snapshots of one lake. The real lake decides which DDL it supports and which commits conflict. */
+/** The sessions, transactions and snapshots of one lake. The real lake decides which commits conflict. */
 export class Lake {
   readonly snapshots = new Snapshots()
   /** Set once the model no longer knows the tables. */
@@ -90,7 +99,7 @@ export class Lake {
   }
 
   /** Applies a statement and returns its expected outcome, or undefined if any outcome is acceptable. Throws Unmodelled. */
-  async apply(sql: LakeSql, session: Session, actual: Outcome): Promise<Outcome | undefined> {
+  async apply(sql: SqlText, session: Session, actual: Outcome): Promise<Outcome | undefined> {
     try {
       return await this.dispatch(sql, session, actual)
     } catch (error) {
@@ -100,7 +109,7 @@ export class Lake {
     }
   }
 
-  private async dispatch(sql: LakeSql, session: Session, actual: Outcome) {
+  private async dispatch(sql: SqlText, session: Session, actual: Outcome) {
     const kind = statementKind(sql.text)
     if (actual.kind === 'error' && /^(?:not-sent|parser)$/.test(actual.errorClass)) return undefined
     if (kind === 'COMMIT' || kind === 'ROLLBACK') return this.finish(session, kind, actual)
@@ -113,33 +122,61 @@ export class Lake {
     const view = this.openView(session, isSuccess(actual) && kind !== 'CALL')
     const maintenance = findMaintenance(sql)
     if (maintenance) return this.maintain(maintenance, session, actual)
-    if (sql.listCalls().includes('add_data_files')) this.abandon('the case adds data files')
+    if (listLakeCalls(sql).includes('add_data_files')) this.abandon('the case adds data files')
     if (kind.endsWith(' VIEW'))
       this.views
         .add(sql.readPath(findTarget(sql)).parts.at(-1) ?? '')
         .add(sql.name(sql.tokens.length - 1))
-    if (KEEPS_TABLES.test(kind)) return undefined
-    if (actual.kind === 'error' && this.mayReject(kind, actual)) return undefined
+    if (KEEPS_TABLES.test(kind)) {
+      if (changesSchema(kind) && !isSuccess(actual)) throw new Unmodelled(`${kind} is not modelled`)
+      return undefined
+    }
+    if (actual.kind === 'error' && this.mayReject(kind, session, actual)) return undefined
     if (kind === 'SELECT') return this.read(sql, view)
+    return this.write(sql, { session, view, actual })
+  }
+
+  private async write(sql: SqlText, context: WriteContext): Promise<Outcome | undefined> {
+    const { session, view, actual } = context
     if (volatileCall(sql.text) || STORAGE_DEPENDENT.some((word) => sql.has(word)))
       throw new Unmodelled('a write is not deterministic')
+    const ddl = readDdl(sql.text)
+    if (ddl) return this.define(resolveDdl(sql, ddl, view), context)
     const { tables, outcome } = await applyWrite(sql, view)
-    if (!isSuccess(actual)) return outcome
-    if (session.transaction) session.transaction.tables = tables
-    else this.snapshots.head = tables
+    if (isSuccess(actual)) this.store(session, tables)
     return outcome
   }
 
-  private async read(sql: LakeSql, view: LakeView): Promise<Outcome | undefined> {
-    if (sql.listCalls().some((name) => /^(?:duckdb|pragma)_/.test(name))) return undefined
+  private async define(statement: LakeDdl, { session, view, actual }: WriteContext) {
+    if (actual.kind !== 'error') {
+      this.store(session, await applyDdl(statement, view))
+      return undefined
+    }
+    const isInTransaction = session.status === 'open'
+    if (await mayRejectDdl(statement, view, { ...actual, isInTransaction })) return undefined
+    await applyDdl(statement, view)
+    return SUCCESS
+  }
+
+  private store(session: Session, tables: Tables): void {
+    if (session.transaction) session.transaction.tables = tables
+    else this.snapshots.head = tables
+  }
+
+  private async read(sql: SqlText, view: LakeView): Promise<Outcome | undefined> {
+    if (listLakeCalls(sql).some((name) => /^(?:duckdb|pragma)_/.test(name))) return undefined
     const query = await rewriteForMirrorTables(sql, view)
     return query === sql.slice(0) ? undefined : this.mirror.run(query)
   }
 
-  private mayReject(kind: string, { errorClass, message }: Failure): boolean {
-    if (/^(?:not-implemented|interrupt|out-of-memory)$/.test(errorClass)) return true
-    if (/not (?:yet |currently )?supported|unsupported/i.test(message)) return true
-    return kind !== 'SELECT' && (!DML.test(kind) || this.access?.isReadOnly === true)
+  private mayReject(kind: string, session: Session, { errorClass, message }: Failure): boolean {
+    if (/^(?:interrupt|out-of-memory)$/.test(errorClass)) return true
+    if (kind !== 'SELECT' && this.access?.isReadOnly) return true
+    if (changesSchema(kind)) return /conflict/i.test(message) && this.hasConcurrentWork(session)
+    return (
+      errorClass === 'not-implemented' ||
+      /not (?:yet |currently )?supported|unsupported/i.test(message)
+    )
   }
 
   private maintain(operation: string, session: Session, actual: Outcome): Outcome | undefined {
@@ -165,7 +202,7 @@ export class Lake {
     return undefined
   }
 
-  private async configure(sql: LakeSql, session: Session): Promise<void> {
+  private async configure(sql: SqlText, session: Session): Promise<void> {
     const { alias, path } = this.attachment
     const kind = statementKind(sql.text)
     const attached = readAttachment(sql)
@@ -185,7 +222,7 @@ export class Lake {
       this.abandon('a setting may change results')
   }
 
-  private attach(sql: LakeSql, { alias, path }: Attachment): void {
+  private attach(sql: SqlText, { alias, path }: Attachment): void {
     const at = sql.find('SNAPSHOT_VERSION')
     const snapshotId = at < 0 ? undefined : Number(sql.name(at + 1))
     const isSame = alias === this.attachment.alias && path === this.attachment.path
@@ -195,7 +232,7 @@ export class Lake {
     this.access = { snapshotId, isReadOnly: at >= 0 || sql.has('READ_ONLY') }
   }
 
-  private async setVariable(sql: LakeSql, session: Session): Promise<void> {
+  private async setVariable(sql: SqlText, session: Session): Promise<void> {
     try {
       if (sql.word(0) === 'RESET' || volatileCall(sql.text)) throw new Unmodelled()
       const view = this.isUsedBy(sql, session) && this.openView(session, true)
@@ -207,10 +244,10 @@ export class Lake {
     }
   }
 
-  private isUsedBy(sql: LakeSql, session: Session): boolean {
+  private isUsedBy(sql: SqlText, session: Session): boolean {
     if (!this.access) return false
     const { alias } = this.attachment
-    const names = sql.tokens.map((_, at) => sql.name(at))
+    const names = sql.listNames()
     if (names.includes(`__ducklake_metadata_${alias}`) && !isQuery(sql))
       this.abandon("the case changes the catalog's own tables")
     return session.schema !== undefined || names.includes(alias)
@@ -249,6 +286,6 @@ export class Lake {
   }
 }
 
-export function isQuery(sql: LakeSql): boolean {
+export function isQuery(sql: SqlText): boolean {
   return statementKind(sql.text) === 'SELECT' && findMaintenance(sql) === undefined
 }

@@ -4,6 +4,7 @@ import {
   type Failure,
   isSuccess,
   type Outcome,
+  readDdl,
 } from '../../src/building-blocks.js'
 
 /** Hidden columns of a mirror table. A row keeps its ROW_ID for life, and each write gives it a new WRITE_ID. */
@@ -27,7 +28,20 @@ export interface TableVersion {
   readonly mirror: string
   /** Every change since the table was created. */
   readonly log: readonly TableChange[]
+  /** The names in its PARTITIONED BY and SORTED BY clauses, by clause. */
+  readonly layout?: Readonly<Record<string, readonly string[]>>
 }
+
+export interface MirrorColumn {
+  /** In lower case. */
+  readonly name: string
+  readonly type: string
+  readonly isNotNull: boolean
+}
+
+/** Errors in DDL that a lake need not share: it may have other objects, and it can replace all fields of a struct. */
+const MIRROR_LIMIT =
+  /(?:Function|Type|Table|Sequence) with name|(?:Catalog|schema) .* does not exist|STRUCT to STRUCT/
 
 /** The tables of a snapshot or a transaction, by id. */
 export type Tables = ReadonlyMap<string, TableVersion>
@@ -59,7 +73,20 @@ export class Mirror {
 
   /** Throws Rejected for a constraint violation. Any other error may be a limit of the mirror, and throws Unmodelled. */
   async run(sql: string): Promise<Outcome> {
+    return this.requireSuccess(await this.evaluate(sql))
+  }
+
+  /** Like `run`, but also throws Rejected for an invalid name or value. */
+  async define(sql: string): Promise<void> {
     const outcome = await this.evaluate(sql)
+    const isInvalid =
+      outcome.kind === 'error' && /^(?:catalog|binder|conversion)$/.test(outcome.errorClass)
+    if (isInvalid && !MIRROR_LIMIT.test(outcome.message))
+      throw new Rejected(outcome.errorClass, outcome.message)
+    this.requireSuccess(outcome)
+  }
+
+  private requireSuccess(outcome: Outcome): Outcome {
     if (isSuccess(outcome)) return outcome
     if (outcome.kind === 'error' && outcome.errorClass === 'constraint')
       throw new Rejected('constraint', outcome.message.replace(/mirror_\d+\./, ''))
@@ -74,7 +101,8 @@ export class Mirror {
   /** `body` is the text after `CREATE TABLE name`. Returns the new table's name. */
   async create(body: string): Promise<string> {
     const name = this.nextName()
-    await this.run(`CREATE TABLE ${name} ${body}`)
+    const sql = `CREATE TABLE ${name} ${body}`
+    await (readDdl(sql)?.query ? this.run(sql) : this.define(sql))
     for (const column of [ROW_ID, WRITE_ID])
       await this.run(`ALTER TABLE ${name} ADD COLUMN ${column} BIGINT DEFAULT ${NEXT_ID}`)
     return name
@@ -89,10 +117,14 @@ export class Mirror {
     return name
   }
 
-  async alter(source: string, action: string): Promise<string> {
+  async alter(
+    source: string,
+    action: string,
+    method: 'define' | 'run' = 'define',
+  ): Promise<string> {
     const name = await this.copy(source)
     this.definitions.delete(name)
-    await this.run(`ALTER TABLE ${name} ${action}`)
+    await this[method](`ALTER TABLE ${name} ${action}`)
     return name
   }
 
@@ -101,13 +133,24 @@ export class Mirror {
     let name = source
     for (const change of changes)
       if (change.kind === 'alter' && !/\bNOT\s+NULL\s*$/i.test(change.action))
-        name = await this.alter(name, change.action)
+        name = await this.alter(name, change.action, 'run')
     return name
   }
 
   async listColumns(table: string): Promise<readonly string[]> {
     const outcome = await this.run(`SELECT ${VISIBLE_COLUMNS} FROM ${table} LIMIT 0`)
     return outcome.kind === 'rows' ? outcome.columns.map(({ name }) => name) : []
+  }
+
+  async describe(table: string): Promise<readonly MirrorColumn[]> {
+    const outcome = await this.run(`DESCRIBE ${table}`)
+    return (outcome.kind === 'rows' ? outcome.rows : [])
+      .filter(([name]) => name !== ROW_ID && name !== WRITE_ID)
+      .map(([name, type, nullable]) => ({
+        name: name?.toLowerCase() ?? '',
+        type: type ?? '',
+        isNotNull: nullable === 'NO',
+      }))
   }
 
   private async readDefinition(table: string): Promise<string> {

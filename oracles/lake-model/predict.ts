@@ -9,6 +9,7 @@ import {
   type Plan,
   type Prediction,
   quoteString,
+  SqlText,
   type Statement,
   type StepRecord,
   splitStatements,
@@ -19,12 +20,12 @@ import {
 } from '../../src/building-blocks.js'
 import { predictAudit } from './audit.js'
 import { isQuery, Lake } from './lake.js'
-import { type Attachment, LakeSql, readAttachment } from './lake-sql.js'
+import { type Attachment, readAttachment } from './lake-sql.js'
 import { Mirror, Unmodelled } from './mirror.js'
 import { followRepeatedCommits } from './repeated-commits.js'
 
-export function parseStep({ sql }: Statement): readonly LakeSql[] {
-  return splitStatements(sql).map(({ text }) => new LakeSql(text))
+export function parseStep({ sql }: Statement): readonly SqlText[] {
+  return splitStatements(sql).map(({ text }) => new SqlText(text))
 }
 
 /** The model follows the first lake that a plan attaches. */
@@ -104,7 +105,7 @@ async function predictFinalReads(
   return because ? [predicted, { ...step, kind: 'unpredicted', because }] : [predicted]
 }
 
-function listOwnStatements(plan: Plan, { stepIndex, session }: StepRecord): readonly LakeSql[] {
+function listOwnStatements(plan: Plan, { stepIndex, session }: StepRecord): readonly SqlText[] {
   const steps = plan.steps.slice(0, stepIndex).filter((step) => step.session === session)
   return statementsOf({ ...plan, steps }).flatMap(parseStep)
 }

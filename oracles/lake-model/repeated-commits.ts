@@ -1,14 +1,13 @@
-import { type Outcome, type StepRecord, statementKind } from '../../src/building-blocks.js'
+import { type Outcome, SqlText, type StepRecord, statementKind } from '../../src/building-blocks.js'
 import type { Lake } from './lake.js'
-import { LakeSql } from './lake-sql.js'
 import { Unmodelled } from './mirror.js'
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
-const COMMIT = new LakeSql('COMMIT')
+const COMMIT = new SqlText('COMMIT')
 
 interface Surroundings {
   /** What the session has sent so far. */
-  readonly statements: readonly LakeSql[]
+  readonly statements: readonly SqlText[]
   /** The snapshots after the step. */
   readonly listed: Outcome | undefined
 }

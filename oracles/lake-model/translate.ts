@@ -1,6 +1,5 @@
-import { quoteIdentifier } from '../../src/building-blocks.js'
+import { quoteIdentifier, SqlText } from '../../src/building-blocks.js'
 import { ADDED, buildChangeFeed, REMOVED } from './change-feed.js'
-import { LakeSql } from './lake-sql.js'
 import {
   findTable,
   type Mirror,
@@ -39,7 +38,7 @@ const NO_ALIAS =
 
 /** Rewrites a statement, from a token on, so that it reads mirror tables. */
 export async function rewriteForMirrorTables(
-  sql: LakeSql,
+  sql: SqlText,
   view: LakeView,
   from = 0,
 ): Promise<string> {
@@ -74,13 +73,13 @@ export function requireTable(tables: Tables, name: TableName, view: LakeView): T
 }
 
 /** Reads the optional alias at `at`. Without one, the mirror table takes the lake table's name. */
-export function readAlias(sql: LakeSql, at: number, { name }: TableName): Replacement {
+export function readAlias(sql: SqlText, at: number, { name }: TableName): Replacement {
   if (NO_ALIAS.test(sql.word(at))) return { text: `AS ${quoteIdentifier(name)}`, end: at }
   const end = at + (sql.word(at) === 'AS' ? 2 : 1)
   return { text: sql.slice(at, end), end }
 }
 
-async function replaceTable(sql: LakeSql, at: number, view: LakeView) {
+async function replaceTable(sql: SqlText, at: number, view: LakeView) {
   const { parts, end } = sql.readPath(at)
   const isInFrom = BEFORE_TABLE.test(sql.word(at - 1)) && sql.word(at - 2) !== 'DISTINCT'
   const isQualified = parts[0] === view.alias
@@ -93,7 +92,7 @@ async function replaceTable(sql: LakeSql, at: number, view: LakeView) {
   const [clause] = travel?.items ?? []
   const tables = clause
     ? view.snapshots.read(
-        await evaluateSnapshot(new LakeSql(clause.slice(2)), view, clause.word(0)),
+        await evaluateSnapshot(new SqlText(clause.slice(2)), view, clause.word(0)),
       )
     : view.tables
   const { mirror } = requireTable(tables, name, view)
@@ -101,7 +100,7 @@ async function replaceTable(sql: LakeSql, at: number, view: LakeView) {
   return { text, end: travel?.end ?? alias.end }
 }
 
-async function replaceCall(sql: LakeSql, at: number, view: LakeView) {
+async function replaceCall(sql: SqlText, at: number, view: LakeView) {
   const { parts, end: open } = sql.readPath(at)
   const called = parts.at(-1) ?? ''
   const name = called.replace(/^ducklake_/, '')
@@ -136,10 +135,10 @@ async function replaceCall(sql: LakeSql, at: number, view: LakeView) {
 interface FeedCall {
   readonly name: string
   readonly schema: string
-  readonly args: readonly LakeSql[]
+  readonly args: readonly SqlText[]
 }
 
-async function selectFeed(sql: LakeSql, call: FeedCall, view: LakeView): Promise<string> {
+async function selectFeed(sql: SqlText, call: FeedCall, view: LakeView): Promise<string> {
   const [tableName, first, last] = call.args
   if (tableName?.tokens.length !== 1 || !first || !last || call.args.length > 3)
     throw new Unmodelled('the arguments of the change feed are not known')
@@ -165,7 +164,7 @@ async function selectFeed(sql: LakeSql, call: FeedCall, view: LakeView): Promise
   return `(SELECT * EXCLUDE (${hidden}) FROM (${feed}) WHERE change_type IN ${types})`
 }
 
-async function evaluateSnapshot(sql: LakeSql, view: LakeView, unit = 'VERSION'): Promise<number> {
+async function evaluateSnapshot(sql: SqlText, view: LakeView, unit = 'VERSION'): Promise<number> {
   const isTime = unit === 'TIMESTAMP'
   if (isTime && (sql.word(0) !== 'GETVARIABLE' || sql.tokens.length !== 4))
     throw new Unmodelled('the times of snapshots are not known')

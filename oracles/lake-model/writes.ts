@@ -1,9 +1,6 @@
-import { type Outcome, quoteIdentifier, statementKind } from '../../src/building-blocks.js'
-import { LakeSql } from './lake-sql.js'
+import { type Outcome, quoteIdentifier, SqlText, statementKind } from '../../src/building-blocks.js'
 import {
-  findTable,
   NEXT_ID,
-  Rejected,
   type TableChange,
   type TableName,
   type Tables,
@@ -21,13 +18,13 @@ import {
 
 export interface WriteResult {
   readonly tables: Tables
-  /** The expected row count. DDL has none. */
-  readonly outcome?: Outcome
+  /** The expected row count. */
+  readonly outcome: Outcome
 }
 
 /** A statement, the table that it changes, and the position of that table's name. */
 interface Write {
-  readonly sql: LakeSql
+  readonly sql: SqlText
   readonly name: TableName
   readonly start: number
   readonly end: number
@@ -41,62 +38,25 @@ const APPLY: ReadonlyMap<string, Apply> = new Map([
   ['DELETE', modifyRows],
   ['TRUNCATE', modifyRows],
   ['MERGE', modifyRows],
-  ['CREATE TABLE', createTable],
-  ['ALTER TABLE', alterTable],
-  ['DROP TABLE', dropTable],
 ])
 
 const BEFORE_NAME = /^(?:INTO|FROM|OR|REPLACE|TABLE|VIEW|SCHEMA|IF|NOT|EXISTS)$/
 
 /** The position of the name of the object that a statement changes. */
-export function findTarget(sql: LakeSql): number {
+export function findTarget(sql: SqlText): number {
   return sql.tokens.findIndex((_, at) => at > 0 && !BEFORE_NAME.test(sql.word(at)))
 }
 
-/** Applies DML or DDL to the mirror. Throws Rejected or Unmodelled. */
-export async function applyWrite(sql: LakeSql, view: LakeView): Promise<WriteResult> {
+/** Applies DML to the mirror. Throws Rejected or Unmodelled. */
+export async function applyWrite(sql: SqlText, view: LakeView): Promise<WriteResult> {
   const kind = statementKind(sql.text)
   const start = findTarget(sql)
   const { parts, end } = sql.readPath(start)
   const name = resolveName(parts, view)
-  if (name && kind === 'DROP SCHEMA')
-    return { tables: new Map([...view.tables].filter(([, { schema }]) => schema !== name.name)) }
   const apply = APPLY.get(kind)
-  if (!apply || !name || sql.word(0) === 'WITH' || /^TEMP(?:ORARY)?$/.test(sql.word(start)))
+  if (!apply || !name || sql.word(0) === 'WITH')
     throw new Unmodelled(`this form of ${kind} is not modelled`)
-  const isOptional = sql.find('IF EXISTS') === start - 2 && start > 2
-  if (isOptional && !findTable(view.tables, name)) return { tables: view.tables }
   return apply({ sql, name, start, end }, view)
-}
-
-async function createTable({ sql, name, end }: Write, view: LakeView): Promise<WriteResult> {
-  const existing = findTable(view.tables, name)
-  if (existing && sql.has('IF NOT EXISTS')) return { tables: view.tables }
-  if (existing && !sql.has('OR REPLACE')) throw new Rejected('catalog', 'the table already exists')
-  const mirror = await view.mirror.create(await rewriteForMirrorTables(sql, view, end))
-  const tables = new Map(view.tables)
-  if (existing) tables.delete(existing.id)
-  return { tables: tables.set(mirror, { ...name, id: mirror, mirror, log: [{ kind: 'insert' }] }) }
-}
-
-async function dropTable({ name }: Write, view: LakeView): Promise<WriteResult> {
-  const tables = new Map(view.tables)
-  tables.delete(requireTable(tables, name, view).id)
-  return { tables }
-}
-
-async function alterTable({ sql, name, end }: Write, view: LakeView): Promise<WriteResult> {
-  const table = requireTable(view.tables, name, view)
-  if (sql.has('PARTITIONED BY') || sql.has('SORTED BY')) return { tables: view.tables }
-  if (sql.find('RENAME TO') === end) {
-    const renamed = { ...table, name: sql.name(end + 2) }
-    if ((findTable(view.tables, renamed) ?? table) !== table)
-      throw new Rejected('catalog', 'the table already exists')
-    return { tables: new Map(view.tables).set(table.id, renamed) }
-  }
-  const action = sql.slice(end)
-  const mirror = await view.mirror.alter(table.mirror, action)
-  return { tables: addVersion(view, { ...table, mirror }, { kind: 'alter', action }) }
 }
 
 async function insertRows({ sql, name, end }: Write, view: LakeView): Promise<WriteResult> {
@@ -113,7 +73,7 @@ async function insertRows({ sql, name, end }: Write, view: LakeView): Promise<Wr
 async function modifyRows({ sql, name, start, end }: Write, view: LakeView): Promise<WriteResult> {
   const table = requireTable(view.tables, name, view)
   const alias = readAlias(sql, end, name)
-  const rest = new LakeSql(await rewriteForMirrorTables(sql, view, alias.end))
+  const rest = new SqlText(await rewriteForMirrorTables(sql, view, alias.end))
   const clauses = await maintainHiddenColumns(rest, () => printColumns(table, view))
   const mirror = await view.mirror.copy(table.mirror)
   const outcome = await view.mirror.run(`${sql.slice(0, start)} ${mirror} ${alias.text} ${clauses}`)
@@ -122,7 +82,7 @@ async function modifyRows({ sql, name, start, end }: Write, view: LakeView): Pro
 }
 
 /** Makes each SET assign a new write id, and each INSERT branch of a MERGE name its columns. */
-async function maintainHiddenColumns(sql: LakeSql, columns: () => Promise<string>) {
+async function maintainHiddenColumns(sql: SqlText, columns: () => Promise<string>) {
   const pieces: string[] = []
   let copied = 0
   for (const at of sql.tokens.keys()) {

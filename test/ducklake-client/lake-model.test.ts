@@ -132,6 +132,95 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     })
   })
 
+  const ALTER = 'ALTER TABLE LAKE.t'
+
+  test('accepts the limits of DuckLake, and the rejection of invalid DDL', async () => {
+    const rejected = [
+      ...['PRIMARY KEY', 'CHECK (a > 0)', ', b AS (a)', '[2]', ', A INT', "DEFAULT 'x'"].map(
+        (clause) => `CREATE TABLE LAKE.u (a INT ${clause})`,
+      ),
+      ...[
+        'n INT DEFAULT 1 + 1',
+        'n INT[] DEFAULT [1]',
+        'n BIT',
+        'n TEXT COLLATE nocase',
+        'K INT',
+      ].map((column) => `${ALTER} ADD ${column}`),
+      ...['TYPE VARCHAR', 'TYPE BIGINT USING k + 1', 'SET NOT NULL'].map(
+        (action) => `${ALTER} ALTER k ${action}`,
+      ),
+      ...['ALTER w DROP NOT NULL', 'DROP k', 'DROP w', 'DROP nope'].map(
+        (action) => `${ALTER} ${action}`,
+      ),
+      ...['nope', 'k + 1', 'year(nope)'].map((key) => `${ALTER} SET PARTITIONED BY (${key})`),
+      'ALTER TABLE LAKE.e ALTER a SET NOT NULL',
+      'ALTER TABLE LAKE.e DROP a',
+      'CREATE INDEX i ON LAKE.t (k)',
+      'DROP TABLE LAKE.t CASCADE',
+    ]
+    const { verdicts, evidence } = await runScript(
+      `CREATE TABLE LAKE.e (a INT)
+      ${ALTER} SET PARTITIONED BY (v)
+      ${ALTER} RENAME v TO w
+      ${ALTER} SET SORTED BY (k DESC)
+      ${rejected.join('\n')}`,
+      client,
+    )
+    const kinds = evidence.subject.records
+      .slice(-rejected.length)
+      .map((one) => one.outcomes[0]?.kind)
+    expect(kinds).toEqual(rejected.map(() => 'error'))
+    expect(verdicts[0]?.verdict).toEqual({ kind: 'agree', ignored: [] })
+  })
+
+  test.each([
+    ['ADD n INT DEFAULT 1', 'constraints are not supported, does not support generated columns'],
+    ['ADD n INT DEFAULT 1', 'non-literal default, Default value for LIST type not supported'],
+    ['ADD n TEXT', 'unsupported type VARCHAR, Collations are not supported, reserved by DuckLake'],
+    [
+      'ADD n TEXT',
+      'conflict, ALTER on a table with transaction-local, compression type for a column',
+    ],
+    [
+      'ALTER k TYPE BIGINT',
+      'only widening type promotions, cannot be modified using an expression',
+    ],
+    [
+      'ALTER v SET NOT NULL',
+      'already has a NOT NULL, no stats are available, no column stats are available',
+    ],
+    ['ALTER k DROP NOT NULL', 'has no NOT NULL'],
+    [
+      'DROP v',
+      'is sorted by this column, is partitioned by this column, Cascade Drop not supported',
+    ],
+    ['SET PARTITIONED BY (k)', 'Unsupported partition key'],
+  ])('reports that %s fails for a limit that it does not meet: %s', async (action, errors) => {
+    const failing = mutate(client, 'ALTER TABLE', `SELECT error('${errors}') --`)
+    const found = findFirstMismatch(await runScript(`${ALTER} ${action}`, failing))
+    expect(found?.mismatch.facts?.variant).toBe('ALTER TABLE fails')
+  })
+
+  test.each([
+    ['', `${ALTER} ADD K INT`],
+    ['', `${ALTER} RENAME k TO v`],
+    ['', `${ALTER} DROP nope`],
+    ['', `${ALTER} ALTER k TYPE SMALLINT`],
+    ['', `${ALTER} ALTER v TYPE INT`],
+    ['', `${ALTER} SET SORTED BY (nope DESC)`],
+    [`${ALTER} DROP v\n`, `${ALTER} DROP k`],
+    ['', 'CREATE TABLE LAKE.u (a INT, A INT)'],
+    ['', 'DROP SCHEMA LAKE.main'],
+  ])('reports DDL that succeeds but must fail: %s%s', async (before, ddl) => {
+    const lenient = mutate(
+      client,
+      ddl.replace('LAKE', () => '${db:lake}'),
+      'SET VARIABLE x = 1',
+    )
+    const found = findFirstMismatch(await runScript(before + ddl, lenient))
+    expect(found?.mismatch.facts?.variant).toMatch(/succeeds but must fail$/)
+  })
+
   const FLUSH = "FROM ducklake_flush_inlined_data('LAKE')"
   const INSERT = "INSERT INTO LAKE.t VALUES (4, 'd')"
   const INLINE = `CALL LAKE.set_option('data_inlining_row_limit', 10)\n${INSERT}`
