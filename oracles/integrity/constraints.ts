@@ -1,74 +1,91 @@
 import {
-  type Check,
+  defineOracle,
+  distinctBy,
   type Evidence,
-  isSuccess,
+  type Mismatch,
   type Plan,
-  questionText,
   statement,
+  type Verdict,
+  verdictOf,
 } from '../../src/building-blocks.js'
-import type { Declaration } from './declarations.js'
-import { listInForce } from './in-force.js'
-import { defineIntegrityOracle } from './integrity-oracle.js'
+import {
+  listConstraintChecks,
+  listResults,
+  type Result,
+  type Violation,
+} from './constraint-checks.js'
+import { endWithCheck, INTEGRITY_FEATURE, listInPlan } from './in-plan.js'
+import { buildCaseQuery, ORACLE } from './violations.js'
 
-const ORACLE = 'constraints'
-
-export const constraints = defineIntegrityOracle({
+/** It cannot ask the subject first, because the subject's queries come from the reference's catalog. */
+export const constraints = defineOracle({
   name: ORACLE,
   summary:
     'No committed row violates a key, NOT NULL, CHECK or foreign key that the subject accepted.',
-  code: 'constraint-violated',
-  describe: (kind) => `committed rows violate a ${kind} constraint`,
-  listChecks,
-  isValid,
+  judgesSubjectAlone: true,
+  reportsUpstream: true,
+  mayMissCanary: true,
+  checksFollowPlan: true,
+  checks: (plan, _, isAlone) =>
+    !plan.clients && (isAlone || isWanted(plan)) ? listConstraintChecks(plan) : [],
+  askInPlan,
+  appliesTo: (evidence) => hasChecks(evidence) && listResults(evidence).length > 0,
+  judge,
 })
 
-/** Checks a constraint at the last step where it is in force, and also when it is added to existing rows. */
-function listChecks(plan: Plan): readonly Check[] {
-  const inForce = listInForce(plan, () => true)
-  return [...new Set(inForce.flat())].flatMap((declared) => {
-    const { kind: label, table: about, session, isAdded } = declared
-    if (label === 'index') return []
-    const first = inForce.findIndex((list) => list.includes(declared))
-    const last = inForce.findLastIndex((list) => list.includes(declared))
-    const check = {
-      oracle: ORACLE,
-      label,
-      about,
-      session,
-      statement: statement(buildQuery(declared)),
-    }
-    return [...new Set([isAdded ? first : last, last])].map((after) => ({ ...check, after }))
-  })
+const VOLATILE = { what: 'a CHECK constraint', because: 'it calls a volatile function' }
+
+/** A user's own SQL has no features. */
+function isWanted(plan: Plan): boolean {
+  return plan.features.length === 0 || plan.features.includes(INTEGRITY_FEATURE) || isShown(plan)
 }
 
-function isValid({ after, session, statement: sent }: Check, { plan, subject }: Evidence): boolean {
-  const inForce = listInForce(plan, (index) => {
-    const outcomes = subject.records[index]?.outcomes ?? []
-    return outcomes.length > 0 && outcomes.every(isSuccess)
-  })
-  return (inForce[after] ?? []).some(
-    (one) => one.session === session && buildQuery(one) === sent.sql,
-  )
+function isShown(plan: Plan): boolean {
+  return listInPlan(ORACLE, plan).length > 0
 }
 
-function buildQuery(declaration: Declaration): string {
-  const sql = `SELECT count(*) AS violations FROM ${buildViolations(declaration)} HAVING count(*) > 0`
-  return questionText(
-    { oracle: ORACLE, rule: declaration.kind },
-    ['Returns a row only if the constraint is violated.'],
-    sql,
-  )
+function hasChecks({ reference, subject, concurrent }: Evidence): boolean {
+  const records = [reference, subject].flatMap(({ checks = [] }) => checks)
+  return !concurrent && records.some(({ check }) => check.oracle === ORACLE)
 }
 
-function buildViolations({ kind, table, terms, parent }: Declaration): string {
-  if (kind === 'check') return `${table} WHERE NOT ${terms[0]}`
-  if (kind === 'not-null')
-    return `${table} WHERE ${terms.map((term) => `${term} IS NULL`).join(' OR ')}`
-  const present = terms.map((term) => `${term} IS NOT NULL`).join(' AND ')
-  if (!parent)
-    return `(SELECT 1 FROM ${table} WHERE ${present} GROUP BY ${terms.join(', ')} HAVING count(*) > 1) AS duplicates`
-  const matches = terms
-    .map((term, at) => `parent.${parent.terms[at]} = child.${term}`)
-    .join(' AND ')
-  return `${table} AS child WHERE ${present} AND NOT EXISTS (SELECT 1 FROM ${parent.table} AS parent WHERE ${matches})`
+function judge(evidence: Evidence): Verdict {
+  const results = listResults(evidence)
+  const ignored = results.some(({ kind }) => kind === 'volatile') ? [VOLATILE] : []
+  const found = listViolations(results, evidence.plan).map((one) => toMismatch(one, evidence.plan))
+  const unchecked = results.find((one) => one.kind === 'unchecked')
+  const isPartial = results.some(({ kind }) => kind === 'holds')
+  if (found.length > 0 || (isPartial && !unchecked)) return verdictOf(found, ignored)
+  const because = unchecked?.because ?? 'no constraint could be checked'
+  return { kind: 'inconclusive', because, isPartial, ignored }
+}
+
+/** One violation per table and kind. The kind that a reduced case shows comes first. */
+function listViolations(results: readonly Result[], plan: Plan): readonly Violation[] {
+  const shown = listInPlan(ORACLE, plan).map(({ label }) => label)
+  const rank = ({ constraint }: Violation): number => (shown.includes(constraint.kind) ? 0 : 1)
+  const all = results.filter((one) => one.kind === 'violated').sort((a, b) => rank(a) - rank(b))
+  return distinctBy(all, ({ constraint }) => `${constraint.kind} ${constraint.table}`)
+}
+
+function toMismatch({ constraint: { kind }, after, count }: Violation, plan: Plan): Mismatch {
+  return {
+    kind: 'mismatch',
+    mismatch: 'invariant',
+    code: 'constraint-violated',
+    facts: { variant: kind },
+    // The step before a check is not the one at fault.
+    stepIndex: isShown(plan) ? after : undefined,
+    summary: `committed rows violate a ${kind} constraint`,
+    reference: 'no rows',
+    subject: `violations: ${count}`,
+    ignored: [],
+  }
+}
+
+function askInPlan(evidence: Evidence): readonly Plan[] {
+  const { plan } = evidence
+  const [first] = listViolations(listResults(evidence), plan)
+  if (!first || isShown(plan)) return []
+  return [endWithCheck(plan, { ...first, statement: statement(buildCaseQuery(first.constraint)) })]
 }

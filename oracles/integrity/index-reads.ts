@@ -1,93 +1,72 @@
 import {
-  type Check,
-  type Plan,
-  questionText,
-  quoteString,
-  type Statement,
-  significantTokens,
-  statement,
-  statementKind,
-  statementsOf,
+  type CheckRecord,
+  defineOracle,
+  distinctBy,
+  type Evidence,
+  type Mismatch,
+  verdictOf,
 } from '../../src/building-blocks.js'
 import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
-import { type Declaration, readDeclarations } from './declarations.js'
-import { defineIntegrityOracle } from './integrity-oracle.js'
+import { failOnAnyRow } from '../contradictions/rule.js'
+import { endWithCheck, INTEGRITY_FEATURE, listInPlan } from './in-plan.js'
+import { listLookups, ORACLE } from './index-lookups.js'
 
-const ORACLE = 'index-reads'
-const VALUES_MAX = 40
+const CHECKS_MAX = 24
+const CODE = 'index-differs-from-scan'
+const findDifference = failOnAnyRow(CODE, 'an index lookup and a scan find different rows')
 
-export const indexReads = defineIntegrityOracle({
+export const indexReads = defineOracle({
   name: ORACLE,
   summary: 'A lookup in an index finds as many rows as a full scan does.',
-  code: 'index-differs-from-scan',
-  describe: () => 'an index lookup and a scan find different rows',
-  listChecks,
+  judgesSubjectAlone: true,
+  reportsUpstream: true,
+  mayMissCanary: true,
+  checksFollowPlan: true,
+  asksSubjectFirst: true,
+  checks: (plan, _, isAlone) => {
+    const isWanted = !plan.clients && (isAlone || plan.features.includes(INTEGRITY_FEATURE))
+    return isWanted && listInPlan(ORACLE, plan).length === 0
+      ? sampleEvenly(listLookups(plan), CHECKS_MAX)
+      : []
+  },
+  askInPlan: (evidence) => {
+    const check = listFailures(evidence)[0]?.check
+    const isShown = listInPlan(ORACLE, evidence.plan).length > 0
+    return check && !isShown ? [endWithCheck(evidence.plan, check)] : []
+  },
+  appliesTo: (evidence) => listResults(evidence).length > 0,
+  judge: (evidence) => verdictOf(listMismatches(evidence)),
 })
 
-/** DuckDB uses an index only for constants. These patterns match the texts that a type accepts. */
-const INTEGER = /^\d{1,4}$/
-const VALUES: readonly (readonly [type: RegExp, value: RegExp])[] = [
-  [/^(?:U?(?:SMALL|BIG|HUGE)?INT(?:EGER)?)$/i, INTEGER],
-  [/^U?TINYINT$/i, /^\d{1,2}$/],
-  [/^(?:DECIMAL|NUMERIC|DOUBLE|FLOAT|REAL)$/i, /^\d{1,3}(?:\.\d+)?$/],
-  [/^(?:VARCHAR|TEXT)$/i, /^(?!\d)[\p{L}\d @.-]{0,60}$/u],
-  [/^(?:DATE|TIMESTAMP\w*)$/i, /^[12]\d{3}-\d\d-[0-2]\d(?: [\d:.]+)?$/],
-  [/^UUID$/i, /^[\da-f-]{36}$/i],
-]
+function listMismatches(evidence: Evidence): readonly Mismatch[] {
+  const failures = distinctBy(listFailures(evidence), ({ check }) => check.about)
+  return failures.map(({ check, summary, details }) => ({
+    kind: 'mismatch',
+    mismatch: 'invariant',
+    code: CODE,
+    facts: { variant: check.label },
+    // The step before a check is not the one at fault.
+    stepIndex: listInPlan(ORACLE, evidence.plan).length > 0 ? check.after : undefined,
+    summary,
+    reference: 'no rows',
+    subject: details,
+    ignored: [],
+  }))
+}
 
-/** Looks up the plan's constants in each index at its end. The check is valid even if the index no longer exists. */
-function listChecks(plan: Plan): readonly Check[] {
-  const statements = statementsOf(plan)
-  const constants = [...new Set(statements.flatMap(listConstants))]
-  const checks = plan.steps.flatMap((step) => {
-    if (step.kind !== 'statement') return []
-    const { sql } = step.statement
-    return readDeclarations(statementKind(sql), sql).flatMap((declared): readonly Check[] => {
-      if (declared.kind === 'check' || declared.kind === 'not-null') return []
-      const pattern = findValuePattern(declared, statements)
-      const values = sampleEvenly(
-        constants.filter((text) => pattern.test(text)),
-        VALUES_MAX,
-      )
-      if (values.length === 0) return []
-      const place = { about: declared.table, after: plan.steps.length, session: step.session }
-      return [
-        { oracle: ORACLE, label: 'lookup', ...place, statement: buildQuery(declared, values) },
-      ]
-    })
+function listFailures(evidence: Evidence) {
+  return listResults(evidence).flatMap(({ check, outcome }) => {
+    const found = outcome && findDifference([outcome], check.statement.sql)
+    return found ? [{ check, ...found }] : []
   })
-  return [...new Map(checks.map((check) => [check.statement.sql, check])).values()]
 }
 
-function listConstants({ sql, params }: Statement): readonly string[] {
-  const literals = significantTokens(sql).flatMap(({ kind, text }) => {
-    if (kind === 'string') return [text.slice(1, -1)]
-    return kind === 'number' ? [text] : []
-  })
-  return [...literals, ...params.flatMap(({ text }) => text ?? [])]
-}
-
-/** Finds the type after the column's name. A column without a declared type is tried with integers. */
-function findValuePattern(
-  { terms: [column] }: Declaration,
-  statements: readonly Statement[],
-): RegExp {
-  const next = statements.flatMap(({ sql }) =>
-    significantTokens(sql).filter((_, at, tokens) => tokens[at - 1]?.text === column),
-  )
-  return VALUES.find(([type]) => next.some(({ text }) => type.test(text)))?.[1] ?? INTEGER
-}
-
-function buildQuery({ table, terms }: Declaration, values: readonly string[]): Statement {
-  const condition = `${terms[0]} IN (${values.map((text) => quoteString(text)).join(', ')})`
-  const lookup = `(SELECT count(*) FROM ${table} WHERE ${condition}) AS by_index`
-  const scan = `(SELECT count(CASE WHEN ${condition} THEN 1 END) FROM ${table}) AS by_scan`
-  const sql = `SELECT * FROM (SELECT ${lookup}, ${scan}) AS counts WHERE by_index <> by_scan`
-  return statement(
-    questionText(
-      { oracle: ORACLE, rule: 'lookup' },
-      ['Returns a row only if the two counts differ.'],
-      sql,
-    ),
+function listResults({ plan, subject }: Evidence): readonly CheckRecord[] {
+  const inPlan = listInPlan(ORACLE, plan).map((check) => ({
+    check,
+    outcome: subject.records[check.after]?.outcomes.at(-1),
+  }))
+  return [...inPlan, ...(subject.checks ?? [])].filter(
+    ({ check, outcome }) => check.oracle === ORACLE && outcome?.kind === 'rows',
   )
 }

@@ -28,9 +28,12 @@ export class Checks {
     for (const records of await Promise.all(all)) this.records.push(...records)
   }
 
-  private async askIn(session: DialectSession | undefined, checks: readonly Check[]) {
+  private async askIn(
+    session: DialectSession | undefined,
+    checks: readonly Check[],
+  ): Promise<readonly CheckRecord[]> {
     const records: CheckRecord[] = []
-    for (const check of checks) {
+    for (const { followUps, ...check } of checks) {
       // The executor throws Interrupted before its next step.
       if (this.how.limits.signal?.aborted) break
       const reply = session?.isIdle ? await session.send(check.statement, this.how) : undefined
@@ -38,7 +41,9 @@ export class Checks {
       if (check.afterError && outcomes.at(-1)?.kind === 'error')
         await session?.send(check.afterError, this.how)
       const earlier = outcomes.length > 1 ? { earlier: outcomes.slice(0, -1) } : {}
-      records.push({ check, outcome: outcomes.at(-1), ...earlier })
+      const outcome = outcomes.at(-1)
+      records.push({ check, outcome, ...earlier })
+      if (followUps && outcome) records.push(...(await this.askIn(session, followUps(outcome))))
     }
     return records
   }

@@ -52,7 +52,7 @@ function placeAssertions(
     return own.map((one) => ({ ...one, section: formatStepSection(one) }))
   const named = own?.map((one) => ({ ...one, name: escapeWord(one.name) }))
   if (named && oracle.name === 'state') return named.map((one) => ({ ...one, section: 'state' }))
-  if (verdict.kind === 'inconclusive') return []
+  if (verdict.kind === 'inconclusive' && !verdict.isPartial) return []
   const anomalies = named ?? mismatchesIn(verdict).map((one) => toAnomaly(one, evidence))
   const section = `oracle ${escapeWord(oracle.name)}`
   return [{ name: JUDGED, failures: [] }, ...anomalies].map((one) => ({ ...one, section }))

@@ -24,6 +24,11 @@ export interface Check {
   readonly afterError?: Statement
   /** Marks a copy of a check that is also sent in another session. Single-node targets skip the copy. */
   readonly isRepeat?: true
+  /**
+   * Builds the checks to send directly after this one, from its result. If the reference has returned
+   * rows, the subject gets only the follow-ups of those. Records do not keep this function.
+   */
+  readonly followUps?: (outcome: Outcome) => readonly Check[]
 }
 
 /**

@@ -71,6 +71,8 @@ export interface Inconclusive {
   readonly kind: 'inconclusive'
   readonly because: string
   readonly stepIndex?: number
+  /** The oracle checked a part of the case, and found no mismatch there. */
+  readonly isPartial?: boolean
   readonly ignored: readonly Ignored[]
 }
 

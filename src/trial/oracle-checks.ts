@@ -1,4 +1,5 @@
 import type { Check } from '../model/check.js'
+import type { History } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { Oracle } from '../model/verdict.js'
 
@@ -39,4 +40,17 @@ function getBuiltChecks(plan: Plan): BuiltChecks {
   const [oldest] = recent.keys()
   if (oldest && recent.size > PLANS_KEPT) recent.delete(oldest)
   return built
+}
+
+/** Replaces a check with the follow-ups of the reference's result, unless the reference has none to offer. */
+export function followReference(check: Check, reference: History | undefined): readonly Check[] {
+  if (!check.followUps) return [check]
+  const outcome = reference?.checks?.find(
+    ({ check: { after, statement } }) =>
+      after === check.after && statement.sql === check.statement.sql,
+  )?.outcome
+  if (!outcome) return [check]
+  const next = check.followUps(outcome).flatMap((one) => followReference(one, reference))
+  const isResolved = outcome.kind === 'rows' || next.some(({ followUps }) => !followUps)
+  return isResolved ? next : [check]
 }

@@ -30,7 +30,7 @@ import {
   type ResolvedEvidence,
   resolveLostCommits,
 } from './indeterminate-commits.js'
-import { listOracleChecks } from './oracle-checks.js'
+import { followReference, listOracleChecks } from './oracle-checks.js'
 import { executeWithRejections, listPermittedRejections } from './permitted-rejections.js'
 import { buildWithheldHistory, hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
 import { REPLAY_TIMEOUT_FACTOR, type RetriedReference, retryReference } from './retry-reference.js'
@@ -152,15 +152,19 @@ export async function tryPlan(
   return commits.length > 0 ? { ...trial, commits } : trial
 }
 
-/** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan. */
+/** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan or to supply follow-up checks. */
 async function executeOnBoth(
   plan: Plan,
   { reference, subject }: Sides,
   { asReference, asSubject }: Readonly<Record<'asReference' | 'asSubject', OneSide>>,
 ): Promise<[History, History]> {
   // Sides that advance in lockstep wait for each other, so their screening needs a separate run.
-  if (subject.crashScreen && !asSubject.settings.watches?.isLockstep) {
-    const screened = await executeOnTarget(plan, reference, asReference)
+  const waits =
+    subject.crashScreen ||
+    collectOracleChecks(plan, subject, asSubject).some((one) => one.followUps)
+  if (waits && !asSubject.settings.watches?.isLockstep) {
+    const isAskedLater = !subject.crashScreen
+    const screened = await executeOnTarget(plan, reference, { ...asReference, isAskedLater })
     return [screened, await executeOnTarget(plan, subject, { ...asSubject, screened })]
   }
   const screened = await runOnCrashScreen(plan, subject, asSubject)
@@ -391,7 +395,7 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     side.watch?.ended?.()
     return buildWithheldHistory(plan, target.facts)
   }
-  const execution = buildExecutionOptions(plan, target, side)
+  const execution = buildExecutionOptions(plan, target, { ...side, screened })
   const execute = () => executePlan(plan, target, execution)
   const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
   const history = await (outlast ? outlast(execute) : execute())
@@ -437,7 +441,9 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
       isLagWaitShort: settings.isLagWaitShort,
       signal: settings.signal,
     },
-    checks: collectOracleChecks(plan, target, side),
+    checks: collectOracleChecks(plan, target, side).flatMap((one) =>
+      followReference(one, side.screened),
+    ),
     watch,
     programs,
     allowedRows:

@@ -3,7 +3,9 @@ import { constraints } from '../../../oracles/integrity/constraints.js'
 import { indexReads } from '../../../oracles/integrity/index-reads.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Plan } from '../../../src/model/plan.js'
+import type { Target } from '../../../src/model/target.js'
 import type { Oracle } from '../../../src/model/verdict.js'
+import { wrapWithOverrides } from '../../../src/model/wrap.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { findFirstMismatch, tryPlan } from '../../../src/trial/trial.js'
@@ -18,6 +20,74 @@ function run(plan: Plan, oracle: Oracle) {
   return tryPlan(plan, sides, [oracle], duckdbs.settings)
 }
 
+/** A subject that replaces `from` with `to` in each statement. */
+function mutate(from: string | RegExp, to: string): Target {
+  return wrapWithOverrides(duckdbs.honest, {
+    open: async (node, scope) => {
+      const session = await duckdbs.honest.open(node, scope)
+      return wrapWithOverrides(session, {
+        send: (sent, limits) => session.send({ ...sent, sql: sent.sql.replace(from, to) }, limits),
+      })
+    },
+  })
+}
+
+async function compare(plan: Plan, subject: Target, reference = duckdbs.reference) {
+  const sides = { reference, subject, profile: duckdb }
+  return (await tryPlan(plan, sides, [constraints], duckdbs.settings)).verdicts[0]?.verdict
+}
+
+const KEYED = 'CREATE TABLE t (a INTEGER UNIQUE, b INTEGER);'
+const DUPLICATES = 'INSERT INTO t VALUES (1, 1), (1, 2);'
+
+test.each([
+  `${KEYED} ALTER TABLE t RENAME a TO "x y"; ${DUPLICATES}`,
+  `${KEYED} ALTER TABLE t RENAME TO u; INSERT INTO u VALUES (1, 1), (1, 2);`,
+  `${KEYED} BEGIN; DROP TABLE t; ROLLBACK; ${DUPLICATES}`,
+  `${KEYED} ${DUPLICATES} BEGIN; DROP TABLE t; COMMIT;`,
+  `${KEYED} ${DUPLICATES} CREATE OR REPLACE TABLE t (a INTEGER);`,
+  `${KEYED}\n-- @close a\n-- @open a\n${DUPLICATES}`,
+  `${KEYED} ${DUPLICATES} ATTACH ':memory:' AS d; USE d;`,
+  `CREATE SCHEMA s; USE s; ${KEYED} ${DUPLICATES}`,
+  `ATTACH '\${dir:f}/a.db' AS d; USE d; ${KEYED} USE memory; DETACH d;
+    ATTACH '\${dir:f}/a.db' AS d; USE d; ${DUPLICATES} USE memory; DETACH d;`,
+  `CREATE TABLE t (a INTEGER, b INTEGER); CREATE UNIQUE INDEX IF NOT EXISTS i ON t ((a + 1)); ${DUPLICATES}`,
+  `CREATE TABLE t (a INTEGER UNIQUE, b INTEGER CHECK (random() < 2)); ${DUPLICATES}`,
+  `CREATE TABLE t (a TEXT COLLATE nocase UNIQUE, b INTEGER); INSERT INTO t VALUES ('a', 1), ('A', 1); ${DUPLICATES}`,
+])('keeps checking a key in: %s', async (sql) => {
+  const plan = parse(`-- goldeneye case 1\n${sql}`)
+  expect(await compare(plan, duckdbs.honest)).toMatchObject({ kind: 'agree' })
+  expect(await compare(plan, mutate('UNIQUE', ''))).toMatchObject({ facts: { variant: 'unique' } })
+})
+
+test('checks a foreign key to the same table', async () => {
+  const plan = parse(
+    'CREATE TABLE t (a INT UNIQUE, b INT REFERENCES t (a)); INSERT INTO t VALUES (1, 2);',
+  )
+  expect(await compare(plan, duckdbs.honest)).toMatchObject({ kind: 'agree' })
+  expect(await compare(plan, mutate('REFERENCES t (a)', ''))).toMatchObject({
+    facts: { variant: 'foreign-key' },
+  })
+})
+
+test('is inconclusive if it cannot read the catalog or one of the tables', async () => {
+  const plan = parse(`${KEYED} CREATE TABLE u (a INTEGER NOT NULL);`)
+  const blind = mutate(/duckdb_tables|pg_constraint/, 'nope')
+  expect(await compare(plan, blind)).toMatchObject({ kind: 'agree' })
+  expect(await compare(plan, blind, absentTarget)).toMatchObject({ kind: 'inconclusive' })
+  expect(await compare(plan, mutate('GROUP BY a', 'GROUP BY nope'))).toMatchObject({
+    kind: 'inconclusive',
+    isPartial: true,
+  })
+})
+
+test('holds the subject only to the constraints that it accepted', async () => {
+  const add = 'ALTER TABLE t ADD PRIMARY KEY (a)'
+  const plan = parse(`CREATE TABLE t (a INTEGER, b INTEGER); ${add}; ${DUPLICATES}`)
+  expect(await compare(plan, mutate(add, 'SELECT nope'))).toMatchObject({ kind: 'inconclusive' })
+  expect(await compare(plan, mutate(add, 'SELECT 1'))).toMatchObject({ kind: 'mismatch' })
+})
+
 test.each([
   [' PRIMARY KEY', 'unique'],
   [' DEFAULT 1 NOT NULL', 'not-null'],
@@ -31,9 +101,8 @@ test.each([
 INSERT INTO t VALUES (1, 2), (1, 2), (3, NULL);`)
   const plan = withClause(clause)
   expect((await run(plan, constraints)).verdicts).toMatchObject([{ verdict: { kind: 'agree' } }])
-  const checks = () => constraints.checks?.(plan, 0, true) ?? []
-  const { evidence } = await run(withClause(''), { ...constraints, checks })
-  expect(constraints.judge({ ...evidence, plan }, duckdb)).toMatchObject({
+  const subject = mutate(`b INTEGER${clause}`, 'b INTEGER')
+  expect(await compare(plan, subject)).toMatchObject({
     code: 'constraint-violated',
     facts: { variant },
   })

@@ -1,0 +1,103 @@
+import {
+  changesSchema,
+  type Ddl,
+  endsTransaction,
+  groupBy,
+  listDdl,
+  type Plan,
+  SqlText,
+  type Step,
+  splitStatements,
+  statementKind,
+} from '../../src/building-blocks.js'
+import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
+
+/** A point between two steps at which constraints are checked. */
+export interface Checkpoint {
+  readonly after: number
+  readonly session: string
+  /** The normalized names of the tables to check. Undefined selects all. */
+  readonly tables?: readonly string[]
+}
+
+const INNER_CHECKPOINTS_MAX = 8
+
+/**
+ * A violation lasts until its rows or its constraint are removed. So a table is checked at the end,
+ * before DDL that can remove a constraint, and after DDL that has to validate existing rows.
+ */
+export function listCheckpoints(plan: Plan): readonly Checkpoint[] {
+  const first = plan.steps.findIndex((step) => listDdl(getSql(step)).some(declaresConstraint))
+  if (first < 0) return []
+  const idle = listIdlePoints(plan).filter(({ after }) => after >= first)
+  const last = idle.at(-1)
+  const wanted = plan.steps.flatMap((step, at): readonly Checkpoint[] => {
+    const before = idle.findLast(({ after }) => after < at)
+    const next = idle.find(({ after, session }) => after >= at && session === step.session)
+    if (before && listKinds(step).includes('DETACH') && !isReattached(plan, at)) return [before]
+    return listDdl(getSql(step)).flatMap((ddl) => {
+      const point = validatesRows(ddl) ? next : mayRemoveConstraint(ddl) && before
+      return point ? [{ ...point, tables: listChangedTables(ddl) }] : []
+    })
+  })
+  const inner = [...groupBy(wanted, ({ after }) => after).values()]
+    .flatMap(mergeCheckpoints)
+    .filter(({ after }) => after !== last?.after)
+  return [...sampleEvenly(inner, INNER_CHECKPOINTS_MAX), ...(last ? [last] : [])]
+}
+
+function declaresConstraint({ constraints }: Ddl): boolean {
+  return constraints.some(({ kind }) => kind !== 'index')
+}
+
+function validatesRows(ddl: Ddl): boolean {
+  return (
+    ddl.alteration?.action === 'TYPE' || (ddl.kind !== 'CREATE TABLE' && declaresConstraint(ddl))
+  )
+}
+
+function mayRemoveConstraint({ kind, isReplacing, alteration }: Ddl): boolean {
+  if (kind === 'ALTER TABLE') return /^DROP(?: NOT NULL)?$/.test(alteration?.action ?? 'DROP')
+  return kind === 'CREATE TABLE' ? isReplacing : /^DROP (?:TABLE|INDEX|SCHEMA)$/.test(kind)
+}
+
+function listChangedTables({ kind, table }: Ddl): readonly string[] | undefined {
+  return /^DROP (?:INDEX|SCHEMA)$/.test(kind) ? undefined : new SqlText(table).listNames().slice(-1)
+}
+
+function isReattached({ steps }: Plan, at: number): boolean {
+  return steps.slice(at).some((step) => listKinds(step).includes('ATTACH'))
+}
+
+function mergeCheckpoints(same: readonly Checkpoint[]): readonly Checkpoint[] {
+  const isAll = same.some(({ tables }) => !tables)
+  const tables = isAll ? undefined : same.flatMap((one) => one.tables ?? [])
+  return same.slice(0, 1).map((one) => ({ ...one, tables }))
+}
+
+/**
+ * The steps that leave their session outside a transaction. No other transaction may hold an
+ * exclusive lock, for which a query would wait on PostgreSQL.
+ */
+function listIdlePoints({ steps }: Plan): readonly Checkpoint[] {
+  const [open, locking] = [new Set<string>(), new Set<string>()]
+  return steps.flatMap((step, after) => {
+    const { session } = step
+    for (const kind of step.kind === 'close' ? ['ROLLBACK'] : listKinds(step)) {
+      if (kind === 'BEGIN') open.add(session)
+      if (open.has(session) && (changesSchema(kind) || /^(?:TRUNCATE|LOCK)$/.test(kind)))
+        locking.add(session)
+      if (endsTransaction(kind)) for (const set of [open, locking]) set.delete(session)
+    }
+    const isIdle = step.kind === 'statement' && !open.has(session) && locking.size === 0
+    return isIdle ? [{ after, session }] : []
+  })
+}
+
+export function listKinds(step: Step): readonly string[] {
+  return splitStatements(getSql(step)).map(({ text }) => statementKind(text))
+}
+
+function getSql(step: Step): string {
+  return step.kind === 'statement' && !step.statement.wire?.describeOnly ? step.statement.sql : ''
+}
