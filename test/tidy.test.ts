@@ -24,8 +24,8 @@ const LAYERS = [
   ['config', 'probe'],
   ['sides'],
   ['runner'],
-  ['expectations', 'traffic'],
-  ['api', 'gate'],
+  ['expectations', 'gate', 'traffic'],
+  ['api'],
   ['cli', 'index.ts'],
 ] as const
 

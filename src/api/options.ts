@@ -1,5 +1,6 @@
 import type { SearchFlags, SearchValues } from '../config/search-settings.js'
 import type { TargetFlags } from '../config/settings.js'
+import type { StopOptions } from '../runner/lifecycle/interrupt.js'
 
 /*
  * The options of the API's commands. Most are settings, which may also come from the environment
@@ -20,12 +21,10 @@ export interface OutputOptions {
 }
 
 /** Options of every command that runs cases and has an event log. */
-export interface RunOptions extends TargetFlags, SearchFlags, OutputOptions {
+export interface RunOptions extends TargetFlags, SearchFlags, OutputOptions, StopOptions {
   readonly oracle?: readonly string[]
   /** The folder of known differences, or false to ignore them. */
   readonly known?: string | boolean
-  /** Stops the run like Ctrl-C. */
-  readonly signal?: AbortSignal
 }
 
 export interface SearchOptions extends RunOptions {

@@ -28,11 +28,15 @@ export async function runGoldeneyeCommand(
   const reportArgs = supportedFlags.has('--reporter')
     ? ['--name', `${name}-${group}`, '--out', out]
     : []
-  const { exitCode, lastLine } = await runGoldeneyeProcess([...words, ...reportArgs], env, onOutput)
+  const { exitCode, conclusion } = await runGoldeneyeProcess(
+    [...words, ...reportArgs],
+    env,
+    onOutput,
+  )
   const elapsedMs = clock.nowMs() - startedMs
   const folder = existsSync(out) ? readdirSync(out).find((one) => one.includes(name)) : undefined
   if (folder === undefined)
-    return { again, exitCode, elapsedMs, conclusion: lastLine || formatVerdict(exitCode) }
+    return { again, exitCode, elapsedMs, conclusion: conclusion || formatVerdict(exitCode) }
   return { again, exitCode, elapsedMs, ...summarizeGateRun(join(out, folder), folder) }
 }
 

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { constants } from 'node:os'
+import { findConclusion } from '../report/console/summary-layout.js'
 import { resolveCompiledProgram } from '../targets/processes/package-folder.js'
 
 /**
@@ -27,10 +28,11 @@ export async function runGoldeneyeProcess(
     })
   })
   forget()
-  return { exitCode, lastLine: printed.trimEnd().split('\n').at(-1)?.trim() ?? '' }
+  return { exitCode, conclusion: findConclusion(printed) }
 }
 
-const LAST_LENGTH = 1_000
+/** Enough of the output to hold its summary. */
+const LAST_LENGTH = 20_000
 
 /** Forwards SIGINT and SIGTERM to the child. On a terminal, Ctrl-C already reaches it directly. */
 function forwardSignals(child: ChildProcess): () => void {

@@ -77,8 +77,7 @@ function isWorse({ before = 'not asked', after = 'not asked' }: ProbeChange): bo
   return !isFine && before !== 'not asked' && before !== 'refused badly'
 }
 
-/** With `since`, such as the name of the older file, the last line counts the changes. */
-export function formatProbeChanges(changes: readonly ProbeChange[], since?: string): string {
+export function formatProbeChanges(changes: readonly ProbeChange[]): string {
   const indented = (indent: string, texts: readonly (string | undefined)[]) =>
     texts.flatMap((text) => (text ? `${indent}${escapeInvisible(text)}` : []))
   const lines = changes.flatMap(({ what, before, after, isWorse, details = [] }) => [
@@ -86,11 +85,10 @@ export function formatProbeChanges(changes: readonly ProbeChange[], since?: stri
     ...indented('  ', [before && `- ${before}`, after && `+ ${after}`]),
     ...indented('    ', details),
   ])
-  const sum = since === undefined ? [] : [`${countOf(changes)} since ${since}`]
-  return [...lines, ...sum].map((line) => `${line}\n`).join('')
+  return lines.map((line) => `${line}\n`).join('')
 }
 
-function countOf(changes: readonly ProbeChange[]): string {
+export function formatChangeCounts(changes: readonly ProbeChange[]): string {
   if (changes.every(({ isWorse }) => isWorse === undefined))
     return pluralize(changes.length, 'change')
   const worse = changes.filter(({ isWorse }) => isWorse).length

@@ -49,8 +49,8 @@ const VALUE_LENGTH_MAX = 200
 const TEXT_LENGTH_MAX = 4000
 
 /**
- * Formats the report for a terminal. The end is read first, so the most severe finding and the
- * conclusion come last.
+ * Formats the report for a terminal. The end is read first, so the most severe finding comes
+ * last, just above the summary.
  */
 export function probeText(document: ProbeDocument, color: boolean): string {
   const paint = createPainter(color)
@@ -67,8 +67,6 @@ export function probeText(document: ProbeDocument, color: boolean): string {
       title,
       ...rows.map((cells) => `    ${cells.map((cell) => escapeAndClip(cell)).join('  ')}`),
     ]),
-    '',
-    paint('strong', escapeInvisible(document.conclusion)),
   ]
   return `${lines.join('\n')}\n`
 }

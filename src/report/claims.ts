@@ -33,10 +33,12 @@ export function mergeClaims(claims: readonly Claim[]): readonly Claim[] {
   }))
 }
 
-/** Example: `checked whether the results are correct: 24 of 26 cases`. */
+/** Examples: `26 of 26 cases recorded`, `checked whether the results are correct: 24 of 26 cases`. */
 export function formatClaim(claim: Claim): string {
   const cause = claim.verified < claim.asked ? formatCause(claim, '; the rest') : ''
-  return escapeInvisible(`checked whether ${claim.what}: ${formatCounts(claim)}${cause}`)
+  const counts = formatCounts(claim)
+  const text = claim.verb ? `${counts} ${claim.verb}` : `checked whether ${claim.what}: ${counts}`
+  return escapeInvisible(text + cause)
 }
 
 function formatCounts({ verified, asked, unit }: Claim): string {

@@ -495,6 +495,8 @@ const checkpoint = z.object({
 const claimSchema = z.object({
   /** The statement to verify, such as `the candidate returns the same results`. */
   what: z.string(),
+  /** What was done to the verified units, such as `recorded`. The evidence line shows it in place of `what`. */
+  verb: z.string().optional(),
   /** What `asked` and `verified` count, in the singular: `result`, `case`. */
   unit: z.string(),
   asked: count,

@@ -1,24 +1,18 @@
-import { EXIT } from '../model/exit-codes.js'
-import { findMissingEvidence, formatClaim } from '../report/claims.js'
-import type { Claim } from '../report/events.js'
-import { escapeInvisible } from '../report/visible.js'
-import { printStderrLine } from './lines.js'
+import { formatClaim } from '../report/claims.js'
+import type { CommandResult } from '../report/command-result.js'
+import { mapExitCodeToVerdict } from '../report/conclusion.js'
+import { createPainter } from '../report/console/paint.js'
+import { formatSummary } from '../report/console/summary-layout.js'
+import { detectTerminal } from '../report/console/terminal.js'
+import { writeOwn } from './guard.js'
 
-/**
- * Ends a command that has no event log. Prints the claims to stderr and returns `exitCode`, except that 0 becomes 3 if a claim
- * was not tested.
- */
-export function requireEvidence(
-  exitCode: number,
-  claims: readonly Claim[],
-  { quiet }: { readonly quiet?: boolean } = {},
-): number {
-  if (!quiet) for (const claim of claims) printStderrLine(formatClaim(claim))
-  const missing =
-    (exitCode === EXIT.agree || exitCode === EXIT.inconclusive) && findMissingEvidence(claims)
-  if (!missing) return exitCode
-  printStderrLine(
-    `inconclusive: ${escapeInvisible(missing.reason)}\n  next: ${escapeInvisible(missing.next)}`,
+/** Prints a command's summary and returns its exit code. Use stderr if stdout holds data, such as JSON. */
+export function printSummary(result: CommandResult, to: 'stdout' | 'stderr' = 'stdout'): number {
+  const { exitCode, claims = [] } = result
+  const lines = formatSummary(
+    { ...result, verdict: mapExitCodeToVerdict(exitCode), evidence: claims.map(formatClaim) },
+    createPainter(detectTerminal(process[to], process.env).color),
   )
-  return EXIT.inconclusive
+  writeOwn(process[to], `\n${lines.join('\n')}\n`, 'colours')
+  return exitCode
 }

@@ -70,7 +70,10 @@ test(
     const history = await goldeneye(place, ['report', 'history'])
     expect(history.stdout).toContain('findings: 1 accepted in 4 runs')
     const none = await goldeneye(place, ['run', '--last-failed'])
-    expect([none.code, none.stdout]).toEqual([0, expect.stringMatching(/^nothing to run: /)])
+    expect([none.code, none.stdout]).toEqual([
+      0,
+      expect.stringMatching(/verdict {2}nothing to run: /),
+    ])
   },
 )
 

@@ -15,8 +15,8 @@ test('a gate whose commands test nothing exits 3', async () => {
   const place = newPlace()
   const config = { gates: { all: ['run types --cases 1 --dry-run'] } }
   writeFileSync(join(place.folder, 'goldeneye.config.json'), JSON.stringify(config))
-  const { code, stderr } = await goldeneye(place, ['gate', '--subject', 'duckdb'])
-  expect([code, stderr]).toEqual([3, expect.stringContaining('0 of 1 command')])
+  const { code, stdout } = await goldeneye(place, ['gate', '--subject', 'duckdb'])
+  expect([code, stdout]).toEqual([3, expect.stringContaining('0 of 1 command')])
 })
 
 test('--last-failed does not turn an inconclusive run into a success', async () => {

@@ -13,7 +13,7 @@ test('a gate continues after a failed group, writes both reports, and a rerun sh
   writeFileSync(join(place.folder, 'goldeneye.config.json'), JSON.stringify(config))
   writeFileSync(join(place.folder, 'a.sql'), 'SELECT 1 AS x;\n')
   const first = await goldeneye(place, ['gate'])
-  expect(first.stdout).toContain('1 of 2 groups agrees; broken: usage error')
+  expect(first.stdout).toContain('1 of 2 groups passed; broken: usage error')
   expect(first.code).toBe(2)
   const record = JSON.parse(readFileSync(join(place.folder, 'reports/gate.json'), 'utf8'))
   const [types, replayed] = record.groups[1].commands
@@ -25,6 +25,6 @@ test('a gate continues after a failed group, writes both reports, and a rerun sh
   expect(readFileSync(join(place.folder, 'reports/gate.html'), 'utf8')).toContain(types.run.folder)
 
   const again = await goldeneye(place, ['gate', 'answers', '--against', 'reports/gate.json'])
-  expect(again.stdout).not.toMatch(/^ {2}(?:worse|different): /m)
+  expect(again.stdout).not.toMatch(/^ *(?:worse|different) {2}/m)
   expect(again.code).toBe(0)
 })

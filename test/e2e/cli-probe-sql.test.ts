@@ -14,7 +14,7 @@ test('writes the SQL contract of a server, and reports changes with --against', 
     goldeneye(place, ['probe', 'sql', ...FEW, ...subject, ...more])
   const first = await probe('--output', 'old.json', '--html', 'page.html', '--json', 'report.json')
   expect(first.stdout).toMatch(
-    /\n3 of 3 features behave the same: 0 differ, 0 refused, 0 refused badly; 1 was not asked\n$/,
+    /verdict {2}3 of 3 features behave the same: 0 differ, 0 refused, 0 refused badly; 1 was not asked\n/,
   )
   expect(first.code).toBe(0)
   expect(readFileSync(join(place.folder, 'page.html'), 'utf8')).toContain('3 of 3 features')

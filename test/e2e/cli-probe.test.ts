@@ -11,7 +11,9 @@ test('reports no differences for the healthy lab on the console, in HTML and in 
   const files = ['--html', 'matrix.html', '--json', 'matrix.json']
   const { code, stdout } = await goldeneye(place, ['probe', 'types', ...FEW, ...files])
   expect(stdout).toMatch(/^TIME +1083 +(?:[=·] +)+[=·]$/m)
-  expect(stdout).toMatch(/\n0 differences in \d+ cell comparisons: 2 types, 18 cells right/)
+  expect(stdout).toMatch(
+    /verdict {2}0 differences in \d+ cell comparisons: 2 types, 18 cells right/,
+  )
   expect(code).toBe(0)
   expect(readFileSync(join(place.folder, 'matrix.html'), 'utf8')).toContain('0 differences in')
   const json = JSON.parse(readFileSync(join(place.folder, 'matrix.json'), 'utf8'))
@@ -42,7 +44,7 @@ test('reports a changed profile line by line, and passes an unchanged one', asyn
   writeFileSync(file, readFileSync(file, 'utf8').replace('2950', '25'))
   const { code, stdout } = await profile('--against', 'lab.profile.json')
   expect(stdout).toMatch(
-    /^types\.UUID\n {2}- { "oid": 25, .*\n {2}\+ { "oid": 2950, .*\n1 change since/,
+    /^types\.UUID\n {2}- { "oid": 25, .*\n {2}\+ { "oid": 2950, .*\n\n *verdict {2}1 change since/,
   )
   expect(code).toBe(1)
 })

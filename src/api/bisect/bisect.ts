@@ -4,10 +4,11 @@ import { resolveReportsFolder } from '../../config/settings.js'
 import { parseTargetSpec, type TargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'
 import { EXIT } from '../../model/exit-codes.js'
+import { quoteShellWord } from '../../model/shell-word.js'
 import { mismatchesIn } from '../../model/verdict.js'
 import { sumBy, UNSENT_STATEMENT } from '../../report/case-tables.js'
+import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import type { Claim } from '../../report/events.js'
-import { escapeInvisible } from '../../report/visible.js'
 import { createChangesSearch, findVersionChanges } from '../../runner/changes/report-upgrade.js'
 import { compareVersions } from '../../runner/changes/silent-changes.js'
 import { countStatements } from '../../runner/events/case-events.js'
@@ -15,8 +16,7 @@ import { type BothSides, withBothSides } from '../../runner/lifecycle/both-sides
 import { getDuckDBCacheFolder } from '../../sides/duckdb-side.js'
 import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import { listAvailableVersions } from '../../targets/duckdb/other-versions.js'
-import { printLine, printStderrLine } from '../../terminal/lines.js'
-import { requireEvidence } from '../../terminal/summary.js'
+import { createPrinter } from '../../terminal/printer.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import type { Trial } from '../../trial/trial.js'
 import { explainUnparsableCase } from '../../trial/unreadable.js'
@@ -34,9 +34,9 @@ const TIMEOUT = '30s'
 
 /**
  * `goldeneye bisect <case>`: finds the first DuckDB version whose results differ from --from.
- * Returns 1 if there is one.
+ * The exit code is 1 if there is one.
  */
-export async function runBisectCommand(word: string, flags: BisectFlags): Promise<number> {
+export async function bisectVersions(word: string, flags: BisectFlags): Promise<CommandResult> {
   const { loaded } = await loadOnlyCase(word, {
     ...flags,
     reports: resolveReportsFolder(flags),
@@ -45,7 +45,7 @@ export async function runBisectCommand(word: string, flags: BisectFlags): Promis
   const timeoutMs = parseDuration(flags.timeout ?? TIMEOUT, '--timeout', 1)
   const versions = await listVersionRange(flags)
   const [from] = versions as [DuckDBSpec]
-  const say = (text: string) => void (flags.quiet || printStderrLine(text))
+  const say = createPrinter(flags).progress
   const trials = new Map<DuckDBSpec, Trial>()
   const comparedWith = <T>(version: DuckDBSpec, work: (both: BothSides) => Promise<T>) => {
     const specs = { reference: from, subject: version, passwords: new Map(), isQuiet: flags.quiet }
@@ -62,30 +62,30 @@ export async function runBisectCommand(word: string, flags: BisectFlags): Promis
   const unreadable = [...trials.values()].flatMap(
     ({ evidence }) => explainUnparsableCase(evidence) ?? [],
   )[0]
-  if (found === undefined && unreadable !== undefined) {
-    printEscapedLine(`${getCaseDisplayName(word)}: ${unreadable}`)
-    return EXIT.inconclusive
-  }
-  if (found === undefined) {
-    printEscapedLine(`${last?.name} returns the same results as ${from.name}`)
-    const claims = [...trials].map(([{ name }, trial]) => buildStatementsClaim(name, trial))
-    return requireEvidence(EXIT.agree, claims, flags)
-  }
+  const name = getCaseDisplayName(word)
+  if (found === undefined && unreadable !== undefined)
+    return { exitCode: EXIT.inconclusive, conclusion: `${name}: ${unreadable}` }
+  if (found === undefined)
+    return requireEvidence({
+      exitCode: EXIT.agree,
+      conclusion: `${last?.name} returns the same results as ${from.name}`,
+      claims: [...trials].map(([version, trial]) => buildStatementsClaim(version.name, trial)),
+    })
   const [before, first] = versions.slice(found - 1, found + 1) as [DuckDBSpec, DuckDBSpec]
-  printEscapedLine(
-    `${first.name} is the first version with different results; ${before.name} still matches ${from.name}`,
-  )
   const trial = trials.get(first) as Trial
   const known = new KnownDifferences([])
   const changes = await comparedWith(first, (both) =>
     findVersionChanges(whole.plan, createChangesSearch({ ...both, known }), lines),
   )
-  for (const { because } of changes) printEscapedLine(because)
-  for (const { summary } of listFinalStateMismatches(trial)) printEscapedLine(summary)
-  printEscapedLine(
-    `npx --no-install goldeneye replay ${getCaseDisplayName(word)} --reference ${before.name} --subject ${first.name}`,
-  )
-  return EXIT.findings
+  return {
+    exitCode: EXIT.findings,
+    conclusion: `${first.name} is the first version with different results; ${before.name} still matches ${from.name}`,
+    rows: [
+      ['changes', changes.map(({ because }) => because)],
+      ['final state', listFinalStateMismatches(trial).map(({ summary }) => summary)],
+    ],
+    next: `npx --no-install goldeneye replay ${quoteShellWord(name)} --reference ${before.name} --subject ${first.name}`,
+  }
 }
 
 /** A statement that fails to bind on both versions did not run, so it does not count as verified. */
@@ -103,10 +103,6 @@ function buildStatementsClaim(version: string, { evidence }: Trial): Claim {
     because: failures[0]?.because,
     next: 'make the case create everything that its statements need',
   }
-}
-
-function printEscapedLine(line: string): void {
-  printLine(escapeInvisible(line))
 }
 
 function hasMismatch({ verdicts }: Trial): boolean {

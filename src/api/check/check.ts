@@ -51,8 +51,9 @@ export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> 
     skipsCancelProbe: !mayCancel(flags.workload),
     isRecording: flags.update,
   }
+  const { signal, ignoresProcessSignals } = flags
   return executeRun(
-    { kind: 'search', specs: probed, output, description, signal: flags.signal },
+    { kind: 'search', specs: probed, output, description, signal, ignoresProcessSignals },
     (run) => runJob(job, request, run),
   )
 }

@@ -1,18 +1,20 @@
 import type { Candidate } from '../../corpus/minimize/candidate.js'
 import type { CorpusSelection, KeptCase } from '../../corpus/minimize/choose.js'
+import { EXIT } from '../../model/exit-codes.js'
+import type { CommandResult } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
 import type { MinimizedFile } from './minimize-files.js'
 import type { ObservedCorpus } from './minimize-observe.js'
 
-export interface MinimizeResult extends ObservedCorpus {
+export interface MinimizedCorpus extends ObservedCorpus {
   readonly choice: CorpusSelection
   readonly files: ReadonlyMap<string, MinimizedFile>
 }
 
 const NAMED_MAX = 3
 
-/** Formats the totals, then one line per kept case and per removable case. */
-export function formatMinimizeResult(minimized: MinimizeResult): string {
+/** Formats one line per kept case and per removable case. */
+export function formatSelection(minimized: MinimizedCorpus): string {
   const {
     choice: { kept, gone },
     broken,
@@ -28,7 +30,6 @@ export function formatMinimizeResult(minimized: MinimizeResult): string {
   const stay = `${pluralize(kept.length, 'case')} ${kept.length === 1 ? 'is kept' : 'are kept'}`
   const go = `${pluralize(gone.length, 'case')} can be removed without losing any feature:`
   return [
-    ...formatMinimizeTotals(minimized),
     ...(kept.length > 0 ? ['', `${stay}, each with its unique features:`] : []),
     ...kept.map(keptLine),
     ...(broken.length > 0 ? ['', 'not analyzed, and therefore kept:'] : []),
@@ -36,15 +37,12 @@ export function formatMinimizeResult(minimized: MinimizeResult): string {
     '',
     gone.length === 0 ? 'no case can be removed' : go,
     ...gone.flatMap((one) => [line(one), ...listParts(one, minimized)]),
-    '',
-  ].join('\n')
+  ]
+    .join('\n')
+    .trimStart()
 }
 
-/**
- * Formats lines such as `features 1284 before = 1284 after` and `cases 5000 → 312, 12 of them
- * pinned`.
- */
-function formatMinimizeTotals(minimized: MinimizeResult): readonly string[] {
+export function summarizeSelection(minimized: MinimizedCorpus): CommandResult {
   const { choice, broken, observed, duckdb } = minimized
   const kept = choice.kept.map(({ candidate }) => candidate)
   const all = [...kept, ...choice.gone]
@@ -53,21 +51,28 @@ function formatMinimizeTotals(minimized: MinimizeResult): readonly string[] {
     const ms = cases.reduce((sum, { name }) => sum + getCaseDurationMs(name, minimized), 0)
     return `${(ms / 1000).toFixed(1)} s`
   }
-  return [
-    `features  ${choice.featuresBefore} before = ${choice.featuresAfter} after`,
-    `cases     ${all.length} → ${kept.length}${pinned > 0 ? `, ${pinned} of them pinned` : ''}`,
-    `run time  ${seconds(all)} → ${seconds(kept)} on DuckDB ${duckdb}`,
-    `index     ${all.length - observed} cached, ${observed} analyzed now`,
-    ...(broken.length > 0 ? [`also kept ${pluralize(broken.length, 'case')}, not analyzed`] : []),
-  ]
+  return {
+    exitCode: EXIT.agree,
+    conclusion: `${choice.gone.length} of ${pluralize(all.length, 'case')} redundant`,
+    rows: [
+      ['features', [`${choice.featuresBefore} before = ${choice.featuresAfter} after`]],
+      [
+        'cases',
+        [`${all.length} → ${kept.length}${pinned > 0 ? `, ${pinned} of them pinned` : ''}`],
+      ],
+      ['run time', [`${seconds(all)} → ${seconds(kept)} on DuckDB ${duckdb}`]],
+      ['index', [`${all.length - observed} cached, ${observed} analyzed now`]],
+      ['also kept', broken.length > 0 ? [`${pluralize(broken.length, 'case')}, not analyzed`] : []],
+    ],
+  }
 }
 
 /** One line for each further file that is deleted with a case. */
-function listParts({ name }: Candidate, { files }: MinimizeResult): readonly string[] {
+function listParts({ name }: Candidate, { files }: MinimizedCorpus): readonly string[] {
   return (files.get(name)?.files ?? []).filter((file) => file !== name).map((file) => `    ${file}`)
 }
 
-function getCaseDurationMs(name: string, { files, index }: MinimizeResult): number {
+function getCaseDurationMs(name: string, { files, index }: MinimizedCorpus): number {
   return index.get(files.get(name)?.key ?? '')?.ms ?? 0
 }
 
@@ -79,14 +84,17 @@ function formatUniqueFeatures(alone: readonly string[]): string {
   return `${alone.length}: ${named}${more > 0 ? `, and ${more} more` : ''}`
 }
 
-export function formatMinimizeJson(minimized: MinimizeResult): string {
+export type SelectionReport = ReturnType<typeof buildSelectionReport>
+
+/** The result as data, which --json prints. */
+export function buildSelectionReport(minimized: MinimizedCorpus) {
   const { choice, files, broken, observed, duckdb } = minimized
   const facts = ({ name, weight }: Candidate) => ({
     file: name,
     ms: getCaseDurationMs(name, minimized),
     weight,
   })
-  const report = {
+  return {
     duckdb,
     observed,
     features: { before: choice.featuresBefore, after: choice.featuresAfter },
@@ -97,7 +105,6 @@ export function formatMinimizeJson(minimized: MinimizeResult): string {
     gone: choice.gone.map(facts),
     broken: broken.map(({ file, error }) => ({ file, because: error.message })),
   }
-  return `${JSON.stringify(report, null, 2)}\n`
 }
 
 interface Merged {
@@ -112,14 +119,19 @@ interface Merged {
   readonly featuresAfter: number
 }
 
-export function formatMergeResult(merged: Merged, into: string): string {
+export function summarizeMerge(merged: Merged, into: string): CommandResult {
   const { taken, incoming, refused, featuresBefore, featuresAfter } = merged
   const known = `${pluralize(refused, 'known difference')}; npx --no-install goldeneye known add accepts one`
-  return [
-    `features  ${featuresBefore} → ${featuresAfter}`,
-    `merged    ${taken.length} of ${pluralize(incoming, 'new case')} into ${into}`,
-    ...(refused > 0 ? [`skipped   ${known}`] : []),
-    ...taken.map(({ from, to, alone }) => `  ${from} → ${to}  ${formatUniqueFeatures(alone)}`),
-    '',
-  ].join('\n')
+  return {
+    exitCode: EXIT.agree,
+    conclusion: `merged ${taken.length} of ${pluralize(incoming, 'new case')} into ${into}`,
+    rows: [
+      ['features', [`${featuresBefore} → ${featuresAfter}`]],
+      [
+        'copied',
+        taken.map(({ from, to, alone }) => `${from} → ${to}  ${formatUniqueFeatures(alone)}`),
+      ],
+      ['skipped', refused > 0 ? [known] : []],
+    ],
+  }
 }

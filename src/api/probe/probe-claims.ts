@@ -1,8 +1,9 @@
+import { EXIT } from '../../model/exit-codes.js'
 import { type ContractReport, countBehaviours } from '../../probe/contract/report.js'
 import type { ProbeDocument } from '../../probe/document.js'
 import type { DriversReport } from '../../probe/drivers.js'
 import { computeMatrixTotals, type MatrixReport } from '../../probe/report.js'
-import { findMissingEvidence } from '../../report/claims.js'
+import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import type { Claim } from '../../report/events.js'
 
 export function buildTypesClaim({ endpoint, rows }: MatrixReport): Claim {
@@ -38,10 +39,16 @@ export function buildDriversClaim({ endpoint, drivers }: DriversReport): Claim {
   }
 }
 
-/** Keeps the verdict on a probe's page consistent with its exit code. */
-export function applyClaim(document: ProbeDocument, claim: Claim): ProbeDocument {
-  const missing = document.verdict === 'agree' && findMissingEvidence([claim])
-  if (!missing) return document
-  const conclusion = `inconclusive: ${missing.reason}; ${document.conclusion}`
-  return { ...document, verdict: 'inconclusive', conclusion }
+/** Decides a probe's result, and keeps the verdict on its page consistent with it. */
+export function concludeProbe(
+  draft: ProbeDocument,
+  claim: Claim,
+): { readonly document: ProbeDocument; readonly result: CommandResult } {
+  const result = requireEvidence({
+    exitCode: EXIT[draft.verdict],
+    conclusion: draft.conclusion,
+    claims: [claim],
+  })
+  const verdict = result.exitCode === EXIT.inconclusive ? 'inconclusive' : draft.verdict
+  return { document: { ...draft, verdict, conclusion: result.conclusion }, result }
 }

@@ -2,21 +2,19 @@ import { differential } from '../../../oracles/differential/differential.js'
 import { DRIVERS, loadRecording } from '../../../workloads/drivers/recordings.js'
 import { buildRecordingPlan } from '../../../workloads/drivers/world.js'
 import { clock, nextScope, readPackageVersion } from '../../config/surroundings.js'
-import { EXIT } from '../../model/exit-codes.js'
 import { probePage, probeText } from '../../probe/document.js'
 import { DRIVER_TRAITS } from '../../probe/driver-traits.js'
 import { buildDriversDocument, formatDriversJson, probeDrivers } from '../../probe/drivers.js'
-import { requireEvidence } from '../../terminal/summary.js'
+import type { CommandResult } from '../../report/command-result.js'
 import { type ProbeFlags, requireWireProtocol, runProbeCommand } from './probe.js'
-import { applyClaim, buildDriversClaim } from './probe-claims.js'
+import { buildDriversClaim, concludeProbe } from './probe-claims.js'
 
 const TIMEOUT_MS = 10_000
 
 /**
  * `goldeneye probe drivers`: checks for which drivers the endpoint responds like PostgreSQL.
- * Returns the exit code.
  */
-export async function probeDriversOf(flags: ProbeFlags): Promise<number> {
+export async function probeDriversOf(flags: ProbeFlags): Promise<CommandResult> {
   requireWireProtocol(flags)
   return runProbeCommand(flags, async ({ reference, subject, profile, ...opened }) => {
     const { print, write, progress, signal, date, hasColours } = opened
@@ -38,10 +36,10 @@ export async function probeDriversOf(flags: ProbeFlags): Promise<number> {
     const endpoint = { name, version: said, profile: profile.name }
     const report = { endpoint, reference: reference.target.facts.version, date, drivers }
     const claim = buildDriversClaim(report)
-    const document = applyClaim(buildDriversDocument(report), claim)
+    const { document, result } = concludeProbe(buildDriversDocument(report), claim)
     write('html', () => probePage(document, readPackageVersion()))
     write('json', () => formatDriversJson(report))
     print(probeText(document, hasColours))
-    return requireEvidence(EXIT[document.verdict], [claim], flags)
+    return result
   })
 }

@@ -10,7 +10,7 @@ import {
   QUERY_TYPES,
 } from '../../generate/queries/functions/types.js'
 import { EXIT } from '../../model/exit-codes.js'
-import { diffContracts, formatProbeChanges } from '../../probe/changes.js'
+import { diffContracts, formatChangeCounts, formatProbeChanges } from '../../probe/changes.js'
 import {
   buildContractDocument,
   formatContractJson,
@@ -22,17 +22,17 @@ import {
 } from '../../probe/contract/contract-file.js'
 import { probeContract } from '../../probe/contract/probe-contract.js'
 import { probePage, probeText } from '../../probe/document.js'
+import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { escapeInvisible } from '../../report/visible.js'
 import { printStderrLine } from '../../terminal/lines.js'
-import { requireEvidence } from '../../terminal/summary.js'
 import { type ProbeFlags, runProbeCommand } from './probe.js'
-import { applyClaim, buildFeaturesClaim } from './probe-claims.js'
+import { buildFeaturesClaim, concludeProbe } from './probe-claims.js'
 
 /**
  * `goldeneye probe sql`: reports which DuckDB SQL the endpoint supports or, with --against, what
- * changed. Returns the exit code.
+ * changed.
  */
-export async function probeSql(flags: ProbeFlags): Promise<number> {
+export async function probeSql(flags: ProbeFlags): Promise<CommandResult> {
   const { feature, against, output } = flags
   const before = against === undefined ? undefined : readContract(against)
   return runProbeCommand(flags, async ({ reference, subject, profile, ...opened }) => {
@@ -49,7 +49,7 @@ export async function probeSql(flags: ProbeFlags): Promise<number> {
       },
     )
     const claim = buildFeaturesClaim(report)
-    const document = applyClaim(buildContractDocument(report), claim)
+    const { document, result } = concludeProbe(buildContractDocument(report), claim)
     const after = buildContractFile(report)
     write('html', () => probePage(document, readPackageVersion()))
     write('json', () => formatContractJson(report))
@@ -58,14 +58,14 @@ export async function probeSql(flags: ProbeFlags): Promise<number> {
       printStderrLine(`${output} was not written, because the probe is incomplete`)
     if (!before || report.ended !== undefined) {
       print(probeText(document, hasColours))
-      return requireEvidence(EXIT[document.verdict], [claim], flags)
+      return result
     }
     const all = diffContracts(before, after, report.features)
     const changes = all.filter((change) => feature === undefined || change.after !== undefined)
-    const versions = `${escapeInvisible(before.endpoint)} → ${escapeInvisible(after.endpoint)}`
-    print(formatProbeChanges(changes, `${against}: ${versions}`))
+    print(formatProbeChanges(changes))
+    const conclusion = `${formatChangeCounts(changes)} since ${against}: ${before.endpoint} → ${after.endpoint}`
     const exitCode = changes.some(({ isWorse }) => isWorse) ? EXIT.findings : EXIT.agree
-    return requireEvidence(exitCode, [claim], flags)
+    return requireEvidence({ exitCode, conclusion, claims: [claim] })
   })
 }
 

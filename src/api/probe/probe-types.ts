@@ -4,20 +4,20 @@ import { resolveSides } from '../../config/settings.js'
 import { readPackageVersion } from '../../config/surroundings.js'
 import { EXIT } from '../../model/exit-codes.js'
 import { unknownNameError } from '../../model/nearest.js'
-import { diffProfiles, formatProbeChanges } from '../../probe/changes.js'
+import { diffProfiles, formatChangeCounts, formatProbeChanges } from '../../probe/changes.js'
 import { probePage, probeText } from '../../probe/document.js'
 import { learnProfile } from '../../probe/learn.js'
 import { probeMatrix } from '../../probe/matrix.js'
 import { buildMatrixDocument, formatMatrixJson } from '../../probe/matrix-document.js'
 import { computeMatrixTotals } from '../../probe/report.js'
 import { findProbedTypesByName, PROBED_TYPES, type ProbedType } from '../../probe/values/types.js'
+import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
 import { escapeInvisible } from '../../report/visible.js'
 import { printProfileFile, readProfileFile } from '../../targets/profile/profile-file.js'
-import { requireEvidence } from '../../terminal/summary.js'
 import { getBaseTypeName } from '../../types/duck-type.js'
 import { type ProbeFlags, requireWireProtocol, runProbeCommand } from './probe.js'
-import { applyClaim, buildTypesClaim } from './probe-claims.js'
+import { buildTypesClaim, concludeProbe } from './probe-claims.js'
 
 function resolveProbedTypes({ type: names }: ProbeFlags): readonly ProbedType[] | undefined {
   const found = names?.flatMap((name) => {
@@ -33,10 +33,9 @@ function resolveProbedTypes({ type: names }: ProbeFlags): readonly ProbedType[] 
 const VALUES_DEFAULT = '20'
 
 /**
- * `goldeneye probe types`: compares every type with DuckDB, as a result and as a parameter. Returns
- * the exit code.
+ * `goldeneye probe types`: compares every type with DuckDB, as a result and as a parameter.
  */
-export async function probeTypes(flags: ProbeFlags): Promise<number> {
+export async function probeTypes(flags: ProbeFlags): Promise<CommandResult> {
   requireWireProtocol(flags)
   const values = parseCount(flags.values ?? VALUES_DEFAULT, '--values', { min: 0 })
   const { seed } = resolveSearch({ seed: flags.seed }, resolveSides(flags).config)
@@ -55,19 +54,19 @@ export async function probeTypes(flags: ProbeFlags): Promise<number> {
       },
     })
     const claim = buildTypesClaim(report)
-    const document = applyClaim(buildMatrixDocument(report), claim)
+    const { document, result } = concludeProbe(buildMatrixDocument(report), claim)
     write('html', () => probePage(document, readPackageVersion()))
     write('json', () => formatMatrixJson(report))
     print(probeText(document, hasColours))
-    return requireEvidence(EXIT[document.verdict], [claim], flags)
+    return result
   })
 }
 
 /**
  * `goldeneye probe profile`: writes the endpoint's profile or, with --against, reports what
- * changed. Returns the exit code.
+ * changed.
  */
-export async function probeProfile(flags: ProbeFlags): Promise<number> {
+export async function probeProfile(flags: ProbeFlags): Promise<CommandResult> {
   requireWireProtocol(flags)
   const types = resolveProbedTypes(flags)
   const before = flags.against === undefined ? undefined : readProfileFile(flags.against)
@@ -85,18 +84,22 @@ export async function probeProfile(flags: ProbeFlags): Promise<number> {
     write('output', () => printProfileFile(after))
     if (!before) {
       if (flags.output === undefined) print(printProfileFile(after))
-      return EXIT.agree
+      return {
+        exitCode: EXIT.agree,
+        conclusion: `wrote a profile with ${pluralize(probedCount, 'type')} to ${flags.output ?? 'stdout'}`,
+      }
     }
     const shared = Object.entries(before.types).filter(([name]) => !types || name in after.types)
     const changes = diffProfiles({ ...before, types: Object.fromEntries(shared) }, after)
-    const versions = `${escapeInvisible(before.endpoint)} → ${escapeInvisible(after.endpoint)}`
-    print(formatProbeChanges(changes, `${flags.against}: ${versions}`))
+    print(formatProbeChanges(changes))
+    const conclusion = `${formatChangeCounts(changes)} since ${flags.against}: ${before.endpoint} → ${after.endpoint}`
     const claim = {
       what: `the profile of ${sides.subject.target.facts.name} is unchanged`,
       unit: 'type',
       asked: (types ?? PROBED_TYPES).length,
       verified: probedCount,
     }
-    return requireEvidence(changes.length > 0 ? EXIT.findings : EXIT.agree, [claim], flags)
+    const exitCode = changes.length > 0 ? EXIT.findings : EXIT.agree
+    return requireEvidence({ exitCode, conclusion, claims: [claim] })
   })
 }

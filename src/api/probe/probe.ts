@@ -2,13 +2,17 @@ import { resolveSides, type TargetFlags } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { refuseToOverwrite, writeNewFile } from '../../files/new-files.js'
 import { UsageError } from '../../model/errors.js'
-import { EXIT } from '../../model/exit-codes.js'
 import type { Profile } from '../../model/profile.js'
-import { formatFitnessReport, probeDuckLakeFitness } from '../../probe/ducklake/fitness.js'
+import {
+  formatFitnessReport,
+  probeDuckLakeFitness,
+  summarizeFitness,
+} from '../../probe/ducklake/fitness.js'
 import { ProbeSession } from '../../probe/session.js'
+import { type CommandResult, maskResult } from '../../report/command-result.js'
 import { detectTerminal } from '../../report/console/terminal.js'
 import { createMasker } from '../../report/mask.js'
-import { runInterruptibly } from '../../runner/lifecycle/interrupt.js'
+import { runToResult } from '../../runner/lifecycle/interrupt.js'
 import { openSides } from '../../sides/sides.js'
 import { writeOwn } from '../../terminal/guard.js'
 import { printStderrLine } from '../../terminal/lines.js'
@@ -38,17 +42,21 @@ export interface Probe {
   write(flag: 'html' | 'json' | 'output', text: () => string): void
 }
 
-type Ask = (opened: Probe) => Promise<number>
+type Ask = (opened: Probe) => Promise<CommandResult>
 
 /**
- * Opens standalone DuckDB and the endpoint, calls `ask`, and returns its exit code. Throws
+ * Opens standalone DuckDB and the endpoint, calls `ask`, and returns its result. Throws
  * UsageError and TargetLost.
  */
-export function runProbeCommand(flags: ProbeFlags, ask: Ask): Promise<number> {
-  return runInterruptibly((signal) => runProbeOnSides(ask, flags, signal))
+export function runProbeCommand(flags: ProbeFlags, ask: Ask): Promise<CommandResult> {
+  return runToResult((signal) => runProbeOnSides(ask, flags, signal), flags)
 }
 
-async function runProbeOnSides(ask: Ask, flags: ProbeFlags, signal: AbortSignal): Promise<number> {
+async function runProbeOnSides(
+  ask: Ask,
+  flags: ProbeFlags,
+  signal: AbortSignal,
+): Promise<CommandResult> {
   const { config: _, ...specs } = resolveSides({ ...flags, reference: 'duckdb' })
   const files = (['html', 'json', 'output'] as const).flatMap((name) => {
     const path = flags[name]
@@ -66,7 +74,7 @@ async function runProbeOnSides(ask: Ask, flags: ProbeFlags, signal: AbortSignal)
       sessions.push(await ProbeSession.open(target, nextScope()))
     const [reference, subject] = sessions as [ProbeSession, ProbeSession]
     const mask = createMasker(opened.secrets)
-    return await ask({
+    const result = await ask({
       reference,
       subject,
       profile,
@@ -80,6 +88,7 @@ async function runProbeOnSides(ask: Ask, flags: ProbeFlags, signal: AbortSignal)
         if (file) writeNewFile(file, mask(text()), isForced)
       },
     })
+    return maskResult({ ...result, subject: targets.subject.facts.name, report: flags.html }, mask)
   } finally {
     try {
       for (const session of sessions) await session.close()
@@ -98,17 +107,13 @@ export function requireWireProtocol(flags: TargetFlags): void {
 }
 
 /**
- * `goldeneye probe ducklake`: checks whether the endpoint can host a DuckLake catalog. Returns the
- * exit code.
+ * `goldeneye probe ducklake`: checks whether the endpoint can host a DuckLake catalog.
  */
-export async function probeDucklake(flags: ProbeFlags): Promise<number> {
+export async function probeDucklake(flags: ProbeFlags): Promise<CommandResult> {
   requireWireProtocol(flags)
   return runProbeCommand(flags, async ({ subject: { target, scope }, print, hasColours }) => {
     const fitness = await probeDuckLakeFitness(target, scope)
     print(formatFitnessReport(fitness, target.facts, hasColours))
-    if (fitness.kind === 'not asked') return EXIT.inconclusive
-    const isFit =
-      fitness.kind === 'asked' && fitness.needs.every(({ state }) => state !== 'missing')
-    return isFit ? EXIT.agree : EXIT.findings
+    return summarizeFitness(fitness)
   })
 }

@@ -4,11 +4,11 @@ import { findUnusedPath, refuseToOverwrite } from '../../files/new-files.js'
 import { EXIT } from '../../model/exit-codes.js'
 import { quoteShellWord } from '../../model/shell-word.js'
 import { describeWriteError, writeOrThrowUsageError } from '../../model/write-errors.js'
+import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
 import { Interrupt } from '../../runner/lifecycle/interrupt.js'
 import { formatAddress } from '../../targets/postgres-protocol/settings/connection-settings.js'
-import { printLine, printStderrLine } from '../../terminal/lines.js'
-import { requireEvidence } from '../../terminal/summary.js'
+import { printStderrLine } from '../../terminal/lines.js'
 import { SessionProxy } from '../../traffic/proxy/session-proxy.js'
 import { recordSession } from '../../traffic/proxy/session-recorder.js'
 import { TraceFile } from '../../traffic/proxy/trace-file.js'
@@ -32,9 +32,8 @@ export interface RecordFlags {
 
 /**
  * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.
- * Returns the exit code.
  */
-export async function runRecordCommand(flags: RecordFlags): Promise<number> {
+export async function recordTraffic(flags: RecordFlags): Promise<CommandResult> {
   const { to = '', listen = '' } = flags
   const address = parseListenAddress(listen)
   const endpoints = resolveUpstreamEndpoints(to)
@@ -73,21 +72,10 @@ export async function runRecordCommand(flags: RecordFlags): Promise<number> {
   } finally {
     file.close()
   }
-  printLine(formatRecordingSummary(log, file, to).join('\n'))
-  if (!isWhole) return EXIT.inconclusive
-  const { statements } = log.counts
-  return requireEvidence(EXIT.agree, [
-    {
-      what: 'the traffic was recorded',
-      unit: 'statement',
-      asked: statements,
-      verified: statements,
-      ...(statements === 0 && {
-        because: 'no application sent a statement',
-        next: 'connect the application to the --listen address',
-      }),
-    },
-  ])
+  const summary = summarizeRecording(log, file, to)
+  if (isWhole) return requireEvidence(summary)
+  const conclusion = `inconclusive: the recording in ${path} is incomplete`
+  return { exitCode: EXIT.inconclusive, conclusion, rows: summary.rows }
 }
 
 /** Example: `20261221-151802`, in UTC. */
@@ -96,22 +84,25 @@ function formatFileNameTimestamp(): string {
   return time.slice(0, 19).replaceAll(/[-:]/g, '').replace('T', '-')
 }
 
-function formatRecordingSummary(
-  { counts }: TraceLog,
-  file: TraceFile,
-  to: string,
-): readonly string[] {
+function summarizeRecording({ counts }: TraceLog, file: TraceFile, to: string): CommandResult {
   const { sessions, statements, unfollowed } = counts
-  if (file.isEmpty) return ['no client connected, so no file was written']
   const what = `${pluralize(sessions, 'session')} and ${pluralize(statements, 'statement')}`
-  const subject = quoteShellWord(stripUrlPassword(to))
-  return [
-    `${what} in ${file.path}`,
-    ...[...new Set(unfollowed)].map((why) => `  ${why}`),
-    ...(statements === 0
-      ? []
-      : [
-          `  next: npx --no-install goldeneye replay ${quoteShellWord(file.path)} --subject ${subject}`,
-        ]),
-  ]
+  const claim = {
+    what: 'the traffic was recorded',
+    verb: 'recorded',
+    unit: 'statement',
+    asked: statements,
+    verified: statements,
+    because: 'no application sent a statement',
+    next: 'connect the application to the --listen address',
+  }
+  return {
+    exitCode: EXIT.agree,
+    conclusion: file.isEmpty
+      ? 'no client connected, so no file was written'
+      : `${what} in ${file.path}`,
+    rows: [['not recorded', [...new Set(unfollowed)], 'info']],
+    claims: [claim],
+    next: `npx --no-install goldeneye replay ${quoteShellWord(file.path)} --subject ${quoteShellWord(stripUrlPassword(to))}`,
+  }
 }

@@ -3,8 +3,8 @@ import { findUnusedPath } from '../../files/new-files.js'
 import type { Case } from '../../model/case.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import { quoteShellWord } from '../../model/shell-word.js'
+import type { CommandResult } from '../../report/command-result.js'
 import { formatCount, formatDuration, pluralize } from '../../report/numbers.js'
-import { escapeInvisible } from '../../report/visible.js'
 import { splitStatements } from '../../sql/split.js'
 import { isAgreement } from '../../targets/absent.js'
 import type { Finding } from '../../triage/investigate/finding.js'
@@ -13,9 +13,12 @@ import type { ReduceFlags } from './reduce-flags.js'
 
 const MATTERED_SHOWN_MAX = 6
 
-export function formatReductionResult(finding: Finding, original: Case): readonly string[] {
+export function summarizeReduction(
+  finding: Finding,
+  original: Case,
+): Omit<CommandResult, 'exitCode'> {
   const { reduction, id, seen, of } = finding
-  if (!reduction) return []
+  const { minimal = false, mattered = [] } = reduction ?? {}
   const [before, after] = [measurePlanSize(original.plan), measurePlanSize(finding.case.plan)]
   const change = (key: keyof typeof before, noun: string) =>
     `${formatCount(before[key])} → ${pluralize(after[key], noun)}`
@@ -24,25 +27,25 @@ export function formatReductionResult(finding: Finding, original: Case): readonl
     change('statements', 'statement'),
     change('bytes', 'byte'),
   ]
-  const end = reduction.minimal ? 'the case is minimal' : 'not minimal, the reduction stopped early'
-  const shown = reduction.mattered.slice(0, MATTERED_SHOWN_MAX)
-  const more = reduction.mattered.length - shown.length
+  const end = minimal ? 'the case is minimal' : 'not minimal, the reduction stopped early'
+  const shown = mattered.slice(0, MATTERED_SHOWN_MAX)
+  const more = mattered.length - shown.length
   const { finding: former = id } = original.header
-  return [
-    `${id}: ${sizes.join(', ')}; ${end}`,
-    `  ${formatReductionEffort(finding)}`,
-    ...(former === id
-      ? []
-      : [
-          `  the input file has the id ${escapeInvisible(former)}; ids are computed from the minimal case`,
-        ]),
-    ...(finding.status === 'confirmed' ? [] : [`  flaky: reproduced in ${seen} of ${of} runs`]),
-    ...shown.map(({ what, instead }) => `  ${escapeInvisible(what)}: ${escapeInvisible(instead)}`),
-    ...(more > 0 ? [`  and ${formatCount(more)} more`] : []),
-  ]
+  const renamed = `the input file has the id ${former}; ids are computed from the minimal case`
+  const tried = shown.map(({ what, instead }) => `${what}: ${instead}`)
+  return {
+    conclusion: `${id}: ${sizes.join(', ')}; ${end}`,
+    rows: [
+      ['note', former === id ? [] : [renamed]],
+      ['flaky', finding.status === 'confirmed' ? [] : [`reproduced in ${seen} of ${of} runs`]],
+      ['also tried', more > 0 ? [...tried, `and ${formatCount(more)} more`] : tried],
+      ['effort', [formatReductionEffort(finding)]],
+    ],
+    duration: formatDuration(finding.reduceMs),
+  }
 }
 
-function formatReductionEffort({ reduction, tiers, reduceMs }: Finding): string {
+function formatReductionEffort({ reduction, tiers }: Finding): string {
   const { executions = 0, recalled = 0, runs = 0 } = reduction ?? {}
   const parts = [
     pluralize(executions, 'execution'),
@@ -52,7 +55,7 @@ function formatReductionEffort({ reduction, tiers, reduceMs }: Finding): string 
     ...(recalled > 0 ? [`${formatCount(recalled)} more reused from the journal`] : []),
     ...(runs > executions ? [`${formatCount(runs - executions)} discarded`] : []),
   ]
-  return `${parts.join(', ')}, ${formatDuration(reduceMs)}`
+  return parts.join(', ')
 }
 
 export function formatUnconfirmedReason({ of, instead }: Pick<Finding, 'of' | 'instead'>): string {

@@ -12,22 +12,25 @@ import { UsageError } from '../../model/errors.js'
 import { EXIT } from '../../model/exit-codes.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
 import { hashCandidatePlan } from '../../reduce/search.js'
+import { type CommandResult, maskResult } from '../../report/command-result.js'
 import { formatFailure } from '../../report/input/input-summary.js'
 import { createMasker } from '../../report/mask.js'
 import { escapeInvisible } from '../../report/visible.js'
 import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
 import { accountForCase } from '../../runner/input/input-ledger.js'
 import { StepResults } from '../../runner/input/step-results.js'
-import { type BothSides, withBothSides } from '../../runner/lifecycle/both-sides.js'
+import { type BothSides, useBothSides } from '../../runner/lifecycle/both-sides.js'
+import { runToResult } from '../../runner/lifecycle/interrupt.js'
 import { selectOracles } from '../../runner/registry.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { getAgreementMessage } from '../../targets/absent.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
 import { writeCaseText } from '../../terminal/guard.js'
-import { printStderrLine } from '../../terminal/lines.js'
+import { createPrinter } from '../../terminal/printer.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { type FoundMismatch, serializeSignature } from '../../triage/identity/signature.js'
 import { FLAKY_RUNS } from '../../triage/investigate/confirm.js'
+import type { Finding } from '../../triage/investigate/finding.js'
 import {
   type InvestigationResult,
   investigateMismatch,
@@ -41,10 +44,10 @@ import { loadSingleCase, requireSecrets } from '../inputs/one-case.js'
 import type { ReduceFlags } from './reduce-flags.js'
 import {
   formatCaseCommand,
-  formatReductionResult,
   formatUnconfirmedReason,
   reduceProgress,
   resumeCommand,
+  summarizeReduction,
 } from './reduce-format.js'
 import { openJournal, type ReduceJournal, validateJournalFile } from './reduce-journal.js'
 
@@ -61,16 +64,27 @@ const EXECUTIONS_MAX = 1_000_000
 
 type ReduceRequest = Awaited<ReturnType<typeof resolveReduceRequest>>
 
+export interface ReduceOutcome extends CommandResult {
+  /** The mismatch with its reduced case. Undefined if there was nothing to reduce. */
+  readonly finding?: Finding
+}
+
 /**
- * `goldeneye reduce <case>`: prints the minimal case that reproduces the same mismatch. Returns 3
- * if there is none.
+ * `goldeneye reduce <case>`: finds the minimal case that reproduces the same mismatch. The exit code
+ * is 3 if there is none. Throws UsageError and TargetLost.
  */
-export async function runReduceCommand(word: string, flags: ReduceFlags): Promise<number> {
+export async function reduceInput(word: string, flags: ReduceFlags): Promise<ReduceOutcome> {
   const request = await resolveReduceRequest(word, flags)
   const { specs, timeoutMs, loaded } = request
   const oracles = selectOracles(flags.oracle ?? listQueryingOracles(loaded.case.plan))
-  const options = { ...specs, timeoutMs, oracles, isQuiet: flags.quiet, stopsItself: true }
-  return withBothSides(options, (both) => reduceOn(both, request))
+  const isQuiet = flags.quiet || flags.isSilent
+  const options = { ...specs, timeoutMs, oracles, isQuiet, stopsItself: true }
+  const reduce = async (both: BothSides): Promise<ReduceOutcome> => {
+    const { sides, secrets } = both.opened
+    const outcome = await reduceOn(both, request)
+    return maskResult({ ...outcome, subject: sides.subject.facts.name }, createMasker(secrets))
+  }
+  return runToResult((signal) => useBothSides(options, signal, reduce), flags)
 }
 
 async function resolveReduceRequest(word: string, flags: ReduceFlags) {
@@ -81,7 +95,7 @@ async function resolveReduceRequest(word: string, flags: ReduceFlags) {
     reduceBudgetMs: parseDuration(flags.reduceBudget ?? '60s', '--reduce-budget', 1),
     maxExecutions: parseCount(most, '--max-executions', { min: 1 }),
     workers: parseCount(flags.workers ?? String(cores), '--workers', { min: 1, max: 64 }),
-    say: (text: string) => void (flags.quiet || printStderrLine(text)),
+    say: createPrinter(flags).progress,
   }
   if (flags.output !== undefined) refuseToOverwrite([{ path: flags.output, flag: '--output' }])
   if (flags.journal !== undefined) validateJournalFile(flags.journal)
@@ -104,13 +118,12 @@ function listQueryingOracles(plan: Plan): readonly string[] {
   return [...new Set(asked)]
 }
 
-async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number> {
+async function reduceOn(both: BothSides, request: ReduceRequest): Promise<ReduceOutcome> {
   const { opened, investigation } = both
   const { loaded, name, say } = request
-  if (investigation.signal.aborted)
-    return reportInconclusive(`${name}: ${formatNotReproduced(0, '')}`)
+  if (investigation.signal.aborted) return notReduced(`${name}: ${formatNotReproduced(0, '')}`)
   const first = await reproduceMismatch(request, both)
-  if (typeof first === 'string') return reportInconclusive(`${name}: ${first}`)
+  if (typeof first === 'string') return notReduced(`${name}: ${first}`)
   const kept: KeptJournal = {}
   const target = await selectMismatch(first, loaded.case, both)
   const result = await investigateMismatch(target, loaded.case.header.from, opened.sides, {
@@ -124,7 +137,7 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<number
     // `onProgress` already reports the size of the case.
     tell: (phase) => phase.startsWith('reducing') || say(phase),
   })
-  return printReduction(result, request, kept)
+  return saveReduction(result, request, kept)
 }
 
 /** Selects the mismatch that the case's finding names, or else the first one. */
@@ -189,29 +202,32 @@ function stripSpecPassword(spec: TargetSpec): unknown {
   return { ...spec, catalog: stripSpecPassword(spec.catalog) }
 }
 
-/** Prints why there is no smaller case. That is the result, so --quiet does not suppress it. */
-function reportInconclusive(text: string): number {
-  printStderrLine(text)
-  return EXIT.inconclusive
+function notReduced(conclusion: string): ReduceOutcome {
+  return { exitCode: EXIT.inconclusive, conclusion }
 }
 
-function printReduction(
+function saveReduction(
   result: InvestigationResult,
-  { word, name, loaded, flags, say }: ReduceRequest,
+  { word, name, loaded, flags }: ReduceRequest,
   { journal }: KeptJournal,
-): number {
-  if (result.kind === 'doubtful') return reportInconclusive(`${name}: ${result.because}`)
-  if (!result.reduction) return reportInconclusive(`${name}: ${formatUnconfirmedReason(result)}`)
-  for (const line of formatReductionResult(result, loaded.case)) say(line)
+): ReduceOutcome {
+  if (result.kind === 'doubtful') return notReduced(`${name}: ${result.because}`)
+  if (!result.reduction) return notReduced(`${name}: ${formatUnconfirmedReason(result)}`)
   const text = printCase(result.case)
-  if (flags.output === undefined) writeCaseText(text)
-  else writeNewFile({ path: flags.output, flag: '--output' }, text, false)
+  if (flags.output !== undefined)
+    writeNewFile({ path: flags.output, flag: '--output' }, text, false)
+  else if (!flags.isSilent) writeCaseText(text)
   // Do this after writing: the journal must survive a failed write, and the resume command needs an
   // unused output name.
-  if (result.reduction.minimal) journal?.finish()
-  else if (journal) say(`to resume: ${resumeCommand(word, flags)}`)
-  else say('to resume: reduce the printed case')
-  return EXIT.findings
+  const { minimal } = result.reduction
+  if (minimal) journal?.finish()
+  const resume = journal ? resumeCommand(word, flags) : 'reduce the printed case'
+  return {
+    ...summarizeReduction(result, loaded.case),
+    exitCode: EXIT.findings,
+    next: minimal ? undefined : `to resume: ${resume}`,
+    finding: result,
+  }
 }
 
 /** Some differences are flaky, so a case counts as agreeing only after this many runs. */
@@ -220,7 +236,7 @@ const TRIES = 10
 const NOTHING_TO_JUDGE = 'no oracle can check this case, so there is nothing to reduce'
 
 async function reproduceMismatch(
-  { name, loaded }: ReduceRequest,
+  { name, loaded, flags }: ReduceRequest,
   { opened, tryCase }: BothSides,
 ): Promise<FoundMismatch | string> {
   const { header, plan } = loaded.case
@@ -235,7 +251,7 @@ async function reproduceMismatch(
   results.observe(trial.evidence)
   const { firstFailure } = accountForCase(name, loaded, results)
   if (firstFailure)
-    printStderrLine(
+    createPrinter(flags).note(
       escapeInvisible(
         createMasker(opened.secrets)(`first failure: ${formatFailure(firstFailure)}`),
       ),

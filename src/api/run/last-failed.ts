@@ -2,10 +2,10 @@ import { join } from 'node:path'
 import { findNewestRun, resolveReportsFolder } from '../../config/settings.js'
 import { UsageError } from '../../model/errors.js'
 import { EXIT } from '../../model/exit-codes.js'
+import { requireEvidence } from '../../report/command-result.js'
 import { listFailingWithDuplicates } from '../../report/findings.js'
 import { readRun } from '../../report/render.js'
-import { printLine } from '../../terminal/lines.js'
-import { requireEvidence } from '../../terminal/summary.js'
+import { printSummary } from '../../terminal/summary.js'
 import type { SearchOptions } from '../options.js'
 import { replayInputs } from '../replay/replay.js'
 
@@ -25,7 +25,7 @@ export async function replayLastFailed(flags: SearchOptions): Promise<number> {
   )
   const files = failed.map(({ id }) => join(folder, 'findings', id, 'case.sql'))
   if (files.length > 0) return (await replayInputs(files, flags)).exitCode
-  printLine(`nothing to run: the last run, ${folder}, has no findings`)
+  const conclusion = `nothing to run: the last run, ${folder}, has no findings`
   const claim = {
     what: 'the last run left nothing to fix',
     unit: 'run',
@@ -34,5 +34,5 @@ export async function replayLastFailed(flags: SearchOptions): Promise<number> {
     because: reason,
     next: 'run it again without --last-failed',
   }
-  return requireEvidence(EXIT.agree, [claim], flags)
+  return printSummary(requireEvidence({ exitCode: EXIT.agree, conclusion, claims: [claim] }))
 }

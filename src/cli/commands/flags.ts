@@ -26,7 +26,6 @@ export interface GivenFlags extends SearchOptions, InputOptions {
   readonly bail?: boolean
   readonly dryRun?: boolean
   readonly grep?: string
-  readonly against?: string
   readonly json?: boolean
   readonly keep?: boolean
   readonly runs?: string

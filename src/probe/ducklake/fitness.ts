@@ -1,6 +1,8 @@
 import { clip } from '../../model/clip.js'
+import { EXIT } from '../../model/exit-codes.js'
 import { isSuccess } from '../../model/outcome.js'
 import type { Scope, Target } from '../../model/target.js'
+import type { CommandResult } from '../../report/command-result.js'
 import { createPainter, type Paint } from '../../report/console/paint.js'
 import { escapeInvisible } from '../../report/visible.js'
 import { formatEndpointName } from '../document.js'
@@ -88,13 +90,7 @@ export function formatFitnessReport(
 ): string {
   const paint = createPainter(color)
   const title = paint('strong', `${formatEndpointName(endpoint)} as a DuckLake catalog`)
-  if (fitness.kind !== 'asked') {
-    const what =
-      fitness.kind === 'refused'
-        ? 'not suitable: cannot create a table with a primary key'
-        : 'inconclusive: the probe needs two concurrent connections, and the second one failed'
-    return `${title}\n\n${what}: ${clip(escapeInvisible(fitness.because), SEEN_LENGTH_MAX)}\n`
-  }
+  if (fitness.kind !== 'asked') return `${title}\n`
   const groups = GROUPS.flatMap(({ group, title }) => [
     '',
     paint('soft', title),
@@ -102,8 +98,23 @@ export function formatFitnessReport(
       .filter((need) => need.group === group)
       .flatMap((need) => formatRequirementLines(need, paint)),
   ])
-  const ends = formatSuitabilityLines(fitness.needs).map((line) => paint('strong', line))
-  return `${[title, ...groups, '', ...ends].join('\n')}\n`
+  return `${[title, ...groups].join('\n')}\n`
+}
+
+export function summarizeFitness(fitness: DuckLakeFitness): CommandResult {
+  if (fitness.kind === 'asked') {
+    const isFit = fitness.needs.every(({ state }) => state !== 'missing')
+    const conclusion = formatSuitabilityLines(fitness.needs).join('; ')
+    return { exitCode: isFit ? EXIT.agree : EXIT.findings, conclusion }
+  }
+  const [exitCode, what] =
+    fitness.kind === 'refused'
+      ? [EXIT.findings, 'not suitable: cannot create a table with a primary key']
+      : [
+          EXIT.inconclusive,
+          'inconclusive: the probe needs two concurrent connections, and the second one failed',
+        ]
+  return { exitCode, conclusion: `${what}: ${clip(fitness.because, SEEN_LENGTH_MAX)}` }
 }
 
 function formatRequirementLines(

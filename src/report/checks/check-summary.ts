@@ -59,6 +59,7 @@ export function listCheckClaims(
   return [
     {
       what: mode === 'update' ? 'each case can be recorded' : 'nothing got worse',
+      verb: mode === 'update' ? 'recorded' : 'checked',
       unit: 'case',
       asked: caseCount,
       verified: cases.filter((one) => one.counts.unverified === 0).length,
@@ -69,6 +70,7 @@ export function listCheckClaims(
     },
     {
       what: 'the subject executes the cases',
+      verb: 'executed on both sides',
       unit: 'statement',
       asked: totals.statements,
       verified: totals.executedOnBoth,

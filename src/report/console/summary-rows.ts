@@ -3,17 +3,13 @@ import { groupBy } from '../../model/group-by.js'
 import { countSmokeChecks, isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
 import { formatCluster } from '../cluster/cluster-summary.js'
-import { VERDICT_STYLES } from '../conclusion.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED, rankFindingSeverity } from '../findings.js'
 import { formatNextStep, replayLines } from '../format.js'
 import { formatCount, formatDuration, pluralize } from '../numbers.js'
 import { isWorkloadRun, listIdleWorkloads, omitUnconfigured } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
-import { escapeInvisible } from '../visible.js'
-import type { Paint, TextColour } from './paint.js'
-
-/** A label with one value per line. A row without values is not printed. */
-type Row = readonly [label: string, values: readonly string[], tone?: TextColour]
+import type { Paint } from './paint.js'
+import { formatSummary, type SummaryRow } from './summary-layout.js'
 
 /** The workloads that get a row of their own. */
 const MAIN_WORKLOADS = ['ducklake-metadata', 'attach-storm', 'typed-mutations']
@@ -24,37 +20,33 @@ export function formatSummaryRows(
   folder: string,
   paint: Paint,
 ): readonly string[] {
-  const next = formatNextStep(summary, folder) ?? suggestFallbackStep(summary, folder)
-  const all: readonly Row[] = [
-    ['verdict', [summary.conclusion], VERDICT_STYLES[summary.verdict].tone],
-    ['subject', [summary.subject?.name ?? 'not reached']],
+  const rows: readonly SummaryRow[] = [
     ['cluster', formatCluster(summary.cluster, summary.subject)],
     ...listWorkloadRows(summary),
     ['by severity', joinCounts(countBySeverity(summary.findings)), 'fail'],
     ['not tested', joinCounts(countUntested(summary)), 'info'],
     ['not configured', listUnconfigured(summary), 'soft'],
-    ['evidence', [...summary.claims.map(formatClaim), ...describeReproduced(summary)]],
-    ['duration', [`${formatDuration(summary.elapsedMs)}, seed ${summary.started.seed}`]],
-    ['report', [folder]],
-    ['next', next === undefined ? [] : [next]],
   ]
-  const rows = all.filter(([, values]) => values.length > 0)
-  const width = Math.max(...rows.map(([label]) => label.length))
-  return rows.flatMap(([label, values, tone]) =>
-    values.map(escapeInvisible).map((value, at) => {
-      const head = paint('soft', (at === 0 ? label : '').padStart(width))
-      return `${head}  ${tone ? paint(tone, value) : value}`
-    }),
-  )
+  const content = {
+    verdict: summary.verdict,
+    conclusion: summary.conclusion,
+    subject: summary.subject?.name ?? 'not reached',
+    rows,
+    evidence: [...summary.claims.map(formatClaim), ...describeReproduced(summary)],
+    duration: `${formatDuration(summary.elapsedMs)}, seed ${summary.started.seed}`,
+    report: folder,
+    next: formatNextStep(summary, folder) ?? suggestFallbackStep(summary, folder),
+  }
+  return formatSummary(content, paint)
 }
 
 /** `run` always lists the main workloads. Other commands list those that they ran, if any. */
-function listWorkloadRows(summary: RunSummary): readonly Row[] {
+function listWorkloadRows(summary: RunSummary): readonly SummaryRow[] {
   const { workloads, started, findings } = summary
   const active = [...workloads, ...findings].map(({ workload }) => workload)
   const main = MAIN_WORKLOADS.filter((name) => isWorkloadRun(summary) || active.includes(name))
   const isOther = (name: string) => !main.includes(name)
-  const mainRows = main.map((name): Row => {
+  const mainRows = main.map((name): SummaryRow => {
     if (active.includes(name)) return [name, [formatWorkloadCounts(summary, (one) => one === name)]]
     return [name, [started.workloads.includes(name) ? 'no case finished' : 'not selected'], 'soft']
   })

@@ -19,7 +19,7 @@ export function pickWorstExitCode(exitCodes: readonly number[]): number {
 }
 
 const WORDS: Readonly<Record<RunVerdict, string>> = {
-  agree: 'agrees',
+  agree: 'passed',
   findings: 'findings',
   inconclusive: 'inconclusive',
   usage: 'usage error',
@@ -36,11 +36,11 @@ export function renderVerdictChip(exitCode: number): Html {
   return html`<span class="chip tone ${tone}">${glyph} ${formatVerdict(exitCode)}</span>`
 }
 
-/** Example: `2 of 3 groups agree; durability: findings`. */
+/** Example: `2 of 3 groups passed; durability: findings`. */
 export function formatGateConclusion({ groups }: Pick<GateRecord, 'groups'>): string {
-  const agreeing = groups.filter(({ exitCode }) => exitCode === 0).length
+  const passed = groups.filter(({ exitCode }) => exitCode === 0).length
   const others = groups.filter(({ exitCode }) => exitCode !== 0)
   const said = others.map(({ name, exitCode }) => `${name}: ${formatVerdict(exitCode)}`)
-  const count = `${agreeing} of ${pluralize(groups.length, 'group')} ${agreeing === 1 ? 'agrees' : 'agree'}`
+  const count = `${others.length > 0 ? `${passed} of ` : ''}${pluralize(groups.length, 'group')} passed`
   return [count, ...said].join('; ')
 }

@@ -39,28 +39,31 @@ export function withBothSides<T>(
   options: BothSidesOptions,
   work: (both: BothSides) => Promise<T>,
 ): Promise<T> {
+  return runInterruptibly((signal) => useBothSides(options, signal, work))
+}
+
+/** Like `withBothSides`, for a caller that handles interruptions itself. */
+export async function useBothSides<T>(
+  options: BothSidesOptions,
+  signal: AbortSignal,
+  work: (both: BothSides) => Promise<T>,
+): Promise<T> {
   const { timeoutMs, stopsItself } = options
   const say = (text: string) => void (options.isQuiet || printStderrLine(text))
-  return runInterruptibly(async (signal) => {
-    const specs = { skipsCancelProbe: true, ...options }
-    const opened = await openRestartedSides(specs, ({ detail }) => say(detail), { signal })
-    try {
-      const { sides } = opened
-      const oracles = filterSupportedOracles(
-        options.oracles ?? listAllOracles(),
-        sides,
-        (event) => {
-          if (event.type === 'incident') say(event.detail)
-        },
-      )
-      const basic = buildReplayInvestigation(opened, { oracles, signal, timeoutMs })
-      const settings = { ...basic.settings, signal: stopsItself ? undefined : signal }
-      const investigation = { ...basic, settings }
-      const tryCase: BothSides['tryCase'] = (whole, isFinal) =>
-        repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal, isFinal)
-      return await work({ opened, investigation, tryCase })
-    } finally {
-      await opened.close()
-    }
-  })
+  const specs = { skipsCancelProbe: true, ...options }
+  const opened = await openRestartedSides(specs, ({ detail }) => say(detail), { signal })
+  try {
+    const { sides } = opened
+    const oracles = filterSupportedOracles(options.oracles ?? listAllOracles(), sides, (event) => {
+      if (event.type === 'incident') say(event.detail)
+    })
+    const basic = buildReplayInvestigation(opened, { oracles, signal, timeoutMs })
+    const settings = { ...basic.settings, signal: stopsItself ? undefined : signal }
+    const investigation = { ...basic, settings }
+    const tryCase: BothSides['tryCase'] = (whole, isFinal) =>
+      repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal, isFinal)
+    return await work({ opened, investigation, tryCase })
+  } finally {
+    await opened.close()
+  }
 }

@@ -2,8 +2,16 @@ import { once, setMaxListeners } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../model/errors.js'
 import { EXIT, StoppedBySignal } from '../../model/exit-codes.js'
+import type { CommandResult } from '../../report/command-result.js'
 import type { StopReason } from '../../report/conclusion.js'
 import { printStderrLine } from '../../terminal/lines.js'
+
+export interface StopOptions {
+  /** Stops the command like a first Ctrl-C, but prints nothing. */
+  readonly signal?: AbortSignal
+  /** Leaves SIGINT and SIGTERM to the program that calls goldeneye as a library. */
+  readonly ignoresProcessSignals?: boolean
+}
 
 /**
  * The first Ctrl-C or SIGTERM requests a graceful stop, so that reports are written. The second
@@ -11,6 +19,7 @@ import { printStderrLine } from '../../terminal/lines.js'
  */
 export class Interrupt {
   private readonly controller = new AbortController()
+  private readonly callerSignal: AbortSignal | undefined
   exitCode: number | undefined
 
   private readonly onInterrupt = () => this.handleSignal(EXIT.interrupted)
@@ -21,15 +30,16 @@ export class Interrupt {
     this.controller.abort()
   }
 
-  /** `how` tells the user what the first signal does. `callerSignal` acts like a first Ctrl-C, but prints nothing. */
+  /** `how` tells the user what the first signal does. */
   constructor(
     private readonly how = 'stopping after the running cases',
-    private readonly callerSignal?: AbortSignal,
+    { signal: callerSignal, ignoresProcessSignals }: StopOptions = {},
   ) {
+    this.callerSignal = callerSignal
     // Every running statement listens to the signal, and concurrent clients can run hundreds.
     setMaxListeners(0, this.signal)
-    process.on('SIGINT', this.onInterrupt)
-    process.on('SIGTERM', this.onTerminate)
+    if (!ignoresProcessSignals)
+      process.on('SIGINT', this.onInterrupt).on('SIGTERM', this.onTerminate)
     callerSignal?.addEventListener('abort', this.onAbort)
     if (callerSignal?.aborted) this.onAbort()
   }
@@ -70,10 +80,14 @@ export class Interrupt {
  * Runs `work` with a signal that Ctrl-C and SIGTERM abort. If it is aborted, waits for `work` to
  * clean up, then throws StoppedBySignal.
  */
-export async function runInterruptibly<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
-  const interrupt = new Interrupt()
+export async function runInterruptibly<T>(
+  work: (signal: AbortSignal) => Promise<T>,
+  options?: StopOptions,
+): Promise<T> {
+  const interrupt = new Interrupt(undefined, options)
   const { signal } = interrupt
   try {
+    signal.throwIfAborted()
     const result = await work(signal)
     if (!signal.aborted) return result
   } catch (error) {
@@ -82,4 +96,21 @@ export async function runInterruptibly<T>(work: (signal: AbortSignal) => Promise
     interrupt.close()
   }
   throw new StoppedBySignal(interrupt.exitCode ?? EXIT.interrupted)
+}
+
+/** Like `runInterruptibly`, but an interrupted command returns its result so far, with the signal's exit code. */
+export async function runToResult<T extends CommandResult>(
+  work: (signal: AbortSignal) => Promise<T>,
+  options: StopOptions,
+): Promise<T | CommandResult> {
+  let result: T | CommandResult = { exitCode: EXIT.interrupted, conclusion: 'interrupted' }
+  try {
+    await runInterruptibly(async (signal) => {
+      result = await work(signal)
+    }, options)
+    return result
+  } catch (error) {
+    if (error instanceof StoppedBySignal) return { ...result, exitCode: error.exitCode }
+    throw error
+  }
 }

@@ -6,13 +6,13 @@ import type { OpenedSides } from '../../sides/sides.js'
 import type { OwnLosses } from '../../triage/own-losses.js'
 import { emitLateServerReports } from '../late-reports.js'
 import type { RunEnd } from '../loop/pipeline.js'
-import { Interrupt } from './interrupt.js'
+import { Interrupt, type StopOptions } from './interrupt.js'
 import { RunOpener } from './run-opener.js'
 import type { RunDescription, RunOutcome, RunOutput, RunRecord } from './run-record.js'
 import { TimeLimit } from './time-limit.js'
 
 /** Everything that differs between commands before their first case. */
-export interface RunSpec {
+export interface RunSpec extends StopOptions {
   readonly specs: SideSpecs
   readonly output: RunOutput
   readonly description: RunDescription
@@ -29,8 +29,6 @@ export interface RunSpec {
     /** Whether mismatches may turn out to be accepted, which deserves a longer grace period. */
     readonly hasKnown: boolean
   }
-  /** Stops the run like Ctrl-C. */
-  readonly signal?: AbortSignal
   /** Called once the endpoints respond, before the sides are opened. */
   readonly prepare?: () => Promise<void>
 }
@@ -62,7 +60,7 @@ export async function executeRun(
   spec: RunSpec,
   work: (run: OpenRun) => Promise<RunEnd>,
 ): Promise<RunOutcome> {
-  const interrupt = new Interrupt(STOPPING[spec.kind], spec.signal)
+  const interrupt = new Interrupt(STOPPING[spec.kind], spec)
   const limit = new TimeLimit(interrupt.signal, spec.deadline?.hasKnown)
   const opener = new RunOpener(spec, limit, interrupt.signal)
   try {

@@ -118,8 +118,8 @@ test('gate reports a newly failing test against an earlier record, and stores no
     { LOGIN, XML },
   )
   expect(code).toBe(1)
-  expect(stdout).toMatch(/^ +failed: s › a$/m)
-  expect(stdout).toMatch(/^ {2}worse: model: .*now fails: s › a$/m)
+  expect(stdout).toMatch(/^ +✗ model +failed: s › a$/m)
+  expect(stdout).toMatch(/^ +worse {2}model: .*now fails: s › a$/m)
   expect(readReport(place, 'gate.html')).toContain('rejected ***')
   expect(
     stdout + stderr + readReport(place, 'gate.json') + readReport(place, 'gate.html'),

@@ -8,6 +8,7 @@ import {
   formatFitnessReport,
   formatSuitabilityLines,
   probeDuckLakeFitness,
+  summarizeFitness,
 } from '../../../src/probe/ducklake/fitness.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import type { PgTarget } from '../../../src/targets/postgres-protocol/pg-target.js'
@@ -56,7 +57,7 @@ test('without COPY, a setting allows reading tables but not updating them', asyn
   const text = formatFitnessReport(fitness, { name: 'lab', version: 'v1' }, false)
   expect(text).toContain('unless  the client runs SET pg_use_text_protocol = true')
   expect(text).toContain('✗ COPY FROM STDIN')
-  expect(text).toContain(
+  expect(summarizeFitness(fitness).conclusion).toContain(
     "not suitable for 'ducklake:postgres:...': 2 of 15 requirements are not met",
   )
 })

@@ -5,6 +5,9 @@ import { buildMatrixDocument, formatMatrixJson } from '../../../src/probe/matrix
 import { REPORT } from './synthetic.js'
 
 test('prints the type matrix for a terminal', () => {
+  expect(buildMatrixDocument(REPORT).conclusion).toBe(
+    '4 differences in 350 cell comparisons: 4 types and 1 unsupported, 32 cells right, 1 lossy as declared, 2 wrong, 1 rejected',
+  )
   expect(probeText(buildMatrixDocument(REPORT), false)).toMatchInlineSnapshot(`
     "acme <v2> against DuckDB v1.5.6
     profile generic · 2026-11-22 · seed 42 · 20 random values per type
@@ -36,8 +39,6 @@ test('prints the type matrix for a terminal', () => {
 
     Not probed (no test values)
         TYPE
-
-    4 differences in 350 cell comparisons: 4 types and 1 unsupported, 32 cells right, 1 lossy as declared, 2 wrong, 1 rejected
     "
   `)
 })

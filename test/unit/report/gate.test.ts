@@ -72,7 +72,7 @@ test('separates regressions from results that only changed', () => {
     ],
     other: ['answers: different results in queries #0'],
   })
-  expect(formatGateConclusion(now)).toBe('0 of 1 group agree; answers: findings')
+  expect(formatGateConclusion(now)).toBe('0 of 1 group passed; answers: findings')
 })
 
 test('a case with a different plan is reported as not compared', () => {

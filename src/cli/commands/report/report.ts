@@ -1,21 +1,22 @@
 import { existsSync, realpathSync } from 'node:fs'
-import { formatEvidence, formatUntriaged } from '../../../report/format.js'
+import { createPainter } from '../../../report/console/paint.js'
+import { formatSummaryRows } from '../../../report/console/summary-rows.js'
+import { detectTerminal } from '../../../report/console/terminal.js'
+import { formatUnrepairedLines, formatUntriaged } from '../../../report/format.js'
 import { formatDisplayPath, renderRun } from '../../../report/render.js'
-import { escapeInvisible } from '../../../report/visible.js'
-import { printLine } from '../../../terminal/lines.js'
+import { writeOwn } from '../../../terminal/guard.js'
 
 /** `goldeneye report <run>`: regenerates a run's reports from its event log. */
 export async function runReportCommand(folder: string): Promise<number> {
   // `latest` moves with every run, so the reports use the folder's real path.
   const run = existsSync(folder) ? realpathSync(folder) : folder
   const summary = renderRun(run)
-  const seen = formatUntriaged(summary).map((text) => `! ${text}`)
+  const paint = createPainter(detectTerminal(process.stdout, process.env).color)
   const lines = [
-    escapeInvisible(summary.conclusion),
-    ...seen,
-    ...formatEvidence(summary),
-    `${formatDisplayPath(run)}/index.html`,
+    ...formatUntriaged(summary).map((text) => `! ${text}`),
+    ...formatUnrepairedLines(summary),
+    ...formatSummaryRows(summary, formatDisplayPath(run), paint),
   ]
-  printLine(lines.join('\n'))
+  writeOwn(process.stdout, `${lines.join('\n')}\n`, 'colours')
   return 0
 }

@@ -13,8 +13,7 @@ import {
   TARGETS,
   TIMEOUT,
 } from '../flags.js'
-
-import { CASE_OR_ID, type Subcommands } from './verb.js'
+import { CASE_OR_ID, type Subcommands, summarize } from './verb.js'
 
 /** Flags of the proxy commands, `record` and `shadow`. */
 const PROXY_FLAGS: Flags = {
@@ -150,9 +149,9 @@ export const CASES: Subcommands = {
       ...READING,
     },
     run: async (word, options) => {
-      const { withVersionFlagNames: inOwnFlags } = await import('../../../api/upgrade/own-flags.js')
-      const { runBisectCommand: bisect } = await import('../../../api/bisect/bisect.js')
-      return inOwnFlags(() => bisect(word, options))
+      const { withVersionFlagNames } = await import('../../../api/upgrade/own-flags.js')
+      const { bisectVersions } = await import('../../../api/bisect/bisect.js')
+      return summarize(withVersionFlagNames(() => bisectVersions(word, options)))
     },
   },
   record: {
@@ -166,7 +165,7 @@ export const CASES: Subcommands = {
       '--out <file>': 'write the trace to this file (default: recorded-<time>.jsonl)',
     },
     run: async (options) =>
-      (await import('../../../api/record/record.js')).runRecordCommand(options),
+      summarize((await import('../../../api/record/record.js')).recordTraffic(options)),
   },
   shadow: {
     says: "mirror an application's live traffic to a candidate server, and compare the results",
@@ -219,7 +218,7 @@ export const CASES: Subcommands = {
       ...ANONYMISE,
     },
     run: async (file, options) =>
-      (await import('../../../api/reduce/reduce.js')).runReduceCommand(file, options),
+      (await import('../reduce/reduce.js')).runReduceCommand(file, options),
   },
   export: {
     says: 'convert a case to SQL, a DuckDB test, a script, a bug report or a token',

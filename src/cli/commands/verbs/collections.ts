@@ -81,10 +81,7 @@ export const COLLECTIONS: Subcommands = {
       ...QUIET,
     },
     run: async (folders, options) =>
-      (await import('../../../api/minimize/corpus-minimize.js')).runCorpusMinimizeCommand(
-        folders,
-        options,
-      ),
+      (await import('../corpus/corpus-minimize.js')).runCorpusMinimizeCommand(folders, options),
   },
   known: { says: 'manage known differences: add, list and check' },
   'known add': {

@@ -1,6 +1,6 @@
 import { CONFIG, EXTENSIONS, type Flags, QUIET, WAIT } from '../flags.js'
-
 import type { Subcommands } from './verb.js'
+import { summarize } from './verb.js'
 
 const PROBED: Flags = {
   '--subject <target>':
@@ -42,7 +42,8 @@ export const PROBES: Subcommands = {
       ...PAGES,
       ...WRITES,
     },
-    run: async (options) => (await import('../../../api/probe/probe-types.js')).probeTypes(options),
+    run: async (options) =>
+      summarize((await import('../../../api/probe/probe-types.js')).probeTypes(options)),
   },
   'probe sql': {
     says: 'test which DuckDB statements, clauses, types and functions the server supports (its SQL contract)',
@@ -57,13 +58,14 @@ export const PROBES: Subcommands = {
       '--against <file>': 'print what changed since that contract was written',
       ...WRITES,
     },
-    run: async (options) => (await import('../../../api/probe/probe-sql.js')).probeSql(options),
+    run: async (options) =>
+      summarize((await import('../../../api/probe/probe-sql.js')).probeSql(options)),
   },
   'probe drivers': {
     says: 'test which drivers work with the server: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy and others',
     flags: { ...PROBED, ...PAGES, ...WRITES },
     run: async (options) =>
-      (await import('../../../api/probe/probe-drivers.js')).probeDriversOf(options),
+      summarize((await import('../../../api/probe/probe-drivers.js')).probeDriversOf(options)),
   },
   'probe profile': {
     says: "write a profile of the server's capabilities and type formats, for use with --profile",
@@ -75,11 +77,15 @@ export const PROBES: Subcommands = {
       ...WRITES,
     },
     run: async (options) =>
-      (await import('../../../api/probe/probe-types.js')).probeProfile(options),
+      summarize(
+        (await import('../../../api/probe/probe-types.js')).probeProfile(options),
+        options.against === undefined ? 'stderr' : 'stdout',
+      ),
   },
   'probe ducklake': {
     says: 'test whether the server meets each requirement of a DuckLake catalog',
     flags: PROBED,
-    run: async (options) => (await import('../../../api/probe/probe.js')).probeDucklake(options),
+    run: async (options) =>
+      summarize((await import('../../../api/probe/probe.js')).probeDucklake(options)),
   },
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander'
+import type { CommandResult } from '../../../report/command-result.js'
 import type { Flags } from '../flags.js'
 
 /** A subcommand. Its module is loaded only when it runs, so that `--help` is fast. */
@@ -15,3 +16,12 @@ export type Subcommands = Readonly<Record<string, Subcommand>>
 
 export const CASE_OR_ID =
   'a finding id (GE-...), a case file, a .sql file, a trace or a case token (ge1:...)'
+
+/** Waits for a command, prints its summary, and returns its exit code. */
+export async function summarize(
+  running: Promise<CommandResult>,
+  to?: 'stdout' | 'stderr',
+): Promise<number> {
+  const result = await running
+  return (await import('../../../terminal/summary.js')).printSummary(result, to)
+}

@@ -4,7 +4,11 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { UsageError } from '../../../../src/model/errors.js'
-import { diffContracts, formatProbeChanges } from '../../../../src/probe/changes.js'
+import {
+  diffContracts,
+  formatChangeCounts,
+  formatProbeChanges,
+} from '../../../../src/probe/changes.js'
 import {
   type ContractFile,
   printContract,
@@ -97,9 +101,9 @@ test('distinguishes regressed features from other changes', () => {
     UNION: { is: 'refused' },
     WINDOW: { is: 'refused' },
   })
-  expect(
-    formatProbeChanges(diffContracts(before, after, [REFUSAL]), 'old.json'),
-  ).toMatchInlineSnapshot(`
+  const changes = diffContracts(before, after, [REFUSAL])
+  expect(formatChangeCounts(changes)).toBe('3 features regressed, 3 other changes')
+  expect(formatProbeChanges(changes)).toMatchInlineSnapshot(`
     "· clause CUBE
       - refused
       + same
@@ -120,7 +124,6 @@ test('distinguishes regressed features from other changes', () => {
       + refused
     · clause WINDOW
       + refused
-    3 features regressed, 3 other changes since old.json
     "
   `)
 })

@@ -12,17 +12,17 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { loadCorpus } from '../../../../../src/api/corpus/corpus-folder.js'
-import {
-  type MinimizeFlags,
-  resolveMinimizeTask,
-  runCorpusMinimizeCommand,
-} from '../../../../../src/api/minimize/corpus-minimize.js'
 import { describeCases } from '../../../../../src/api/minimize/minimize-files.js'
 import {
   type CollectOptions,
   collectFeatures,
 } from '../../../../../src/api/minimize/minimize-observe.js'
+import {
+  type MinimizeFlags,
+  resolveMinimizeTask,
+} from '../../../../../src/api/minimize/minimize-task.js'
 import { createReferencePool } from '../../../../../src/api/minimize/reference-pool.js'
+import { runCorpusMinimizeCommand } from '../../../../../src/cli/commands/corpus/corpus-minimize.js'
 import { FeatureIndex } from '../../../../../src/corpus/minimize/feature-index.js'
 import { UsageError } from '../../../../../src/model/errors.js'
 import { readBundledDuckDBVersion } from '../../../../../src/targets/duckdb/installed.js'
@@ -90,14 +90,8 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
   expect(told).toMatchInlineSnapshot(`
     {
       "code": 0,
-      "stderr": "checked whether the features of every case are kept: 5 of 5 cases
-    ",
-      "stdout": "features  28 before = 28 after
-    cases     5 → 3, 1 of them pinned
-    run time  N s → N s on DuckDB N
-    index     1 cached, 4 analyzed now
-
-    3 cases are kept, each with its unique features:
+      "stderr": "",
+      "stdout": "3 cases are kept, each with its unique features:
       /corpus/regressions/held.case.sql  N ms  pinned (below regressions/)
       /corpus/seeds/all.case.sql  N ms  14: answer:INSERT some, answer:SELECT one, clause:INSERT INTO, and 11 more
       /corpus/seeds/deadly.case.sql  N ms  5: error:crash, function:json_structure, function:repeat, and 2 more
@@ -105,15 +99,20 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
     2 cases can be removed without losing any feature:
       /corpus/seeds/less.case.sql  N ms
       /corpus/seeds/twin.case.sql  N ms
+
+     verdict  2 of 5 cases redundant
+    features  28 before = 28 after
+       cases  5 → 3, 1 of them pinned
+    run time  N s → N s on DuckDB N
+       index  1 cached, 4 analyzed now
+    evidence  5 of 5 cases analyzed
     ",
     }
   `)
   expect(filesIn(folder)).toEqual(Object.keys(inCorpus(CORPUS)).sort())
 
   const to = join(folder, 'smaller')
-  expect((await minimize(folder, { to })).stderr).toBe(
-    'copied 3 cases to /smaller\nchecked whether the features of every case are kept: 5 of 5 cases\n',
-  )
+  expect((await minimize(folder, { to })).stderr).toBe('copied 3 cases to /smaller\n')
   expect(filesIn(to)).toEqual([
     'regressions/held.case.sql',
     'seeds/all.case.sql',
@@ -125,15 +124,13 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
   writeFileSync(broken, 'SELECT 1;\n-- @compare rows=sometimes\nSELECT 2;\n')
   const deleted = await minimize(folder, { delete: true, yes: true })
   expect(deleted.code).toBe(3)
+  expect(deleted.stdout).toMatch(/verdict {2}inconclusive: .*\(5 of 6 cases\)/)
   expect(deleted.stderr).toMatchInlineSnapshot(`
     "/corpus/seeds/broken.case.sql:2: "rows=sometimes" is not a valid value for @compare.
       next: Write \`-- @compare rows=ordered|bag|count|none columns=2:bag,3:ulps=64 because <why>\`, columns being optional.
     2 files would be deleted (listed above)
     ran the remaining cases again: they have every feature of the others
     deleted 2 files
-    checked whether the features of every case are kept: 5 of 6 cases; the rest: they could not be run
-    inconclusive: could not verify that the features of every case are kept (5 of 6 cases): they could not be run
-      next: follow the advice for each case above
     "
   `)
   expect(filesIn(join(folder, 'corpus'))).toEqual([
@@ -176,14 +173,14 @@ test('--merge adds only cases with new features, and skips duplicates and known 
       "code": 3,
       "stderr": "/other/hidden.case.sql: The secret "none" is not set.
       next: Export GOLDENEYE_SECRET_NONE, or remove the statements that use it.
-    checked whether the features of every case are kept: 3 of 4 cases; the rest: they could not be run
-    inconclusive: could not verify that the features of every case are kept (3 of 4 cases): they could not be run
-      next: follow the advice for each case above
     ",
-      "stdout": "features  14 → 20
-    merged    1 of 3 new cases into /corpus
-    skipped   1 known difference; npx --no-install goldeneye known add accepts one
-      /other/a.case.sql → /corpus/a-2.case.sql  6: delivery:SELECT simple, error:binder, function:lower, and 3 more
+      "stdout": "
+     verdict  inconclusive: could not verify that the features of every case are kept (3 of 4 cases): they could not be run; merged 1 of 3 new cases into /corpus
+    features  14 → 20
+      copied  /other/a.case.sql → /corpus/a-2.case.sql  6: delivery:SELECT simple, error:binder, function:lower, and 3 more
+     skipped  1 known difference; npx --no-install goldeneye known add accepts one
+    evidence  3 of 4 cases analyzed; the rest: they could not be run
+        next  follow the advice for each case above
     ",
     }
   `)

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { maskResult, requireEvidence } from '../../../../src/report/command-result.js'
+import { createPainter } from '../../../../src/report/console/paint.js'
+import { findConclusion, formatSummary } from '../../../../src/report/console/summary-layout.js'
+import { createMasker } from '../../../../src/report/mask.js'
+
+test.each([false, true])('a gate finds the conclusion in a summary (color: %s)', (color) => {
+  const content = { conclusion: '2 differences', subject: 'a\nverdict  forged', next: 'fix them' }
+  const lines = formatSummary({ ...content, verdict: 'findings' }, createPainter(color))
+  expect(findConclusion(['details', ...lines, ''].join('\n'))).toBe('2 differences')
+  expect(findConclusion('no summary\n  last line\n')).toBe('last line')
+})
+
+test.each([
+  [0, 1, 0],
+  [0, 0, 3],
+  [1, 0, 1],
+])('exit code %i with %i verified cases becomes %i', (exitCode, verified, expected) => {
+  const claims = [{ what: 'it works', unit: 'case', asked: 1, verified }]
+  const result = requireEvidence({ exitCode, conclusion: 'done', claims })
+  expect(result.exitCode).toBe(expected)
+  expect(result.conclusion.startsWith('inconclusive')).toBe(expected === 3)
+})
+
+test('masks a secret that the server quotes', () => {
+  const result = { exitCode: 1, conclusion: 'got hunter2-x', rows: [['a', ['hunter2-x']]] } as const
+  expect(JSON.stringify(maskResult(result, createMasker(['hunter2-x'])))).not.toContain('hunter2')
+})
