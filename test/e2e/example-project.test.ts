@@ -1,7 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { API } from 'typescript/unstable/sync'
+import { expect, onTestFinished, test } from 'vitest'
+import { checkSuite } from '../../src/index.js'
 import { newPlace } from './cli.js'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -57,4 +59,47 @@ test('a custom workload and oracle work in a separate project', () => {
     ...[...types, '--skipLibCheck', 'goldeneye.config.ts'],
   )
   expect(checked.stdout).toBe('')
+})
+
+test("the API page's example passes in a user's Vitest suite, and fails on a regression", async () => {
+  const project = installed()
+  const page = readFileSync(join(ROOT, 'docs/reference/api.md'), 'utf8')
+  writeFileSync(join(project, 'sql.test.ts'), /```ts\n(.*?)```/s.exec(page)?.[1] ?? '')
+  const [expected, out] = [join(project, 'corpus/expected'), join(project, 'reports')]
+  const recording = {
+    update: true,
+    workloads: ['types'],
+    cases: 1,
+    runs: 1,
+    corpus: [join(project, 'blob.sql')],
+  }
+  writeFileSync(join(project, 'blob.sql'), "SELECT '\\xAA'::BLOB;\n")
+  await checkSuite({ ...recording, subject: 'lab:nodes=1', expected, out })
+  const vitest = (DATABASE_URL: string) =>
+    spawnSync(process.execPath, [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run'], {
+      cwd: project,
+      encoding: 'utf8',
+      env: { PATH: process.env.PATH, NO_COLOR: '1', TZ: 'Asia/Kolkata', DATABASE_URL },
+    })
+  expect(vitest('lab:nodes=1')).toMatchObject({ status: 0, stderr: '' })
+  const failed = vitest('lab:nodes=1,mutant=blob-as-raw-text')
+  expect(failed.stderr).toMatch(/regression.*SELECT .*BLOB/s)
+  expect(failed.status).toBe(1)
+})
+
+test('editors mark internal values and types as deprecated, and no documented ones', () => {
+  const folder = installed()
+  const [config, file] = [join(folder, 'tsconfig.json'), join(folder, 'uses.ts')]
+  const options = { compilerOptions: { module: 'nodenext' }, files: ['uses.ts'] }
+  writeFileSync(config, JSON.stringify(options))
+  writeFileSync(
+    file,
+    `import { agree, clip, type Plan, type Token } from 'goldeneye'
+export const use = (plan: Plan, token: Token) => [agree(), clip('', 1), plan, token]`,
+  )
+  const api = new API({ cwd: folder })
+  onTestFinished(() => api.close())
+  const [project] = api.updateSnapshot({ openProject: config }).getProjects()
+  const hints = project?.program.getSuggestionDiagnostics(file).map(({ text }) => text)
+  expect(new Set(hints)).toEqual(new Set(["'clip' is deprecated.", "'Token' is deprecated."]))
 })

@@ -28,6 +28,8 @@ import { getBundledDuckDBVersion } from '../../sides/own-version.js'
 import type { SearchOptions } from '../options.js'
 import { resolveOutput } from '../output.js'
 
+export const DEFAULT_SUITE_FOLDER = 'corpus/expected'
+
 export interface CheckFlags extends SearchOptions {
   readonly runs?: string
   readonly strict?: boolean
@@ -140,6 +142,9 @@ function rejectConflicts(flags: CheckFlags): void {
       'check cannot use a baseline, because it compares with its recorded suite',
       'remove the baseline (GOLDENEYE_BASELINE, or the input of the action), or use run --baseline',
     )
+  const checking = (['strict', 'shard', 'bail'] as const).find((name) => flags[name])
+  if (checking && flags.update)
+    throw new UsageError(`--update cannot be used with --${checking}`, 'remove one of them')
   if (flags.lastFailed && flags.only?.length)
     throw new UsageError('--last-failed selects the cases itself', 'remove the flag or the names')
   const whole = (['regenerate', 'corpus'] as const).find((name) => flags[name] !== undefined)

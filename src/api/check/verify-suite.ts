@@ -7,14 +7,12 @@ import type { EventBody } from '../../report/events.js'
 import { createMasker } from '../../report/mask.js'
 import { requireSecrets } from '../inputs/one-case.js'
 import type { CheckJob } from './check.js'
-import { type CheckRequest, isPartial } from './check-request.js'
+import { type CheckRequest, DEFAULT_SUITE_FOLDER, isPartial } from './check-request.js'
 import { accountForSkippedInput, selectRunnable, toPortablePath } from './corpus-cases.js'
 import { addUnrecordedFiles, type CurrentCase } from './current-cases.js'
 import { applyRecordedSettings } from './recorded-settings.js'
 import { selectCases } from './select-cases.js'
 import { maskNotes, readPrevious } from './update-suite.js'
-
-const DEFAULT_FOLDER = 'corpus/expected'
 
 /**
  * Prepares a job that runs with the suite's recorded settings: a check, or an update of some cases.
@@ -55,7 +53,7 @@ export async function prepareVerification(
     // Only one shard reports them, so that merged reports count them once.
     if (!isPartial(flags) && part === 1)
       for (const account of inputs.flatMap(accountForSkippedInput)) emit(account)
-    const suiteFlags = toPortablePath(source) === DEFAULT_FOLDER ? [] : ['--expected', source]
+    const suiteFlags = toPortablePath(source) === DEFAULT_SUITE_FOLDER ? [] : ['--expected', source]
     if (!update) return checkSuite({ all, selected, bail, suiteFlags }, context, emit)
     const toRecord = selected.map(({ name, id, plan, expectations, loaded }) =>
       loaded

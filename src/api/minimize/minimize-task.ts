@@ -36,13 +36,13 @@ export function resolveMinimizeTask(folders: readonly string[], flags: MinimizeF
   return {
     flags,
     roots,
-    index: flags.index ?? join(resolveReportsFolder({}), 'corpus-features.ndjson'),
+    index: flags.index ?? join(resolveReportsFolder(flags), 'corpus-features.ndjson'),
     workers: parseCount(flags.workers ?? '2', '--workers', { min: 1, max: WORKERS_MAX }),
     timeoutMs: parseDuration(flags.timeout ?? '30s', '--timeout', 1),
     extensionDirectory: resolveSetting(
       flags.extensionDir,
       'extension-dir',
-      loadConfig(getConfigPathFromEnv()).extensionDir,
+      loadConfig(flags.config ?? getConfigPathFromEnv()).extensionDir,
     ),
     isQuiet: flags.quiet === true || flags.isSilent === true,
     print: createPrinter(flags),

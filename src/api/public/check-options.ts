@@ -1,38 +1,46 @@
 import { UsageError } from '../../model/errors.js'
 import { findNearestWord } from '../../model/nearest.js'
 import { printStderrLine } from '../../terminal/lines.js'
-import type { CampaignOptions } from './run.js'
 
 interface OptionType {
   readonly name: string
   readonly accepts: (value: unknown) => boolean
 }
 
-const TEXT: OptionType = { name: 'a string', accepts: (value) => typeof value === 'string' }
-const TEXTS: OptionType = {
+export const TEXT: OptionType = { name: 'a string', accepts: (value) => typeof value === 'string' }
+export const TEXTS: OptionType = {
   name: 'an array of strings',
   accepts: (value) => Array.isArray(value) && value.every(TEXT.accepts),
 }
-const SIGNAL: OptionType = {
+export const SIGNAL: OptionType = {
   name: 'an AbortSignal',
   accepts: (value) => value instanceof AbortSignal,
 }
 
-/** Numbers are validated together with their range, and `isPrinted` may be any truthy value. */
-const OPTION_TYPES: Readonly<Record<keyof CampaignOptions, OptionType | undefined>> = {
-  ...{ reference: TEXT, subject: TEXT, profile: TEXT, config: TEXT, out: TEXT },
-  ...{ oracles: TEXTS, workloads: TEXTS, faults: TEXTS, signal: SIGNAL, isPrinted: undefined },
-  ...{ seed: undefined, cases: undefined, durationMs: undefined },
-  ...{ maxFindings: undefined, workers: undefined },
+const OBJECT: OptionType = {
+  name: 'an object',
+  accepts: (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 }
+export const BOOLEAN: OptionType = {
+  name: 'true or false',
+  accepts: (value) => typeof value === 'boolean',
+}
+export const COUNT: OptionType = {
+  name: 'a positive integer',
+  accepts: (value) => Number.isSafeInteger(value) && Number(value) > 0,
+}
+
+/** The type of each option. Undefined accepts any value. */
+export type OptionTypes<T> = Readonly<Record<keyof T, OptionType | undefined>>
 
 /**
  * Validates the options of a JavaScript caller. A misspelled `subject` would test the lab and pass,
  * so a name that resembles an option is an error. Other names only get a warning, because earlier
  * releases accepted them.
  */
-export function checkOptions(options: CampaignOptions): void {
-  const types = new Map(Object.entries(OPTION_TYPES))
+export function checkOptions<T extends object>(options: T, known: OptionTypes<T>): void {
+  checkType('the options', options, OBJECT)
+  const types = new Map(Object.entries<OptionType | undefined>(known))
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || value === null) continue
     const meant = types.has(name) ? undefined : findNearestWord(name, [...types.keys()])
@@ -44,10 +52,6 @@ export function checkOptions(options: CampaignOptions): void {
   }
 }
 
-export function checkFileList(files: unknown): void {
-  checkType('the list of files', files, TEXTS)
-}
-
-function checkType(what: string, value: unknown, { name, accepts }: OptionType): void {
+export function checkType(what: string, value: unknown, { name, accepts }: OptionType): void {
   if (!accepts(value)) throw new UsageError(`${what} must be ${name}`, `pass ${name}`)
 }

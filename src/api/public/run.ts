@@ -1,31 +1,7 @@
-import type { ConfigFile } from '../../config/config.js'
-import type { RunVerdict } from '../../report/conclusion.js'
 import type { FindingSummary } from '../../report/findings.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
-import type { RunOptions } from '../options.js'
-import { checkFileList, checkOptions } from './check-options.js'
-
-/** Gives `goldeneye.config.ts` its types. */
-export function defineConfig(config: ConfigFile): ConfigFile {
-  return config
-}
-
-/** Options shared by campaigns and replays. Targets use the same syntax as on the command line. */
-export interface SidesOptions {
-  readonly reference?: string
-  readonly subject?: string
-  readonly profile?: string
-  /** Path of a config file. Defaults to the file that the command line would read. */
-  readonly config?: string
-  /** Names of the oracles to use. Defaults to all of them. */
-  readonly oracles?: readonly string[]
-  /** The folder in which reports are written. */
-  readonly out?: string
-  /** Whether to print what the command line prints. */
-  readonly isPrinted?: boolean
-  /** Stops the run like Ctrl-C: it cleans up, writes its reports, and has the verdict `interrupted`. */
-  readonly signal?: AbortSignal
-}
+import { type CallResult, prepareOptions, SIDES_TYPES, type SidesOptions } from './call.js'
+import { checkOptions, checkType, type OptionTypes, TEXTS } from './check-options.js'
 
 /** Options of `goldeneye run`. Without `cases` or `durationMs`, a campaign runs for one minute. */
 export interface CampaignOptions extends SidesOptions {
@@ -40,6 +16,18 @@ export interface CampaignOptions extends SidesOptions {
   readonly workers?: number
 }
 
+/** Numbers are validated later, together with their range. */
+const CAMPAIGN_TYPES: OptionTypes<CampaignOptions> = {
+  ...SIDES_TYPES,
+  workloads: TEXTS,
+  faults: TEXTS,
+  seed: undefined,
+  cases: undefined,
+  durationMs: undefined,
+  maxFindings: undefined,
+  workers: undefined,
+}
+
 /** A mismatch that was confirmed and reduced. */
 export interface RunFinding
   extends Pick<FindingSummary, 'id' | 'status' | 'oracle' | 'workload' | 'index'> {
@@ -51,11 +39,7 @@ export interface RunFinding
   readonly case: string
 }
 
-export interface RunResult {
-  readonly verdict: RunVerdict
-  /** The exit code that the same run has on the command line. */
-  readonly exitCode: number
-  readonly conclusion: string
+export interface RunResult extends CallResult {
   readonly findings: readonly RunFinding[]
   /** The folder with the reports and the event log. */
   readonly folder: string
@@ -66,6 +50,7 @@ export async function runCampaign(options: CampaignOptions = {}): Promise<RunRes
   const { workloads: workload, seed, cases, durationMs, maxFindings, workers } = options
   const numbers = { seed, cases, durationMs, maxFindings, workers }
   const { searchForBugs } = await import('../run/run.js')
+  checkOptions(options, CAMPAIGN_TYPES)
   const prepared = await prepareOptions(options)
   const faults = options.faults?.join(',')
   return toRunResult(await searchForBugs({ ...prepared, workload, faults, numbers }))
@@ -76,21 +61,13 @@ export async function replayCases(
   files: readonly string[],
   options: SidesOptions = {},
 ): Promise<RunResult> {
-  checkFileList(files)
+  checkType('the list of files', files, TEXTS)
+  checkOptions(options, CAMPAIGN_TYPES)
   const { replayInputs } = await import('../replay/replay.js')
   return toRunResult(await replayInputs(files, await prepareOptions(options)))
 }
 
-/** Imports an executable config file, because settings are read synchronously afterwards. */
-async function prepareOptions(options: SidesOptions): Promise<RunOptions> {
-  checkOptions(options)
-  const { getConfigPathFromEnv, prepareConfig } = await import('../../config/find-config.js')
-  const { reference, subject, profile, config, oracles, out, isPrinted, signal } = options
-  await prepareConfig(config ?? getConfigPathFromEnv())
-  return { reference, subject, profile, config, out, signal, oracle: oracles, isSilent: !isPrinted }
-}
-
-function toRunResult({ exitCode, report }: RunOutcome): RunResult {
+export function toRunResult({ exitCode, report }: RunOutcome): RunResult {
   if (!report) return { ...NOTHING_RUN, exitCode }
   const { verdict, conclusion, findings } = report.summary
   return {

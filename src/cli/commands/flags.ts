@@ -23,7 +23,6 @@ export type Flags = Readonly<Record<string, FlagText>>
 
 /** The flags that the command line reads itself. Each command in src/api/ declares its other flags. */
 export interface GivenFlags extends SearchOptions, InputOptions {
-  readonly bail?: boolean
   readonly dryRun?: boolean
   readonly grep?: string
   readonly json?: boolean

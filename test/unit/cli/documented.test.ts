@@ -39,16 +39,14 @@ test.each(PAGES)('%s uses only commands and flags that exist', (page) => {
   expect(lines.flatMap(unknownIn)).toEqual([])
 })
 
-test('docs/guides/extending.md mentions every public export', () => {
+test('every export is listed by name, and is either documented or deprecated', () => {
   const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
-  const [forUsers = ''] = read('src/building-blocks.ts').split('/** @internal')
-  const listed = [...forUsers.matchAll(/^export .*\{(.*)\}/gm)].flatMap(([, names = '']) =>
-    names.split(',').map((name) => name.replace('type ', '').trim()),
-  )
-  const own = [...read('src/api/public/run.ts').matchAll(/^export (?:async )?\w+ (\w+)/gm)]
-  const names = [...listed, ...own.map(([, name = '']) => name)]
+  const [index, page] = [read('src/index.ts'), read('docs/reference/api.md')]
+  expect(index).not.toMatch(/^export (?!(?:type )?\{)/m)
+  const names = [...index.matchAll(/\{([^}]*)\}/g)]
+    .flatMap(([, list = '']) => list.split(','))
+    .filter((entry) => !entry.includes('@deprecated'))
+    .flatMap((entry) => /\w+$/.exec(entry.trim()) ?? [])
   expect(names.length).toBeGreaterThan(20)
-  expect(names.filter((name) => !read('docs/guides/extending.md').includes(`\`${name}\``))).toEqual(
-    [],
-  )
+  expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
 })

@@ -25,10 +25,7 @@ export const CHECK: Subcommands = {
       '--timeout <time>': 'limit the time for each statement (default: as recorded, initially 30s)',
       '--reduce-budget <time>': 'limit the time spent reducing each regression (default: 20s)',
       Recording: '',
-      '--update': {
-        says: 'record the current results as the expectations',
-        excludes: ['strict', 'shard', 'bail'],
-      },
+      '--update': 'record the current results as the expectations',
       '--runs <n>': 'run each case this many times to detect unstable checks (default: 3)',
       '--corpus <path>': {
         says: 'use these files or folders as the whole corpus; may be repeated (default: corpus, if it exists)',
