@@ -25,7 +25,7 @@ node "$GITHUB_ACTION_PATH/dist/src/cli/main.js" "$@" || status=$?
 if [ "$status" != 0 ] && [ -n "${GITHUB_STEP_SUMMARY:-}" ]; then
   cat >>"$GITHUB_STEP_SUMMARY" <<'NOTE'
 
-To run these commands locally, install goldeneye from the repository of this action: see "In a project of your own" in its
+To run these commands locally, install goldeneye from the repository of this action: see "Installation" in its
 `docs/reference/running.md`. Do not install the name `goldeneye` from the npm registry: this project does not own it.
 NOTE
 fi

@@ -2,7 +2,7 @@ import type * as z from 'zod'
 import { expandFlagText } from '../src/cli/commands/commands.js'
 import * as FLAGS from '../src/cli/commands/flags.js'
 import type { Subcommand } from '../src/cli/commands/verbs/verb.js'
-import { VERBS } from '../src/cli/commands/verbs/verbs.js'
+import { listCommandGroups, VERBS } from '../src/cli/commands/verbs/verbs.js'
 import { buildConfigJsonSchema } from '../src/config/config.js'
 import { EXIT } from '../src/model/exit-codes.js'
 
@@ -48,9 +48,13 @@ const SHARED_FLAGS: Readonly<Record<string, FLAGS.Flags>> = {
 
 function renderCliPage(): readonly string[] {
   const commands = Object.entries(VERBS)
-  const summaries = commands
-    .filter(([name]) => !name.includes(' '))
-    .map(([name, { says }]) => [renderLink(`\`${name}\``, name), formatHelp(says)])
+  const summaries = listCommandGroups().flatMap(([title, names]) =>
+    names.map((name, at) => [
+      at === 0 ? title : '',
+      renderLink(`\`${name}\``, name),
+      formatHelp(VERBS[name]?.says ?? ''),
+    ]),
+  )
   const exitCodes = Object.entries(EXIT_MEANINGS).map(([name, meaning]) => [
     String(EXIT[name as keyof typeof EXIT]),
     meaning,
@@ -58,7 +62,7 @@ function renderCliPage(): readonly string[] {
   return [
     '# Command line reference',
     'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags. The *subject* is the target that you test,\nand the *reference* is the target whose results count as correct. [Config file reference](config.md) lists the settings.',
-    renderTable(['Command', 'Description'], summaries),
+    renderTable(['Use', 'Command', 'Description'], summaries),
     '## Exit codes',
     renderTable(['Code', 'Meaning'], exitCodes),
     '## Commands',
@@ -109,9 +113,14 @@ function renderFlags(flags: readonly (readonly [string, FLAGS.FlagText])[]): str
   return renderTable(['Name', 'Description'], rows)
 }
 
+/** A command in single quotes, or a flag. */
+const CODE = /(?<= )'([^']+)'|--[a-z][a-z-]*/g
+
 /** Converts plain help text to Markdown. A list of literal values, such as `up | down`, keeps its case. */
 function formatHelp(text: string): string {
-  const escaped = text.replaceAll('<', '&lt;').replaceAll(/--[a-z][a-z-]*/g, '`$&`')
+  const escaped = text
+    .replaceAll('<', '&lt;')
+    .replaceAll(CODE, (all, quoted) => `\`${quoted ?? all}\``)
   return text.includes(' | ') ? escaped : escaped.replace(/^./, (first) => first.toUpperCase())
 }
 
@@ -178,7 +187,7 @@ function listSettings({ properties = {}, required = [] }: Schema, prefix: string
 function formatType({ type, anyOf, enum: values, items, minimum, maximum }: Schema): string {
   if (values) return values.map((value) => `\`${JSON.stringify(value)}\``).join(' or ')
   if (anyOf) return anyOf.map(formatType).join(' or ')
-  if (type === 'array') return `array of ${formatType(items as Schema)}s`
+  if (type === 'array') return `array of ${formatType(items as Schema).replace(/[a-z]$/, '$&s')}`
   const isRange = minimum !== undefined && maximum !== undefined
   return isRange ? `${type}, ${minimum} to ${maximum}` : [type].flat().join(' or ')
 }

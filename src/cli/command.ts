@@ -14,6 +14,7 @@ Examples:
   npx --no-install goldeneye check --update         record the server's current behavior
   npx --no-install goldeneye check                  fail only if something got worse
   npx --no-install goldeneye replay session.sql     compare the results of your own SQL
+  npx --no-install goldeneye reduce session.sql     reduce a mismatch to a minimal case
 
   To see a finding without a server, test a local cluster that has a deliberate bug:
   npx --no-install goldeneye run --subject lab:mutant=blob-as-raw-text
@@ -105,7 +106,7 @@ function createProgram(): Command {
       )
       .version(readPackageVersion(), '-V, --version', 'print the version')
       .helpOption('-h, --help', 'show help')
-      .helpCommand('help [command]', 'show help for a command')
+      .configureHelp({ subcommandTerm: (command) => command.name() })
       .exitOverride()
       // Throw errors instead of printing them, so that all errors are formatted the same way.
       .configureOutput({ outputError: () => undefined })

@@ -203,7 +203,9 @@ const configSchema = z.strictObject({
   workloads: z
     .array(z.string())
     .optional()
-    .describe('The workloads that `run` uses if you name none. Default: all.'),
+    .describe(
+      'The workloads that `run` uses if you name none. Default: all except `protocol-robustness`, `ducklake-client` and those that the subject cannot run.',
+    ),
   seed: text
     .optional()
     .describe('The seed from which cases are generated. Default: a random seed for `run`.'),

@@ -12,7 +12,6 @@ import { type ChangesSince, renderGatePage } from '../../report/gate/page.js'
 import type { GateRecord } from '../../report/gate/record.js'
 import { listTestLines } from '../../report/gate/shell-text.js'
 import { formatGateConclusion } from '../../report/gate/verdicts.js'
-import { pluralize } from '../../report/numbers.js'
 import { formatDisplayPath, writeFileAtomically } from '../../report/render.js'
 
 export interface GateOptions extends GateFlags {
@@ -51,8 +50,7 @@ function summarizeGate(record: GateRecord, since: ChangesSince | undefined): Com
   const commands = record.groups.flatMap((group) => group.commands)
   const subjects = new Set(commands.flatMap(({ run }) => run?.subject?.name ?? []))
   const { worse = [], other = [] } = since ?? {}
-  const regressions =
-    worse.length > 0 ? `; ${pluralize(worse.length, 'regression')} since ${since?.file}` : ''
+  const regressions = worse.length > 0 ? `; worse than ${since?.file}` : ''
   return {
     exitCode: pickGateExitCode(record, since),
     conclusion: formatGateConclusion(record) + regressions,

@@ -1,13 +1,27 @@
 import { type Command, Option } from 'commander'
 import { UsageError } from '../../model/errors.js'
 import type { FlagText } from './flags.js'
-import { VERBS } from './verbs/verbs.js'
+import { listCommandGroups, VERBS } from './verbs/verbs.js'
+
+const HELP_COMMAND = ['help [command]', 'show help for a command'] as const
 
 export function addSubcommands(program: Command, done: (exitCode: number) => void): void {
+  for (const [title, names] of listCommandGroups()) {
+    program.commandsGroup(`${title}:`)
+    for (const name of names) addCommand(program, name, done)
+  }
+  program.helpCommand(...HELP_COMMAND)
+  rejectFlagsAsValues(program)
+}
+
+/** Adds a top-level command with its nested commands, such as `corpus` and `corpus add`. */
+function addCommand(program: Command, top: string, done: (exitCode: number) => void): void {
+  const parent = program.command(top)
   for (const [name, { says, takes = {}, flags = {}, run }] of Object.entries(VERBS)) {
-    const [first = '', second] = name.split(' ')
-    const parent = second ? program.commands.find((one) => one.name() === first) : program
-    const command = (parent ?? program).command(second ?? first).description(says)
+    const [first, second] = name.split(' ')
+    if (first !== top) continue
+    if (!run) parent.helpCommand(...HELP_COMMAND)
+    const command = (second ? parent.command(second) : parent).description(says)
     for (const [typed, text] of Object.entries(takes)) {
       const { says: about, usual } = expandFlagText(text)
       command.argument(typed, about, usual)
@@ -18,7 +32,6 @@ export function addSubcommands(program: Command, done: (exitCode: number) => voi
     }
     if (run) command.action(async (...given) => done(await run(...given)))
   }
-  rejectFlagsAsValues(program)
 }
 
 export function expandFlagText(text: FlagText): Exclude<FlagText, string> {

@@ -119,7 +119,7 @@ test('gate reports a newly failing test against an earlier record, and stores no
   )
   expect(code).toBe(1)
   expect(stdout).toMatch(/^ +✗ model +failed: s › a$/m)
-  expect(stdout).toMatch(/^ +worse {2}model: .*now fails: s › a$/m)
+  expect(stdout).toMatch(/^ +worse {2}(?:.*\n {10})*model: .*now fails: s › a$/m)
   expect(readReport(place, 'gate.html')).toContain('rejected ***')
   expect(
     stdout + stderr + readReport(place, 'gate.json') + readReport(place, 'gate.html'),

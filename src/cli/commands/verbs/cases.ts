@@ -28,7 +28,10 @@ const PROXY_FLAGS: Flags = {
 export const RUN: Subcommands = {
   run: {
     says: 'search for bugs: run generated SQL on the subject and the reference, and compare the results',
-    takes: { '[workload...]': 'the workloads to run (default: all)' },
+    takes: {
+      '[workload...]':
+        'the workloads to run (default: all except protocol-robustness, ducklake-client and those that the subject cannot run)',
+    },
     flags: {
       ...TARGETS,
       Search: '',

@@ -105,7 +105,7 @@ const OTHERS: Subcommands = {
   },
 }
 
-/** All subcommands, in the order of the help text. */
+/** All subcommands. `listCommandGroups` orders them for the help. */
 export const VERBS: Subcommands = {
   ...INIT,
   ...RUN,
@@ -114,4 +114,20 @@ export const VERBS: Subcommands = {
   ...COLLECTIONS,
   ...PROBES,
   ...OTHERS,
+}
+
+const MAIN_USES: Readonly<Record<string, readonly string[]>> = {
+  'Test a server in CI': ['init', 'run', 'check'],
+  'Replay your own SQL': ['replay', 'record'],
+  'Reduce cases and minimize a corpus': ['reduce', 'corpus', 'export'],
+}
+
+/** The top-level commands under their headings: the three main uses, then all others. */
+export function listCommandGroups(): readonly (readonly [
+  title: string,
+  names: readonly string[],
+])[] {
+  const main = Object.values(MAIN_USES).flat()
+  const others = Object.keys(VERBS).filter((name) => !name.includes(' ') && !main.includes(name))
+  return [...Object.entries(MAIN_USES), ['Other commands', others]]
 }
