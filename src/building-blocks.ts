@@ -219,16 +219,16 @@ export { significantTokens, type Token, wordOf } from './sql/lexer.js'
 export type { Grammar } from './sql/peg/grammar.js'
 export { parseText, type SyntaxNode, type SyntaxTree } from './sql/peg/parse.js'
 export { lastName, listIn, nodeOf, nodesOf, textOf } from './sql/peg/tree.js'
+export { isStar, mayBeNondeterministic, type QueryParts, splitQuery } from './sql/query-parts.js'
 export { splitStatements } from './sql/split.js'
 export { SqlText } from './sql/sql-text.js'
 export {
   changesRows,
   changesSchema,
-  endsTransaction,
   isDml,
   mayChangeRows,
 } from './sql/statement-classes.js'
-export { statementKind } from './sql/statement-kind.js'
+export { endsTransaction, statementKind } from './sql/statement-kind.js'
 export { copiedRows } from './targets/duckdb/copy-in/read-rows.js'
 export { duckdbGrammar } from './targets/duckdb/grammar.js'
 export { withMirrorDatabase } from './targets/ducklake/mirror-database.js'

@@ -1,4 +1,7 @@
 import {
+  identifierName,
+  isDml,
+  mayChangeRows,
   significantTokens,
   splitStatements,
   statementKind,
@@ -18,9 +21,7 @@ export interface MetadataStatement {
   readonly target: QualifiedTable | undefined
 }
 
-const WRITES = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE', 'TRUNCATE', 'COPY'])
 const TABLE_WRITES = /^(?:CREATE|DROP|ALTER) TABLE$/
-const VERBS = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
 
 export function parseMetadataStatements(sql: string): readonly MetadataStatement[] {
   return splitStatements(sql).map(({ text }) => {
@@ -33,8 +34,8 @@ export function parseMetadataStatements(sql: string): readonly MetadataStatement
 function readStatement(kind: string, tokens: readonly Token[]): MetadataStatement {
   const found = tokens.flatMap((_, at) => readTableReference(tokens, at) ?? [])
   const tables = found.map(({ ref }) => ref)
-  const writes = WRITES.has(kind) || TABLE_WRITES.test(kind)
-  const verb = tokens.findIndex(({ text }) => VERBS.has(text.toUpperCase()))
+  const writes = mayChangeRows(kind) || TABLE_WRITES.test(kind)
+  const verb = tokens.findIndex(({ text }) => isDml(text.toUpperCase()))
   const written = writes ? found.find(({ at }) => at > verb) : undefined
   return { kind, tables, target: written?.ref }
 }
@@ -51,6 +52,6 @@ function readTableReference(tokens: readonly Token[], at: number) {
 }
 
 function readIdentifier(token: Token | undefined): string | undefined {
-  if (token?.kind === 'quoted-identifier') return token.text.slice(1, -1).replaceAll('""', '"')
+  if (token?.kind === 'quoted-identifier') return identifierName(token.text)
   return token?.kind === 'word' || token?.kind === 'placeholder' ? token.text : undefined
 }

@@ -1,5 +1,5 @@
+import { isStar, mayBeNondeterministic, type QueryParts } from '../../src/building-blocks.js'
 import { defineContradictionOracle } from '../contradictions/contradiction-oracle.js'
-import { isStar, mayBeNondeterministic, type QueryParts } from '../contradictions/query-parts.js'
 import { buildViolationQuery, failOnAnyRow, type Rule } from '../contradictions/rule.js'
 import { replaceConstantsWithColumns } from './columns-for-constants.js'
 

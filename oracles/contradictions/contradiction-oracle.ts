@@ -13,6 +13,7 @@ import {
   questionIn,
   questionText,
   type Step,
+  splitQuery,
   splitStatements,
   statement,
   statementKind,
@@ -20,7 +21,6 @@ import {
   verdictOf,
   volatileCall,
 } from '../../src/building-blocks.js'
-import { splitQuery } from './query-parts.js'
 import type { AskedQuery, Contradiction, Rule } from './rule.js'
 
 /** Without a reference, at most this many evenly spaced queries of a case are checked. */

@@ -1,5 +1,4 @@
-import type { Described, MismatchCode, Outcome } from '../../src/building-blocks.js'
-import type { QueryParts } from './query-parts.js'
+import type { Described, MismatchCode, Outcome, QueryParts } from '../../src/building-blocks.js'
 
 export interface AskedQuery {
   readonly sql: string

@@ -83,11 +83,12 @@ function listIdlePoints({ steps }: Plan): readonly Checkpoint[] {
   const [open, locking] = [new Set<string>(), new Set<string>()]
   return steps.flatMap((step, after) => {
     const { session } = step
-    for (const kind of step.kind === 'close' ? ['ROLLBACK'] : listKinds(step)) {
+    for (const { text } of splitStatements(step.kind === 'close' ? 'ROLLBACK' : getSql(step))) {
+      const kind = statementKind(text)
       if (kind === 'BEGIN') open.add(session)
       if (open.has(session) && (changesSchema(kind) || /^(?:TRUNCATE|LOCK)$/.test(kind)))
         locking.add(session)
-      if (endsTransaction(kind)) for (const set of [open, locking]) set.delete(session)
+      if (endsTransaction(text)) for (const set of [open, locking]) set.delete(session)
     }
     const isIdle = step.kind === 'statement' && !open.has(session) && locking.size === 0
     return isIdle ? [{ after, session }] : []

@@ -1,9 +1,9 @@
-import { DdlReader, UnknownDdl } from './ddl-reader.js'
+import { type Alteration, type Ddl, readDdl, SqlText } from '../../src/building-blocks.js'
+import { toLiteral, toName, toTable, toType, UnknownDdl } from './declared.js'
 import {
   DECOY_SCHEMA,
   type DeclaredColumn,
   EMPTY_TABLE,
-  type ForeignKey,
   type Relation,
   type Relations,
 } from './relations.js'
@@ -20,82 +20,52 @@ const CREATES_DECOY = new RegExp(
  */
 export function applyDdl(before: Relations, sql: string): Relations | undefined {
   if (CREATES_DECOY.test(sql)) return before
-  const reader = new DdlReader(sql)
+  const ddl = readDdl(sql)
+  if (!ddl || ddl.isTemporary || ddl.isReplacing || ddl.isConditional) return undefined
   const schema = new Map(before)
   try {
-    applyStatement(schema, reader)
+    applyStatement(schema, ddl)
   } catch (error) {
     if (error instanceof UnknownDdl) return undefined
     throw error
   }
-  return reader.isAtEnd ? schema : undefined
+  return ddl.otherClauses.length === 0 ? schema : undefined
 }
 
-function applyStatement(schema: Schema, reader: DdlReader): void {
-  if (reader.accept('CREATE TABLE')) schema.set(reader.readName(), readTable(reader))
-  else if (reader.accept('CREATE VIEW')) schema.set(reader.readName(), readView(schema, reader))
-  else if (reader.accept('CREATE INDEX')) createIndex(schema, reader, false)
-  else if (reader.accept('CREATE UNIQUE INDEX')) createIndex(schema, reader, true)
-  else if (reader.accept('ALTER TABLE')) alterTable(schema, reader)
-  else if (reader.accept('DROP INDEX')) dropIndex(schema, reader.readName())
-  else if (reader.accept('DROP TABLE') || reader.accept('DROP VIEW'))
-    schema.delete(reader.readName())
+function applyStatement(schema: Schema, ddl: Ddl): void {
+  const { kind } = ddl
+  const name = toName(ddl.name)
+  if (kind === 'CREATE TABLE') schema.set(name, toTable(ddl))
+  else if (kind === 'CREATE VIEW') schema.set(name, toView(schema, new SqlText(ddl.query ?? '')))
+  else if (kind === 'CREATE INDEX') createIndex(schema, name, ddl)
+  else if (kind === 'ALTER TABLE') alterTable(schema, name, ddl)
+  else if (kind === 'DROP INDEX') dropIndex(schema, name)
+  else if (kind === 'DROP TABLE' || kind === 'DROP VIEW') schema.delete(name)
   else throw new UnknownDdl()
 }
 
-function readTable(reader: DdlReader): Relation {
-  const columns: DeclaredColumn[] = []
-  const foreignKeys: ForeignKey[] = []
-  const primaryKey: string[] = []
-  reader.read('(')
-  reader.readList(() => {
-    if (reader.accept('PRIMARY KEY')) primaryKey.push(...reader.readNames())
-    else if (reader.accept('FOREIGN KEY')) foreignKeys.push(readForeignKey(reader))
-    else columns.push(readColumn(reader))
-  })
-  reader.read(')')
-  return {
-    ...EMPTY_TABLE,
-    columns: columns.map((one) =>
-      primaryKey.includes(one.name) ? { ...one, isNotNull: true } : one,
-    ),
-    primaryKey,
-    foreignKeys,
-  }
-}
-
-function readColumn(reader: DdlReader): DeclaredColumn {
-  const name = reader.readName()
-  const type = reader.readType()
-  const defaultValue = reader.accept('DEFAULT') ? reader.readLiteral() : undefined
-  return { name, type, defaultValue, isNotNull: reader.accept('NOT NULL') }
-}
-
-function readForeignKey(reader: DdlReader): ForeignKey {
-  const columns = reader.readNames()
-  reader.read('REFERENCES')
-  return { columns, parent: reader.readName(), parentColumns: reader.readNames() }
-}
-
-function readView(schema: Schema, reader: DdlReader): Relation {
-  reader.read('AS SELECT')
-  const names = reader.readList(() => reader.readName())
-  reader.read('FROM')
-  const source = reader.readName()
+/** The query must be `SELECT columns FROM table`. */
+function toView(schema: Schema, query: SqlText): Relation {
+  if (!query.isAt(0, 'SELECT')) throw new UnknownDdl()
+  const from = query.find('FROM')
+  const source = toName(query.slice(from + 1))
   const table = getRelation(schema, source)
-  const columns = names.map((name) => {
-    return { name, type: getColumn(table, name).type, isNotNull: false }
+  const columns = query.split(1, from).map(({ text }) => {
+    const { name, type } = getColumn(table, toName(text))
+    return { name, type, isNotNull: false }
   })
   return { ...EMPTY_TABLE, kind: 'view', columns, source }
 }
 
-function createIndex(schema: Schema, reader: DdlReader, isUnique: boolean): void {
-  const name = reader.readName()
-  reader.read('ON')
-  const tableName = reader.readName()
+function createIndex(schema: Schema, name: string, ddl: Ddl): void {
+  const tableName = toName(ddl.table)
   const table = getRelation(schema, tableName)
-  const index = { name, isUnique, columns: reader.readNames() }
-  schema.set(tableName, { ...table, indexes: [...table.indexes, index] })
+  const added = ddl.constraints.map(({ kind, terms }) => ({
+    name,
+    isUnique: kind === 'unique',
+    columns: terms.map(toName),
+  }))
+  schema.set(tableName, { ...table, indexes: [...table.indexes, ...added] })
 }
 
 function dropIndex(schema: Schema, name: string): void {
@@ -103,14 +73,13 @@ function dropIndex(schema: Schema, name: string): void {
     schema.set(tableName, { ...table, indexes: table.indexes.filter((one) => one.name !== name) })
 }
 
-function alterTable(schema: Schema, reader: DdlReader): void {
-  const name = reader.readName()
+function alterTable(schema: Schema, name: string, ddl: Ddl): void {
   const table = getRelation(schema, name)
   if (hasDependents(schema, name)) throw new UnknownDdl()
-  if (reader.accept('RENAME TO')) {
+  if (ddl.alteration?.action === 'RENAME TO') {
     schema.delete(name)
-    schema.set(reader.readName(), table)
-  } else schema.set(name, { ...table, columns: alterColumns(table, reader) })
+    schema.set(toName(ddl.alteration.value), table)
+  } else schema.set(name, { ...table, columns: alterColumns(table, ddl) })
 }
 
 /** Whether an index, a view or a foreign key involves the table. The effects of an ALTER on these are not modeled. */
@@ -126,24 +95,23 @@ export function isReferenced(relations: Relations, name: string): boolean {
   )
 }
 
-function alterColumns(table: Relation, reader: DdlReader): readonly DeclaredColumn[] {
-  if (reader.accept('ADD COLUMN')) return [...table.columns, readColumn(reader)]
-  const verb = ['DROP', 'RENAME', 'ALTER'].find((word) => reader.accept(`${word} COLUMN`))
-  const column = getColumn(table, reader.readName())
-  if (!verb || table.primaryKey.includes(column.name)) throw new UnknownDdl()
-  if (verb === 'DROP') return table.columns.filter((one) => one !== column)
-  const changed = { ...column, ...readColumnChange(reader) }
+function alterColumns(table: Relation, ddl: Ddl): readonly DeclaredColumn[] {
+  const { alteration, constraints } = ddl
+  if (!alteration || constraints.some(({ kind }) => kind !== 'not-null')) throw new UnknownDdl()
+  if (alteration.action === 'ADD') return [...table.columns, ...toTable(ddl).columns]
+  const column = getColumn(table, toName(alteration.column))
+  if (table.primaryKey.includes(column.name)) throw new UnknownDdl()
+  if (alteration.action === 'DROP') return table.columns.filter((one) => one !== column)
+  const changed = { ...column, ...toColumnChange(alteration) }
   return table.columns.map((one) => (one === column ? changed : one))
 }
 
-function readColumnChange(reader: DdlReader): Partial<DeclaredColumn> {
-  if (reader.accept('TO')) return { name: reader.readName() }
-  if (reader.accept('TYPE')) return { type: reader.readType() }
-  if (reader.accept('SET NOT NULL')) return { isNotNull: true }
-  if (reader.accept('DROP NOT NULL')) return { isNotNull: false }
-  if (reader.accept('SET DEFAULT')) return { defaultValue: reader.readLiteral() }
-  reader.read('DROP DEFAULT')
-  return { defaultValue: undefined }
+function toColumnChange({ action, value }: Alteration): Partial<DeclaredColumn> {
+  if (action === 'RENAME') return { name: toName(value) }
+  if (action === 'TYPE') return { type: toType(value) }
+  if (action === 'SET DEFAULT') return { defaultValue: toLiteral(value) }
+  if (action === 'DROP DEFAULT') return { defaultValue: undefined }
+  return { isNotNull: action === 'SET NOT NULL' }
 }
 
 function getRelation(schema: Schema, name: string): Relation {

@@ -1,4 +1,4 @@
-import { isStar, mayBeNondeterministic } from '../contradictions/query-parts.js'
+import { isStar, mayBeNondeterministic } from '../../src/building-blocks.js'
 import {
   buildPartitionConditions,
   buildViolationQuery,

@@ -1,5 +1,6 @@
 import {
   identifierName,
+  normalizeIdentifier,
   quoteIdentifier,
   type SyntaxNode,
   significantTokens,
@@ -126,9 +127,7 @@ function dropModelColumn(table: Known, at: number): ModelTable {
 
 function isInExpression({ checks, columns }: ModelTable, name: string): boolean {
   const texts = [...checks, ...columns.map(({ generated }) => generated ?? '')]
-  return significantTokens(texts.join(' ')).some(
-    ({ text }) => identifierName(text).toLowerCase() === name,
-  )
+  return significantTokens(texts.join(' ')).some(({ text }) => normalizeIdentifier(text) === name)
 }
 
 function renameModelColumn(table: Known, at: number, name: string): ModelTable {

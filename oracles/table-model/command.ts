@@ -1,7 +1,7 @@
 import {
-  identifierName,
   lastName,
   nodesOf,
+  normalizeIdentifier,
   type Parameter,
   quoteString,
   type SyntaxNode,
@@ -74,7 +74,7 @@ export function collectIdentifiers(
   const names = tree.tokens
     .slice(start, end)
     .filter(({ kind }) => kind === 'word' || kind === 'quoted-identifier')
-  return new Set(names.map(({ text }) => identifierName(text).toLowerCase()))
+  return new Set(names.map(({ text }) => normalizeIdentifier(text)))
 }
 
 /** Lists the names of the tables that a node references, without their schemas. */

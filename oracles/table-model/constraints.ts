@@ -1,4 +1,9 @@
-import { type Cell, type Row, significantTokens } from '../../src/building-blocks.js'
+import {
+  type Cell,
+  normalizeIdentifier,
+  type Row,
+  significantTokens,
+} from '../../src/building-blocks.js'
 import { NotPredicted } from './command.js'
 import type { ModelContext } from './model-context.js'
 import { buildValuesCte, Refused, ROW, runModelQuery } from './queries.js'
@@ -49,7 +54,7 @@ async function computeGeneratedColumns(
   )
   const used = [...table.columns.keys()].filter((at) => {
     const column = table.columns[at]
-    return column?.generated === undefined && words.has(normalizeIdentifier(column?.name ?? ''))
+    return column?.generated === undefined && words.has(column?.name.toLowerCase() ?? '')
   })
   const columns = used.flatMap((at) => table.columns[at] ?? [])
   // Deduplicate the inputs. They often repeat, and an identical query is served from the cache.
@@ -79,10 +84,6 @@ async function computeGeneratedColumns(
       return [number, row]
     }),
   )
-}
-
-function normalizeIdentifier(name: string): string {
-  return name.replaceAll('"', '').toLowerCase()
 }
 
 function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: readonly string[]) {

@@ -1,8 +1,8 @@
 import {
-  identifierName,
   listIn,
   nodeOf,
   nodesOf,
+  normalizeIdentifier,
   type SyntaxNode,
 } from '../../src/building-blocks.js'
 import { alterTable } from './alter.js'
@@ -73,7 +73,7 @@ async function applyCreateTable(
 function applyDrop(command: Command, { sequences, tables }: ModelContext): Redefined {
   const entry = findChildByRule(command.node, 'DropEntries')?.children[0]
   const names = (listIn(entry)?.children ?? []).map((one) =>
-    identifierName(printNodeSql(command, one)).toLowerCase(),
+    normalizeIdentifier(printNodeSql(command, one)),
   )
   switch (entry?.rule) {
     case 'DropTable':
@@ -125,7 +125,7 @@ async function createIndex(
   const index = findChildByRule(what, 'IndexName')
   const indexKeys = {
     ...table.indexKeys,
-    [index ? identifierName(printNodeSql(command, index)).toLowerCase() : '']: key,
+    [index ? normalizeIdentifier(printNodeSql(command, index)) : '']: key,
   }
   const keyed = { ...table, indexKeys, keys: [...table.keys, key], rows: new Map() }
   return [[name, await applyRowChanges(keyed, table.rows, moment)]]

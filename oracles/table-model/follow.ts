@@ -3,11 +3,12 @@ import {
   type Evaluate,
   type Grammar,
   type History,
-  identifierName,
   isNotSent,
   isSuccess,
   knownCopyFromStdin,
   listResetSessions,
+  mayChangeRows,
+  normalizeIdentifier,
   type Outcome,
   type Plan,
   type Prediction,
@@ -62,7 +63,6 @@ const HARMLESS = new Set([
 /** Statements that may change how names resolve or how expressions evaluate. */
 const SETTINGS = new Set(['SetStatement', 'ResetStatement', 'UseStatement', 'PragmaStatement'])
 const DEFINITIONS = new Set(['CreateStatement', 'AlterStatement', 'DropStatement'])
-const CHANGES_ROWS = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE|COPY)\b/
 const NOT_RUN = 'the server rejected it before execution'
 const FOREIGN_KEY_LIMITS =
   'DuckDB rejects some valid changes of a table that a foreign key references'
@@ -105,7 +105,7 @@ class HistoryPredictor {
     const sql = this.schemas.localize(session, statement.sql, this.grammar)
     if (sql === undefined) this.hasOtherSettings = true
     if (sql === undefined || this.hasOtherSettings) {
-      const isWrite = CHANGES_ROWS.test(statementKind(statement.sql))
+      const isWrite = mayChangeRows(statementKind(statement.sql))
       return isWrite ? { because: 'a session has changed its settings', isWrite } : undefined
     }
     if (isSuccess(outcome) && this.schemas.use(session, sql, this.lastRow > 0)) return undefined
@@ -123,7 +123,7 @@ class HistoryPredictor {
   ): Promise<(StatementPrediction & { readonly isWrite: boolean }) | undefined> {
     const copy = knownCopyFromStdin(statement.sql)
     if (copy) {
-      const name = identifierName(copy.table).toLowerCase()
+      const name = normalizeIdentifier(copy.table)
       const said = await this.write(name, (now) => copyIn(copy, statement.copyData, now), answer)
       return { ...said, isWrite: true }
     }

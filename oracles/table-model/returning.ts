@@ -1,7 +1,7 @@
 import {
   type Column,
-  identifierName,
   listIn,
+  normalizeIdentifier,
   type Outcome,
   quoteIdentifier,
   type SyntaxNode,
@@ -52,7 +52,7 @@ export function resolvePlainColumns(
   )
   if (texts.length === 1 && texts[0] === '*') return [...columns.keys()]
   const places = texts.map((text) => {
-    const name = identifierName(text).toLowerCase()
+    const name = normalizeIdentifier(text)
     return columns.findIndex((column) => column.name.toLowerCase() === name)
   })
   return places.includes(-1) ? undefined : places

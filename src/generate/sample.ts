@@ -103,18 +103,12 @@ function isOneStatement(sql: string): boolean {
   return /^[A-Z]/.test(sql) && !sql.includes(';')
 }
 
-function returnsRows(sql: string): boolean {
-  if (sql.startsWith('SELECT ')) return true
-  const isChange = /^(?:INSERT|CREATE|UPDATE|DELETE) /.test(sql) && !/RETURNING/i.test(sql)
-  return !isChange && isQuery(sql)
-}
-
 function drawWireForm(
   { sql, params, delivery }: Statement,
   supports: WorkloadContext['supports'],
   dice: Dice,
 ): WireForm {
-  const results = supports('binary-results') && returnsRows(sql) && dice.chance(1, 2)
+  const results = supports('binary-results') && isQuery(sql) && dice.chance(1, 2)
   const parameters = supports('binary-parameters') && params.length > 0 && dice.chance(1, 2)
   const pages =
     supports('portals') &&

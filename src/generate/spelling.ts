@@ -6,6 +6,7 @@ import { isKeyword } from '../sql/keywords.js'
 import { significantTokens } from '../sql/lexer.js'
 import { respellSql } from '../sql/spelling.js'
 import { splitStatements } from '../sql/split.js'
+import { changesRows } from '../sql/statement-classes.js'
 import { isQuery, statementKind } from '../sql/statement-kind.js'
 import type { Dice } from './dice.js'
 
@@ -16,7 +17,6 @@ const STYLES: readonly Spelling[] = [
   'line-comment',
 ]
 
-const WRITES = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE)$/
 const OTHER_KINDS =
   /^(?:SELECT|BEGIN|COMMIT|ROLLBACK|ATTACH|DETACH|USE|(?:CREATE|ALTER|DROP) (?:TABLE|INDEX))$/
 
@@ -50,7 +50,7 @@ export function varySpelling(plan: Plan, supports: WorkloadContext['supports'], 
 function isEligible({ sql, same, postgres, expect }: Statement): boolean {
   if (same !== undefined || postgres !== undefined || expect === 'parser') return false
   const kind = statementKind(sql)
-  return (WRITES.test(kind) || OTHER_KINDS.test(kind)) && splitStatements(sql).length === 1
+  return (changesRows(kind) || OTHER_KINDS.test(kind)) && splitStatements(sql).length === 1
 }
 
 /**
@@ -60,7 +60,7 @@ function isEligible({ sql, same, postgres, expect }: Statement): boolean {
 function canChangeCase(sql: string, supports: WorkloadContext['supports']): boolean {
   const kind = statementKind(sql)
   if (kind === 'CREATE TABLE' && /\b(?:SELECT|FROM)\b/i.test(sql)) return false
-  return supports('duckdb-types') || (WRITES.test(kind) && !isQuery(sql))
+  return supports('duckdb-types') || (changesRows(kind) && !isQuery(sql))
 }
 
 /** Lists the lower-case table and column names of the CREATE TABLE statements in a text. */

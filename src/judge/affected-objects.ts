@@ -1,15 +1,19 @@
 import type { Evidence } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
+import { normalizeIdentifier } from '../sql/identifiers.js'
 import { significantTokens } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
+import { changesSchema, mayChangeRows } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { hasDivergedStatus } from './consequences.js'
 
 const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE', 'EXPLAIN'])
 
 /** Statements that change one object, which is the first name in the statement. */
-const WRITES = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY|TRUNCATE|(?:CREATE|DROP|ALTER) .+)$/
+function changesOneObject(kind: string): boolean {
+  return mayChangeRows(kind) || changesSchema(kind)
+}
 
 /** Keywords that may come between a statement's first word and the name of the object that it changes. */
 const BEFORE_NAME = new Set([
@@ -62,7 +66,7 @@ export class AffectedObjects {
       // Later statements may read a file through any glob, so its name does not say which are
       // affected. COPY FROM DATABASE names none of its tables.
       const isUnnamed = kind === 'COPY' && /\bTO\s+'|\bFROM\s+DATABASE\b/i.test(text)
-      const target = WRITES.test(kind) && !isUnnamed ? findChangedObjectName(text) : undefined
+      const target = changesOneObject(kind) && !isUnnamed ? findChangedObjectName(text) : undefined
       if (READS.has(kind)) continue
       if (target === undefined) this.isEverything = true
       else
@@ -76,7 +80,8 @@ export class AffectedObjects {
 export function findLastWriteKind({ steps }: Plan, name: string): string {
   if (name === '') return ''
   const changes = (text: string): boolean =>
-    WRITES.test(statementKind(text)) && findChangedObjectName(text) === normalizeIdentifier(name)
+    changesOneObject(statementKind(text)) &&
+    findChangedObjectName(text) === normalizeIdentifier(name)
   const last = steps.flatMap(listStepSqlTexts).findLast(changes)
   return last === undefined ? '' : statementKind(last)
 }
@@ -131,10 +136,6 @@ function listIdentifiers(sql: string): readonly string[] {
 
 function isName(kind: string): boolean {
   return kind === 'word' || kind === 'quoted-identifier'
-}
-
-function normalizeIdentifier(text: string): string {
-  return text.replaceAll('"', '').toLowerCase()
 }
 
 /** Maps each object that a plan creates to the objects that are created from it or with it. */

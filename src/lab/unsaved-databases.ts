@@ -1,4 +1,4 @@
-import { identifierName } from '../sql/identifiers.js'
+import { normalizeIdentifier } from '../sql/identifiers.js'
 import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
 
 const NOT_SAVED = /^\s*attach\b[\s\S]*\b(?:hidden|encryption_key)\b/i
@@ -29,5 +29,5 @@ export class UnsavedDatabases {
 }
 
 function toKey({ text }: Token): string {
-  return identifierName(text).toLowerCase()
+  return normalizeIdentifier(text)
 }

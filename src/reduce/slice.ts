@@ -1,7 +1,7 @@
 import { hasFaultSteps } from '../model/fault-step.js'
 import type { Step } from '../model/plan.js'
 import { statement } from '../model/statement.js'
-import { identifierName } from '../sql/identifiers.js'
+import { normalizeIdentifier } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
 import { significantTokens } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
@@ -207,7 +207,7 @@ function analyzeStep(step: Step): StepInfo {
       kind === 'placeholder' ||
       (kind === 'word' && !isKeyword(text)),
   )
-  const names = named.map(({ text }) => identifierName(text).toLowerCase())
+  const names = named.map(({ text }) => normalizeIdentifier(text))
   const kind = statementKind(step.statement.sql)
   return {
     step,
@@ -231,5 +231,5 @@ function parseCreatedName(kind: string, words: readonly string[]): string | unde
   while (/^(if|not|exists)$/i.test(words[at] ?? '')) at += 1
   while (words[at + 1] === '.') at += 2
   const name = words[at]
-  return name === undefined ? undefined : identifierName(name).toLowerCase()
+  return name === undefined ? undefined : normalizeIdentifier(name)
 }

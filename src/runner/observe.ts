@@ -7,6 +7,7 @@ import { type Statement, statement } from '../model/statement.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
+import { isSelectOrDml } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { overrideTargetSessions } from './with-sessions.js'
 
@@ -83,7 +84,6 @@ export async function queryFunctionNames(
   }
 }
 
-const EXPLAINABLE = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE)$/
 const CREATES_FROM_QUERY = /^CREATE\b[^(]*\bTABLE\b[^(]*\bAS\b/i
 
 class Explainer {
@@ -170,7 +170,5 @@ function isBatch({ sql }: Statement): boolean {
 function listExplainableTexts({ sql, wire }: Statement): readonly string[] {
   if (wire?.describeOnly) return []
   const texts = splitStatements(sql).map(({ text }) => text)
-  return texts.filter(
-    (text) => EXPLAINABLE.test(statementKind(text)) || CREATES_FROM_QUERY.test(text),
-  )
+  return texts.filter((text) => isSelectOrDml(statementKind(text)) || CREATES_FROM_QUERY.test(text))
 }

@@ -3,6 +3,7 @@ import type { Capability, Profile } from '../model/profile.js'
 import type { Statement } from '../model/statement.js'
 import { significantTokens } from '../sql/lexer.js'
 import { findPlaceholders } from '../sql/placeholders.js'
+import { isDml } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
 
 export interface RequiredCapability {
@@ -70,10 +71,8 @@ function isAttachOfLake(sql: string): boolean {
   )
 }
 
-const CHANGES = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
-
 function listWriteCapabilities(sql: string): readonly (readonly [Capability, boolean])[] {
-  if (!CHANGES.has(statementKind(sql))) return []
+  if (!isDml(statementKind(sql))) return []
   const words = significantTokens(sql).map(({ kind, text }) => (kind === 'word' ? text : '·'))
   const keywords = words.join(' ').toUpperCase()
   return [

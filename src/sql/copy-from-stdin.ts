@@ -1,5 +1,5 @@
 import { splitAtCommas } from './brackets.js'
-import { identifierName } from './identifiers.js'
+import { identifierName, normalizeIdentifier } from './identifiers.js'
 import { significantTokens, type Token } from './lexer.js'
 import { splitStatements } from './split.js'
 import { parseStringLiteral } from './string-value.js'
@@ -110,7 +110,7 @@ function parseOptionList(tokens: readonly Token[]): readonly Option[] {
 }
 
 function readLowercaseName(token: Token | undefined): string {
-  return identifierName(token?.text ?? '').toLowerCase()
+  return normalizeIdentifier(token?.text)
 }
 
 /** Parses the syntax from before PostgreSQL 9.0: `CSV HEADER DELIMITER AS ';' FORCE NOT NULL a, b`. */
@@ -219,7 +219,7 @@ function parseColumnListOption(value: readonly Token[] | undefined): ColumnChoic
   const tokens = (value ?? []).filter(({ text }) => !/^[(),]$/.test(text))
   return tokens.some(({ text }) => text === '*')
     ? 'all'
-    : new Set(tokens.map(({ text }) => identifierName(text).toLowerCase()))
+    : new Set(tokens.map(({ text }) => normalizeIdentifier(text)))
 }
 
 /** Reads an option value, which may be a string or a bare word. */

@@ -22,3 +22,8 @@ export function normalizeIdentifier(text = ''): string {
 export function foldPostgresIdentifier(text: string): string {
   return text.startsWith('"') ? identifierName(text) : text.toLowerCase()
 }
+
+/** A key for a qualified name such as `s."T"`. Names that differ only in quotes or case share it. */
+export function normalizeQualifiedName(text: string): string {
+  return text.replaceAll('"', '').toLowerCase()
+}

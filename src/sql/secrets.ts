@@ -1,5 +1,6 @@
 import { MASK, replacePasswords } from '../model/secret.js'
 import { isSignificant, type Token, tokenize } from './lexer.js'
+import { isDml } from './statement-classes.js'
 import { statementKind } from './statement-kind.js'
 
 export interface WrittenSecret {
@@ -35,8 +36,6 @@ const NAME_OF_SECRET = /^(?:meta_)?secret$/i
 const SECRET_KEY = /^(?:(?:proxy[-_])?authorization|footer_key_value)$/i
 /** This pragma's arguments are a key's name and the key itself. */
 const PARQUET_KEY = /^PRAGMA\s+add_parquet_key\b/i
-/** Statements whose strings are table data. */
-const DATA_STATEMENT = /^(?:INSERT|UPDATE|DELETE|MERGE)$/
 /**
  * A key in the parameters of a URL or connection string, such as `?motherduck_token=...` or
  * `;AccountKey=...`.
@@ -128,7 +127,7 @@ function replaceSecretsInToken({ kind, text }: Token, statement: string, replace
   const body = /^(\$\w*\$)([\s\S]*)\1$/.exec(text)
   if (body) return `${body[1]}${replaceSecrets(body[2] ?? '', replace)}${body[1]}`
   if (!/[=@]|authorization:/i.test(text)) return text
-  const isData = DATA_STATEMENT.test(statement)
+  const isData = isDml(statement)
   const part = (option: string, value: string) =>
     isRealSecret(value)
       ? replace({ option, text: value, quotes: ['', ''], isPart: true, isData })

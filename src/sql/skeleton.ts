@@ -1,5 +1,5 @@
 import { memoizeByText } from './cached-by-text.js'
-import { identifierName } from './identifiers.js'
+import { normalizeIdentifier } from './identifiers.js'
 import { isKeyword } from './keywords.js'
 import { significantTokens, type Token } from './lexer.js'
 import { normalizeTokens } from './normalize-tokens.js'
@@ -67,7 +67,7 @@ function isType(before: Token | undefined): boolean {
 }
 
 function assignNumberedName(token: Token, names: Map<string, string>): string {
-  const key = identifierName(token.text).toLowerCase()
+  const key = normalizeIdentifier(token.text)
   const known = names.get(key) ?? `${NAME}${names.size + 1}`
   names.set(key, known)
   return known

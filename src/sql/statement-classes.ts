@@ -30,7 +30,3 @@ export function mayChangeRows(kind: string): boolean {
 export function changesSchema(kind: string): boolean {
   return /^(?:CREATE|ALTER|DROP) ./.test(kind)
 }
-
-export function endsTransaction(kind: string): boolean {
-  return kind === 'COMMIT' || kind === 'ROLLBACK'
-}

@@ -2,6 +2,7 @@ import { getBracketDepthChange } from './brackets.js'
 import { memoizeByText } from './cached-by-text.js'
 import { scanSignificantTokens, significantTokens, type Token, wordOf } from './lexer.js'
 import { splitStatements } from './split.js'
+import { isDml } from './statement-classes.js'
 
 const MODIFIERS = new Set(['OR', 'REPLACE', 'TEMP', 'TEMPORARY', 'PERSISTENT', 'LOCAL', 'UNIQUE'])
 const QUERY_WORDS = new Set(['SELECT', 'FROM', 'VALUES', 'TABLE', 'PIVOT', 'UNPIVOT', '('])
@@ -34,8 +35,12 @@ export const statementKind = memoizeByText((sql) =>
 export function isQuery(sql: string): boolean {
   const kind = statementKind(sql)
   if (RETURN_ROWS.has(kind)) return true
-  const isChange = ['INSERT', 'UPDATE', 'DELETE', 'MERGE'].includes(kind)
-  return isChange && findTopLevelWord(significantTokens(sql), RETURNING) !== undefined
+  // Searching the text first saves tokenizing a long INSERT.
+  return (
+    isDml(kind) &&
+    /RETURNING/i.test(sql) &&
+    findTopLevelWord(significantTokens(sql), RETURNING) !== undefined
+  )
 }
 
 /** Reads only as many tokens as it needs, because the rest of a statement may be very long. */
@@ -81,4 +86,10 @@ const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE'])
 export function isRead(sql: string): boolean {
   const all = splitStatements(sql)
   return all.length > 0 && all.every(({ text }) => READS.has(statementKind(text)))
+}
+
+/** Whether a statement ends the transaction, which ROLLBACK TO a savepoint does not. */
+export function endsTransaction(sql: string, kind = statementKind(sql)): boolean {
+  const isToSavepoint = /^rollback\s+(?:work\s+|transaction\s+)?to\b/i.test(sql)
+  return kind === 'COMMIT' || (kind === 'ROLLBACK' && !isToSavepoint)
 }

@@ -1,4 +1,4 @@
-import { identifierName } from './identifiers.js'
+import { normalizeIdentifier } from './identifiers.js'
 import { scanSignificantTokens } from './lexer.js'
 
 /** The table, view or other object that a statement defines or fills. */
@@ -26,7 +26,7 @@ export function findWrittenObject(sql: string): WrittenObject | undefined {
   const [, qualifier = '', last, renamed] = WRITE.exec(head.join(' ')) ?? []
   const toObject = (part: string): WrittenObject => ({
     text: qualifier.replaceAll(/("[^"]*")| /g, '$1') + part,
-    name: identifierName(part).toLowerCase(),
+    name: normalizeIdentifier(part),
   })
   return last === undefined
     ? undefined

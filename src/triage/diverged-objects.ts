@@ -3,7 +3,7 @@ import type { Evidence } from '../model/history.js'
 import type { Plan } from '../model/plan.js'
 import { listReplicas } from '../model/replicas.js'
 import type { Oracle } from '../model/verdict.js'
-import { identifierName } from '../sql/identifiers.js'
+import { normalizeIdentifier } from '../sql/identifiers.js'
 import { significantTokens } from '../sql/lexer.js'
 import type { CaseDifference } from './differences.js'
 
@@ -49,9 +49,7 @@ export function removeDivergedObject(difference: CaseDifference): Plan | undefin
   const steps = plan.steps.filter(
     (step) =>
       step.kind !== 'statement' ||
-      !significantTokens(step.statement.sql).some(
-        ({ text }) => identifierName(text).toLowerCase() === name,
-      ),
+      !significantTokens(step.statement.sql).some(({ text }) => normalizeIdentifier(text) === name),
   )
   return steps.length < plan.steps.length ? { ...plan, steps } : undefined
 }

@@ -3,7 +3,7 @@ import type { Statement } from '../../model/statement.js'
 import { findClosingBracket, splitAtCommas } from '../../sql/brackets.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import { type CopyFromStdin, knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
-import { identifierName, quoteString } from '../../sql/identifiers.js'
+import { normalizeIdentifier, quoteString } from '../../sql/identifiers.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -114,8 +114,4 @@ function printLiteral(cell: Cell, type: string, isDuckDB: boolean): string {
   }
   const elements = cell !== null && type.endsWith(']') ? parseArrayText(cell) : undefined
   return elements ? `${print(elements)}::${type}` : print(cell)
-}
-
-function normalizeIdentifier(written = ''): string {
-  return identifierName(written).toLowerCase()
 }

@@ -8,6 +8,7 @@ import { inlineParametersAsLiterals } from '../../sql/parameters.js'
 import type { Placeholder } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
+import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { getSecretVariableName } from '../file-secrets.js'
 import { explainOmittedTest } from '../protocol-test-line.js'
@@ -179,7 +180,7 @@ class TestWriter {
 
   /** DuckDB returns the number of changed rows as a result, so the record is a query. */
   private done(session: string, text: string, { affected }: Done): Record {
-    const isCounted = affected !== undefined && COUNTED.has(statementKind(text))
+    const isCounted = affected !== undefined && isDml(statementKind(text))
     if (!isCounted) return this.record('statement ok', session, text)
     return this.record('query I', session, text, [String(affected)])
   }
@@ -208,8 +209,6 @@ class TestWriter {
     })
   }
 }
-
-const COUNTED: ReadonlySet<string> = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE'])
 
 /** A connection with one of these names would be read as a sort mode. */
 const SORT_MODES: ReadonlySet<string> = new Set(['nosort', 'sort', 'rowsort', 'valuesort'])

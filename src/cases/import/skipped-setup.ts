@@ -1,6 +1,6 @@
 import { clipLine } from '../../model/clip.js'
 import type { SourcePlace } from '../../model/input.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { redactSecrets } from '../../sql/secrets.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -52,5 +52,5 @@ function findAlias(sql: string): string {
   const tokens = significantTokens(sql)
   const alias = tokens.find((_, at) => wordOf(tokens[at - 1]) === 'AS')?.text
   const path = tokens.find(({ kind }) => kind === 'string')?.text ?? ''
-  return identifierName(alias ?? /([^/:.']*)[^/:']*'$/.exec(path)?.[1] ?? '').toLowerCase()
+  return normalizeIdentifier(alias ?? /([^/:.']*)[^/:']*'$/.exec(path)?.[1])
 }

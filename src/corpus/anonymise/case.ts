@@ -1,7 +1,7 @@
 import type { Case } from '../../model/case.js'
 import { type Plan, type Step, statementsOf } from '../../model/plan.js'
 import type { Parameter, Statement } from '../../model/statement.js'
-import { identifierName, quoteIdentifier } from '../../sql/identifiers.js'
+import { identifierName, normalizeIdentifier, quoteIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { findPlaceholders } from '../../sql/placeholders.js'
 import { transformCopyData } from './copied-rows.js'
@@ -213,8 +213,4 @@ function collect(tokens: readonly TokenContext[], { things, parts }: DefinedName
     BEFORE_ALTERED.test(words.join(' '))
   if (BEFORE_THING.test(words.join(' ')) && after !== '.') things.add(name)
   else if (isPart) parts.add(name)
-}
-
-function normalizeIdentifier(text: string): string {
-  return identifierName(text).toLowerCase()
 }

@@ -1,7 +1,8 @@
 import { isSuccess } from '../../model/outcome.js'
 import { iterateTopLevelIndexes, splitAtCommas } from '../../sql/brackets.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
+import { assignsValues } from '../../sql/statement-classes.js'
 import type { ParsedPlanStatement } from './reading.js'
 
 const ENDS_ASSIGNMENTS = /^(?:WHERE|FROM|RETURNING)$/
@@ -15,11 +16,10 @@ export function* listAssignmentFeatures({
   tokens,
   outcome,
 }: ParsedPlanStatement): Generator<string> {
-  if (!/^(?:UPDATE|INSERT|MERGE)$/.test(kind) || !isSuccess(outcome)) return
+  if (!assignsValues(kind) || !isSuccess(outcome)) return
   if ((outcome.kind === 'rows' ? outcome.rows.length : outcome.affected) === 0) return
   const topLevel = [...iterateTopLevelIndexes(tokens, 0, tokens.length)]
-  const nameOf = (token: Token | undefined): string =>
-    identifierName(token?.text ?? '').toLowerCase()
+  const nameOf = (token: Token | undefined): string => normalizeIdentifier(token?.text)
   for (const start of topLevel.filter((at) => wordOf(tokens[at]) === 'SET')) {
     const end = topLevel.find((at) => at > start && ENDS_ASSIGNMENTS.test(wordOf(tokens[at])))
     for (const [column, , ...value] of splitAtCommas(tokens.slice(start + 1, end))) {

@@ -1,7 +1,7 @@
 import { listResetSessions, printFault } from '../../model/fault-step.js'
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
 import type { Plan } from '../../model/plan.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { identifierName, normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
 import { listAssignmentFeatures } from './assignment-features.js'
@@ -121,7 +121,7 @@ function readTableName(tokens: readonly Token[], from: number): string | undefin
   const isCall = tokens[at + 1]?.text === '(' && wordOf(tokens[from - 1]) !== 'INTO'
   if (!token || !isName(token)) return undefined
   const isDefined = wordOf(tokens[from - 1]) === 'TABLE'
-  return isCall && !isDefined ? undefined : identifierName(token.text).toLowerCase()
+  return isCall && !isDefined ? undefined : normalizeIdentifier(token.text)
 }
 
 function isName({ kind, text }: Token): boolean {

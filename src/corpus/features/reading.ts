@@ -2,9 +2,9 @@ import type { StepRecord } from '../../model/history.js'
 import type { Outcome, TransactionStatus } from '../../model/outcome.js'
 import type { Plan, Step } from '../../model/plan.js'
 import type { Statement } from '../../model/statement.js'
+import { normalizeStatementKind } from '../../sql/known-kinds.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
 
 /** The result of running a case once on the reference. A case's features come from this and from its SQL. */
 export interface Observation {
@@ -74,25 +74,6 @@ function deriveTransactionStatus(
   if (formatOutcomeLabel(outcome) !== 'ok') return before
   if (kind === 'BEGIN') return 'T'
   return kind === 'COMMIT' || kind === 'ROLLBACK' ? 'I' : before
-}
-
-const VERBS = new Set(
-  `SELECT INSERT UPDATE DELETE MERGE TRUNCATE BEGIN COMMIT ROLLBACK SAVEPOINT RELEASE SET RESET
-  PRAGMA ATTACH DETACH USE COPY EXPLAIN DESCRIBE SHOW SUMMARIZE CALL PREPARE EXECUTE DEALLOCATE
-  VACUUM ANALYZE CHECKPOINT FORCE EXPORT IMPORT LOAD INSTALL COMMENT DISCARD LOCK`.split(/\s+/),
-)
-const OBJECTS = new Set(
-  `TABLE VIEW SCHEMA SEQUENCE INDEX TYPE MACRO FUNCTION SECRET DATABASE MATERIALIZED RECURSIVE
-  TRIGGER`.split(/\s+/),
-)
-
-/** Returns the statement kind, making sure that it contains none of the case's identifiers. */
-function normalizeStatementKind(text: string): string {
-  const kind = statementKind(text)
-  const [verb = '', object = ''] = kind.split(' ')
-  if (VERBS.has(kind)) return kind
-  if (!/^(?:CREATE|DROP|ALTER)$/.test(verb)) return 'other'
-  return OBJECTS.has(object) ? kind : `${verb} other`
 }
 
 /** Summarizes an outcome in one word: `ok`, `timeout`, or the error class. */

@@ -2,7 +2,7 @@ import type { LoadedCase } from '../../cases/import/load.js'
 import { INERT } from '../../cases/import/skips.js'
 import { isNotSent, type Outcome } from '../../model/outcome.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { readPaths } from '../../sql/read-paths.js'
 import type { Observation } from '../features/reading.js'
@@ -55,7 +55,7 @@ export function findSkippedLine({ skipped }: LoadedCase): number | undefined {
 /** A superset of the names that a plan defines: the words of each CREATE before its columns or query. */
 export function listCreatedNames(plan: Plan): readonly string[] {
   return statementsOf(plan).flatMap(({ sql }) => {
-    const words = significantTokens(sql).map(({ text }) => identifierName(text).toLowerCase())
+    const words = significantTokens(sql).map(({ text }) => normalizeIdentifier(text))
     const end = words.findIndex((word) => word === '(' || word === 'as')
     return words[0] === 'create' ? words.slice(1, end < 0 ? undefined : end) : []
   })

@@ -1,13 +1,14 @@
 import type { Fault } from '../../model/fault-step.js'
 import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
+import { changesSchema, isDml } from '../../sql/statement-classes.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import type { Dice } from '../dice.js'
 import { insertFaults } from './insert-faults.js'
 import type { AroundFault } from './persisted-objects.js'
 
 const SCHEMA = '${db:lake}.main'
 const ATTACH = /^\s*ATTACH\s+'ducklake:\$\{db:lake\}'\s+AS\s+\$\{db:lake\}/i
-const WRITE = /^\s*(?:INSERT|UPDATE|DELETE|MERGE|CREATE|ALTER|DROP|COMMIT)\b/i
 
 /** More rows than any case inlines, so each INSERT needs the storage. CREATE TABLE needs only the catalog. */
 const WRITES: AroundFault = {
@@ -29,7 +30,9 @@ export function attachesLake(plan: Plan): boolean {
  */
 export function insertLakeFaults(plan: Plan, faults: readonly Fault[], dice?: Dice): Plan {
   const texts = plan.steps.map((_, at) => statementAt(plan, at)?.sql ?? '')
-  const lastWrite = texts.findLastIndex((sql) => WRITE.test(sql))
+  const lastWrite = texts
+    .map((sql) => statementKind(sql))
+    .findLastIndex((kind) => isDml(kind) || changesSchema(kind) || kind === 'COMMIT')
   const positions = listWritablePositions(plan).filter(
     (at, index) => index === 0 || at <= lastWrite + 1,
   )

@@ -1,4 +1,4 @@
-import { identifierName } from '../../sql/identifiers.js'
+import { foldPostgresIdentifier } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { EngineResult } from '../engine.js'
 import { POSTGRES_SETTINGS } from './settings.js'
@@ -89,7 +89,7 @@ function buildDeallocateShim([, ...words]: readonly string[], sql: string): Shim
   const [name = ''] = /^prepare$/i.test(words[0] ?? '') ? words.slice(1) : words
   if (/^all$/i.test(name))
     return { kind: 'deallocate', name: undefined, verb: 'DEALLOCATE ALL', otherwise: undefined }
-  const plain = name.startsWith('"') ? identifierName(name) : name.toLowerCase()
+  const plain = foldPostgresIdentifier(name)
   return { kind: 'deallocate', name: plain, verb: 'DEALLOCATE', otherwise: sql }
 }
 

@@ -1,4 +1,5 @@
 import { identifierName } from '../../sql/identifiers.js'
+import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { type TokenWithDepth, tokenizeWithDepth } from '../../sql/token-depth.js'
 import { EngineError } from '../engine.js'
@@ -15,7 +16,7 @@ const DEFINITIONS = new Set([
   ...['CREATE TABLE', 'CREATE VIEW', 'CREATE MACRO', 'CREATE FUNCTION', 'ALTER TABLE'],
   ...['CREATE INDEX', 'ALTER VIEW', 'PREPARE'],
 ])
-const CHANGES = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE', 'CREATE TABLE', 'SET'])
+const STORES_VALUES = new Set(['CREATE TABLE', 'SET'])
 
 /** A function call or keyword that returns a different value each time it is evaluated. */
 interface Volatile {
@@ -36,7 +37,7 @@ export async function bindVolatile(sql: string, evaluate: Evaluate): Promise<str
   if (!MAYBE.test(sql)) return sql
   const kind = statementKind(sql)
   const tokens = tokenizeWithDepth(sql)
-  if (!CHANGES.has(kind) && !DEFINITIONS.has(kind)) return sql
+  if (!isDml(kind) && !STORES_VALUES.has(kind) && !DEFINITIONS.has(kind)) return sql
   const found = findVolatileCalls(tokens).filter(({ at }) => !isAfterReturning(tokens, at))
   if (found.length === 0) return sql
   for (const one of found) rejectUnbindableVolatile(kind, tokens, one)

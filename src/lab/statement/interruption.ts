@@ -1,3 +1,4 @@
+import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { hasWord, tokenizeWithDepth } from '../../sql/token-depth.js'
 
@@ -9,7 +10,6 @@ import { hasWord, tokenizeWithDepth } from '../../sql/token-depth.js'
 export type Interruption = 'always' | 'without-sequences' | 'never'
 
 const READS = new Set(['SELECT', 'SUMMARIZE'])
-const CHANGES = new Set(['INSERT', 'UPDATE', 'DELETE', 'MERGE', 'CREATE TABLE'])
 const UNSEEN = new Set(['EXECUTE', 'EXPLAIN'])
 const NEXTVAL = new Set(['NEXTVAL'])
 
@@ -18,5 +18,5 @@ export function classifyInterruptibility(sql: string): Interruption {
   const kind = statementKind(sql)
   if (hasWord(tokenizeWithDepth(sql), NEXTVAL)) return 'never'
   if (READS.has(kind)) return 'always'
-  return CHANGES.has(kind) || UNSEEN.has(kind) ? 'without-sequences' : 'never'
+  return isDml(kind) || kind === 'CREATE TABLE' || UNSEEN.has(kind) ? 'without-sequences' : 'never'
 }

@@ -1,5 +1,5 @@
 import { mapStatements, type Plan, type Step } from '../../model/plan.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, tokenize } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
@@ -144,7 +144,7 @@ function collectPlanNames({ steps }: Plan): ReadonlySet<string> {
 
 /** Returns the lower-case name in a token. A string literal may also hold a name. */
 function readTokenName({ kind, text }: Token): string | undefined {
-  if (kind === 'word' || kind === 'quoted-identifier') return identifierName(text).toLowerCase()
+  if (kind === 'word' || kind === 'quoted-identifier') return normalizeIdentifier(text)
   return kind === 'string' && /^'[A-Za-z_]\w*'$/.test(text)
     ? text.slice(1, -1).toLowerCase()
     : undefined

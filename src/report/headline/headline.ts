@@ -14,6 +14,7 @@ import { clip } from '../../model/clip.js'
 import { isProtocolTestCode } from '../../model/protocol-test.js'
 import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
+import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { EventMismatch, EventOf, EventStep } from '../events.js'
 import { collapseToOneLine, escapeInvisible } from '../visible.js'
@@ -218,8 +219,7 @@ function trimToFirstWrite(table: string, batch: string): string {
   const name = table.slice(table.lastIndexOf('.') + 1)
   const all = splitStatements(batch)
   const onIt = all.filter(({ text }) => text.split(/\W+/).includes(name))
-  const first =
-    onIt.find(({ text }) => /^(?:INSERT|UPDATE|DELETE|MERGE)/.test(statementKind(text))) ?? onIt[0]
+  const first = onIt.find(({ text }) => isDml(statementKind(text))) ?? onIt[0]
   return first && first !== all[0] ? `…; ${batch.slice(first.start)}` : batch
 }
 

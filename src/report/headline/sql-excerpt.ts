@@ -1,6 +1,6 @@
 import { clip } from '../../model/clip.js'
 import { getBracketDepthChange } from '../../sql/brackets.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 
 /**
@@ -10,7 +10,7 @@ import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 export function excerptSql(sql: string, focus: string | undefined, lengthMax: number): string {
   if (sql.length <= lengthMax || !focus) return clip(sql, lengthMax)
   const tokens = significantTokens(sql)
-  const isFocus = ({ text }: Token) => identifierName(text).toLowerCase() === focus.toLowerCase()
+  const isFocus = ({ text }: Token) => normalizeIdentifier(text) === focus.toLowerCase()
   const alias = tokens.findLastIndex((one, at) => isFocus(one) && wordOf(tokens[at - 1]) === 'AS')
   const first = alias < 0 ? tokens.find(isFocus) : tokens[findExpressionStart(tokens, alias)]
   const end = ((tokens[alias] ?? first)?.start ?? 0) + focus.length

@@ -3,6 +3,7 @@ import { parseError } from '../../compat/outcomes.js'
 import { clip } from '../../model/clip.js'
 import { createLookupTable } from '../../model/word-table.js'
 import { splitStatements } from '../../sql/split.js'
+import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { EventStep } from '../events.js'
 import { formatFrontendMessages } from '../message-names.js'
@@ -105,9 +106,8 @@ export function findFocus({ mismatch }: HeadlineInput): string | undefined {
 /** Names the type that a failing write depends on. The reduction makes columns and parameters INTEGER where it can, so any other type matters. */
 function describeRequiredType(finding: HeadlineInput): string {
   const { mismatch, reduced, steps = [], sighting } = finding
-  const isWrite = /^(?:INSERT|UPDATE|DELETE|MERGE|COPY)$/.test(
-    statementKind(getMismatchSql(finding)),
-  )
+  const kind = statementKind(getMismatchSql(finding))
+  const isWrite = isDml(kind) || kind === 'COPY'
   if (!reduced?.minimal || !isWrite || !FAILS.includes(mismatch.mismatch)) return ''
   const columns = steps.flatMap(
     ({ text }) => ONE_COLUMN.exec(text)?.[1]?.replaceAll(' [', '[') ?? [],

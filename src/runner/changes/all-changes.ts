@@ -11,7 +11,7 @@ import type { Profile } from '../../model/profile.js'
 import { type Statement, statement } from '../../model/statement.js'
 import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
-import { significantTokens } from '../../sql/lexer.js'
+import { readWriteHead } from '../../sql/write-head.js'
 import { describeChangeCause } from '../../triage/accepted/cause-match.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import type { KnownOccurrence } from '../../triage/accepted/known-events.js'
@@ -281,19 +281,13 @@ async function executeOnReference(plan: Plan, { sides, settings }: RerunContext)
 
 const ROWS_KEPT_MAX = 100
 
-const NAME = String.raw`(?:"(?:[^"]|"")*"|[\w$]+)(?: \. (?:"(?:[^"]|"")*"|[\w$]+))*`
-const CREATES = 'CREATE(?: OR REPLACE)?(?: TEMP(?:ORARY)?)? (?:TABLE|VIEW)(?: IF NOT EXISTS)?'
-const CHANGES = String.raw`INSERT(?: OR \w+)? INTO|UPDATE|DELETE FROM|MERGE INTO|TRUNCATE(?: TABLE)?|COPY`
-const WRITES = new RegExp(`^(?<verb>${CREATES}|${CHANGES}) (?<name>${NAME})(?: |$)`, 'i')
-
 /**
  * For a step that writes a table or view, returns a query for its rows and a function that
  * recreates it from them. Undefined if no such target is recognized.
  */
 export function findWriteTarget(step: Step) {
   if (step.kind !== 'statement') return undefined
-  const words = significantTokens(step.statement.sql).map(({ text }) => text)
-  const { verb = '', name } = WRITES.exec(words.join(' '))?.groups ?? {}
+  const { verb = '', name } = readWriteHead(step.statement.sql) ?? {}
   if (name === undefined) return undefined
   const create = /^CREATE/i.test(verb) ? verb : 'CREATE OR REPLACE TABLE'
   return {

@@ -1,6 +1,6 @@
 import { SETUPS_MAX, type SkippedSetup } from '../../cases/import/skipped-setup.js'
 import type { SourcePlace } from '../../model/input.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject } from '../../sql/written-object.js'
@@ -25,9 +25,7 @@ export class MissingSetup {
     this.hasQuery ||= kind === 'SELECT'
     if (this.dependents.size === 0 || /^(?:DROP|DETACH|ATTACH)/.test(kind)) return undefined
     const written = findWrittenObject(sql)
-    const names = new Set(
-      significantTokens(sql).map(({ text }) => identifierName(text).toLowerCase()),
-    )
+    const names = new Set(significantTokens(sql).map(({ text }) => normalizeIdentifier(text)))
     if (written && kind.startsWith('CREATE')) names.delete(written.name)
     const named = this.findNamed(names, place)
     if (kind === 'USE') this.used = named

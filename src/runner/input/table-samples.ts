@@ -3,6 +3,7 @@ import type { StepsPart } from '../../cases/import/stream/case-stream.js'
 import type { SourceStatement } from '../../model/input.js'
 import type { Step } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
+import { normalizeQualifiedName } from '../../sql/identifiers.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
 import type { Sides } from '../../trial/trial.js'
@@ -101,7 +102,7 @@ class TableSampler {
     const table = findWrittenObject(sql)
     if (!table) return
     const kind = statementKind(sql)
-    const keyOf = ({ text }: WrittenObject): string => text.replaceAll('"', '').toLowerCase()
+    const keyOf = ({ text }: WrittenObject): string => normalizeQualifiedName(text)
     const wasLoaded = (kind === 'DROP TABLE' || table.renamed) && this.tables.delete(keyOf(table))
     const isFilled =
       /^(?:INSERT|COPY|MERGE)$/.test(kind) ||

@@ -1,5 +1,5 @@
 import { createLookupTable } from '../../model/word-table.js'
-import { identifierName } from '../identifiers.js'
+import { normalizeIdentifier } from '../identifiers.js'
 import type { Token } from '../lexer.js'
 import type { SyntaxNode } from '../peg/parse.js'
 
@@ -42,7 +42,7 @@ export function getUnqualifiedName(
   { end }: Pick<ObjectName, 'end'>,
   tokens: readonly Token[],
 ): string {
-  return identifierName(tokens[end - 1]?.text ?? '').toLowerCase()
+  return normalizeIdentifier(tokens[end - 1]?.text)
 }
 
 /** The lowercase names of the common table expressions (CTEs) in scope. */
@@ -272,7 +272,7 @@ class Finder {
   }
 
   private nameAt(at: number): string {
-    return identifierName(this.tokens[at]?.text ?? '').toLowerCase()
+    return normalizeIdentifier(this.tokens[at]?.text)
   }
 
   private word(at: number): string {

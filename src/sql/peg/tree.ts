@@ -1,4 +1,4 @@
-import { identifierName } from '../identifiers.js'
+import { normalizeIdentifier } from '../identifiers.js'
 import type { SyntaxNode, SyntaxTree } from './parse.js'
 
 export type TokenRange = Pick<SyntaxNode, 'start' | 'end'>
@@ -47,5 +47,5 @@ export function listIn(node: SyntaxNode | undefined): SyntaxNode | undefined {
 /** The last name in a range, unquoted and in lower case: `t` for `main."T"`. */
 export function lastName({ tokens }: SyntaxTree, { start, end }: TokenRange): string {
   const token = end > start ? tokens[end - 1] : undefined
-  return token ? identifierName(token.text).toLowerCase() : ''
+  return token ? normalizeIdentifier(token.text) : ''
 }

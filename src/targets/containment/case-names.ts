@@ -1,4 +1,4 @@
-import { identifierName } from '../../sql/identifiers.js'
+import { identifierName, normalizeIdentifier } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
 import type { ObjectKind } from '../../sql/names/object-names.js'
 import { WrittenFiles } from './written-files.js'
@@ -48,7 +48,7 @@ export interface NamePart {
 }
 
 export function toNamePart({ text }: Pick<Token, 'text'>): NamePart {
-  const name = identifierName(text).toLowerCase()
+  const name = normalizeIdentifier(text)
   return {
     text,
     name,

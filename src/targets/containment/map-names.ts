@@ -1,4 +1,4 @@
-import { identifierName, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
+import { normalizeIdentifier, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
 import type { ObjectName } from '../../sql/names/object-names.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
@@ -175,7 +175,7 @@ function isTemporaryObject(
 function mapUnqualified(name: Naming, token: Token, context: NameMappingContext): string {
   const { names, temporarySchema, keepsUnqualified } = context
   const { text } = token
-  const bare = identifierName(text).toLowerCase()
+  const bare = normalizeIdentifier(text)
   if (name.isTemporary || (token.kind === 'string' && name.kind === 'table')) return text
   if (name.kind === 'type' && name.use === 'reads' && !names.types.has(bare)) return text
   if (name.kind === 'function' && name.use === 'reads' && !names.functions.has(bare)) return text

@@ -1,4 +1,4 @@
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
 
@@ -67,7 +67,7 @@ export function checkSettingStatement(statement: readonly Token[]): string | und
   if (scope === 'VARIABLE' || /^zone$/i.test(following[1] ?? '')) return undefined
   const isScoped =
     /^(?:GLOBAL|SESSION|LOCAL)$/.test(scope) && !/^(?:=|to)$/i.test(following[1] ?? '=')
-  const name = identifierName(following[isScoped ? 1 : 0] ?? '').toLowerCase()
+  const name = normalizeIdentifier(following[isScoped ? 1 : 0])
   const isSessionOnly = SESSION_SETTINGS.has(name) || (isScoped && NEEDS_SESSION_SCOPE.has(name))
   if (scope === 'GLOBAL' || !isSessionOnly) return `it sets ${name} for all sessions`
   const value = statement.at(-1)

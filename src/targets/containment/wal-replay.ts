@@ -1,3 +1,4 @@
+import { normalizeQualifiedName } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
 import { getUnqualifiedName, type ObjectName } from '../../sql/names/object-names.js'
 
@@ -46,7 +47,7 @@ export class WalReplayGuard {
       this.withLookups.add(table)
     if (
       rules.includes('DropSchema') &&
-      this.altered.has(unquoteAndLowercase(text)) &&
+      this.altered.has(normalizeQualifiedName(text)) &&
       /\bCASCADE\b/.test(rest())
     )
       return 'DROP SCHEMA CASCADE over an altered table'
@@ -60,13 +61,9 @@ export class WalReplayGuard {
       this.withLookups.add(getUnqualifiedName({ end: name.end + 3 }, tokens))
     }
     const hazard = isComment || isRename ? undefined : findAlterHazard(rest())
-    if (hazard === undefined) this.altered.add(unquoteAndLowercase(text).split('.')[0] ?? '')
+    if (hazard === undefined) this.altered.add(normalizeQualifiedName(text).split('.')[0] ?? '')
     return hazard
   }
-}
-
-function unquoteAndLowercase(text: string): string {
-  return text.replaceAll('"', '').toLowerCase()
 }
 
 /** The tokens in upper case, each followed by a space. Literals become `0`, and quoted names `X`. */

@@ -5,6 +5,7 @@ import { isCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { readLeadingWords, significantTokens, wordOf } from '../../sql/lexer.js'
 import { takeRequiredParameters } from '../../sql/parameters.js'
 import { splitStatements } from '../../sql/split.js'
+import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { ParameterBinder } from './bind-parameters.js'
 import { copyIn } from './copy-in/copy-in.js'
@@ -14,9 +15,9 @@ import { NOT_PREPARED } from './prepare.js'
 import { readResult, toOutcomeColumns } from './read-result.js'
 import { extractDuckDBMessage, Transaction } from './transaction.js'
 
-/** Kinds of statements whose command tag is the kind itself. For other kinds, servers return different tags. */
+/** The kinds besides SELECT and DML whose command tag is the kind itself. For other kinds, servers return different tags. */
 const CERTAIN = new Set([
-  ...['SELECT', 'INSERT', 'UPDATE', 'DELETE', 'MERGE', 'BEGIN', 'COMMIT', 'ROLLBACK'],
+  ...['BEGIN', 'COMMIT', 'ROLLBACK'],
   ...['TABLE', 'VIEW', 'INDEX', 'SCHEMA', 'SEQUENCE', 'TYPE'].flatMap((object) => [
     `CREATE ${object}`,
     `DROP ${object}`,
@@ -31,7 +32,7 @@ const CERTAIN = new Set([
 function inferCommandTag(sql: string, before: TransactionStatus): string | undefined {
   const kind = statementKind(sql)
   if (kind === 'COMMIT' && before === 'E') return 'ROLLBACK'
-  return CERTAIN.has(kind) && !isSpecial(kind, sql) ? kind : undefined
+  return (isSelectOrDml(kind) || CERTAIN.has(kind)) && !isSpecial(kind, sql) ? kind : undefined
 }
 
 /** PostgreSQL tags CREATE TABLE AS as SELECT, and does not tag START TRANSACTION as BEGIN. */

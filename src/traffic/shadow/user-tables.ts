@@ -1,7 +1,7 @@
 import type { Outcome } from '../../model/outcome.js'
 import { type Plan, planOfStatements } from '../../model/plan.js'
 import { type Statement, statement } from '../../model/statement.js'
-import { identifierName, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
+import { normalizeIdentifier, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 
 export interface UserTable {
@@ -45,9 +45,7 @@ export async function buildCaseWithTables(
   tables: readonly UserTable[],
   { ask, isDuckDB }: { readonly ask: Ask; readonly isDuckDB: boolean },
 ): Promise<CopiedCase | undefined> {
-  const words = new Set(
-    significantTokens(sent.sql).map(({ text }) => identifierName(text).toLowerCase()),
-  )
+  const words = new Set(significantTokens(sent.sql).map(({ text }) => normalizeIdentifier(text)))
   const named = tables.filter(({ name }) => words.has(name.toLowerCase()))
   const statements: Statement[] = []
   let isWhole = true

@@ -1,5 +1,5 @@
 import { memoizeByText } from '../../sql/cached-by-text.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { isRead } from '../../sql/statement-kind.js'
@@ -27,7 +27,7 @@ export const tablesChanged = memoizeByText((sql): readonly string[] | undefined 
     .join(' ')
   if (COPIES_OUT.test(code)) return []
   const names = [...code.matchAll(WRITES)].flatMap(([, list = '']) => list.match(LAST_PARTS) ?? [])
-  if (names.length > 0) return names.map((name) => identifierName(name).toLowerCase())
+  if (names.length > 0) return names.map((name) => normalizeIdentifier(name))
   const isHarmless = splitStatements(code).every(({ text }) => HARMLESS.test(text) || isRead(text))
   return isHarmless ? [] : undefined
 })
@@ -36,5 +36,5 @@ export const tablesChanged = memoizeByText((sql): readonly string[] | undefined 
 export function listNames(sql: string): readonly string[] {
   return significantTokens(sql)
     .filter(({ kind }) => kind === 'word' || kind === 'quoted-identifier')
-    .map(({ text }) => identifierName(text).toLowerCase())
+    .map(({ text }) => normalizeIdentifier(text))
 }

@@ -12,6 +12,7 @@ import { isDataMismatch } from '../../model/severity.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { Limits } from '../../model/target.js'
 import type { Mismatch } from '../../model/verdict.js'
+import { isDml, isSelectOrDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { TrialSettings } from '../../trial/trial.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -86,7 +87,7 @@ function buildBeginProof(begin: string): Hypothesis['proof'] {
 /** A server may execute a statement once to describe its columns and again to fetch its rows. */
 export function simulateDoubleExecution(plan: Plan, limits: Limits): readonly Hypothesis[] {
   const isMeant = ({ sql, delivery }: Statement) =>
-    delivery !== 'simple' && /^(?:INSERT|UPDATE|DELETE|MERGE)$/.test(statementKind(sql))
+    delivery !== 'simple' && isDml(statementKind(sql))
   const at = plan.steps.findLastIndex((one) => one.kind === 'statement' && isMeant(one.statement))
   const step = plan.steps[at]
   if (step?.kind !== 'statement') return []
@@ -139,8 +140,9 @@ const TRIED_MAX = 5
  * Never diagnosed as having no effect: a minimal case has a single row, so any bug in these
  * statements would look like that.
  */
-const ROW_STATEMENT_KINDS =
-  /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/
+function isRowStatement(kind: string): boolean {
+  return isSelectOrDml(kind) || /^(?:COPY|CREATE TABLE|CREATE SCHEMA|ATTACH)$/.test(kind)
+}
 
 /**
  * Hypothesizes that an earlier statement had no effect. Tries first any BEGIN after which the
@@ -159,7 +161,7 @@ export function simulateNoEffect(
     const isIdle = kind === 'BEGIN' && subject.records[at]?.status === 'I'
     // An end-state mismatch names the object that differs, which is more useful than "the statement
     // has no effect".
-    const isTried = stepIndex === undefined ? isIdle : !ROW_STATEMENT_KINDS.test(kind)
+    const isTried = stepIndex === undefined ? isIdle : !isRowStatement(kind)
     // A stale query plan also returns the old type, even though the ALTER took effect.
     if (mismatch === 'type' && kind !== 'SET') return []
     return isTried ? { at, session: step.session, sql, kind, isIdle } : []

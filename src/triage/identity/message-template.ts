@@ -1,5 +1,5 @@
 import { type Plan, statementsOf } from '../../model/plan.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens } from '../../sql/lexer.js'
 
@@ -39,5 +39,5 @@ function collectPlanIdentifiers(plan: Plan): ReadonlySet<string> {
   const names = tokens.filter(
     ({ kind, text }) => kind === 'quoted-identifier' || (kind === 'word' && !isKeyword(text)),
   )
-  return new Set(names.map(({ text }) => identifierName(text).toLowerCase()))
+  return new Set(names.map(({ text }) => normalizeIdentifier(text)))
 }

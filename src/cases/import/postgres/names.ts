@@ -1,5 +1,5 @@
 import type { Node } from 'libpg-query'
-import { identifierName, quoteIdentifier } from '../../../sql/identifiers.js'
+import { foldPostgresIdentifier, quoteIdentifier } from '../../../sql/identifiers.js'
 import { tokenize } from '../../../sql/lexer.js'
 import { type DialectTexts, findNodes, Source, toDialectTexts } from './source.js'
 
@@ -57,8 +57,8 @@ export function renameColumnIn(
 ): DialectTexts {
   const rename = (fragment: string): string =>
     tokenize(fragment)
-      .map(({ kind, text }, at, tokens) => {
-        const name = kind === 'quoted-identifier' ? identifierName(text) : text.toLowerCase()
+      .map(({ text }, at, tokens) => {
+        const name = foldPostgresIdentifier(text)
         const isColumn = tokens[at + 1]?.text !== '(' && tokens[at - 1]?.text !== '::'
         return name === from && isColumn ? quoteIfNeeded(to) : text
       })

@@ -1,4 +1,4 @@
-import { identifierName } from '../../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { isRead, statementKind } from '../../../sql/statement-kind.js'
 import type { Translation } from './source.js'
@@ -190,8 +190,4 @@ export class SessionState {
     })
     return [...this.translateOne(sql), ...restored]
   }
-}
-
-function normalizeIdentifier(written: string): string {
-  return identifierName(written).toLowerCase()
 }

@@ -1,5 +1,5 @@
 import type { RangeVar } from 'libpg-query'
-import { identifierName } from '../../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import type { Column } from './columns.js'
@@ -104,9 +104,7 @@ export class Tables {
   forgetChangedBy(sql: string): void {
     const kind = statementKind(sql)
     if (!/^(?:USE|DETACH|(?:ALTER|CREATE|DROP) (?:TABLE|INDEX))/.test(kind)) return
-    const names = new Set(
-      significantTokens(sql).map(({ text }) => identifierName(text).toLowerCase()),
-    )
+    const names = new Set(significantTokens(sql).map(({ text }) => normalizeIdentifier(text)))
     for (const table of this.list())
       if (!kind.includes(' ') || names.has(table.name.toLowerCase())) this.remove(table)
   }

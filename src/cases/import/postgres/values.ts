@@ -1,6 +1,6 @@
 import type { InsertStmt } from 'libpg-query'
 import { findClosingBracket } from '../../../sql/brackets.js'
-import { identifierName } from '../../../sql/identifiers.js'
+import { foldPostgresIdentifier } from '../../../sql/identifiers.js'
 import { rewriteLiteral } from './expressions.js'
 import { type Source, unwrapNode } from './source.js'
 import { hasKey, type Tables } from './tables.js'
@@ -15,9 +15,7 @@ export function hasByteaLiteral({ tokens, tree }: Source, tables: Tables): boole
     return false
   const columns = tables.list().flatMap((table) => table.columns)
   const names = ['bytea', ...columns.flatMap(({ name, isBytes }) => (isBytes ? [name] : []))]
-  const nameIn = (text: string) =>
-    text.startsWith('"') ? identifierName(text) : text.toLowerCase()
-  return tokens.some(({ text }) => names.includes(nameIn(text)))
+  return tokens.some(({ text }) => names.includes(foldPostgresIdentifier(text)))
 }
 
 /**

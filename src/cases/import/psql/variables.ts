@@ -1,5 +1,5 @@
 import { formatLimit, NESTING_MAX, SETTINGS_LENGTH_MAX } from '../../../model/limits.js'
-import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
+import { foldPostgresIdentifier, quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { scanTokenAt, significantTokens } from '../../../sql/lexer.js'
 
 /** A variable's value, or the reason why it is known only at run time. */
@@ -37,7 +37,7 @@ export class Variables {
     const tokens = significantTokens(sql)
     for (const { kind, text } of tokens) {
       if (kind !== 'word' && kind !== 'quoted-identifier') continue
-      const name = kind === 'word' ? text.toLowerCase() : text.slice(1, -1).replaceAll('""', '"')
+      const name = foldPostgresIdentifier(text)
       this.set(`${prefix}${name}`, { because: BY_GSET })
     }
     const isOpen = tokens.some(

@@ -1,7 +1,7 @@
 import { splitStatements } from '../../../sql/split.js'
-import { statementKind } from '../../../sql/statement-kind.js'
+import { endsTransaction, statementKind } from '../../../sql/statement-kind.js'
 import type { TraceRecord } from '../trace/trace-records.js'
-import { endsTransaction, findLockedTable, HEAD_LENGTH } from './waits.js'
+import { findLockedTable, HEAD_LENGTH } from './waits.js'
 
 type SentText = Pick<TraceRecord, 'connection' | 'sql' | 'failed' | 'waits'>
 

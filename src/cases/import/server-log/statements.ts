@@ -2,7 +2,7 @@ import { copyString } from '../../../files/copy-string.js'
 import { countSubstring } from '../../../files/count-substring.js'
 import type { ErrorClass } from '../../../model/error-class.js'
 import type { Delivery } from '../../../model/statement.js'
-import { statementKind } from '../../../sql/statement-kind.js'
+import { endsTransaction, statementKind } from '../../../sql/statement-kind.js'
 import type { SkipCount } from '../skips.js'
 import type { RecordEnd, RecordReader } from '../stream/record-ends.js'
 import { classifySqlstate, type TraceRecord } from '../trace/trace-records.js'
@@ -16,7 +16,7 @@ import {
   readParameters,
 } from './parameters.js'
 import { AuditEntries } from './pgaudit.js'
-import { endsTransaction, HEAD_LENGTH, markWaits } from './waits.js'
+import { HEAD_LENGTH, markWaits } from './waits.js'
 
 export interface LogFormat {
   readonly endOf: RecordEnd

@@ -1,6 +1,7 @@
-import { identifierName } from '../../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens, type Token } from '../../../sql/lexer.js'
-import { statementKind } from '../../../sql/statement-kind.js'
+import { changesRows } from '../../../sql/statement-classes.js'
+import { endsTransaction, statementKind } from '../../../sql/statement-kind.js'
 
 export interface TimedText {
   readonly connection: string
@@ -98,19 +99,13 @@ function wasBlockedUntil(
   return (next[index] ?? end + 1) > end
 }
 
-/** Whether a statement of this kind ends the transaction, which ROLLBACK TO a savepoint does not. */
-export function endsTransaction(sql: string, kind: string): boolean {
-  const isToSavepoint = /^rollback\s+(?:work\s+|transaction\s+)?to\b/i.test(sql)
-  return kind === 'COMMIT' || (kind === 'ROLLBACK' && !isToSavepoint)
-}
-
 const BEFORE_NAME = /^(?:INTO|FROM|ONLY|TABLE|IF|EXISTS)$/i
-const WRITING = /^(?:UPDATE|DELETE|INSERT|MERGE|TRUNCATE|LOCK|ALTER TABLE|DROP TABLE)$/
+const LOCKS_TABLE = /^(?:LOCK|ALTER TABLE|DROP TABLE)$/
 
 /** Returns the unqualified name of the table on which a statement takes row or table locks. */
 export function findLockedTable(sql: string, kind: string): string | undefined {
   const isLockingRead = kind === 'SELECT' && /\bFOR\s+(?:NO\s+KEY\s+)?UPDATE\b/i.test(sql)
-  if (!isLockingRead && !WRITING.test(kind)) return undefined
+  if (!isLockingRead && !changesRows(kind) && !LOCKS_TABLE.test(kind)) return undefined
   const tokens = significantTokens(sql.slice(0, HEAD_LENGTH))
   const verb = isLockingRead ? 'FROM' : (kind.split(' ')[0] ?? '')
   const at = tokens.findIndex(({ text }) => text.toUpperCase() === verb)
@@ -121,5 +116,5 @@ function readUnqualifiedName(tokens: readonly Token[]): string | undefined {
   let at = tokens.findIndex(({ text }) => !BEFORE_NAME.test(text))
   while (tokens[at + 1]?.text === '.') at += 2
   const name = tokens[at]?.text
-  return name === undefined ? undefined : identifierName(name).toLowerCase()
+  return name === undefined ? undefined : normalizeIdentifier(name)
 }

@@ -1,5 +1,5 @@
 import { findClosingBracket, splitAtCommas } from '../../../sql/brackets.js'
-import { identifierName } from '../../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens, type Token } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
 import { parseStringLiteral } from '../../../sql/string-value.js'
@@ -80,7 +80,7 @@ export class LakeStatements {
     const alias = /^as$/i.test(tokens[at + 1]?.text ?? '')
       ? (tokens[at + 2]?.text ?? '')
       : `"${/([^/:."]*)[^/:]*$/.exec(location)?.[1]}"`
-    const name = identifierName(alias).toLowerCase()
+    const name = normalizeIdentifier(alias)
     this.metadata.set(
       readOption('METADATA_CATALOG') ?? METADATA_PREFIX + name,
       `"${METADATA_PREFIX}${buildDatabasePlaceholder(name)}".${isFirst ? '${schema}' : 'main'}`,
@@ -98,7 +98,7 @@ export class LakeStatements {
 
   /** Maps `meta.ducklake_table` and `meta.main.ducklake_table`. */
   private mapMetadata(sql: string, tokens: readonly Token[]): string {
-    const nameAt = (at: number): string => identifierName(tokens[at]?.text ?? '').toLowerCase()
+    const nameAt = (at: number): string => normalizeIdentifier(tokens[at]?.text)
     const edits = tokens.flatMap(({ start }, at): TextEdit[] => {
       const text = this.metadata.get(nameAt(at))
       if (text === undefined || nameAt(at + 1) !== '.' || nameAt(at - 1) === '.') return []
@@ -118,7 +118,7 @@ export class LakeStatements {
 function findHazard(tokens: readonly Token[]): string | undefined {
   for (const [at, { text }] of tokens.entries()) {
     if (tokens[at + 1]?.text !== '(') continue
-    const name = identifierName(text).toLowerCase()
+    const name = normalizeIdentifier(text)
     if (name.startsWith('postgres_')) return `calls ${name}(), which bypasses the statement guard`
     if (name !== 'ducklake_add_data_files') continue
     const [, , files = []] = splitAtCommas(tokens.slice(at + 2, findClosingBracket(tokens, at + 1)))

@@ -1,5 +1,5 @@
 import { type Statement, statement } from '../../../model/statement.js'
-import { identifierName } from '../../../sql/identifiers.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 
 /** A temporary table with ON COMMIT DELETE ROWS or ON COMMIT DROP. */
@@ -20,7 +20,7 @@ export class OnCommitActions {
 
   withoutClause(connection: string, sql: string): string {
     for (const one of this.byConnection.get(connection) ?? [])
-      one.isNamed ||= sql.toLowerCase().includes(identifierName(one.table).toLowerCase())
+      one.isNamed ||= sql.toLowerCase().includes(normalizeIdentifier(one.table))
     if (!HEAD.test(sql) || !/\bon\s+commit\b/i.test(sql)) return sql
     const tokens = significantTokens(sql)
     const words = tokens.map(({ text }) => text.toUpperCase())
