@@ -46,7 +46,7 @@ export function askInPlan({ plan, subject }: Evidence, shown: InvariantFailure):
 function buildMissingTableQuery({
   check: { after, session, statement: asked },
 }: CheckRecord): PlacedQuery {
-  const says = ['every table of the catalog is there: this is answered, whatever it answers']
+  const says = ['every catalog table exists, so this query must succeed']
   return { after, session, sql: questionText({ oracle: ORACLE, rule: 'tables' }, says, asked.sql) }
 }
 
@@ -79,8 +79,8 @@ function buildQueryHeader(rule: string) {
 function describeRule(rule: string): readonly string[] {
   const { says: holds = 'the catalog is sound', why = '' } = BY_ID.get(rule) ?? {}
   const expected = expectsNoRows(buildQueryHeader(rule))
-    ? 'a sound catalog gives no rows here'
-    : 'what two answers say of one version is the same'
+    ? 'a consistent catalog returns no rows here'
+    : 'two reads of the same snapshot return the same result'
   return [`${holds}: ${expected}`, ...(why === '' ? [] : [`else ${why}`])]
 }
 

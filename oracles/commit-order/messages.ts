@@ -68,12 +68,12 @@ function describeOrderFault(fault: OrderFault): readonly [wrong: string, promise
       ]
     case 'vanished':
       return [
-        `${fault.session} was shown snapshot ${fault.position}, which is not there any more`,
+        `${fault.session} read snapshot ${fault.position}, which no longer exists`,
         `snapshot ${fault.position}`,
       ]
     case 'failed':
       return [
-        `the commit ${fault.key} failed for its client and is there as snapshot ${fault.position}`,
+        `the commit ${fault.key} was reported as failed, but exists as snapshot ${fault.position}`,
         `nothing of ${fault.key}`,
       ]
     case 'foreign':
@@ -83,8 +83,8 @@ function describeOrderFault(fault: OrderFault): readonly [wrong: string, promise
       ]
     case 'real-time':
       return [
-        `snapshot ${fault.later.position} (${fault.later.key}) began after snapshot ${fault.earlier.position} (${fault.earlier.key}) was acknowledged, so the ids are no order of commits`,
-        'ids in the order of time',
+        `snapshot ${fault.later.position} (${fault.later.key}) began after snapshot ${fault.earlier.position} (${fault.earlier.key}) was acknowledged, so the ids are not in commit order`,
+        'ids in commit order',
       ]
   }
 }
@@ -110,7 +110,7 @@ export function buildStaleReadMismatch(
   return {
     mismatch: 'stale-read',
     code: 'stale-read',
-    summary: `${session} was shown snapshot ${position} after snapshot ${newest.position} was acknowledged${more}`,
+    summary: `${session} read snapshot ${position} after snapshot ${newest.position} was acknowledged${more}`,
     reference: `snapshot ${newest.position} (${newest.key}) or a later one`,
     subject: `snapshot ${position}`,
   }

@@ -71,7 +71,9 @@ function checkSessionState(
   }
   if (!row || (said.length === row.length && said.every((cell, at) => cell === row[at]))) return []
   const seen = describeRow(said) || 'nothing'
-  const summary = `a session does not see its ${about}: ${session} sees ${seen}`
+  // The name of the check is part of finding ids.
+  const state = about === 'own place' ? 'own default database and time zone' : about
+  const summary = `a session does not see its ${state}: ${session} sees ${seen}`
   return [
     buildLeakMismatch(
       { code: 'session-state-lost', facts: { variant: about }, summary },

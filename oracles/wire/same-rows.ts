@@ -56,7 +56,7 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   if (diff.kind === 'order') {
     return buildRowDifference(
       'order',
-      `row ${diff.rowIndex + 1} stands elsewhere`,
+      `row ${diff.rowIndex + 1} is in a different position`,
       [all, other],
       ignored,
     )

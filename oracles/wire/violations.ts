@@ -17,7 +17,7 @@ export function findProtocolViolation({ stepIndex, outcomes }: StepRecord): Mism
     facts: { detail: what, postgresRule: 'message-flow' },
     stepIndex,
     summary: what,
-    reference: 'a message that keeps to the protocol',
+    reference: 'a valid protocol message',
     subject: `${what}\nbytes ${hex}`,
   })
 }
@@ -34,7 +34,7 @@ export function findErrorWithoutSqlstate({
     facts: { postgresRule: 'sqlstate' },
     stepIndex,
     summary: 'an error has no SQLSTATE, so clients cannot classify it',
-    reference: 'an error with five characters of SQLSTATE',
+    reference: 'an error with a five-character SQLSTATE',
     subject: describeOutcome(failure),
   })
 }

@@ -69,10 +69,10 @@ export function translateSymptom(shows: string): string {
   return type === undefined ? text : `${type}: ${text}`
 }
 
-type Rule = readonly [stored: string | RegExp, shown: string]
+export type Rule = readonly [from: string | RegExp, to: string]
 
-function applyRules(text: string, rules: readonly Rule[]): string {
-  return rules.reduce((result, [stored, shown]) => result.replace(stored, shown), text)
+export function applyRules(text: string, rules: readonly Rule[]): string {
+  return rules.reduce((result, [from, to]) => result.replace(from, to), text)
 }
 
 const VIOLATION_RULES: readonly Rule[] = [
@@ -117,4 +117,37 @@ const OBSERVED_RULES: readonly Rule[] = [
 /** Translates the stored `observed` text of a finding that could not be rerun. */
 export function translateObserved(observed: string): string {
   return applyRules(observed, OBSERVED_RULES)
+}
+
+/** Translates the stored description of a result that an oracle expected. */
+export function translateExpected(reference: string): string {
+  return reference.replace(/^ROLLBACK, behind /, 'ROLLBACK, because the transaction failed with ')
+}
+
+const REASON_TEXTS = createLookupTable({
+  'it asks about the whole endpoint, where others have things too': 'it reads server-wide state',
+  'no order was asked for; UUIDs and sizes of files are left out':
+    'the query has no ORDER BY; UUIDs and file sizes are ignored',
+})
+
+/** Translates the reason for a relaxed comparison, which is part of a case and of its hash in a suite. */
+export function translateReason(because: string): string {
+  return REASON_TEXTS[because] ?? because
+}
+
+const VERSION_CHANGE_RULES: readonly Rule[] = [
+  [/^other values/, 'different values'],
+  [/^another number of rows/, 'a different row count'],
+  [/^another number of changed rows/, 'a different affected-row count'],
+  [/^other names of columns/, 'different column names'],
+  [/^another order of the rows/, 'a different row order'],
+  [/^another state of the transaction/, 'a different transaction status'],
+  [/^another /, 'a different '],
+  [/^no error any more/, 'no longer an error'],
+  [/^no answer in time/, 'a timeout'],
+]
+
+/** Translates a change between DuckDB versions, which known differences store as `change`. */
+export function translateVersionChange(change: string): string {
+  return applyRules(change, VERSION_CHANGE_RULES)
 }

@@ -14,9 +14,9 @@ interface Request extends Pick<StepRecord, 'session' | 'invokedNs' | 'completedN
   readonly outcome: Outcome | undefined
 }
 
-const ENDS = 'the server ends under concurrent clients'
+const ENDS = 'the server exits under concurrent clients'
 const CLOSES_ALL = 'the server closes every connection under concurrent clients'
-const FREEZES = 'the server stops answering anybody under concurrent clients'
+const FREEZES = 'the server stops responding under concurrent clients'
 const INVALIDATES = 'an internal error invalidates the database under concurrent clients'
 
 const STATEMENTS_SHOWN_MAX = 8
@@ -144,7 +144,7 @@ function buildOutageMismatch(
   )
   return {
     ...{ kind: 'mismatch', mismatch, stepIndex: undefined, ...described, ignored: [] },
-    reference: 'the server goes on answering',
+    reference: 'the server keeps responding',
     subject: [getFailureDetail(proof), ...lines].join('\n'),
   }
 }

@@ -4,7 +4,7 @@ import { pluralize } from '../report/numbers.js'
 import { escapeInvisible } from '../report/visible.js'
 import { formatOneLineJson, type ProfileFile } from '../targets/profile/profile-file.js'
 import { type ContractFile, flattenContractEntries } from './contract/contract-file.js'
-import type { FeatureResult } from './contract/report.js'
+import { BEHAVIOUR_LABELS, type FeatureResult } from './contract/report.js'
 
 export interface ProbeChange {
   /** Examples: `types.DATE`, `capabilities.cancel`, `clause PIVOT`. */
@@ -59,7 +59,7 @@ export function diffContracts(
     new Map(
       [...flattenContractEntries(file)].map(([name, one]) => [
         name,
-        one.in ? `${one.is} in ${one.in}` : one.is,
+        one.in ? `${BEHAVIOUR_LABELS[one.is]} in ${one.in}` : BEHAVIOUR_LABELS[one.is],
       ]),
     )
   const examples = flattenContractEntries(after)
@@ -70,11 +70,13 @@ export function diffContracts(
   })
 }
 
+const { same: SAME, 'not asked': UNTESTED, 'refused badly': UNCLEAN } = BEHAVIOUR_LABELS
+
 /** A wrong result also counts as worse than a clean rejection. */
-function isWorse({ before = 'not asked', after = 'not asked' }: ProbeChange): boolean {
-  if (after === 'refused badly') return true
-  const isFine = after === 'same' || after === 'not asked'
-  return !isFine && before !== 'not asked' && before !== 'refused badly'
+function isWorse({ before = UNTESTED, after = UNTESTED }: ProbeChange): boolean {
+  if (after === UNCLEAN) return true
+  const isFine = after === SAME || after === UNTESTED
+  return !isFine && before !== UNTESTED && before !== UNCLEAN
 }
 
 export function formatProbeChanges(changes: readonly ProbeChange[]): string {

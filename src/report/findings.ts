@@ -1,5 +1,6 @@
 import { translateNotSent } from '../compat/outcomes.js'
 import { parseReplacement, parseValueSymptom } from '../compat/symptoms.js'
+import { translateExpected } from '../compat/wording.js'
 import { groupBy } from '../model/group-by.js'
 import { severityRankForOracle } from '../model/severity.js'
 import { formatValueSymptom, type ValueSymptom } from '../model/value-format.js'
@@ -270,7 +271,7 @@ function buildFindingSummary(events: FindingEvents): FindingSummary | undefined 
 function translateSides<T extends Readonly<Record<'reference' | 'subject', string>>>(both: T): T {
   return {
     ...both,
-    reference: translateNotSent(both.reference),
+    reference: translateExpected(translateNotSent(both.reference)),
     subject: translateNotSent(both.subject),
   }
 }

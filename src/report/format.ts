@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
 import { hasOccurrenceCount } from '../compat/findings.js'
-import { translateObserved } from '../compat/wording.js'
+import { translateObserved, translateReason, translateVersionChange } from '../compat/wording.js'
 import { clip } from '../model/clip.js'
 import { groupBy } from '../model/group-by.js'
 import { quoteShellWord } from '../model/shell-word.js'
@@ -293,12 +293,12 @@ export function replayLines(
 
 /** Example: `3 × row order: no ORDER BY`. */
 export function formatCountedReason({ what, because, count }: CountedReason): string {
-  return `${formatCount(count)} × ${what}: ${because}`
+  return `${formatCount(count)} × ${what}: ${translateReason(because)}`
 }
 
 /** Example: `3 × an error: Division by zero in expression; lines 3, 7, 9 (queries.sql)`. */
 export function formatCountedChange({ count, because, what }: CountedReason): string {
-  return `${formatCount(count)} × ${because} (${what})`
+  return `${formatCount(count)} × ${translateVersionChange(because)} (${what})`
 }
 
 /** What concurrent clients did, such as `commits: 24 acknowledged` or `lost-race: 27 at the batch, 2 at COMMIT`. */

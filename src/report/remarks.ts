@@ -1,9 +1,10 @@
-import { translateSymptom } from '../compat/wording.js'
+import { translateReason, translateSymptom } from '../compat/wording.js'
 import { clip } from '../model/clip.js'
 import { parseValueSymptom } from '../model/value-format.js'
 import { WITHOUT_PROFILE } from '../model/without-profile.js'
 import {
   countSmokeChecks,
+  formatActivityText,
   formatWorkloadName,
   mergeReasons,
   type OracleSummary,
@@ -259,7 +260,7 @@ function formatIncident({
   times,
 }: RunSummary['incidents'][number]): string {
   const event = kind === 'other' ? '' : `${kind.replace('-', ' ')}: `
-  return `${formatDuration(t)}  ${event}${target}, ${detail}${times ? ` (${times} times)` : ''}`
+  return `${formatDuration(t)}  ${event}${target}, ${formatActivityText(detail)}${times ? ` (${times} times)` : ''}`
 }
 
 const MATTERED_MAX = 20
@@ -279,7 +280,7 @@ export function buildFindingRemarks(
     ['Occurrences', listOccurrences(finding)],
     [
       'Ignored by the oracle',
-      finding.mismatch.ignored.map(({ what, because }) => `${what}: ${because}`),
+      finding.mismatch.ignored.map(({ what, because }) => `${what}: ${translateReason(because)}`),
     ],
     [
       'How it was found',

@@ -103,7 +103,7 @@ describe.skipIf(!shared)("a server that behaves as BoilStream's documentation de
   })
 
   test.each([
-    { more: '', says: 'wants TLS from the first byte', next: 'sslnegotiation=direct' },
+    { more: '', says: 'requires direct TLS negotiation', next: 'sslnegotiation=direct' },
     { more: '&sslnegotiation=direct', says: 'routes to several servers', next: 'n1:5432,n2:5432' },
   ])('explains that the gateway address $says', LONG_TIMEOUT, async ({ more, says, next }) => {
     const boilstream = shared as BoilStream

@@ -60,7 +60,7 @@ test('reports a usage error if the server is not up when --wait expires', async 
 
 test('reports a wrong password', async () => {
   const { port } = await startServer(passwordsOf({ u: 'right' }))
-  await expectRefused(port, 'refuses the password of user "u"', 'PGPASSWORD')
+  await expectRefused(port, 'rejected the password for user "u"', 'PGPASSWORD')
 })
 
 test('reports a server that speaks HTTP', async () => {
@@ -90,7 +90,11 @@ test('reports a server that closes the connection at the first query', async () 
       })
     }),
   )
-  await expectRefused(port, 'accepts the login and then does not answer', 'Check the server log')
+  await expectRefused(
+    port,
+    'accepted the login, but the first query failed',
+    'Check the server log',
+  )
 })
 
 test('reports a server that never responds, and one that stops after its first response', async () => {
@@ -104,7 +108,7 @@ test('reports a server that never responds, and one that stops after its first r
     }),
   )
   await Promise.all([
-    expectRefused(deaf, 'accepts connections and says nothing', 'PostgreSQL protocol'),
+    expectRefused(deaf, 'accepts connections but does not respond', 'PostgreSQL protocol'),
     expectRefused(mute, 'does not accept the connection', 'the database name and the server log'),
   ])
 })

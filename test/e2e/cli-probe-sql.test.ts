@@ -14,7 +14,7 @@ test('writes the SQL contract of a server, and reports changes with --against', 
     goldeneye(place, ['probe', 'sql', ...FEW, ...subject, ...more])
   const first = await probe('--output', 'old.json', '--html', 'page.html', '--json', 'report.json')
   expect(first.stdout).toMatch(
-    /verdict {2}3 of 3 features behave the same: 0 differ, 0 refused, 0 refused badly; 1 was not asked\n/,
+    /verdict {2}3 of 3 features behave the same: 0 differ, 0 rejected, 0 unclean rejections; 1 not tested\n/,
   )
   expect(first.code).toBe(0)
   expect(readFileSync(join(place.folder, 'page.html'), 'utf8')).toContain('3 of 3 features')
@@ -26,7 +26,7 @@ test('writes the SQL contract of a server, and reports changes with --against', 
 
   writeFileSync(file, contract.replace('"PIVOT": {"is":"same"', '"PIVOT": {"is":"refused"'))
   const better = await probe('--against', 'old.json')
-  expect(better.stdout).toMatch(/^· clause PIVOT\n {2}- refused\n {2}\+ same\n/)
+  expect(better.stdout).toMatch(/^· clause PIVOT\n {2}- rejected\n {2}\+ same\n/)
   expect(better.code).toBe(0)
 }, 300_000)
 

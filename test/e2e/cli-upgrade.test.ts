@@ -59,7 +59,7 @@ test('bisect finds the first version with a different result', async () => {
   const changed = queries(place, 'SELECT 1;', 'SELECT library_version FROM pragma_version();')
   const found = await goldeneye(place, ['bisect', changed, '--from', '1.5.5'], offline)
   expect(found.stdout).toContain('duckdb@1.5.6 is the first version with different results')
-  expect(found.stdout).toContain('other values; line 2')
+  expect(found.stdout).toContain('different values; line 2')
   expect(found.code).toBe(1)
   const same = await goldeneye(
     place,

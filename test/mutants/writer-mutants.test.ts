@@ -74,7 +74,9 @@ test(
     const ran = await run('closes-at-commit')
     expect(ran.found).toEqual([])
     expect(acknowledged(ran)).toBeGreaterThanOrEqual(FEW)
-    const unknown = [...ran.counts].filter(([what]) => what.startsWith('commits of unknown end'))
+    const unknown = [...ran.counts].filter(([what]) =>
+      what.startsWith('commits with unknown outcome'),
+    )
     expect(unknown.map(([what]) => what).filter((what) => what.includes('nowhere'))).toEqual([])
     expect(unknown.length).toBeGreaterThan(0)
   },

@@ -54,11 +54,11 @@ export function secureConnections(postgres: Postgres): void {
   })
 
   test('explains that the server requires TLS', async () => {
-    expect(await connect({ sslMode: 'disable' })).toBe(`${address} demands TLS.`)
+    expect(await connect({ sslMode: 'disable' })).toBe(`${address} requires TLS.`)
   })
 
   test('explains a wrong password', async () => {
-    const refused = `${address} refuses the password of user "sealed".`
+    const refused = `${address} rejected the password for user "sealed".`
     expect(await connect({ sslMode: 'require', password: 'wrong' })).toBe(refused)
   })
 
@@ -93,7 +93,7 @@ export function secureConnections(postgres: Postgres): void {
 
   test.each([
     { protocols: ['postgresql'], expected: 'goldeneye f' },
-    { protocols: ['http/1.1'], expected: /offers TLS, and then there is none: / },
+    { protocols: ['http/1.1'], expected: /TLS handshake with \S+ failed: / },
   ])('direct TLS to a server that offers $protocols', async (one) => {
     const port = await startDirect(postgres, certificate, one.protocols)
     const { user } = postgres.settings

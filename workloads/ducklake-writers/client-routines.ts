@@ -116,7 +116,7 @@ export function getFailureMessage({ outcomes }: Reply): string {
     case 'violation':
       return last.what
     default:
-      return 'nothing was answered'
+      return 'no response'
   }
 }
 

@@ -130,7 +130,8 @@ function* runCommitTransaction(
   const base = yield* loadCatalogAtSnapshot(writer, position)
   if (!base) return { kind: 'given-up', because: NOT_KNOWN, isLost: true }
   const operation = goal.first?.operation ?? chooseMigrationOrOperation(goal, base, writer)
-  if (!operation.applies(base)) return { kind: 'given-up', because: 'what it is about is gone' }
+  if (!operation.applies(base))
+    return { kind: 'given-up', because: 'the object to change no longer exists' }
   for (const read of goal.first ? [] : drawExtraReads(base, writer)) yield* queryLakeRows(read)
   const made = embedCommitKey(buildCommit(operation, base, goal.number), goal.key)
   goal.first ??= { position, base, operation, changes: made.changes }
@@ -208,7 +209,7 @@ function* checkForConflict(
 }
 
 const CHANGES = 4
-const NOT_KNOWN = 'the snapshot that it was shown is not known'
+const NOT_KNOWN = 'it read an unknown snapshot'
 
 function* readPosition(writer: LakeWriterState, read: ClientQuery): ClientRoutine<number> {
   const rows = yield* queryLakeRows(read)

@@ -117,7 +117,7 @@ function* commitAll(
     if (unanswered >= UNANSWERED_MAX && !storm.isHeld) {
       return yield* emitFactNote(
         'client-ended',
-        `${UNANSWERED_MAX} operations in a row came to nothing`,
+        `${UNANSWERED_MAX} consecutive operations committed nothing`,
       )
     }
   }
@@ -169,14 +169,14 @@ function* recordAttemptEnd(
     case 'unknown':
       yield* emitFactNote('unknown-commit', summarizeMessage(ending.message))
       return isRetried(ending.message)
-        ? 'nobody knows what became of its COMMIT, and a DuckLake client would try it again'
-        : 'nobody knows what became of its COMMIT'
+        ? 'COMMIT outcome unknown, and a DuckLake client would retry it'
+        : 'COMMIT outcome unknown'
     case 'failed':
       if (!isRetried(ending.message)) {
-        return `an error without a word that it retries on, at ${ending.at}: ${summarizeMessage(ending.message)}`
+        return `a non-retryable error, at ${ending.at}: ${summarizeMessage(ending.message)}`
       }
       yield* emitFactNote('lost-race', `at ${ending.at}`)
-      return isLast ? 'all of its attempts lost' : undefined
+      return isLast ? 'every attempt lost a conflict' : undefined
   }
 }
 

@@ -1,4 +1,5 @@
 import { getCaseDisplayName } from '../../cases/import/load.js'
+import { translateVersionChange } from '../../compat/wording.js'
 import { parseDuration } from '../../config/duration.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { parseTargetSpec, type TargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
@@ -81,7 +82,7 @@ export async function bisectVersions(word: string, flags: BisectFlags): Promise<
     exitCode: EXIT.findings,
     conclusion: `${first.name} is the first version with different results; ${before.name} still matches ${from.name}`,
     rows: [
-      ['changes', changes.map(({ because }) => because)],
+      ['changes', changes.map(({ because }) => translateVersionChange(because))],
       ['final state', listFinalStateMismatches(trial).map(({ summary }) => summary)],
     ],
     next: `npx --no-install goldeneye replay ${quoteShellWord(name)} --reference ${before.name} --subject ${first.name}`,

@@ -89,7 +89,7 @@ function serializeAttempts(
         return []
       }
       if (how === 'wholly' && attempt.end === 'failed' && attempt.statements.some(isCommit)) {
-        leave('a COMMIT that failed for another reason than a conflict')
+        leave('a COMMIT that failed for a reason other than a conflict')
       }
       return buildTransactionSteps(attempt, how, winners.has(attempt))
     })
@@ -116,10 +116,10 @@ function compareAttempts(a: Attempt, b: Attempt, winners: ReadonlySet<Attempt>):
 }
 
 function decideReplayExtent(attempt: Attempt, hasWon: boolean): ReplayExtent {
-  if (attempt.position === undefined) return { not: 'transactions that did not come to read' }
+  if (attempt.position === undefined)
+    return { not: 'transactions that ended before their first read' }
   if (hasWon) return 'wholly'
-  if (attempt.statements.some(isUnanswered))
-    return { not: 'transactions that were not answered to the end' }
+  if (attempt.statements.some(isUnanswered)) return { not: 'transactions with a missing response' }
   if (!attempt.write) return 'wholly'
   return attempt.end === 'failed' && !hasLostConflict(attempt) ? 'wholly' : 'its reads'
 }

@@ -14,6 +14,7 @@ import { formatCount, pluralize } from '../../report/numbers.js'
 import { type ProbeDocument, type ProbeFinding, probeVerdict } from '../document.js'
 import { FEATURE_KINDS } from './feature.js'
 import {
+  BEHAVIOUR_LABELS,
   BEHAVIOURS,
   type ContractReport,
   countBehaviours,
@@ -28,6 +29,8 @@ const TONES: Readonly<Record<FeatureBehaviour, TextColour>> = {
   'refused badly': 'fail',
   'not asked': 'soft',
 }
+
+const HEADS = BEHAVIOURS.map((behaviour) => BEHAVIOUR_LABELS[behaviour])
 
 /** The behaviors that the report explains, most severe first. */
 const EXPLAINED = ['refused badly', 'differs', 'refused', 'not asked'] as const
@@ -48,8 +51,8 @@ export function buildContractDocument(report: ContractReport): ProbeDocument {
     about: 'SQL contract',
     settings: [],
     table: {
-      lines: (_: Paint) => [['', ...BEHAVIOURS], ...rows].map(formatCountsRow),
-      html: renderTable({ heads: ['', ...BEHAVIOURS], rows, numbers: BEHAVIOURS }),
+      lines: (_: Paint) => [['', ...HEADS], ...rows].map(formatCountsRow),
+      html: renderTable({ heads: ['', ...HEADS], rows, numbers: HEADS }),
     },
     findings: EXPLAINED.flatMap((behaviour) =>
       groupIntoFindings(features.filter((one) => one.behaviour === behaviour)),
@@ -75,17 +78,17 @@ export function formatContractJson(report: ContractReport): string {
   return `${JSON.stringify(all, null, 2)}\n`
 }
 
-/** Example: `1 180 of 1 240 features behave the same: 12 differ, 40 refused, 2 refused badly; 6 were not asked`. */
+/** Example: `1 180 of 1 240 features behave the same: 12 differ, 40 rejected, 2 unclean rejections; 6 not tested`. */
 function formatContractConclusion({ features, ended }: ContractReport): string {
   const counts = countBehaviours(features)
   const unasked = counts['not asked']
   const said = [
     `${formatCount(counts.differs)} ${counts.differs === 1 ? 'differs' : 'differ'}`,
-    `${formatCount(counts.refused)} refused`,
-    `${formatCount(counts['refused badly'])} refused badly`,
+    `${formatCount(counts.refused)} rejected`,
+    pluralize(counts['refused badly'], 'unclean rejection'),
   ]
   const asked = pluralize(features.length - unasked, 'feature')
-  const rest = `${formatCount(unasked)} ${unasked === 1 ? 'was' : 'were'} not asked`
+  const rest = `${formatCount(unasked)} not tested`
   const end = ended === undefined ? '' : `. The probe ended early: ${ended}`
   return `${formatCount(counts.same)} of ${asked} behave the same: ${said.join(', ')}; ${rest}${end}`
 }
@@ -93,7 +96,7 @@ function formatContractConclusion({ features, ended }: ContractReport): string {
 const KIND_WIDTH = 16
 
 function formatCountsRow([kind = '', ...cells]: readonly string[]): string {
-  const columns = cells.map((cell, at) => cell.padStart((BEHAVIOURS[at] ?? '').length + 3))
+  const columns = cells.map((cell, at) => cell.padStart((HEADS[at] ?? '').length + 3))
   return kind.padEnd(KIND_WIDTH) + columns.join('')
 }
 
@@ -113,7 +116,7 @@ function groupIntoFindings(features: readonly FeatureResult[]): readonly ProbeFi
       })
       return {
         tone: TONES[behaviour],
-        mark: behaviour,
+        mark: BEHAVIOUR_LABELS[behaviour],
         title,
         details: [pluralize(group.length, 'feature')],
         facts: [...names, ['error', error]],
@@ -144,7 +147,7 @@ function generalizeErrorMessage(error: string, name: string): string {
 function renderFeatureList(kind: string, features: readonly FeatureResult[]): HtmlFragment {
   const rows = features.map(({ name, behaviour, example, because, error }) => [
     renderEscapedLine(name),
-    html`<span class="chip tone ${TONES[behaviour]}">${behaviour}</span>`,
+    html`<span class="chip tone ${TONES[behaviour]}">${BEHAVIOUR_LABELS[behaviour]}</span>`,
     example !== undefined && html`<code>${renderEscapedLine(example)}</code>`,
     renderEscapedLine([because, error].filter((text) => text !== undefined).join(': ')),
   ])

@@ -10,6 +10,15 @@ export const BEHAVIOURS = ['same', 'differs', 'refused', 'refused badly', 'not a
 
 export type FeatureBehaviour = (typeof BEHAVIOURS)[number]
 
+/** The names to show. Contract files and JSON reports store the keys. */
+export const BEHAVIOUR_LABELS: Readonly<Record<FeatureBehaviour, string>> = {
+  same: 'same',
+  differs: 'differs',
+  refused: 'rejected',
+  'refused badly': 'unclean rejection',
+  'not asked': 'not tested',
+}
+
 export interface FeatureResult {
   readonly kind: FeatureKind
   readonly name: string

@@ -32,7 +32,9 @@ export interface FinalOptions {
 export function formatFinalSummary(summary: RunSummary, options: FinalOptions): readonly string[] {
   const paint = createPainter(options.color)
   const changes = summary.changes.map((one) => `  ${escapeInvisible(formatCountedChange(one))}`)
+  const hasUncounted = summary.findings.some((one) => one.cause === undefined && !isCounted(one))
   const end = joinSections([
+    hasUncounted ? [UNCOUNTED_LEGEND] : [],
     [...formatRemarkLines(summary, paint), ...formatUnrepairedLines(summary)],
     formatAcceptedFailures(summary.checks),
     formatSummaryRows(summary, options.folder, paint),
@@ -76,6 +78,9 @@ function formatGroups(
 
 /** The empty line above the list, and the two notes below it. */
 const LIST_FRAME_LINES = 3
+
+const UNCOUNTED_LEGEND =
+  '(? marks a mismatch that does not count as a finding; its status says why)'
 
 /** If nothing was confirmed, a finding that could not be rerun, such as a fatal crash, is the only lead. */
 function selectFullFindings(groups: readonly FindingSummary[]): readonly FindingSummary[] {

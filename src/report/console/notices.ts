@@ -1,5 +1,7 @@
+import { stripVTControlCharacters } from 'node:util'
 import { isAboutSkipping } from '../../compat/findings.js'
 import { clip } from '../../model/clip.js'
+import { formatActivityText } from '../case-tables.js'
 import { formatFailure } from '../checks/check-format.js'
 import { getDisplayGroup } from '../display-group.js'
 import type { EventOf, RunEvent } from '../events.js'
@@ -14,6 +16,7 @@ import type { Terminal } from './terminal.js'
 
 /** The most lines of each topic in one period. A default run fits into one period. */
 const LINES_MAX = { mismatches: 16, incidents: 4 } as const
+const MARK_LEGEND = '(? marks a mismatch that is not confirmed as a finding)'
 const PERIOD_MS = 120_000
 const INCIDENT_LENGTH_MAX = 300
 
@@ -60,7 +63,7 @@ export class Notices {
   #describeIncident({ kind, target, detail, t }: EventOf<'incident'>): string | undefined {
     if (kind === 'other' && isAboutSkipping(detail)) return undefined
     const what = kind === 'other' ? '' : `${kind.replace('-', ' ')}: `
-    const line = escapeInvisible(`! ${what}${target}, ${detail}`)
+    const line = escapeInvisible(`! ${what}${target}, ${formatActivityText(detail)}`)
     return this.#admit('incidents', { key: line, t }, line)
   }
 
@@ -76,6 +79,9 @@ export class Notices {
     if (count >= LINES_MAX[topic])
       return count === LINES_MAX[topic] ? `… more ${topic} will be in the report` : undefined
     this.#printed.add(key)
-    return line
+    const isMarked = stripVTControlCharacters(line).startsWith('? ')
+    if (!isMarked || this.#printed.has(MARK_LEGEND)) return line
+    this.#printed.add(MARK_LEGEND)
+    return `${MARK_LEGEND}\n${line}`
   }
 }

@@ -1,4 +1,4 @@
-import { isSmokeCheck } from '../case-tables.js'
+import { formatActivityText, isSmokeCheck } from '../case-tables.js'
 import { formatCount, pluralize } from '../numbers.js'
 import { escapeInvisible } from '../visible.js'
 import { compareShellCommands } from './compare-shell.js'
@@ -36,7 +36,7 @@ function compareGroups(was: GateGroup, now: GateGroup, isReworded: boolean): Gat
   const shell = compareShellCommands(was.commands, now.commands)
   const isRed = was.exitCode === 0 && now.exitCode !== 0
   const worse = [
-    ...(isRed ? [`agreed before, now: ${formatVerdict(now.exitCode)}`] : []),
+    ...(isRed ? [`passed before, now: ${formatVerdict(now.exitCode)}`] : []),
     ...runs.recent.flatMap(({ findings }) =>
       findings
         .filter((one) => !listFindingIds(one).some((id) => idsBefore.has(id)))
@@ -115,7 +115,7 @@ function describeChangedHashes(
     !pairs.some(([was]) => isCase(was)) &&
     [old, recent].every((runs) => runs.some(({ cases }) => cases.some(isCase)))
   const differing = (what: string, isOther: (pair: CasePair) => boolean) => {
-    const names = pairs.filter(isOther).map(([{ name }]) => name)
+    const names = pairs.filter(isOther).map(([{ name }]) => formatActivityText(name))
     if (names.length === 0) return []
     const more = names.length > CASES_NAMED ? `, and ${names.length - CASES_NAMED} more` : ''
     return [`${what} in ${names.slice(0, CASES_NAMED).join(', ')}${more}`]

@@ -32,7 +32,7 @@ export function countClientActivity({ plan, clients }: Concurrent): readonly Cou
     if (end === 'committed') count('commits', 'acknowledged')
     if (end !== 'unknown') continue
     const became = committedKeys.has(write.key) ? 'done' : 'not done'
-    count('commits', `of unknown end (${order ? `found ${became}` : 'nobody could look'})`)
+    count('commits', `with unknown outcome (${order ? `found ${became}` : 'not verified'})`)
   }
   for (const { what, because } of events.flatMap(listEventFacts)) count(what, because)
   const writes = writesIn(events)
@@ -48,7 +48,7 @@ function describeWriteResult({ end, expected, outcome, request }: AnsweredWrite)
   // A write without its own outcome was skipped because of the last failure in its pipeline.
   const last = outcome ?? request.outcomes.findLast((one) => !isSuccess(one))
   const because = last ? summarizeFailure(last) : 'no answer'
-  return `${end === 'unknown' ? 'of unknown end' : end} (${because})`
+  return `${end === 'unknown' ? 'with unknown outcome' : end} (${because})`
 }
 
 /**

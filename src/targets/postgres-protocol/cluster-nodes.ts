@@ -124,7 +124,7 @@ export class ClusterNodes {
     if (needsHome) {
       const home = this.findOwnNode(scope) ?? (await this.leaders.wait())
       if (home || !this.leaders.hadLeader) return home ?? pickInTurn(this.writable, 0)
-      throw new ConnectFailure('No node takes writes.', 'Check the cluster logs.')
+      throw new ConnectFailure('No node accepts writes.', 'Check the cluster logs.')
     }
     if (typeof choice === 'number') return pickInTurn(hosts, choice)
     if (choice === 'any' || choice === 'writer') return pickInTurn(hosts, opened)

@@ -289,7 +289,7 @@ export class PgNode {
       await link.close()
       await this.endAborted()
       throw new ConnectFailure(
-        `${this.address} accepts the login and then does not answer: ${describeFailureReason(answer)}.`,
+        `${this.address} accepted the login, but the first query failed: ${describeFailureReason(answer)}.`,
         'Check the server log.',
       )
     }

@@ -220,10 +220,10 @@ export class ShadowFindings {
     else if (difference.doubt === undefined && this.findings.recognises(trial, from)) return
     else if (form.meanwhile !== undefined) {
       if (form.meanwhile.length < WAITING_MAX) form.meanwhile.push(difference)
-      else this.conclude(difference, 'too many others waited to be tried again')
-    } else if (!isDue) this.conclude(difference, 'it does not show with copies of the tables')
+      else this.conclude(difference, 'too many mismatches were waiting for a rerun')
+    } else if (!isDue) this.conclude(difference, 'it does not reproduce with copies of the tables')
     else if (this.waiting.length >= WAITING_MAX)
-      this.conclude(difference, 'too many others waited to be tried again')
+      this.conclude(difference, 'too many mismatches were waiting for a rerun')
     else {
       form.meanwhile = []
       // Copy now, because the next statement may change the tables.
@@ -259,7 +259,7 @@ export class ShadowFindings {
       const { form } = next
       for (const other of form.meanwhile ?? []) {
         if (form.id === undefined)
-          this.conclude(other, 'it does not show with copies of the tables')
+          this.conclude(other, 'it does not reproduce with copies of the tables')
         else this.count(form)
       }
       form.meanwhile = undefined
@@ -290,7 +290,7 @@ export class ShadowFindings {
       difference,
       again && this.isExplainedByTables(difference, again)
         ? `${right} returns the candidate's result for the candidate's tables: compare the column types, triggers and rows of the two servers`
-        : 'it does not show with copies of the tables',
+        : 'it does not reproduce with copies of the tables',
     )
   }
 

@@ -1,3 +1,4 @@
+import { toStoredConnectFailure } from '../../compat/connect-failures.js'
 import {
   decodeMismatch,
   formatStoredSentence,
@@ -162,7 +163,7 @@ function describeConnectionLoss(
   for (const [ours, said] of pairOutcomes(evidence, mismatch)) {
     if (said?.kind === 'unknown' && said.isOpened === false)
       return {
-        fault: `no session: ${buildUntypedPattern(normalizeErrorSentence(said.detail)).how}`,
+        fault: `no session: ${buildUntypedPattern(normalizeErrorSentence(toStoredConnectFailure(said.detail))).how}`,
       }
     if (said?.kind === 'error' && ours?.kind !== 'error')
       return {

@@ -56,8 +56,8 @@ test.each<[SslMode, Answer, readonly string[], string]>([
   ['prefer', 'N', ['TLS? login'], 'in'],
   ['prefer', 'error', ['TLS?', 'login'], 'in'],
   ['prefer', 'end', ['TLS?', 'login'], 'in'],
-  ['require', 'N', ['TLS?'], 'it does not offer TLS, and sslmode=require demands it.'],
-  ['require', 'error', ['TLS?'], 'it does not offer TLS, and sslmode=require demands it.'],
+  ['require', 'N', ['TLS?'], 'it does not offer TLS, and sslmode=require requires it.'],
+  ['require', 'error', ['TLS?'], 'it does not offer TLS, and sslmode=require requires it.'],
   // The second connection checks for direct TLS.
   ['require', 'end', ['TLS?', ''], 'it is not a PostgreSQL server: it closes the connection.'],
 ])(
@@ -72,7 +72,7 @@ test.each<[SslMode, Answer, readonly string[], string]>([
 test('does not report a missing pg_hba.conf entry as a TLS requirement', async () => {
   const { port } = await startListener({ toSsl: 'N', toLogin: NO_LINE })
   const expected =
-    'The pg_hba.conf of it has no line that lets user "u" into database "d" from here without TLS.'
+    'The pg_hba.conf of it has no entry for user "u" and database "d" from this host without TLS.'
   expect(await connect(port, 'disable')).toBe(expected)
   expect(await connect(port, 'allow')).toBe(expected)
   expect(await connect(port, 'prefer')).toBe(expected)

@@ -13,7 +13,7 @@ test("a login interrupted by the run's deadline is not reported as a rejection",
   const { port } = server.address() as AddressInfo
   const place = { host: '127.0.0.1', port, user: 'u', database: 'd', sslMode: 'disable' } as const
   await expect(startUp({ ...place, over: over.signal })).rejects.toMatchObject({
-    message: `The time of the run was over before 127.0.0.1:${port} had answered the login.`,
+    message: `Login to 127.0.0.1:${port} did not finish within the time limit of the run.`,
     hint: 'Increase --duration.',
   })
 })

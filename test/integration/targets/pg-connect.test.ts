@@ -52,7 +52,7 @@ test('explains a server that exits as soon as a client connects', async () => {
   await new Promise<void>((resolve) => void server.listen(0, '127.0.0.1', resolve))
   const { port } = server.address() as AddressInfo
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db`)).toMatch(
-    /ends when a client connects: .* Check the server log/,
+    /exited when a client connected, .* Check the server log/,
   )
 })
 
@@ -71,10 +71,14 @@ test.each([
         .on('error', () => undefined)
         .resume()
         .write('SSH-2.0-OpenSSH_9.2\r\n'),
-    'not of the protocol',
+    'sent an invalid response',
   ],
   ['closes the connection', (socket: Socket) => void socket.destroy(), 'it closes the connection'],
-  ['sends garbage', (socket: Socket) => void socket.resume().end('hello'), 'not of the protocol'],
+  [
+    'sends garbage',
+    (socket: Socket) => void socket.resume().end('hello'),
+    'sent an invalid response',
+  ],
 ])('explains a server that %s', async (_, behave, expected) => {
   const port = await listening(createServer(behave))
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db`)).toContain(expected)
@@ -90,7 +94,7 @@ test('explains that the server does not offer TLS', async () => {
 test('explains a wrong or missing password without revealing it', async () => {
   const { port } = await startServer(passwordsOf({ u: 'right' }))
   const wrong = await refusal(`postgres://u:hunter2@127.0.0.1:${port}/db`)
-  expect(wrong).toContain('refuses the password of user "u"')
+  expect(wrong).toContain('rejected the password for user "u"')
   expect(wrong).not.toContain('hunter2')
   expect(await refusal(`postgres://u@127.0.0.1:${port}/db`)).toContain('password')
   const target = await open(`postgres://u:right@127.0.0.1:${port}/db`)
@@ -127,6 +131,6 @@ test('explains that GSSAPI is unsupported', async () => {
     }),
   )
   const said = await refusal(`postgres://u@127.0.0.1:${port}/db`)
-  expect(said).toContain('asks for GSSAPI, which goldeneye does not speak')
+  expect(said).toContain('asks for GSSAPI, which goldeneye does not support')
   expect(said).toContain('scram-sha-256')
 })

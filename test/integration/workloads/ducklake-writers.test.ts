@@ -110,9 +110,9 @@ const GONE: Reply = {
 test('a COMMIT without a response is decided by a later read, and both outcomes are valid', async () => {
   const trial = await run(cutting(sides.honest), 11n, 9)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
-  expect(countOf(trial, 'commits', 'of unknown end (found done)')).toBeGreaterThan(0)
-  expect(countOf(trial, 'commits', 'of unknown end (found not done)')).toBeGreaterThan(0)
-  const gaveUp = 'nobody knows what became of its COMMIT'
+  expect(countOf(trial, 'commits', 'with unknown outcome (found done)')).toBeGreaterThan(0)
+  expect(countOf(trial, 'commits', 'with unknown outcome (found not done)')).toBeGreaterThan(0)
+  const gaveUp = 'COMMIT outcome unknown'
   expect(countOf(trial, 'gave-up', gaveUp)).toBeGreaterThan(0)
 })
 
@@ -143,7 +143,7 @@ test('a commit that is acknowledged with a warning counts as unknown, and is rep
   const trial = await run(warning(sides.honest), 13n, 2)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   expect(countOf(trial, 'commits', 'acknowledged')).toBe(0)
-  expect(countOf(trial, 'commits', 'of unknown end (found done)')).toBe(2)
+  expect(countOf(trial, 'commits', 'with unknown outcome (found done)')).toBe(2)
   expect(countOf(trial, 'commit-at-risk', 'canceling wait')).toBe(2)
   const both = { reference: sides.reference, subject: sides.honest, profile: duckdb }
   const told = listLossIncidents(trial, both, 'here').map((event) => JSON.stringify(event))

@@ -34,13 +34,13 @@ function eventsOf(words: string): readonly ClientEvent[] {
 }
 
 test.each([
-  ['done lost absent', 1, 'ends'],
-  ['done absent', 1, 'ends'],
-  ['done lost absent done', 1, 'ends'],
-  ['done lost recovers done', 1, 'ends'],
-  ['done lost absent done', 3, 'ends'],
+  ['done lost absent', 1, 'exits'],
+  ['done absent', 1, 'exits'],
+  ['done lost absent done', 1, 'exits'],
+  ['done lost recovers done', 1, 'exits'],
+  ['done lost absent done', 3, 'exits'],
   ['done lost closed', 1, 'closes every connection'],
-  ['done late mute', 1, 'stops answering'],
+  ['done late mute', 1, 'stops responding'],
   ['done kill fatal done', 3, 'invalidates the database under concurrent clients: no vector'],
 ])('"%s" on %i nodes is an outage', (words, nodes, said) => {
   expect(outageIn(eventsOf(words), nodes)?.summary).toContain(said)

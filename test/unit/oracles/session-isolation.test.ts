@@ -38,6 +38,7 @@ test('a session sees its own settings', () => {
 
 test('a session that sees default settings is not reported as inheriting state', () => {
   expect(judgeAnswer(['memory', 'Etc/UTC'])).toMatchObject({
-    summary: 'a session does not see its own place: s1 sees memory | Etc/UTC',
+    summary:
+      'a session does not see its own default database and time zone: s1 sees memory | Etc/UTC',
   })
 })

@@ -65,7 +65,7 @@ test('separates regressions from results that only changed', () => {
   const now = gateOf({ findings: [finding], refused: ['1 statement, no PIVOT'], cases }, 1)
   expect(compareGates(gateOf({}), now)).toEqual({
     worse: [
-      'answers: agreed before, now: findings',
+      'answers: passed before, now: findings',
       'answers: GE-00000001  crash',
       'answers: now skipped: 1 statement, no PIVOT',
       'answers: both sides executed 7 statements in the same 1 case, down from 9',
@@ -92,7 +92,7 @@ test('matching smoke checks do not hide that no case matches', () => {
   ]
   expect(compareGates(before, gateOf({ cases })).other).toEqual([
     'answers: no case is the same as before, so results were not compared',
-    'answers: different results in questions #0',
+    'answers: different results in smoke checks #0',
   ])
 })
 

@@ -95,12 +95,12 @@ export class Authentication {
     this.isAsked = true
     if (!isAllowed(method, requireAuth))
       throw new ConnectFailure(
-        `${formatAddress(settings)} wants ${method === 'none' ? 'no password' : method} where require_auth=${requireAuth} was asked for.`,
+        `${formatAddress(settings)} requests ${method === 'none' ? 'no password' : method}, which require_auth=${requireAuth} does not allow.`,
         'Change the authentication method for this user on the server, or remove require_auth.',
       )
     if (channelBinding === 'require' && !mechanisms.includes('SCRAM-SHA-256-PLUS'))
       throw new ConnectFailure(
-        `${formatAddress(settings)} does not bind the password to the connection, which channel_binding=require asks for.`,
+        `${formatAddress(settings)} does not offer channel binding, but channel_binding=require is set.`,
         'Use TLS and a user with a scram-sha-256 password, or remove channel_binding.',
       )
   }

@@ -129,7 +129,7 @@ async function connectOnce(
 
 function buildDeadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `The time of the run is over, and ${formatAddress(settings)} is not asked any more.`,
+    `Did not connect to ${formatAddress(settings)}, because the run reached its time limit.`,
     'Increase --duration.',
   )
 }

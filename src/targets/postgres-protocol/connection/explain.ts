@@ -10,6 +10,7 @@ import { ConnectFailure, type ConnectFailureReason } from './connect-failure.js'
 import { NoAnswer } from './limits.js'
 
 // User-facing explanations of connection failures. None of them contains a password.
+// Known differences can contain them, so a reworded one needs a rule in compat/connect-failures.ts.
 
 /** Nothing is reachable at the address. */
 export function buildUnreachableFailure(
@@ -28,7 +29,7 @@ export function buildUnreachableFailure(
     case 'ENOTFOUND':
     case 'EAI_AGAIN':
       return new ConnectFailure(
-        `The host of ${address} is not known.`,
+        `The host of ${address} cannot be resolved.`,
         'Check the host name.',
         'absent',
       )
@@ -52,7 +53,7 @@ export function buildUnreachableFailure(
 /** The server accepted a connection and then exited. */
 export function buildExitedOnConnectFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `The server on ${formatAddress(settings)} ends when a client connects: it closed the connection, and now nothing listens there.`,
+    `The server on ${formatAddress(settings)} exited when a client connected, and is no longer listening.`,
     'Check the server log for the reason.',
     'absent',
   )
@@ -87,14 +88,14 @@ export function buildNotPostgresFailure(
   const said = text === '' ? nothing : text.startsWith('HTTP') ? 'http' : 'garbage'
   if (said === 'silence')
     return new ConnectFailure(
-      `${formatAddress(settings)} accepts connections and says nothing.`,
+      `${formatAddress(settings)} accepts connections but does not respond.`,
       'Check whether the server is hung, and that this is its PostgreSQL protocol port.',
       OBSTACLE_OF[said],
     )
   const what = {
     http: 'it speaks HTTP',
     closed: 'it closes the connection',
-    garbage: 'its answer is not of the protocol',
+    garbage: 'it sent an invalid response',
   }[said]
   return new ConnectFailure(
     `${formatAddress(settings)} is not a PostgreSQL server: ${what}.`,
@@ -106,7 +107,7 @@ export function buildNotPostgresFailure(
 
 export function buildNoTlsFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `${formatAddress(settings)} does not offer TLS, and sslmode=${settings.sslMode} demands it.`,
+    `${formatAddress(settings)} does not offer TLS, and sslmode=${settings.sslMode} requires it.`,
     'Enable TLS on the server, or use sslmode=prefer or sslmode=disable.',
     'no-tls',
   )
@@ -137,7 +138,7 @@ export function buildTlsHandshakeFailure(
       'encryption',
     )
   return new ConnectFailure(
-    `${address} offers TLS, and then there is none: ${message}.`,
+    `TLS handshake with ${address} failed: ${message}.`,
     'Check that client and server have a TLS version in common, or use sslmode=disable.',
     'encryption',
   )
@@ -145,7 +146,7 @@ export function buildTlsHandshakeFailure(
 
 export function buildDirectTlsFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `${formatAddress(settings)} wants TLS from the first byte.`,
+    `${formatAddress(settings)} requires direct TLS negotiation.`,
     'Add sslnegotiation=direct to the URL, and sslmode=require if it has no sslmode.',
     'encryption',
   )
@@ -153,7 +154,7 @@ export function buildDirectTlsFailure(settings: ConnectionSettings): ConnectFail
 
 export function buildTlsRequiredFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `${formatAddress(settings)} demands TLS.`,
+    `${formatAddress(settings)} requires TLS.`,
     'Use sslmode=require.',
     'encryption',
   )
@@ -164,7 +165,7 @@ function buildClientCertFailure(settings: ConnectionSettings, message: string): 
   const address = formatAddress(settings)
   if (sslCert === undefined || !existsSync(sslCert))
     return new ConnectFailure(
-      `${address} asks for a certificate of the client, and there is none.`,
+      `${address} requires a client certificate, but none was provided.`,
       'Pass the certificate as sslcert= and its key as sslkey=, or use the default paths: ~/.postgresql/postgresql.crt and postgresql.key.',
       'encryption',
     )
@@ -189,7 +190,7 @@ export function buildUnsupportedAuthFailure(
   method: number,
 ): ConnectFailure {
   return new ConnectFailure(
-    `${formatAddress(settings)} asks for ${METHODS[method] ?? 'a way to log in'}, which goldeneye does not speak.`,
+    `${formatAddress(settings)} asks for ${METHODS[method] ?? 'an unknown authentication method'}, which goldeneye does not support.`,
     `Let user "${settings.user}" log in with a password (in PostgreSQL: scram-sha-256 in pg_hba.conf).`,
   )
 }
@@ -197,7 +198,7 @@ export function buildUnsupportedAuthFailure(
 /** The run's deadline passed before the endpoint responded to the login. */
 export function buildLoginDeadlineFailure(settings: ConnectionSettings): ConnectFailure {
   return new ConnectFailure(
-    `The time of the run was over before ${formatAddress(settings)} had answered the login.`,
+    `Login to ${formatAddress(settings)} did not finish within the time limit of the run.`,
     'Increase --duration.',
   )
 }
@@ -233,12 +234,12 @@ export function buildLoginFailure(
   if (ban) return ban
   if (error.code === '28P01' || /password authentication failed/i.test(message))
     return new ConnectFailure(
-      `${address} refuses the password of user "${user}".`,
+      `${address} rejected the password for user "${user}".`,
       'Provide the password in PGPASSWORD, ~/.pgpass or the URL.',
     )
   if (/password must be|no password/i.test(message))
     return new ConnectFailure(
-      `${address} asks for a password of user "${user}", and none was given.`,
+      `${address} requires a password for user "${user}", and none was given.`,
       'Provide the password in PGPASSWORD, ~/.pgpass or the URL.',
     )
   if (/no pg_hba.conf entry/i.test(message)) return buildNoHbaEntryFailure(settings, message)
@@ -270,7 +271,7 @@ function buildNoHbaEntryFailure(settings: ConnectionSettings, message: string): 
   const { user, database } = settings
   const how = /no encryption|SSL off/i.test(message) ? 'without TLS' : 'with TLS'
   return new ConnectFailure(
-    `The pg_hba.conf of ${formatAddress(settings)} has no line that lets user "${user}" into database "${database}" from here ${how}.`,
+    `The pg_hba.conf of ${formatAddress(settings)} has no entry for user "${user}" and database "${database}" from this host ${how}.`,
     'Add an entry to pg_hba.conf, or check the user and database names.',
     'encryption',
   )

@@ -84,7 +84,7 @@ function buildWrongRoleFailure(
   candidate: ConnectionSettings,
 ): ConnectFailure {
   return new ConnectFailure(
-    `${formatAddress(candidate)} is not what target_session_attrs=${wanted} asks for.`,
+    `${formatAddress(candidate)} does not match target_session_attrs=${wanted}.`,
     'Add a matching server to the hosts in the URL, or remove target_session_attrs.',
   )
 }

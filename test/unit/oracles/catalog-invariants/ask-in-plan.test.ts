@@ -87,7 +87,7 @@ test('a violated invariant becomes a query at the step that violated it, and lat
   expect(plan.steps.slice(0, 3)).toEqual(PLAN.steps.slice(0, 3))
   const sql = statementsOf(plan).at(-1)?.sql ?? ''
   expect(sql).toMatch(
-    /^-- asked by .*\n-- every snapshot has .*: a sound catalog gives no rows here\n/,
+    /^-- asked by .*\n-- every snapshot has .*: a consistent catalog returns no rows here\n/,
   )
   expect(sql).toContain('FROM m.ducklake_snapshot_changes')
   expect(catalogInvariants.checks?.(plan, 10)).toEqual([])

@@ -105,7 +105,7 @@ test('distinguishes regressed features from other changes', () => {
   expect(formatChangeCounts(changes)).toBe('3 features regressed, 3 other changes')
   expect(formatProbeChanges(changes)).toMatchInlineSnapshot(`
     "· clause CUBE
-      - refused
+      - rejected
       + same
     ✗ clause LATERAL
       - differs in type
@@ -113,17 +113,17 @@ test('distinguishes regressed features from other changes', () => {
         SELECT 1;
     ✗ clause PIVOT
       - same
-      + refused
+      + rejected
         42601 syntax error at or near \\u001b[31m
         PIVOT t ON v;
     ✗ clause QUALIFY
-      - refused
+      - rejected
       + differs in value
     · clause UNION
-      - refused badly
-      + refused
+      - unclean rejection
+      + rejected
     · clause WINDOW
-      + refused
+      + rejected
     "
   `)
 })

@@ -335,7 +335,9 @@ describe('the live console', () => {
       return { type: 'mismatch-seen', ...where, mismatch } as const
     })
     expect(watch(false, numbered(seen), true).match(/index=\d/g)).toEqual(['index=0', 'index=2'])
-    expect(watch(false, numbered(seen))).toBe('? UPDATE  types #0\n? DELETE  types #2\n')
+    expect(watch(false, numbered(seen))).toBe(
+      '(? marks a mismatch that is not confirmed as a finding)\n? UPDATE  types #0\n? DELETE  types #2\n',
+    )
   })
 
   test('prints the same findings and incidents without a terminal, and no raw events', () => {

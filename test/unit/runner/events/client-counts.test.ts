@@ -40,9 +40,9 @@ test('counts every statement of a pipeline, and gives a reason for each unanswer
     'clients: 0 started',
     'clients: 5 statements',
     'writes: 1 acknowledged',
-    'writes: 4 of unknown end (the connection was closed)',
+    'writes: 4 with unknown outcome (the connection was closed)',
   ])
-  expect(counted(pipeline(2, []))).toContain('writes: 2 of unknown end (no answer)')
+  expect(counted(pipeline(2, []))).toContain('writes: 2 with unknown outcome (no answer)')
 })
 
 test('counts connections that are refused during injected faults separately', () => {
