@@ -25,7 +25,9 @@ export function readMatch(text: string): KnownMatch | undefined {
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
   if (isAny && !texts.change && !uses && !texts.shows) return undefined
   return {
-    ...{ ...texts, kinds, skeleton },
+    ...texts,
+    kinds,
+    skeleton,
     ...(format && { format }),
     ...(types !== undefined && { types: splitTypes(types) }),
     ...(uses !== undefined && { uses: uses.split(' ').filter((use) => use !== '') }),
@@ -64,8 +66,16 @@ function splitTypes(text: string): readonly string[] {
 export function printMatch(match: KnownMatch): string {
   const { oracle, kinds, skeleton, types, shows, limit, missing, change, uses, after } = match
   const quoted = {
-    ...{ types: types?.join(', '), shows, edge: match.edge, format: match.format, limit, missing },
-    ...{ change, uses: uses?.join(' '), after, cause: match.cause },
+    types: types?.join(', '),
+    shows,
+    edge: match.edge,
+    format: match.format,
+    limit,
+    missing,
+    change,
+    uses: uses?.join(' '),
+    after,
+    cause: match.cause,
   }
   return [
     ...(oracle === undefined ? [] : [`oracle=${oracle}`]),

@@ -4,8 +4,19 @@ import { createLookupTable } from '../model/word-table.js'
 const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000]
 
 const UNIT_MS = createLookupTable<number>({
-  ...{ ms: 1, msec: 1, s: SECOND, sec: SECOND, second: SECOND, m: MINUTE, min: MINUTE },
-  ...{ minute: MINUTE, h: HOUR, hr: HOUR, hour: HOUR, d: DAY, day: DAY },
+  ms: 1,
+  msec: 1,
+  s: SECOND,
+  sec: SECOND,
+  second: SECOND,
+  m: MINUTE,
+  min: MINUTE,
+  minute: MINUTE,
+  h: HOUR,
+  hr: HOUR,
+  hour: HOUR,
+  d: DAY,
+  day: DAY,
 })
 
 /** One part of `1h30m` or `10 minutes`. */

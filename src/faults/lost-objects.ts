@@ -28,10 +28,13 @@ export const LOST_OBJECTS = {
   'rebuild-loses-alters': defineLoss('the effects of ALTER TABLE', String.raw`alter\s+table`),
   'rebuild-loses-databases': defineLoss('attached databases', 'attach'),
   'upgrade-loses-macros': defineClusterMutant('an upgraded node starts without its macros', {
-    ...{ kind: 'starts', where: 'upgraded', ...skipAll(`${CREATE}(?:macro|function)`) },
+    kind: 'starts',
+    where: 'upgraded',
+    ...skipAll(`${CREATE}(?:macro|function)`),
   }),
   'backup-loses-views': defineClusterMutant('a backup lacks all views', {
-    ...{ kind: 'backs-up', ...skipAll(`${CREATE}view`) },
+    kind: 'backs-up',
+    ...skipAll(`${CREATE}view`),
   }),
   'commit-half-applied': defineClusterMutant(
     "when a node is killed, the first INSERT of its clients' last transaction is applied on its own",

@@ -7,7 +7,9 @@ import { CHANGES_ROWS } from './shapes.js'
  */
 export const REPLICATION = {
   'entry-skipped': defineFollowerMutant('one follower occasionally skips a log entry', {
-    ...{ statements: CHANGES_ROWS, every: 17, times: 0 },
+    statements: CHANGES_ROWS,
+    every: 17,
+    times: 0,
   }),
   'entry-applied-twice': defineFollowerMutant('a follower occasionally applies a log entry twice', {
     statements: /^\s*(?:insert|update)\b/i,
@@ -55,7 +57,11 @@ export const RECOVERY = {
   'restart-loses-changes': defineClusterMutant(
     'a restarted node lacks the last changes of the log',
     {
-      ...{ kind: 'starts', where: 'anywhere', statements: CHANGES_ROWS, last: 200, times: 0 },
+      kind: 'starts',
+      where: 'anywhere',
+      statements: CHANGES_ROWS,
+      last: 200,
+      times: 0,
     },
   ),
   'restart-repeats-changes': defineClusterMutant(
@@ -73,7 +79,11 @@ export const RECOVERY = {
   'log-end-lost': defineClusterMutant(
     'after a majority of the nodes was down, the end of the log is lost',
     {
-      ...{ kind: 'starts', where: 'no-majority', statements: CHANGES_ROWS, last: 50, times: 0 },
+      kind: 'starts',
+      where: 'no-majority',
+      statements: CHANGES_ROWS,
+      last: 50,
+      times: 0,
     },
   ),
   'next-leader-reads-early': defineClusterMutant(
@@ -127,6 +137,9 @@ export const RECOVERY = {
     { kind: 'leader-stays-ready' },
   ),
   'backup-misses-writes': defineClusterMutant('a backup lacks the last acknowledged changes', {
-    ...{ kind: 'backs-up', statements: CHANGES_ROWS, last: 100, times: 0 },
+    kind: 'backs-up',
+    statements: CHANGES_ROWS,
+    last: 100,
+    times: 0,
   }),
 }

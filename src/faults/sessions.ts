@@ -63,7 +63,9 @@ export const SESSIONS = {
     DROPS,
   ),
   'attach-lost-on-follower': defineFollowerMutant('one follower skips every third ATTACH', {
-    ...{ statements: /^\s*attach\b/i, every: 3, times: 0 },
+    statements: /^\s*attach\b/i,
+    every: 3,
+    times: 0,
   }),
   'session-stays': {
     summary: 'the server leaks a session for each disconnected client',

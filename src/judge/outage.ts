@@ -143,7 +143,11 @@ function buildOutageMismatch(
     ({ session, sql = '' }) => `${session} was running ${clipLine(sql, STATEMENT_LENGTH_MAX)}`,
   )
   return {
-    ...{ kind: 'mismatch', mismatch, stepIndex: undefined, ...described, ignored: [] },
+    kind: 'mismatch',
+    mismatch,
+    stepIndex: undefined,
+    ...described,
+    ignored: [],
     reference: 'the server keeps responding',
     subject: [getFailureDetail(proof), ...lines].join('\n'),
   }

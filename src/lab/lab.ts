@@ -385,7 +385,12 @@ export class Lab implements LabOfNodes {
     const { snapshots } = history
     const kept = node.version > 1 ? applyStartupFault(fault, 'upgraded', entries) : entries
     await node.start({
-      ...{ name: node.name, directory, snapshots, snapshotEvery, library, copies },
+      name: node.name,
+      directory,
+      snapshots,
+      snapshotEvery,
+      library,
+      copies,
       ...recovery,
       entries: applyStartupFault(fault, 'anywhere', kept),
       port: endpoints.find(({ name }) => name === node.name)?.port ?? 0,

@@ -50,7 +50,9 @@ export async function startNode(
   const first = snapshot?.index ?? 0
   let due = first + snapshotEvery
   const machine: Machine = new Machine({
-    ...{ engine: local, gate, index: first },
+    engine: local,
+    gate,
+    index: first,
     log: (entry) => lab.tell('log', entry),
     readsEarly: () => duties.readsEarly,
     between: async (index) => {
@@ -70,7 +72,8 @@ export async function startNode(
       const id = `${name}.${count}.`
       const session = await machine.session(id, login)
       return new ClusterSession(id, session, {
-        ...{ machine, gate },
+        machine,
+        gate,
         logsVolatile: () =>
           [...duties.mutants].some((mutant) => getClusterFault(mutant)?.kind === 'logs-volatile'),
         end: () => lab.tell('log', { kind: 'close', sessions: id }),
@@ -85,7 +88,9 @@ export async function startNode(
   const open = async () => {
     await machine.done
     await startPgServer({
-      ...{ host: '127.0.0.1', port: start.port, engine },
+      host: '127.0.0.1',
+      port: start.port,
+      engine,
       mutations: duties.mutants,
       follows: () => !duties.leads,
     })

@@ -25,7 +25,8 @@ export function listProblems(summary: RunSummary, folder: string): readonly Anno
     ...repeatPerFile(summary)
       .filter(isCounted)
       .map((finding) => ({
-        ...{ level: 'error' as const, ...locateFinding(finding, summary, folder) },
+        level: 'error' as const,
+        ...locateFinding(finding, summary, folder),
         title: `${finding.id} ${formatMismatchKind(finding.mismatch)}`,
         text: [
           buildHeadline(finding),
@@ -37,8 +38,11 @@ export function listProblems(summary: RunSummary, folder: string): readonly Anno
     ...summary.notRun
       .filter(({ isLeftOut }) => !isLeftOut)
       .map(({ workload: file, line, because: text }) => ({
-        ...{ level: 'warning' as const, file, line },
-        ...{ title: 'cannot be run', text },
+        level: 'warning' as const,
+        file,
+        line,
+        title: 'cannot be run',
+        text,
       })),
   ]
 }

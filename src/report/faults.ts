@@ -27,16 +27,23 @@ export function listCaseFaults(
 }
 
 const PAST_TENSE = createLookupTable({
-  ...{ kill: 'killed', drain: 'stopped', wipe: 'wiped', start: 'started', upgrade: 'upgraded' },
-  ...{ pause: 'paused', continue: 'continued', isolate: 'isolated', reconnect: 'reconnected' },
-  ...{ 'stop-replication': 'cut off from replication', 'start-replication': 'replicating again' },
-  ...{
-    corrupt: 'corrupted',
-    reseed: 'reseeded',
-    backup: 'backed up',
-    restore: 'started from a backup',
-  },
-  ...{ cut: 'connections cut', repair: 'repair' },
+  kill: 'killed',
+  drain: 'stopped',
+  wipe: 'wiped',
+  start: 'started',
+  upgrade: 'upgraded',
+  pause: 'paused',
+  continue: 'continued',
+  isolate: 'isolated',
+  reconnect: 'reconnected',
+  'stop-replication': 'cut off from replication',
+  'start-replication': 'replicating again',
+  corrupt: 'corrupted',
+  reseed: 'reseeded',
+  backup: 'backed up',
+  restore: 'started from a backup',
+  cut: 'connections cut',
+  repair: 'repair',
 })
 
 /** Examples: `n1 killed`, `connections cut`, `kill of n1 failed`. */

@@ -26,7 +26,9 @@ export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promi
   const url = `postgres://goldeneye@${hosts}/lab?sslmode=disable`
   const endpoint = { kind: 'pg', name: spec.name, url, profile: 'lab', files: undefined } as const
   return openPgSide(endpoint, {
-    ...{ ...around, copies, usage: () => sumProcessTreeUsage(lab.processIds()) },
+    ...around,
+    copies,
+    usage: () => sumProcessTreeUsage(lab.processIds()),
     control: () => createLabNodeControl(lab),
   })
 }

@@ -23,7 +23,13 @@ export async function openQuackSide(spec: QuackSpec, around: SideEnvironment): P
     const end = markRunActive()
     try {
       const target = await openQuackTarget({
-        ...{ name, label, directory, extensionDirectory, secrets, containment, unprotected },
+        name,
+        label,
+        directory,
+        extensionDirectory,
+        secrets,
+        containment,
+        unprotected,
         place,
         scratch: around.scratch,
         probe: nextScope(),

@@ -470,7 +470,10 @@ export class Findings {
     const { sides, options, stale } = this
     const { from } = waiting
     return {
-      ...{ sides, known: options.known, stale, origin: this.originOf(from) },
+      sides,
+      known: options.known,
+      stale,
+      origin: this.originOf(from),
       consider: (trial) => this.consider(trial, from, true),
       explaining: (one) => one.known ?? this.repeats.find(one),
       lookInto: async (one) => {

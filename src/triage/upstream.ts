@@ -114,7 +114,11 @@ export class UpstreamFindings {
     const { timeoutMs, nowNs, nextScope, checkpointsMax } = settings
     const found = { trial: seen.trial, oracle, mismatch }
     const result = await investigateMismatch(found, this.getOrigin(seen), seen.sides, {
-      ...{ confirm, nowMs, signal, grammar, tell },
+      confirm,
+      nowMs,
+      signal,
+      grammar,
+      tell,
       settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal: settings.signal },
       oracles: [oracle],
       reduceBudgetMs: Math.min(reduceBudgetMs, limitMs),

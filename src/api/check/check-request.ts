@@ -86,7 +86,12 @@ export function resolveCheckRequest(given: CheckFlags) {
   const timeout = flags.timeout ?? (kept && `${kept.timeoutMs}ms`)
   return {
     output: resolveOutput(needsClient ? flags : given, config),
-    ...{ flags, config, specs, manifest, kept, workloads },
+    flags,
+    config,
+    specs,
+    manifest,
+    kept,
+    workloads,
     oracles: kept && !isFullUpdate(flags) ? selectOracles(kept.oracles) : listAllOracles(),
     search: resolveSearch({ ...flags, seed, timeout }, config),
     runs: parseCount(flags.runs ?? `${DEFAULT_RUNS}`, '--runs', { min: 1, max: RUNS_MAX }),

@@ -35,7 +35,9 @@ export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> 
     ? prepareVerification(request, kept)
     : prepareUpdate(request))
   const description = {
-    ...{ verb: 'check', seed: search.seed, budget: {} },
+    verb: 'check',
+    seed: search.seed,
+    budget: {},
     workloads: request.workloads.map(({ name }) => name),
     oracles: request.oracles.map(({ name }) => name),
     settings: {
@@ -69,14 +71,12 @@ async function runJob(
   const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
   let loginRetries = 0
   const context: CheckContext = {
-    ...{
-      oracles,
-      signal,
-      perturbed,
-      nowMs: clock.nowMs,
-      grammar: duckdbGrammar,
-      tell: record.within,
-    },
+    oracles,
+    signal,
+    perturbed,
+    nowMs: clock.nowMs,
+    grammar: duckdbGrammar,
+    tell: record.within,
     sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
     settings: { ...buildTrialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,

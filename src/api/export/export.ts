@@ -232,7 +232,12 @@ async function buildIssueFromTrial(source: IssueSource, both: BothSides) {
   const where = { workload: source.name, index: 0, types }
   const mask = createMasker(opened.secrets)
   const run = {
-    ...{ run: 'export', name: 'export', seed: '0', config: {}, oracles: [], budget: {} },
+    run: 'export',
+    name: 'export',
+    seed: '0',
+    config: {},
+    oracles: [],
+    budget: {},
     startedAt: new Date(clock.nowMs()).toISOString(),
     workloads: [source.name],
     targetFlags: [...listTargetFlags(source.flags)],

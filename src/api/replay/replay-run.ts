@@ -111,7 +111,10 @@ function buildRunSpec(
     output,
     signal: flags.signal,
     description: {
-      ...{ verb, reference, seed: search.seed, workloads: cases },
+      verb,
+      reference,
+      seed: search.seed,
+      workloads: cases,
       oracles: oracles.map(({ name }) => name),
       budget: { cases: cases.length },
       settings: {

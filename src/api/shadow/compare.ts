@@ -161,7 +161,16 @@ async function compareTraffic(
   const from = { workload: NAME, index: 0, seed: '0' }
   process.send?.(BEGUN)
   const result = await new Shadow({
-    ...{ from, sides, today: today.facts, known, log, totals, doubts, made, speeds, privacy },
+    from,
+    sides,
+    today: today.facts,
+    known,
+    log,
+    totals,
+    doubts,
+    made,
+    speeds,
+    privacy,
     investigation: {
       ...investigation,
       // Drop the `version` variant: differences between DuckDB versions are exactly what the user
@@ -170,7 +179,13 @@ async function compareTraffic(
         (await investigation.perturbed()).filter(({ path }) => path !== 'version'),
     },
     anonymise: (plan) => anonymizeCase({ header: {}, plan }, swap).case.plan,
-    ...{ traffic, candidate, copied: today.host.database, gone, disconnected, guard, say },
+    traffic,
+    candidate,
+    copied: today.host.database,
+    gone,
+    disconnected,
+    guard,
+    say,
     warn: printStderrLine,
     servers: flags.reads ? undefined : servers,
     loadFootprints: () => Footprints.load(catalog.ask, catalog.duckdb !== undefined),

@@ -47,7 +47,6 @@ export interface LogFormatReader extends BaseReader {
 }
 
 export type Reader = LogFormatReader | (BaseReader & { readonly format: 'case' | 'sql' | 'test' })
-export type InputFormat = Reader['format']
 
 /** PostgreSQL's parser takes a moment to start, so it is loaded only when needed. */
 const loadServerLogs = () => import('./server-log/open.js')

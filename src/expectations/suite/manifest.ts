@@ -102,7 +102,11 @@ export function applyRecordedRules(profile: Profile, rules: Manifest['rules']): 
   const { statusAfterError, status, batches, reads, movesSessions } = rules
   return {
     ...profile,
-    ...{ statusAfterError, status, batches, reads, movesSessions },
+    statusAfterError,
+    status,
+    batches,
+    reads,
+    movesSessions,
     capabilities: new Set(rules.capabilities as Capability[]),
     types: new Map(Object.entries(rules.types)),
   }

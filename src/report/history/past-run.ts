@@ -17,7 +17,13 @@ export function toPastRun(summary: RunSummary, link: string) {
   const { started, reference, subject, verdict, finished, elapsedMs, totals } = summary
   const { startedAt, seed, tool, name } = started
   return {
-    ...{ link, name, startedAt, seed, tool, verdict, elapsedMs },
+    link,
+    name,
+    startedAt,
+    seed,
+    tool,
+    verdict,
+    elapsedMs,
     /** Only runs on the same subject are compared. */
     subject: subject?.name ?? 'not reached',
     versions: [reference?.version ?? 'none', subject?.version ?? ''],

@@ -96,7 +96,10 @@ function describeFaultSteps(trial: Trial) {
       : undefined
   return subject.faults?.map(
     ({ action, nodes, unverified, states, versions, damage, isRefused }) => ({
-      ...{ action, versions, damage, isRefused },
+      action,
+      versions,
+      damage,
+      isRefused,
       nodes: nodes.map(({ name }) => name),
       because: unverified ?? (states && unjudged) ?? unread ?? uncompared,
     }),

@@ -33,8 +33,11 @@ export interface ClientWrite {
 }
 
 const ENDS = {
-  ...{ done: 'acknowledged', committed: 'acknowledged' },
-  ...{ refused: 'refused', failed: 'refused', 'rolled-back': 'refused' },
+  done: 'acknowledged',
+  committed: 'acknowledged',
+  refused: 'refused',
+  failed: 'refused',
+  'rolled-back': 'refused',
   unknown: 'unknown',
 } as const satisfies Record<AnsweredWrite['end'] | NonNullable<Attempt['end']>, WriteEnd>
 

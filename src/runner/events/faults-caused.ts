@@ -35,7 +35,10 @@ export function buildFaultsCausedEvent(
     .map(({ request }) => sinceMs(request.completedNs))
   return {
     type: 'faults-caused',
-    ...{ workload, index, at, elapsedMs },
+    workload,
+    index,
+    at,
+    elapsedMs,
     leaders: listLeaderNotes(events, sinceMs),
     ...describeChecks(events, sinceMs),
     faults: faults.map((fault, place) => {
@@ -44,7 +47,10 @@ export function buildFaultsCausedEvent(
       const endMs = sinceMs(fault.completedNs)
       const next = faults[place + 1]
       return {
-        ...{ action, node, atMs, ms: endMs - atMs },
+        action,
+        node,
+        atMs,
+        ms: endMs - atMs,
         ...(damage && { damage }),
         ...(versions && { versions }),
         ...(isRefused && { isRefused }),

@@ -93,7 +93,9 @@ export function openRecord(
     observer?.onEvent(event)
   })
   const run = {
-    ...{ run: basename(log.folder), name, targetFlags: [...output.targetFlags] },
+    run: basename(log.folder),
+    name,
+    targetFlags: [...output.targetFlags],
     startedAt: new Date(log.startedAtMs).toISOString(),
     config: { ...description.settings },
     seed: description.seed.toString(),

@@ -83,7 +83,14 @@ export async function replayLargeFile(
   }
   try {
     await replayWindows(streamWithTableSamples(stream.parts(), sides), {
-      ...{ sides, investigation, known, log, totals, ledger, tell, windowSteps },
+      sides,
+      investigation,
+      known,
+      log,
+      totals,
+      ledger,
+      tell,
+      windowSteps,
       from: { ...id, seed: '0' },
       remark: say,
       differs: (one) => changed?.see(one),

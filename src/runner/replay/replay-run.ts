@@ -34,7 +34,10 @@ export function buildReplayInvestigation(
 ): Investigation {
   const { oracles, signal, timeoutMs } = given
   return {
-    ...{ oracles, signal, perturbed, disturbances },
+    oracles,
+    signal,
+    perturbed,
+    disturbances,
     settings: buildTrialSettings(timeoutMs),
     confirm: CONFIRM,
     reduceBudgetMs: 0,

@@ -44,7 +44,11 @@ export class Capture {
     if (isNew && bytes.equals(TERMINATE)) return undefined
     this.open ??= {
       operation: this.overlaps.send(session, at),
-      ...{ request: [], answer: [], requestBytes: 0, answerBytes: 0, lastSentUs: us },
+      request: [],
+      answer: [],
+      requestBytes: 0,
+      answerBytes: 0,
+      lastSentUs: us,
     }
     const { open } = this
     open.requestBytes += bytes.length

@@ -189,7 +189,10 @@ export class ShadowFindings {
 
   private evidenceOf({ statement, today, candidate }: BothResults): Evidence {
     const record = (said: BothResults['today']): StepRecord => ({
-      ...{ stepIndex: 0, session: 'a', invokedNs: 0n, completedNs: 0n },
+      stepIndex: 0,
+      session: 'a',
+      invokedNs: 0n,
+      completedNs: 0n,
       ...said,
     })
     return {

@@ -209,7 +209,10 @@ export class Shadow {
     const { exchange, operation } = captured
     const { sentAt, answeredAt, request, answer, before, after, texts } = exchange
     this.order.push({
-      ...{ session: exchange.session, sentAt, answeredAt, onlyReads: isReadOnlyExchange(exchange) },
+      session: exchange.session,
+      sentAt,
+      answeredAt,
+      onlyReads: isReadOnlyExchange(exchange),
       unlocks: (before !== 'I' && after !== 'T') || texts.some((sql) => UNLOCKS.test(sql)),
       bytes: request.length + (answer?.length ?? 0),
       run: async () => {

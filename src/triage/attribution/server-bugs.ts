@@ -78,7 +78,9 @@ function definePartialExecutionBug(index: number, diagnosis: string, sign: strin
     return all.length > 1 && { ...one, sql: all.at(index)?.text ?? one.sql }
   }
   return {
-    ...{ diagnosis, sign, needs: 'schemas' },
+    diagnosis,
+    sign,
+    needs: 'schemas',
     mayShowIn: (plan) => statementsOf(plan).some(cut),
     question: planOfSessions([
       ['a', 'CREATE TABLE t AS SELECT 0 AS i'],

@@ -76,9 +76,20 @@ export function buildFinding(
   const status = runs && seen === of ? 'confirmed' : seen > 0 ? 'flaky' : 'unconfirmed'
   return {
     kind: 'finding',
-    ...{ id, oracle: oracle.name, signature: formatSignatureLines(facts), mismatch, trial },
-    ...{ status, seen, of, instead, observed },
-    ...{ reduction, reduceMs: 0, case: whole, original: whole },
+    id,
+    oracle: oracle.name,
+    signature: formatSignatureLines(facts),
+    mismatch,
+    trial,
+    status,
+    seen,
+    of,
+    instead,
+    observed,
+    reduction,
+    reduceMs: 0,
+    case: whole,
+    original: whole,
   }
 }
 

@@ -34,8 +34,12 @@ const WITHOUT_PRECISION = createLookupTable<string>({
 const RENAMED = createLookupTable<string>({
   jsonb: 'json',
   oid: 'bigint',
-  ...{ serial2: 'smallint', serial4: 'integer', serial8: 'bigint' },
-  ...{ smallserial: 'smallint', serial: 'integer', bigserial: 'bigint' },
+  serial2: 'smallint',
+  serial4: 'integer',
+  serial8: 'bigint',
+  smallserial: 'smallint',
+  serial: 'integer',
+  bigserial: 'bigint',
 })
 /** Types that always become text. If the input is known to be for PostgreSQL, all unknown types do too. */
 const ONLY_POSTGRES =
@@ -43,8 +47,12 @@ const ONLY_POSTGRES =
 const TYPE_NAME_SUFFIXES = createLookupTable<readonly string[]>({
   DOUBLE: ['PRECISION'],
   NATIONAL: ['CHARACTER', 'CHAR', 'VARYING'],
-  ...{ CHARACTER: ['VARYING'], CHAR: ['VARYING'], NCHAR: ['VARYING'], BIT: ['VARYING'] },
-  ...{ TIME: ['WITH', 'WITHOUT', 'TIME', 'ZONE'], TIMESTAMP: ['WITH', 'WITHOUT', 'TIME', 'ZONE'] },
+  CHARACTER: ['VARYING'],
+  CHAR: ['VARYING'],
+  NCHAR: ['VARYING'],
+  BIT: ['VARYING'],
+  TIME: ['WITH', 'WITHOUT', 'TIME', 'ZONE'],
+  TIMESTAMP: ['WITH', 'WITHOUT', 'TIME', 'ZONE'],
   INTERVAL: ['YEAR', 'MONTH', 'DAY', 'HOUR', 'MINUTE', 'SECOND', 'TO'],
 })
 const PRECISION_MAX = 38

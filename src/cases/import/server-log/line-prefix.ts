@@ -36,8 +36,16 @@ const ESCAPES: Readonly<Record<string, string>> = {
 
 /** The escapes whose values are captured, with their group names. */
 const CAPTURE_GROUPS: Readonly<Record<string, string>> = {
-  ...{ t: 'time', m: 'time', n: 'time', p: 'pid', c: 'id', s: 'start', r: 'remote', e: 'sqlstate' },
-  ...{ d: 'database', l: 'number' },
+  t: 'time',
+  m: 'time',
+  n: 'time',
+  p: 'pid',
+  c: 'id',
+  s: 'start',
+  r: 'remote',
+  e: 'sqlstate',
+  d: 'database',
+  l: 'number',
 }
 
 /** A line that starts an entry or one of its parts: the prefix's fields, a label and the text. */

@@ -88,9 +88,16 @@ class EntryReader {
       // With a guessed prefix, the database field may also have captured the application name.
       const named = this.isGuessed ? readLeadingName(read.database) : read.database
       const draft: Draft = {
-        ...{ line, session, database: named || database || undefined },
-        ...{ timeMs: this.place.clock.read(read.time), severity: read.label },
-        ...{ sqlstate: read.sqlstate, message: '', detail: '', context: '', query: '' },
+        line,
+        session,
+        database: named || database || undefined,
+        timeMs: this.place.clock.read(read.time),
+        severity: read.label,
+        sqlstate: read.sqlstate,
+        message: '',
+        detail: '',
+        context: '',
+        query: '',
       }
       this.drafts.push(draft)
       this.lastOf.set(session, draft)
@@ -142,6 +149,11 @@ function hasValidSql(message: string): boolean {
 type TextName = 'message' | 'detail' | 'context' | 'query'
 
 const NAMES: Readonly<Record<Label, TextName | undefined>> = {
-  ...{ log: 'message', notice: 'message', error: 'message', remark: undefined },
-  ...{ detail: 'detail', context: 'context', query: 'query' },
+  log: 'message',
+  notice: 'message',
+  error: 'message',
+  remark: undefined,
+  detail: 'detail',
+  context: 'context',
+  query: 'query',
 }

@@ -400,7 +400,11 @@ const SORT_MODES: ReadonlySet<string> = new Set([
 ])
 
 const WORDS_MIN = createLookupTable<number>({
-  ...{ set: 1, require: 1, 'require-env': 1, 'require-env-not': 1, 'test-env': 2 },
+  set: 1,
+  require: 1,
+  'require-env': 1,
+  'require-env-not': 1,
+  'test-env': 2,
 })
 
 const INCLUDE_HINT = 'Name a file in the folder of this one, or in the folder of the test suite.'

@@ -31,8 +31,19 @@ function isScalar(type: DuckType): boolean {
 }
 
 const SIZES: Readonly<Partial<Record<PgKind, number>>> = {
-  ...{ bool: 1, int2: 2, int4: 4, int8: 8, float4: 4, float8: 8, uuid: 16 },
-  ...{ date: 4, time: 8, timetz: 12, timestamp: 8, timestamptz: 8, interval: 16 },
+  bool: 1,
+  int2: 2,
+  int4: 4,
+  int8: 8,
+  float4: 4,
+  float8: 8,
+  uuid: 16,
+  date: 4,
+  time: 8,
+  timetz: 12,
+  timestamp: 8,
+  timestamptz: 8,
+  interval: 16,
 }
 
 function findPgCounterpart(type: DuckType) {

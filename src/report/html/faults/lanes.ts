@@ -21,7 +21,10 @@ export interface Lane {
 }
 
 const STATES = createLookupTable({
-  ...{ pause: 'paused', isolate: 'isolated', upgrade: 'upgraded', wipe: 'wiped' },
+  pause: 'paused',
+  isolate: 'isolated',
+  upgrade: 'upgraded',
+  wipe: 'wiped',
   corrupt: 'corrupted',
   'stop-replication': 'not replicating',
 })

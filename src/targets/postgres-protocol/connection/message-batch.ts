@@ -1,6 +1,6 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import type { Column, Notice, Outcome, TransactionStatus } from '../../../model/outcome.js'
-import type { Delivery, Statement, WireForm } from '../../../model/statement.js'
+import type { Delivery, WireForm } from '../../../model/statement.js'
 import { hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { takeRequiredParameters } from '../../../sql/parameters.js'
 import { splitStatements } from '../../../sql/split.js'
@@ -92,12 +92,6 @@ export function keepPortalOpen(statement: WireStatement): WireStatement {
   const { wire } = statement
   const messages = wire?.messages?.replaceAll(/(?<=B.*)S/g, 'H')
   return messages === wire?.messages ? statement : { ...statement, wire: { ...wire, messages } }
-}
-
-/** Whether the client sends a Flush for this statement and waits for responses before its Sync. */
-export function waitsAtFlush({ sql, delivery, wire }: Statement): boolean {
-  if (delivery === 'simple' || delivery === 'copy') return false
-  return wire?.fetchRows !== undefined || !!wire?.messages?.includes('H') || hasCopyFromStdin(sql)
 }
 
 /** Defers everything after a COPY FROM STDIN, or after a point at which a driver waits. */
