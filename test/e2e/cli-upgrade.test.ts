@@ -75,7 +75,7 @@ test('counts how often each change occurs in a file', async () => {
   const version = 'SELECT library_version FROM pragma_version();'
   const file = queries(place, version, 'SELECT 1;', version)
   const { stdout } = await goldeneye(place, ['upgrade', '--to', OTHER_LIBRARY, '--no-speed', file])
-  expect(stdout).toMatch(/2 × other values with pragma_version; lines 1, 3 \(.*queries\.sql\)/)
+  expect(stdout).toMatch(/2 × different values with pragma_version; lines 1, 3 \(.*queries\.sql\)/)
 })
 
 test.each([
