@@ -10,11 +10,15 @@ import type { DialectSession } from './dialect-session.js'
  * Finds the other results that would be correct for a statement. `ask` sends further queries in the
  * same session.
  */
-export type AllowedRowsFinder = (
-  statement: Statement,
-  answer: Outcome | undefined,
-  ask: (sql: string) => Promise<Rows | undefined>,
-) => Promise<AllowedRows | undefined>
+export interface AllowedRowsFinder {
+  /** Whether `find` applies to a statement. This is decided before its result is known. */
+  readonly mayAsk: (statement: Statement) => boolean
+  readonly find: (
+    statement: Statement,
+    answer: Outcome | undefined,
+    ask: (sql: string) => Promise<Rows | undefined>,
+  ) => Promise<AllowedRows | undefined>
+}
 
 /** A helper query that takes longer is canceled, and the nondeterministic parts are then not compared. */
 const ASK_MAX_MS = 2000
@@ -35,12 +39,13 @@ export async function findAllowedRows(
   },
 ): Promise<AllowedRows | undefined> {
   const { session, execution } = by
-  const find = execution.allowedRows
-  if (!find || step.kind !== 'statement' || !session?.isIdle || outcomes.length !== 1) {
+  const finder = execution.allowedRows
+  if (!finder || step.kind !== 'statement' || !session?.isIdle || outcomes.length !== 1) {
     return undefined
   }
   const { statement } = step
-  return find(statement, outcomes[0], async (sql) => {
+  if (!finder.mayAsk(statement)) return undefined
+  return finder.find(statement, outcomes[0], async (sql) => {
     const params = takeRequiredParameters(sql, statement.params)
     const delivery = params.length > 0 ? 'extended' : 'simple'
     const wire = { cancelAfterMs: ASK_MAX_MS }

@@ -32,6 +32,8 @@ function isWaiting(step: Step | undefined, busy: ReadonlySet<string | undefined>
 /** Tracks the statements of one execution that were sent ahead and have no response yet. */
 export class BlockedWriters {
   private readonly sent = new Map<number, StatementInFlight>()
+  /** When the previous step ended. */
+  private completedNs: bigint | undefined
 
   constructor(
     private readonly send: (index: number) => Promise<Reply>,
@@ -55,7 +57,15 @@ export class BlockedWriters {
       invokedNs: this.nowNs(),
       reply: this.send(index),
     }
-    return { invokedNs, ...(await reply), completedNs: this.nowNs() }
+    const { elapsedMs, ...answer } = await reply
+    if (elapsedMs === undefined) {
+      this.completedNs = this.nowNs()
+      return { invokedNs, ...answer, completedNs: this.completedNs }
+    }
+    // The statement ran in a batch, so the time spent waiting for it here says nothing about it.
+    const startedNs = this.completedNs ?? invokedNs
+    this.completedNs = startedNs + BigInt(Math.round(elapsedMs * 1e6))
+    return { invokedNs: startedNs, ...answer, completedNs: this.completedNs }
   }
 }
 

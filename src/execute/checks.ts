@@ -14,6 +14,7 @@ interface Sessions {
 export class Checks {
   readonly records: CheckRecord[] = []
   private readonly byStep: ReadonlyMap<number, readonly Check[]>
+  private announcedUntil = -1
 
   constructor(
     checks: readonly Check[],
@@ -22,10 +23,30 @@ export class Checks {
     this.byStep = groupBy(checks, ({ after }) => after)
   }
 
+  /** Announces the checks after a step. Returns whether more statements may be announced. */
+  announce(stepIndex: number, sessions: Sessions): boolean {
+    this.announcedUntil = stepIndex
+    return [...this.groupBySession(stepIndex).values()].flat().every((check) => {
+      const conditions = { needsIdleSession: true, pausesOnError: check.afterError !== undefined }
+      const session = sessions.get(check.session)
+      return (
+        !session || (session.announce(check.statement, this.how, conditions) && !check.followUps)
+      )
+    })
+  }
+
   async ask(stepIndex: number, sessions: Sessions): Promise<void> {
-    const here = groupBy(this.byStep.get(stepIndex) ?? [], ({ session }) => session)
-    const all = [...here].map(([name, checks]) => this.askIn(sessions.get(name), checks))
+    const all: Promise<readonly CheckRecord[]>[] = []
+    for (const [name, checks] of this.groupBySession(stepIndex)) {
+      all.push(this.askIn(sessions.get(name), checks))
+      // Announced statements must be sent in order.
+      if (stepIndex <= this.announcedUntil) await all.at(-1)
+    }
     for (const records of await Promise.all(all)) this.records.push(...records)
+  }
+
+  private groupBySession(stepIndex: number): ReadonlyMap<string, readonly Check[]> {
+    return groupBy(this.byStep.get(stepIndex) ?? [], ({ session }) => session)
   }
 
   private async askIn(

@@ -1,7 +1,7 @@
 import type { Outcome, Reply, TransactionStatus } from '../model/outcome.js'
 import { isNotSent } from '../model/outcome.js'
 import { type Statement, statement } from '../model/statement.js'
-import type { Limits, Session } from '../model/target.js'
+import type { BatchConditions, Limits, Session } from '../model/target.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
@@ -37,6 +37,14 @@ export class DialectSession {
 
   get isAborted(): boolean {
     return this.status === 'E'
+  }
+
+  /** Announces a statement, unless the emulation splits it. Returns whether more may be announced. */
+  announce(one: Statement, how: PostgresEmulation, conditions: BatchConditions = {}): boolean {
+    if (how.batchesAreTransactions && isBatch(one)) return false
+    if (how.everyErrorFailsTransaction && isSyncedPipeline(one)) return false
+    const pausesOnError = conditions.pausesOnError || how.everyErrorFailsTransaction
+    return this.session.announce?.(one, { ...conditions, pausesOnError }) ?? false
   }
 
   async send(one: Statement, how: PostgresEmulation & { readonly limits: Limits }): Promise<Reply> {

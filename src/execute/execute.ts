@@ -8,8 +8,8 @@ import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../model/liveness-check.js'
 import type { Reply } from '../model/outcome.js'
 import { aloneIn, type Plan, type Step } from '../model/plan.js'
 import type { StateOptions } from '../model/state.js'
+import type { Statement } from '../model/statement.js'
 import type { Limits, Scope, Session, Target } from '../model/target.js'
-import { applySpelling } from '../sql/spelling.js'
 import { isAbsent } from '../targets/absent.js'
 import { type AllowedRowsFinder, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
@@ -19,6 +19,7 @@ import { type ClientEnvironment, type ClientPrograms, runClients } from './clien
 import type { PostgresEmulation } from './dialect-session.js'
 import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
 import { FaultSteps } from './fault-steps/fault-steps.js'
+import { Lookahead } from './lookahead.js'
 import { NodeFaults } from './node-faults.js'
 import { OpenSessions } from './open-sessions.js'
 import { OwnLoadMeter } from './own-load.js'
@@ -65,6 +66,8 @@ export type LostConnection = PlanProgress
 
 /** Observes the execution of a plan on one target. An error that it throws ends the execution. */
 export interface ExecutionObserver {
+  /** Set if `before` only reports progress. The target may then already be running later steps. */
+  readonly isPassive?: boolean
   /** Awaited before each step, and once after the last one while every session is still open. */
   readonly before: (moment: ExecutionState) => void | Promise<void>
   /** Called for every statement that a client sends. */
@@ -164,18 +167,21 @@ async function executeEachStep(
   )
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
+  const lookahead = new Lookahead(plan, { ...execution, sessions, checks })
+  const mayBatch = !target.writersWait && (!execution.watch || execution.watch.isPassive)
   const send = async (index: number) =>
     // The absent reference answers nothing, so its USE never counts as a success.
     (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
     sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>
       step?.kind === 'fault'
         ? { ...EMPTY_REPLY, effect: await faults.execute(step, index) }
-        : executeStep(step, sessions, execution),
+        : executeStep(step, sessions, execution, (one) => lookahead.spell(index, one)),
     )
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {
     await groups.run(stepIndex)
     await notifyBetweenSteps(records, sessions, execution)
+    if (mayBatch) lookahead.announceAfter(records)
     if (target.writersWait) await ahead.start(listWaitersAfter(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)
     if (step.kind === 'statement') sessions.answered(step.session, step.statement, reply)
@@ -238,6 +244,7 @@ async function executeStep(
   step: Exclude<Step, FaultStep> | undefined,
   sessions: OpenSessions,
   execution: Execution,
+  spell: (statement: Statement) => Statement,
 ) {
   switch (step?.kind) {
     case undefined:
@@ -257,7 +264,7 @@ async function executeStep(
       if (!session) return CLOSED
       const test = execution.runsProtocolTests && step.statement.protocolTest
       const protocolTest = test && (await session.session.testProtocol?.(test, execution.limits))
-      const reply = await session.send(applySpelling(step.statement), execution)
+      const reply = await session.send(spell(step.statement), execution)
       return protocolTest ? { ...reply, protocolTest } : reply
     }
     default:

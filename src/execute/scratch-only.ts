@@ -23,7 +23,7 @@ export function withholdOutsideScratch(
   if (plan.steps[stepIndex]?.session === FAULT_SESSION) return undefined
   const own = records.filter(({ session }) => session === plan.steps[stepIndex]?.session)
   const move = own.findLast(
-    (one) => plan.steps[one.stepIndex]?.kind === 'open' || /^USE\b/i.test(getSql(one.stepIndex)),
+    (one) => plan.steps[one.stepIndex]?.kind === 'open' || switchesDatabase(getSql(one.stepIndex)),
   )
   if (move && isSuccess(move.outcomes[0]) && getSql(move.stepIndex).includes('${db:'))
     return undefined
@@ -32,4 +32,8 @@ export function withholdOutsideScratch(
     outcomes: [{ kind: 'error', errorClass: 'not-sent', message }],
     status: own.at(-1)?.status,
   }
+}
+
+export function switchesDatabase(sql: string): boolean {
+  return /^USE\b/i.test(sql)
 }

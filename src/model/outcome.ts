@@ -140,6 +140,8 @@ export interface Notice {
 
 /** One outcome per statement, up to the first error. `status` is undefined if it is unknown. */
 export interface Reply {
+  /** The execution time of an announced statement, which may have run before `send` was called. */
+  readonly elapsedMs?: number
   readonly outcomes: readonly Outcome[]
   readonly status: TransactionStatus | undefined
   /** The first few warnings and notices of the response. Absent if there were none. */

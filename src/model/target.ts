@@ -193,6 +193,12 @@ export interface Session {
   readonly node?: string
   /** Endpoint errors and lost connections are returned as outcomes, not thrown. */
   send(statement: Statement, limits: Limits): Promise<Reply>
+  /**
+   * Promises that `send` will be called with this statement, after those announced before it in any
+   * session of the scope. The target may then run them as one batch. Returns whether more may be
+   * announced before this one is answered. A wrapper that changes or adds statements must hide this.
+   */
+  announce?(statement: Statement, conditions: BatchConditions): boolean
   /** Runs a protocol test on this session's server. Only for the PostgreSQL protocol. */
   testProtocol?(test: ProtocolTest, limits: Limits): Promise<ProtocolTestResult>
   /** Sends a cancel request. Does nothing in process, because no statement is running. */
@@ -203,4 +209,12 @@ export interface Session {
    */
   cut?(): void
   close(): Promise<void>
+}
+
+/** The ways in which a caller may depart from the statements that it has announced. */
+export interface BatchConditions {
+  /** The statement is skipped if its session is in a transaction. */
+  readonly needsIdleSession?: boolean
+  /** If the statement fails, unannounced statements may follow it. */
+  readonly pausesOnError?: boolean
 }

@@ -19,6 +19,7 @@ function createProgressObserver(side: string, within: (text: string) => void): E
     if (count >= SHOWN_FROM) within(`${side}: ${formatCount(count)} ${what}`)
   }
   return {
+    isPassive: true,
     before: ({ records }) => tell(records.length, 'statements'),
     sends: () => {
       sent += 1

@@ -9,7 +9,8 @@ export function overrideTargetSessions(
   return wrapWithOverrides(target, {
     open: async (...where) => {
       const session = await target.open(...where)
-      return wrapWithOverrides(session, change(session))
+      // The changed session may send statements of its own, which a batch would overtake.
+      return wrapWithOverrides(session, { ...change(session), announce: undefined })
     },
   })
 }

@@ -126,7 +126,7 @@ async function replayFile(
   }
 }
 
-const IDLE: ExecutionObserver = { before: () => undefined }
+const IDLE: ExecutionObserver = { isPassive: true, before: () => undefined }
 
 /** Shows a side's progress. It is used for the subject, which is usually the slower side. */
 export function watchProgress(
@@ -135,6 +135,7 @@ export function watchProgress(
 ): ExecutionObserver {
   const { length } = loaded.case.plan.steps
   return {
+    isPassive: true,
     before: ({ records }) => {
       if (records.length < length) record.within(`${name}: step ${records.length + 1} of ${length}`)
     },

@@ -25,6 +25,18 @@ export class SessionGuard {
     return this.containment.contain(sql, this.place, this.temporarySchema)
   }
 
+  /**
+   * Moves past a statement before its reply is known, so that the next one can be checked. Returns
+   * what to pass to `answered`, or undefined if later names may depend on whether it succeeds.
+   */
+  settleEarly(contained: ContainedStatement): ContainedStatement | undefined {
+    const isSame = ({ at, temporary, committed }: SessionNamespace): boolean =>
+      at === this.place.at && temporary.size === 0 && !committed?.size
+    if (!isSame(this.place) || !contained.after.every(isSame)) return undefined
+    this.place = contained.after.at(-1) ?? this.place
+    return { ...contained, after: [] }
+  }
+
   /** Builds the reply for a statement that is not sent. */
   refusal({ because }: ContainmentRefusal): Reply {
     return {

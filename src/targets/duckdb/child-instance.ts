@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
+import type { Reply } from '../../model/outcome.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
 import { ParameterBinder } from './bind-parameters.js'
@@ -12,6 +13,9 @@ import { keepByteOrderMarks } from './node-api-fixes.js'
 import { ALL_OPTIMIZERS, type InstanceSettings } from './protocol.js'
 
 const MAY_LEAVE_THINGS = /^(?:attach|create\b.*\b(?:schema|main|secret|memory)\b)/is
+
+/** After this error the instance answers every statement with the same error. */
+const INVALIDATED = /^FATAL Error|database has been invalidated/
 
 /** One DuckDB instance, with a connection for goldeneye's own statements and one for casts. */
 export class ChildInstance {
@@ -59,6 +63,17 @@ export class ChildInstance {
       }
       if (MAY_LEAVE_THINGS.test(text)) this.mayHaveLeft = true
     }
+  }
+
+  /** An internal error invalidates the database if it occurs during execution, but not during parsing. */
+  async isInvalidatedBy({ outcomes }: Reply): Promise<boolean> {
+    const last = outcomes.at(-1)
+    if (last?.kind !== 'error' || last.errorClass !== 'internal') return false
+    if (INVALIDATED.test(last.message)) return true
+    return this.admin.run('SELECT 1').then(
+      () => false,
+      (error: Error) => INVALIDATED.test(error.message),
+    )
   }
 
   /**

@@ -10,6 +10,9 @@ import type {
   DuckDBProcessCalls,
   DuckDBProcessRequest,
   InstanceSettings,
+  ParentCalls,
+  StatementAnswer,
+  StatementRequest,
 } from './protocol.js'
 
 /**
@@ -21,6 +24,15 @@ const OWN_TIMEOUT_MS = 30_000
 /** The process ended. A pending statement may or may not have been executed. */
 export class ChildDied extends Error {
   override readonly name = 'ChildDied'
+}
+
+type AnswerListener = (answer: StatementAnswer) => void
+
+export interface RunningBatch {
+  /** The answer of the last statement that ran. Rejects with ChildDied. */
+  readonly last: Promise<StatementAnswer>
+  /** Interrupts the running statement and skips the rest. With `index`, only if that statement is running. */
+  readonly interrupt: (index?: number) => void
 }
 
 /** Builds Node arguments that redirect every `require` of `@duckdb/node-api` to `module`. */
@@ -39,8 +51,9 @@ export class DuckDBChild {
   private readonly ended: Promise<void>
   /** How many statements the process can run concurrently; its other threads are parked. */
   private threads = 1
-  /** The number of pending plan statements. Other requests are quick and can share a thread. */
-  private sendsWaiting = 0
+  /** The listener of each running batch. Other requests are quick and can share a thread. */
+  private readonly batches = new Map<number, AnswerListener>()
+  private batchCount = 0
   /** Describes how the process ended; undefined while it runs. */
   death: string | undefined
 
@@ -63,7 +76,8 @@ export class DuckDBChild {
       stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
     })
     this.waker.on('error', () => undefined) // The exit handler reports that the process ended.
-    this.channel = new Channel(this.process, {})
+    const calls: ParentCalls = { answered: (answer) => this.batches.get(answer.id)?.(answer) }
+    this.channel = new Channel(this.process, calls)
     this.ended = new Promise((resolve) => {
       this.process.on('exit', (code, signal) => {
         this.death ??= signal
@@ -121,8 +135,19 @@ export class DuckDBChild {
     return this
   }
 
-  interrupt(session: number): void {
-    this.channel.tell('interrupt', session)
+  /** Starts a batch, without a timeout. `onAnswer` gets every answer but the last. */
+  send(statements: readonly StatementRequest[], onAnswer: AnswerListener = () => {}): RunningBatch {
+    this.batchCount += 1
+    const id = this.batchCount
+    const response = this.call(() => this.channel.ask('send', { id, statements }))
+    this.batches.set(id, onAnswer)
+    const last = response
+      .finally(() => this.batches.delete(id))
+      .then((answer) => {
+        if ('failed' in answer) throw new Error(answer.failed)
+        return answer
+      })
+    return { last, interrupt: (index) => this.channel.tell('interrupt', { id, index }) }
   }
 
   /** Kills the process. Pending requests fail with ChildDied and `reason`. */
@@ -133,15 +158,16 @@ export class DuckDBChild {
   }
 
   private async exchange(request: DuckDBProcessRequest): Promise<DuckDBProcessAnswer> {
-    if (this.death !== undefined) throw new ChildDied(this.death)
     if (request.op === 'renew') this.threads = 1
-    if (this.sendsWaiting >= this.threads) this.wakeThread()
-    if (request.op === 'send') this.sendsWaiting += 1
     const late = () => void this.kill(`the process did not answer for ${OWN_TIMEOUT_MS} ms`)
-    const timer = request.op === 'send' ? undefined : setTimeout(late, OWN_TIMEOUT_MS)
-    const answer = await this.channel.ask('request', request)
-    clearTimeout(timer)
-    if (request.op === 'send') this.sendsWaiting -= 1
+    const timer = setTimeout(late, OWN_TIMEOUT_MS)
+    return this.call(() => this.channel.ask('request', request)).finally(() => clearTimeout(timer))
+  }
+
+  private async call<T>(ask: () => Promise<T | undefined>): Promise<T> {
+    if (this.death !== undefined) throw new ChildDied(this.death)
+    if (this.batches.size >= this.threads) this.wakeThread()
+    const answer = await ask()
     if (answer) return answer
     await this.ended
     throw new ChildDied(this.death ?? 'it ended')

@@ -83,17 +83,17 @@ export class ChildSession {
   }
 
   /** Interrupts repeatedly, because DuckDB ignores an interrupt that comes before the statement has begun to run. */
-  private interruptAfter(delayMs: number | undefined): () => void {
+  interruptAfter(delayMs: number | undefined): () => void {
     if (delayMs === undefined) return () => undefined
     let timer = setTimeout(() => {
-      this.interrupt()
-      timer = setInterval(() => this.interrupt(), INTERRUPT_AGAIN_MS)
+      this.transaction.interrupt()
+      timer = setInterval(() => this.transaction.interrupt(), INTERRUPT_AGAIN_MS)
     }, delayMs)
     return () => clearTimeout(timer)
   }
 
-  interrupt(): void {
-    this.transaction.interrupt()
+  get isIdle(): boolean {
+    return this.transaction.status === 'I'
   }
 
   close(): void {

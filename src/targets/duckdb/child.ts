@@ -1,20 +1,34 @@
 /** The child process of the duckdb target: one DuckDB instance and its sessions, driven by messages from the parent. */
+
 import { assert } from '../../model/errors.js'
 import type { Reply } from '../../model/outcome.js'
 import { Channel } from '../processes/channel.js'
+import { delayOptimizingCompiler } from '../processes/compile-less.js'
+import { NativeMemory } from '../processes/native-memory.js'
+import { ChildBatch } from './child-batch.js'
 import { ChildInstance } from './child-instance.js'
 import type { ChildSession } from './child-session.js'
 import { IdleThreads } from './idle-threads.js'
 import { readNullVectors } from './node-api-fixes.js'
-import type { DuckDBProcessAnswer, DuckDBProcessRequest } from './protocol.js'
+import type {
+  BatchRequest,
+  DuckDBProcessCalls,
+  DuckDBProcessRequest,
+  ParentCalls,
+  RequestFailure,
+  StatementAnswer,
+} from './protocol.js'
 import { readResult } from './read-result.js'
 
+delayOptimizingCompiler()
 readNullVectors()
 const idle = new IdleThreads()
 idle.wait()
 
 let instance: ChildInstance | undefined
 const sessions = new Map<number, ChildSession>()
+const batches = new Map<number, ChildBatch>()
+const memory = new NativeMemory()
 
 const DONE: Reply = { outcomes: [], status: undefined }
 
@@ -37,9 +51,6 @@ async function executeRequest(request: DuckDBProcessRequest): Promise<Reply> {
     case 'open':
       sessions.set(request.session, await requireInstance().open(request.schema))
       return DONE
-    case 'send':
-      requireInstance().watch(request.sql)
-      return requireSession(request.session).send(request)
     case 'close':
       requireSession(request.session).close()
       sessions.delete(request.session)
@@ -53,39 +64,31 @@ async function executeRequest(request: DuckDBProcessRequest): Promise<Reply> {
       assert(sessions.size === 0, 'an instance is renewed while sessions are open')
       idle.wait()
       instance = await requireInstance().renewed(request.isForced)
+      memory.collectIfGrown()
       return DONE
   }
 }
 
-/** After this error the instance answers every statement with the same error. */
-const INVALIDATED = /^FATAL Error|database has been invalidated/
-
-/** An internal error invalidates the database if it occurs during execution, but not during parsing. */
-async function isFatal(reply: Reply): Promise<boolean> {
-  const last = reply.outcomes.at(-1)
-  if (last?.kind !== 'error' || last.errorClass !== 'internal') return false
-  if (INVALIDATED.test(last.message)) return true
-  return requireInstance()
-    .admin.run('SELECT 1')
-    .then(
-      () => false,
-      (error: Error) => INVALIDATED.test(error.message),
-    )
-}
-
-async function buildResponse(request: DuckDBProcessRequest): Promise<DuckDBProcessAnswer> {
+async function executeBatch({ id, statements }: BatchRequest): Promise<StatementAnswer> {
+  const batch = new ChildBatch(statements, requireInstance(), requireSession)
+  batches.set(id, batch)
   try {
-    const reply = await executeRequest(request)
-    return (await isFatal(reply)) ? { reply, fatal: true } : { reply }
-  } catch (error) {
-    return { failed: error instanceof Error ? error.message : String(error) }
+    return await batch.run((answer) => channel.deliver('answered', { ...answer, id }))
+  } finally {
+    batches.delete(id)
   }
 }
 
-new Channel(process, {
-  request: buildResponse,
-  interrupt: (session: number) => sessions.get(session)?.interrupt(),
-})
+function toFailure(error: unknown): RequestFailure {
+  return { failed: error instanceof Error ? error.message : String(error) }
+}
+
+const calls: DuckDBProcessCalls = {
+  request: (request) => executeRequest(request).then((reply) => ({ reply }), toFailure),
+  send: (batch) => executeBatch(batch).catch(toFailure),
+  interrupt: ({ id, index }) => batches.get(id)?.interrupt(index),
+}
+const channel = new Channel<ParentCalls>(process, calls)
 
 // exit() would wait for running statements, which nothing can interrupt once the parent is gone.
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'))

@@ -1,18 +1,26 @@
 import { clipLine } from '../../model/clip.js'
-import { lateAnswer, type Reply, type Unknown } from '../../model/outcome.js'
+import type { Reply, Unknown } from '../../model/outcome.js'
 import type { Statement } from '../../model/statement.js'
-import type { Limits, Session } from '../../model/target.js'
+import type { BatchConditions, Limits, Session } from '../../model/target.js'
+import { readPaths } from '../../sql/read-paths.js'
 import type { Binder } from '../binder.js'
-import type { Containment } from '../containment/containment.js'
+import type {
+  ContainedStatement,
+  Containment,
+  ContainmentRefusal,
+} from '../containment/containment.js'
 import { SessionGuard } from '../containment/session-guard.js'
-import type { ChildDied, DuckDBChild } from './child-process.js'
+import type { AnnouncedStatements } from './announced-statements.js'
+import type { DuckDBChild } from './child-process.js'
 import { findLogFileSetting } from './confine.js'
-import type { DuckDBProcessAnswer } from './protocol.js'
+import type { StatementRequest } from './protocol.js'
+import { SentBatch, type StatementResult } from './sent-batch.js'
 
 export interface SessionHost {
   readonly child: DuckDBChild
   readonly binder: Binder
   readonly containment: Containment
+  readonly announced: AnnouncedStatements
   readonly interruptGraceMs: number
   readonly log: (session: number, statement: Statement) => void
   readonly onIncident: (incident: ProcessLoss) => void
@@ -47,26 +55,39 @@ export class DuckDBSession implements Session {
     this.guard = new SessionGuard(host.containment, 'temp')
   }
 
+  announce(statement: Statement, conditions: BatchConditions): boolean {
+    const checked = this.check(statement)
+    const entry = { session: this.number, statement, ...conditions }
+    // Copying the user's files takes time, and has to wait for the statements before it.
+    if (checked.kind === 'refuse' || readPaths(getSql(checked)).length > 0) {
+      this.host.announced.add({ ...entry, contained: checked, request: undefined })
+      return false
+    }
+    const request = { ...this.bind(statement, getSql(checked)), ...conditions }
+    const settled = this.guard.settleEarly(checked)
+    this.host.announced.add({ ...entry, contained: settled ?? checked, request })
+    return settled !== undefined
+  }
+
   async send(statement: Statement, limits: Limits): Promise<Reply> {
-    const { child, binder } = this.host
-    if (child.death !== undefined) return buildEarlierCrashReply(child.death)
-    const contained = this.guard.check(statement.sql)
+    const { child, binder, announced } = this.host
+    const known = announced.take(this.number, statement)
+    if (child.death !== undefined && !announced.isRunning)
+      return buildEarlierCrashReply(child.death)
+    const contained = known?.contained ?? this.check(statement)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
-    const because = findLogFileSetting(contained.sql)
-    if (because !== undefined) return this.guard.refusal({ kind: 'refuse', because })
-    // The child process executes USE and SET as they are sent, so the session's default schema need not be checked.
-    const text = binder.withCopies(contained.unqualified ?? contained.sql)
-    const sql = binder.bind(typeof text === 'string' ? text : await text)
-    const params = statement.params.map((parameter) =>
-      parameter.text === null ? parameter : { ...parameter, text: binder.bind(parameter.text) },
-    )
     this.host.log(this.number, statement)
-    const request = { op: 'send', session: this.number, sql, params } as const
-    const { delivery, wire, copyData } = statement
-    const answer = child.request({ ...request, delivery, wire, copyData })
-    const reply = await this.withinLimits(answer, statement, limits)
+    let batch = known?.request && announced.getBatch(known.request, this.startBatch)
+    if (!batch) {
+      const sql = binder.withCopies(getSql(contained))
+      batch = this.startBatch([this.bind(statement, typeof sql === 'string' ? sql : await sql)])
+    }
+    const result = await batch.next(limits)
+    const reply = this.guard.asWritten(statement.sql, await this.toReply(result, statement))
     this.guard.answered(contained, reply)
-    return this.guard.asWritten(statement.sql, reply)
+    return known && result.kind === 'answer'
+      ? { ...reply, elapsedMs: result.answer.elapsedMs }
+      : reply
   }
 
   /** Does nothing: when a plan cancels, the session is idle. */
@@ -76,40 +97,40 @@ export class DuckDBSession implements Session {
     if (!this.isOpen) return
     this.isOpen = false
     this.host.onClose()
+    await this.host.announced.clear()
     // If the process has died, its connections are closed.
     await this.host.child.request({ op: 'close', session: this.number }).catch(ignoreChildDiedError)
   }
 
-  /** After the timeout the statement is interrupted; if it does not stop in the grace period, the process is killed. */
-  private async withinLimits(
-    answer: Promise<Extract<DuckDBProcessAnswer, { reply: unknown }>>,
-    statement: Statement,
-    limits: Limits,
-  ): Promise<Reply> {
-    const { timeoutMs, signal } = limits
-    const { child, interruptGraceMs } = this.host
-    const watch: { late?: Unknown; killed: boolean } = { killed: false }
-    const giveUp = () => {
-      clearTimeout(timer)
-      watch.late ??= lateAnswer(limits)
-      child.interrupt(this.number)
-      timer = setTimeout(() => {
-        watch.killed = true
-        void child.kill('it was ended because a statement did not stop in time')
-      }, interruptGraceMs)
+  private check({ sql }: Statement): ContainedStatement | ContainmentRefusal {
+    const contained = this.guard.check(sql)
+    const because = contained.kind === 'send' ? findLogFileSetting(contained.sql) : undefined
+    return because === undefined ? contained : { kind: 'refuse', because }
+  }
+
+  private bind({ params, delivery, wire, copyData }: Statement, sql: string): StatementRequest {
+    const { binder } = this.host
+    return {
+      session: this.number,
+      sql: binder.bind(sql),
+      params: params.map((one) =>
+        one.text === null ? one : { ...one, text: binder.bind(one.text) },
+      ),
+      delivery,
+      wire,
+      copyData,
     }
-    let timer = setTimeout(giveUp, timeoutMs)
-    signal?.addEventListener('abort', giveUp, { once: true })
-    try {
-      const { reply, fatal } = await answer
-      if (fatal) await child.kill(`its database was invalidated by ${getLastErrorLine(reply)}`)
-      return watch.late ? this.interrupted(reply, watch.late) : this.redacted(reply)
-    } catch (error) {
-      return this.lost(error as ChildDied, statement, watch)
-    } finally {
-      clearTimeout(timer)
-      signal?.removeEventListener('abort', giveUp)
-    }
+  }
+
+  private readonly startBatch = (statements: readonly StatementRequest[]): SentBatch =>
+    new SentBatch(this.host.child, statements, this.host.interruptGraceMs)
+
+  private async toReply(result: StatementResult, statement: Statement): Promise<Reply> {
+    if (result.kind !== 'answer') return this.lost(result, statement)
+    const { reply, isFatal } = result.answer
+    if (isFatal)
+      await this.host.child.kill(`its database was invalidated by ${getLastErrorLine(reply)}`)
+    return result.late ? this.interrupted(reply, result.late) : this.redacted(reply)
   }
 
   private interrupted(reply: Reply, late: Unknown): Reply {
@@ -118,12 +139,14 @@ export class DuckDBSession implements Session {
     return this.redacted({ outcomes: [...done, outcome], status: reply.status })
   }
 
-  private lost(error: ChildDied, statement: Statement, watch: { readonly killed: boolean }): Reply {
-    if (error.name !== 'ChildDied') throw error
-    const kind = watch.killed ? 'timeout' : 'crash'
-    const detail = watch.killed
-      ? 'no answer in time and no stop after an interrupt; the process was ended'
-      : `${error.message} while it ran: ${clipLine(statement.sql, STATEMENT_SHOWN_MAX)}`
+  private lost(
+    { kind, death }: Exclude<StatementResult, { kind: 'answer' }>,
+    statement: Statement,
+  ): Reply {
+    const detail =
+      kind === 'timeout'
+        ? 'no answer in time and no stop after an interrupt; the process was ended'
+        : `${death} while it ran: ${clipLine(statement.sql, STATEMENT_SHOWN_MAX)}`
     this.host.onIncident({ kind, detail, statement })
     return buildUnknownOutcomeReply(kind, this.host.binder.redact(detail))
   }
@@ -131,6 +154,11 @@ export class DuckDBSession implements Session {
   private redacted(reply: Reply): Reply {
     return { ...reply, outcomes: reply.outcomes.map((o) => this.host.binder.redactOutcome(o)) }
   }
+}
+
+/** The child process executes USE and SET as they are sent, so the session's default schema need not be checked. */
+function getSql({ sql, unqualified = sql }: ContainedStatement): string {
+  return unqualified
 }
 
 function ignoreChildDiedError(error: Error): void {

@@ -21,6 +21,7 @@ import { getFirstCell } from '../first-cell.js'
 import { sumProcessTreeUsage } from '../processes/usage.js'
 import { readState } from '../state-queries.js'
 import { resolveCopiesFolder } from '../user-files.js'
+import { AnnouncedStatements } from './announced-statements.js'
 import { DuckDBChild } from './child-process.js'
 import { DuckDBSession, type ProcessLoss } from './duckdb-session.js'
 import { buildStateNotSavedResult, keepAsFiles } from './keep-as-files.js'
@@ -145,6 +146,7 @@ const UNSIGNED = {
 interface OpenScope {
   readonly binder: Binder
   readonly containment: Containment
+  readonly announced: AnnouncedStatements
   readonly sessions: Set<DuckDBSession>
 }
 
@@ -199,13 +201,14 @@ export class DuckDBTarget implements Target {
   }
 
   async open(_node: NodeChoice, scope: Scope): Promise<Session> {
-    const { binder, containment, sessions } = this.scopeOf(scope)
+    const { binder, containment, announced, sessions } = this.scopeOf(scope)
     this.sessionCount += 1
     const number = this.sessionCount
     const session: DuckDBSession = new DuckDBSession(number, {
       child: this.child,
       binder,
       containment,
+      announced,
       interruptGraceMs: this.options.interruptGraceMs ?? INTERRUPT_GRACE_MS,
       log: (n, statement) => this.statementLog.write(`${scope.schema}/${n}`, statement),
       onIncident: (incident) => this.lost.push(incident),
@@ -271,9 +274,11 @@ export class DuckDBTarget implements Target {
     const open = this.scopes.get(scope.schema)
     for (const session of [...(open?.sessions ?? [])]) await session.close()
     open?.binder.removeDirectories()
+    // If the process has died, or dies here, nothing is left to drop.
+    await this.dropScope(scope.schema).catch(() => undefined)
+    // The scope stays registered until now, so that no other one renews the instance under its cleanup.
     this.scopes.delete(scope.schema)
-    if (this.child.death !== undefined) return // The instance is gone, and the scope with it.
-    await this.dropScope(scope.schema).catch(() => undefined) // If the process dies here, nothing is left to drop.
+    await this.renew().catch(() => undefined)
   }
 
   /** Keeps the scope as database files in `folder`, because no other process can reach a database in memory. */
@@ -307,7 +312,12 @@ export class DuckDBTarget implements Target {
     const binder = new Binder(schema, { files: { kind: 'shared', ...files }, secrets })
     const rules = this.options.containment ?? OWN_PROCESS
     const containment = new Containment(this.reader, rules)
-    const scope: OpenScope = { binder, containment, sessions: new Set() }
+    const scope: OpenScope = {
+      binder,
+      containment,
+      announced: new AnnouncedStatements(),
+      sessions: new Set(),
+    }
     this.scopes.set(schema, scope)
     return scope
   }
@@ -330,7 +340,6 @@ export class DuckDBTarget implements Target {
       )
       if (outcome.kind === 'error') this.renewLater()
     }
-    await this.renew()
   }
 
   private renewLater(): void {
@@ -338,7 +347,7 @@ export class DuckDBTarget implements Target {
   }
 
   private async renew(): Promise<void> {
-    if (this.scopes.size > 0) return
+    if (this.scopes.size > 0 || this.child.death !== undefined) return
     const isForced = this.mustRenew
     this.mustRenew = false
     this.renewing = this.child

@@ -8,6 +8,7 @@ import { Containment, type ContainmentRules, UNPROTECTED } from '../containment/
 import { getSharedStatementReader } from '../containment/reader.js'
 import { createManagedFolder } from '../processes/managed-folder.js'
 import { resolveCopiesFolder } from '../user-files.js'
+import { AnnouncedStatements } from './announced-statements.js'
 import { DuckDBChild } from './child-process.js'
 import { DuckDBSession, type SessionHost } from './duckdb-session.js'
 
@@ -55,6 +56,7 @@ export async function withPrivateDatabase<T>(
         await getSharedStatementReader(),
         mode === 'guarded' ? GUARDED : UNPROTECTED,
       ),
+      announced: new AnnouncedStatements(),
       interruptGraceMs: 0,
       log: ignore,
       onIncident: ignore,

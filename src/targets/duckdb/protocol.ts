@@ -1,24 +1,43 @@
 import type { Reply } from '../../model/outcome.js'
-import type { Parameter, Statement } from '../../model/statement.js'
+import type { Statement } from '../../model/statement.js'
+import type { BatchConditions } from '../../model/target.js'
 
 /** Requests from the parent to the child process. The parent numbers the sessions; each has one request at a time. */
 export type DuckDBProcessRequest =
   | { readonly op: 'start'; readonly settings: InstanceSettings }
   | { readonly op: 'open'; readonly session: number; readonly schema: string }
-  | {
-      readonly op: 'send'
-      readonly session: number
-      readonly sql: string
-      readonly params: readonly Parameter[]
-      readonly delivery: Statement['delivery']
-      readonly wire?: Statement['wire']
-      readonly copyData?: Statement['copyData']
-    }
   | { readonly op: 'close'; readonly session: number }
   /** Runs one of goldeneye's own statements on the admin connection. */
   | { readonly op: 'admin'; readonly sql: string }
   /** Recreates the instance if a plan may have changed it. No session may be open. */
   | { readonly op: 'renew'; readonly isForced: boolean }
+
+/** One statement of a batch, with its placeholders bound. */
+export interface StatementRequest
+  extends Pick<Statement, 'sql' | 'params' | 'delivery' | 'wire' | 'copyData'>,
+    BatchConditions {
+  readonly session: number
+}
+
+/** Statements that the child runs in order. It always runs the first, and may stop after any. */
+export interface BatchRequest {
+  readonly id: number
+  readonly statements: readonly StatementRequest[]
+}
+
+export interface StatementAnswer {
+  readonly reply: Reply
+  readonly elapsedMs: number
+  /** The instance is unusable from now on. */
+  readonly isFatal: boolean
+  readonly isInterrupted: boolean
+}
+
+/** Stops a batch. With `index`, it does so only if that statement is still running. */
+export interface Interruption {
+  readonly id: number
+  readonly index?: number
+}
 
 /** A value for disabled_optimizers that stands for every optimizer of this DuckDB version. */
 export const ALL_OPTIMIZERS = 'all'
@@ -50,12 +69,19 @@ export interface InstanceSettings {
   readonly reusesPrepared: boolean
 }
 
-/** `fatal`: the instance is unusable from now on. */
-export type DuckDBProcessAnswer =
-  | { readonly reply: Reply; readonly fatal?: true }
-  | { readonly failed: string }
+export interface RequestFailure {
+  readonly failed: string
+}
+
+export type DuckDBProcessAnswer = { readonly reply: Reply } | RequestFailure
 
 export type DuckDBProcessCalls = {
   readonly request: (request: DuckDBProcessRequest) => Promise<DuckDBProcessAnswer>
-  readonly interrupt: (session: number) => void
+  /** Returns the answer of the last statement that ran. The earlier ones go to `answered`. */
+  readonly send: (batch: BatchRequest) => Promise<StatementAnswer | RequestFailure>
+  readonly interrupt: (interruption: Interruption) => void
+}
+
+export type ParentCalls = {
+  readonly answered: (answer: StatementAnswer & Pick<BatchRequest, 'id'>) => void
 }

@@ -149,13 +149,7 @@ async function runInstall(module: string | undefined, options: InstallOptions): 
       .map((name) => `FORCE INSTALL ${name}${source}`)
       .join('; ')
     await child.request({ op: 'open', session: 1, schema: 'main' })
-    const { reply } = await child.request({
-      op: 'send',
-      session: 1,
-      sql,
-      params: [],
-      delivery: 'simple',
-    })
+    const { reply } = await child.send([{ session: 1, sql, params: [], delivery: 'simple' }]).last
     const last = reply.outcomes.at(-1)
     if (last?.kind === 'error') throw new Error(last.message)
   } finally {

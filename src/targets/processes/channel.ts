@@ -36,6 +36,14 @@ export class Channel<Theirs extends Calls> {
     this.send({ call, argument })
   }
 
+  /** Like `tell`, but resolves once the message would survive a crash of this process. */
+  deliver<K extends keyof Theirs & string>(
+    call: K,
+    argument: Parameters<Theirs[K]>[0],
+  ): Promise<unknown> {
+    return new Promise((resolve) => this.process.send?.({ call, argument }, resolve))
+  }
+
   /** Resolves to undefined if the other process exits before responding. */
   ask<K extends keyof Theirs & string>(
     call: K,

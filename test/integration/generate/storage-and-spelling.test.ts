@@ -50,6 +50,7 @@ function loseWal(target: Target): Target {
     open: async (node, scope) => {
       const session = await target.open(node, scope)
       return wrapWithOverrides(session, {
+        announce: undefined,
         send: (one, limits) => session.send({ ...one, sql: rewrite(one.sql) ?? one.sql }, limits),
       })
     },

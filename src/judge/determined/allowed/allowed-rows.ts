@@ -9,12 +9,22 @@ import { findNondeterministicColumns } from '../nondeterminism.js'
 import { type QueryShape, queryShape } from '../query-shape.js'
 import { hasOnlyEqualTies } from './equal-ties.js'
 import { type AskReference, fetchDistinctOnCandidates, fetchRowsAroundLimit } from './ties.js'
+import { buildValueList } from './value-lists.js'
 import { fetchAllowedValues } from './values.js'
 
 /** Whether the query can be rerun: it is a single SELECT whose result was read completely. */
 function canRerun({ sql, compare, wire }: Statement): boolean {
   const isPart = wire?.abandon || wire?.describeOnly || wire?.cancelAfterMs !== undefined
   return !compare && !isPart && statementKind(sql) === 'SELECT' && splitStatements(sql).length === 1
+}
+
+/** Whether the query has a LIMIT, a DISTINCT ON, or a call whose allowed values can be listed. */
+function mayHaveOtherResults(statement: Statement): boolean {
+  if (!canRerun(statement)) return false
+  const { limit, distinct, tokens, arms } = queryShape(statement.sql)
+  if (limit || typeof distinct !== 'string' || tokens.some(({ word }) => word === 'OVER'))
+    return true
+  return arms[0]?.some((item) => buildValueList(statement.sql, item)) ?? false
 }
 
 /**
@@ -27,7 +37,7 @@ export async function findAllowedRows(
   by: { readonly ask: AskReference; readonly functions?: UnstableFunctions },
 ): Promise<AllowedRows | undefined> {
   if (reference?.kind !== 'rows' || reference.rows.length === 0) return undefined
-  if (!canRerun(statement)) return undefined
+  if (!mayHaveOtherResults(statement)) return undefined
   const { sql } = statement
   const shape = queryShape(sql)
   const { whole, columns } = findNondeterministicColumns(shape, reference, by.functions)
@@ -72,6 +82,9 @@ function validateParts(parts: readonly AllowedPart[], reference: Rows): AllowedR
  * executing a plan.
  */
 export function createAllowedRowsFinder(functions: UnstableFunctions | undefined) {
-  return (statement: Statement, reference: Outcome | undefined, ask: AskReference) =>
-    findAllowedRows(statement, reference, { ask, functions })
+  return {
+    mayAsk: mayHaveOtherResults,
+    find: (statement: Statement, reference: Outcome | undefined, ask: AskReference) =>
+      findAllowedRows(statement, reference, { ask, functions }),
+  }
 }
