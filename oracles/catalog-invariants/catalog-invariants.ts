@@ -27,6 +27,13 @@ export const catalogInvariants = defineOracle({
     'A DuckLake catalog is consistent on every node after commits (snapshots, ids, versions, references, files and rows), and old snapshots do not change.',
   judgesSubjectAlone: true,
   checks: buildCatalogChecks,
+  asksSubjectFirst: true,
+  hasFixedChecks: true,
+  // Only the reference can show that a table should exist, or that the client did not cause a violation.
+  needsReferenceChecks: ({ plan, subject }) => {
+    const records = listCheckRecords(plan, subject)
+    return records.some(lacksTable) || listHardViolations(readChecks(records)).length > 0
+  },
   askInPlan: (evidence, mismatch) => {
     const violations = listSubjectOnlyViolations(evidence, readChecksOfBothSides(evidence))
     const own = violations.filter(
@@ -145,11 +152,13 @@ function findTableMissingOnSubject({
       record.outcome?.kind === 'rows' ? [checkKeyOf(record)] : [],
     ),
   )
-  return listCheckRecords(plan, subject).find((record) => {
-    const { outcome } = record
-    const isMissing = outcome?.kind === 'error' && outcome.errorClass === 'catalog'
-    return isMissing && answered.has(checkKeyOf(record))
-  })
+  return listCheckRecords(plan, subject).find(
+    (record) => lacksTable(record) && answered.has(checkKeyOf(record)),
+  )
+}
+
+function lacksTable({ outcome }: CheckRecord): boolean {
+  return outcome?.kind === 'error' && outcome.errorClass === 'catalog'
 }
 
 function checkKeyOf({ check: { oracle, after, about, label } }: CheckRecord): string {

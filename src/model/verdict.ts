@@ -116,6 +116,13 @@ export interface Oracle {
    * are then judged again.
    */
   readonly asksSubjectFirst?: boolean
+  /** With `asksSubjectFirst`: whether the reference's results could change the verdict. Default: only after a mismatch. */
+  readonly needsReferenceChecks?: (evidence: Evidence) => boolean
+  /**
+   * The checks contain none of the plan's expressions. Other checks could crash DuckDB, so a server
+   * gets them only after the reference has survived them, even with `asksSubjectFirst`.
+   */
+  readonly hasFixedChecks?: boolean
   /**
    * Computes the expected results, which are stored in the history. Not called for plans with
    * clients or for replay windows.

@@ -152,7 +152,7 @@ const caseFinished = z.object({
   failedOnBoth: count,
   failures: listOf(counted).default([]),
   elapsedMs: z.number().nonnegative(),
-  /** True if no other case may run at the same time, however many workers there are. */
+  /** True if no other case of this run may run at the same time. */
   alone: z.boolean().optional(),
   newFeatures: listOf(z.string()),
   ignored: listOf(counted).default([]),

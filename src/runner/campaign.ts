@@ -14,9 +14,8 @@ import { Findings } from '../triage/findings.js'
 import { FindingsLog } from '../triage/findings-log.js'
 import { buildNextPart, type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
 import { unanswered } from '../triage/unanswered.js'
-import { ignoreLossOrInterrupt, isCutShort } from '../trial/cut-short.js'
+import { isCutShort } from '../trial/cut-short.js'
 import { ReconnectingTarget } from '../trial/reconnecting-target.js'
-import { hasFailedLogin } from '../trial/retry-login.js'
 import { findFirstMismatch, type Sides, type Trial } from '../trial/trial.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import { Agenda } from './agenda.js'
@@ -27,7 +26,6 @@ import { CaseRemarks } from './case-remarks.js'
 import { buildCaseFinishedEvent } from './events/case-events.js'
 import { computeCaseHashes } from './events/hashes.js'
 import { WaitRecorder } from './events/wait-recorder.js'
-import { mustRunAlone } from './exclusive-access.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
 import type { Concurrency, RunEnd } from './loop/pipeline.js'
 import { runPipeline } from './loop/run-loop.js'
@@ -40,6 +38,7 @@ import {
 import { restoreEarlierMismatch, SEEN_BEFORE } from './run-progress.js'
 import { buildCaseKey } from './schedule.js'
 import { TimeShares, TURN_SHARE } from './time-shares.js'
+import { WorkerCases } from './worker-cases.js'
 
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
 const SMOKE_CHECK_TIMEOUT_MS = 10_000
@@ -108,8 +107,7 @@ class Campaign {
   private current: CaseId = { workload: '', seed: '', index: 0 }
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
-  /** The subject of each worker's latest case, which knows how long it has been silent. */
-  private readonly workerSubjects = new Map<Sides, ReconnectingTarget>()
+  private readonly workerCases: WorkerCases
 
   constructor(
     private readonly sides: Sides & { readonly subject: ReconnectingTarget },
@@ -146,6 +144,7 @@ class Campaign {
             this.findings.hasNewGroup,
           )),
     }
+    this.workerCases = new WorkerCases(sides, { ...options, reruns: this.reruns }, emit)
     const waits = new WaitRecorder(emit, sides.subject.facts.name)
     const onClients = (group: ClientGroup) => {
       waits.record(this.current, group)
@@ -206,8 +205,7 @@ class Campaign {
    */
   private get frozen(): TargetLost | undefined {
     if (!this.options.end?.aborted || this.faulted === this.current) return undefined
-    return [this.sides.subject, ...this.workerSubjects.values()].find(({ frozen }) => frozen)
-      ?.frozen
+    return this.sides.subject.frozen ?? this.workerCases.frozen
   }
 
   private get hasTriageWork(): boolean {
@@ -274,7 +272,7 @@ class Campaign {
     if (!workers || this.caseJudge) return undefined
     // A workload's first case shows what an unknown server rejects, so it runs alone.
     const mayShare = ({ id, plan }: PlannedCase): boolean =>
-      (refusals === undefined || this.tried.has(id.workload)) && !mustRunAlone(plan)
+      (refusals === undefined || this.tried.has(id.workload)) && this.workerCases.mayShare(plan)
     return {
       workers,
       mayShare,
@@ -290,41 +288,18 @@ class Campaign {
     }
   }
 
-  private async executeOnWorker(
-    { id, plan }: PlannedCase,
-    sides: Sides,
-  ): Promise<CaseRun | undefined> {
-    const { nowMs, oracles, refusals, grammar, workers, pause, stop } = this.options
+  private async executeOnWorker(planned: PlannedCase, sides: Sides): Promise<CaseRun | undefined> {
+    const { nowMs, settings } = this.options
+    const { id } = planned
     const startedMs = nowMs()
-    const settings = {
-      ...this.options.settings,
+    this.current = id
+    const part = await this.workerCases.run(planned, sides, {
+      ...settings,
       timeoutMs: this.getTimeoutMs(id.workload),
       onStep: this.findings.settings.onStep,
-      onLost: (lost: LostConnection) => this.findings.lost(lost, id),
-    }
-    // A worker does not wait for a lost subject. Its case runs again alone, and waits then.
-    const subject = new ReconnectingTarget(sides.subject, {
-      nowMs,
-      pause,
-      signal: stop,
-      awayMsMax: -1,
+      onLost: (lost) => this.findings.lost(lost, id),
     })
-    this.workerSubjects.set(sides, subject)
-    this.current = id
-    const trials = new SupportedTrials({
-      ...{ sides: { ...sides, subject }, oracles, refusals, grammar, settings },
-      reruns: this.reruns,
-      untilReached: (act) => act(),
-    })
-    const part = await ignoreLossOrInterrupt(() => trials.run(plan))
-    if (!part) return undefined
-    // Workers that the user did not ask for must not turn the server's connection limit into a finding.
-    if (workers?.isAutomatic && hasFailedLogin(part.trial)) {
-      const detail = `${id.workload} #${id.index} could not log in while other cases ran, so that attempt was not checked`
-      this.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
-      return undefined
-    }
-    return { part, elapsedMs: nowMs() - startedMs }
+    return part && { part, elapsedMs: nowMs() - startedMs }
   }
 
   private async runCase(planned: PlannedCase, ran?: CaseRun): Promise<void> {
@@ -391,7 +366,7 @@ class Campaign {
       ...parts.flatMap(({ refused }) => refused),
     ]
     const simplified = parts.flatMap((one) => one.simplified)
-    const alone = mustRunAlone(planned.plan)
+    const alone = !this.workerCases.mayShare(planned.plan)
     const hashed = { plan: planned.plan, profile: this.sides.profile }
     const more = { elapsedMs, alone, newFeatures, skipped, simplified, done, hashed }
     this.emit(buildCaseFinishedEvent(planned.id, trial, more))

@@ -1,35 +1,55 @@
 import type { Plan, Step } from '../model/plan.js'
 import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
-import { findPlaceholders } from '../sql/placeholders.js'
+import { namesCaseDatabase, readsSharedCatalog } from '../sql/shared-state.js'
+import { splitStatements } from '../sql/split.js'
+
+export interface SharingOptions {
+  /** Whether the databases that a case attaches are protected from other cases. */
+  readonly hasPrivateDatabases?: boolean
+}
 
 /**
  * Returns why a plan needs exclusive access to an endpoint: it uses shared state, such as attached
  * databases, or depends on timing. Undefined if it can run concurrently with other plans.
  */
-export function findExclusiveAccessReason({ steps }: Plan): string | undefined {
+export function findExclusiveAccessReason(
+  { steps }: Plan,
+  options: SharingOptions = {},
+): string | undefined {
   for (const step of steps) {
-    const why = findExclusiveReasonInStep(step)
+    const why = findExclusiveReasonInStep(step, options)
     if (why !== undefined) return why
   }
   return undefined
 }
 
 /** Whether a plan must not run beside others, because it uses shared server state or has its own clients. */
-export function mustRunAlone(plan: Plan): boolean {
-  return plan.clients !== undefined || findExclusiveAccessReason(plan) !== undefined
+export function mustRunAlone(plan: Plan, options?: SharingOptions): boolean {
+  return plan.clients !== undefined || findExclusiveAccessReason(plan, options) !== undefined
 }
 
-function findExclusiveReasonInStep(step: Step): string | undefined {
+function findExclusiveReasonInStep(
+  step: Step,
+  { hasPrivateDatabases }: SharingOptions,
+): string | undefined {
   if (step.kind === 'fault') return 'it injects a fault'
   if (step.kind === 'cancel') return 'it cancels'
   if (step.kind !== 'statement') return undefined
   const { sql, wire, protocolTest } = step.statement
   if (protocolTest?.kind === 'invalid') return 'it sends an invalid message'
   if (wire?.cancelAfterMs !== undefined) return 'it cancels'
-  const named = findPlaceholders(sql).find(({ kind }) => kind === 'db' || kind === 'dir')
-  if (named) return 'it attaches databases'
-  return findExclusiveReasonInTokens(significantTokens(sql))
+  if (namesCaseDatabase(sql) && !hasPrivateDatabases) return 'it attaches databases'
+  if (hasPrivateDatabases && OWN_DATABASE_STATEMENT.test(sql) && splitStatements(sql).length === 1)
+    return undefined
+  return (
+    findExclusiveReasonInTokens(significantTokens(sql)) ??
+    (readsSharedCatalog(sql) ? SHARED : undefined)
+  )
 }
+
+/** A statement that concerns only one of the case's DuckDB databases. */
+const OWN_DATABASE_STATEMENT =
+  /^(?:ATTACH '(?::memory:|\$\{dir:[^']*)' AS|DETACH|USE|CHECKPOINT) \$\{db:/
 
 /** First words of statements that use shared objects or settings. */
 const STATEMENTS: Readonly<Record<string, string>> = {
@@ -48,8 +68,6 @@ const STATEMENTS: Readonly<Record<string, string>> = {
 /** Settings that affect only the session, even without SET SESSION. */
 const OWN_SETTINGS = new Set(['SEARCH_PATH', 'SCHEMA', 'TIMEZONE', 'VARIABLE'])
 
-const SHARED_NAME = /^(?:duckdb_\w+|pragma_\w+|information_schema|pg_\w+|sqlite_master)$/i
-
 function findExclusiveReasonInTokens(tokens: readonly Token[]): string | undefined {
   for (const [at, token] of tokens.entries()) {
     const word = wordOf(token)
@@ -57,9 +75,8 @@ function findExclusiveReasonInTokens(tokens: readonly Token[]): string | undefin
     const why = isFirst ? STATEMENTS[word] : undefined
     if (why !== undefined) return why
     if (isFirst && changesSharedSettings(tokens.slice(at, at + 3))) return 'it changes settings'
-    // CREATE SECRET, DROP PERSISTENT SECRET, SHOW DATABASES, FORCE CHECKPOINT.
-    if (word === 'SECRET' || word === 'DATABASES' || word === 'CHECKPOINT') return SHARED
-    if (token.kind === 'word' && SHARED_NAME.test(token.text)) return SHARED
+    // CREATE SECRET, DROP PERSISTENT SECRET, FORCE CHECKPOINT.
+    if (word === 'SECRET' || word === 'CHECKPOINT') return SHARED
   }
   return undefined
 }

@@ -16,11 +16,16 @@ export type PlannedCase = { readonly id: CaseId } & ReturnType<
 
 /** The number of workers is reconsidered between turns, so a turn takes no new case after this time. */
 const TURN_MS_MAX = 5_000
+/** Workers are idle while a turn ends, so a fixed number of them gets longer turns. */
+const FIXED_TURN_MS_MAX = 30_000
 
 /** Concurrent clients and bulk data are not visible in a plan's steps, and count as this many. */
 const LARGE_CASE_STEPS = 10_000
 
-type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs' | 'budget'> & {
+type GeneratorSettings = Pick<
+  CampaignSettings,
+  'seed' | 'context' | 'nowMs' | 'budget' | 'workers'
+> & {
   readonly known: KnownDifferences
   readonly clock: TriageClock
 }
@@ -50,9 +55,10 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   }
 
   async chargeTurn({ id }: PlannedCase, turn: () => Promise<void>): Promise<void> {
-    const { nowMs, budget, clock } = this.settings
+    const { nowMs, budget, clock, workers } = this.settings
     const [startedMs, triagedMs] = [nowMs(), clock.spentMs]
-    this.turnEndMs = startedMs + Math.min(TURN_MS_MAX, TURN_SHARE * (budget.durationMs ?? Infinity))
+    const turnMsMax = workers?.isAutomatic === false ? FIXED_TURN_MS_MAX : TURN_MS_MAX
+    this.turnEndMs = startedMs + Math.min(turnMsMax, TURN_SHARE * (budget.durationMs ?? Infinity))
     await turn()
     this.shares?.charge(trackOf(id.workload), nowMs() - startedMs - (clock.spentMs - triagedMs))
   }

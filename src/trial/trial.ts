@@ -1,5 +1,7 @@
 import type { ClientPrograms } from '../execute/clients.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute/execute.js'
+import type { CatalogLock } from '../execute/sharing/catalog-lock.js'
+import { holdLockDuring, listLockedSteps } from '../execute/sharing/locked-steps.js'
 import { pinToNode } from '../execute/turn.js'
 import { createAllowedRowsFinder } from '../judge/determined/allowed/allowed-rows.js'
 import { serializeClients } from '../judge/serial/serialize.js'
@@ -80,6 +82,8 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly isTimeoutFixed?: boolean
   /** Set during triage, where waiting for the full replication lag in every rerun would take minutes. */
   readonly isLagWaitShort?: boolean
+  /** Set while cases with their own databases run concurrently on the subject. */
+  readonly catalogLock?: CatalogLock
   /** Observers for the execution of a plan, one for each side. */
   readonly watches?: {
     readonly reference: ExecutionObserver
@@ -163,13 +167,13 @@ async function executeOnBoth(
     subject.crashScreen ||
     collectOracleChecks(plan, subject, asSubject).some((one) => one.followUps)
   if (waits && !asSubject.settings.watches?.isLockstep) {
-    const isAskedLater = !subject.crashScreen
-    const screened = await executeOnTarget(plan, reference, { ...asReference, isAskedLater })
+    const deferredChecks = subject.crashScreen ? 'fixed' : 'all'
+    const screened = await executeOnTarget(plan, reference, { ...asReference, deferredChecks })
     return [screened, await executeOnTarget(plan, subject, { ...asSubject, screened })]
   }
   const screened = await runOnCrashScreen(plan, subject, asSubject)
   return awaitBoth(
-    executeOnTarget(plan, reference, { ...asReference, isAskedLater: true }),
+    executeOnTarget(plan, reference, { ...asReference, deferredChecks: 'all' }),
     executeOnTarget(plan, subject, { ...asSubject, screened }),
   )
 }
@@ -191,16 +195,22 @@ async function runOnCrashScreen(
  */
 async function judgeWithDeferredChecks(
   evidence: Evidence,
-  { sides, oracles, askReference }: InFull,
+  { sides, oracles, askReference }: DeferredCheckContext,
 ): Promise<Trial> {
   const trial = judgeWithOracles(evidence, sides, oracles)
   const asked = new Set(evidence.subject.checks?.map(({ check }) => check.oracle))
   for (const { check } of evidence.reference.checks ?? []) asked.delete(check.oracle)
-  const isDoubted = trial.verdicts.some(
+  // A check that fails on the reference alone can show that another oracle's mismatch is an upstream bug.
+  const hasMismatch = findFirstMismatch(trial) !== undefined
+  const needsReference = trial.verdicts.some(
     ({ oracle, verdict }) =>
-      oracle.asksSubjectFirst && asked.has(oracle.name) && verdict.kind === 'mismatch',
+      oracle.asksSubjectFirst &&
+      asked.has(oracle.name) &&
+      (verdict.kind === 'mismatch' ||
+        (hasMismatch && oracle.reportsUpstream) ||
+        oracle.needsReferenceChecks?.(evidence)),
   )
-  if (!isDoubted || isAbsent(sides.reference.facts)) return trial
+  if (!needsReference || isAbsent(sides.reference.facts)) return trial
   const { checks } = await askReference()
   return judgeWithOracles(
     { ...evidence, reference: { ...evidence.reference, checks } },
@@ -209,7 +219,7 @@ async function judgeWithDeferredChecks(
   )
 }
 
-interface InFull {
+interface DeferredCheckContext {
   readonly sides: Sides
   readonly oracles: readonly Oracle[]
   readonly askReference: () => Promise<History>
@@ -297,12 +307,12 @@ function replaySerialOrder(
   { target, asReference }: { readonly target: Target; readonly asReference: OneSide },
 ): Promise<RetriedReference> {
   const { settings } = asReference
-  const patient = { ...settings, timeoutMs: settings.timeoutMs * REPLAY_TIMEOUT_FACTOR }
+  const withLongerTimeout = { ...settings, timeoutMs: settings.timeoutMs * REPLAY_TIMEOUT_FACTOR }
   let times = 0
   const run = () => {
     const scope = times === 0 ? asReference.scope : undefined
     times += 1
-    return executeOnTarget(serial, target, { ...asReference, scope, settings: patient })
+    return executeOnTarget(serial, target, { ...asReference, scope, settings: withLongerTimeout })
   }
   return retryReference(run, () => settings.signal?.aborted === true)
 }
@@ -377,8 +387,8 @@ export interface OneSide {
    * predictions for it.
    */
   readonly isOnlyCompared?: boolean
-  /** Skips the checks of oracles that check the subject first. */
-  readonly isAskedLater?: boolean
+  /** Skips the checks of the oracles that check the subject first: all of them, or those with fixed checks. */
+  readonly deferredChecks?: 'all' | 'fixed'
   /** The reference's history of this plan, which saves a run on the target's crash screen. */
   readonly screened?: History
 }
@@ -396,7 +406,12 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     return buildWithheldHistory(plan, target.facts)
   }
   const execution = buildExecutionOptions(plan, target, { ...side, screened })
-  const execute = () => executePlan(plan, target, execution)
+  const lock = target.crashScreen && side.settings.catalogLock
+  const watch =
+    lock && screened
+      ? holdLockDuring(listLockedSteps(plan, screened, execution.checks ?? []), lock, side.watch)
+      : side.watch
+  const execute = () => executePlan(plan, target, { ...execution, watch })
   const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
   const history = await (outlast ? outlast(execute) : execute())
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
@@ -474,10 +489,12 @@ function isRepeatable(plan: Plan): boolean {
 function collectOracleChecks(
   plan: Plan,
   { facts }: Target,
-  { oracles, settings, isAlone, isAskedLater }: OneSide,
+  { oracles, settings, isAlone, deferredChecks }: OneSide,
 ): readonly Check[] {
   const most = settings.checkpointsMax ?? CHECKPOINTS_MAX
-  const asking = isAskedLater ? oracles.filter((oracle) => !oracle.asksSubjectFirst) : oracles
+  const isDeferred = ({ asksSubjectFirst, hasFixedChecks }: Oracle): boolean | undefined =>
+    asksSubjectFirst && (deferredChecks === 'all' || (deferredChecks === 'fixed' && hasFixedChecks))
+  const asking = oracles.filter((oracle) => !isDeferred(oracle))
   const all = asking.flatMap((oracle) => listOracleChecks(oracle, plan, { most, isAlone }))
   return facts.nodes.length > 1 ? all : all.filter(({ isRepeat }) => !isRepeat)
 }

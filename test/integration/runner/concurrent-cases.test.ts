@@ -5,6 +5,7 @@ import type { Outcome } from '../../../src/model/outcome.js'
 import type { Plan } from '../../../src/model/plan.js'
 import type { Target } from '../../../src/model/target.js'
 import type { Workload } from '../../../src/model/workload.js'
+import { wrapWithOverrides } from '../../../src/model/wrap.js'
 import { SMOKE_CHECK_WORKLOAD } from '../../../src/report/case-tables.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
@@ -28,11 +29,15 @@ const numbers: Workload = {
       .map((n) => parseCase(`CREATE TABLE t AS SELECT ${n} AS i;\nSELECT i FROM t;`, 'n').plan),
 }
 
-/** Attaches a database, so it must run alone. */
+/** Lists the server's databases, so it must run alone. */
 const databases: Workload = {
   ...numbers,
   name: 'databases',
-  plan: () => fc.constant(parseCase("ATTACH ':memory:' AS ${db:x};\nSELECT 1;", 'x').plan),
+  plan: () =>
+    fc.constant(
+      parseCase("ATTACH ':memory:' AS ${db:x};\nSELECT count(*) FROM duckdb_databases();", 'x')
+        .plan,
+    ),
 }
 
 /** Records, for each session that is opened, whether other cases are running on the target. */
@@ -66,6 +71,8 @@ interface RunOptions {
   readonly isAutomatic?: boolean
   /** Replaces the subject's wrong results. */
   readonly outcome?: Outcome
+  /** Whether the subject counts as a server, which gets each case after the reference. */
+  readonly isServer?: boolean
   readonly seen?: string[]
   readonly questions?: readonly Plan[]
   /** Awaited when a case starts on the subject. */
@@ -82,6 +89,7 @@ async function runWithWorkers(
     onEvent = () => undefined,
     isRightAlone = false,
     isAutomatic = false,
+    isServer = false,
     outcome: wrong,
     tell,
     hold,
@@ -93,14 +101,21 @@ async function runWithWorkers(
       ? (wrong ?? { ...outcome, rows: [['3']] })
       : undefined,
   )
+  const asServer = (target: Target) =>
+    isServer
+      ? wrapWithOverrides(target, {
+          facts: { ...target.facts, address: '127.0.0.1' },
+          crashScreen: { reference: two.reference, profile: duckdb },
+        })
+      : target
   const sides: Sides = {
     reference: two.reference,
-    subject: counting(lying, seen, hold),
+    subject: asServer(counting(lying, seen, hold)),
     profile: duckdb,
   }
   const events: EventBody[] = []
   await runCampaign(
-    isRightAlone ? { ...sides, subject: two.honest } : sides,
+    isRightAlone ? { ...sides, subject: asServer(two.honest) } : sides,
     {
       seed: 1n,
       workloads,
@@ -217,3 +232,43 @@ test('a case is reported while later ones run', async () => {
   // Workers that synchronized after each batch would report several cases at the same point.
   expect(new Set(begunBefore).size).toBeGreaterThan(24 / 2)
 })
+
+const withPrivateDatabase = (sql: string): Workload => ({
+  ...numbers,
+  plan: () =>
+    fc.constant(parseCase(`ATTACH ':memory:' AS \${db:x};\nUSE \${db:x};\n${sql}`, 'x').plan),
+})
+
+test.each([
+  [false, true],
+  [true, false],
+])(
+  'with isAutomatic %s, private databases on a server overlap: %s',
+  async (isAutomatic, overlaps) => {
+    const { seen } = await runWithWorkers([withPrivateDatabase('SELECT 1;')], 3, {
+      isServer: true,
+      isAutomatic,
+    })
+    expect(seen.includes('beside others')).toBe(overlaps)
+  },
+)
+
+test.each([
+  ['Cannot create index with outstanding updates', true, false],
+  ['Cannot create index with outstanding updates', false, true],
+  ['Conflict on update', true, true],
+])(
+  '"%s" in a private database, correct when alone: %s, is a finding: %s',
+  async (message, isRightAlone, isFinding) => {
+    const { findings } = await runWithWorkers(
+      [withPrivateDatabase('SELECT i FROM (VALUES (2)) AS t(i);')],
+      3,
+      {
+        isServer: true,
+        isRightAlone,
+        outcome: { kind: 'error', errorClass: 'transaction', message },
+      },
+    )
+    expect(findings.size > 0).toBe(isFinding)
+  },
+)

@@ -1,0 +1,102 @@
+import { CatalogLock } from '../execute/sharing/catalog-lock.js'
+import type { TargetLost } from '../model/errors.js'
+import type { Plan } from '../model/plan.js'
+import { IN_PROCESS } from '../model/target.js'
+import type { EventBody } from '../report/events.js'
+import { isAbsent } from '../targets/absent.js'
+import { ignoreLossOrInterrupt } from '../trial/cut-short.js'
+import { ReconnectingTarget } from '../trial/reconnecting-target.js'
+import { hasFailedLogin } from '../trial/retry-login.js'
+import { findFirstMismatch, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
+import type { CampaignSettings } from './campaign-settings.js'
+import { mustRunAlone } from './exclusive-access.js'
+import type { PlannedCase } from './generated-cases.js'
+import {
+  type RerunBudget,
+  type SupportedTrial,
+  SupportedTrials,
+} from './refusals/supported-trials.js'
+
+/** DuckDB's errors when another transaction has a snapshot of the database. */
+const BLOCKED_BY_SNAPSHOT =
+  /index with outstanding updates|Cannot CHECKPOINT: there are other|Unique file handle conflict/
+
+type WorkerSettings = CampaignSettings & {
+  readonly stop: AbortSignal
+  readonly reruns: RerunBudget
+}
+
+/** Runs the generated cases that share the subject with others. */
+export class WorkerCases {
+  /** The subject of each worker's latest case, which knows how long it has been silent. */
+  private readonly subjects = new Map<Sides, ReconnectingTarget>()
+  private readonly catalogLock: CatalogLock | undefined
+  private readonly hasPrivateDatabases: boolean
+
+  constructor(
+    { reference, subject }: Sides,
+    private readonly options: WorkerSettings,
+    private readonly emit: (event: EventBody) => void,
+  ) {
+    // The lock needs the reference's results first. It cannot foresee a catalog error that only the
+    // server returns, so the user has to ask for the workers.
+    if (subject.crashScreen && options.workers?.isAutomatic === false)
+      this.catalogLock = new CatalogLock()
+    // With standalone sides, each worker has its own DuckDB.
+    const isProtected =
+      this.catalogLock !== undefined ||
+      [reference, subject].every(({ facts }) => facts.address === IN_PROCESS || isAbsent(facts))
+    this.hasPrivateDatabases = isProtected && subject.facts.profile !== 'ducklake'
+  }
+
+  get frozen(): TargetLost | undefined {
+    return [...this.subjects.values()].find(({ frozen }) => frozen)?.frozen
+  }
+
+  mayShare(plan: Plan): boolean {
+    return !mustRunAlone(plan, { hasPrivateDatabases: this.hasPrivateDatabases })
+  }
+
+  /** Returns undefined if the case has to run again, alone. */
+  async run(
+    { id, plan }: PlannedCase,
+    sides: Sides,
+    settings: TrialSettings,
+  ): Promise<SupportedTrial | undefined> {
+    const { nowMs, oracles, refusals, grammar, pause, stop, reruns } = this.options
+    // A worker does not wait for a lost subject. Its case runs again alone, and waits then.
+    const subject = new ReconnectingTarget(sides.subject, {
+      nowMs,
+      pause,
+      signal: stop,
+      awayMsMax: -1,
+    })
+    this.subjects.set(sides, subject)
+    const trials = new SupportedTrials({
+      sides: { ...sides, subject },
+      oracles,
+      refusals,
+      grammar,
+      reruns,
+      settings: { ...settings, catalogLock: this.catalogLock },
+      untilReached: (act) => act(),
+    })
+    const part = await ignoreLossOrInterrupt(() => trials.run(plan))
+    const trouble = part && this.findInterference(plan, part.trial)
+    if (!trouble) return part
+    const detail = `${id.workload} #${id.index} ${trouble} while other cases ran, so that attempt was not checked`
+    this.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+    return undefined
+  }
+
+  private findInterference(plan: Plan, trial: Trial): string | undefined {
+    // Workers that the user did not ask for must not turn the server's connection limit into a finding.
+    if (this.options.workers?.isAutomatic && hasFailedLogin(trial)) return 'could not log in'
+    const at = findFirstMismatch(trial)?.mismatch.stepIndex ?? -1
+    const outcome = trial.evidence.subject.records[at]?.outcomes.at(-1)
+    const isBlocked = outcome?.kind === 'error' && BLOCKED_BY_SNAPSHOT.test(outcome.message)
+    return isBlocked && this.catalogLock && mustRunAlone(plan)
+      ? 'found its database in use'
+      : undefined
+  }
+}
