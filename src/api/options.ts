@@ -27,7 +27,11 @@ export interface RunOptions extends TargetFlags, SearchFlags, OutputOptions, Sto
   readonly known?: string | boolean
 }
 
-export interface SearchOptions extends RunOptions {
+export interface SearchOptions extends RunOptions, Omit<InputOptions, 'anonymise'> {
+  /** The files and folders to mutate. */
+  readonly corpus?: readonly string[]
+  /** The folder for the mutated cases that cover new features. */
+  readonly saveCorpus?: string
   readonly workload?: readonly string[]
   readonly guidance?: string
   /** The run to resume, or true for the latest run. */

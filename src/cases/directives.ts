@@ -7,7 +7,7 @@ import { splitAtCommas } from '../sql/brackets.js'
 import { quoteString } from '../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../sql/lexer.js'
 import { type PartialKnown, printKnown, readKnownLine } from './known-header.js'
-import { printOneLine, readOneLine } from './one-line-text.js'
+import { printOneLine, printSqlOnOneLine, readOneLine } from './one-line-text.js'
 
 /**
  * Parses `2:bag,3:ulps=64,5:member=3`. Column numbers start at 1, as in SQL. Returns undefined if
@@ -214,9 +214,10 @@ export function printHeader(header: CaseHeader, features: readonly string[]): re
     header[key] === undefined ? [] : [`${key}: ${header[key]}`],
   )
   const { from, repeat, known } = header
+  const source = from?.source === undefined ? '' : ` source=${printSqlOnOneLine(from.source)}`
   return [
     ...(facts.length > 0 ? [`-- ${facts.join('   ')}`] : []),
-    ...(from ? [`-- from: ${from.workload} seed=${from.seed} index=${from.index}`] : []),
+    ...(from ? [`-- from: ${from.workload} seed=${from.seed} index=${from.index}${source}`] : []),
     ...(repeat ? [`-- @repeat ${repeat}`] : []),
     ...(features.length > 0 ? [`-- features: ${features.join(', ')}`] : []),
     ...(known ? printKnown(known) : []),
@@ -259,7 +260,9 @@ function readFacts(text: string): HeaderLine | MalformedLine {
 }
 
 function readCaseId(text: string): CaseId | undefined {
-  const found = /^(\S+)[ \t]+seed=(\S+)[ \t]+index=(\d{1,15})$/.exec(text)
+  const found = /^(\S+)[ \t]+seed=(\S+)[ \t]+index=(\d{1,15})(?:[ \t]+source=(.+))?$/.exec(text)
   if (!found) return undefined
-  return { workload: found[1] ?? '', seed: found[2] ?? '', index: Number(found[3]) }
+  const source = readOneLine(found[4] ?? '')
+  const id = { workload: found[1] ?? '', seed: found[2] ?? '', index: Number(found[3]) }
+  return source ? { ...id, source } : id
 }

@@ -77,6 +77,8 @@ export interface Plan {
   readonly volatileColumns?: readonly string[]
   /** The situations that this plan tests, using the names that its workload declares. */
   readonly features: readonly string[]
+  /** The corpus file of which this plan is a mutation. */
+  readonly source?: string
 }
 
 /** The feature that marks a plan whose sessions work in a database that the plan attaches. */
@@ -87,6 +89,8 @@ export interface CaseId {
   readonly workload: string
   readonly seed: string
   readonly index: number
+  /** The corpus file of which the case is a mutation. */
+  readonly source?: string
 }
 
 /** Builds a plan that sends these statements in one session, on any node. */

@@ -304,7 +304,7 @@ const findingOpened = z.object({
   ...ofCase,
   /** If the case is a file: the line of the statement with the mismatch. */
   line: count.optional(),
-  /** The file of that line, if it is a migration or an included file. */
+  /** The file of that line, if it is a migration or an included file. Without a line, the corpus file that was mutated. */
   file: z.string().optional(),
   mismatch: mismatchSchema,
 })

@@ -15,7 +15,7 @@ export interface Occurrence {
   readonly index: number
   /** If the workload is a file: the line of the statement with the mismatch. */
   readonly line?: number
-  /** The file of that line, if it is a migration or an included file. */
+  /** The file of that line, if it is a migration or an included file. Without a line, the corpus file that was mutated. */
   readonly file?: string
 }
 

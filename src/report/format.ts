@@ -179,7 +179,8 @@ export function formatFindingStatus(finding: FindingSummary): string {
  */
 export function formatOccurrence({ workload, index, line, file = workload }: Occurrence): string {
   if (line !== undefined) return `${escapeInvisible(file)}:${line}`
-  return `${escapeInvisible(formatWorkloadName(workload))} #${index}`
+  const source = file === workload ? '' : ` (from ${escapeInvisible(file)})`
+  return `${escapeInvisible(formatWorkloadName(workload))} #${index}${source}`
 }
 
 /**

@@ -1,5 +1,6 @@
+import type { CorpusContext } from '../generate/corpus/mutate.js'
 import type { Plan } from '../model/plan.js'
-import type { Workload, WorkloadContext } from '../model/workload.js'
+import type { Workload } from '../model/workload.js'
 import type { RetryPolicy } from '../targets/retry-until-back.js'
 import type { KnownDifferences } from '../triage/accepted/known-differences.js'
 import type { Investigation } from '../triage/investigate/investigate.js'
@@ -7,6 +8,7 @@ import type { OwnLosses } from '../triage/own-losses.js'
 import type { Sides } from '../trial/trial.js'
 import type { createBaselineStateMatcher } from './baseline-state.js'
 import type { CaseJudge } from './case-judge.js'
+import type { CaseSaver } from './guidance/case-saver.js'
 import type { Learned } from './guidance/learned.js'
 import type { Workers } from './loop/workers.js'
 import type { Refusals } from './refusals/refusals.js'
@@ -16,7 +18,7 @@ import type { Budget, Shard } from './schedule.js'
 export interface CampaignSettings extends Investigation {
   readonly seed: bigint
   readonly workloads: readonly Workload[]
-  readonly context: WorkloadContext
+  readonly context: CorpusContext
   /** The names of user-written workloads. Only their unmet `expect` annotations are reported. */
   readonly ownWorkloads?: ReadonlySet<string>
   readonly budget: Budget
@@ -40,6 +42,7 @@ export interface CampaignSettings extends Investigation {
    */
   readonly refusals?: Refusals
   readonly learned?: Learned
+  readonly saver?: CaseSaver
   /** Replaces the default policy, under which every mismatch is a finding. */
   readonly createJudge?: (sides: Sides, options: CampaignSettings) => CaseJudge
   /** By default, cases run one at a time. */

@@ -309,8 +309,9 @@ class Campaign {
     this.findings.begin(id)
     this.options.tell?.(`${id.workload} #${id.index}: running`)
     if (this.caseJudge) {
-      const { evidence } = await this.caseJudge.run(id, plan)
-      return this.options.learned?.see(id.workload, evidence)
+      const trial = await this.caseJudge.run(id, plan)
+      this.options.saver?.see(id, trial)
+      return this.options.learned?.see(id.workload, trial.evidence)
     }
     const startedMs = this.options.nowMs()
     const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
@@ -360,6 +361,7 @@ class Campaign {
     this.tried.add(planned.id.workload)
     this.reportEarlierMismatches(planned.id, trial)
     this.options.learned?.see(planned.id.workload, part.trial.evidence)
+    this.options.saver?.see(planned.id, part.trial)
     const newFeatures = this.remarks.tell(planned.id, part)
     const skipped = [
       ...describeKnownSkips(planned.notSent),

@@ -108,6 +108,10 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   }
 
   private prepare(id: CaseId, plan: Plan): PlannedCase {
-    return { id, ...this.settings.known.withoutKnownReads(plan) }
+    const { source } = plan
+    return {
+      id: source === undefined ? id : { ...id, source },
+      ...this.settings.known.withoutKnownReads(plan),
+    }
   }
 }

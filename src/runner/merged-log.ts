@@ -10,6 +10,7 @@ const IN_COMMON = {
   'list of workloads': ({ workloads }) => workloads.join(', '),
   'number of cases': ({ budget }) => budget.cases,
   'recorded suite': ({ config }) => config.suite,
+  corpus: ({ config }) => config.corpusDigest,
   'number of shards': ({ config }) => getRunShard(config)?.of,
 } satisfies Record<string, (started: EventOf<'run-started'>) => unknown>
 

@@ -25,8 +25,8 @@ export function buildFindingEvents(
   where: FindingOccurrence,
 ): readonly EventBody[] {
   const { reduction, mismatch, attribution, oracle } = conclusion
-  const { workload, index, line } = where
-  const place = { workload, index, ...(line !== undefined && { line }) }
+  const { workload, index, line, file } = where
+  const place = { workload, index, ...(line !== undefined && { line }), ...(file && { file }) }
   return [
     { type: 'finding-opened', finding, oracle, ...place, mismatch },
     ...(conclusion.observed === undefined

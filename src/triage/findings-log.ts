@@ -78,7 +78,14 @@ export class FindingsLog implements FindingsRecord {
     const { plan } = trial.evidence
     const step = plan.steps[moveToBlamedStep(difference.mismatch, plan).stepIndex ?? -1]
     const line = step && lineOf?.(step)
-    const where = { workload, index, line, types: this.sides.profile.types, answers }
+    const where = {
+      workload,
+      index,
+      line,
+      file: from.source,
+      types: this.sides.profile.types,
+      answers,
+    }
     const { previous } = difference.mismatch.facts ?? {}
     const mismatch = { ...finding.mismatch, facts: { ...finding.mismatch.facts, previous } }
     const events = buildFindingEvents(

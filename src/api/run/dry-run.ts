@@ -18,7 +18,9 @@ import { type CaseId, type Plan, statementsOf } from '../../model/plan.js'
 import { quoteShellWord } from '../../model/shell-word.js'
 import type { Oracle } from '../../model/verdict.js'
 import { pluralize } from '../../report/numbers.js'
+import { escapeInvisible } from '../../report/visible.js'
 import { createStatementScorer } from '../../runner/guidance/weights.js'
+import { findUnmetNeed } from '../../runner/needs.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { numberSmokeChecks, Schedule } from '../../runner/schedule.js'
 import { buildContainmentRules } from '../../sides/containment-rules.js'
@@ -32,8 +34,9 @@ import { selectApplicableKnown } from '../../triage/accepted/known-events.js'
 import { addSecondLoginCapability } from '../../trial/tenants.js'
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../known/known-folder.js'
 import type { SearchOptions } from '../options.js'
+import { dropEmptyCorpus, filterCorpus } from './corpus/select-sources.js'
 import { STEPS_MAX } from './run.js'
-import { listSmokeChecks, runRequest } from './run-request.js'
+import { listSmokeChecks, loadRequest, pickCorpusFlags, runRequest } from './run-request.js'
 import {
   describeSubjectOffline,
   type SentTextRules,
@@ -46,13 +49,16 @@ import {
  * without connecting.
  */
 export async function printDryRun(asked: SearchOptions): Promise<number> {
-  const request = runRequest(asked)
+  const request = await loadRequest(runRequest(asked))
   const { flags, config, specs, search, workloads, oracles, guidance } = request
   const subject = describeSubjectOffline(specs.subject)
   const supports = createCapabilityChecker(
     hasSecondLogin(specs) ? addSecondLoginCapability(subject.profile) : subject.profile,
   )
-  const { able, unable } = supports.divide(workloads)
+  const corpus =
+    request.corpus &&
+    filterCorpus(request.corpus, subject.profile, (needs) => findUnmetNeed(needs, [], subject))
+  const { able, unable } = supports.divide(dropEmptyCorpus(workloads, corpus?.sources))
   const read = await readKnownFolder(flags, config.knownDifferences)
   const known = selectKnownDifferences(read, oracles, subject)
   const server = getLoginTarget(specs.subject)
@@ -61,6 +67,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     server.kind === 'lab' ? LAB_ACTIONS : specs.faults && listConfiguredActions(specs.faults)
   const context = {
     supports: supports.has,
+    corpus: corpus?.sources,
     maxSteps: STEPS_MAX,
     clients: search,
     ducklake: search.ducklake,
@@ -87,7 +94,11 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   const counted = new StatementCounter()
   const tickets = new Schedule(able, search.seed, cases, search).take(cases)
   const show = (id: CaseId, drawn: Plan) => {
-    const { plan, text } = formatDryRunCase(id, known.withoutKnownReads(drawn), sending)
+    const { plan, text } = formatDryRunCase(
+      { ...id, source: drawn.source },
+      known.withoutKnownReads(drawn),
+      sending,
+    )
     counted.add(plan)
     printLine(clipLongLines(text))
   }
@@ -101,13 +112,16 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     show(id, planOf(workload, context, caseSeed(search.seed, workload.name, id.index)))
   for (const { name, missing } of unable)
     printLine(`-- ${name} is skipped: ${describeMissingCapabilities(missing)}`)
+  for (const { name, because } of corpus?.skipped ?? [])
+    printLine(`-- ${escapeInvisible(`${name} is skipped: ${because}`)}`)
   printLine(counted.text(tickets.length, questions.length))
   printLine(sending.rules.isOff ? UNPROTECTED : CONTAINED)
   if (subject.isAssumed) printLine(ASSUMED)
   const { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard } = flags
   const shape = { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard }
   const again = [
-    ...toCommandLineArgs({ seed: search.seed, cases, ...shape }),
+    ...toCommandLineArgs({ seed: search.seed, cases, ...shape, ...pickCorpusFlags(flags) }),
+    ...(flags.corpus ?? []).flatMap((path) => ['--corpus', path]),
     ...listTargetFlags(asked),
   ]
   const names = flags.workload ?? []

@@ -143,6 +143,7 @@ function reconstructRunFlags({
     sessions: text('sessions'),
     ducklakeVersion: text('ducklake'),
     faults: text('faults'),
+    ...(config.corpusFlags as SearchOptions | undefined),
     guidance: text('guidance'),
     known: config.known === false ? false : text('known'),
     baseline: getBaselineName(config.baseline),

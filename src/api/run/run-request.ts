@@ -1,10 +1,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { corpusWorkload } from '../../../workloads/corpus/corpus.js'
 import { loadConfig } from '../../config/config.js'
 import { getConfigPathFromEnv } from '../../config/find-config.js'
 import { resolveSearch, type SearchSettings } from '../../config/search-settings.js'
 import { requireSecondLogin } from '../../config/second-login.js'
-import { resolveSides } from '../../config/settings.js'
+import { resolveSides, toCommandLineArgs } from '../../config/settings.js'
 import { STEP_SCENARIOS } from '../../generate/faults/scenarios.js'
 import { acceptsFaultSteps, withFaults } from '../../generate/faults/with-faults.js'
 import { UsageError } from '../../model/errors.js'
@@ -27,16 +28,17 @@ import {
   selectWorkloads,
 } from '../../runner/registry.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
-import { addLakeClientsForRun, allNeedLakeClient } from '../../sides/lake-run.js'
+import { addLakeClients, addLakeClientsForRun, allNeedLakeClient } from '../../sides/lake-run.js'
 import type { SearchOptions } from '../options.js'
+import { loadRunCorpus, type RunCorpus } from './corpus/load-sources.js'
 import type { ResumedRun } from './resume.js'
 
 export type RunRequest = ReturnType<typeof runRequest>
 
 export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   const { workloads: configured = [] } = loadConfig(asked.config ?? getConfigPathFromEnv())
-  const names = asked.workload?.length ? asked.workload : configured
-  const named = selectWorkloads(names)
+  const names = asked.workload?.length || asked.corpus?.length ? (asked.workload ?? []) : configured
+  const named = selectWithCorpus(names, asked)
   const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
   const search = resolveSearch(flags, config, flags.numbers)
@@ -58,6 +60,44 @@ export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
     resumed,
     guidance: resolveGuidance(flags),
   }
+}
+
+/** The flags that say how to read and extend the corpus. */
+export function pickCorpusFlags(flags: SearchOptions): SearchOptions {
+  const { saveCorpus, testData, encoding, fromDatabase, logLinePrefix } = flags
+  return { saveCorpus, testData, encoding, fromDatabase, logLinePrefix }
+}
+
+/** `--corpus` replaces the default workloads, and joins the named ones. Throws UsageError. */
+function selectWithCorpus(names: readonly string[], flags: SearchOptions): readonly Workload[] {
+  const others = names.filter((name) => name !== corpusWorkload.name)
+  if (flags.corpus?.length)
+    return [...(others.length > 0 ? selectWorkloads(others) : []), corpusWorkload]
+  const [flag] = toCommandLineArgs({ ...pickCorpusFlags(flags) })
+  // A config file may define its own workload with this name.
+  const isNamed =
+    others.length < names.length &&
+    !listAllWorkloads().some(({ name }) => name === corpusWorkload.name)
+  if (flag === undefined && !isNamed) return selectWorkloads(names)
+  throw new UsageError(
+    `${flag ?? 'the workload corpus'} needs --corpus`,
+    'name the SQL to mutate, such as --corpus schema.sql',
+  )
+}
+
+export type LoadedRequest = RunRequest & { readonly corpus: RunCorpus | undefined }
+
+/** Reads the request's corpus. If all of its files attach a lake, both sides get a DuckLake client. Throws UsageError. */
+export async function loadRequest(request: RunRequest): Promise<LoadedRequest> {
+  const { flags, search, workloads, resumed } = request
+  const corpus = await loadRunCorpus(flags, search.seed)
+  if (resumed && resumed.started.config.corpusDigest !== corpus?.digest)
+    throw new UsageError(
+      'cannot resume a run with different cases: the corpus has changed',
+      'restore its files, or start a new run without --resume',
+    )
+  const isLake = workloads.length === 1 && corpus?.sources.every(({ needs }) => needs.lake)
+  return { ...(isLake ? runRequest(addLakeClients(flags), resumed) : request), search, corpus }
 }
 
 const FIXED_STORM = 'attach-storm-concurrent'
@@ -131,7 +171,7 @@ function isDefaultRun(workloads: readonly Workload[]): boolean {
   const count = (all: readonly Workload[]): number =>
     all.filter((one) => !NEWER_WORKLOADS.includes(one.name) && !OPT_IN_WORKLOADS.includes(one))
       .length
-  return count(workloads) >= count(listAllWorkloads())
+  return count(workloads.filter((one) => one !== corpusWorkload)) >= count(listAllWorkloads())
 }
 
 /** The smoke checks of the run. There are none if the user has chosen workloads. */

@@ -9,6 +9,7 @@ import { listFaultActions } from '../../model/target.js'
 import { probeSharedSql } from '../../probe/shared-sql.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import type { EventBody } from '../../report/events.js'
+import { pluralize } from '../../report/numbers.js'
 import { readEvents } from '../../report/read-events.js'
 import { formatDisplayPath } from '../../report/render.js'
 import { createBaselineStateMatcher } from '../../runner/baseline-state.js'
@@ -38,9 +39,18 @@ import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-fo
 import type { SearchOptions } from '../options.js'
 import { resolveOutput } from '../output.js'
 import { applyBaselineRules, createBaselineJudge } from './baseline.js'
+import { openCaseSaver } from './corpus/save-cases.js'
+import { dropEmptyCorpus, selectSources } from './corpus/select-sources.js'
 import { removeLeftovers, repairFaults } from './recover.js'
 import { buildResumeRequest, isRunComplete, printResumeNote, runToResume } from './resume.js'
-import { listSmokeChecks, type RunRequest, runRequest, saveGuidance } from './run-request.js'
+import {
+  type LoadedRequest,
+  listSmokeChecks,
+  loadRequest,
+  pickCorpusFlags,
+  runRequest,
+  saveGuidance,
+} from './run-request.js'
 
 const LEARNED_PROFILE = 'profile.json'
 
@@ -70,9 +80,12 @@ export const STEPS_MAX = 80
 
 /** Searches for bugs with generated cases, and writes the event log and reports. Throws UsageError and TargetLost. */
 export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
-  const startedMs = performance.now()
+  const calledMs = performance.now()
   const killed = given.resume === undefined ? undefined : runToResume(given)
-  const request = killed ? await repairFaults(buildResumeRequest(killed, given)) : runRequest(given)
+  const asked = killed ? await repairFaults(buildResumeRequest(killed, given)) : runRequest(given)
+  const request = await loadRequest(asked)
+  // Reading a large corpus must not use up the duration.
+  const startedMs = request.corpus ? performance.now() : calledMs
   const { flags, config, specs, search, workloads, oracles, resumed } = request
   const output = { ...resolveOutput(flags, config), resumed }
   if (killed && isRunComplete(killed, search.durationMs))
@@ -96,6 +109,10 @@ export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
       baseline: specs.baseline ?? earlier,
       ...search,
       guidance: flags.guidance,
+      ...(request.corpus && {
+        corpusFlags: { corpus: flags.corpus, ...pickCorpusFlags(flags) },
+        corpusDigest: request.corpus.digest,
+      }),
       known: flags.known,
       seed: search.seed.toString(),
     },
@@ -104,7 +121,11 @@ export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
     {
       kind: 'search',
       ...{ output, description, signal: flags.signal },
-      specs: { ...specs, skipsCancelProbe: !mayCancel(flags.workload) },
+      specs: {
+        ...specs,
+        skipsCancelProbe:
+          !mayCancel(flags.workload) || (request.corpus !== undefined && workloads.length === 1),
+      },
       deadline: { durationMs, startedMs, hasKnown },
       prepare: () => removeLeftovers(request),
     },
@@ -112,7 +133,7 @@ export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
   )
 }
 
-type Parts = RunRequest &
+type Parts = LoadedRequest &
   OpenRun & {
     readonly known: KnownFolder
     /** The folder of the baseline run. */
@@ -138,7 +159,15 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
   const sides = applyBaselineRules(opened)
   const asking = (one: Sides) => learned?.asking(one) ?? one
   const emit = (event: EventBody) => record.emit(event)
-  const able = filterSupported(workloads, { noun: 'workload', sides, withoutClient }, emit)
+  const sources = parts.corpus && (await selectSources(parts.corpus, sides, emit))
+  const fed = dropEmptyCorpus(workloads, sources)
+  const settings = buildTrialSettings(search.timeoutMs, limit.cut)
+  const { saveCorpus } = parts.flags
+  const saver =
+    sources && saveCorpus !== undefined
+      ? await openCaseSaver(saveCorpus, { sources, sides, settings, learned })
+      : undefined
+  const able = filterSupported(fed, { noun: 'workload', sides, withoutClient }, emit)
   const judges = filterSupportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
   const sql = await probeSharedSql(sides, nextScope)
@@ -158,6 +187,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       oracles: judges,
       workers,
       learned,
+      saver,
       known: startKnown(known, opened, { oracles: judges, emit }),
       endsAsBefore: earlier
         ? createBaselineStateMatcher(readEvents(join(earlier, EVENTS_FILE)))
@@ -165,6 +195,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       context: {
         supports: createCapabilityChecker(sides.profile).has,
         sql,
+        corpus: sources,
         maxSteps: STEPS_MAX,
         clients: search,
         ducklake: search.ducklake,
@@ -179,7 +210,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       shard: search.shard,
       before: parts.resumed,
       settings: {
-        ...buildTrialSettings(search.timeoutMs, limit.cut),
+        ...settings,
         outlastTimeLimit: (work) => limit.outlast(work),
         watches: watchLongCases((text) => record.within(text)),
       },
@@ -202,6 +233,10 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
   if (workers instanceof AutomaticWorkers && workers.mostUsed > 1)
     emit({ type: 'workers-chosen', count: workers.mostUsed })
   saveLearnedProfile(record.folder, specs.subject, { sides, refusals })
+  if (saver) {
+    const detail = `saved ${pluralize(saver.count, 'case')} with new features in ${saveCorpus}`
+    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+  }
   if (learned) saveGuidance(learned, able, record)
   return end
 }

@@ -52,6 +52,13 @@ export class Learned {
     }
   }
 
+  /** Records the features of a corpus case, and returns whether any is new. */
+  cover(features: readonly string[]): boolean {
+    const { size } = this.features
+    for (const feature of features) this.features.add(feature)
+    return this.features.size > size
+  }
+
   get guidance(): Guidance {
     return {
       weights: this.before.weights,

@@ -19,7 +19,7 @@ export type RunStep = (step: Step) => Promise<Outcome | undefined>
 export type PrivateMode = 'as-written' | 'guarded'
 
 const GUARDED: ContainmentRules = { isOwnServer: true, hasFiles: true, copies: 'all' }
-const SCHEMA = 'goldeneye_private'
+export const PRIVATE_SCHEMA = 'goldeneye_private'
 const TIMEOUT_MS = 20_000
 
 /**
@@ -43,7 +43,7 @@ export async function withPrivateDatabase<T>(
       workingDirectory,
       reusesPrepared: false,
     })
-    if (mode === 'guarded') await child.run(`CREATE SCHEMA ${SCHEMA}`)
+    if (mode === 'guarded') await child.run(`CREATE SCHEMA ${PRIVATE_SCHEMA}`)
     const files = {
       kind: 'shared',
       directory: folder.path,
@@ -51,7 +51,7 @@ export async function withPrivateDatabase<T>(
     } as const
     const host: SessionHost = {
       child,
-      binder: new Binder(SCHEMA, { files, secrets: (name) => `secret_${name}` }),
+      binder: new Binder(PRIVATE_SCHEMA, { files, secrets: (name) => `secret_${name}` }),
       containment: new Containment(
         await getSharedStatementReader(),
         mode === 'guarded' ? GUARDED : UNPROTECTED,
@@ -62,7 +62,7 @@ export async function withPrivateDatabase<T>(
       onIncident: ignore,
       onClose: ignore,
     }
-    return await work(createStepRunner(host, mode === 'guarded' ? SCHEMA : 'main'))
+    return await work(createStepRunner(host, mode === 'guarded' ? PRIVATE_SCHEMA : 'main'))
   } finally {
     await child?.kill()
     await folder.close()
@@ -79,7 +79,7 @@ function createStepRunner(host: SessionHost, schema: string): RunStep {
     }
     if (step.kind !== 'statement') return undefined
     if (step.statement.sql.includes(HOME))
-      await host.child.run(`CREATE SCHEMA IF NOT EXISTS ${SCHEMA}`).catch(ignore)
+      await host.child.run(`CREATE SCHEMA IF NOT EXISTS ${PRIVATE_SCHEMA}`).catch(ignore)
     if (!sessions.has(step.session)) {
       count += 1
       await host.child

@@ -25,6 +25,11 @@ const PROXY_FLAGS: Flags = {
   '--key <file>': 'read the private key for --cert from this file',
 }
 
+const TEST_DATA: Flags = {
+  '--test-data <folder>':
+    'resolve relative paths in .test files from this folder (default: the folder that contains test/ and data/)',
+}
+
 export const RUN: Subcommands = {
   run: {
     says: 'search for bugs: run generated SQL on the subject and the reference, and compare the results',
@@ -56,7 +61,17 @@ export const RUN: Subcommands = {
         'open this many concurrent sessions, 2 to 500 (attach-storm, write-bursts, transactions)',
       '--last-failed': {
         says: "rerun only the reduced cases of the last run's findings",
-        excludes: ['dryRun', 'resume', 'shard', 'seed', 'cases', 'duration', 'guidance'],
+        excludes: [
+          'dryRun',
+          'resume',
+          'shard',
+          'seed',
+          'cases',
+          'duration',
+          'guidance',
+          'corpus',
+          'saveCorpus',
+        ],
       },
       '--dry-run': {
         says: 'print the SQL without connecting to the subject (default: one case per workload)',
@@ -66,6 +81,17 @@ export const RUN: Subcommands = {
         'run only this part of the cases, such as 3/8; every shard needs the same --seed and --cases',
       '--resume [run]':
         'resume an interrupted run (default: the last one, or start a new run if there is none)',
+      Corpus: '',
+      '--corpus <path>': {
+        says: 'mutate the SQL in this file or folder, instead of running the default workloads; may be repeated',
+        many: true,
+      },
+      '--save-corpus <folder>': {
+        says: 'save the mutated cases that cover new features in this folder',
+        excludes: ['dryRun'],
+      },
+      ...TEST_DATA,
+      ...READING,
       Budget: '',
       '--duration <time>': 'stop after this time, such as 90s or 10m (default: 60s)',
       '--cases <n>': 'stop after this many cases',
@@ -104,8 +130,7 @@ export const CASES: Subcommands = {
         'run each file through these faults in turn, such as kill-leader,rebuild-follower',
       '--step': 'pause before each step, show both results, and print how to inspect the databases',
       '--keep': 'keep the data on both sides, and print how to inspect and remove it',
-      '--test-data <folder>':
-        'resolve relative paths in .test files from this folder (default: the folder that contains test/ and data/)',
+      ...TEST_DATA,
       ...READING,
       ...KNOWN,
       ...OUTPUT,

@@ -1,0 +1,158 @@
+import { mapStatements, type Plan, type Step } from '../../model/plan.js'
+import type { WorkloadContext } from '../../model/workload.js'
+import type { Dice } from '../dice.js'
+import { STORAGE_SESSION } from '../storage/storage-steps.js'
+import { addStorage } from '../storage/with-storage.js'
+import { pickAny } from '../swarm.js'
+import { drawExcerpt } from './excerpt.js'
+import { addIndex } from './indexes.js'
+import { mutateLiterals } from './literals.js'
+import { drawSchemaSteps } from './schema-steps.js'
+import { isSteeredByData } from './sizes.js'
+import type { CorpusSource } from './source.js'
+import { type Donation, listDonations, spliceStatement } from './splice.js'
+import { getSql, hasKind, type Steps } from './steps.js'
+import { addSnapshotReader, addTransaction } from './transactions.js'
+
+export interface CorpusContext extends WorkloadContext {
+  readonly corpus?: readonly CorpusSource[]
+}
+
+interface Draft {
+  readonly context: CorpusContext
+  readonly dice: Dice
+  /** The case will run in a database that it attaches itself. */
+  readonly isScratch: boolean
+}
+
+interface Mutation {
+  readonly feature: string
+  readonly timesMax: number
+  readonly changesData?: true
+  /** Returns the same array if it does not suit the case. */
+  readonly apply: (steps: Steps, draft: Draft, fixed: Base['fixed']) => Steps
+}
+
+/** In the order of application, so that a spliced statement can also get new literals and a transaction. */
+const MUTATIONS: readonly Mutation[] = [
+  {
+    feature: 'spliced-statement',
+    timesMax: 10,
+    changesData: true,
+    apply: (steps, draft) =>
+      spliceStatement(steps, draft.dice, { ...draft, drawDonation: () => drawDonation(draft) }),
+  },
+  {
+    feature: 'changed-literal',
+    timesMax: 2,
+    changesData: true,
+    apply: (steps, { dice }, fixed) => mutateLiterals(steps, dice, fixed),
+  },
+  {
+    feature: 'added-index',
+    timesMax: 2,
+    apply: (steps, { context, dice, isScratch }) =>
+      context.supports('ducklake-client') ? steps : addIndex(steps, dice, isScratch),
+  },
+  {
+    feature: 'snapshot-reader',
+    timesMax: 1,
+    apply: (steps, { context: { supports }, dice }) =>
+      supports('transactions') && supports('multi-session')
+        ? addSnapshotReader(steps, dice)
+        : steps,
+  },
+  {
+    feature: 'added-transaction',
+    timesMax: 2,
+    apply: (steps, { context, dice }) =>
+      context.supports('transactions') ? addTransaction(steps, dice) : steps,
+  },
+]
+
+export const MUTATION_FEATURES: readonly string[] = MUTATIONS.map(({ feature }) => feature)
+
+const STORAGE_STEPS_MAX = 50
+/** The case chooses its own databases, or has tables that a reopened file would not have. */
+const IS_UNMOVABLE = /\b(?:ATTACH|TEMP|TEMPORARY|PREPARE)\b|\b(?:main|memory|public)"?\./i
+
+/** Derives a new case from a corpus file. A third of the cases move to a database file that they reopen. */
+export function mutateSource(source: CorpusSource, context: CorpusContext, dice: Dice): Plan {
+  if (dice.chance(1, 3)) {
+    const plan = buildPlan(source, { context, dice, isScratch: true })
+    const maxSteps = plan.steps.length + STORAGE_STEPS_MAX
+    const isMovable =
+      !plan.sessions.some(({ name, tenant }) => tenant || name === STORAGE_SESSION) &&
+      !plan.steps.some((step) => IS_UNMOVABLE.test(getSql(step)))
+    const moved = isMovable ? addStorage(plan, { ...context, maxSteps }, dice) : plan
+    if (moved !== plan) return { ...plan, ...moved }
+  }
+  return buildPlan(source, { context, dice, isScratch: false })
+}
+
+function buildPlan(source: CorpusSource, draft: Draft): Plan {
+  const base = drawBase(source, draft)
+  const features = ['integrity-checks', ...(base.fixed.size > 0 ? ['generated-writes'] : [])]
+  const possible = MUTATIONS.filter(({ changesData }) => !changesData || !base.keepsData)
+  let { steps } = base
+  for (const mutations of [possible.filter(() => draft.dice.chance(3, 5)), possible]) {
+    for (const { feature, timesMax, apply } of mutations) {
+      const before = steps
+      for (let left = draft.dice.below(timesMax); left >= 0; left -= 1)
+        steps = apply(steps, draft, base.fixed)
+      if (steps !== before) features.push(feature)
+    }
+    // All mutations get a try only if none of the chosen ones suits the case.
+    if (steps !== base.steps) break
+  }
+  return finishPlan({ ...source.plan, steps, features: features.sort(), source: source.name })
+}
+
+interface Base {
+  readonly steps: Steps
+  /** The schema and the generated statements, which are deterministic only with their own literals. */
+  readonly fixed: ReadonlySet<Step>
+  readonly keepsData: boolean
+}
+
+/** A case either keeps its data, or loses the statements that different data could make endless. */
+function drawBase({ plan, schema }: CorpusSource, draft: Draft): Base {
+  const own = drawExcerpt(plan.steps, draft.dice)
+  const all = [...(schema?.steps ?? []), ...own]
+  const isSafe = (step: Step): boolean => !isSteeredByData(getSql(step))
+  const steered = all.filter((step) => !isSafe(step))
+  const isNeeded =
+    !all.some((step) => step.kind === 'statement' && isSafe(step)) ||
+    steered.some((step) => hasKind(step, /^CREATE TABLE$/))
+  if (steered.length > 0 && (isNeeded || draft.dice.chance(1, 3)))
+    return { steps: all, fixed: new Set(), keepsData: true }
+  const later = own.filter(isSafe)
+  const first = schema
+    ? [...schema.steps.filter(isSafe), ...drawSchemaSteps(schema, { ...draft, later })]
+    : []
+  return { steps: [...first, ...later], fixed: new Set(first), keepsData: false }
+}
+
+/** Declares the sessions in use, and removes the file's expectations, which no longer hold. */
+function finishPlan(plan: Plan): Plan {
+  const used = new Set(
+    plan.steps.flatMap((step) => (step.kind === 'statement' ? step.session : [])),
+  )
+  const sessions = [...used].map(
+    (name) => plan.sessions.find((one) => one.name === name) ?? ({ name, node: 'any' } as const),
+  )
+  const steps = plan.steps.filter(({ session }) => used.has(session))
+  return mapStatements({ ...plan, sessions, steps }, ({ expect: _, ...rest }) => rest)
+}
+
+const donationsBySource = new WeakMap<CorpusSource, readonly Donation[]>()
+
+function drawDonation({ context: { corpus = [], wanted }, dice }: Draft): Donation | undefined {
+  const source = dice.pick(corpus)
+  const all =
+    donationsBySource.get(source) ??
+    listDonations([...(source.schema?.steps ?? []), ...source.plan.steps])
+  donationsBySource.set(source, all)
+  const one = pickAny(dice, all)
+  return one && (!wanted || dice.chance(100 * wanted(getSql(one.step)), 100)) ? one : undefined
+}

@@ -1,0 +1,93 @@
+import type { Plan, Step } from '../../model/plan.js'
+import type { Statement } from '../../model/statement.js'
+import { significantTokens, wordOf } from '../../sql/lexer.js'
+import { isRead } from '../../sql/statement-kind.js'
+import { applyTextEdits } from '../../sql/text-edits.js'
+import type { GivenColumn, GivenTable } from '../writes/given-tables.js'
+import { shortenSeries } from './sizes.js'
+import type { Steps } from './steps.js'
+
+export interface CatalogColumn extends GivenColumn {
+  /** The type with its collation. */
+  readonly queryType: string
+}
+
+export interface CatalogTable extends GivenTable {
+  /** The name in lower case, without quotes and qualifiers. */
+  readonly bareName: string
+  readonly columns: readonly CatalogColumn[]
+  /** The names of the tables that its foreign keys refer to. */
+  readonly parents: readonly string[]
+  readonly rowCount: number
+}
+
+/** Definitions, with the tables that they leave in the catalog. Parents come before their children. */
+export interface CorpusSchema {
+  readonly steps: Steps
+  readonly tables: readonly CatalogTable[]
+}
+
+/** A corpus file that is ready to be mutated. */
+export interface CorpusSource {
+  readonly name: string
+  readonly plan: Plan
+  /** Runs before the plan, and gets generated writes and queries. It may come from another file. */
+  readonly schema?: CorpusSchema
+}
+
+/** Whether a step stays valid if the steps around it change. The others depend on timing, or disturb the server. */
+export function isMutable(step: Step): boolean {
+  if (step.kind !== 'statement') return step.kind === 'open' || step.kind === 'close'
+  const { waits, wire, protocolTest } = step.statement
+  return !waits && !protocolTest && wire?.cancelAfterMs === undefined
+}
+
+/** Makes a plan sequential, repeatable and cheap. Expectations remain as hints until it is mutated. */
+export function prepareForMutation({ sessions, steps, volatileColumns }: Plan): Plan {
+  const prepared = steps
+    .filter(isMutable)
+    .map((step) =>
+      step.kind === 'statement' ? { ...step, statement: prepareStatement(step.statement) } : step,
+    )
+  return { sessions, steps: prepared, features: [], ...(volatileColumns && { volatileColumns }) }
+}
+
+function prepareStatement({ same: _, spelling: __, compare, ...one }: Statement): Statement {
+  // Changed data can have ties, so only the rules that relax a comparison still hold.
+  const isRelaxed =
+    compare && (compare.columns || compare.rows === 'count' || compare.rows === 'none')
+  return {
+    ...one,
+    sql: one.postgres === undefined ? pinVolatileValues(shortenSeries(one.sql)) : one.sql,
+    ...(isRelaxed && {
+      compare: { ...compare, rows: compare.rows === 'ordered' ? 'bag' : compare.rows },
+    }),
+  }
+}
+
+const NOW = "CAST('2024-02-29 12:34:56+00' AS TIMESTAMPTZ)"
+const TODAY = "CAST('2024-02-29' AS DATE)"
+const PINNED: ReadonlyMap<string, string> = new Map([
+  ['NOW()', NOW],
+  ['CURRENT_TIMESTAMP', NOW],
+  ['GET_CURRENT_TIMESTAMP()', NOW],
+  ['TRANSACTION_TIMESTAMP()', NOW],
+  ['TODAY()', TODAY],
+  ['CURRENT_DATE', TODAY],
+  ['RANDOM()', 'CAST(0.25 AS FLOAT8)'],
+])
+
+/** A stored clock or random value would make every later read of its table incomparable. */
+function pinVolatileValues(sql: string): string {
+  // A query's own values are excused by the comparison, and time travel needs the real clock.
+  if (isRead(sql) || /^CALL\b|^SET\b/i.test(sql)) return sql
+  const tokens = significantTokens(sql)
+  const edits = tokens.flatMap((token, at) => {
+    const isCall = tokens[at + 1]?.text === '('
+    const last = (isCall && tokens[at + 2]) || token
+    const text = PINNED.get(wordOf(token) + (isCall ? `(${last.text}` : ''))
+    const end = last.start + last.text.length
+    return text && tokens[at - 1]?.text !== '.' ? [{ start: token.start, end, text }] : []
+  })
+  return applyTextEdits(sql, edits)
+}

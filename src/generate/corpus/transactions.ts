@@ -1,0 +1,66 @@
+import type { Step } from '../../model/plan.js'
+import type { Dice } from '../dice.js'
+import { pickAny } from '../swarm.js'
+import {
+  getSql,
+  hasKind,
+  hasOnlyKind,
+  isExpectedToFail,
+  listIdlePositions,
+  QUERY_OR_WRITE,
+  type Steps,
+  toStep,
+} from './steps.js'
+import { listDeclaredTables } from './tables.js'
+
+const CHANGE =
+  /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE|(?:CREATE|ALTER|DROP) (?:TABLE|INDEX|VIEW))$/
+const TRANSACTIONAL = new RegExp(`^SELECT$|${CHANGE.source}`)
+const LENGTH_MAX = 6
+
+interface Span {
+  readonly at: number
+  readonly session: string
+  readonly inner: Steps
+}
+
+/** Draws consecutive statements of one session that start with a change, outside any transaction. */
+function drawSpan(steps: Steps, dice: Dice, kinds: RegExp): Span | undefined {
+  const fits = (step: Step): boolean => hasOnlyKind(step, kinds) && !isExpectedToFail(step)
+  const starts = [0, ...listIdlePositions(steps)].filter((at) => {
+    const step = steps[at]
+    return step && fits(step) && hasKind(step, CHANGE)
+  })
+  const at = pickAny(dice, starts)
+  if (at === undefined) return undefined
+  const { session } = steps[at] as Step
+  const next = steps.slice(at, at + 1 + dice.below(LENGTH_MAX))
+  const end = next.findIndex((step) => step.session !== session || !fits(step))
+  return { at, session, inner: end < 0 ? next : next.slice(0, end) }
+}
+
+/** Wraps statements in a transaction. After a rollback they run again, because later ones need their effects. */
+export function addTransaction(steps: Steps, dice: Dice): Steps {
+  const span = drawSpan(steps, dice, TRANSACTIONAL)
+  if (!span) return steps
+  const { at, session, inner } = span
+  const end = dice.pick(['COMMIT', 'ROLLBACK'])
+  const wrapped = [toStep(session, 'BEGIN'), ...inner, toStep(session, end)]
+  return steps.toSpliced(at, end === 'COMMIT' ? inner.length : 0, ...wrapped)
+}
+
+/** Reads a table before and after some writes, in one transaction of another session. */
+export function addSnapshotReader(steps: Steps, dice: Dice): Steps {
+  const span = drawSpan(steps, dice, QUERY_OR_WRITE)
+  if (!span) return steps
+  const { at, inner } = span
+  const written = getSql(inner[0] as Step).toLowerCase()
+  const table = listDeclaredTables(steps).find(
+    ({ name, from, to }) => from <= at && at <= to && written.includes(name),
+  )
+  if (!table) return steps
+  const send = (sql: string): Step => toStep('snapshot', sql)
+  const read = `SELECT * FROM ${table.text}`
+  const around = [send('BEGIN'), send(read), ...inner, send(read), send('COMMIT')]
+  return steps.toSpliced(at, inner.length, ...around)
+}

@@ -1,0 +1,20 @@
+import fc from 'fast-check'
+import {
+  type CorpusContext,
+  defineWorkload,
+  diceOf,
+  MUTATION_FEATURES,
+  mutateSource,
+} from '../../src/building-blocks.js'
+
+/** Runs only with `--corpus`, which supplies its files. */
+export const corpusWorkload = defineWorkload({
+  name: 'corpus',
+  summary: 'Mutations of your own schemas, queries, logs and test files.',
+  features: MUTATION_FEATURES,
+  plan: (context: CorpusContext) =>
+    fc.integer().map((seed) => {
+      const dice = diceOf(seed)
+      return mutateSource(dice.pick(context.corpus ?? []), context, dice)
+    }),
+})
