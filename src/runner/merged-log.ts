@@ -46,6 +46,8 @@ export function mergeShardLogs(logs: readonly Log[]) {
         names.set(name, finding)
         return [{ ...event, finding }]
       }
+      // Every shard reads the whole corpus, and skips the same files.
+      if (event.type === 'input-accounted' && at > 0 && first.started.config.corpusDigest) return []
       if (event.type !== 'case-finished') return [event]
       // A shard that was run twice counts once.
       const isFirst = !finished.has(buildCaseKey(event))

@@ -159,7 +159,9 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
   const sides = applyBaselineRules(opened)
   const asking = (one: Sides) => learned?.asking(one) ?? one
   const emit = (event: EventBody) => record.emit(event)
-  const sources = parts.corpus && (await selectSources(parts.corpus, sides, emit))
+  // A resumed run has logged its skipped files before its first case.
+  const emitOnce = parts.resumed?.finished.size ? () => undefined : emit
+  const sources = parts.corpus && (await selectSources(parts.corpus, sides, emitOnce))
   const fed = dropEmptyCorpus(workloads, sources)
   const settings = buildTrialSettings(search.timeoutMs, limit.cut)
   const { saveCorpus } = parts.flags

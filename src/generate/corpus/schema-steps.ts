@@ -10,7 +10,9 @@ import { toLowerName } from './tables.js'
 
 const TABLES_MAX = 3
 const ROUNDS = 16
-const GENERATED_ROWS = 30
+/** New keys of a child table need parent rows too. */
+const PARENT_FILLS = 3
+const GENERATED_ROWS = 40
 
 interface SchemaStepOptions {
   readonly context: WorkloadContext
@@ -36,7 +38,10 @@ export function drawSchemaSteps(
   const leaves = filled.filter(
     ({ name }) => !filled.some((one) => one.name !== name && one.parents.includes(name)),
   )
-  const all = createWriteGenerator(filled, { context, dice })
+  const ofParents = createWriteGenerator(
+    filled.filter((one) => !leaves.includes(one)),
+    { context, dice },
+  )
   const ofLeaves = createWriteGenerator(leaves, { context, dice })
   const drawQuery = createQueryGenerator(context, dice)
   const readable = filled.map(({ name, columns, rowCount }) => ({
@@ -44,10 +49,12 @@ export function drawSchemaSteps(
     columns: columns.map((column) => ({ name: column.name, type: column.queryType })),
     rows: rowCount + GENERATED_ROWS,
   }))
-  const statements = [...all.fill()]
-  ofLeaves.fill() // Its new keys must follow those of the first rows.
+  const statements = [
+    ...Array.from({ length: PARENT_FILLS }, ofParents.fill).flat(),
+    ...ofLeaves.fill(),
+  ]
   for (let round = 0; round < ROUNDS; round += 1) {
-    statements.push(...(dice.chance(1, 4) ? all : ofLeaves).next())
+    statements.push(...(dice.chance(1, 4) ? ofParents : ofLeaves).next())
     if (context.supports('duckdb-types') && dice.chance(1, 3))
       statements.push(drawQuery(readable, dice))
   }

@@ -143,7 +143,9 @@ async function chooseValues(
   const checks = own.flatMap(
     ({ columns, expression }) => (new Set(columns).size === 1 && expression) || [],
   )
-  return checks.length > 0 ? findValidValues(column, checks, read) : undefined
+  const [, width, scale] = /^DECIMAL\((\d+),(\d+)\)$/.exec(column.type) ?? []
+  const isNarrow = Number(width) - Number(scale) < 2
+  return checks.length > 0 || isNarrow ? findValidValues(column, checks, read) : undefined
 }
 
 /** The catalog has generated columns and collations only in the table's SQL. */

@@ -1,5 +1,6 @@
 import { needsLakeClient } from '../../../cases/import/duckdb/lake-script.js'
 import { getCaseDisplayName, type LoadedCase } from '../../../cases/import/load.js'
+import { INERT } from '../../../cases/import/skips.js'
 import type { FileNeeds } from '../../../cases/import/sqllogictest/convert.js'
 import {
   isLargeFile,
@@ -104,9 +105,9 @@ function toSource(file: string, loaded: LoadedCase): LoadedSource {
     isSelfContained:
       loaded.isTest === true || header.finding !== undefined || header.from !== undefined,
     notes: [
-      ...loaded.skipped.map(
-        ({ count, unit, reason }) => `${pluralize(count, unit)} skipped: ${reason}`,
-      ),
+      ...loaded.skipped
+        .filter(({ reason }) => reason !== INERT.verification)
+        .map(({ count, unit, reason }) => `${pluralize(count, unit)} skipped: ${reason}`),
       ...(isTimed ? ['concurrent clients, faults, cancels and protocol tests are skipped'] : []),
       ...(loaded.remarks ?? []),
     ],

@@ -4,6 +4,7 @@ import type { Profile } from '../../../model/profile.js'
 import { usesSecondLogin } from '../../../model/tenants.js'
 import type { Workload } from '../../../model/workload.js'
 import type { EventBody } from '../../../report/events.js'
+import { accountForFiles } from '../../../runner/input/input-ledger.js'
 import { createNeedsChecker } from '../../../runner/needs.js'
 import type { Sides } from '../../../trial/trial.js'
 import type { LoadedSource, RunCorpus } from './load-sources.js'
@@ -47,11 +48,13 @@ export async function selectSources(
     nextScope,
   )
   const { sources, skipped } = filterCorpus(corpus, sides.profile, findUnmetNeed)
-  for (const { name, isBroken, ...why } of skipped) {
-    // Other workloads must not pass for a corpus of which nothing ran.
-    const isLeftOut = !isBroken && sources.length > 0
-    emit({ type: 'case-not-run', workload: name, index: 0, isLeftOut, ...why })
-  }
+  // Other workloads must not make a run pass if nothing of its corpus ran.
+  const failed = skipped.filter(({ isBroken }) => isBroken || sources.length === 0)
+  for (const { name, because, line } of failed)
+    emit({ type: 'case-not-run', workload: name, index: 0, isLeftOut: false, because, line })
+  const others = skipped.filter((one) => !failed.includes(one))
+  if (others.length > 0)
+    emit(accountForFiles(others.map(({ name, because }) => ({ path: name, skipReason: because }))))
   for (const { name, notes } of sources.filter((one) => one.notes.length > 0)) {
     const detail = `${name}: ${notes.join('; ')}`
     emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })

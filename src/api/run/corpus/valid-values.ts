@@ -8,7 +8,7 @@ export type ReadColumn = (sql: string) => Promise<readonly string[]>
 const COUNTS = Array.from({ length: 20 }, (_, at) => at + 1)
 const TEXT_LENGTH_MAX = 300
 
-/** Finds distinct values that pass a column's CHECK constraints, among their own literals and some common values. */
+/** Finds distinct values that fit a column's type and pass its CHECK constraints, among their own literals and some common values. */
 export async function findValidValues(
   { name, type }: { readonly name: string; readonly type: string },
   checks: readonly string[],
@@ -16,13 +16,13 @@ export async function findValidValues(
 ): Promise<readonly string[] | undefined> {
   const candidates = [
     ...checks.flatMap(listNearValues),
-    ...COUNTS.flatMap((n) => [`${n}`, `${2020 + n}-01-15`]),
+    ...COUNTS.flatMap((n) => [`${n}`, `${n / 25}`, `${2020 + n}-01-15`]),
   ]
   const column = quoteIdentifier(name)
   const values = await read(
     `SELECT DISTINCT ${column}::VARCHAR
      FROM (SELECT TRY_CAST(unnest([${candidates.map(quoteString).join()}]) AS ${type}) AS ${column})
-     WHERE ${checks.map((check) => `TRY(${check})`).join(' AND ')} ORDER BY 1`,
+     WHERE ${[`${column} IS NOT NULL`, ...checks].map((check) => `TRY(${check})`).join(' AND ')} ORDER BY 1`,
   )
   return values.length > 0 ? values : undefined
 }
