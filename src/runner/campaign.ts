@@ -25,6 +25,7 @@ import type { CaseJudge } from './case-judge.js'
 import { CaseRemarks } from './case-remarks.js'
 import { buildCaseFinishedEvent } from './events/case-events.js'
 import { computeCaseHashes } from './events/hashes.js'
+import { buildMutationClaim } from './events/mutation-claim.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
 import type { Concurrency, RunEnd } from './loop/pipeline.js'
@@ -310,8 +311,7 @@ class Campaign {
     this.options.tell?.(`${id.workload} #${id.index}: running`)
     if (this.caseJudge) {
       const trial = await this.caseJudge.run(id, plan)
-      this.options.saver?.see(id, trial)
-      return this.options.learned?.see(id.workload, trial.evidence)
+      return this.recordCoverage(id, trial)
     }
     const startedMs = this.options.nowMs()
     const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
@@ -360,8 +360,7 @@ class Campaign {
     this.masked.add(planned.id, parts.at(-1)?.postponed)
     this.tried.add(planned.id.workload)
     this.reportEarlierMismatches(planned.id, trial)
-    this.options.learned?.see(planned.id.workload, part.trial.evidence)
-    this.options.saver?.see(planned.id, part.trial)
+    this.recordCoverage(planned.id, part.trial)
     const newFeatures = this.remarks.tell(planned.id, part)
     const skipped = [
       ...describeKnownSkips(planned.notSent),
@@ -372,6 +371,13 @@ class Campaign {
     const hashed = { plan: planned.plan, profile: this.sides.profile }
     const more = { elapsedMs, alone, newFeatures, skipped, simplified, done, hashed }
     this.emit(buildCaseFinishedEvent(planned.id, trial, more))
+  }
+
+  private recordCoverage(id: CaseId, trial: Trial): void {
+    this.options.learned?.see(id.workload, trial.evidence)
+    if (id.source === undefined) return
+    this.options.saver?.see(id, trial)
+    this.emit(buildMutationClaim(trial.evidence))
   }
 
   /** Reports the mismatches that this case had before the run was resumed, even if it passes now. */

@@ -90,6 +90,11 @@ export type LoadedRequest = RunRequest & { readonly corpus: RunCorpus | undefine
 /** Reads the request's corpus. If all of its files attach a lake, both sides get a DuckLake client. Throws UsageError. */
 export async function loadRequest(request: RunRequest): Promise<LoadedRequest> {
   const { flags, search, workloads, resumed } = request
+  if (flags.corpus?.length && request.specs.unprotected !== undefined)
+    throw new UsageError(
+      '--corpus cannot be used with --unprotected, because mutated writes would change your real tables',
+      'omit --unprotected, and add the CREATE TABLE statements to the corpus',
+    )
   const corpus = await loadRunCorpus(flags, search.seed)
   if (resumed && resumed.started.config.corpusDigest !== corpus?.digest)
     throw new UsageError(

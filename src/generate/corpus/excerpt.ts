@@ -1,10 +1,19 @@
 import type { Step } from '../../model/plan.js'
+import { findWrittenObject } from '../../sql/written-object.js'
 import type { Dice } from '../dice.js'
-import { hasKind, isExpectedToFail, listIdlePositions, ROW_WRITE, type Steps } from './steps.js'
+import {
+  getSql,
+  hasKind,
+  isExpectedToFail,
+  listIdlePositions,
+  listKinds,
+  ROW_WRITE,
+  type Steps,
+} from './steps.js'
 
 const WINDOW_STEPS = 60
 const EARLIER_WRITES_MAX = 40
-export const SETUP = /^(?:CREATE|ALTER|DROP|ATTACH|DETACH|USE|SET|RESET|PREPARE|DEALLOCATE|LOAD)\b/
+const SETUP = /^(?:CREATE|ALTER|DROP|ATTACH|DETACH|USE|SET|RESET|PREPARE|DEALLOCATE|LOAD)\b/
 
 /** Cuts a long case down to a random window, preceded by the earlier definitions and the first writes. */
 export function drawExcerpt(steps: Steps, dice: Dice): Steps {
@@ -12,7 +21,7 @@ export function drawExcerpt(steps: Steps, dice: Dice): Steps {
   const drawn = Math.min(dice.below(steps.length) - WINDOW_STEPS / 2, steps.length - WINDOW_STEPS)
   const near = listIdlePositions(steps.slice(0, Math.max(0, drawn))).at(-1) ?? 0
   const start = drawn - near < WINDOW_STEPS ? near : drawn
-  const earlier = steps.slice(0, start).filter((step) => !isExpectedToFail(step))
+  const earlier = dropSuperseded(steps.slice(0, start).filter((step) => !isExpectedToFail(step)))
   const writes = new Set(
     earlier.filter((step) => hasKind(step, ROW_WRITE)).slice(0, EARLIER_WRITES_MAX),
   )
@@ -20,6 +29,22 @@ export function drawExcerpt(steps: Steps, dice: Dice): Steps {
     ...keepWithTransactions(earlier, (step) => writes.has(step) || hasKind(step, SETUP)),
     ...steps.slice(start, Math.max(0, drawn) + WINDOW_STEPS),
   ]
+}
+
+/** Loops and logs repeat their settings, and build the same table many times. Only the last time matters. */
+function dropSuperseded(steps: Steps): Steps {
+  const superseded = new Set<string>()
+  const kept = steps.toReversed().filter((step) => {
+    const sql = getSql(step)
+    if (listKinds(step).length !== 1) return true
+    const key = hasKind(step, /^SET$/) ? `${step.session} ${sql}` : findWrittenObject(sql)?.text
+    if (key === undefined) return true
+    if (superseded.has(key)) return false
+    if (hasKind(step, /^(?:SET|CREATE TABLE)$/) && !/\bIF\s+NOT\s+EXISTS\b/i.test(sql))
+      superseded.add(key)
+    return true
+  })
+  return kept.toReversed()
 }
 
 /** Keeps the selected steps and the transactions around them, so that a change that was rolled back stays so. */

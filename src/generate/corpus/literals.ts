@@ -1,5 +1,5 @@
 import type { Step } from '../../model/plan.js'
-import type { Statement } from '../../model/statement.js'
+import type { Parameter, Statement } from '../../model/statement.js'
 import { findClosingBracket } from '../../sql/brackets.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -9,10 +9,10 @@ import { applyTextEdits } from '../../sql/text-edits.js'
 import { drawPresent } from '../columns/scalar.js'
 import { COLUMN_TYPES } from '../columns/types.js'
 import type { Dice } from '../dice.js'
-import { pickSome } from '../swarm.js'
+import { pickAny, pickSome } from '../swarm.js'
 import { drawSimilarNumber, drawSimilarValue } from './similar-values.js'
 import { listSensitiveCalls } from './sizes.js'
-import { getSql, hasOnlyKind, type Steps } from './steps.js'
+import { getSql, hasOnlyKind, type Steps, usesLakeMetadata } from './steps.js'
 
 /** In other statements, such as COPY, ATTACH and SET, literals are paths and options. */
 const HAS_VALUES = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|EXECUTE|CREATE TABLE)$/
@@ -54,6 +54,7 @@ function isValue(tokens: readonly Token[], at: number): boolean {
   return !isArraySize && wordOf(tokens[before]) !== 'BY'
 }
 
+const ROW_LIMIT = /^(?:LIMIT|OFFSET|FIRST|NEXT|SAMPLE|RESERVOIR)$/
 const STATEMENTS_MAX = 6
 const LITERALS_MAX = 2
 
@@ -70,7 +71,8 @@ export function mutateLiterals(steps: Steps, dice: Dice, fixed: ReadonlySet<Step
 }
 
 function hasValues(step: Step): boolean {
-  if (step.kind !== 'statement' || !hasOnlyKind(step, HAS_VALUES)) return false
+  if (step.kind !== 'statement' || !hasOnlyKind(step, HAS_VALUES) || usesLakeMetadata(step))
+    return false
   const { postgres, params } = step.statement
   return postgres === undefined && params.length + listValueTokens(getSql(step)).length > 0
 }
@@ -82,13 +84,22 @@ function mutateStatement(one: Statement, dice: Dice): Statement {
     end: token.start + token.text.length,
     text: drawLiteral(token, one.sql, dice),
   }))
-  const changed = pickSome(dice, one.params, 1)[0]
+  const changed = pickAny(dice, listValueParameters(one))
   const params = one.params.map((param) =>
-    param === changed && param.text !== null && !LOCATION.test(param.text)
+    param === changed && param.text !== null
       ? { ...param, text: drawParameter(param.type, param.text, dice) }
       : param,
   )
   return { ...one, sql: applyTextEdits(one.sql, edits), params }
+}
+
+function listValueParameters({ sql, params }: Statement): readonly Parameter[] {
+  const limits = [...sql.matchAll(/\b(?:LIMIT|OFFSET|FIRST|NEXT)[\s(]*(?:\$(\d+)|[$?])/gi)]
+  return params.filter(
+    ({ text }, at) =>
+      !LOCATION.test(text ?? '') &&
+      limits.every(([, number]) => number && Number(number) !== at + 1),
+  )
 }
 
 /** A driver encodes a parameter by its type, so the new value must be valid for that type. */
@@ -100,8 +111,12 @@ function drawParameter(type: string, text: string, dice: Dice): string | null {
 }
 
 function drawLiteral({ kind, text, start }: Token, sql: string, dice: Dice): string {
-  const before = sql.slice(0, start).trimEnd().at(-1) ?? ''
-  // After a word, as in DATE '2024-01-01' or LIMIT 5, the grammar may need a plain literal.
+  const earlier = significantTokens(sql).filter((token) => token.start < start)
+  // A row limit may be all that keeps a huge join short.
+  if (ROW_LIMIT.test(wordOf(earlier.findLast((token) => token.kind === 'word'))))
+    return String(dice.below(10))
+  const before = earlier.at(-1)?.text.at(-1) ?? ''
+  // After a word, as in DATE '2024-01-01', the grammar may need a plain literal.
   const isExpression = /[(,=<>[]/.test(before)
   if (isExpression && dice.chance(1, 6)) return 'NULL '
   if (kind === 'string') return quoteString(drawSimilarValue(parseStringLiteral(text), dice))

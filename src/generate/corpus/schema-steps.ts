@@ -4,6 +4,7 @@ import type { Dice } from '../dice.js'
 import { createQueryGenerator } from '../queries/given-tables.js'
 import { pickSome } from '../swarm.js'
 import { createWriteGenerator } from '../writes/given-tables.js'
+import { mayDeleteRows, scansRows } from './indexes.js'
 import type { CorpusSchema } from './source.js'
 import { getSql, type Steps, toStep } from './steps.js'
 import { toLowerName } from './tables.js'
@@ -17,6 +18,7 @@ const GENERATED_ROWS = 40
 interface SchemaStepOptions {
   readonly context: WorkloadContext
   readonly dice: Dice
+  readonly isScratch: boolean
   /** The user's statements that follow. The tables that they name get rows. */
   readonly later: Steps
 }
@@ -24,7 +26,7 @@ interface SchemaStepOptions {
 /** Fills some tables of a schema and their parents, then draws writes and queries for them. */
 export function drawSchemaSteps(
   { steps, tables }: CorpusSchema,
-  { context, dice, later }: SchemaStepOptions,
+  { context, dice, later, isScratch }: SchemaStepOptions,
 ): Steps {
   const words = new Set(later.flatMap((step) => significantTokens(getSql(step)).map(toLowerName)))
   const chosen = new Set([
@@ -58,5 +60,9 @@ export function drawSchemaSteps(
     if (context.supports('duckdb-types') && dice.chance(1, 3))
       statements.push(drawQuery(readable, dice))
   }
-  return statements.map((one) => toStep(steps.at(-1)?.session ?? 'a', one))
+  // As in `addIndex`, no index may be built over deleted rows in a shared database.
+  const mayDelete = isScratch || !later.some(scansRows)
+  return statements
+    .map((one) => toStep(steps.at(-1)?.session ?? 'a', one))
+    .filter((step) => mayDelete || !mayDeleteRows(step))
 }

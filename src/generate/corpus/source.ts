@@ -65,8 +65,8 @@ function prepareStatement({ same: _, spelling: __, compare, ...one }: Statement)
   }
 }
 
-const NOW = "CAST('2024-02-29 12:34:56+00' AS TIMESTAMPTZ)"
-const TODAY = "CAST('2024-02-29' AS DATE)"
+const NOW = "CAST('2000-01-01 00:00:00+00' AS TIMESTAMPTZ)"
+const TODAY = "CAST('2000-01-01' AS DATE)"
 const PINNED: ReadonlyMap<string, string> = new Map([
   ['NOW()', NOW],
   ['CURRENT_TIMESTAMP', NOW],

@@ -13,6 +13,7 @@ import {
   QUERY_OR_WRITE,
   type Steps,
   toStep,
+  usesLakeMetadata,
 } from './steps.js'
 import { type DeclaredTable, drawTablePosition, listDeclaredTables, toLowerName } from './tables.js'
 
@@ -53,6 +54,7 @@ function isPortable(step: Donation['step']): boolean {
     (hasOnlyKind(step, QUERY_OR_WRITE) || hasOnlyKind(step, /^ALTER TABLE$/)) &&
     !/\bRENAME\b|\$\{(?:dir|secret)/i.test(sql) &&
     !isExpectedToFail(step) &&
+    !usesLakeMetadata(step) &&
     !isSteeredByData(sql) &&
     listSensitiveCalls(sql).length === 0
   )

@@ -38,6 +38,11 @@ export function isExpectedToFail(step: Step): boolean {
   return step.kind === 'statement' && (step.statement.expect ?? 'ok') !== 'ok'
 }
 
+/** The guard does not confine a lake's metadata database, so such a statement must stay as it is. */
+export function usesLakeMetadata(step: Step): boolean {
+  return /__ducklake_metadata_/i.test(getSql(step)) && !hasOnlyKind(step, /^SELECT$/)
+}
+
 /** The positions with no open transaction. A step that is inserted there cannot wait for a lock. */
 export function listIdlePositions(steps: Steps): readonly number[] {
   const tracker = new PlanTracker()

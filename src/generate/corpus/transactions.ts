@@ -1,6 +1,7 @@
 import type { Step } from '../../model/plan.js'
 import type { Dice } from '../dice.js'
 import { pickAny } from '../swarm.js'
+import { mayDeleteRows, scansRows } from './indexes.js'
 import {
   getSql,
   hasKind,
@@ -44,7 +45,9 @@ export function addTransaction(steps: Steps, dice: Dice): Steps {
   const span = drawSpan(steps, dice, TRANSACTIONAL)
   if (!span) return steps
   const { at, session, inner } = span
-  const end = dice.pick(['COMMIT', 'ROLLBACK'])
+  // A second pass would build the index after the delete, which `addIndex` avoids.
+  const mayRepeat = !inner.some(scansRows) || !inner.some(mayDeleteRows)
+  const end = mayRepeat && dice.chance(1, 2) ? 'ROLLBACK' : 'COMMIT'
   const wrapped = [toStep(session, 'BEGIN'), ...inner, toStep(session, end)]
   return steps.toSpliced(at, end === 'COMMIT' ? inner.length : 0, ...wrapped)
 }

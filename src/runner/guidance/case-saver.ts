@@ -40,7 +40,7 @@ export class CaseSaver {
   see(id: CaseId, trial: Trial): void {
     const { learned, functions, write } = this.options
     const { plan, reference, subject, upstreamFrom } = trial.evidence
-    if (id.source === undefined || findFirstMismatch(trial) || upstreamFrom !== undefined) return
+    if (findFirstMismatch(trial) || upstreamFrom !== undefined) return
     const { records } = isAbsent(reference.target) ? subject : reference
     const outcomes = [...records, ...subject.records].flatMap((record) => record.outcomes)
     if (outcomes.some((one) => one.kind === 'unknown' || isCrashOrInternalError(one))) return

@@ -1,0 +1,129 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { loadRunCorpus } from '../../src/api/run/corpus/load-sources.js'
+import { drawSchemaSteps } from '../../src/generate/corpus/schema-steps.js'
+import type { CorpusSchema } from '../../src/generate/corpus/source.js'
+import { hasKind, ROW_WRITE } from '../../src/generate/corpus/steps.js'
+import { diceOf } from '../../src/generate/dice.js'
+import { isSuccess } from '../../src/model/outcome.js'
+import { readEvents } from '../../src/report/read-events.js'
+import { withPrivateDatabase } from '../../src/targets/duckdb/private-database.js'
+import { type Ended, eventsOf, goldeneye, newPlace, type Place, runFolder } from './cli.js'
+
+const SCRIPT =
+  "CREATE TABLE t (n INT, s TEXT); INSERT INTO t VALUES (1, 'a'), (2, 'b'); SELECT * FROM t;"
+const RUN = 'run --corpus sql --subject duckdb --seed 1'
+
+function createProject(files: Readonly<Record<string, string>>): Place {
+  const place = newPlace()
+  mkdirSync(join(place.folder, 'sql'))
+  for (const [name, text] of Object.entries(files))
+    writeFileSync(join(place.folder, 'sql', name), text)
+  return place
+}
+
+async function expectExit(place: Place, command: string, code: number): Promise<Ended> {
+  const ended = await goldeneye(place, command.split(' '))
+  expect(ended.code, ended.stdout + ended.stderr).toBe(code)
+  return ended
+}
+
+test('finds a bug that replay misses, names the source, and reproduces it', async () => {
+  const place = createProject({ 'a.sql': SCRIPT })
+  const subject = '--subject lab:nodes=1,mutant=rollback-ignored'
+  await expectExit(place, `replay sql ${subject} --out replayed`, 0)
+  const { stdout } = await expectExit(
+    place,
+    `run --corpus sql ${subject} --seed 1 --cases 30 --max-findings 1 --reduce-budget 2s`,
+    1,
+  )
+  expect(stdout).toMatch(/corpus #\d+ \(from sql\/a\.sql\)/)
+  const { id, case: text } = eventsOf(place).find(({ type }) => type === 'finding-closed') ?? {
+    type: '',
+  }
+  expect(text).toContain('source=sql/a.sql')
+  await expectExit(place, `replay ${id} ${subject} --reduce-budget 1s`, 1)
+})
+
+test('a resumed run and shards have the same cases, even if they save into the corpus', async () => {
+  const place = createProject({ 'a.sql': SCRIPT, 'notes.bin': 'x' })
+  const listCases = (log: string): readonly string[] =>
+    readEvents(log)
+      .flatMap((one) =>
+        one.type === 'case-finished' ? JSON.stringify([one.index, one.hashes]) : [],
+      )
+      .sort()
+  const { stdout } = await expectExit(place, `${RUN} --cases 4 --save-corpus sql/found`, 0)
+  expect(stdout).toContain('sql/notes.bin')
+  const saved = readdirSync(join(place.folder, 'sql/found'))
+  expect(saved).not.toEqual([])
+  const log = join(runFolder(place) ?? '', 'events.ndjson')
+  const cases = listCases(log)
+  const lines = readFileSync(log, 'utf8').split('\n')
+  const killed = `${lines.slice(0, lines.findIndex((line) => line.includes('"case-finished"')) + 1).join('\n')}\n`
+  writeFileSync(log, killed)
+  await expectExit(place, 'run --resume', 0)
+  expect(listCases(log)).toEqual(cases)
+  for (const part of [1, 2])
+    await expectExit(place, `${RUN} --cases 4 --shard ${part}/2 --out shards`, 0)
+  await expectExit(place, 'report merge shards --out merged', 0)
+  expect(listCases(join(place.folder, 'merged/latest/events.ndjson'))).toEqual(cases)
+  await expectExit(place, 'corpus minimize kept --merge sql/found', 0)
+  await expectExit(place, 'corpus check kept --subject duckdb --out checked', 0)
+
+  writeFileSync(log, killed)
+  writeFileSync(join(place.folder, 'sql/b.sql'), 'SELECT 1;')
+  expect((await expectExit(place, 'run --resume', 2)).stderr).toContain('the corpus has changed')
+})
+
+test("mutated statements cannot write the user's files", async () => {
+  const place = createProject({})
+  const file = join(place.folder, 'mine.csv')
+  writeFileSync(file, 'mine')
+  writeFileSync(join(place.folder, 'sql/a.sql'), `${SCRIPT} COPY t TO '${file}';`)
+  await expectExit(place, `${RUN} --cases 4`, 0)
+  expect(readFileSync(file, 'utf8')).toBe('mine')
+})
+
+test.each([
+  [{}, 2, 'contains no cases'],
+  [{ 'a.test': 'mode skip\n\nstatement ok\nSELECT 1\n' }, 2, 'no statement to mutate'],
+  [{ 'a.test': 'require spatial\n\nstatement ok\nSELECT 1\n' }, 3, 'needs the extension spatial'],
+  [{ 'a.sql': 'UPDATE missing SET n = 1;' }, 3, 'inconclusive'],
+  [{ 'a.sql': SCRIPT, 'b.case.sql': '-- goldeneye case 9\nSELECT 1;' }, 3, 'sql/b.case.sql:1'],
+])('the corpus %j exits %i', async (files, code, says) => {
+  const { stdout, stderr } = await expectExit(createProject(files), `${RUN} --cases 3`, code)
+  expect(stdout + stderr).toContain(says)
+})
+
+test.each([
+  ['run corpus', 'needs --corpus'],
+  ['run --save-corpus found', 'needs --corpus'],
+  [`${RUN} --unprotected memory`, '--unprotected'],
+  [`${RUN} --save-corpus sql/a.sql`, '--save-corpus'],
+])('%s is a usage error', async (command, says) => {
+  expect((await expectExit(createProject({ 'a.sql': SCRIPT }), command, 2)).stderr).toContain(says)
+})
+
+test('most generated writes succeed on a realistic schema, which a file of queries borrows', async () => {
+  const corpus = await loadRunCorpus({ corpus: [join(import.meta.dirname, 'shop-corpus')] }, 1n)
+  const [borrowed, own] = corpus?.sources.map((source) => source.schema) ?? []
+  expect(borrowed).toBe(own)
+  const schema = own as CorpusSchema
+  expect(schema.tables).toHaveLength(5)
+  const context = { supports: () => true, maxSteps: 80 }
+  const results: boolean[] = []
+  for (let seed = 0; seed < 6; seed += 1)
+    await withPrivateDatabase('guarded', async (run) => {
+      for (const step of schema.steps) await run(step)
+      for (const step of drawSchemaSteps(schema, {
+        context,
+        dice: diceOf(seed),
+        later: [],
+        isScratch: false,
+      }))
+        if (hasKind(step, ROW_WRITE)) results.push(isSuccess(await run(step)))
+    })
+  expect(results.filter(Boolean).length / results.length).toBeGreaterThan(0.6)
+})

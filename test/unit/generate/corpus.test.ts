@@ -1,0 +1,130 @@
+import { expect, test } from 'vitest'
+import { parseCase, printCase } from '../../../src/cases/case-file.js'
+import { MUTATION_FEATURES, mutateSource } from '../../../src/generate/corpus/mutate.js'
+import { shortenSeries } from '../../../src/generate/corpus/sizes.js'
+import { type CorpusSource, prepareForMutation } from '../../../src/generate/corpus/source.js'
+import { diceOf } from '../../../src/generate/dice.js'
+import { type Plan, SCRATCH_DATABASE, statementsOf } from '../../../src/model/plan.js'
+
+const TABLE = "CREATE TABLE t (n INTEGER, s TEXT); INSERT INTO t VALUES (7, 'seven');"
+
+/** Mutates the first script many times. The others only donate statements. */
+function mutate(...scripts: readonly string[]): readonly Plan[] {
+  const corpus = scripts.map((text) => ({
+    name: 'a.sql',
+    plan: prepareForMutation(parseCase(text, 'a.sql').plan),
+  }))
+  const context = { supports: (name: string) => name !== 'ducklake-client', maxSteps: 80, corpus }
+  return Array.from({ length: 150 }, (_, seed) =>
+    mutateSource(corpus[0] as CorpusSource, context, diceOf(seed)),
+  )
+}
+
+function listSql(plans: readonly Plan[], part = ''): readonly string[] {
+  return plans.flatMap(statementsOf).flatMap(({ sql }) => (sql.includes(part) ? sql : []))
+}
+
+test('applies every mutation, repeatably, and removes expectations', () => {
+  const script = `${TABLE}\n-- @expect conversion\nSELECT 'x'::INT;`
+  const plans = mutate(script)
+  expect(plans.flatMap(({ features }) => features)).toEqual(
+    expect.arrayContaining([...MUTATION_FEATURES, 'reopen']),
+  )
+  expect(plans.flatMap(statementsOf).filter((one) => one.expect)).toEqual([])
+  expect(mutate(script)).toEqual(plans)
+})
+
+test.each([
+  "FROM read_csv('data', delim = ';')",
+  "FROM t, read_text(['notes'])",
+  "FROM 'data.csv', 'other.parquet'",
+  "FROM t, postgres_query('db', 'SELECT 1')",
+  'FROM t, range(3, 100)',
+  ", repeat('x', 20), lpad(s, 5, '0') FROM t",
+  ", nextval('ids'), '${secret:key}', n::DECIMAL(9, 2) FROM t ORDER BY 1, 2",
+])('keeps the literals in %s, but changes the one next to them', (rest) => {
+  const queries = listSql(mutate(`SELECT 41 AS x ${rest};`), ' AS x ')
+  expect(queries.filter((sql) => !sql.endsWith(rest))).toEqual([])
+  expect(new Set(queries).size).toBeGreaterThan(5)
+})
+
+test.each([
+  "COPY t TO 'out'",
+  "ATTACH 'file' AS other",
+  'SET threads = 2',
+  'DELETE FROM __ducklake_metadata_lake.public.t WHERE n = 1',
+])('never changes %s', (sql) => {
+  expect(new Set(listSql(mutate(`${TABLE} ${sql};`), sql.slice(0, 9)))).toEqual(new Set([sql]))
+})
+
+test('row limits stay small', () => {
+  for (const sql of listSql(mutate('FROM a, b, c LIMIT (5);'), 'LIMIT'))
+    expect(sql).toMatch(/\(\d\)$/)
+})
+
+test.each([
+  'SELECT range(n) FROM t',
+  'SELECT s.repeat(n) FROM t',
+  'SELECT range(days) FROM t AS u(days)',
+  "CREATE MACRO pad(n) AS repeat('x', n)",
+  'WITH RECURSIVE r(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r, t WHERE i < n) FROM r',
+])('%s runs only on the original values', (sql) => {
+  const plans = mutate(`${TABLE} ${sql};`)
+  const kept = plans.filter((plan) => listSql([plan]).includes(sql))
+  expect(kept.length).toBeGreaterThan(10)
+  for (const insert of listSql(kept, 'INSERT')) expect(insert).toContain("(7, 'seven')")
+  expect(new Set(listSql(plans, 'INSERT')).size).toBeGreaterThan(10)
+})
+
+test.each([
+  ['range(10_000_000)', 'range(5000)'],
+  ['range(2048 * 60)', 'range(5000)'],
+  ['generate_series(10, -1000000, -2)', 'generate_series(10, -9990, -2)'],
+  ['range(1000000, 1000010)', 'range(1000000, 1000010)'],
+  ['range(0, 1000000, n)', 'range(0, 1000000, n)'],
+])('%s becomes %s', (before, after) => expect(shortenSeries(before)).toBe(after))
+
+const DONOR =
+  'CREATE TABLE u (label TEXT, k BIGINT); DELETE FROM u WHERE k > length(label); FROM u a, u b;'
+
+test('splices statements with the names of the host, and joins only small tables', () => {
+  expect(listSql(mutate(TABLE, DONOR))).toEqual(
+    expect.arrayContaining(['DELETE FROM t WHERE n > length(s)', 'FROM t a, t b']),
+  )
+  expect(listSql(mutate('CREATE TABLE t AS FROM range(5000) r(n);', DONOR), 't a, t b')).toEqual([])
+})
+
+test('indexes deleted rows only in a scratch database', () => {
+  const late = mutate(TABLE, DONOR).filter((plan) => /DELETE.*INDEX/.test(listSql([plan]).join()))
+  expect(late.length).toBeGreaterThan(0)
+  for (const { features } of late) expect(features).toContain(SCRATCH_DATABASE)
+})
+
+test('a long file gives short cases that keep its setup and reach its end', () => {
+  const rounds = Array.from(
+    { length: 150 },
+    (_, at) => `CREATE OR REPLACE TABLE w (i INT); SELECT n AS c${at} FROM t;`,
+  )
+  const plans = mutate(TABLE + rounds.join('\n')).filter(
+    ({ features }) => !features.includes('spliced-statement'),
+  )
+  for (const plan of plans) {
+    expect(plan.steps.length).toBeLessThan(140)
+    expect(listSql([plan], 'CREATE TABLE t')).not.toEqual([])
+  }
+  expect(listSql(plans, 'c149')).not.toEqual([])
+})
+
+test('stores no clock or random value', () => {
+  const plans = mutate('CREATE TABLE t AS SELECT now() a, random() b, current_date c;')
+  expect(listSql(plans).join()).not.toMatch(/now|random|current_date/)
+})
+
+test.each(['a b.sql', 'a\nDROP TABLE t;.sql', '"é".sql'])(
+  'the source %j survives a case file',
+  (source) => {
+    const header = { from: { workload: 'corpus', seed: '1', index: 2, source } }
+    const one = { ...parseCase(TABLE, 'a.sql'), header }
+    expect(parseCase(printCase(one), 'a.sql')).toEqual(one)
+  },
+)
