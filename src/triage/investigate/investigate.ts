@@ -4,6 +4,7 @@ import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../mo
 import { usesSecondLogin } from '../../model/tenants.js'
 import type { Oracle } from '../../model/verdict.js'
 import { comparesServers } from '../../model/verdict.js'
+import { describeMismatch } from '../../report/headline/describe-mismatch.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
@@ -105,7 +106,7 @@ export async function investigateMismatch(
 ): Promise<InvestigationResult> {
   const { concurrent } = asFound.trial.evidence
   const tell = asked.tell ?? (() => undefined)
-  tell(`confirming: ${asFound.mismatch.summary}`)
+  tell(`confirming: ${describeMismatch(asFound.mismatch)}`)
   if (concurrent) return investigateConcurrentRun(asFound, { concurrent, from, sides }, asked)
   const quick = shortenRerunTimeout(asFound, asked)
   const perturbed = await quick.perturbed()
