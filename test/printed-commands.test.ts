@@ -58,8 +58,8 @@ test('npx --no-install passes every flag to the local installation', () => {
 })
 
 test('no documented fault command is one that is known to have no effect', () => {
-  const page = readFileSync(join(ROOT, 'docs/guides/failover.md'), 'utf8')
-  expect(page).not.toMatch(
+  const pages = listFiles('docs').map((file) => readFileSync(join(ROOT, file), 'utf8'))
+  expect(pages.join('\n')).not.toMatch(
     /"kill": .*delete pod|"isolate": .*(?:label pod|--dport 22)|`postgresql` for/,
   )
 })

@@ -21,6 +21,6 @@ export function buildGuaranteeClaims(
   if (!what || !judged) return []
   const because = judged.verdict === 'inconclusive' ? judged.because : undefined
   const verified = judged.verdict === 'inconclusive' ? 0 : 1
-  const next = 'see "Guarantees" in docs/guides/failover.md'
+  const next = 'see "Guarantees" in docs/reference/faults.md'
   return [{ what, unit: 'case', asked: 1, verified, because, next }]
 }

@@ -38,7 +38,7 @@ function buildCaseClaims({ finished, notRun }: RunEvidence): readonly Claim[] {
   return [{ what: 'the results are correct', unit: 'case', asked, verified: judged.length }]
 }
 
-const FAULT_ADVICE = 'see "How faults are verified" in docs/guides/failover.md'
+const FAULT_ADVICE = 'see "How faults are verified" in docs/reference/faults.md'
 
 function buildFaultStepClaims({ faultSteps = [] }: EventOf<'case-finished'>): readonly Claim[] {
   return faultSteps.map(({ action, because }) => ({

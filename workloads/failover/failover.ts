@@ -48,7 +48,7 @@ export const failover = defineWorkload({
     if (odd !== undefined)
       throw new UsageError(
         `the fault "${odd}" is not available for this target`,
-        `${describeMissingCommands(odd, nodeActions)}available faults: ${able.join(', ')}; see docs/guides/failover.md to enable others`,
+        `${describeMissingCommands(odd, nodeActions)}available faults: ${able.join(', ')}; see docs/reference/faults.md to enable others`,
       )
     // `--faults` may still name the others: the only node that goldeneye controls may be one of many.
     const fitting = possible.flatMap(([name, { needsFollower, isOptIn }]) =>

@@ -28,7 +28,7 @@ export function addFaultsToCases(
     for (const step of loaded.case.plan.steps) {
       const reason = step.kind === 'fault' && explainImpossibleFault(step.fault, subject)
       if (reason)
-        throw new UsageError(`${name}: the fault ${reason}.`, 'See docs/guides/failover.md.')
+        throw new UsageError(`${name}: the fault ${reason}.`, 'See docs/reference/faults.md.')
     }
   return all
 }

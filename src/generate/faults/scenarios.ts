@@ -54,6 +54,6 @@ export function resolveScenario(
   if (missing === undefined) return faults
   throw new UsageError(
     `the fault "${name}" is not available for this target`,
-    `it needs "${missing}" in ${describeCommandSetting(missing)}; see docs/guides/failover.md`,
+    `it needs "${missing}" in ${describeCommandSetting(missing)}; see docs/reference/faults.md`,
   )
 }
