@@ -1,14 +1,4 @@
-import {
-  changesSchema,
-  type Failure,
-  isSuccess,
-  type Outcome,
-  readDdl,
-  type SqlText,
-  type StepRecord,
-  statementKind,
-  volatileCall,
-} from '../../src/building-blocks.js'
+import {changesSchema, type Failure, isSuccess, type Outcome, readDdl, type SqlText, type StepRecord, statementKind, volatileCall, normalizeIdentifier} from '../../src/building-blocks.js'
 import { mergeCommit } from './commit.js'
 import { applyDdl, type LakeDdl, mayRejectDdl, resolveDdl } from './ddl.js'
 import {
@@ -18,9 +8,9 @@ import {
   listLakeCalls,
   readAttachment,
 } from './lake-sql.js'
-import { type Mirror, Rejected, type Tables, Unmodelled } from './mirror.js'
+import { findTable, type Mirror, Rejected, type Tables, Unmodelled } from './mirror.js'
 import { Snapshots } from './snapshots.js'
-import { type LakeView, rewriteForMirrorTables } from './translate.js'
+import { type LakeView, resolveName, rewriteForMirrorTables } from './translate.js'
 import { applyWrite, findTarget } from './writes.js'
 
 /** A transaction takes its snapshot when it first uses the lake, not at BEGIN. */
@@ -123,10 +113,7 @@ export class Lake {
     const maintenance = findMaintenance(sql)
     if (maintenance) return this.maintain(maintenance, session, actual)
     if (listLakeCalls(sql).includes('add_data_files')) this.abandon('the case adds data files')
-    if (kind.endsWith(' VIEW'))
-      this.views
-        .add(sql.readPath(findTarget(sql)).parts.at(-1) ?? '')
-        .add(sql.name(sql.tokens.length - 1))
+    if (kind.endsWith(' VIEW')) this.followView(sql, view, actual)
     if (KEEPS_TABLES.test(kind)) {
       if (changesSchema(kind) && !isSuccess(actual)) throw new Unmodelled(`${kind} is not modelled`)
       return undefined
@@ -134,6 +121,18 @@ export class Lake {
     if (actual.kind === 'error' && this.mayReject(kind, session, actual)) return undefined
     if (kind === 'SELECT') return this.read(sql, view)
     return this.write(sql, { session, view, actual })
+  }
+
+  /** Only the names of views are modelled. */
+  private followView(sql: SqlText, view: LakeView, actual: Outcome): void {
+    const { isConditional, isTemporary, alteration } = readDdl(sql.text) ?? {}
+    const { parts } = sql.readPath(findTarget(sql))
+    const name = resolveName(parts, view)
+    if (name && findTable(view.tables, name) && !isConditional && !isTemporary && !alteration)
+      throw new Rejected('catalog', 'a table has that name')
+    if (!isSuccess(actual)) return
+    this.views.add(parts.at(-1) ?? '')
+    if (alteration) this.views.add(normalizeIdentifier(alteration.value))
   }
 
   private async write(sql: SqlText, context: WriteContext): Promise<Outcome | undefined> {

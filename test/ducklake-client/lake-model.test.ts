@@ -156,6 +156,7 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
       'ALTER TABLE LAKE.e ALTER a SET NOT NULL',
       'ALTER TABLE LAKE.e DROP a',
       'CREATE INDEX i ON LAKE.t (k)',
+      'DROP VIEW LAKE.t',
       'DROP TABLE LAKE.t CASCADE',
     ]
     const { verdicts, evidence } = await runScript(
@@ -211,6 +212,7 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     [`${ALTER} DROP v\n`, `${ALTER} DROP k`],
     ['', 'CREATE TABLE LAKE.u (a INT, A INT)'],
     ['', 'DROP SCHEMA LAKE.main'],
+    ['', 'CREATE VIEW LAKE.t AS SELECT 1'],
   ])('reports DDL that succeeds but must fail: %s%s', async (before, ddl) => {
     const lenient = mutate(
       client,
