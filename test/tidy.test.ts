@@ -124,6 +124,49 @@ test('time, randomness and the environment come in as arguments', () => {
   expect(reaching).toEqual([])
 })
 
+/** Ways to read SQL that src/sql/ provides, each with the files that cannot use it. */
+const SQL_READING: readonly (readonly [
+  what: string,
+  pattern: RegExp,
+  exempt: readonly string[],
+])[] = [
+  [
+    'list the kinds of writes',
+    /(?:\b(?:insert|update|delete|merge|truncate)(?:\||',\s+'| )){2}(?:insert|update|delete|merge|truncate)\b/i,
+    [
+      // Command tags, log text and names of actions, which are not statements.
+      'src/cases/import/psql/transcript.ts',
+      'src/generate/writes/migrations.ts',
+      'src/lab/pgwire/connection.ts',
+      'src/targets/server-log/report-reader.ts',
+      'src/wire/client/backend-message.ts',
+      // Text searches that save tokenizing a log, or that also find a write inside another statement.
+      'src/generate/corpus/indexes.ts',
+      'src/cases/import/postgres/session-state.ts',
+      'src/cases/import/postgres/statement-template.ts',
+      // Mutants imitate servers that match SQL with patterns.
+      'src/faults/prepared.ts',
+      'src/faults/shapes.ts',
+      'src/faults/writes.ts',
+      // Its layer is below src/sql/.
+      'src/model/decisive-statements.ts',
+    ],
+  ],
+  [
+    'normalize identifiers',
+    /function normalizeIdentifier|(?:identifierName\((?:[^()]|\([^()]*\))*\)|replaceAll\('"+', '"?'\))\s*\.toLowerCase/,
+    [],
+  ],
+  ['define a token reader', /this\.tokens = (?:significantTokens|tokenize)/, []],
+]
+
+test.each(SQL_READING)('only src/sql/ may %s', (_, pattern, exempt) => {
+  const reading = sources('src', 'workloads', 'oracles').filter(
+    (file) => !file.startsWith('src/sql/') && pattern.test(withoutComments(textOf(file))),
+  )
+  expect(reading.toSorted()).toEqual(exempt.toSorted())
+})
+
 function withoutComments(text: string): string {
   return text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
 }

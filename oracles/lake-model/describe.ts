@@ -1,4 +1,5 @@
 import {
+  changesRows,
   type Outcome,
   type Plan,
   type SqlText,
@@ -66,7 +67,7 @@ function classifyLakeOperation(sql: SqlText): readonly string[] {
   const kind = findMaintenance(sql) ?? statementKind(sql.text)
   if (kind === 'ALTER TABLE')
     return [`ALTER ${ALTER_FORMS.find((form) => sql.has(form)) ?? 'TABLE'}`]
-  if (/^(?:UPDATE|MERGE|TRUNCATE)$/.test(kind)) return ['DELETE']
+  if (changesRows(kind) && kind !== 'INSERT') return ['DELETE']
   if (kind === 'CREATE TABLE' && sql.has('OR REPLACE')) return ['DROP TABLE']
   return /^(?:ATTACH|SELECT|SET|CALL|INSERT|CREATE TABLE|CREATE SCHEMA)$/.test(kind) ? [] : [kind]
 }

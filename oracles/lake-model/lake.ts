@@ -1,4 +1,15 @@
-import {changesSchema, type Failure, isSuccess, type Outcome, readDdl, type SqlText, type StepRecord, statementKind, volatileCall, normalizeIdentifier} from '../../src/building-blocks.js'
+import {
+  changesSchema,
+  type Failure,
+  isSuccess,
+  normalizeIdentifier,
+  type Outcome,
+  readDdl,
+  type SqlText,
+  type StepRecord,
+  statementKind,
+  volatileCall,
+} from '../../src/building-blocks.js'
 import { mergeCommit } from './commit.js'
 import { applyDdl, type LakeDdl, mayRejectDdl, resolveDdl } from './ddl.js'
 import {

@@ -4,6 +4,7 @@ import {
   identifierName,
   nodeOf,
   nodesOf,
+  normalizeIdentifier,
   type Outcome,
   type Row,
   type Statement,
@@ -74,7 +75,7 @@ export async function copyIn(
   data: Statement['copyData'],
   moment: ModelContext,
 ): Promise<Written> {
-  const table = requireKnownTable(moment.tables, identifierName(copy.table).toLowerCase())
+  const table = requireKnownTable(moment.tables, normalizeIdentifier(copy.table))
   const columns =
     copy.columns.length === 0
       ? listStoredColumns(table)

@@ -4,10 +4,11 @@ import { expect, test } from 'vitest'
 import { loadRunCorpus } from '../../src/api/run/corpus/load-sources.js'
 import { drawSchemaSteps } from '../../src/generate/corpus/schema-steps.js'
 import type { CorpusSchema } from '../../src/generate/corpus/source.js'
-import { hasKind, ROW_WRITE } from '../../src/generate/corpus/steps.js'
+import { hasKind } from '../../src/generate/corpus/steps.js'
 import { diceOf } from '../../src/generate/dice.js'
 import { isSuccess } from '../../src/model/outcome.js'
 import { readEvents } from '../../src/report/read-events.js'
+import { mayChangeRows } from '../../src/sql/statement-classes.js'
 import { withPrivateDatabase } from '../../src/targets/duckdb/private-database.js'
 import { type Ended, eventsOf, goldeneye, newPlace, type Place, runFolder } from './cli.js'
 
@@ -123,7 +124,7 @@ test('most generated writes succeed on a realistic schema, which a file of queri
         later: [],
         isScratch: false,
       }))
-        if (hasKind(step, ROW_WRITE)) results.push(isSuccess(await run(step)))
+        if (hasKind(step, mayChangeRows)) results.push(isSuccess(await run(step)))
     })
   expect(results.filter(Boolean).length / results.length).toBeGreaterThan(0.6)
 })

@@ -1,4 +1,5 @@
 import type { Step } from '../../model/plan.js'
+import { mayChangeRows } from '../../sql/statement-classes.js'
 import { findWrittenObject } from '../../sql/written-object.js'
 import type { Dice } from '../dice.js'
 import {
@@ -7,7 +8,6 @@ import {
   isExpectedToFail,
   listIdlePositions,
   listKinds,
-  ROW_WRITE,
   type Steps,
 } from './steps.js'
 
@@ -23,7 +23,7 @@ export function drawExcerpt(steps: Steps, dice: Dice): Steps {
   const start = drawn - near < WINDOW_STEPS ? near : drawn
   const earlier = dropSuperseded(steps.slice(0, start).filter((step) => !isExpectedToFail(step)))
   const writes = new Set(
-    earlier.filter((step) => hasKind(step, ROW_WRITE)).slice(0, EARLIER_WRITES_MAX),
+    earlier.filter((step) => hasKind(step, mayChangeRows)).slice(0, EARLIER_WRITES_MAX),
   )
   return [
     ...keepWithTransactions(earlier, (step) => writes.has(step) || hasKind(step, SETUP)),

@@ -4,6 +4,7 @@ import { findClosingBracket } from '../../sql/brackets.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
+import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
 import { applyTextEdits } from '../../sql/text-edits.js'
 import { drawPresent } from '../columns/scalar.js'
@@ -15,7 +16,8 @@ import { listSensitiveCalls } from './sizes.js'
 import { getSql, hasOnlyKind, type Steps, usesLakeMetadata } from './steps.js'
 
 /** In other statements, such as COPY, ATTACH and SET, literals are paths and options. */
-const HAS_VALUES = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|EXECUTE|CREATE TABLE)$/
+const isValueKind = (kind: string): boolean =>
+  isSelectOrDml(kind) || /^(?:EXECUTE|CREATE TABLE)$/.test(kind)
 /** The arguments of these are parts of a type, names or formats. */
 const KEEPS_ARGUMENTS =
   /^(?:DECIMAL|NUMERIC|\w*CHAR|VARYING|ENUM|TIME|TIMESTAMP|NEXTVAL|CURRVAL|SETVAL|\w+_SETTING|SET_CONFIG|GETVARIABLE|COLUMNS|PRINTF|FORMAT|(?:PG|DUCKDB|DUCKLAKE|PRAGMA)_\w+)$/
@@ -71,7 +73,7 @@ export function mutateLiterals(steps: Steps, dice: Dice, fixed: ReadonlySet<Step
 }
 
 function hasValues(step: Step): boolean {
-  if (step.kind !== 'statement' || !hasOnlyKind(step, HAS_VALUES) || usesLakeMetadata(step))
+  if (step.kind !== 'statement' || !hasOnlyKind(step, isValueKind) || usesLakeMetadata(step))
     return false
   const { postgres, params } = step.statement
   return postgres === undefined && params.length + listValueTokens(getSql(step)).length > 0

@@ -1,5 +1,6 @@
 import type { Step } from '../../model/plan.js'
 import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
+import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { applyTextEdits } from '../../sql/text-edits.js'
 import type { Dice } from '../dice.js'
 import { pickAny } from '../swarm.js'
@@ -10,7 +11,6 @@ import {
   hasKind,
   hasOnlyKind,
   isExpectedToFail,
-  QUERY_OR_WRITE,
   type Steps,
   toStep,
   usesLakeMetadata,
@@ -51,7 +51,7 @@ function isPortable(step: Donation['step']): boolean {
   return (
     sql.length <= SQL_LENGTH_MAX &&
     postgres === undefined &&
-    (hasOnlyKind(step, QUERY_OR_WRITE) || hasOnlyKind(step, /^ALTER TABLE$/)) &&
+    (hasOnlyKind(step, isSelectOrDml) || hasOnlyKind(step, /^ALTER TABLE$/)) &&
     !/\bRENAME\b|\$\{(?:dir|secret)/i.test(sql) &&
     !isExpectedToFail(step) &&
     !usesLakeMetadata(step) &&

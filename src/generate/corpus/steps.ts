@@ -6,8 +6,12 @@ import { PlanTracker } from '../storage/plan-tracker.js'
 
 export type Steps = readonly Step[]
 
-export const ROW_WRITE = /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE|COPY)$/
-export const QUERY_OR_WRITE = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE)$/
+/** Selects kinds of statements. */
+export type Kinds = RegExp | ((kind: string) => boolean)
+
+function isAmong(kind: string, kinds: Kinds): boolean {
+  return kinds instanceof RegExp ? kinds.test(kind) : kinds(kind)
+}
 
 export function toStep(session: string, sent: string | Statement): Step {
   return {
@@ -26,12 +30,12 @@ export function listKinds(step: Step): readonly string[] {
   return splitStatements(getSql(step)).map(({ text }) => statementKind(text))
 }
 
-export function hasKind(step: Step, kinds: RegExp): boolean {
-  return listKinds(step).some((kind) => kinds.test(kind))
+export function hasKind(step: Step, kinds: Kinds): boolean {
+  return listKinds(step).some((kind) => isAmong(kind, kinds))
 }
 
-export function hasOnlyKind(step: Step, kinds: RegExp): boolean {
-  return step.kind === 'statement' && listKinds(step).every((kind) => kinds.test(kind))
+export function hasOnlyKind(step: Step, kinds: Kinds): boolean {
+  return step.kind === 'statement' && listKinds(step).every((kind) => isAmong(kind, kinds))
 }
 
 export function isExpectedToFail(step: Step): boolean {

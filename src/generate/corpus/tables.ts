@@ -1,9 +1,11 @@
-import { findClosingBracket, splitAtCommas } from '../../sql/brackets.js'
+import { splitAtCommas } from '../../sql/brackets.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
-import { identifierName } from '../../sql/identifiers.js'
+import { readTableElement } from '../../sql/ddl/definitions.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
+import { SqlText } from '../../sql/sql-text.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { tokenizeWithDepth } from '../../sql/token-depth.js'
 import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
@@ -28,7 +30,7 @@ export interface DeclaredTable extends WrittenObject {
 }
 
 export function toLowerName({ text }: Pick<Token, 'text'>): string {
-  return identifierName(text).toLowerCase()
+  return normalizeIdentifier(text)
 }
 
 export function listDeclaredTables(steps: Steps): readonly DeclaredTable[] {
@@ -76,21 +78,17 @@ export function drawTablePosition(
   return { table, at, session: steps[at - 1]?.session ?? table.session }
 }
 
-const CONSTRAINT = /^(?:PRIMARY|UNIQUE|FOREIGN|CHECK|CONSTRAINT)$/
-
 const readColumns = memoizeByText((sql): readonly DeclaredColumn[] => {
   const tokens = significantTokens(sql)
   const open = tokens.findIndex((token) => token.text === '(' || wordOf(token) === 'AS')
-  return tokens[open]?.text === '(' ? readColumnList(tokens, open) : guessQueryColumns(sql, open)
+  return tokens[open]?.text === '(' ? readColumnList(sql, open) : guessQueryColumns(sql, open)
 })
 
-function readColumnList(tokens: readonly Token[], open: number): readonly DeclaredColumn[] {
-  return splitAtCommas(tokens.slice(open + 1, findClosingBracket(tokens, open))).flatMap(
-    ([name, ...type]) =>
-      isName(name) && !CONSTRAINT.test(wordOf(name))
-        ? [{ text: name.text, family: classifyType(type) }]
-        : [],
-  )
+function readColumnList(sql: string, open: number): readonly DeclaredColumn[] {
+  const { items } = new SqlText(sql).readList(open)
+  return items
+    .flatMap((item) => (isName(item.tokens[0]) ? readTableElement(item).columns : []))
+    .map(({ name, type }) => ({ text: name, family: classifyType(significantTokens(type)) }))
 }
 
 /** The names that end the items of the SELECT list, or else those of a final alias such as `t(i, j)`. */
@@ -104,7 +102,7 @@ function guessQueryColumns(sql: string, as: number): readonly DeclaredColumn[] {
     return [{ text: last.text, family }]
   })
   const alias = tokens.findLastIndex(({ text }) => text === '(')
-  return named.length > 0 || alias < 0 ? named : readColumnList(tokens, alias)
+  return named.length > 0 || alias < 0 ? named : readColumnList(sql, alias)
 }
 
 function isName(token: Token | undefined): token is Token {

@@ -1,4 +1,5 @@
 import type { Step } from '../../model/plan.js'
+import { changesRows, isSelectOrDml } from '../../sql/statement-classes.js'
 import type { Dice } from '../dice.js'
 import { pickAny } from '../swarm.js'
 import { mayDeleteRows, scansRows } from './indexes.js'
@@ -7,16 +8,16 @@ import {
   hasKind,
   hasOnlyKind,
   isExpectedToFail,
+  type Kinds,
   listIdlePositions,
-  QUERY_OR_WRITE,
   type Steps,
   toStep,
 } from './steps.js'
 import { listDeclaredTables } from './tables.js'
 
-const CHANGE =
-  /^(?:INSERT|UPDATE|DELETE|MERGE|TRUNCATE|(?:CREATE|ALTER|DROP) (?:TABLE|INDEX|VIEW))$/
-const TRANSACTIONAL = new RegExp(`^SELECT$|${CHANGE.source}`)
+const isChange: Kinds = (kind) =>
+  changesRows(kind) || /^(?:CREATE|ALTER|DROP) (?:TABLE|INDEX|VIEW)$/.test(kind)
+const isTransactional: Kinds = (kind) => kind === 'SELECT' || isChange(kind)
 const LENGTH_MAX = 6
 
 interface Span {
@@ -26,11 +27,11 @@ interface Span {
 }
 
 /** Draws consecutive statements of one session that start with a change, outside any transaction. */
-function drawSpan(steps: Steps, dice: Dice, kinds: RegExp): Span | undefined {
+function drawSpan(steps: Steps, dice: Dice, kinds: Kinds): Span | undefined {
   const fits = (step: Step): boolean => hasOnlyKind(step, kinds) && !isExpectedToFail(step)
   const starts = [0, ...listIdlePositions(steps)].filter((at) => {
     const step = steps[at]
-    return step && fits(step) && hasKind(step, CHANGE)
+    return step && fits(step) && hasKind(step, isChange)
   })
   const at = pickAny(dice, starts)
   if (at === undefined) return undefined
@@ -42,7 +43,7 @@ function drawSpan(steps: Steps, dice: Dice, kinds: RegExp): Span | undefined {
 
 /** Wraps statements in a transaction. After a rollback they run again, because later ones need their effects. */
 export function addTransaction(steps: Steps, dice: Dice): Steps {
-  const span = drawSpan(steps, dice, TRANSACTIONAL)
+  const span = drawSpan(steps, dice, isTransactional)
   if (!span) return steps
   const { at, session, inner } = span
   // A second pass would build the index after the delete, which `addIndex` avoids.
@@ -54,7 +55,7 @@ export function addTransaction(steps: Steps, dice: Dice): Steps {
 
 /** Reads a table before and after some writes, in one transaction of another session. */
 export function addSnapshotReader(steps: Steps, dice: Dice): Steps {
-  const span = drawSpan(steps, dice, QUERY_OR_WRITE)
+  const span = drawSpan(steps, dice, isSelectOrDml)
   if (!span) return steps
   const { at, inner } = span
   const written = getSql(inner[0] as Step).toLowerCase()

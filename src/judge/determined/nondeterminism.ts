@@ -1,10 +1,10 @@
 import type { Column, Rows } from '../../model/outcome.js'
 import type { UnstableFunctions } from '../../model/profile.js'
 import type { CellRule } from '../../model/statement.js'
+import type { QueryShape } from '../../sql/query-shape.js'
+import { type PlacedToken, splitAtCommas } from '../../sql/query-tokens.js'
 import type { Determined } from './determine.js'
 import { findPlainColumn, resolveResultColumn, stripSortDirection } from './order-keys.js'
-import type { QueryShape } from './query-shape.js'
-import { type PlacedToken, splitAtCommas } from './query-tokens.js'
 import { mapItemsToColumns } from './select-items.js'
 import { sortKeys } from './tie-groups.js'
 import {

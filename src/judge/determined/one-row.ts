@@ -1,5 +1,5 @@
-import { queryShape } from './query-shape.js'
-import { findClosingBracket, type PlacedToken } from './query-tokens.js'
+import { queryShape } from '../../sql/query-shape.js'
+import { findClosingBracket, type PlacedToken } from '../../sql/query-tokens.js'
 
 const AGGREGATES: ReadonlySet<string> = new Set(['COUNT', 'SUM', 'AVG', 'MIN', 'MAX'])
 const CHANGES_ROW_COUNT: ReadonlySet<string> = new Set(['GROUP', 'HAVING'])

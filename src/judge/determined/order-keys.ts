@@ -1,6 +1,7 @@
 import type { Rows } from '../../model/outcome.js'
-import type { QueryShape } from './query-shape.js'
-import { normalizeIdentifier, type PlacedToken } from './query-tokens.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
+import type { QueryShape } from '../../sql/query-shape.js'
+import type { PlacedToken } from '../../sql/query-tokens.js'
 import { getPlainColumnName, isNamedStar } from './select-items.js'
 
 type Tokens = readonly PlacedToken[]
@@ -47,9 +48,9 @@ export function resolveResultColumn(
       : undefined
   }
   if (term.length === 3 && dot?.text === '.')
-    return findPlainColumn(normalizeIdentifier(name), shape, { columns })
+    return findPlainColumn(normalizeIdentifier(name?.text), shape, { columns })
   if (term.length !== 1 || !NAMES.has(token.kind)) return undefined
-  return findUniqueColumn(normalizeIdentifier(token), columns)
+  return findUniqueColumn(normalizeIdentifier(token?.text), columns)
 }
 
 const NAMES = new Set(['word', 'quoted-identifier'])

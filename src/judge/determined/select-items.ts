@@ -1,4 +1,5 @@
-import { normalizeIdentifier, type PlacedToken } from './query-tokens.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
+import type { PlacedToken } from '../../sql/query-tokens.js'
 
 type Tokens = readonly PlacedToken[]
 
@@ -6,9 +7,9 @@ type Tokens = readonly PlacedToken[]
 export function getPlainColumnName(item: Tokens): string | undefined {
   const isName = (token: PlacedToken | undefined): boolean =>
     token?.kind === 'word' || token?.kind === 'quoted-identifier'
-  if (item.length === 1 && isName(item[0])) return normalizeIdentifier(item[0])
+  if (item.length === 1 && isName(item[0])) return normalizeIdentifier(item[0]?.text)
   const isQualified = item.length === 3 && isName(item[0]) && item[1]?.text === '.'
-  return isQualified && isName(item[2]) ? normalizeIdentifier(item[2]) : undefined
+  return isQualified && isName(item[2]) ? normalizeIdentifier(item[2]?.text) : undefined
 }
 
 /** Whether the item is `*` or `t.*`, which returns every column under its own name. */

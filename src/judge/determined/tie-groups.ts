@@ -1,7 +1,7 @@
 import type { Cell, Column, Row, Rows } from '../../model/outcome.js'
+import { queryShape } from '../../sql/query-shape.js'
 import { parseDuckType } from '../../types/duck-type.js'
 import { orderKeys } from './order-keys.js'
-import { queryShape } from './query-shape.js'
 
 export function findTieGroups(
   { rows, columns }: Pick<Rows, 'rows' | 'columns'>,

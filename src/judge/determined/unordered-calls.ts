@@ -1,4 +1,5 @@
 import type { CellRule } from '../../model/statement.js'
+import { findClosingBracket, type PlacedToken, splitAtCommas } from '../../sql/query-tokens.js'
 import {
   CHOOSING,
   CHOOSING_ANY,
@@ -10,7 +11,6 @@ import {
   POSITIONAL,
 } from './function-classes.js'
 import { stripSortDirection } from './order-keys.js'
-import { findClosingBracket, type PlacedToken, splitAtCommas } from './query-tokens.js'
 
 type Tokens = readonly PlacedToken[]
 

@@ -1,6 +1,6 @@
 import type { UnstableFunctions } from '../../model/profile.js'
+import { type PlacedToken, placedTokens } from '../../sql/query-tokens.js'
 import { CLOCK_WORDS, DETERMINED_HERE, VOLATILE, WITHIN_QUERY } from './function-classes.js'
-import { type PlacedToken, placedTokens } from './query-tokens.js'
 
 /** `within-query`: the value is the same within one statement. */
 export interface UnstableCall {

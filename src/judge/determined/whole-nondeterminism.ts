@@ -1,6 +1,7 @@
+import type { QueryShape } from '../../sql/query-shape.js'
+import type { PlacedToken } from '../../sql/query-tokens.js'
+import { assignsValues } from '../../sql/statement-classes.js'
 import type { Determined } from './determine.js'
-import type { QueryShape } from './query-shape.js'
-import type { PlacedToken } from './query-tokens.js'
 import { explainUnorderedCall, findUnorderedCalls, type IsProvenWindow } from './unordered-calls.js'
 import {
   findUnstableCall,
@@ -36,7 +37,7 @@ export function findQueryNondeterminism(
     // A volatile value written by INSERT or UPDATE does not change how many rows are returned, but
     // one in a condition does.
     const isOnlyWritten =
-      CHANGES.has(keyword ?? '') && !findVolatileInCondition(shape.elsewhere, unstable)
+      assignsValues(keyword ?? '') && !findVolatileInCondition(shape.elsewhere, unstable)
     return isOnlyWritten ? compareOnlyRowCount(because) : compareOnlyColumns(because)
   }
   const sample = determineSampleComparison(shape.tokens)
@@ -52,8 +53,6 @@ export function findQueryNondeterminism(
   )
   return unordered && compareOnlyRowCount(explainUnorderedCall(unordered))
 }
-
-const CHANGES = new Set(['INSERT', 'UPDATE', 'MERGE'])
 
 /**
  * A top-level `USING SAMPLE 10 ROWS` returns a fixed number of rows. A percentage, or a sample of

@@ -1,5 +1,5 @@
-import { placedTokens } from '../../judge/determined/query-tokens.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
+import { placedTokens } from '../../sql/query-tokens.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isUnstable } from './generated-columns.js'

@@ -1,11 +1,11 @@
+import { findUnstableCall, getUnstableFunctionNames } from '../../judge/determined/volatile.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
 import {
   findClosingBracket,
-  normalizeIdentifier,
   type PlacedToken,
   placedTokens,
   splitAtCommas,
-} from '../../judge/determined/query-tokens.js'
-import { findUnstableCall, getUnstableFunctionNames } from '../../judge/determined/volatile.js'
+} from '../../sql/query-tokens.js'
 
 export interface TableColumn {
   readonly name: string
@@ -56,7 +56,7 @@ export function isUnstable(tokens: Tokens): boolean {
 function readColumnList(tokens: Tokens): readonly string[] | undefined {
   const open = tokens.findIndex(({ text, word }) => text === '(' || word === 'VALUES')
   return tokens[open]?.text === '('
-    ? splitBracketedList(tokens, open).map(([one]) => normalizeIdentifier(one))
+    ? splitBracketedList(tokens, open).map(([one]) => normalizeIdentifier(one?.text))
     : undefined
 }
 
@@ -79,5 +79,5 @@ function listAssignments(tokens: Tokens) {
   const end = rest.findIndex(({ word, depth }) => depth === 0 && AFTER_SET.has(word))
   return splitAtCommas(end < 0 ? rest : rest.slice(0, end))
     .filter(([, second]) => second?.text === '=')
-    .map((one) => [normalizeIdentifier(one[0]), one.slice(2)] as const)
+    .map((one) => [normalizeIdentifier(one[0]?.text), one.slice(2)] as const)
 }

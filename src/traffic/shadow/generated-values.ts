@@ -1,7 +1,7 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import { normalizeIdentifier, placedTokens } from '../../judge/determined/query-tokens.js'
 import type { Outcome, Row, Rows } from '../../model/outcome.js'
-import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
+import { normalizeIdentifier, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
+import { placedTokens } from '../../sql/query-tokens.js'
 import { splitStatements } from '../../sql/split.js'
 import type { Doubts } from './doubts.js'
 import { findGeneratedColumns, isUnstable, type TableColumn } from './generated-columns.js'
@@ -184,7 +184,7 @@ function classifyGeneration(
 }
 
 function listTokenNames(sql: string): readonly string[] {
-  return placedTokens(sql).map(normalizeIdentifier)
+  return placedTokens(sql).map(({ text }) => normalizeIdentifier(text))
 }
 
 /** Builds an UPDATE for each row. Values keep their original format, text or binary. */

@@ -1,9 +1,5 @@
-import {
-  normalizeIdentifier,
-  type PlacedToken,
-  placedTokens,
-  splitAtCommas,
-} from '../../judge/determined/query-tokens.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
+import { type PlacedToken, placedTokens, splitAtCommas } from '../../sql/query-tokens.js'
 
 /** A SELECT, UPDATE or DELETE of one table that only touches rows with `column = value`. */
 export interface KeyedStatement {
@@ -44,12 +40,20 @@ export function parseKeyed(sql: string): KeyedStatement | undefined {
     .filter(({ text }) => !'()'.includes(text))
   if (!isName(key) || equals?.text !== '=' || !value || !isConstant(value)) return undefined
   if (next && !AFTER_KEY.has(next.word)) return undefined
-  const column = normalizeIdentifier(key)
+  const column = normalizeIdentifier(key?.text)
   const assignments = isUpdate ? splitAtCommas(tokens.slice(find('SET') + 1, where)) : []
-  if (assignments.some(([target]) => !isName(target) || normalizeIdentifier(target) === column))
+  if (
+    assignments.some(([target]) => !isName(target) || normalizeIdentifier(target?.text) === column)
+  )
     return undefined
   const isIncrement = isUpdate && next?.word !== 'AND' && assignments.every(isConstantIncrement)
-  return { verb, table: normalizeIdentifier(source[0]), column, value: value.text, isIncrement }
+  return {
+    verb,
+    table: normalizeIdentifier(source[0]?.text),
+    column,
+    value: value.text,
+    isIncrement,
+  }
 }
 
 function isName(token: PlacedToken | undefined): boolean {
@@ -62,7 +66,7 @@ function isConstant({ kind }: PlacedToken): boolean {
 
 function isConstantIncrement([target, , source, ...rest]: Tokens): boolean {
   return (
-    normalizeIdentifier(target) === normalizeIdentifier(source) &&
+    normalizeIdentifier(target?.text) === normalizeIdentifier(source?.text) &&
     rest.every((token) => isConstant(token) || /^[+-]+$/.test(token.text))
   )
 }

@@ -1,6 +1,6 @@
 import type { Rows } from '../../../model/outcome.js'
-import type { QueryShape } from '../query-shape.js'
-import { findClosingBracket, type PlacedToken } from '../query-tokens.js'
+import type { QueryShape } from '../../../sql/query-shape.js'
+import { findClosingBracket, type PlacedToken } from '../../../sql/query-tokens.js'
 import { findUnorderedCalls, findWindowAfter } from '../unordered-calls.js'
 import { sliceTokenText } from './query-text.js'
 import { ALLOWED_ROWS_MAX, type AskReference } from './ties.js'

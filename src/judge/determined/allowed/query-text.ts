@@ -1,7 +1,8 @@
 import type { Rows } from '../../../model/outcome.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
+import type { QueryShape } from '../../../sql/query-shape.js'
+import { findClosingBracket, type PlacedToken } from '../../../sql/query-tokens.js'
 import { resolveResultColumn, stripSortDirection } from '../order-keys.js'
-import type { QueryShape } from '../query-shape.js'
-import { findClosingBracket, normalizeIdentifier, type PlacedToken } from '../query-tokens.js'
 import { getPlainColumnName } from '../select-items.js'
 
 type Tokens = readonly PlacedToken[]
@@ -95,10 +96,10 @@ function canAddColumns(sql: string, shape: QueryShape, terms: readonly Tokens[])
   }
   const aliases = new Set(
     items.flatMap((item) =>
-      getPlainColumnName(item) === undefined ? [normalizeIdentifier(item.at(-1))] : [],
+      getPlainColumnName(item) === undefined ? [normalizeIdentifier(item.at(-1)?.text)] : [],
     ),
   )
-  return terms.every((term) => term.every((token) => !aliases.has(normalizeIdentifier(token))))
+  return terms.every((term) => term.every((token) => !aliases.has(normalizeIdentifier(token.text))))
 }
 
 function isAfterBy(tokens: Tokens, at: number): boolean {

@@ -1,8 +1,8 @@
 import type { AllowedPart } from '../../../model/allowed-rows.js'
 import { groupBy } from '../../../model/group-by.js'
 import type { Row, Rows } from '../../../model/outcome.js'
+import type { QueryShape } from '../../../sql/query-shape.js'
 import { orderKeys } from '../order-keys.js'
-import type { QueryShape } from '../query-shape.js'
 import { findTieGroups, sortKeys } from '../tie-groups.js'
 import { buildUnlimitedSubquery } from './query-text.js'
 

@@ -1,7 +1,7 @@
 import type { AllowedValues } from '../../../model/allowed-rows.js'
 import type { Rows } from '../../../model/outcome.js'
+import type { QueryShape } from '../../../sql/query-shape.js'
 import { MATCHED_ROWS_MAX } from '../../rows/row-match.js'
-import type { QueryShape } from '../query-shape.js'
 import { mapItemsToColumns } from '../select-items.js'
 import { ALLOWED_ROWS_MAX, type AskReference } from './ties.js'
 import { buildValueList, type ValueList } from './value-lists.js'

@@ -1,5 +1,5 @@
-import { memoizeByText } from '../../sql/cached-by-text.js'
-import { significantTokens, type Token } from '../../sql/lexer.js'
+import { memoizeByText } from './cached-by-text.js'
+import { significantTokens, type Token } from './lexer.js'
 
 /** A token with its bracket nesting depth. A bracket itself has the depth of the text around it. */
 export interface PlacedToken extends Token {
@@ -43,13 +43,4 @@ export function splitAtCommas(tokens: readonly PlacedToken[]): readonly (readonl
     else lists.at(-1)?.push(token)
   }
   return lists.filter((list) => list.length > 0)
-}
-
-/** Normalizes an identifier for comparison: unquoted and in lower case. */
-export function normalizeIdentifier(token: Token | undefined): string {
-  const text = token?.text ?? ''
-  return text
-    .replace(/^"(.*)"$/s, '$1')
-    .replaceAll('""', '"')
-    .toLowerCase()
 }

@@ -1,4 +1,4 @@
-import { memoizeByText } from '../../sql/cached-by-text.js'
+import { memoizeByText } from './cached-by-text.js'
 import {
   findClosingBracket,
   type PlacedToken,
