@@ -31,7 +31,7 @@ const HINTS: Readonly<Record<LineName, string>> = {
   match:
     '`-- match: oracle=differential kind=type,value skeleton="SELECT sum(i1) FROM i2" types="DECIMAL(38,2)"`; kind=any matches every kind, and a format is binary or copy',
   answers: '`-- answers: 0f3a9c21b7de`, which `known add` writes',
-  also: '`-- also: ["DATE: a value became no value (copy)"]`, which `known add` writes',
+  also: '`-- also: ["DATE: a value became no value (copy)"]`, a JSON list of further symptoms to accept',
 }
 
 const CAUSE_HINT =

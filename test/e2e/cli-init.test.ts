@@ -141,6 +141,16 @@ test('in a subfolder, the workflow goes to the repository root and runs in that 
   expect(read(root, WORKFLOW)).toContain('path: "db/sql tests/reports/2*"\n')
 })
 
+test('in a pnpm workspace, the workflow and the next steps use pnpm', async () => {
+  const [{ root, project }, { url }] = [createRepository('db'), await startServer()]
+  writeFileSync(join(root.folder, 'pnpm-lock.yaml'), '')
+  expect((await init(project, url)).stdout).toContain('pnpm exec goldeneye check --update\n')
+  expect(read(root, WORKFLOW).match(/(?<=^ +- run: ).*/gm)).toEqual([
+    'npm install --global pnpm && pnpm install --frozen-lockfile',
+    'pnpm exec goldeneye check',
+  ])
+})
+
 test('init skips the workflow if GitHub would expand the name of the folder', async () => {
   const [{ root, project }, { url }] = [createRepository('${{ x }}'), await startServer()]
   expect((await init(project, url)).stdout).toContain(`Skipped ../${WORKFLOW}`)

@@ -7,7 +7,7 @@ function read(file: string): string {
 }
 
 const WORKFLOWS = [
-  renderWorkflow({ folder: '', needsPassword: false }),
+  renderWorkflow({ manager: 'npm', folder: '', needsPassword: false }),
   read('examples/ci/github-check.yml'),
   read('examples/ci/github-shards.yml'),
 ]

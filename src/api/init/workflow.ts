@@ -1,4 +1,21 @@
+const PACKAGE_MANAGERS = {
+  npm: { install: 'npm ci --allow-git=root', exec: 'npx --no-install' },
+  // npx refuses to run in a project whose `devEngines` names pnpm, which `pnpm init` writes.
+  pnpm: {
+    install: 'npm install --global pnpm && pnpm install --frozen-lockfile',
+    exec: 'pnpm exec',
+  },
+} as const
+
+export type PackageManager = keyof typeof PACKAGE_MANAGERS
+
+/** Returns the command that starts the project's own installation of goldeneye. */
+export function formatLauncher(manager: PackageManager): string {
+  return `${PACKAGE_MANAGERS[manager].exec} goldeneye`
+}
+
 export interface WorkflowOptions {
+  readonly manager: PackageManager
   /** The project's folder relative to the repository root, with forward slashes. Empty for the root. */
   readonly folder: string
   readonly needsPassword: boolean
@@ -10,7 +27,7 @@ export function isPlainFolder(folder: string): boolean {
 }
 
 /** Renders a GitHub Actions workflow that runs `check`. It reads the server from the config file, so it contains no URL. */
-export function renderWorkflow({ folder, needsPassword }: WorkflowOptions): string {
+export function renderWorkflow({ manager, folder, needsPassword }: WorkflowOptions): string {
   const defaults = `    defaults:
       run:
         working-directory: ${JSON.stringify(folder)}
@@ -30,10 +47,10 @@ ${folder && defaults}    steps:
         with:
           node-version: 24
       # goldeneye must be a dependency in package.json, from a packed file or from git.
-      - run: npm ci --allow-git=root
+      - run: ${PACKAGE_MANAGERS[manager].install}
       # Start your server here, unless the runner can already reach it:
       # - run: ./start-server.sh
-      - run: npx --no-install goldeneye check
+      - run: ${formatLauncher(manager)} check
         env:
           GOLDENEYE_WAIT: 60s
 ${needsPassword ? password : ''}      - uses: actions/upload-artifact@v7

@@ -20,6 +20,8 @@ import { findBindingsPackage, readBundledDuckDBVersion } from './installed.js'
 const INSTALL_MS_MAX = 300_000
 /** Timeout for npm's first response, so that a missing network is reported quickly. */
 const FETCH_MS_MAX = 5_000
+/** Without this flag, even read-only npm commands fail if the project's `devEngines` names pnpm. */
+const IGNORE_DEV_ENGINES = '--force'
 
 /** npm does not have the version. Unlike a failed download, trying again does not help. */
 export class UnpublishedVersion extends UsageError {}
@@ -118,7 +120,7 @@ async function installBindings(wanted: Wanted, folder: string): Promise<void> {
   const settings = join(folder, '.npmrc')
   try {
     // npm reads the .npmrc of the project that it installs into, so link the one from the user's project.
-    const { stdout: project } = await npm('npm', ['prefix'], options)
+    const { stdout: project } = await npm('npm', ['prefix', IGNORE_DEV_ENGINES], options)
     symlinkSync(join(project.trim(), '.npmrc'), settings)
     // Do a quick dry run first. The download may take minutes, and npm retries an unreachable
     // registry for over a minute.
@@ -170,7 +172,9 @@ const RELEASE = /^\d+\.\d+\.\d+(?=-|$)/
 export async function listAvailableVersions(folder: string): Promise<ReadonlySet<string>> {
   const installed = existsSync(folder) ? readdirSync(folder) : []
   const args = ['view', findBindingsPackage(), 'versions', '--json', '--fetch-retries=0']
-  const listed = await promisify(execFile)('npm', args, { timeout: LIST_MS_MAX }).then(
+  const listed = await promisify(execFile)('npm', [...args, IGNORE_DEV_ENGINES], {
+    timeout: LIST_MS_MAX,
+  }).then(
     ({ stdout }) => [JSON.parse(stdout) as string | string[]].flat(),
     () => installed.filter((name) => RELEASE.exec(name)?.[0] === name),
   )
