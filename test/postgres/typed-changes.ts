@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../oracles/differential/differential.js'
+import { constraints } from '../../oracles/integrity/constraints.js'
 import { wire } from '../../oracles/wire/wire.js'
+import { parseCase } from '../../src/cases/case-file.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { StepRecord } from '../../src/model/history.js'
 import { statementsOf } from '../../src/model/plan.js'
+import { absentTarget } from '../../src/targets/absent.js'
 import { tryPlan } from '../../src/trial/trial.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import type { Postgres } from './server.js'
@@ -18,6 +21,22 @@ const MAX_STEPS = 80
  */
 export function typedChanges(postgres: Postgres): void {
   const opened = openWithDuckDB(postgres)
+
+  test("checks the constraints in PostgreSQL's own catalog if there is no reference", async () => {
+    const sql = `CREATE TABLE p (k INTEGER PRIMARY KEY CHECK (k > 0));
+      CREATE TABLE c (r INTEGER REFERENCES p); INSERT INTO p VALUES (1); INSERT INTO c VALUES (1);`
+    const sides = { ...opened(), reference: absentTarget }
+    const trial = await tryPlan(
+      parseCase(sql, 'a.sql').plan,
+      sides,
+      [constraints],
+      settingsOf(CASES),
+    )
+    expect(trial.verdicts).toMatchObject([{ verdict: { kind: 'agree' } }])
+    const sent = trial.evidence.subject.checks?.map(({ check }) => check.statement.sql).join()
+    for (const part of ['GROUP BY k', 'k IS NULL', 'k > 0', 'parent.k = child.r'])
+      expect(sent).toContain(part)
+  })
 
   test.each(Array.from({ length: CASES }, (_, seed) => seed))('seed %i', async (seed) => {
     const sides = opened()
