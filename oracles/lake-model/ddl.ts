@@ -88,9 +88,10 @@ async function createTable({ ddl, name, body }: LakeDdl, view: LakeView): Promis
 
 async function alterTable(
   table: TableVersion,
-  { ddl: { alteration }, body }: LakeDdl,
+  statement: LakeDdl,
   view: LakeView,
 ): Promise<TableVersion> {
+  const { alteration } = statement.ddl
   if (!alteration) throw new Unmodelled('this form of ALTER TABLE is not modelled')
   const { action, value } = alteration
   if (action === 'PARTITIONED BY' || action === 'SORTED BY')
@@ -101,10 +102,18 @@ async function alterTable(
       throw new Rejected('catalog', 'the table already exists')
     return renamed
   }
-  const mirror = await view.mirror.alter(table.mirror, body.text)
+  const text = castFieldDefault(statement)
+  const mirror = await view.mirror.alter(table.mirror, text)
   if (action === 'DROP' || action === 'TYPE') await checkColumns(view.mirror, table.mirror, mirror)
   const layout = action === 'RENAME' ? renameLayoutKey(table, alteration) : table.layout
-  return { ...table, mirror, layout, log: [...table.log, { kind: 'alter', action: body.text }] }
+  return { ...table, mirror, layout, log: [...table.log, { kind: 'alter', action: text }] }
+}
+
+/** DuckLake casts the default of a new struct field. DuckDB requires it to have the field's type. */
+function castFieldDefault({ ddl: { columns }, body }: LakeDdl): string {
+  const { name = '', type, defaultValue } = columns[0] ?? {}
+  if (!defaultValue || !new SqlText(name).has('.')) return body.text
+  return `${body.slice(0, body.find('DEFAULT'))} DEFAULT CAST(${defaultValue} AS ${type})`
 }
 
 /** The mirror allows both of these changes, the first because of its hidden columns. */

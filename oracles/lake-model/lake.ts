@@ -49,6 +49,8 @@ interface WriteContext {
 const SUCCESS: Outcome = { kind: 'done', affected: undefined }
 const KEEPS_TABLES =
   /^(?:CALL|COMMENT|DESCRIBE|SHOW|SUMMARIZE|CREATE SCHEMA|\w+ (?:VIEW|MACRO|FUNCTION))$/
+/** Whether an expression raises one of these depends on the rows that reach it, and so on the plan. */
+const VALUE_ERRORS = /^(?:conversion|out-of-range|invalid-input)$/
 /** The client rejects such a transaction on purpose, but only at COMMIT. */
 const MIXES_COMPACTION = /either make changes OR perform compaction/
 /** With these words, the rows that a write changes can depend on how the lake stores them. */
@@ -130,8 +132,10 @@ export class Lake {
       return undefined
     }
     if (actual.kind === 'error' && this.mayReject(kind, session, actual)) return undefined
-    if (kind === 'SELECT') return this.read(sql, view)
-    return this.write(sql, { session, view, actual })
+    const run = () =>
+      kind === 'SELECT' ? this.read(sql, view) : this.write(sql, { session, view, actual })
+    const isValueError = actual.kind === 'error' && VALUE_ERRORS.test(actual.errorClass)
+    return isValueError ? this.mirror.withoutOptimizer(run) : run()
   }
 
   /** Only the names of views are modelled. */

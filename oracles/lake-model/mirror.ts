@@ -93,6 +93,16 @@ export class Mirror {
     throw new Unmodelled(`plain DuckDB cannot run it: ${describeOutcome(outcome)}`)
   }
 
+  /** Keeps the optimizer from skipping an expression that would fail. */
+  async withoutOptimizer<T>(work: () => Promise<T>): Promise<T> {
+    await this.evaluate('PRAGMA disable_optimizer')
+    try {
+      return await work()
+    } finally {
+      await this.evaluate('PRAGMA enable_optimizer')
+    }
+  }
+
   async readCell(sql: string): Promise<string | null> {
     const outcome = await this.run(sql)
     return outcome.kind === 'rows' ? (outcome.rows[0]?.[0] ?? null) : null

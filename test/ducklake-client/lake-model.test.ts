@@ -223,6 +223,25 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     expect(found?.mismatch.facts?.variant).toMatch(/succeeds but must fail$/)
   })
 
+  test('follows a new struct field whose default needs a cast', async () => {
+    const { verdicts } = await runScript(
+      `CREATE TABLE LAKE.s AS SELECT {a: 1} AS c
+      ALTER TABLE LAKE.s ADD c.d DATE DEFAULT '2024-01-31'
+      FROM LAKE.s`,
+      client,
+    )
+    expect(verdicts[0]?.verdict).toEqual({ kind: 'agree', ignored: [] })
+  })
+
+  test.each([
+    ['v::INT = 1', undefined],
+    ['k::TINYINT = 1', 'read fails'],
+  ])('accepts a conversion error only if a plan can raise it: %s', async (item, variant) => {
+    const eager = mutate(client, 'SELECT k FROM (', "SELECT 'a'::INT FROM (")
+    const trial = await runScript(`SELECT k FROM (SELECT k, ${item} FROM LAKE.t)`, eager)
+    expect(findFirstMismatch(trial)?.mismatch.facts?.variant).toBe(variant)
+  })
+
   const FLUSH = "FROM ducklake_flush_inlined_data('LAKE')"
   const INSERT = "INSERT INTO LAKE.t VALUES (4, 'd')"
   const INLINE = `CALL LAKE.set_option('data_inlining_row_limit', 10)\n${INSERT}`
