@@ -1,4 +1,5 @@
 import { type Outcome, quoteIdentifier, SqlText, statementKind } from '../../src/building-blocks.js'
+import { expandMergeShorthand } from './merge-shorthand.js'
 import {
   NEXT_ID,
   type TableChange,
@@ -24,6 +25,8 @@ export interface WriteResult {
 
 /** A statement, the table that it changes, and the position of that table's name. */
 interface Write {
+  /** The WITH clause, rewritten for the mirror. `sql` is the rest. */
+  readonly prefix: string
   readonly sql: SqlText
   readonly name: TableName
   readonly start: number
@@ -48,7 +51,12 @@ export function findTarget(sql: SqlText): number {
 }
 
 /** Applies DML to the mirror. Throws Rejected or Unmodelled. */
-export async function applyWrite(sql: SqlText, view: LakeView): Promise<WriteResult> {
+export async function applyWrite(whole: SqlText, view: LakeView): Promise<WriteResult> {
+  const verbAt =
+    whole.word(0) === 'WITH'
+      ? whole.tokens.findIndex((_, at) => APPLY.has(whole.word(at)) && whole.word(at - 1) === ')')
+      : 0
+  const sql = verbAt > 0 ? new SqlText(whole.slice(verbAt)) : whole
   const kind = statementKind(sql.text)
   const start = findTarget(sql)
   const { parts, end } = sql.readPath(start)
@@ -56,27 +64,43 @@ export async function applyWrite(sql: SqlText, view: LakeView): Promise<WriteRes
   const apply = APPLY.get(kind)
   if (!apply || !name || sql.word(0) === 'WITH')
     throw new Unmodelled(`this form of ${kind} is not modelled`)
-  return apply({ sql, name, start, end }, view)
+  // With a default schema, the name of a CTE could be mistaken for a table.
+  if (verbAt > 0 && view.schema) throw new Unmodelled('WITH after USE is not modelled')
+  const prefix =
+    verbAt > 0 ? await rewriteForMirrorTables(new SqlText(whole.slice(0, verbAt)), view) : ''
+  return apply({ prefix, sql, name, start, end }, view)
 }
 
-async function insertRows({ sql, name, end }: Write, view: LakeView): Promise<WriteResult> {
+async function insertRows(
+  { prefix, sql, name, end: nameEnd }: Write,
+  view: LakeView,
+): Promise<WriteResult> {
+  const end = sql.word(nameEnd) === 'AS' ? nameEnd + 2 : nameEnd
   const table = requireTable(view.tables, name, view)
   const hasList = sql.word(end) === '(' && !/^(?:SELECT|FROM|VALUES|WITH)$/.test(sql.word(end + 1))
   const isPositional = !hasList && !/^(?:BY|DEFAULT)$/.test(sql.word(end))
   const columns = isPositional ? await printColumns(table, view) : ''
   const source = await rewriteForMirrorTables(sql, view, end)
   const mirror = await view.mirror.copy(table.mirror)
-  const outcome = await view.mirror.run(`INSERT INTO ${mirror} ${columns} ${source}`)
+  const outcome = await view.mirror.run(`${prefix} INSERT INTO ${mirror} ${columns} ${source}`)
   return { outcome, tables: addVersion(view, { ...table, mirror }, { kind: 'insert' }) }
 }
 
-async function modifyRows({ sql, name, start, end }: Write, view: LakeView): Promise<WriteResult> {
+async function modifyRows(
+  { prefix, sql, name, start, end }: Write,
+  view: LakeView,
+): Promise<WriteResult> {
   const table = requireTable(view.tables, name, view)
   const alias = readAlias(sql, end, name)
   const rest = new SqlText(await rewriteForMirrorTables(sql, view, alias.end))
-  const clauses = await maintainHiddenColumns(rest, () => printColumns(table, view))
+  const clauses = await maintainHiddenColumns(
+    await expandMergeShorthand(rest, () => view.mirror.listColumns(table.mirror)),
+    () => printColumns(table, view),
+  )
   const mirror = await view.mirror.copy(table.mirror)
-  const outcome = await view.mirror.run(`${sql.slice(0, start)} ${mirror} ${alias.text} ${clauses}`)
+  const outcome = await view.mirror.run(
+    `${prefix} ${sql.slice(0, start)} ${mirror} ${alias.text} ${clauses}`,
+  )
   if (outcome.kind === 'done' && outcome.affected === 0) return { outcome, tables: view.tables }
   return { outcome, tables: addVersion(view, { ...table, mirror }, { kind: 'modify' }) }
 }

@@ -22,6 +22,7 @@ import {
 import type { ModelContext } from './model-context.js'
 import { buildDefaultProviders } from './new-rows.js'
 import { buildTableCte, ROW, runModelQuery } from './queries.js'
+import { alterStructField } from './struct-fields.js'
 import {
   type ModelColumn,
   type ModelTable,
@@ -39,11 +40,19 @@ export async function alterTable(
   moment: ModelContext,
 ): Promise<{ readonly before: string; readonly after: ModelTable }> {
   const before = readTableName(command, findChildByRule(alter, 'BaseTableName'))
-  const table = requireKnownTable(moment.tables, before)
+  const defined = moment.tables.get(before)
+  // A definition can be followed even while the rows are unknown.
+  const table =
+    defined && !defined.rows && !/nextval/i.test(command.tree.sql)
+      ? { ...defined, rows: new Map() }
+      : requireKnownTable(moment.tables, before)
   const [item, ...others] = alter.children.find(({ kind }) => kind === 'list')?.children ?? []
   const what = item?.children[0]?.children[0]
   if (!what || others.length > 0) throw new NotPredicted('it makes several changes to a table')
-  return { before, after: await applyAlteration(command, { table, what }, moment) }
+  const after =
+    (await alterStructField(command, { table, what }, moment)) ??
+    (await applyAlteration(command, { table, what }, moment))
+  return { before, after: defined?.rows ? after : { ...after, rows: undefined } }
 }
 
 async function applyAlteration(
@@ -103,7 +112,6 @@ async function addColumn(
   const isConstrained =
     constraints.primary || constraints.unique || constraints.checks?.length || column?.generated
   if (!column || isConstrained) throw new NotPredicted('it adds a column with a constraint')
-  if (column.name.includes('.')) throw new NotPredicted('it adds a struct field')
   const isThere = table.columns.some(({ name }) => name.toLowerCase() === column.name.toLowerCase())
   if (isThere && findChildByRule(what, 'IfNotExists')) return table
   const [type = ''] = await resolveTypeNames([column.type], moment.evaluate)
@@ -136,12 +144,29 @@ function renameModelColumn(table: Known, at: number, name: string): ModelTable {
     ...table.foreignKeys.map(({ columns }) => columns),
     ...Object.values(table.indexKeys ?? {}),
   ]
-  if (isInExpression(table, old) || used.flat().includes(old))
-    throw new NotPredicted('it renames a column with a constraint')
+  if (used.flat().includes(old)) throw new NotPredicted('it renames a column with a constraint')
   const keys = table.keys.map((key) =>
     key.includes(old) ? key.with(key.indexOf(old), name.toLowerCase()) : key,
   )
-  return { ...updateModelColumn(table, at, { name }), keys }
+  const rename = (sql: string) => renameInExpression(sql, old, name)
+  const columns = table.columns.map((one) => ({
+    ...one,
+    generated: one.generated && rename(one.generated),
+  }))
+  return {
+    ...updateModelColumn({ ...table, columns }, at, { name }),
+    keys,
+    checks: table.checks.map(rename),
+  }
+}
+
+function renameInExpression(sql: string, old: string, name: string): string {
+  return significantTokens(sql).reduceRight((result, { text, start }, at, all) => {
+    if (normalizeIdentifier(text) !== old) return result
+    if (all[at - 1]?.text === '.' || /^[(:]=?$/.test(all[at + 1]?.text ?? ''))
+      throw new NotPredicted('a renamed column has the name of a field or a function')
+    return `${result.slice(0, start)}${quoteIdentifier(name)}${result.slice(start + text.length)}`
+  }, sql)
 }
 
 function updateModelColumn<T extends ModelTable>(

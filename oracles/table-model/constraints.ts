@@ -1,12 +1,13 @@
 import {
   type Cell,
   normalizeIdentifier,
+  quoteIdentifier,
   type Row,
   significantTokens,
 } from '../../src/building-blocks.js'
 import { NotPredicted } from './command.js'
 import type { ModelContext } from './model-context.js'
-import { buildValuesCte, Refused, ROW, runModelQuery } from './queries.js'
+import { buildTableCte, buildValuesCte, Refused, ROW, runModelQuery } from './queries.js'
 import {
   type ModelTable,
   type RowsByNumber,
@@ -31,6 +32,8 @@ export async function applyRowChanges(
       throw new Refused('constraint')
   }
   for (const key of before.keys) checkKey(after, key)
+  for (const terms of before.computedKeys?.values() ?? [])
+    await checkComputedKey(after, terms, moment)
   checkParents(after, computed, moment)
   return after
 }
@@ -41,8 +44,10 @@ async function computeGeneratedColumns(
   rows: RowsByNumber,
   { evaluate }: ModelContext,
 ): Promise<RowsByNumber> {
-  const generated = table.columns.flatMap(({ generated: text, type }, at) =>
-    text === undefined ? [] : [{ at, sql: `CAST((${text}) AS ${type})` }],
+  const generated = table.columns.flatMap(({ name, generated: text, type }, at) =>
+    text === undefined
+      ? []
+      : [{ at, sql: `CAST((${text}) AS ${type}) AS ${quoteIdentifier(name)}` }],
   )
   const all = [
     ...generated.map(({ sql }) => sql),
@@ -86,6 +91,19 @@ async function computeGeneratedColumns(
   )
 }
 
+async function checkComputedKey(
+  table: ModelTable & { readonly rows: RowsByNumber },
+  terms: readonly string[],
+  { evaluate }: ModelContext,
+): Promise<void> {
+  const needed = new Set(
+    significantTokens(terms.join()).map(({ text }) => normalizeIdentifier(text)),
+  )
+  const present = terms.map((term) => `(${term}) IS NOT NULL`).join(' AND ')
+  const query = `WITH ${buildTableCte(table, needed)} SELECT 1 FROM ${quoteIdentifier(table.name)} WHERE ${present} GROUP BY ${terms.join()} HAVING count(*) > 1`
+  if ((await runModelQuery(evaluate, query)).rows.length > 0) throw new Refused('constraint')
+}
+
 function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: readonly string[]) {
   const seen = new Set<string>()
   for (const row of table.rows.values()) {
@@ -98,7 +116,7 @@ function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: read
 
 /** Types whose equal values have one canonical text, so that the model can compare them without DuckDB. */
 const COMPARED =
-  /^(?:U?(?:TINY|SMALL|BIG|HUGE)?INT(?:EGER)?|BOOLEAN|VARCHAR|UUID|DATE|BLOB|DECIMAL|TIMESTAMP)\b/
+  /^(?:U?(?:TINY|SMALL|BIG|HUGE)?INT(?:EGER)?|BOOLEAN|VARCHAR|UUID|DATE|BLOB|DECIMAL|TIMESTAMP\w*|TIME(?:_NS)?$|ENUM|BIT|BIGNUM)\b/
 
 /** Serializes a row's key. Returns undefined if any part is NULL, since NULL equals nothing. */
 export function serializeRowKey(

@@ -1,4 +1,4 @@
-import { listIn, type SyntaxNode } from '../../src/building-blocks.js'
+import { identifierName, listIn, type SyntaxNode } from '../../src/building-blocks.js'
 import {
   type Command,
   findChildByRule,
@@ -27,15 +27,30 @@ export async function createTable(
 async function createTableFromQuery(
   command: Command,
   { name, create }: { readonly name: string; readonly create: SyntaxNode },
-  { tables, evaluate, nextRow }: ModelContext,
+  moment: ModelContext,
 ): Promise<ModelTable> {
   const as = findChildByRule(create, 'CreateTableAs')
   const query = findChildByRule(as, 'Statement')
-  if (
-    !query ||
-    findChildByRule(as, 'IdentifierList', 'WithData', 'WithList', 'PartitionSortedOptions')
-  )
+  if (!query || findChildByRule(as, 'WithList', 'PartitionSortedOptions'))
     throw new NotPredicted('the model does not support this CREATE TABLE')
+  const names = listIn(findChildByRule(as, 'IdentifierList'))?.children.map((one) =>
+    identifierName(printNodeSql(command, one)),
+  )
+  const table = await evaluateAsTable(command, { name, query, names }, moment)
+  const data = findChildByRule(as, 'WithData')
+  return data && /\bNO\b/i.test(printNodeSql(command, data)) ? { ...table, rows: new Map() } : table
+}
+
+/** Stores the result of a query as a table. `names` renames its first columns. */
+export async function evaluateAsTable(
+  command: Command,
+  {
+    name,
+    query,
+    names,
+  }: { readonly name: string; readonly query: SyntaxNode; readonly names?: readonly string[] },
+  { tables, evaluate, nextRow }: ModelContext,
+): Promise<ModelTable> {
   const before = buildWithClause(
     tables,
     listReferencedTables(command, query),
@@ -45,8 +60,8 @@ async function createTableFromQuery(
     evaluate,
     `${before}SELECT * FROM (${printNodeSql(command, query)})`,
   )
-  const columns = answer.columns.map((column) => ({
-    name: column.name,
+  const columns = answer.columns.map((column, at) => ({
+    name: names?.[at] ?? column.name,
     type: getColumnTypeName(column),
   }))
   return {

@@ -1,4 +1,5 @@
 import {
+  lastName,
   listIn,
   nodeOf,
   nodesOf,
@@ -9,6 +10,7 @@ import { alterTable } from './alter.js'
 import {
   type Command,
   findChildByRule,
+  listReferencedTables,
   NotPredicted,
   printNodeSql,
   readTableName,
@@ -53,6 +55,16 @@ export async function applyDdl(
   }
 }
 
+/** The tables whose definition a statement may change. CREATE TABLE AS only reads its other tables. */
+export function listRedefinedTables(command: Command): readonly string[] {
+  const create = nodeOf(command.node, 'CreateTableStmt')
+  const name = findChildByRule(create, 'QualifiedName')
+  const others = findChildByRule(create, 'CreateTableAs')
+    ? []
+    : listReferencedTables(command, command.node)
+  return name ? [lastName(command.tree, name), ...others] : others
+}
+
 function readCreatedName(command: Command, node: SyntaxNode): string {
   return readTableName(command, findChildByRule(node, 'QualifiedName'))
 }
@@ -83,9 +95,15 @@ function applyDrop(command: Command, { sequences, tables }: ModelContext): Redef
       return []
     case 'DropIndex':
       return [...tables].flatMap(([name, table]) => {
-        const dropped = names.map((index) => table.indexKeys?.[index.split('.').at(-1) ?? ''])
+        const indexes = names.map((index) => index.split('.').at(-1) ?? '')
+        const dropped = indexes.map((index) => table.indexKeys?.[index])
         const keys = table.keys.filter((key) => !dropped.includes(key))
-        return keys.length < table.keys.length ? [[name, { ...table, keys }] as const] : []
+        const computedKeys = new Map(
+          [...(table.computedKeys ?? [])].filter(([index]) => !indexes.includes(index)),
+        )
+        const isChanged =
+          keys.length < table.keys.length || computedKeys.size < (table.computedKeys?.size ?? 0)
+        return isChanged ? [[name, { ...table, keys, computedKeys }] as const] : []
       })
     default:
       return []
@@ -118,15 +136,18 @@ async function createIndex(
   const table = requireKnownTable(moment.tables, name)
   const elements =
     listIn(findChildByRule(what, 'InsertColumnList'))?.children ?? nodesOf(what, 'IndexElement')
-  const key = elements.map((one) => printNodeSql(command, one).toLowerCase())
+  const terms = elements.map((one) =>
+    printNodeSql(command, findChildByRule(one, 'Expression') ?? one),
+  )
+  const key = terms.map((term) => term.toLowerCase())
   const isPlain = key.every((one) => table.columns.some((column) => column.name === one))
-  if (!isPlain || findChildByRule(what, 'WhereClause'))
-    throw new NotPredicted('an index has an expression')
+  if (findChildByRule(what, 'WhereClause')) throw new NotPredicted('an index is partial')
   const index = findChildByRule(what, 'IndexName')
-  const indexKeys = {
-    ...table.indexKeys,
-    [index ? normalizeIdentifier(printNodeSql(command, index)) : '']: key,
-  }
-  const keyed = { ...table, indexKeys, keys: [...table.keys, key], rows: new Map() }
-  return [[name, await applyRowChanges(keyed, table.rows, moment)]]
+  const indexName = index ? normalizeIdentifier(printNodeSql(command, index)) : ''
+  const added = isPlain
+    ? { indexKeys: { ...table.indexKeys, [indexName]: key }, keys: [...table.keys, key] }
+    : { computedKeys: new Map(table.computedKeys).set(indexName, terms) }
+  return [
+    [name, await applyRowChanges({ ...table, ...added, rows: new Map() }, table.rows, moment)],
+  ]
 }

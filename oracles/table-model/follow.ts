@@ -21,7 +21,7 @@ import {
 } from '../../src/building-blocks.js'
 import { type Command, findChildByRule, listReferencedTables, NotPredicted } from './command.js'
 import { DefaultSchemas } from './default-schemas.js'
-import { applyDdl } from './definitions.js'
+import { applyDdl, listRedefinedTables } from './definitions.js'
 import type { ModelContext, Sequences } from './model-context.js'
 import { Refused } from './queries.js'
 import { learnRowsFromRead, predictQueryResult } from './reads.js'
@@ -63,6 +63,7 @@ const HARMLESS = new Set([
 /** Statements that may change how names resolve or how expressions evaluate. */
 const SETTINGS = new Set(['SetStatement', 'ResetStatement', 'UseStatement', 'PragmaStatement'])
 const DEFINITIONS = new Set(['CreateStatement', 'AlterStatement', 'DropStatement'])
+const TARGETS = ['InsertTarget', 'UpdateTarget', 'TargetOptAlias']
 const NOT_RUN = 'the server rejected it before execution'
 const FOREIGN_KEY_LIMITS =
   'DuckDB rejects some valid changes of a table that a foreign key references'
@@ -137,7 +138,7 @@ class HistoryPredictor {
     const command = { tree, node, params: statement.params, types: this.types }
     const apply = writeOf(command)
     if (apply) {
-      const [name = ''] = listReferencedTables(command, node)
+      const [name = ''] = listReferencedTables(command, findChildByRule(node, ...TARGETS) ?? node)
       const work = async (now: ModelContext) => {
         checkCalls(statement.sql)
         return apply(now)
@@ -194,6 +195,7 @@ class HistoryPredictor {
     for (const [key, { next, by }] of this.sequences)
       if (next !== before.get(key)?.next) this.sequences.set(key, { next: undefined, by })
     if (isRejectedBeforeExecution(outcome)) return { because: NOT_RUN }
+    this.tables.noteFailedWrite(session, name)
     if (
       outcome.kind === 'error' &&
       outcome.errorClass === 'constraint' &&
@@ -213,8 +215,7 @@ class HistoryPredictor {
     } catch (error) {
       predictFromError(error)
       this.hasUnknownTables = true
-      for (const name of listReferencedTables(command, command.node))
-        this.tables.put(session, name, undefined)
+      for (const name of listRedefinedTables(command)) this.tables.put(session, name, undefined)
     }
   }
 

@@ -1,4 +1,4 @@
-import { listIn, nodeOf, type Row } from '../../src/building-blocks.js'
+import { lastName, listIn, nodeOf, type Row } from '../../src/building-blocks.js'
 import {
   type Command,
   findChildByRule,
@@ -8,10 +8,9 @@ import {
 } from './command.js'
 import { applyRowChanges, serializeRowKey } from './constraints.js'
 import type { Change, ModelContext } from './model-context.js'
-import { computeInsertedRows } from './new-rows.js'
+import { computeInsertedRows, listInsertedColumns } from './new-rows.js'
 import { type Assignment, parseSetAssignments, setRows } from './set-values.js'
 import {
-  listStoredColumns,
   type ModelTable,
   markNestedZeroColumns,
   type RowsByNumber,
@@ -36,7 +35,11 @@ export async function applyInsert(command: Command, moment: ModelContext): Promi
     readTableName(command, findChildByRule(target, 'BaseTableName')),
   )
   const rows = await computeInsertedRows(command, table, moment)
-  return insertRows(table, rows, { moment, command, conflict: parseOnConflict(command, table) })
+  return insertRows(table, rows, {
+    moment,
+    command,
+    conflict: await parseOnConflict(command, table, moment),
+  })
 }
 
 interface Inserting {
@@ -61,6 +64,8 @@ async function insertRows(
   rows: readonly Row[],
   { moment, command, conflict }: Inserting,
 ): Promise<Change> {
+  if (conflict.kind !== 'fail' && table.computedKeys?.size)
+    throw new NotPredicted('its rows may conflict in an index with an expression')
   if (conflict.kind === 'fail' || table.keys.length === 0) return insertNew(table, rows, moment)
   const isOrdered = !nodeOf(command.node, 'FromClause')
   const { added, met } = partitionByConflict(table, rows, conflict, { ...moment, isOrdered })
@@ -117,7 +122,11 @@ function partitionByConflict(
   return { added, met }
 }
 
-function parseOnConflict(command: Command, table: ModelTable): OnConflict {
+async function parseOnConflict(
+  command: Command,
+  table: ModelTable,
+  moment: ModelContext,
+): Promise<OnConflict> {
   const { node } = command
   const or = findChildByRule(node, 'OrAction')
   const clause = findChildByRule(node, 'OnConflictClause')
@@ -126,10 +135,7 @@ function parseOnConflict(command: Command, table: ModelTable): OnConflict {
   if (or) {
     if (!key || others.length > 0)
       throw new NotPredicted('it replaces rows in a table with several keys')
-    const named = listIn(findChildByRule(node, 'InsertColumnList'))?.children.map((one) =>
-      printNodeSql(command, one),
-    )
-    const columns = (named ?? listStoredColumns(table).map(({ name }) => name)).filter(
+    const columns = (await listInsertedColumns(command, table, moment)).filter(
       (name) => !key.includes(name),
     )
     const set = columns.map((column) => ({ column, text: `excluded.${column}` }))
@@ -155,11 +161,11 @@ async function computeConflictUpdates(
   moment: ModelContext,
 ): Promise<RowsByNumber> {
   if (met.size === 0) return new Map()
-  if (findChildByRule(findChildByRule(command.node, 'InsertTarget'), 'InsertAlias'))
-    throw new NotPredicted('ON CONFLICT with an alias')
+  const aliased = findChildByRule(findChildByRule(command.node, 'InsertTarget'), 'InsertAlias')
+  const alias = aliased && lastName(command.tree, aliased)
   const clause = findChildByRule(command.node, 'OnConflictClause')
   const where = clause && findChildByRule(nodeOf(clause, 'OnConflictUpdate'), 'WhereClause')
   const rows = new Map([...met.keys()].map((number) => [number, table.rows.get(number) as Row]))
   const about = clause ?? command.node
-  return setRows({ ...table, rows }, { command, about, set, where, excluded: met }, moment)
+  return setRows({ ...table, rows }, { command, about, alias, set, where, excluded: met }, moment)
 }

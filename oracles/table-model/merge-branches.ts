@@ -63,13 +63,15 @@ function classifyMergeBranch(branch: SyntaxNode): string {
   return `${clause?.rule} ${clause && nodeOf(clause, 'BySource') !== undefined}`
 }
 
-/** Expands `UPDATE` or `INSERT` with `BY NAME` or `BY POSITION`. Returns undefined for other actions. */
+/** Expands `UPDATE` or `INSERT` without a list, which is by position unless it says `BY NAME`. Returns undefined for other actions. */
 function expandWholeRow(
   action: string,
   table: ModelTable,
   { source, sourceColumns }: Names,
 ): Pick<Branch, 'does' | 'set'> | undefined {
-  const [, verb, by] = /^(update|insert)\s+by\s+(name|position)$/.exec(action.toLowerCase()) ?? []
+  const [, verb, by] =
+    /^(update|insert)(?:\s+by\s+(name|position)|(?:\s+set)?\s*\*)?$/.exec(action.toLowerCase()) ??
+    []
   if (!verb) return undefined
   const stored = listStoredColumns(table).map(({ name }) => name)
   if (sourceColumns?.length !== stored.length)
@@ -94,6 +96,7 @@ function parseMergeAction(
     case 'UpdateMatchClause':
       return { does: 'update', set: parseSetAssignments(command, action) }
     case 'InsertMatchClause': {
+      if (nodeOf(action, 'InsertDefaultValues')) return { does: 'insert', set: [] }
       const values = nodeOf(action, 'InsertValuesList')
       if (!values) throw new NotPredicted('MERGE inserts without a list of values')
       const names =

@@ -24,19 +24,16 @@ import { readTargetAlias } from './update.js'
 
 const TARGET = 'goldeneye target'
 
-const BRANCH = quoteIdentifier('goldeneye branch')
-
 /** Applies MERGE INTO: each pair of rows takes the first branch whose condition holds. */
 export async function applyMerge(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
-  if (findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
   const target = findChildByRule(node, 'TargetOptAlias')
   const table = requireKnownTable(
     moment.tables,
     readTableName(command, findChildByRule(target, 'BaseTableName')),
   )
   const alias = readTargetAlias(command, target) ?? table.name
-  const source = parseMergeSource(command)
+  const source = parseMergeSource(command, moment)
   const branches = parseMergeBranches(command, table, {
     alias,
     source: source.alias,
@@ -55,11 +52,11 @@ interface Source {
   /** A table or subquery with its alias, as the statement writes it. */
   readonly text: string
   readonly alias: string
-  /** The column names in the alias of a VALUES list. */
+  /** The column names in its alias, if those are all of its columns. */
   readonly columns: readonly string[] | undefined
 }
 
-function parseMergeSource(command: Command): Source {
+function parseMergeSource(command: Command, { tables }: ModelContext): Source {
   const clause = findChildByRule(command.node, 'MergeIntoUsingClause')
   const table =
     clause && nodeOf(clause, 'BaseTableRef', 'TableSubquery', 'ValuesRef', 'ParensTableRef')
@@ -69,9 +66,13 @@ function parseMergeSource(command: Command): Source {
   const name =
     alias &&
     command.tree.tokens.slice(alias.start, alias.end).find(({ text }) => !/^as$/i.test(text))
-  const isValues = listReferencedTables(command, table).length === 0
+  const [read] = listReferencedTables(command, table)
+  const isComplete =
+    read === undefined ||
+    (table.rule === 'BaseTableRef' &&
+      tables.get(read)?.columns.length === listIn(alias)?.children.length)
   return {
-    columns: isValues
+    columns: isComplete
       ? listIn(alias)?.children.map((one) => printNodeSql(command, one))
       : undefined,
     text: printNodeSql(command, table),
@@ -97,9 +98,8 @@ function buildMergeQuery(
   { table, alias, source, branches }: Merging,
   { tables }: ModelContext,
 ): string {
-  const on = findChildByRule(findChildByRule(command.node, 'JoinQualifier'), 'OnClause')
-    ?.children[0]
-  if (!on) throw new NotPredicted('MERGE joins with USING')
+  const on = findChildByRule(command.node, 'JoinQualifier')
+  if (!on) throw new NotPredicted('MERGE has no join condition')
   const needed = findNeededColumns(command, command.node)
   const relations = [buildTableCte(table, needed, { name: TARGET, isNumbered: true })]
   const before = buildWithClause(
@@ -114,13 +114,13 @@ function buildMergeQuery(
       const { type } = table.columns[requireColumnIndex(table, column)] ?? {}
       return text === undefined
         ? 'NULL'
-        : `CASE WHEN ${BRANCH} = ${branch} THEN CAST((${text}) AS ${type}) END`
+        : `CASE WHEN CASE ${cases} END = ${branch} THEN CAST((${text}) AS ${type}) END`
     }),
   )
   const [left, right] = [alias, source.alias].map(quoteIdentifier)
-  const all = [`${left}.${ROW}`, `CASE ${cases} END AS ${BRANCH}`, ...values].join(', ')
+  const all = [`${left}.${ROW}`, `CASE ${cases} END`, ...values].join(', ')
   const from = `${quoteIdentifier(TARGET)} AS ${left} FULL JOIN (SELECT 0 AS ${ROW}, * FROM ${source.text}) AS ${right}`
-  return `${before}SELECT ${all} FROM ${from} ON ${printNodeSql(command, on)}`
+  return `${before}SELECT ${all} FROM ${from} ${printNodeSql(command, on)}`
 }
 
 async function applyMergeBranches(
@@ -151,7 +151,15 @@ async function applyMergeBranches(
   const after = await applyRowChanges(left, changed, moment)
   checkChildren(table, after, moment)
   const shown = [...changed.keys()].map((number) => after.rows.get(number) as Row)
-  return { table: after, affected: changed.size + gone.size, shown: [...shown, ...gone.values()] }
+  const actions = [...changed.keys(), ...gone.keys()].map((number) =>
+    gone.has(number) ? 'DELETE' : table.rows.has(number) ? 'UPDATE' : 'INSERT',
+  )
+  return {
+    table: after,
+    affected: changed.size + gone.size,
+    shown: [...shown, ...gone.values()],
+    actions,
+  }
 }
 
 /** The row that a branch updates or inserts. Columns that an INSERT does not name have their default. */

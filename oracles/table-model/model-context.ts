@@ -18,4 +18,6 @@ export interface Change {
   readonly affected: number
   /** The rows for RETURNING. */
   readonly shown: readonly Row[]
+  /** For MERGE, the `merge_action` of each of those rows. */
+  readonly actions?: readonly string[]
 }

@@ -11,6 +11,8 @@ export function findNeededColumns(command: Command, node: SyntaxNode): NeededCol
     ALL_COLUMNS.some((word) => words.has(word)) ||
     nodesOf(node, 'StarExpression').some(({ end }) => !isCount(command, end)) ||
     nodesOf(node, 'SelectFrom').some((from) => nodesOf(from, 'SelectClause').length === 0) ||
+    // `t AS s(a, b)` names the columns by position.
+    nodesOf(node, 'BaseTableRef').some((table) => nodesOf(table, 'ColumnAliases').length > 0) ||
     readsWholeRows(command, node)
   return isOpen ? 'all' : words
 }

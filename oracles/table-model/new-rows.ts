@@ -24,17 +24,41 @@ export async function computeInsertedRows(
 ): Promise<readonly Row[]> {
   const { node } = command
   const source = findChildByRule(node, 'InsertValues')
-  if (!source || findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
+  if (!source) throw new NotPredicted('it has no source of rows')
   if (findChildByRule(source, 'DefaultValues'))
     return fillDefaults(table, { names: [], rows: [[]] }, moment)
-  const names =
-    listIn(findChildByRule(node, 'InsertColumnList'))?.children.map((one) =>
-      printNodeSql(command, one),
-    ) ?? listStoredColumns(table).map(({ name }) => name)
+  const names = await listInsertedColumns(command, table, moment)
   const values = nodeOf(source, 'ValuesClause')
   if (values && values.start === source.start && values.end === source.end)
     return rowsOfValues(command, { table, names, values }, moment)
   return evaluateInsertQuery(command, { table, names, source }, moment)
+}
+
+/** The columns for which an INSERT has values. */
+export async function listInsertedColumns(
+  command: Command,
+  table: ModelTable,
+  { tables, evaluate }: ModelContext,
+): Promise<readonly string[]> {
+  const { node } = command
+  const source = findChildByRule(node, 'InsertValues')
+  if (source && nodeOf(node, 'InsertByName')) {
+    const before = buildWithClause(
+      tables,
+      listReferencedTables(command, source),
+      findNeededColumns(command, source),
+    )
+    const { columns } = await runModelQuery(
+      evaluate,
+      `${before}SELECT * FROM (${printNodeSql(command, source)}) LIMIT 0`,
+    )
+    return columns.map(({ name }) => name)
+  }
+  const listed = listIn(findChildByRule(node, 'InsertColumnList'))?.children
+  return (
+    listed?.map((one) => printNodeSql(command, one)) ??
+    listStoredColumns(table).map(({ name }) => name)
+  )
 }
 
 /** Computes the rows of a VALUES list. Each value is cast separately, as INSERT does. */
@@ -89,20 +113,14 @@ async function evaluateInsertQuery(
     listReferencedTables(command, source),
     findNeededColumns(command, source),
   )
-  const isByName = nodeOf(command.node, 'InsertByName') !== undefined
-  const given = isByName
-    ? (await runModelQuery(evaluate, `${before}SELECT * FROM (${query}) LIMIT 0`)).columns.map(
-        ({ name }) => name,
-      )
-    : names
-  const places = given.map((_, at) => `c${at}`)
-  const casts = given.map((name, at) => {
+  const places = names.map((_, at) => `c${at}`)
+  const casts = names.map((name, at) => {
     const column = table.columns[requireColumnIndex(table, name)]
     return `CAST(c${at} AS ${column?.type})`
   })
   const from = `(${query}) AS source(${places.join(', ')})`
   const { rows } = await runModelQuery(evaluate, `${before}SELECT ${casts.join(', ')} FROM ${from}`)
-  return fillDefaults(table, { names: given, rows }, moment)
+  return fillDefaults(table, { names, rows }, moment)
 }
 
 interface Given {

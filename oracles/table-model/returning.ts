@@ -6,14 +6,22 @@ import {
   quoteIdentifier,
   type SyntaxNode,
 } from '../../src/building-blocks.js'
-import { type Command, findChildByRule, listReferencedTables, printNodeSql } from './command.js'
+import {
+  type Command,
+  collectIdentifiers,
+  findChildByRule,
+  listReferencedTables,
+  printNodeSql,
+} from './command.js'
 import type { Change, ModelContext } from './model-context.js'
 import { buildValuesCte, buildWithClause, runModelQuery } from './queries.js'
 import type { ModelTable } from './tables.js'
 
+const ACTION = 'merge_action'
+
 export async function predictWriteOutcome(
   command: Command,
-  { table, affected, shown }: Change,
+  { table, affected, shown, actions }: Change,
   moment: ModelContext & { readonly alias?: string },
 ): Promise<Outcome> {
   const list = listIn(findChildByRule(command.node, 'ReturningClause'))
@@ -25,8 +33,18 @@ export async function predictWriteOutcome(
   }
   const name = moment.alias ?? table.name
   const others = new Map([...moment.tables].filter(([other]) => other !== name))
-  const given = buildValuesCte(name, table.columns, shown)
-  const query = `SELECT ${printNodeSql(command, list)} FROM ${quoteIdentifier(name)}`
+  const hasAction = actions && collectIdentifiers(command, list).has(ACTION)
+  const given = hasAction
+    ? buildValuesCte(
+        name,
+        [...table.columns, { name: ACTION, type: 'VARCHAR' }],
+        shown.map((row, at) => [...row, actions[at] ?? null]),
+      )
+    : buildValuesCte(name, table.columns, shown)
+  const items = list.children
+    .map((item) => printNodeSql(command, item))
+    .map((text) => (hasAction && text === '*' ? `* EXCLUDE (${ACTION})` : text))
+  const query = `SELECT ${items.join(', ')} FROM ${quoteIdentifier(name)}`
   return runModelQuery(
     moment.evaluate,
     buildWithClause(others, listReferencedTables(command, list), 'all', [given]) + query,

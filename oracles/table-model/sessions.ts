@@ -9,6 +9,8 @@ interface Transaction {
   /** The snapshot plus the transaction's own changes. */
   seen: Tables
   isAborted: boolean
+  /** The table of its last failed write, whose partial changes cause conflicts until the transaction ends. */
+  failedOn?: string
   /** The transaction may have made changes that the model could not track. */
   readonly isUnclear?: boolean
 }
@@ -36,6 +38,11 @@ export class SessionTables {
 
   isAborted(session: string): boolean {
     return this.open.get(session)?.isAborted === true
+  }
+
+  noteFailedWrite(session: string, name: string): void {
+    const transaction = this.open.get(session)
+    if (transaction) transaction.failedOn = name
   }
 
   abort(session: string): void {
@@ -86,7 +93,8 @@ export class SessionTables {
   isContended(session: string, name: string): boolean {
     const mine = this.open.get(session)
     if (mine?.snapshot && mine.snapshot.get(name) !== this.committed.get(name)) return true
-    return [...this.open].some(([other, { snapshot, seen }]) => {
+    return [...this.open].some(([other, { snapshot, seen, failedOn }]) => {
+      if (other !== session && failedOn === name) return true
       return other !== session && snapshot !== undefined && snapshot.get(name) !== seen.get(name)
     })
   }
@@ -164,7 +172,7 @@ function mergeTableVersions(
   if (!after || !now) return undefined
   const isSame = before?.numbering === now.numbering && before.numbering === after.numbering
   if (!isSame || before.columns !== now.columns || before.columns !== after.columns)
-    return { ...now, rows: undefined }
+    return { ...(before?.columns === after.columns ? now : after), rows: undefined }
   const rows =
     before.rows && after.rows && now.rows && mergeRowVersions(before.rows, after.rows, now.rows)
   return { ...now, rows }

@@ -32,6 +32,8 @@ export interface ModelTable {
   readonly keys: readonly (readonly string[])[]
   /** The entries of `keys` that come from unique indexes, by index name. */
   readonly indexKeys?: Readonly<Record<string, readonly string[]>>
+  /** The keys of unique indexes that have an expression, as SQL, by index name. */
+  readonly computedKeys?: ReadonlyMap<string, readonly string[]>
   readonly checks: readonly string[]
   readonly foreignKeys: readonly ForeignKey[]
   /** Undefined while the rows are unknown. */

@@ -1,11 +1,5 @@
 import { identifierName, listIn, type Row, type SyntaxNode } from '../../src/building-blocks.js'
-import {
-  type Command,
-  findChildByRule,
-  NotPredicted,
-  printNodeSql,
-  readTableName,
-} from './command.js'
+import { type Command, findChildByRule, printNodeSql, readTableName } from './command.js'
 import { applyRowChanges, checkChildren } from './constraints.js'
 import type { Change, ModelContext } from './model-context.js'
 import { findMatchingRows, parseSetAssignments, setRows } from './set-values.js'
@@ -28,7 +22,6 @@ function readSourceTablesSql(command: Command, rule: string): string | undefined
 
 export async function applyUpdate(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
-  if (findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
   const target = findChildByRule(
     findChildByRule(node, 'UpdateTarget'),
     'BaseTableSet',
@@ -57,7 +50,6 @@ export async function applyUpdate(command: Command, moment: ModelContext): Promi
 /** Applies DELETE, with or without USING. A row with several matches is deleted and counted once. */
 export async function applyDelete(command: Command, moment: ModelContext): Promise<Change> {
   const { node } = command
-  if (findChildByRule(node, 'WithClause')) throw new NotPredicted('it begins with WITH')
   const target = findChildByRule(node, 'TargetOptAlias')
   const table = requireKnownTable(
     moment.tables,

@@ -23,6 +23,7 @@ import {
   requireKnownTable,
 } from './tables.js'
 import { applyDelete, applyTruncate, applyUpdate } from './update.js'
+import { addCommonTables } from './with-clause.js'
 
 const WRITES: Readonly<
   Record<string, (command: Command, moment: ModelContext) => Promise<Change>>
@@ -45,7 +46,7 @@ export function writeOf(
   return (
     apply &&
     (async (moment) => {
-      const change = await apply(command, moment)
+      const change = await apply(command, await addCommonTables(command, moment))
       if (hasMergeReturningBug(command)) return { change, due: undefined }
       return { change, due: await predictWriteOutcome(command, change, moment) }
     })

@@ -104,6 +104,17 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     expect(rowCounts).toEqual([3, 6, 3, 6])
   })
 
+  test('follows WITH, aliases and MERGE without column lists', async () => {
+    const script = `ALTER TABLE LAKE.t ADD COLUMN n INTEGER
+      WITH c AS (SELECT k + 5 AS k FROM LAKE.t) INSERT INTO LAKE.t AS x SELECT k, 'w', 1 FROM c
+      WITH c AS (VALUES (1, 'm', 2), (9, 'm', 3)) MERGE INTO LAKE.t USING c AS s(k, v, n) USING (k) WHEN MATCHED THEN UPDATE SET * WHEN NOT MATCHED THEN INSERT BY NAME
+      FROM LAKE.t`
+    const { verdicts } = await runScript(script, client)
+    expect(verdicts.map(({ verdict }) => verdict)).toEqual([{ kind: 'agree', ignored: [] }])
+    const wrong = await runScript(script, mutate(client, 'SET *', 'SET v = s.v'))
+    expect(findFirstMismatch(wrong)?.mismatch.summary).toContain('read returns the wrong rows')
+  })
+
   const UPDATE = "UPDATE LAKE.t SET v = 'z' WHERE k = 1"
   const TRAVEL = `${UPDATE}\nFROM LAKE.t AT (VERSION => 2)`
 

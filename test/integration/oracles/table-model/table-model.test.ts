@@ -60,6 +60,15 @@ const STATEMENTS = [
   'DELETE FROM t USING s WHERE s.k = t.k AND s.q > 20',
   'DELETE FROM t WHERE q > 1 RETURNING v',
   'TRUNCATE t',
+  'INSERT OR REPLACE INTO t BY NAME SELECT b AS q, a AS k FROM s AS n(a, b)',
+  'CREATE UNIQUE INDEX i ON s ((k % 3)); INSERT INTO s VALUES (5, 1); DROP INDEX i; INSERT INTO s VALUES (5, 1)',
+  'WITH c AS (SELECT k, q FROM s) UPDATE t SET q = c.q FROM c WHERE c.k = t.k; SELECT k, q FROM s',
+  'INSERT INTO t AS x (k) VALUES (1) ON CONFLICT DO UPDATE SET q = x.q + 1',
+  'MERGE INTO s USING (VALUES (2, 5), (9, 6)) AS n(k, q) USING (k) WHEN MATCHED THEN UPDATE SET * WHEN NOT MATCHED THEN INSERT RETURNING *, merge_action',
+  'ALTER TABLE t RENAME q TO r; UPDATE t SET r = 1000; ALTER TABLE t RENAME r TO q',
+  'CREATE TABLE d (a) AS FROM s WITH NO DATA; INSERT INTO d (a) VALUES (1); FROM d',
+  'CREATE TABLE d (a INTEGER, b INTEGER AS (a + 1), c INTEGER AS (b * 2)); INSERT INTO d VALUES (1) RETURNING c',
+  'CREATE UNIQUE INDEX i ON s (k DESC); INSERT INTO s VALUES (2, 1)',
   'UPDATE t SET (q, v) = (k + 1, DEFAULT) WHERE k > 1',
   'MERGE INTO t USING (VALUES (1, 5), (8, 6)) AS n(k, q) ON t.k = n.k WHEN MATCHED THEN UPDATE SET q = n.q',
   'ALTER TABLE s ADD PRIMARY KEY (k); INSERT INTO s VALUES (NULL, 1)',
@@ -158,6 +167,33 @@ UPDATE t SET q = 2;${READ}`)
     'the earlier contents of a table are unknown',
     'the earlier contents of a table are unknown',
   ])
+})
+
+test('the model follows struct fields, and learns the rows from the next read', async () => {
+  const { mismatch, predictions } = await ofText(`CREATE TABLE n (l STRUCT(a INTEGER, b INTEGER)[]);
+INSERT INTO n VALUES ([{a: 1, b: 2}]);
+ALTER TABLE n ADD COLUMN l.element.c VARCHAR;
+ALTER TABLE n DROP COLUMN l.element.a;
+ALTER TABLE n RENAME COLUMN l.element.b TO d;
+SELECT l FROM n;
+DELETE FROM n WHERE l[1].d = 2 RETURNING l;`)
+  expect(mismatch).toBeUndefined()
+  expect(predictions.map(({ kind }) => kind)).toEqual(['predicted', 'unpredicted', 'predicted'])
+})
+
+test('a failed write excuses a conflict on its own table only', async () => {
+  const text = `${TABLES}-- @session a
+BEGIN;
+UPDATE t SET k = 2 WHERE k = 1;
+-- @session b
+DELETE FROM t;
+DELETE FROM s;`
+  expect((await ofText(text)).mismatch).toBeUndefined()
+  const conflict: Outcome = { kind: 'error', errorClass: 'transaction', message: 'Conflict' }
+  const { mismatch } = await ofText(text, (sql) =>
+    /^DELETE.*\bs$/.test(sql) ? conflict : undefined,
+  )
+  expect(mismatch?.mismatch).toBe('outcome')
 })
 
 test('nothing is predicted after a session changes its search path', async () => {
