@@ -95,29 +95,38 @@ export { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from './generate/comparisons.js
 export { drawEnabled, pickAny, pickSome, pickWeighted, shuffle } from './generate/swarm.js'
 export { ROW_WRITES, SCHEMA_CHANGES } from './generate/writes/actions.js'
 export { drawBlueprint } from './generate/writes/blueprints.js'
+export { printQuery, type Query as WriteQuery } from './generate/writes/compile.js'
+export { drawCall, drawCondition } from './generate/writes/expressions.js'
 export {
   createWriteGenerator,
   type GivenColumn,
   type GivenTable,
   type WriteGenerator,
 } from './generate/writes/given-tables.js'
-export { drawRows } from './generate/writes/inserts.js'
-export { chooseSqlDialect, type Language } from './generate/writes/language.js'
+export { drawRows, fillTable } from './generate/writes/inserts.js'
+export { chooseSqlDialect, DUCKDB_DIALECT, type Language } from './generate/writes/language.js'
 export { drawMigration } from './generate/writes/migrations.js'
 export { applyMove, drawMove, type Outline, readAllTables } from './generate/writes/moves.js'
-export { readTable, TABLE_READS } from './generate/writes/reads.js'
-export { drawWriteStyle } from './generate/writes/style.js'
-export { createFilledTable } from './generate/writes/tables.js'
+export { printTable } from './generate/writes/names.js'
+export { readTable, sendGeneratedQuery, TABLE_READS } from './generate/writes/reads.js'
+export { listPaths } from './generate/writes/scope.js'
+export { drawWriteStyle, isAvailable } from './generate/writes/style.js'
+export { createEmptyTable, createFilledTable } from './generate/writes/tables.js'
 export { beginTransaction, finishTransaction } from './generate/writes/transactions.js'
 export { drawNewRow } from './generate/writes/values.js'
+export { readViews } from './generate/writes/views.js'
 export {
   type Action,
+  type Actor,
   type Column as WriteColumn,
   createWriteWorld,
   isInKey,
   listNames,
   listStored,
+  listTables,
+  type Table as WriteTable,
   type Turn,
+  type World as WriteWorld,
 } from './generate/writes/world.js'
 
 /** @internal Judging results, for the built-in oracles and for backward compatibility. */

@@ -36,14 +36,15 @@ ducklake-metadata add-column add-data-files add-field attach-existing attach-hid
   table-deletions table-info table-insertions table-stats three-sessions time-travel-time
   time-travel-version top-n-files transaction-lives-after-probe truncate update-option update-rows
   upkeep-reads whole-file-delete writer-waited
-ducklake-client add-column alter-field attach attach-again attach-inlining attach-read-only
-  boundary-values checkpoint cleanup comment commit commit-message conflict conflict-alter count
-  create-macro create-schema create-table create-table-as create-view defaults delete delete-all
-  drop-column drop-table expire filter flush history-in-transaction insert-few insert-large
-  insert-many insert-select merge merge-adjacent nested-types not-null nullability order-by
-  partition quoted-names read read-as-text rename-column rename-table replace-table rewrite rollback
-  set-default set-option snapshots sort table-changes time-travel time-travel-by-time transaction
-  update upkeep-rolled-back widen-column
+ducklake-client add-column alter-default alter-not-null alter-struct-field alter-type attach
+  attach-again attach-inlining attach-read-only checkpoint cleanup comment commit commit-message
+  conflict count create-macro create-schema create-table create-table-as create-view default-value
+  delete delete-using drop-column drop-table duplicate-rows expire expression filter flush
+  generated-query history-in-transaction insert insert-by-name insert-select invalid-ddl invalid-row
+  literal merge merge-adjacent merge-by-source merge-shorthand order-by partition quoted-names read
+  read-as-text rename-column rename-table rewrite rollback set-option snapshots sort subquery
+  table-changes table-replaced target-alias time-travel time-travel-by-time truncate update
+  update-from update-tuple upkeep-rolled-back write-dozens write-many write-with-cte
 attach-storm alias-collision attach attach-commit attach-file attach-file-again
   attach-file-still-held attach-if-not-exists attach-options attach-or-replace attach-read-only
   attach-rollback attach-unusual-name attach-wrong-option checkpoint commit-after-detach
@@ -56,27 +57,28 @@ attach-storm alias-collision attach attach-commit attach-file attach-file-again
 typed-mutations add-column add-primary-key aggregate alter-default alter-not-null alter-struct-field
   alter-type bad-parameter-in-transaction check checkpoint comment commit
   compile-error-in-transaction compound-key concurrent-writers copy-in copy-in-binary copy-in-csv
-  copy-in-many copy-in-text create-table create-table-as ddl-after-uncommitted-write
-  ddl-beside-snapshot default-value delete delete-using drop-column drop-index duplicate-rows echo
-  filter foreign-key generated-column group-by index index-lookup insert insert-by-name
-  insert-or-ignore insert-or-replace insert-select integrity-checks invalid-row key-update literal
-  macro merge merge-by-source merge-shorthand nested-begin nul-byte null-order on-conflict-nothing
-  on-conflict-update parameter parquet-round-trip read-elsewhere rename-column rename-table reopen
-  returning rollback runtime-error-in-transaction scratch-database sequence several-keys subquery
-  table-replaced truncate type-array type-bigint type-bignum type-bit type-blob type-boolean
+  copy-in-many copy-in-text create-table create-table-as create-view ddl-after-uncommitted-write
+  ddl-beside-snapshot default-value delete delete-using drop-column drop-index drop-table
+  duplicate-rows echo expression filter foreign-key generated-column generated-query group-by index
+  index-lookup insert insert-by-name insert-or-ignore insert-or-replace insert-select
+  integrity-checks invalid-ddl invalid-row key-update literal macro merge merge-by-source
+  merge-shorthand nested-begin nul-byte null-order on-conflict-nothing on-conflict-update parameter
+  parquet-round-trip read-elsewhere rename-column rename-table reopen returning rollback
+  runtime-error-in-transaction scratch-database sequence several-keys subquery table-replaced
+  target-alias truncate type-array type-bigint type-bignum type-bit type-blob type-boolean
   type-created type-date type-decimal type-double type-enum type-float type-geometry type-hugeint
   type-integer type-interval type-json type-list type-map type-nested-list type-smallint type-struct
   type-time type-time-ns type-timestamp type-timestamp-ms type-timestamp-ns type-timestamp-s
   type-timestamptz type-timetz type-tinyint type-ubigint type-uhugeint type-uinteger type-union
   type-usmallint type-utinyint type-uuid type-varchar type-variant unique-index update update-from
-  update-tuple view-changed wal-replay write-beside-snapshot write-many
+  update-tuple view-changed wal-replay write-beside-snapshot write-dozens write-many write-with-cte
 node-postgres array-parameters arrays batch boundary-values delete error-in-transaction insert
   named-twice parameters transaction update
 deliveries aggregate all-binary another-node another-session-named batch-pipeline
   batch-pipeline-binary batch-pipeline-each batch-simple binary-parameters copy ddl-add-column
   ddl-create-again ddl-create-index ddl-drop-column delete described echo extended extended-binary
   fails-binder fails-catalog fails-constraint fails-conversion fails-inside-transaction
-  fails-out-of-range fails-parser insert inside-transaction many-rows named named-after-ddl
+  fails-out-of-range fails-parser insert inside-transaction many-rows merge named named-after-ddl
   named-binary named-parameters named-twice nested-expression no-rows parameters pipeline
   pipeline-binary pipeline-each portal-1 portal-2 portal-abandoned portal-all portal-binary
   reconnected returning simple type-array type-bigint type-bignum type-bit type-blob type-boolean

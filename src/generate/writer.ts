@@ -1,7 +1,7 @@
 import { type Delivery, type Parameter, type Statement, statement } from '../model/statement.js'
 import { quoteString } from '../sql/identifiers.js'
 import type { TypedText } from './columns/scalar.js'
-import { columnType } from './columns/types.js'
+import { describeType } from './columns/types.js'
 
 /** Writes the values of one statement: as literals for a simple query, else as parameters. */
 export interface StatementWriter {
@@ -31,7 +31,7 @@ const BARE_LENGTH_MAX = 18
 /** The value as a literal: `'..'::T`, or without quotes if the type and the value allow that exactly. */
 export function literal({ type, text }: TypedText, quoted = false): string {
   if (text === null) return 'NULL'
-  const bare = !quoted && columnType(type).bare === true && text.length <= BARE_LENGTH_MAX
+  const bare = !quoted && describeType(type).bare === true && text.length <= BARE_LENGTH_MAX
   return bare && BARE_NUMBER.test(text) ? text : `${quoteString(text)}::${type}`
 }
 
@@ -40,7 +40,7 @@ export function asParameter({ type, text }: TypedText): {
   readonly parameter: Parameter
   readonly sql: (place: string) => string
 } {
-  const asText = columnType(type).parameter === 'text' || (text?.includes('BC') ?? false)
+  const asText = describeType(type).parameter === 'text' || (text?.includes('BC') ?? false)
   if (!asText) return { parameter: { type, text }, sql: (place) => `${place}::${type}` }
   return { parameter: { type: 'VARCHAR', text }, sql: (place) => `${place}::VARCHAR::${type}` }
 }

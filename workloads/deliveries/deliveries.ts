@@ -150,6 +150,7 @@ function readAfterChange(world: DeliveryPlanState, dice: Dice): void {
 
 function writeInManyWays(world: DeliveryPlanState, dice: Dice): void {
   const logical = drawLogicalWrite(world, dice)
+  if (!logical) return
   const sent = drawModesThatFit(world, logical, { dice, each: 4, inside: true })
   sendInSeparateTransactions(world, logical, {
     ways: sent,

@@ -22,7 +22,7 @@ export interface LogicalStatement {
    */
   readonly kind: 'read' | 'returning' | 'write' | 'batch'
   readonly hasValues?: boolean
-  readonly expect: ErrorClass | 'ok'
+  readonly expect?: ErrorClass | 'ok'
   readonly compare?: Comparison
 }
 

@@ -1,13 +1,16 @@
 import {
   type Comparison,
   columnType,
+  createWriteGenerator,
   type Dice,
   drawValue,
   plainColumns,
+  printQuery,
   reach,
-  type TrackedColumn,
+  statementKind,
+  type WriteQuery,
 } from '../../src/building-blocks.js'
-import { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from '../plan-state.js'
+import { ANY_ORDER, ONE_ROW, ORDERED } from '../plan-state.js'
 import type { LogicalStatement, ValuePrinter } from './logical.js'
 import { drawType, drawTypedKey, selectList } from './table.js'
 import type { DeliveryPlanState } from './world.js'
@@ -138,61 +141,36 @@ export function drawReadBatch(world: DeliveryPlanState, dice: Dice): LogicalStat
   return { kind: 'batch', text, expect: 'ok' }
 }
 
-/** An unused key. It stays unused because every write is rolled back. */
-const NEW_KEY = 1_000
-
-interface Writing {
-  readonly feature: string
-  readonly text: (value: ValuePrinter) => string
-}
-
-export function drawLogicalWrite(world: DeliveryPlanState, dice: Dice): LogicalStatement {
-  const { feature, text } = dice.pick([drawInsert, drawUpdate, drawDelete])(world, dice)
-  const returning = dice.chance(1, 2)
-  reach(world, feature, ...(returning ? ['returning'] : []))
-  const columns = ['k', ...plainColumns(world.table).map(({ name }) => name)].join(', ')
+/** Any form of write. It may violate the key, and must then fail in every mode. */
+export function drawLogicalWrite(
+  world: DeliveryPlanState,
+  dice: Dice,
+): LogicalStatement | undefined {
+  const { table, context, rowCount } = world
+  const columns = table.columns.map(({ name, type, role }) => ({
+    name,
+    type,
+    isRequired: role === 'key',
+    // Arithmetic on the boundary values in these columns would overflow.
+    values: role === 'key' ? undefined : columnType(type).edges,
+  }))
+  const queries: WriteQuery[] = []
+  const onQuery = (one: WriteQuery) => queries.push(one)
+  const [sent] = createWriteGenerator([{ name: table.name, columns, keys: [['k']] }], {
+    context,
+    dice,
+    onQuery,
+    usedKeyCount: rowCount + 1,
+  }).next()
+  const [query] = queries
+  if (!sent || !query) return undefined
+  const { compare } = sent
+  reach(world, statementKind(sent.sql).toLowerCase(), ...(compare ? ['returning'] : []))
+  const text = (value: ValuePrinter) => printQuery(query, value)
   return {
-    kind: returning ? 'returning' : 'write',
-    text: (value) => `${text(value)}${returning ? ` RETURNING ${columns}` : ''}`,
-    hasValues: true,
-    expect: 'ok',
-    compare: returning ? RETURNED : undefined,
-  }
-}
-
-function drawInsert({ table }: DeliveryPlanState, dice: Dice): Writing {
-  const rows = [NEW_KEY, NEW_KEY + 1].map((key) => [
-    drawTypedKey(key, dice),
-    ...plainColumns(table).map(({ type }) => drawValue(columnType(type), dice)),
-  ])
-  const list = (value: ValuePrinter) =>
-    rows.map((row) => `(${row.map(value).join(', ')})`).join(', ')
-  return { feature: 'insert', text: (value) => `INSERT INTO ${table.name} VALUES ${list(value)}` }
-}
-
-/** DuckDB cannot update a nested value in place in a table with an index, so the key may change instead. */
-function drawUpdate({ table, rowCount }: DeliveryPlanState, dice: Dice): Writing {
-  const flat = plainColumns(table).filter(({ type }) => !columnType(type).nested)
-  const bound = drawTypedKey(1 + dice.below(rowCount), dice)
-  const shift = drawTypedKey(NEW_KEY, dice)
-  const set = flat.length > 0 ? setColumn(dice.pick(flat), dice) : undefined
-  const text = (value: ValuePrinter) =>
-    set
-      ? `UPDATE ${table.name} SET ${set(value)} WHERE k <= ${value(bound)}`
-      : `UPDATE ${table.name} SET k = k + ${value(shift)} WHERE k = ${value(bound)}`
-  return { feature: 'update', text }
-}
-
-function setColumn({ name, type }: TrackedColumn, dice: Dice): (value: ValuePrinter) => string {
-  const drawn = drawValue(columnType(type), dice)
-  return (value) => `${name} = ${value(drawn)}`
-}
-
-function drawDelete({ table, rowCount }: DeliveryPlanState, dice: Dice): Writing {
-  const bound = drawTypedKey(1 + dice.below(rowCount), dice)
-  const operator = dice.pick(['=', '>', '<>'])
-  return {
-    feature: 'delete',
-    text: (value) => `DELETE FROM ${table.name} WHERE k ${operator} ${value(bound)}`,
+    kind: compare ? 'returning' : 'write',
+    text,
+    hasValues: text(() => '') !== sent.sql,
+    compare,
   }
 }

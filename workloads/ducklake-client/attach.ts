@@ -1,12 +1,5 @@
-import { type Dice, reach } from '../../src/building-blocks.js'
-import {
-  type Actions,
-  emitStatement,
-  LAKE,
-  type LakeState,
-  qualifyTableName,
-  shouldUseFeature,
-} from './state.js'
+import { type Dice, printTable, reach } from '../../src/building-blocks.js'
+import { type Actions, emitStatement, LAKE, type LakeState, shouldUseFeature } from './state.js'
 
 /** The secret with the lake's name tells each side where its lake is. */
 const ATTACH = `ATTACH 'ducklake:${LAKE}' AS ${LAKE}`
@@ -14,29 +7,29 @@ const ATTACH = `ATTACH 'ducklake:${LAKE}' AS ${LAKE}`
 /** A statement that changes more rows than this writes a file. */
 const INLINING_LIMITS = [0, 0, 0, 2, 100]
 
-export function emitLakeAttach(state: LakeState, dice: Dice): void {
-  reach(state, 'attach')
-  const isLimited = shouldUseFeature({ state, dice }, 'attach-inlining')
+export function emitLakeAttach(world: LakeState, dice: Dice): void {
+  reach(world, 'attach')
+  const isLimited = shouldUseFeature({ world, dice }, 'attach-inlining')
   const options = isLimited ? ` (DATA_INLINING_ROW_LIMIT ${dice.pick(INLINING_LIMITS)})` : ''
-  emitStatement({ state, session: 'a' }, `${ATTACH}${options}`)
+  emitStatement({ world, session: 'a' }, `${ATTACH}${options}`)
 }
 
 /** After DETACH the client has nothing cached, and reads everything from the catalog. */
 export const REATTACH: Actions = {
   'attach-again': (turn) => {
     emitStatement(turn, `DETACH ${LAKE}`)
-    emitLakeAttach(turn.state, turn.dice)
+    emitLakeAttach(turn.world, turn.dice)
   },
   'attach-read-only': (turn) => {
-    const { state, table, dice } = turn
+    const { world, table, dice } = turn
     emitStatement(turn, `DETACH ${LAKE}`)
     emitStatement(
       turn,
       `${ATTACH} (${dice.pick(['READ_ONLY', `SNAPSHOT_VERSION ${1 + dice.below(4)}`])})`,
     )
-    emitStatement(turn, `SELECT * FROM ${qualifyTableName(table)}`)
-    emitStatement(turn, `DELETE FROM ${qualifyTableName(table)} WHERE k = 1`)
+    emitStatement(turn, `SELECT * FROM ${printTable(table)}`)
+    emitStatement(turn, `DELETE FROM ${printTable(table)}`)
     emitStatement(turn, `DETACH DATABASE IF EXISTS ${LAKE}`)
-    emitLakeAttach(state, dice)
+    emitLakeAttach(world, dice)
   },
 }

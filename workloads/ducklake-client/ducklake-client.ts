@@ -1,33 +1,42 @@
 import {
+  beginTransaction,
+  createEmptyTable,
+  createFilledTable,
+  createWriteWorld,
   type Dice,
   defineWorkload,
+  drawBlueprint,
+  drawWriteStyle,
+  fillTable,
+  listTables,
   type Plan,
   planFrom,
+  printTable,
   reach,
+  readViews,
   send,
   story,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
 import { createPlanState } from '../plan-state.js'
-import { LAYOUTS } from './alters.js'
 import { emitLakeAttach } from './attach.js'
 import { CATALOG_READS } from './catalog-reads.js'
+import { CHANGES, drawChange, drawFeatures, listEnabled } from './families.js'
+import { LAKE_LANGUAGE } from './language.js'
+import { LAYOUTS } from './layouts.js'
 import { addBookmark, READS, readBookmark } from './reads.js'
-import { INSERTS } from './rows.js'
 import {
   type Actions,
   emitStatement,
+  LAKE,
+  type LakeActor,
   type LakeState,
-  listTables,
-  qualifyTableName,
+  type LakeTurn,
   runAction,
   shouldUseFeature,
-  type Turn,
 } from './state.js'
-import { CHANGES, drawChange, drawFeatures, listEnabled } from './swarm.js'
-import { createTable } from './tables.js'
-import { beginTransaction, endTransaction } from './transactions.js'
+import { endTransaction } from './transactions.js'
 
 /** Steps kept free for the last action, the open transactions and the final reads. */
 const CLOSING_STEPS = 28
@@ -44,73 +53,80 @@ export const ducklakeClient = defineWorkload({
     story<LakeState>({
       begin: (dice) => startCase(context, dice),
       intents: [{ weight: 1, act: addChange }],
-      length: { min: 6, max: 20 },
+      length: { min: 10, max: 26 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
       end: finishCase,
     }),
 })
 
 function startCase(context: WorkloadContext, dice: Dice): LakeState {
-  const state: LakeState = {
-    ...createPlanState(context, { a: 'leader', b: 'leader' }),
+  const { script } = createPlanState(context, { a: 'leader', b: 'leader' })
+  const language = LAKE_LANGUAGE
+  // With a session count of one, BEGIN is not followed by a read, so any statement can take the snapshot.
+  const style = { ...drawWriteStyle(language, [], dice), sessionCount: 1 }
+  const blueprints = [0, 1, 2].map(() => drawBlueprint(language, style, dice))
+  const world: LakeState = {
+    ...createWriteWorld({ script, context, language, style, blueprints, isScratch: true }),
     enabled: drawFeatures(dice),
-    tables: [],
-    transactions: new Map(),
-    schemas: ['main'],
+    schemas: [`${LAKE}.main`],
     bookmarks: [],
+    maintained: new Set(),
   }
-  const author = { state, session: 'a', dice }
-  emitLakeAttach(state, dice)
+  const author = { world, session: 'a', dice }
+  emitLakeAttach(world, dice)
   if (shouldUseFeature(author, 'read-as-text'))
     emitStatement(author, 'SET GLOBAL pg_use_text_protocol = true')
-  if (state.enabled.has('transaction') && dice.chance(1, 6)) beginTransaction(author)
-  for (let left = dice.pick([1, 2]); left > 0; left -= 1) {
-    createTable(author)
-    if (dice.chance(1, 2)) runEnabled(LAYOUTS, takeTurn(author))
-    runEnabled(INSERTS, takeTurn(author))
+  if (world.enabled.has('transaction') && dice.chance(1, 6)) beginTransaction(author)
+  for (const blueprint of blueprints.slice(0, dice.pick([1, 1, 2]))) {
+    const turn = { ...createEmptyTable(author, blueprint), world }
+    if (dice.chance(1, 2)) runEnabled(LAYOUTS, turn)
+    fillTable(turn)
   }
-  maybeBookmarkSnapshot(state, dice)
-  return state
+  maybeBookmarkSnapshot(world, dice)
+  return world
 }
 
 /** Adds one change. Its session, the transaction boundaries around it and the reads after it are drawn independently. */
-function addChange(state: LakeState, dice: Dice): void {
-  const { enabled, transactions } = state
+function addChange(world: LakeState, dice: Dice): void {
+  const { enabled, open: transactions } = world
   const isConcurrent = enabled.has('conflict') && transactions.size > 0
-  const author = { state, dice, session: isConcurrent ? dice.pick(['a', 'b']) : 'a' }
-  if (author.session === 'b') reach(state, 'conflict')
+  const author = { world, dice, session: isConcurrent ? dice.pick(['a', 'b']) : 'a' }
+  if (author.session === 'b') reach(world, 'conflict')
   if (
     enabled.has('transaction') &&
     !transactions.has(author.session) &&
     dice.chance(1, isConcurrent ? 4 : 2)
   )
     beginTransaction(author)
-  const change = drawChange(state, dice)
+  const change = drawChange(world, dice)
   runAction(CHANGES, change, takeTurn(author))
   const endsOneIn = enabled.has('conflict') ? 3 : 4
   for (const session of [...transactions.keys()])
     if (dice.chance(1, endsOneIn)) endTransaction({ ...author, session })
-  maybeBookmarkSnapshot(state, dice)
+  maybeBookmarkSnapshot(world, dice)
   if (dice.chance(1, 2)) runEnabled(READS, takeTurn(author))
 }
 
-function finishCase(state: LakeState, dice: Dice): Plan {
-  for (const session of [...state.transactions.keys()]) endTransaction({ state, session, dice })
-  const turn = takeTurn({ state, session: 'a', dice })
-  for (const table of state.tables) emitStatement(turn, `SELECT * FROM ${qualifyTableName(table)}`)
+function finishCase(world: LakeState, dice: Dice): Plan {
+  for (const session of [...world.open.keys()]) endTransaction({ world, session, dice })
+  const turn = takeTurn({ world, session: 'a', dice })
+  for (const table of world.tables.values())
+    emitStatement(turn, `SELECT * FROM ${printTable(table)}`)
+  readViews(turn)
   for (let left = 3; left > 0; left -= 1) runEnabled(READS, turn)
-  const bookmarks = state.enabled.has('time-travel') ? [...state.bookmarks] : []
+  const bookmarks = world.enabled.has('time-travel') ? [...world.bookmarks] : []
   while (bookmarks.length > FINAL_BOOKMARKS_MAX) bookmarks.splice(dice.below(bookmarks.length), 1)
   for (const bookmark of bookmarks) readBookmark(turn, bookmark)
-  const hasRoom = state.script.steps.length + CATALOG_READS.length <= state.context.maxSteps
+  const hasRoom = world.script.steps.length + CATALOG_READS.length <= world.context.maxSteps
   if (hasRoom && shouldUseFeature(turn, 'snapshots'))
-    for (const read of CATALOG_READS) send(state.script, 'a', read)
-  return planFrom(state.script)
+    for (const read of CATALOG_READS) send(world.script, 'a', read)
+  return planFrom(world.script)
 }
 
-/** Prefers the table that was created or altered last. */
-function takeTurn(author: Omit<Turn, 'table'>): Turn {
-  if (listTables(author).length === 0) createTable(author)
+/** Prefers the table that was created last. */
+function takeTurn(author: LakeActor): LakeTurn {
+  if (listTables(author).length === 0)
+    createFilledTable(author, author.dice.pick(author.world.blueprints))
   const tables = listTables(author)
   return {
     ...author,
@@ -118,12 +134,12 @@ function takeTurn(author: Omit<Turn, 'table'>): Turn {
   }
 }
 
-function runEnabled(actions: Actions, turn: Turn): void {
-  const names = listEnabled(turn.state, actions)
+function runEnabled(actions: Actions, turn: LakeTurn): void {
+  const names = listEnabled(turn.world, actions)
   if (names.length > 0) runAction(actions, turn.dice.pick(names), turn)
 }
 
-function maybeBookmarkSnapshot(state: LakeState, dice: Dice): void {
-  const isRead = state.enabled.has('time-travel') || state.enabled.has('table-changes')
-  if (isRead && dice.chance(3, 4)) addBookmark({ state, dice })
+function maybeBookmarkSnapshot(world: LakeState, dice: Dice): void {
+  const isRead = world.enabled.has('time-travel') || world.enabled.has('table-changes')
+  if (isRead && dice.chance(3, 4)) addBookmark({ world, dice })
 }

@@ -1,4 +1,4 @@
-import { type Actions, emitStatement, LAKE, type Turn } from './state.js'
+import { type Actions, emitStatement, getSchemaName, LAKE, type LakeTurn } from './state.js'
 
 const OPTIONS: readonly (readonly [name: string, values: readonly string[]])[] = [
   ['data_inlining_row_limit', ['0', '2', '100']],
@@ -13,21 +13,27 @@ const OPTIONS: readonly (readonly [name: string, values: readonly string[]])[] =
 
 export const COMPACTION: Actions = {
   flush: (turn) => {
-    const { schema, name } = turn.table
+    const [schema, { name }] = [getSchemaName(turn.table), turn.table]
     const scope = turn.dice.chance(1, 3)
       ? `, schema_name => '${schema}', table_name => '${name}'`
       : ''
     emitStatement(turn, `SELECT * FROM ducklake_flush_inlined_data('${LAKE}'${scope})`)
   },
-  'merge-adjacent': (turn) =>
-    emitStatement(turn, `SELECT * FROM ducklake_merge_adjacent_files('${LAKE}')`),
+  'merge-adjacent': (turn) => {
+    const scope = drawTableArguments(turn)
+    emitStatement(turn, `SELECT * FROM ducklake_merge_adjacent_files('${LAKE}'${scope})`)
+  },
   rewrite: (turn) => {
     const threshold = turn.dice.pick(['0', '0.1', '0.5'])
     emitStatement(
       turn,
-      `SELECT * FROM ducklake_rewrite_data_files('${LAKE}', delete_threshold => ${threshold})`,
+      `SELECT * FROM ducklake_rewrite_data_files('${LAKE}'${drawTableArguments(turn)}, delete_threshold => ${threshold})`,
     )
   },
+}
+
+function drawTableArguments({ table, dice }: LakeTurn): string {
+  return dice.chance(1, 4) ? `, '${table.name}', schema => '${getSchemaName(table)}'` : ''
 }
 
 /** These run only while no transaction is open, because they may remove what one still reads. */
@@ -42,7 +48,7 @@ export const CLEANUP: Actions = {
     const { table, dice } = turn
     const [name, values] = dice.pick(OPTIONS)
     const scope = dice.chance(1, 3)
-      ? `, schema => '${table.schema}', table_name => '${table.name}'`
+      ? `, schema => '${getSchemaName(table)}', table_name => '${table.name}'`
       : ''
     emitStatement(turn, `CALL ${LAKE}.set_option('${name}', ${dice.pick(values)}${scope})`)
   },
@@ -58,8 +64,8 @@ export const CLEANUP: Actions = {
 }
 
 /** Expires one bookmarked snapshot, all before it, or all but the newest. */
-function expireSnapshots({ state, dice }: Turn): void {
-  const { bookmarks } = state
+function expireSnapshots({ world, dice }: LakeTurn): void {
+  const { bookmarks } = world
   const at = dice.below(bookmarks.length + 1)
   const bookmark = bookmarks[at]
   const value = bookmark ? `getvariable('${bookmark.variable}')` : "TIMESTAMPTZ '9999-01-01'"
@@ -67,8 +73,8 @@ function expireSnapshots({ state, dice }: Turn): void {
   const versions = isSingle ? `[${value}]` : `range(${value})`
   const which = bookmark?.unit === 'VERSION' ? `versions => ${versions}` : `older_than => ${value}`
   emitStatement(
-    { state, session: 'a' },
+    { world, session: 'a' },
     `SELECT snapshot_id FROM ducklake_expire_snapshots('${LAKE}', ${which})`,
   )
-  state.bookmarks = isSingle ? bookmarks.toSpliced(at, 1) : bookmarks.slice(at)
+  world.bookmarks = isSingle ? bookmarks.toSpliced(at, 1) : bookmarks.slice(at)
 }

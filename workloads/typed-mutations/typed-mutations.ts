@@ -43,12 +43,12 @@ const ACTIONS: readonly Action[] = [
 ].flat()
 
 /** Steps kept free for the longest move and the end of the case. */
-const CLOSING_STEPS = 20
+const CLOSING_STEPS = 22
 /** More than a case needs, because a move that does not suit its table sends nothing. */
 const MOVE_COUNT = 70
-const SCRATCH_PERCENT = 40
+const SCRATCH_PERCENT = 55
 /** The percentage of narrow cases in a scratch database that are migrations. */
-const MIGRATION_PERCENT = 50
+const MIGRATION_PERCENT = 35
 
 export const typedMutations = defineWorkload({
   name: 'typed-mutations',

@@ -101,3 +101,9 @@ export function columnType(name: string): ScalarType {
   assert(type, `no values are known for type ${name}`)
   return type
 }
+
+/** Like `columnType` without the values. Also accepts any list, map or struct type. */
+export function describeType(name: string): Omit<ScalarType, 'edges' | 'ordinary'> {
+  const kind = name.endsWith('[]') ? 'list' : /^(?:STRUCT|MAP)\b/.exec(name)?.[0].toLowerCase()
+  return kind && !byName.has(name) ? defineNestedType(name, `type-${kind}`, []) : columnType(name)
+}

@@ -15,7 +15,9 @@ const DATABASE = `\${db:${ALIAS}}`
  * The average number of times that storage steps are inserted into a plan, not counting those after
  * the last write.
  */
-const STORAGE_ROUNDS_PER_PLAN = 2
+const STORAGE_ROUNDS_PER_PLAN = 3
+/** Extra checkpoints leave this many steps for reopening the file. */
+const SPARE_STEPS_MIN = 10
 
 /** Moves 25% of plans into a scratch database, and adds storage steps if the target can attach files. */
 export function withStorage(
@@ -47,6 +49,7 @@ export function addStorage(plan: Plan, { supports, maxSteps }: WorkloadContext, 
   if (spare < 0) return plan
   const features = new Set([...plan.features, SCRATCH_DATABASE])
   const tracker = new PlanTracker()
+  const checkpointsOften = hasFiles && dice.chance(1, 3)
   const lastWrite = plan.steps.findLastIndex(
     (step) => step.kind === 'statement' && !isRead(step.statement.sql),
   )
@@ -54,6 +57,11 @@ export function addStorage(plan: Plan, { supports, maxSteps }: WorkloadContext, 
     steps.push(dice.chance(1, 6) ? writeFromOutside(step, tracker, schema) : step)
     if (step.kind === 'open') steps.push(use(step.session))
     tracker.follow(step)
+    // Unlike the other storage steps, these also run while transactions are open.
+    if (checkpointsOften && at < lastWrite && spare > SPARE_STEPS_MIN && dice.chance(1, 5)) {
+      steps.push(toStep(STORAGE_SESSION, `CHECKPOINT ${DATABASE}`))
+      spare -= 1
+    }
     if (!hasFiles || tracker.busy.size > 0 || tracker.tables.size === 0) continue
     if (at !== lastWrite && !dice.chance(STORAGE_ROUNDS_PER_PLAN, plan.steps.length)) continue
     const tables = [...tracker.tables.values()].map((table) => `${schema}.${table}`)

@@ -1,16 +1,22 @@
 import { sql } from 'kysely'
-import { columnType } from '../columns/types.js'
-import { builder } from '../kysely.js'
+import { describeType } from '../columns/types.js'
 import { freshNumber } from '../plan-state.js'
 import { pickAny, pickSome } from '../swarm.js'
-import type { Query } from './compile.js'
+import { drawColumnBlueprint } from './blueprints.js'
+import { type Clause, joinClauses, joinNames, printName, ref } from './compile.js'
+import { drawDefault } from './definitions.js'
 import { drawScalar } from './expressions.js'
-import { canIndex, canValidate } from './indexes.js'
-import { createColumnFromBlueprint, drawDefault } from './tables.js'
-import { isInteger, SMALL_STRUCT } from './values.js'
+import { canIndex, canValidate, expectsDuplicates } from './indexes.js'
+import { drawColumnName, drawTableName, printTable } from './names.js'
+import { isComparable } from './scope.js'
+import { type SmallType, widenType } from './small-types.js'
+import { containsStruct, drawFieldChange } from './struct-fields.js'
+import { createColumn } from './tables.js'
+import { isInteger } from './values.js'
 import {
   type Action,
   type Column,
+  expectFailure,
   isInKey,
   isParent,
   listNames,
@@ -30,12 +36,17 @@ export const ALTERS: readonly Action[] = [
   defineAlter('alter-default', drawDefaultChange),
   defineAlter('alter-not-null', drawNullabilityChange, { weight: 2, scansRows: true }),
   defineAlter('add-primary-key', addPrimaryKey, { weight: 2, scansRows: true, needs: ['keys'] }),
-  defineAlter('alter-struct-field', drawStructFieldChange, { needs: ['duckdb'] }),
-  defineAlter('comment', drawCommentOn),
+  defineAlter('alter-struct-field', drawStructFieldChange, {
+    weight: 2,
+    needs: ['duckdb'],
+    trait: 'nested-types',
+  }),
+  { name: 'comment', kind: 'ddl', weight: 1, run: addComment },
 ]
 
 interface Alteration {
-  readonly queries: readonly Query[]
+  /** What follows `ALTER TABLE name`, for each statement. */
+  readonly actions: readonly Clause[]
   readonly changes?: Partial<Table>
   /** DuckDB rejects it because something depends on the column. */
   readonly isBlocked?: boolean
@@ -43,7 +54,7 @@ interface Alteration {
   readonly ignoresDependents?: boolean
 }
 
-/** An ALTER that DuckDB should reject is sent only now and then, and never to PostgreSQL, which accepts it. */
+/** An ALTER that DuckDB should reject is sent half of the time, and never to PostgreSQL, which accepts it. */
 function defineAlter(
   name: string,
   draw: (turn: Turn, column: Column) => Alteration | undefined,
@@ -51,20 +62,30 @@ function defineAlter(
 ): Action {
   const run = (turn: Turn): void => {
     const { world, table, dice } = turn
-    const column = pickAny(dice, listStored(table))
+    // Prefer the newest column, so that several ALTERs meet on one.
+    const column = dice.chance(1, 3) ? table.columns.at(-1) : dice.pick(table.columns)
     const alteration = column && draw(turn, column)
     if (!alteration) return
     const hasDependents = table.indexes.length > 0 || isParent(turn)
     const isBlocked = alteration.isBlocked || (hasDependents && !alteration.ignoresDependents)
-    if (isBlocked && (world.language.isShared || dice.chance(3, 4))) return
-    for (const query of alteration.queries) sendDdl(turn, query)
-    if (!isBlocked) setTable(turn, table.id, { ...table, ...alteration.changes })
+    if (isBlocked && (world.language.isShared || dice.chance(1, 2))) return
+    for (const action of alteration.actions)
+      sendDdl(
+        turn,
+        joinClauses('ALTER TABLE', dice.chance(1, 10) && 'IF EXISTS', printTable(table), action),
+      )
+    if (isBlocked && hasDependents) expectFailure(turn)
+    if (!isBlocked) recordAlteration(turn, { ...table, ...alteration.changes })
   }
   return { name, kind: 'ddl', weight: 1, run, ...more }
 }
 
-function startAlterTable({ table }: Turn) {
-  return builder.schema.alterTable(table.name)
+function recordAlteration(turn: Turn, altered: Table): void {
+  const open = turn.world.open.get(turn.session)
+  const listTypes = ({ columns }: Table) => columns.map(({ type }) => type).join()
+  if (open?.modified.has(altered.id) && listTypes(altered) !== listTypes(turn.table))
+    open.failsAtCommit = true
+  setTable(turn, altered.id, altered)
 }
 
 function applyColumnChanges(
@@ -80,48 +101,56 @@ function applyColumnChanges(
 }
 
 function isConstrained({ table }: Turn, column: Column): boolean {
-  const mayBeInput = isInteger(column) && table.columns.some(({ isGenerated }) => isGenerated)
-  return mayBeInput || column.usedBy !== undefined || isInKey(table, column)
+  return column.isInput === true || column.usedBy !== undefined || isInKey(table, column)
+}
+
+function drawVerb({ dice }: Turn, verb: string): string {
+  return dice.chance(1, 5) ? verb : `${verb} COLUMN`
 }
 
 function addColumn(turn: Turn, existing: Column): Alteration {
   const { world, table, dice } = turn
-  const isNew = dice.chance(3, 4)
+  const { language, style } = world
+  const isNew = dice.chance(4, 5)
   const column = isNew
-    ? createColumnFromBlueprint(turn, dice.pick(dice.pick(world.blueprints).columns))
+    ? createColumn(turn, drawColumnBlueprint(language, style, dice), table.columns)
     : existing
   // In DuckDB 1.5.6, a nested default can invalidate the database for all of its clients.
-  const hasDefault = dice.chance(2, 3) && !columnType(column.type).nested
-  const query = startAlterTable(turn).addColumn(
-    column.name,
-    sql.raw(world.language.inColumn(column.type)),
-    (empty) => {
-      const definition = !isNew || dice.chance(1, 4) ? empty.ifNotExists() : empty
-      return hasDefault ? definition.defaultTo(drawDefault(turn, column)) : definition
-    },
+  const hasDefault = dice.chance(2, 3) && !describeType(column.type).nested
+  const action = joinClauses(
+    drawVerb(turn, 'ADD'),
+    (!isNew || dice.chance(1, 4)) && 'IF NOT EXISTS',
+    ref(column.name),
+    language.inColumn(column.type),
+    hasDefault && drawDefault(turn, column),
   )
   const columns = isNew ? [...table.columns, column] : table.columns
-  return { queries: [query], changes: { columns }, ignoresDependents: !world.language.isShared }
+  return { actions: [action], changes: { columns }, ignoresDependents: !language.isShared }
 }
 
 function dropColumn(turn: Turn, column: Column): Alteration | undefined {
   const { table, dice } = turn
-  if (listStored(table).length <= 2) return undefined
+  const columns = table.columns.filter((one) => one !== column)
+  // Most writes need a column to join on. Dropping the only column must fail.
+  if (columns.length > 0 && !columns.some((one) => isComparable(one) && !one.isGenerated))
+    return undefined
   const later = table.columns.slice(table.columns.indexOf(column))
-  const ifExists = sql`ALTER TABLE ${sql.table(table.name)} DROP COLUMN IF EXISTS ${sql.ref(column.name)}`
-  return {
-    queries: [dice.chance(1, 4) ? ifExists : startAlterTable(turn).dropColumn(column.name)],
-    changes: { columns: table.columns.filter((one) => one !== column) },
-    isBlocked:
-      later.some((one) => isInKey(table, one) || one.usedBy === 'foreign-key') ||
-      isConstrained(turn, column),
-  }
+  const precedesKey =
+    !column.isGenerated && later.some((one) => isInKey(table, one) || one.usedBy === 'foreign-key')
+  const isBlocked = columns.length === 0 || precedesKey || isConstrained(turn, column)
+  const action = joinClauses(
+    drawVerb(turn, 'DROP'),
+    dice.chance(1, 4) && 'IF EXISTS',
+    ref(column.name),
+    dice.chance(1, 6) && dice.pick(['CASCADE', 'RESTRICT']),
+  )
+  return { actions: [action], changes: { columns }, isBlocked }
 }
 
 function renameColumn(turn: Turn, column: Column): Alteration {
-  const name = `c${freshNumber(turn.world)}`
+  const name = drawColumnName(turn, turn.table.columns)
   return {
-    queries: [startAlterTable(turn).renameColumn(column.name, name)],
+    actions: [joinClauses(drawVerb(turn, 'RENAME'), ref(column.name), 'TO', name)],
     changes: applyColumnChanges(turn, column, { name }),
     isBlocked: column.usedBy === 'foreign-key',
   }
@@ -129,87 +158,132 @@ function renameColumn(turn: Turn, column: Column): Alteration {
 
 function renameTable(turn: Turn): Alteration | undefined {
   // DuckDB leaves the old name in the parent table, which then cannot be dropped.
-  if (turn.table.parentId !== undefined) return undefined
-  const name = `t${freshNumber(turn.world)}`
-  return { queries: [startAlterTable(turn).renameTo(name)], changes: { name } }
+  if (turn.table.parentId !== undefined && !turn.world.isScratch) return undefined
+  const name = drawTableName(turn)
+  return { actions: [`RENAME TO ${name}`], changes: { name } }
 }
 
 /** The conversion never fails, because DuckDB also converts deleted rows until a checkpoint removes them. */
 function drawTypeChange(turn: Turn, column: Column): Alteration | undefined {
   const { world, table, dice } = turn
-  const { isShared, inColumn } = world.language
+  const { isShared, isLake, inColumn } = world.language
   if (!canValidate(turn) || (isShared && !isInteger(column))) return undefined
-  const wider = isInteger(column) ? ['BIGINT', 'DECIMAL(18,2)'] : [column.type]
-  const type = dice.pick(isShared || !column.isSmall ? wider : [...wider, 'VARCHAR'])
+  const hasUsing = !isLake && !(isShared && column.isRequired) && dice.chance(1, 2)
+  const isUnrelated = hasUsing && !isShared && column.isSmall && dice.chance(1, 3)
+  const { type, parts } = isUnrelated
+    ? dice.pick(world.style.smallTypes)
+    : dice.pick(listConversions(turn, column))
+  if (isLake && type === column.type) return undefined
   world.retyped.add(column.name)
-  const hasUsing = !column.isRequired && dice.chance(1, 2)
-  const using = hasUsing ? sql` USING ${drawScalar(turn, column, listStored(table))}` : sql``
-  const query = startAlterTable(turn).alterColumn(column.name, (one) =>
-    one.setDataType(sql`${sql.raw(inColumn(type))}${using}`),
+  const using =
+    hasUsing &&
+    sql`USING ${drawScalar(turn, isUnrelated ? { ...column, type, parts } : column, listStored(table))}`
+  const action = joinClauses(
+    drawVerb(turn, 'ALTER'),
+    ref(column.name),
+    dice.chance(1, 4) && 'SET DATA',
+    'TYPE',
+    inColumn(type),
+    using,
   )
   // PostgreSQL rejects a prepared statement whose result type has changed. A new name avoids reusing one.
   const name = isShared ? `c${freshNumber(world)}` : column.name
   return {
-    queries: isShared ? [query, startAlterTable(turn).renameColumn(column.name, name)] : [query],
-    changes: applyColumnChanges(turn, column, { type, name }),
-    isBlocked: isConstrained(turn, column),
+    actions: isShared
+      ? [action, joinClauses('RENAME COLUMN', ref(column.name), 'TO', name)]
+      : [action],
+    changes: applyColumnChanges(turn, column, { type, parts, name, isUnique: false }),
+    isBlocked: column.isGenerated || isConstrained(turn, column),
   }
 }
 
+function listConversions({ world }: Turn, column: Column): readonly SmallType[] {
+  const { isShared, isLake } = world.language
+  const others = [
+    ...(isInteger(column) ? ['DECIMAL(18,2)'] : []),
+    ...(!isShared && column.isSmall ? ['VARCHAR'] : []),
+  ]
+  return [widenType(column), ...(isLake ? [] : others.map((type) => ({ type })))]
+}
+
 function drawDefaultChange(turn: Turn, column: Column): Alteration {
-  const query = startAlterTable(turn).alterColumn(column.name, (one) =>
-    turn.dice.chance(1, 3) ? one.dropDefault() : one.setDefault(drawDefault(turn, column)),
-  )
-  return { queries: [query] }
+  const value = turn.dice.chance(2, 3) && drawDefault(turn, column)
+  const change = value ? joinClauses('SET', value) : 'DROP DEFAULT'
+  return {
+    actions: [joinClauses(drawVerb(turn, 'ALTER'), ref(column.name), change)],
+    isBlocked: column.isGenerated,
+  }
 }
 
 function drawNullabilityChange(turn: Turn, column: Column): Alteration | undefined {
-  const isRequired = !column.isRequired
-  if (isRequired ? !canValidate(turn) : isInKey(turn.table, column)) return undefined
-  const query = startAlterTable(turn).alterColumn(column.name, (one) =>
-    isRequired ? one.setNotNull() : one.dropNotNull(),
-  )
-  return { queries: [query], changes: applyColumnChanges(turn, column, { isRequired }) }
+  // Now and then the column already is as requested.
+  const isRequired = turn.dice.chance(1, 8) === Boolean(column.isRequired)
+  if (isRequired && !canValidate(turn)) return undefined
+  return {
+    actions: [
+      joinClauses(
+        drawVerb(turn, 'ALTER'),
+        ref(column.name),
+        isRequired ? 'SET' : 'DROP',
+        'NOT NULL',
+      ),
+    ],
+    changes: applyColumnChanges(turn, column, { isRequired }),
+    isBlocked: column.isGenerated || (!isRequired && isInKey(turn.table, column)),
+  }
 }
 
 function addPrimaryKey(turn: Turn): Alteration | undefined {
   const { world, table, dice } = turn
-  const key = listNames(
-    pickSome(
-      dice,
-      listStored(table).filter((one) => canIndex(turn, one)),
-      2,
-    ),
+  const columns = pickSome(
+    dice,
+    table.columns.filter((one) => canIndex(turn, one)),
+    2,
   )
+  const key = listNames(columns)
   if (key.length === 0 || !canValidate(turn)) return undefined
   return {
-    queries: [startAlterTable(turn).addPrimaryKeyConstraint(`k${freshNumber(world)}`, key)],
+    actions: [
+      joinClauses(
+        'ADD',
+        dice.chance(1, 2) && `CONSTRAINT k${freshNumber(world)}`,
+        sql`PRIMARY KEY (${joinNames(key)})`,
+      ),
+    ],
     changes: { keys: [key, ...table.keys], hasPrimaryKey: true },
-    isBlocked: table.hasPrimaryKey,
+    isBlocked:
+      table.hasPrimaryKey ||
+      columns.some(({ isGenerated }) => isGenerated) ||
+      expectsDuplicates(turn, columns),
   }
 }
 
-/** Leaves the declared fields in place, so that later values still fit the column. */
-function drawStructFieldChange({ world, table, dice }: Turn): Alteration | undefined {
-  const column = pickAny(
-    dice,
-    table.columns.filter(({ type }) => type === SMALL_STRUCT),
-  )
+function drawStructFieldChange(turn: Turn): Alteration | undefined {
+  const column = pickAny(turn.dice, listStored(turn.table).filter(containsStruct))
   if (!column) return undefined
-  const { name } = column
-  const field = `f${freshNumber(world)}`
-  const add = (added: string) =>
-    `ADD COLUMN ${name}.${added} INTEGER${dice.pick(['', ' DEFAULT 1'])}`
-  const actions = dice.pick([
-    [add(field)],
-    [`DROP COLUMN ${name}.a`, add('a')],
-    [`RENAME COLUMN ${name}.a TO ${field}`, add('a')],
-  ])
-  return { queries: actions.map((action) => sql.raw(`ALTER TABLE ${table.name} ${action}`)) }
+  const { action, changed } = drawFieldChange(turn, column, column.name)
+  return {
+    actions: [action],
+    changes: applyColumnChanges(turn, column, changed ?? {}),
+    isBlocked: !changed || isConstrained(turn, column),
+  }
 }
 
-function drawCommentOn({ table, dice }: Turn, column: Column): Alteration {
-  const object = dice.pick([`TABLE ${table.name}`, `COLUMN ${table.name}.${column.name}`])
-  const query = sql.raw(`COMMENT ON ${object} IS ${dice.pick(["'a note'", "'it''s'", 'NULL'])}`)
-  return { queries: [query], ignoresDependents: true }
+function addComment(turn: Turn): void {
+  const { table, dice } = turn
+  const name = printTable(table)
+  const objects = [
+    `TABLE ${name}`,
+    `COLUMN ${name}.${printName(dice.pick(table.columns).name)}`,
+    ...table.indexes.map((index) => `INDEX ${index.name}`),
+  ]
+  sendDdl(
+    turn,
+    joinClauses(
+      'COMMENT ON',
+      dice.pick(objects),
+      'IS',
+      dice.pick(["'a note'", `'it''s "ü"'`, 'NULL']),
+    ),
+  )
 }

@@ -1,9 +1,9 @@
 import type { Dice } from '../dice.js'
 import { drawEnabled, pickSome } from '../swarm.js'
 import type { Language } from './language.js'
+import { drawNestedType, type SmallType } from './small-types.js'
 import type { Trait, WriteStyle } from './style.js'
-export interface ColumnBlueprint {
-  readonly type: string
+export interface ColumnBlueprint extends SmallType {
   readonly isSmall: boolean
   readonly traits: ReadonlySet<Trait>
 }
@@ -16,20 +16,43 @@ export interface Blueprint {
 }
 
 export function drawBlueprint(language: Language, style: WriteStyle, dice: Dice): Blueprint {
-  const column = (type: string, isSmall: boolean): ColumnBlueprint => ({
-    type,
-    isSmall,
-    traits: drawEnabled(dice, [...style.traits], (trait) => (trait === 'default-value' ? 65 : 35)),
+  const small = (type: SmallType) => ({
+    ...type,
+    isSmall: true,
+    traits: drawColumnTraits(style, dice),
   })
-  const small = () => column(dice.pick(style.smallTypes), true)
-  const rest = style.isSmall
-    ? Array.from({ length: dice.below(3) }, small)
-    : Array.from({ length: 3 + dice.below(5) }, () => column(dice.pick(language.types).name, false))
-  const key = () => pickSome(dice, [0, 1, 2, 3], 2)
+  const length =
+    style.isSmall || language.isLake ? dice.pick([0, 1, 1, 2, 2, 3]) : 4 + dice.below(5)
+  const rest = Array.from({ length }, () => drawColumnBlueprint(language, style, dice))
+  if (style.traits.has('nested-types') && !rest.some(({ parts }) => parts))
+    rest.push(small(drawNestedType(dice)))
+  const others = dice.chance(1, 6) ? rest : [small(dice.pick(style.smallTypes)), ...rest]
+  const key = () => pickSome(dice, [0, 1, 2, 3], dice.pick([2, 2, 3]))
   const hasPrimaryKey = style.traits.has('primary-key') && dice.chance(6, 7)
   return {
-    columns: [small(), small(), column('INTEGER', true), ...rest],
+    columns: others.toSpliced(dice.pick([0, 1, 1, 2, 2]), 0, small({ type: 'INTEGER' })),
     primaryKey: hasPrimaryKey ? dice.pick([[0], [0], key()]) : [],
     uniqueKeys: style.traits.has('unique') ? Array.from({ length: dice.below(3) }, key) : [],
   }
+}
+
+export function drawColumnBlueprint(
+  language: Language,
+  style: WriteStyle,
+  dice: Dice,
+): ColumnBlueprint {
+  const traits = drawColumnTraits(style, dice)
+  if (style.traits.has('nested-types') && dice.chance(1, style.isSmall ? 2 : 6))
+    return { ...drawNestedType(dice), isSmall: true, traits }
+  if (dice.chance(style.isSmall ? 7 : 1, 8))
+    return { ...dice.pick(style.smallTypes), isSmall: true, traits }
+  return {
+    type: dice.chance(1, 12) ? 'BOOLEAN' : dice.pick(language.types).name,
+    isSmall: false,
+    traits,
+  }
+}
+
+function drawColumnTraits({ traits }: WriteStyle, dice: Dice): ReadonlySet<Trait> {
+  return drawEnabled(dice, [...traits], (trait) => (trait === 'default-value' ? 65 : 35))
 }

@@ -1,10 +1,13 @@
 import {
   createQueryId,
+  type Expression,
   type IdentifierNode,
   type OrActionNode,
   PostgresQueryCompiler,
+  type RawBuilder,
   type RawNode,
   type RootOperationNode,
+  sql,
 } from 'kysely'
 import type { TypedText } from '../columns/scalar.js'
 
@@ -25,6 +28,34 @@ export function protectName(nameSql: string): string {
   return `${AS_WRITTEN}${Buffer.from(nameSql).toString('hex')}`
 }
 
+/** Prints a name or a dotted path, any part of which may be protected. */
+export function printName(path: string): string {
+  return path
+    .split('.')
+    .map((part) =>
+      part.startsWith(AS_WRITTEN) ? Buffer.from(part.slice(1), 'hex').toString() : part,
+    )
+    .join('.')
+}
+
+export function ref(path: string): RawBuilder<unknown> {
+  return sql.raw(printName(path))
+}
+
+export function joinNames(names: readonly string[]): RawBuilder<unknown> {
+  return sql.join(names.map(ref))
+}
+
+/** A part of a statement. A string is SQL text, and a falsy value is an omitted clause. */
+export type Clause = Expression<unknown> | string | false | undefined
+
+export function joinClauses(...clauses: readonly Clause[]): RawBuilder<unknown> {
+  const present = clauses.flatMap((one) =>
+    one ? [typeof one === 'string' ? sql.raw(one) : one] : [],
+  )
+  return sql.join(present, sql` `)
+}
+
 const QUERY_ID = createQueryId()
 
 class PlainCompiler extends PostgresQueryCompiler {
@@ -37,7 +68,7 @@ class PlainCompiler extends PostgresQueryCompiler {
   }
 
   protected override visitIdentifier({ name }: IdentifierNode): void {
-    super.append(name.startsWith(AS_WRITTEN) ? Buffer.from(name.slice(1), 'hex').toString() : name)
+    super.append(printName(name))
   }
 
   protected override visitOrAction({ action }: OrActionNode): void {

@@ -1,158 +1,176 @@
 import { type Expression, expressionBuilder, type SqlBool, sql } from 'kysely'
-import { columnType } from '../columns/types.js'
-import { RETURNED } from '../comparisons.js'
+import { describeType } from '../columns/types.js'
 import { type AnySchema, builder } from '../kysely.js'
-import { reach } from '../plan-state.js'
-import { pickAny, pickSome } from '../swarm.js'
-import type { Query } from './compile.js'
-import { buildTypedLiteral, drawCell, drawNonNull, isInteger } from './values.js'
+import { pickAny } from '../swarm.js'
+import { protectName, ref } from './compile.js'
+import { drawForm } from './expression-forms.js'
+import { printTable } from './names.js'
 import {
-  type Column,
-  isInKey,
-  listNames,
-  listStored,
-  listTables,
-  sendQuery,
-  type Turn,
-} from './world.js'
+  isComparable,
+  listAlike,
+  listPaths,
+  qualifyColumns,
+  qualifyTarget,
+  type Scope,
+} from './scope.js'
+import { buildTypedLiteral, drawCell, drawNonNull, isInteger } from './values.js'
+import { type Actor, type Column, listTables, type Table, type Turn, usesTrait } from './world.js'
 
 export const eb = expressionBuilder<AnySchema, string>()
 
-/** The columns that an expression may read, with their names qualified as needed. */
-export type Scope = readonly Column[]
+type Condition = Expression<SqlBool>
 
-export function qualifyColumns(relation: string, columns: Scope): Scope {
-  return columns.map((column) => ({ ...column, name: `${relation}.${column.name}` }))
-}
-
-/** Whether the column can be compared, joined and indexed, and often has equal values. */
-export function isComparable({ isSmall, type }: Column): boolean {
-  return isSmall && !columnType(type).nested
-}
-
-export function listAlike(scope: Scope, { type, isSmall, values }: Column): Scope {
-  return scope.filter(
-    (other) => other.type === type && other.isSmall === isSmall && other.values === values,
-  )
-}
-
-/** A condition without subqueries that never fails. */
-export function drawCondition(turn: Turn, scope: Scope): Expression<SqlBool> {
+/** A condition that never fails. The scope must not be empty. */
+export function drawCondition(turn: Turn, scope: Scope): Condition {
   const { dice } = turn
-  if (!dice.chance(1, 5)) return drawComparison(turn, scope)
-  const parts = [drawComparison(turn, scope), drawComparison(turn, scope)]
+  const draw = () => drawSubqueryTest(turn, scope) ?? drawComparison(turn, listPaths(scope))
+  if (!dice.chance(1, 5)) return draw()
+  const parts = [draw(), draw()]
   return dice.pick([eb.or(parts), eb.and(parts), eb.not(eb.and(parts))])
 }
 
-function drawComparison(turn: Turn, scope: Scope): Expression<SqlBool> {
-  const { dice } = turn
-  const column = pickAny(dice, scope.filter(isComparable))
+/** A WHERE condition on the turn's table, which may read any table in a subquery. */
+export function drawFilter(turn: Turn): Condition {
+  const isQualified = turn.alias !== undefined || turn.dice.chance(1, 6)
+  return drawCondition(
+    { ...turn, allowsSubquery: true },
+    isQualified ? qualifyTarget(turn) : turn.table.columns,
+  )
+}
+
+function drawComparison(turn: Turn, scope: Scope): Condition {
+  const { world, dice } = turn
+  if (dice.chance(1, 40)) return sql.raw(dice.pick(['true', 'false', 'NULL::BOOLEAN', '1 = 0']))
+  const counter = scope.find(isInteger)
+  if (counter && hasBulkRows(turn) && dice.chance(1, 2)) return drawRange(turn, counter)
+  const isAnyType = !world.language.isShared && dice.chance(1, 2)
+  const column = pickAny(
+    dice,
+    scope.filter((one) =>
+      isAnyType ? !one.values && !describeType(one.type).nested : isComparable(one),
+    ),
+  )
   if (!column || dice.chance(1, 6))
-    return eb(sql.ref(dice.pick(scope).name), dice.pick(['is', 'is', 'is not'] as const), null)
-  const left = sql.ref(column.name)
-  const value = () => sql.val(drawNonNull(turn, column))
+    return eb(ref(dice.pick(scope).name), dice.pick(['is', 'is', 'is not'] as const), null)
+  const left = (dice.chance(1, 3) && drawComputed(turn, column, scope)) || ref(column.name)
+  const value = () =>
+    column.isSmall
+      ? sql.val(drawNonNull(turn, column))
+      : buildTypedLiteral(turn, drawNonNull(turn, column))
   const order = () => eb(left, dice.pick(['<', '<=', '>', '>=', '<>'] as const), value())
-  return dice.pick<() => Expression<SqlBool>>([
-    order,
-    order,
-    () => eb(left, '=', value()),
+  const equal = () => eb(left, '=', value())
+  const other = () => (dice.chance(1, 2) ? value() : ref(dice.pick(listAlike(scope, column)).name))
+  return dice.pick<() => Condition>([
+    ...[order, order, order, equal, equal],
     () => eb(left, dice.pick(['in', 'in', 'not in'] as const), [value(), value()]),
-    () => eb(left, 'is distinct from', sql.ref(dice.pick(listAlike(scope, column)).name)),
+    () => eb(left, dice.pick(['is distinct from', 'is not distinct from'] as const), other()),
+    () =>
+      column.type === 'VARCHAR' && column.isSmall
+        ? sql`${left} LIKE ${sql.lit(dice.pick(['a%', '%b', 'a long%1', '_']))}`
+        : sql`${left} ${sql.raw(dice.pick(['BETWEEN', 'NOT BETWEEN']))} ${value()} AND ${other()}`,
   ])()
 }
 
-/** A WHERE condition on the turn's table, which may read any table in a subquery. */
-export function drawFilter(turn: Turn): Expression<SqlBool> {
-  const { table, dice } = turn
-  const column = pickAny(dice, table.columns.filter(isComparable))
-  const inner = column && drawSubquery(turn, column)
-  if (!inner) return drawCondition(turn, table.columns)
-  const outer = sql.ref(`${table.name}.${column.name}`)
-  const query = inner.from.select(inner.name)
-  if (dice.chance(1, 2)) return eb(outer, dice.pick(['in', 'not in'] as const), query)
-  return eb.exists(query.where(sql.ref(inner.name), dice.pick(['=', '<'] as const), outer))
+export function hasBulkRows({ world }: Actor): boolean {
+  return world.style.traits.has('write-many') || world.style.traits.has('write-dozens')
 }
 
-function drawSubquery(turn: Turn, column: Column) {
-  const { world, dice } = turn
-  if (!world.style.traits.has('subquery') || dice.chance(1, 2)) return undefined
+/** Selects one row, scattered rows, or whole vectors, row groups and files of a bulk insert. */
+function drawRange({ world, dice }: Turn, { name }: Column): Condition {
+  const isLarge = world.style.traits.has('write-many') && !world.language.isLake
+  const bound = isLarge
+    ? dice.pick([100, 1024, 2047, 2048, 2148, 4096])
+    : dice.below(dice.pick([6, 40]))
+  const divisor = 2 + dice.below(3)
+  const test = dice.pick([
+    `= ${bound}`,
+    `% ${divisor} = ${dice.below(divisor)}`,
+    `${dice.pick(['<', '>='])} ${bound}`,
+    `BETWEEN ${bound} AND ${bound + dice.pick([1, isLarge ? 2047 : 15])}`,
+  ])
+  return sql`${ref(name)} ${sql.raw(test)}`
+}
+
+function drawSubqueryTest(turn: Turn, scope: Scope): Condition | undefined {
+  const { dice } = turn
+  const column = pickAny(dice, scope.filter(isComparable))
+  const inner = column && drawSubquery(turn, column, scope)
+  if (!inner) return undefined
+  const outer = ref(column.name)
+  const query = inner.from.select(inner.name)
+  const operator = hasBulkRows(turn) ? '=' : dice.pick(['=', '<'] as const)
+  const exists = eb.exists(query.where(ref(inner.name), operator, outer))
+  return dice.pick<Condition>([
+    eb(outer, 'in', query),
+    eb(outer, 'not in', query),
+    exists,
+    eb.not(exists),
+    sql`${outer} ${sql.raw(dice.pick(['> ANY', '<= ALL']))} ${query}`,
+  ])
+}
+
+/** A subquery without its select list, and one of its columns that is like `column`. It may be correlated with `outer`. */
+function drawSubquery(turn: Turn, column: Column, outer: Scope) {
+  const { dice } = turn
+  if (!turn.allowsSubquery || !usesTrait(turn, 'subquery')) return undefined
   const other = dice.pick(listTables(turn))
   const scope = qualifyColumns('q', other.columns)
   const found = pickAny(dice, listAlike(scope, column))
   if (!found) return undefined
-  reach(world, 'subquery')
-  const from = selectFrom(`${other.name} as q`).where(drawCondition(turn, scope))
-  return { from, name: found.name }
+  const from = selectFrom(other, 'q')
+  const link = dice.pick(scope.filter(isComparable))
+  const linked = dice.chance(1, 3) && pickAny(dice, listAlike(outer, link))
+  const condition = linked
+    ? eb(ref(link.name), '=', ref(linked.name))
+    : drawCondition({ ...turn, allowsSubquery: false }, scope)
+  return { from: from.where(condition), name: found.name }
 }
 
-export function selectFrom(table: string) {
-  return builder.selectFrom(table)
+export function selectFrom(table: Table, alias?: string) {
+  return builder.selectFrom(protectName(`${printTable(table)}${alias ? ` AS ${alias}` : ''}`))
 }
 
 /** A value of the column's type. It never fails, but may violate a constraint. */
 export function drawScalar(turn: Turn, column: Column, scope: Scope): Expression<unknown> {
   const { dice } = turn
-  const other = pickAny(dice, listAlike(scope, column))
+  const computed = drawComputed(turn, column, scope)
+  if (computed) return computed
+  const other = pickAny(dice, listAlike(listPaths(scope), column))
   const constant = buildTypedLiteral(turn, drawCell(turn, column))
   if (!other) return constant
-  const ref = sql.ref(other.name)
-  if (!column.isSmall || dice.chance(1, 2)) return ref
+  const value = ref(other.name)
+  if (!column.isSmall || dice.chance(1, 2)) return value
   if (isInteger(column) && dice.chance(1, 2))
-    return eb(ref, dice.pick(['+', '-', '%'] as const), sql.lit(1 + dice.below(3)))
-  if (dice.chance(1, 2)) return eb.fn('coalesce', [ref, constant])
-  return eb.case().when(drawCondition(turn, scope)).then(ref).else(constant).end()
+    return eb(value, dice.pick(['+', '-', '%'] as const), sql.lit(1 + dice.below(3)))
+  if (dice.chance(1, 2)) return eb.fn('coalesce', [value, constant])
+  return eb.case().when(drawCondition(turn, scope)).then(value).else(constant).end()
 }
 
-export type Assignments = Record<string, Expression<unknown>>
-
-/** A SET list that may read `source`. Undefined if no column can be set. */
-export function drawAssignments(turn: Turn, source: Scope = []): Assignments | undefined {
-  const { world, table, dice } = turn
-  // PostgreSQL checks keys after each row, so the outcome would depend on the order of the rows.
-  const setsKeys = !world.language.isShared && dice.chance(1, 3)
-  const settable = listStored(table).filter((column) => setsKeys || !isInKey(table, column))
-  const first = dice.chance(1, 2) ? pickSome(dice, settable.filter(isInteger), 1) : []
-  const columns = [...new Set([...first, ...pickSome(dice, settable, 2)])]
-  if (columns.length === 0) return undefined
-  if (columns.some((column) => isInKey(table, column))) reach(world, 'key-update')
-  return Object.fromEntries(columns.map((one) => [one.name, drawAssigned(turn, one, source)]))
+/** Now and then, nested calls or a scalar subquery of the column's type, if the case has enabled them. */
+export function drawComputed(
+  turn: Turn,
+  column: Column,
+  scope: Scope,
+): Expression<unknown> | undefined {
+  const { world, dice } = turn
+  const hasMaximum = isComparable(column) && world.language.hasExtremes(column.type)
+  const inner = hasMaximum && dice.chance(1, 2) && drawSubquery(turn, column, scope)
+  if (inner)
+    return sql`${inner.from.select(eb.fn(dice.pick(['min', 'max']), [inner.name]).as('m'))}`
+  return column.isSmall && usesTrait(turn, 'expression') ? drawCall(turn, column, scope) : undefined
 }
 
-function drawAssigned(turn: Turn, column: Column, source: Scope): Expression<unknown> {
-  const { table, dice } = turn
-  const isJoined = source.length > 0
-  if (isJoined && dice.chance(2, 3)) return drawScalar(turn, column, source)
-  if (isInteger(column) && dice.chance(1, 2)) {
-    const own = sql.ref(isJoined ? `${table.name}.${column.name}` : column.name)
-    return eb(own, '+', sql.lit(1 + dice.below(2)))
+/** A call whose first operand is a column, if the scope has one of this type. */
+export function drawCall(turn: Turn, column: Column, scope: Scope): Expression<unknown> {
+  const { dice } = turn
+  const alike = listAlike(listPaths(scope), column)
+  let leafCount = 0
+  const drawLeaf = () => {
+    leafCount += 1
+    const other = (leafCount === 1 || dice.chance(1, 2)) && pickAny(dice, alike)
+    return other ? ref(other.name) : buildTypedLiteral(turn, drawCell(turn, column))
   }
-  if (dice.chance(1, 5)) return sql`DEFAULT`
-  const inner = isInteger(column) && !isJoined ? drawSubquery(turn, column) : undefined
-  if (inner) return inner.from.select(eb.fn.max(inner.name).as('m'))
-  if (dice.chance(2, 3)) return sql.val(drawCell(turn, column))
-  return drawScalar(
-    turn,
-    column,
-    isJoined ? qualifyColumns(table.name, table.columns) : table.columns,
+  return drawForm(column, dice, () =>
+    dice.chance(1, 4) ? drawForm(column, dice, drawLeaf) : drawLeaf(),
   )
-}
-
-/** Sends a write, in some cases with RETURNING. The clause is appended as text because some writes are `sql` templates. */
-export function sendWrite(turn: Turn, write: Query, canReturn = true): void {
-  const { world, table, dice } = turn
-  const { traits } = world.style
-  const isEnabled =
-    world.language.hasReturning && traits.has('returning') && !traits.has('write-many')
-  if (!canReturn || !isEnabled || dice.chance(1, 2)) {
-    sendQuery(turn, write)
-    return
-  }
-  reach(world, 'returning')
-  const columns = dice.chance(1, 2) ? table.columns : pickSome(dice, table.columns)
-  const names = listNames(world.language.isShared ? qualifyColumns(table.name, columns) : columns)
-  sendQuery(turn, sql`${write} RETURNING ${joinNames(names)}`, { compare: RETURNED })
-}
-
-export function joinNames(names: readonly string[]): Expression<unknown> {
-  return sql.join(names.map((name) => sql.ref(name)))
 }

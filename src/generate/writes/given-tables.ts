@@ -8,12 +8,12 @@ import { newScript } from '../script.js'
 import { pickAny, pickWeighted } from '../swarm.js'
 import { ROW_WRITES } from './actions.js'
 import { drawBlueprint } from './blueprints.js'
-import { protectName } from './compile.js'
+import { protectName, type Query } from './compile.js'
 import { fillTable } from './inserts.js'
 import { chooseSqlDialect } from './language.js'
 import { tryAction } from './moves.js'
+import { listSmallTypes } from './small-types.js'
 import { drawWriteStyle } from './style.js'
-import { listSmallTypes } from './values.js'
 import {
   type Action,
   type Actor,
@@ -60,6 +60,10 @@ export interface WriteGeneratorOptions {
   readonly dice: Dice
   /** The forms from which a random subset is enabled. Default: `ROW_WRITES`. */
   readonly actions?: readonly Action[]
+  /** Observes each statement before its values are printed, so that it can be sent in other ways. */
+  readonly onQuery?: (query: Query) => void
+  /** The number of keys, counted from 0, that existing rows may have. Plain inserts mostly avoid them. */
+  readonly usedKeyCount?: number
   /** Whether the tables may grow by thousands of rows. */
   readonly allowsManyRows?: boolean
 }
@@ -70,19 +74,39 @@ const ATTEMPTS_MAX = 20
 /** Generates writes for existing tables, within the subject's capabilities. */
 export function createWriteGenerator(
   given: readonly GivenTable[],
-  { context, dice, actions = ROW_WRITES, allowsManyRows }: WriteGeneratorOptions,
+  {
+    context,
+    dice,
+    actions = ROW_WRITES,
+    allowsManyRows,
+    onQuery,
+    usedKeyCount = 0,
+  }: WriteGeneratorOptions,
 ): WriteGenerator {
   const language = chooseSqlDialect(context)
   const drawn = drawWriteStyle(language, actions, dice)
-  const traits = new Set([...drawn.traits].filter((one) => allowsManyRows || one !== 'write-many'))
+  const traits = new Set(
+    [...drawn.traits].filter(
+      (one) => allowsManyRows || (one !== 'write-many' && one !== 'write-dozens'),
+    ),
+  )
   // Any table may be a parent, and this trait fills it with every value that its children use.
   const style = { ...drawn, traits: traits.add('foreign-key') }
   const script = newScript([{ name: SESSION, node: 'leader' }])
   const blueprints = [drawBlueprint(language, style, dice)]
-  const world = createWriteWorld({ script, context, language, style, blueprints, isScratch: false })
+  const world = createWriteWorld({
+    script,
+    context,
+    language,
+    style,
+    blueprints,
+    isScratch: false,
+    onQuery,
+  })
   const actor = { world, session: SESSION, dice }
   for (const table of given.map((one) => adoptTable(actor, one)))
     if (listStored(table).length > 0) setTable(actor, table.id, table)
+  for (const id of world.tables.keys()) world.nextKeys.set(id, usedKeyCount)
   const take = () =>
     script.steps.splice(0).flatMap((step) => (step.kind === 'statement' ? [step.statement] : []))
   return {

@@ -1,14 +1,16 @@
 import { sql } from 'kysely'
-import { columnType } from '../columns/types.js'
-import { builder } from '../kysely.js'
+import { describeType } from '../columns/types.js'
 import { freshNumber, reach } from '../plan-state.js'
 import { pickAny, pickSome } from '../swarm.js'
-import { isComparable } from './expressions.js'
-import { isInteger } from './values.js'
+import { joinClauses, ref } from './compile.js'
+import { drawCall, hasBulkRows } from './expressions.js'
+import { printTable } from './names.js'
+import { isComparable } from './scope.js'
 import {
   type Action,
   type Actor,
   type Column,
+  expectFailure,
   listNames,
   listStored,
   sendDdl,
@@ -29,7 +31,7 @@ export const INDEX_ACTIONS: readonly Action[] = [
 
 export function canIndex({ world }: Actor, column: Column): boolean {
   return (
-    isComparable(column) || (!world.language.isShared && columnType(column.type).exact === true)
+    isComparable(column) || (!world.language.isShared && describeType(column.type).exact === true)
   )
 }
 
@@ -42,25 +44,53 @@ export function canValidate({ world, table }: Turn): boolean {
   return world.isScratch || !world.deletedFrom.has(table.id)
 }
 
-export function createIndex(turn: Turn): void {
+/**
+ * Guesses whether a new key fails on the existing rows, and if so, expects the failure. For PostgreSQL
+ * the generator assumes every key, because an unknown one would make updates depend on row order.
+ */
+export function expectsDuplicates(turn: Turn, key: readonly Column[]): boolean {
+  const { language, style } = turn.world
+  const isSelective = key.some(({ isUnique }) => isUnique) || (key.length > 1 && !hasBulkRows(turn))
+  if (language.isShared || style.isSparse || isSelective) return false
+  expectFailure(turn)
+  return true
+}
+
+export function createIndex(turn: Turn, isEmpty = false): void {
   const { world, table, dice } = turn
   const columns = pickSome(
     dice,
     listStored(table).filter((one) => canIndex(turn, one)),
-    dice.pick([1, 2]),
+    dice.pick([1, 2, 3]),
   )
-  const [first] = columns
-  if (!first || !canValidate(turn)) return
+  if (columns.length === 0 || !canValidate(turn)) return
   const name = `i${freshNumber(world)}`
-  const isUnique = dice.chance(1, 3)
-  const isComputed = !world.language.isShared && isInteger(first) && dice.chance(1, 5)
+  const isUnique = dice.chance(isEmpty ? 2 : 1, 4)
+  const { isShared } = world.language
+  const computed = columns.filter(
+    ({ isSmall }) => isSmall && !isShared && !(isEmpty && isUnique) && dice.chance(1, 4),
+  )
+  const keys = columns.map((column) =>
+    joinClauses(
+      computed.includes(column) ? sql`(${drawCall(turn, column, columns)})` : ref(column.name),
+      dice.chance(1, 8) && dice.pick(['DESC', 'ASC NULLS FIRST']),
+    ),
+  )
   reach(world, isUnique ? 'unique-index' : 'index')
-  const empty = builder.schema.createIndex(name).on(table.name)
-  const create = isComputed
-    ? empty.expression(sql`(${sql.ref(first.name)} + 1)`)
-    : empty.columns(listNames(columns))
-  sendDdl(turn, isUnique ? create.unique() : create)
-  const index = { name, columns: listNames(columns), isUnique: isUnique && !isComputed }
+  sendDdl(
+    turn,
+    joinClauses(
+      'CREATE',
+      isUnique && 'UNIQUE',
+      'INDEX',
+      dice.chance(1, 8) && 'IF NOT EXISTS',
+      `${name} ON ${printTable(table)}`,
+      !isShared && dice.chance(1, 8) && 'USING ART',
+      sql`(${sql.join(keys)})`,
+    ),
+  )
+  if (isUnique && !isEmpty && expectsDuplicates(turn, columns)) return
+  const index = { name, columns: listNames(columns), isUnique, isComputed: computed.length > 0 }
   setTable(turn, table.id, { ...table, indexes: [...table.indexes, index] })
 }
 
@@ -72,6 +102,6 @@ function createOrDropIndex(turn: Turn): void {
     return
   }
   reach(world, 'drop-index')
-  sendDdl(turn, builder.schema.dropIndex(index.name).ifExists())
+  sendDdl(turn, joinClauses('DROP INDEX', dice.chance(1, 2) && 'IF EXISTS', index.name))
   setTable(turn, table.id, { ...table, indexes: table.indexes.filter((one) => one !== index) })
 }

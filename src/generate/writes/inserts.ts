@@ -1,29 +1,17 @@
-import { type OnConflictBuilder, sql } from 'kysely'
+import { sql } from 'kysely'
 import type { TypedText } from '../columns/scalar.js'
-import { type AnySchema, builder } from '../kysely.js'
 import { reach } from '../plan-state.js'
 import { pickAny, shuffle } from '../swarm.js'
-import {
-  drawAssignments,
-  drawCondition,
-  drawScalar,
-  qualifyColumns,
-  sendWrite,
-} from './expressions.js'
-import { readTable } from './reads.js'
-import { drawJoin, selectManyRows } from './sources.js'
-import {
-  CHECK_LIMIT,
-  DOMAIN_SIZE,
-  drawCell,
-  drawNewRow,
-  drawPositions,
-  drawRow,
-  getValue,
-} from './values.js'
+import { selectBulkRows } from './bulk-rows.js'
+import { type Clause, joinClauses, joinNames, ref } from './compile.js'
+import { drawComputed, drawCondition, drawScalar } from './expressions.js'
+import { printTable, printTarget } from './names.js'
+import { drawJoin } from './sources.js'
+import { CHECK_LIMIT, DOMAIN_SIZE, drawCell, drawNewRow, getValue } from './values.js'
 import {
   type Action,
   type Column,
+  expectFailure,
   isInKey,
   listKeys,
   listNames,
@@ -31,65 +19,33 @@ import {
   sendQuery,
   type Turn,
 } from './world.js'
-
+import { sendWrite } from './write-clauses.js'
 export const INSERTS: readonly Action[] = [
   { name: 'insert', kind: 'insert', weight: 12, run: insertValues },
-  { name: 'insert-select', kind: 'insert', weight: 3, run: insertSelect },
-  { name: 'insert-by-name', kind: 'insert', weight: 1, needs: ['duckdb'], run: insertByName },
-  {
-    name: 'insert-or-ignore',
-    kind: 'insert',
-    weight: 2,
-    needs: ['keys', 'duckdb'],
-    run: defineUpsertAction((insert) => insert.orIgnore()),
-  },
-  {
-    name: 'insert-or-replace',
-    kind: 'change',
-    weight: 4,
-    needs: ['keys', 'duckdb'],
-    run: defineUpsertAction((insert, { table }) =>
-      listKeys(table).length === 1 ? insert.orReplace() : undefined,
-    ),
-  },
-  {
-    name: 'on-conflict-nothing',
-    kind: 'insert',
-    weight: 4,
-    needs: ['keys'],
-    run: defineUpsertAction(addOnConflictDoNothing),
-  },
-  {
-    name: 'on-conflict-update',
-    kind: 'change',
-    weight: 9,
-    needs: ['keys'],
-    run: defineUpsertAction(addOnConflictDoUpdate),
-  },
+  { name: 'insert-select', kind: 'insert', weight: 4, run: insertSelect },
 ]
 
 const ROWS_MAX = 4
-
-type Rows = readonly (readonly (TypedText | 'default')[])[]
-type Insert = ReturnType<typeof buildInsert>
-
-function buildInsert({ table }: Turn, columns: readonly Column[], rows: Rows) {
-  const toEntry = (cell: Rows[number][number], index: number) => [
-    columns[index]?.name,
-    cell === 'default' ? sql`DEFAULT` : sql.val(cell),
-  ]
-  return builder
-    .insertInto(table.name)
-    .values(rows.map((row) => Object.fromEntries(row.map(toEntry))))
-}
+/** A table is copied into itself only while it is this small. */
+const DOUBLED_ROWS_MAX = 200
 
 /** Gives a new table its first rows. */
 export function fillTable(turn: Turn): void {
-  const columns = listStored(turn.table)
-  const length = drawFirstRowCount(turn)
-  const rows = Array.from({ length }, () => drawNewRow(turn, columns))
-  if (length > 0) sendQuery(turn, buildInsert(turn, columns, rows))
-  insertMany(turn)
+  const { table, dice } = turn
+  const columns = listStored(table)
+  const into = `INSERT INTO ${printTable(table)}`
+  const bulk = dice.chance(2, 3) && selectBulkRows(turn, columns)
+  const isOnlyBulk = bulk && table.keys.length === 0 && dice.chance(2, 3)
+  const rows = Array.from({ length: isOnlyBulk ? 0 : drawFirstRowCount(turn) }, () =>
+    drawNewRow(turn, columns),
+  )
+  const tuples = rows.map((row) => sql`(${sql.join(row)})`)
+  if (rows.length > 0)
+    sendQuery(
+      turn,
+      joinClauses(into, sql`(${joinNames(listNames(columns))}) VALUES ${sql.join(tuples)}`),
+    )
+  if (bulk) sendQuery(turn, joinClauses(into, drawColumnList(turn, columns), bulk))
 }
 
 function drawFirstRowCount({ world, dice }: Turn): number {
@@ -99,15 +55,8 @@ function drawFirstRowCount({ world, dice }: Turn): number {
   return isFull ? DOMAIN_SIZE : dice.below(DOMAIN_SIZE)
 }
 
-function insertMany(turn: Turn): boolean {
-  const { world, table, dice } = turn
-  const query = world.style.traits.has('write-many') && dice.chance(2, 3) && selectManyRows(turn)
-  if (query) sendQuery(turn, builder.insertInto(table.name).expression(query))
-  return Boolean(query)
-}
-
 /** All stored columns, or some in random order. */
-function drawColumns({ table, dice }: Turn): readonly Column[] {
+export function drawColumns({ table, dice }: Turn): readonly Column[] {
   const stored = listStored(table)
   if (dice.chance(2, 3)) return stored
   return shuffle(dice, stored).filter(
@@ -119,7 +68,10 @@ function drawColumns({ table, dice }: Turn): readonly Column[] {
 /** Rows for a plain INSERT or COPY: new rows, a row whose key may be taken, or new rows around an invalid one. */
 export function drawRows(turn: Turn, columns: readonly Column[]): TypedText[][] {
   const { world, table, dice } = turn
-  if (dice.chance(1, 4)) return [columns.map((column) => drawCell(turn, column))]
+  if (dice.chance(1, 4)) {
+    if (listKeys(table).length > 0 && !world.deletedFrom.has(table.id)) expectFailure(turn)
+    return [columns.map((column) => drawCell(turn, column))]
+  }
   const rows = Array.from({ length: 1 + dice.below(ROWS_MAX) }, () => drawNewRow(turn, columns))
   if (listKeys(table).length === 0 && dice.chance(1, 2)) {
     reach(world, 'duplicate-rows')
@@ -135,6 +87,7 @@ export function drawRows(turn: Turn, columns: readonly Column[]): TypedText[][] 
     )
   if (!flaw) return rows
   reach(world, 'invalid-row')
+  expectFailure(turn)
   return rows.toSpliced(1, 0, drawNewRow(turn, columns).with(flaw.index, flaw.value))
 }
 
@@ -146,100 +99,95 @@ function listViolations(turn: Turn, column: Column): readonly TypedText[] {
   ]
 }
 
-function insertValues(turn: Turn): void {
-  const { table, dice } = turn
-  if (dice.chance(1, 20)) {
-    sendWrite(turn, builder.insertInto(table.name).defaultValues())
-    return
-  }
-  const columns = drawColumns(turn)
-  const mayDefault = columns.map((column) => !isInKey(table, column) && dice.chance(1, 4))
-  const rows = drawRows(turn, columns).map((row) =>
-    row.map((cell, index) => (mayDefault[index] && dice.chance(1, 2) ? 'default' : cell)),
+/** Boundary values always get a list: if the generator is wrong about the columns, one could overflow in later arithmetic. */
+export function drawColumnList({ world, table, dice }: Turn, columns: readonly Column[]): Clause {
+  const isComplete = listNames(columns).join() === listNames(listStored(table)).join()
+  const isOmitted =
+    isComplete &&
+    !world.language.isShared &&
+    columns.every(({ isSmall }) => isSmall) &&
+    dice.chance(1, 3)
+  return !isOmitted && sql`(${joinNames(listNames(columns))})`
+}
+
+/** A column list and VALUES. Outside keys, some of the given values become DEFAULT or an expression. */
+export function drawValuesBody(
+  turn: Turn,
+  columns: readonly Column[],
+  rows: readonly (readonly TypedText[])[],
+): Clause {
+  const { world, table, dice } = turn
+  const varied = columns.filter(
+    (column) => !isInKey(table, column) && dice.chance(1, column.isRequired ? 10 : 3),
   )
-  sendWrite(turn, buildInsert(turn, columns, rows))
+  const drawItem = (cell: TypedText, at: number) => {
+    const column = varied.find((one) => one === columns[at])
+    return column && dice.chance(1, 2)
+      ? (drawComputed(turn, column, []) ?? sql`DEFAULT`)
+      : sql.val(cell)
+  }
+  const list = drawColumnList(turn, columns)
+  const tuples = rows.map((row) => sql`(${sql.join(row.map(drawItem))})`)
+  return joinClauses(
+    list && !world.language.isShared && dice.chance(1, 30) && 'BY POSITION',
+    list,
+    sql`VALUES ${sql.join(tuples)}`,
+  )
+}
+
+/** A column list or BY NAME, and a query. `allowsDuplicates` leaves the order of the rows open. */
+export function drawSelectBody(turn: Turn, allowsDuplicates = false): Clause {
+  const { world, dice } = turn
+  const isByName = !world.language.isShared && dice.chance(1, 4)
+  const columns = isByName ? shuffle(dice, drawColumns(turn)) : drawColumns(turn)
+  const query =
+    (dice.chance(2, 3) && selectBulkRows(turn, columns)) ||
+    drawSelect(turn, columns, allowsDuplicates)
+  if (query && isByName) reach(world, 'insert-by-name')
+  return query && joinClauses(isByName ? 'BY NAME' : drawColumnList(turn, columns), query)
 }
 
 /** Sorted by a unique column, because the order decides which of two conflicting rows is kept. */
-function drawSelect(turn: Turn, columns: readonly Column[]) {
-  const join = drawJoin(turn)
+function drawSelect(turn: Turn, columns: readonly Column[], allowsDuplicates: boolean): Clause {
+  const { world, dice } = turn
+  const join = drawJoin(turn, { allowsDuplicates })
   if (!join) return undefined
-  const key = sql.ref(join.key)
-  const drawItem = (column: Column) =>
-    column === join.target ? key : drawScalar(turn, column, join.columns)
-  return builder
-    .selectFrom(join.relation)
-    .select(columns.map((column) => sql`${drawItem(column)}`.as(column.name)))
-    .where(key, 'is not', null)
-    .$if(turn.dice.chance(1, 2), (query) => query.where(drawCondition(turn, join.columns)))
-    .orderBy(key)
+  const key = ref(join.key)
+  const items = columns.map(
+    (column) =>
+      sql`${column === join.target ? key : drawScalar(turn, column, join.columns)} AS ${ref(column.name)}`,
+  )
+  const select = sql`SELECT ${sql.join(items)} FROM ${join.relation}`
+  const condition = dice.chance(1, 2) && drawCondition(turn, join.columns)
+  if (!allowsDuplicates)
+    return joinClauses(
+      select,
+      sql`WHERE ${key} IS NOT NULL`,
+      condition && sql`AND ${condition}`,
+      sql`ORDER BY ${key}`,
+    )
+  // In DuckDB 1.5.6, a second scan of the target can see the statement's own rows.
+  const isUnion = join.isAligned && !world.style.traits.has('subquery') && dice.chance(1, 2)
+  world.rowEstimate *= 2
+  return joinClauses(
+    select,
+    condition && sql`WHERE ${condition}`,
+    isUnion && sql`UNION ALL ${select}`,
+  )
 }
 
-function buildInsertSelect(turn: Turn): Insert | undefined {
+export function insertValues(turn: Turn): void {
   const columns = drawColumns(turn)
-  const query = drawSelect(turn, columns)
-  return query && builder.insertInto(turn.table.name).columns(listNames(columns)).expression(query)
+  const body = turn.dice.chance(1, 20)
+    ? 'DEFAULT VALUES'
+    : drawValuesBody(turn, columns, drawRows(turn, columns))
+  sendWrite(turn, [`INSERT INTO ${printTarget(turn)}`, body])
 }
 
 function insertSelect(turn: Turn): void {
-  const insert = !insertMany(turn) && buildInsertSelect(turn)
-  if (insert) sendWrite(turn, insert)
-}
-
-function insertByName(turn: Turn): void {
-  const { table, dice } = turn
-  const query = drawSelect(turn, shuffle(dice, drawColumns(turn)))
-  if (!query) return
-  const insert = builder.insertInto(table.name).expression(sql`BY NAME ${query}`)
-  const isUpsert = listKeys(table).length > 0 && dice.chance(2, 3)
-  sendWrite(turn, isUpsert ? addOnConflictDoNothing(insert, turn) : insert)
-}
-
-/** Falls back to a plain INSERT if the table does not have the keys that the clause needs. */
-function defineUpsertAction(
-  addClause: (insert: Insert, turn: Turn) => Insert | undefined,
-): Action['run'] {
-  return (turn) => {
-    const isFree = !turn.world.language.isShared && turn.dice.chance(1, 2)
-    const insert = listKeys(turn.table).length > 0 && addClause(buildColliding(turn, isFree), turn)
-    if (insert) sendWrite(turn, insert)
-    else insertValues(turn)
-    // The row count does not show which of two colliding rows was kept.
-    if (insert && isFree) readTable(turn)
-  }
-}
-
-/** With `isFree`, rows may be invalid or collide with each other, which PostgreSQL treats differently. */
-function buildColliding(turn: Turn, isFree: boolean): Insert {
-  const { dice } = turn
-  const selected = isFree && dice.chance(1, 2) && buildInsertSelect(turn)
-  if (selected) return selected
-  const columns = drawColumns(turn)
-  const rows = drawPositions(dice, ROWS_MAX + 1).map((position) =>
-    isFree ? columns.map((column) => drawCell(turn, column)) : drawRow(turn, columns, position),
+  const body = drawSelectBody(
+    turn,
+    turn.world.rowEstimate < DOUBLED_ROWS_MAX && turn.dice.chance(1, 2),
   )
-  return buildInsert(turn, columns, rows)
-}
-
-function addTarget(conflict: OnConflictBuilder<AnySchema, string>, { table, dice }: Turn) {
-  return conflict.columns(shuffle(dice, dice.pick(listKeys(table))))
-}
-
-function addOnConflictDoNothing(insert: Insert, turn: Turn): Insert {
-  return insert.onConflict((conflict) =>
-    (turn.dice.chance(1, 3) ? addTarget(conflict, turn) : conflict).doNothing(),
-  )
-}
-
-function addOnConflictDoUpdate(insert: Insert, turn: Turn): Insert | undefined {
-  const { world, table, dice } = turn
-  const excluded = qualifyColumns('excluded', listStored(table))
-  const assignments = drawAssignments(turn, excluded)
-  if (!assignments) return undefined
-  const isImplied = !world.language.isShared && listKeys(table).length === 1 && dice.chance(1, 4)
-  return insert.onConflict((conflict) => {
-    const update = (isImplied ? conflict : addTarget(conflict, turn)).doUpdateSet(assignments)
-    const scope = [...excluded, ...qualifyColumns(table.name, listStored(table))]
-    return dice.chance(1, 2) ? update.where(drawCondition(turn, scope)) : update
-  })
+  if (body) sendWrite(turn, [`INSERT INTO ${printTarget(turn)}`, body])
 }

@@ -1,6 +1,6 @@
 import { filterSharedTypes, type WorkloadContext } from '../../model/workload.js'
 import type { ScalarType } from '../columns/scalar.js'
-import { COLUMN_TYPES, columnType } from '../columns/types.js'
+import { COLUMN_TYPES, columnType, describeType } from '../columns/types.js'
 
 /** DuckDB's own SQL, or the part of it that PostgreSQL understands with the same meaning. */
 interface Dialect {
@@ -23,6 +23,8 @@ interface Dialect {
 /** The SQL that a plan may use on this subject. */
 export interface Language extends Dialect {
   readonly hasReturning: boolean
+  /** The tables are in a DuckLake, which has only lossless type changes and a simpler MERGE. */
+  readonly isLake?: boolean
   /**
    * Whether tables declare keys and CHECK constraints. A working ON CONFLICT proves that the subject
    * has keys. An accepted PRIMARY KEY does not: servers in front of a lake may ignore it.
@@ -32,7 +34,7 @@ export interface Language extends Dialect {
 
 export function chooseSqlDialect(context: WorkloadContext): Language {
   const { supports } = context
-  const dialect = supports('duckdb-types') ? DUCKDB : SHARED
+  const dialect = supports('duckdb-types') ? DUCKDB_DIALECT : SHARED
   return {
     ...dialect,
     types: filterSharedTypes(dialect.types, context),
@@ -43,14 +45,14 @@ export function chooseSqlDialect(context: WorkloadContext): Language {
 
 const same = (text: string) => text
 
-const DUCKDB: Dialect = {
+export const DUCKDB_DIALECT: Dialect = {
   isShared: false,
   types: COLUMN_TYPES,
   typeNamed: columnType,
   cast: same,
   inColumn: same,
   isSortable: () => true,
-  hasExtremes: (type) => columnType(type).exact === true,
+  hasExtremes: (type) => describeType(type).exact === true,
   numbers: (first, end) => `range(${first === 0 ? '' : `${first}, `}${end}) AS r(i)`,
   byAll: () => 'ORDER BY ALL',
 }
@@ -99,7 +101,7 @@ const SHARED: Dialect = {
   // DuckDB sorts strings by their bytes, while PostgreSQL defaults to the database's collation.
   inColumn: (type) => (type === 'VARCHAR' ? 'VARCHAR COLLATE "C"' : toSharedTypeName(type)),
   isSortable: (type) => type !== 'JSON',
-  hasExtremes: (type) => columnType(type).exact === true && !WITHOUT_EXTREMES.has(type),
+  hasExtremes: (type) => describeType(type).exact === true && !WITHOUT_EXTREMES.has(type),
   numbers: (first, end) => `generate_series(${first}::BIGINT, ${end - 1}) AS r(i)`,
   byAll: (columns) =>
     `ORDER BY ${Array.from({ length: columns }, (_, index) => index + 1).join(', ')}`,

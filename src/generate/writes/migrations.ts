@@ -16,7 +16,7 @@ const KEYS_PERCENT = 40
 const NO_KEYS = { primaryKey: [], uniqueKeys: [] }
 const PLAIN_WRITES = ['insert', 'update', 'delete']
 /** An index or a foreign key makes DuckDB reject most ALTERs, and the table has to stay tiny. */
-const DISABLED_TRAITS: readonly Trait[] = ['index', 'foreign-key', 'write-many']
+const DISABLED_TRAITS: readonly Trait[] = ['index', 'foreign-key', 'write-many', 'write-dozens']
 
 /**
  * A case made of short transactions that write to one tiny table and then change its definition, as a migration does.
@@ -38,7 +38,7 @@ export function drawMigration(language: Language, base: WriteStyle, dice: Dice):
   }
   const blueprint = drawBlueprint(language, style, dice)
   // With two columns, a write and the DDL after it often concern the same one.
-  const columns = blueprint.columns.slice(1, 3)
+  const columns = blueprint.columns.slice(0, 2)
   return {
     style,
     blueprints: [{ ...blueprint, ...(!dice.chance(KEYS_PERCENT, 100) && NO_KEYS), columns }],

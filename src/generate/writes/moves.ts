@@ -2,10 +2,18 @@ import type { Dice } from '../dice.js'
 import { anySession, reach } from '../plan-state.js'
 import { pickAny, pickWeighted } from '../swarm.js'
 import type { Blueprint } from './blueprints.js'
-import { readByIndex, readTable } from './reads.js'
+import { readByIndex, readFiltered, readTable, sendGeneratedQuery } from './reads.js'
 import type { WriteStyle } from './style.js'
 import { beginTransaction, canRun, finishTransaction, recordWrite } from './transactions.js'
-import { type Action, type Actor, listTables, type Turn } from './world.js'
+import { readViews } from './views.js'
+import {
+  type Action,
+  type Actor,
+  expectFailure,
+  isLockedByDdl,
+  listTables,
+  type Turn,
+} from './world.js'
 
 const FINISH_PERCENT = 30
 
@@ -45,10 +53,18 @@ export function applyMove(actor: Actor, { action, begins, finishes, finishesWith
   if (isBeginning && world.style.sessionCount > 1 && dice.chance(1, 3)) return
   const table = pickAny(dice, listTables(actor))
   if (table) runAction({ ...actor, table }, action)
-  if (finishes) finishTransaction(actor, finishesWith)
+  const open = world.open.get(session)
+  // After a COMMIT, the generator would not know whether the transaction's DDL took effect.
+  if (open?.isLikelyAborted)
+    finishTransaction(actor, open.changes.size > 0 ? 'ROLLBACK' : undefined)
+  else if (finishes) finishTransaction(actor, finishesWith)
 }
 
 function runAction(turn: Turn, action: Action): void {
+  if (action.kind !== 'read' && isLockedByDdl(turn, turn.table.id)) {
+    if (turn.dice.chance(3, 4)) return
+    expectFailure(turn)
+  }
   if (tryAction(turn, action) && action.kind !== 'read' && turn.dice.chance(2, 5)) readBack(turn)
 }
 
@@ -70,7 +86,7 @@ function readBack(turn: Turn): void {
   const table = listTables(reader).find(({ id }) => id === turn.table.id)
   if (!table) return
   if (reader.session !== turn.session) reach(world, 'read-elsewhere')
-  dice.pick([readTable, readTable, readTable, readByIndex])({ ...reader, table })
+  dice.pick([readTable, readTable, readTable, readByIndex, readFiltered])({ ...reader, table })
 }
 
 export function readAllTables(actor: Actor): void {
@@ -78,4 +94,6 @@ export function readAllTables(actor: Actor): void {
     readTable({ ...actor, table })
     readByIndex({ ...actor, table })
   }
+  readViews(actor)
+  sendGeneratedQuery(actor)
 }

@@ -1,16 +1,28 @@
 import { type OrderByItemBuilder, sql } from 'kysely'
 import { statement } from '../../model/statement.js'
 import { NUL_TEXT } from '../columns/texts.js'
-import { columnType } from '../columns/types.js'
+import { describeType } from '../columns/types.js'
 import { ANY_ORDER, ONE_ROW, ORDERED } from '../comparisons.js'
 import { reach } from '../plan-state.js'
+import { createQueryGenerator } from '../queries/given-tables.js'
 import { send } from '../script.js'
 import { pickAny, pickSome } from '../swarm.js'
-import { asParameter } from '../writer.js'
+import { asParameter, literal } from '../writer.js'
+import { printName, ref } from './compile.js'
 import { drawFilter, eb, selectFrom } from './expressions.js'
 import { canIndex } from './indexes.js'
+import { printTable } from './names.js'
 import { drawPositions, getValue } from './values.js'
-import { type Action, listNames, sendQuery, type Turn } from './world.js'
+import {
+  type Action,
+  type Actor,
+  type Column,
+  listNames,
+  listTables,
+  sendQuery,
+  type Table,
+  type Turn,
+} from './world.js'
 
 export const TABLE_READS: readonly Action[] = [
   { name: 'filter', kind: 'read', weight: 2, run: readFiltered },
@@ -18,13 +30,20 @@ export const TABLE_READS: readonly Action[] = [
   { name: 'null-order', kind: 'read', weight: 2, run: readSorted },
   { name: 'aggregate', kind: 'read', weight: 2, run: readAggregates },
   { name: 'group-by', kind: 'read', weight: 1, run: readGroups },
+  {
+    name: 'generated-query',
+    kind: 'read',
+    weight: 6,
+    needs: ['duckdb'],
+    run: (turn) => sendGeneratedQuery(turn),
+  },
   { name: 'echo', kind: 'read', weight: 1, run: addParameterEchoQuery },
 ]
 
 const SORTED_ROWS_MAX = 40
 
 function selectColumns({ table }: Turn) {
-  return selectFrom(table.name).select(listNames(table.columns))
+  return selectFrom(table).select(listNames(table.columns))
 }
 
 export function readTable(turn: Turn): void {
@@ -32,7 +51,7 @@ export function readTable(turn: Turn): void {
   else sendQuery(turn, selectColumns(turn), { compare: ANY_ORDER })
 }
 
-function readFiltered(turn: Turn): void {
+export function readFiltered(turn: Turn): void {
   sendQuery(turn, selectColumns(turn).where(drawFilter(turn)), { compare: ANY_ORDER })
 }
 
@@ -45,9 +64,13 @@ export function readByIndex(turn: Turn): void {
   )
   if (!column) return
   const values = drawPositions(dice, 6).map((position) => sql.val(getValue(turn, column, position)))
-  const condition =
-    values.length === 1 ? eb(column.name, '=', values[0]) : eb(column.name, 'in', values)
-  sendQuery(turn, selectColumns(turn).where(condition), { compare: ANY_ORDER })
+  const condition = dice.chance(1, 2)
+    ? eb(column.name, dice.pick(['=', '=', '=', '<', '<='] as const), values[0])
+    : eb(column.name, 'in', values)
+  const columns = dice.chance(1, 2) ? table.columns : pickSome(dice, table.columns)
+  sendQuery(turn, selectFrom(table).select(listNames(columns)).where(condition), {
+    compare: ANY_ORDER,
+  })
 }
 
 /** Sorts by every selected column, so tied rows are equal. */
@@ -55,7 +78,7 @@ function readSorted(turn: Turn): void {
   const { world, table, dice } = turn
   const { isShared, isSortable } = world.language
   const sortable = table.columns.filter(
-    ({ type, isSmall }) => isSortable(type) && (isSmall || columnType(type).exact),
+    ({ type, isSmall }) => isSortable(type) && (isSmall || describeType(type).exact),
   )
   const names = listNames(pickSome(dice, sortable, 3))
   if (names.length === 0) return
@@ -65,7 +88,7 @@ function readSorted(turn: Turn): void {
   }
   const query = names.reduce(
     (sorted, name) => sorted.orderBy(name, drawOrder),
-    selectFrom(table.name).select(names),
+    selectFrom(table).select(names),
   )
   sendQuery(turn, query.limit(sql.lit(SORTED_ROWS_MAX)), { compare: ORDERED })
 }
@@ -73,7 +96,7 @@ function readSorted(turn: Turn): void {
 function readAggregates(turn: Turn): void {
   const { world, table } = turn
   const items = table.columns.flatMap(({ name, type, isSmall }, index) => {
-    const canSum = columnType(type).summable && (isSmall || !world.style.traits.has('write-many'))
+    const canSum = describeType(type).summable && (isSmall || !world.style.traits.has('write-many'))
     const functions = [
       'count',
       ...(world.language.hasExtremes(type) ? ['min', 'max'] : []),
@@ -81,18 +104,54 @@ function readAggregates(turn: Turn): void {
     ]
     return functions.map((one) => eb.fn(one, [name]).as(`${one}_${index}`))
   })
-  const query = selectFrom(table.name).select([eb.fn.countAll().as('row_count'), ...items])
+  const query = selectFrom(table).select([
+    eb.fn.countAll().as('row_count'),
+    ...items,
+    ...listChecksums(turn),
+  ])
   sendQuery(turn, query, { compare: ONE_ROW })
+}
+
+/** Detects a wrong value among many rows without fetching them. */
+function listChecksums({ world, table }: Turn) {
+  const columns = table.columns.filter(({ isSmall }) => isSmall)
+  if (world.language.isShared || !world.style.traits.has('write-many') || columns.length === 0)
+    return []
+  const texts = sql.join(columns.map(({ name }) => sql`${ref(name)}::VARCHAR`))
+  return [sql`sum(md5_number_lower(concat_ws('|', ${texts})))`.as('checksum')]
+}
+
+/** Sends a query from the query generator, by default over the tables that the session sees. */
+export function sendGeneratedQuery(
+  actor: Actor,
+  tables = listTables(actor),
+  printSource: (table: Table) => string = printTable,
+): void {
+  const { world, session, dice } = actor
+  if (world.language.isShared || tables.length === 0) return
+  world.drawQuery ??= createQueryGenerator(world.context, dice)
+  const describe = (column: Column) => ({
+    name: printName(column.name),
+    type: column.type,
+    values: [0, 1, 3].map((position) => literal(getValue(actor, column, position), true)),
+  })
+  const given = tables.map((table) => ({
+    name: printSource(table),
+    columns: table.columns.map(describe),
+    rows: world.rowEstimate,
+  }))
+  reach(world, 'generated-query')
+  send(world.script, session, world.drawQuery(given, dice))
 }
 
 function readGroups(turn: Turn): void {
   const { table, dice } = turn
   const column = pickAny(
     dice,
-    table.columns.filter(({ type }) => columnType(type).exact),
+    table.columns.filter(({ type }) => describeType(type).exact),
   )
   if (!column) return
-  const query = selectFrom(table.name).select([column.name, eb.fn.countAll().as('row_count')])
+  const query = selectFrom(table).select([column.name, eb.fn.countAll().as('row_count')])
   sendQuery(turn, query.groupBy(column.name), { compare: ANY_ORDER })
 }
 

@@ -1,7 +1,7 @@
 import type { Dice } from '../dice.js'
 import { drawEnabled, pickWeighted, shuffle } from '../swarm.js'
 import type { Language } from './language.js'
-import { listSmallTypes } from './values.js'
+import { listSmallTypes, type SmallType } from './small-types.js'
 import type { Action, Need } from './world.js'
 
 /** Optional parts of schemas and statements, with the percentage of cases that enable each. */
@@ -16,8 +16,24 @@ const TRAITS = {
   'default-value': { percent: 60 },
   returning: { percent: 40 },
   subquery: { percent: 30 },
-  'write-many': { percent: 8 },
-} satisfies Record<string, { percent: number; needs?: readonly Need[] }>
+  'write-many': { percent: 12, lakePercent: 10 },
+  'write-dozens': { percent: 15, lakePercent: 80, needs: ['duckdb'] },
+  expression: { percent: 35, needs: ['duckdb'] },
+  'target-alias': { percent: 20 },
+  'write-with-cte': { percent: 20, needs: ['duckdb'] },
+  'nested-types': { percent: 25, needs: ['duckdb'] },
+  compression: { percent: 15, needs: ['keys', 'duckdb'] },
+  'reused-names': { percent: 25, lakePercent: 80, needs: ['duckdb'] },
+  'quoted-names': { percent: 0, lakePercent: 10 },
+} satisfies Record<string, TraitOdds>
+
+const WANTED_TRAIT_PERCENT = 85
+
+interface TraitOdds {
+  readonly percent: number
+  readonly lakePercent?: number
+  readonly needs?: readonly Need[]
+}
 
 export type Trait = keyof typeof TRAITS
 
@@ -31,7 +47,9 @@ export interface WriteStyle {
   readonly isSparse?: boolean
   /** Every column has a tiny domain. */
   readonly isSmall: boolean
-  readonly smallTypes: readonly string[]
+  readonly smallTypes: readonly SmallType[]
+  /** See `printSmallValue`. */
+  readonly awkwardFrom: number | undefined
   readonly sessionCount: number
   /** How often a session outside a transaction begins one. */
   readonly beginPercent: number
@@ -53,17 +71,24 @@ export function drawWriteStyle(language: Language, all: readonly Action[], dice:
   const traits = (Object.keys(TRAITS) as Trait[]).filter((one) =>
     isAvailable(language, TRAITS[one]),
   )
-  const isNarrow = dice.chance(2, 3)
+  const isNarrow = dice.chance(3, 4)
   const otherTypes = shuffle(dice, ['VARCHAR', 'VARCHAR', ...listSmallTypes(language)])
+  const enabled = isNarrow ? drawFewActions(actions, dice) : actions
   return {
-    traits: drawEnabled(dice, traits, (trait) => (isNarrow ? 1 : 1.7) * TRAITS[trait].percent),
-    actions: isNarrow ? drawFewActions(actions, dice) : actions,
+    traits: drawEnabled(dice, traits, (trait) => {
+      if (isNarrow && enabled.some((action) => action.trait === trait)) return WANTED_TRAIT_PERCENT
+      const { percent, lakePercent = percent }: TraitOdds = TRAITS[trait]
+      return language.isLake ? lakePercent : (isNarrow ? 1 : 1.7) * percent
+    }),
+    actions: enabled,
     isNarrow,
     isSmall: dice.chance(isNarrow ? 4 : 1, 5),
-    smallTypes: ['INTEGER', ...otherTypes.slice(0, dice.below(3))],
+    smallTypes: ['INTEGER', ...otherTypes.slice(0, dice.below(4))].map((type) => ({ type })),
+    awkwardFrom:
+      !language.isShared && dice.chance(language.isLake ? 3 : 1, 4) ? dice.below(8) : undefined,
     sessionCount: 1 + dice.below(3),
     beginPercent: dice.pick(isNarrow ? [0, 25, 60] : [5, 20]),
-    stepCount: isNarrow ? 16 + dice.below(21) : 80,
+    stepCount: isNarrow ? 24 + dice.below(21) : 80,
   }
 }
 

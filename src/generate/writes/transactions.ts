@@ -1,6 +1,16 @@
 import { reach } from '../plan-state.js'
 import { begin, finish, send } from '../script.js'
-import { type Action, type Actor, isParent, listTables, setTable, type Turn } from './world.js'
+import { printTable } from './names.js'
+import {
+  type Action,
+  type Actor,
+  isParent,
+  listTables,
+  type OpenTransaction,
+  setTable,
+  type Turn,
+  type World,
+} from './world.js'
 
 const REPEATABLE_READ = 'BEGIN ISOLATION LEVEL REPEATABLE READ'
 
@@ -11,14 +21,14 @@ export function beginTransaction(actor: Actor): void {
   open.set(session, {
     snapshot: new Map(tables),
     changes: new Map(),
-
+    modified: new Set(),
     hasWritten: false,
     isOutdated: false,
   })
   // A transaction takes its snapshot with its first read.
   const [table] = listTables(actor)
   if (table && world.style.sessionCount > 1)
-    send(script, session, `SELECT count(*) AS row_count FROM ${table.name}`)
+    send(script, session, `SELECT count(*) AS row_count FROM ${printTable(table)}`)
 }
 
 export function finishTransaction(
@@ -32,9 +42,18 @@ export function finishTransaction(
   finish(world.script, session, how)
   world.open.delete(session)
   if (how === 'ROLLBACK') return
-  for (const [id, table] of open.changes) setTable(actor, id, table)
-
+  if (!open.failsAtCommit && !hasSchemaConflict(world, open))
+    for (const [id, table] of open.changes) setTable(actor, id, table)
   if (open.hasWritten) for (const other of world.open.values()) other.isOutdated = true
+}
+
+/** Whether another session has changed one of the same tables, or taken one of the new names, first. */
+function hasSchemaConflict({ tables }: World, { changes, snapshot }: OpenTransaction): boolean {
+  const taken = [...tables.values()].filter(({ id }) => !changes.has(id)).map(printTable)
+  return [...changes].some(
+    ([id, table]) =>
+      tables.get(id) !== snapshot.get(id) || (table && taken.includes(printTable(table))),
+  )
 }
 
 /** DuckDB never waits for a lock, so anything can run at any time. In PostgreSQL, no step may wait for a later one. */
@@ -56,6 +75,7 @@ export function recordWrite({ world, session, table }: Turn, { kind }: Action): 
   if (others.length > 0) reach(world, `${kind === 'ddl' ? 'ddl' : 'write'}-beside-snapshot`)
   if (others.some(({ hasWritten }) => hasWritten)) reach(world, 'concurrent-writers')
   if (kind === 'change') world.deletedFrom.add(table.id)
+  if (kind === 'change') own?.modified.add(table.id)
   if (own) own.hasWritten = true
   else for (const other of others) other.isOutdated = true
 }

@@ -3,48 +3,23 @@ import { drawPresent, type TypedText } from '../columns/scalar.js'
 import type { Dice } from '../dice.js'
 import { pickSome } from '../swarm.js'
 import { literal } from '../writer.js'
-import type { Language } from './language.js'
+import { printSmallValue } from './small-types.js'
 import { type Actor, type Column, isInKey, type Turn } from './world.js'
 
 /** How many values a tiny domain has. */
 export const DOMAIN_SIZE = 5
 /** Column checks reject this value. */
 export const CHECK_LIMIT = 1_000_000
-export const SMALL_STRUCT = 'STRUCT(a INTEGER, "b c" VARCHAR)'
-
-/** The nth value of each type that has a tiny domain. Different positions give different values. */
-const DOMAINS: Readonly<Record<string, (n: number) => string>> = {
-  INTEGER: String,
-  BIGINT: String,
-  SMALLINT: String,
-  // Prefixes of each other, and strings too long for DuckDB to inline.
-  VARCHAR: (n) => ['a', 'ab', ''][n] ?? `a long shared prefix ${n}`,
-  'DECIMAL(18,2)': (n) => `${n}.25`,
-  DOUBLE: (n) => `${n}.5`,
-  DATE: (n) => new Date(Date.UTC(2000, 0, 1 + n)).toISOString().slice(0, 10),
-  TIMESTAMP: (n) =>
-    new Date(Date.UTC(1999, 11, 31, 11 * n)).toISOString().slice(0, 19).replace('T', ' '),
-  UUID: (n) => `00000000-0000-4000-8000-${String(n).padStart(12, '0')}`,
-  'INTEGER[]': (n) => ['[]', '[NULL]'][n] ?? `[${n}, 1]`,
-  [SMALL_STRUCT]: (n) => `{'a': ${n}, 'b c': ${n % 2 ? 'NULL' : 'x'}}`,
-}
-
-export function listSmallTypes({ types }: Language): readonly string[] {
-  return Object.keys(DOMAINS).filter((type) => types.some(({ name }) => name === type))
-}
 
 export function isInteger({ type, isSmall }: Column): boolean {
   return isSmall && (type === 'INTEGER' || type === 'BIGINT')
 }
 
-export function getValue(
-  { world }: Actor,
-  { type, isSmall, values }: Column,
-  position: number,
-): TypedText {
+export function getValue({ world }: Actor, column: Column, position: number): TypedText {
+  const { type, isSmall, values } = column
+  if (isSmall) return { type, text: printSmallValue(column, position, world.style.awkwardFrom) }
   const edges = values ?? world.language.typeNamed(type).edges
-  const text = isSmall ? DOMAINS[type]?.(position) : edges[position % edges.length]
-  return { type, text: text ?? null }
+  return { type, text: edges[position % edges.length] ?? null }
 }
 
 export function drawNonNull(actor: Actor, column: Column): TypedText {
@@ -81,5 +56,5 @@ export function drawPositions(dice: Dice, countMax: number): readonly number[] {
 export function buildTypedLiteral({ world }: Actor, value: TypedText): RawBuilder<unknown> {
   const text =
     value.text === null ? `NULL::${value.type}` : literal(value, value.type !== 'INTEGER')
-  return sql.raw(world.language.cast(text))
+  return sql.raw(text.startsWith('-') ? `(${text})` : world.language.cast(text))
 }

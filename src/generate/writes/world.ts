@@ -1,18 +1,20 @@
+import type { Expression } from 'kysely'
 import type { Statement } from '../../model/statement.js'
 import type { WorkloadContext } from '../../model/workload.js'
 import type { Dice } from '../dice.js'
 import { reach } from '../plan-state.js'
+import type { QueryGenerator } from '../queries/given-tables.js'
 import { type Script, send } from '../script.js'
 import { statementWriter } from '../writer.js'
 import type { Blueprint } from './blueprints.js'
 import { printQuery, type Query } from './compile.js'
 import type { Language } from './language.js'
-import type { WriteStyle } from './style.js'
+import type { SmallType } from './small-types.js'
+import type { Trait, WriteStyle } from './style.js'
 
-export interface Column {
-  /** Unique in the case, so a statement that assumes the wrong table definition fails to bind. */
+export interface Column extends SmallType {
+  /** Usually unique in the case, so a statement that assumes the wrong table definition fails to bind. */
   readonly name: string
-  readonly type: string
   /** Its values come from a tiny domain. Other columns get boundary values. */
   readonly isSmall: boolean
   /** Replaces the values of its type. Without any, the column gets only NULL. */
@@ -21,6 +23,8 @@ export interface Column {
   readonly isGenerated?: boolean
   /** Declared unique by CREATE TABLE, so it is certain to have no duplicates. */
   readonly isUnique?: boolean
+  /** A generated column or a CHECK of another column may read it. */
+  readonly isInput?: boolean
   /** The constraint that depends on it. */
   readonly usedBy?: 'check' | 'foreign-key'
 }
@@ -29,6 +33,8 @@ export interface Index {
   readonly name: string
   readonly columns: readonly string[]
   readonly isUnique: boolean
+  /** It has an expression, so its columns are not a key. */
+  readonly isComputed: boolean
 }
 
 /**
@@ -39,6 +45,8 @@ export interface Table {
   /** Stays the same when the table is renamed. */
   readonly id: number
   readonly name: string
+  /** The SQL that qualifies its name, if any. */
+  readonly schema?: string
   readonly columns: readonly Column[]
   readonly keys: readonly (readonly string[])[]
   readonly indexes: readonly Index[]
@@ -52,6 +60,12 @@ export interface OpenTransaction {
   readonly changes: Map<number, Table | undefined>
 
   hasWritten: boolean
+  /** See `expectFailure`. */
+  isLikelyAborted?: boolean
+  /** The tables in which it has updated or deleted rows. */
+  readonly modified: Set<number>
+  /** DuckDB 1.5 rejects the COMMIT if such a table has also had a column added, dropped or converted. */
+  failsAtCommit?: boolean
   /** Another session has written since it began. */
   isOutdated: boolean
 }
@@ -64,18 +78,28 @@ export interface WorldSettings {
   /** The case runs in a database that it attaches itself. */
   readonly isScratch: boolean
   readonly blueprints: readonly Blueprint[]
+  /** The schemas for new tables, as SQL. By default, names are not qualified. */
+  readonly schemas?: string[]
+  /** Observes each query or write before its values are printed. */
+  readonly onQuery?: (query: Query) => void
 }
 
 /** The state of the generator while it writes one case. */
 export interface World extends WorldSettings {
   nextNumber: number
+  /** A rough upper bound on the row count of any table. */
+  rowEstimate: number
+  /** The views that the case has tried to create, as SQL. */
+  readonly views: Set<string>
+  /** Created on first use. */
+  drawQuery?: QueryGenerator
   readonly tables: Map<number, Table>
   readonly open: Map<string, OpenTransaction>
   /** For each table, the first position in the value domain that no plain INSERT has used as a key. */
   readonly nextKeys: Map<number, number>
   /** The tables in which a statement may have deleted or replaced rows. */
   readonly deletedFrom: Set<number>
-  /** The names of the columns that an ALTER has tried to give another type. */
+  /** The names of the columns whose definition is uncertain, because of ALTER TYPE or because the name is reused. */
   readonly retyped: Set<string>
 }
 
@@ -83,6 +107,8 @@ export function createWriteWorld(settings: WorldSettings): World {
   return {
     ...settings,
     nextNumber: 0,
+    rowEstimate: 20,
+    views: new Set(),
     tables: new Map(),
     open: new Map(),
     nextKeys: new Map(),
@@ -100,6 +126,11 @@ export interface Actor {
 
 export interface Turn extends Actor {
   readonly table: Table
+  /** The table's alias in this write. */
+  readonly alias?: string
+  /** Collects the WITH clause of this write. */
+  readonly ctes?: Expression<unknown>[]
+  readonly allowsSubquery?: boolean
 }
 
 /** A family of statements that a case can enable. Its name is the feature that reports count. */
@@ -109,6 +140,8 @@ export interface Action {
   readonly kind: 'read' | 'insert' | 'change' | 'ddl'
   readonly weight: number
   readonly needs?: readonly Need[]
+  /** A short case that enables the action mostly enables this, without which it would rarely apply. */
+  readonly trait?: Trait
   /** DDL that reads the existing rows. See `canValidate`. */
   readonly scansRows?: boolean
   /** Sends nothing if the table does not suit the action. */
@@ -117,18 +150,40 @@ export interface Action {
 
 export type Need = 'duckdb' | 'postgres' | 'keys'
 
+/** Decides whether to use an optional part here: half of the time, if the case has enabled it. */
+export function usesTrait({ world, dice }: Actor, trait: Trait): boolean {
+  const isUsed = world.style.traits.has(trait) && dice.chance(1, 2)
+  if (isUsed) reach(world, trait)
+  return isUsed
+}
+
 export function listTables({ world, session }: Actor): readonly Table[] {
   const open = world.open.get(session)
   const tables = open ? new Map([...open.snapshot, ...open.changes]) : world.tables
   return [...tables.values()].filter((table) => table !== undefined)
 }
 
+/** Whether another transaction has uncommitted DDL on a table, which makes most changes fail. A lake decides only at COMMIT. */
+export function isLockedByDdl({ world, session }: Omit<Actor, 'dice'>, id: number): boolean {
+  return (
+    !world.language.isLake &&
+    [...world.open].some(([other, { changes }]) => other !== session && changes.has(id))
+  )
+}
+
 /** Records a new definition, or with `undefined` that the table is dropped. */
 export function setTable({ world, session }: Actor, id: number, table: Table | undefined): void {
   const open = world.open.get(session)
+  if (isLockedByDdl({ world, session }, id)) return
   if (open) open.changes.set(id, table)
   else if (table) world.tables.set(id, table)
   else world.tables.delete(id)
+}
+
+/** Notes that the next statement probably aborts the session's transaction, so that few statements are wasted on it. */
+export function expectFailure({ world, session }: Actor): void {
+  const open = world.open.get(session)
+  if (open) open.isLikelyAborted = true
 }
 
 export function listStored({ columns }: Table): readonly Column[] {
@@ -136,7 +191,12 @@ export function listStored({ columns }: Table): readonly Column[] {
 }
 
 export function listKeys({ keys, indexes }: Table): Table['keys'] {
-  return [...keys, ...indexes.filter(({ isUnique }) => isUnique).map(({ columns }) => columns)]
+  return [
+    ...keys,
+    ...indexes
+      .filter(({ isUnique, isComputed }) => isUnique && !isComputed)
+      .map(({ columns }) => columns),
+  ]
 }
 
 export function isInKey(table: Table, { name }: Column): boolean {
@@ -156,7 +216,11 @@ type Annotations = Pick<Statement, 'expect' | 'compare'>
 /** Sends a query or a write, with its values as literals or as parameters. */
 export function sendQuery(actor: Actor, query: Query, more: Annotations = {}): void {
   const { world, session, dice } = actor
-  const delivery = dice.pick(['simple', 'simple', 'simple', 'extended', 'prepared'] as const)
+  world.onQuery?.(query)
+  // The lake model cannot follow parameters.
+  const delivery = world.language.isLake
+    ? 'simple'
+    : dice.pick(['simple', 'simple', 'simple', 'extended', 'prepared'] as const)
   const writer = statementWriter(delivery, !world.style.isSmall && dice.chance(1, 2))
   const text = printQuery(query, (value) => world.language.cast(writer.value(value)))
   const sent = writer.done(text, more)

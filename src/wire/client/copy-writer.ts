@@ -1,5 +1,5 @@
 import type { TypedText } from '../../generate/columns/scalar.js'
-import { columnType } from '../../generate/columns/types.js'
+import { describeType } from '../../generate/columns/types.js'
 import type { CopyData } from '../../model/statement.js'
 import { COPY_ESCAPES } from '../../sql/copy-data.js'
 import type { CopyFormat } from '../../sql/copy-from-stdin.js'
@@ -11,7 +11,7 @@ import { buildDataRow } from '../server/messages.js'
  * place of DuckDB's own.
  */
 export function hasCopyForm(type: string, format: CopyFormat): boolean {
-  if (format !== 'binary') return type === 'BLOB' || columnType(type).parameter === 'typed'
+  if (format !== 'binary') return type === 'BLOB' || describeType(type).parameter === 'typed'
   const form = encodePgBinaryParameter(type, null)
   return form !== undefined && (!form.widened || type.startsWith('DECIMAL')) && !type.endsWith(']')
 }

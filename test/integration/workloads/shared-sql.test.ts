@@ -30,12 +30,16 @@ test('all shared features are reached, and no DuckDB-only feature', () => {
     [
       "alter-struct-field",
       "checkpoint",
+      "create-view",
       "ddl-after-uncommitted-write",
       "ddl-beside-snapshot",
+      "expression",
       "generated-column",
+      "generated-query",
       "insert-by-name",
       "insert-or-ignore",
       "insert-or-replace",
+      "invalid-ddl",
       "macro",
       "merge-by-source",
       "merge-shorthand",
@@ -67,6 +71,8 @@ test('all shared features are reached, and no DuckDB-only feature', () => {
       "type-utinyint",
       "type-variant",
       "wal-replay",
+      "write-dozens",
+      "write-with-cte",
     ]
   `)
 })

@@ -33,14 +33,14 @@ const PLANS = Array.from({ length: 300 }, (_, seed) =>
 )
 
 test('no column is added with a default that invalidates the database of DuckDB 1.5.6', () => {
-  const added = PLANS.flatMap(statementsOf).filter(({ sql }) => /ADD COLUMN.* DEFAULT /.test(sql))
+  const added = PLANS.flatMap(statementsOf).filter(({ sql }) => / ADD .* DEFAULT /.test(sql))
   expect(added.length).toBeGreaterThan(0)
   expect(added.filter(({ sql }) => /(?:\]|(?:STRUCT|MAP)\(.*\)) DEFAULT /.test(sql))).toEqual([])
 })
 
 test('an index is built over deleted rows only in a scratch database', () => {
   const pattern =
-    /^(?:DELETE FROM|UPDATE|MERGE INTO) (\w+) [\s\S]*^(?:CREATE.* INDEX \w+ ON \1 |ALTER TABLE \1 ADD CONSTRAINT)/m
+    /^(?:DELETE FROM|UPDATE|MERGE INTO) (\w+) [\s\S]*^(?:CREATE.* INDEX \w+ ON \1 |ALTER TABLE \1 ADD (?:CONSTRAINT|PRIMARY))/m
   const risky = PLANS.filter((plan) =>
     pattern.test(
       statementsOf(plan)

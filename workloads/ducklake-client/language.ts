@@ -1,0 +1,17 @@
+import { DUCKDB_DIALECT, type Language } from '../../src/building-blocks.js'
+
+/**
+ * Types that DuckLake lacks, or that Parquet stores with less precision. With a PostgreSQL catalog, VARIANT is never inlined and
+ * TIME_NS fails (corpus/known).
+ */
+const EXCLUDED =
+  /BIGNUM|\bBIT\b|ENUM|UNION|VARIANT|TIME_NS|\[\d+\]|HUGEINT|INTERVAL|TIME WITH|TIMETZ/
+
+/** The client is always DuckDB, whichever server holds its catalog. */
+export const LAKE_LANGUAGE: Language = {
+  ...DUCKDB_DIALECT,
+  types: DUCKDB_DIALECT.types.filter(({ name }) => !EXCLUDED.test(name)),
+  hasKeys: false,
+  hasReturning: false,
+  isLake: true,
+}
