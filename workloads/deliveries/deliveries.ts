@@ -154,7 +154,8 @@ function writeInManyWays(world: DeliveryPlanState, dice: Dice): void {
   const sent = drawModesThatFit(world, logical, { dice, each: 4, inside: true })
   sendInSeparateTransactions(world, logical, {
     ways: sent,
-    look: buildOrderedTableRead(world),
+    // The read fails too if the write has aborted the transaction.
+    look: { ...buildOrderedTableRead(world), expect: undefined },
     dice,
   })
 }

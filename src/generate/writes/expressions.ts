@@ -23,8 +23,10 @@ type Condition = Expression<SqlBool>
 /** A condition that never fails. The scope must not be empty. */
 export function drawCondition(turn: Turn, scope: Scope): Condition {
   const { dice } = turn
-  const draw = () => drawSubqueryTest(turn, scope) ?? drawComparison(turn, listPaths(scope))
-  if (!dice.chance(1, 5)) return draw()
+  const isCompound = dice.chance(1, 5)
+  const draw = () =>
+    drawSubqueryTest(turn, scope) ?? drawComparison(turn, listPaths(scope), isCompound)
+  if (!isCompound) return draw()
   const parts = [draw(), draw()]
   return dice.pick([eb.or(parts), eb.and(parts), eb.not(eb.and(parts))])
 }
@@ -38,7 +40,7 @@ export function drawFilter(turn: Turn): Condition {
   )
 }
 
-function drawComparison(turn: Turn, scope: Scope): Condition {
+function drawComparison(turn: Turn, scope: Scope, isPart: boolean): Condition {
   const { world, dice } = turn
   if (dice.chance(1, 40)) return sql.raw(dice.pick(['true', 'false', 'NULL::BOOLEAN', '1 = 0']))
   const counter = scope.find(isInteger)
@@ -59,7 +61,10 @@ function drawComparison(turn: Turn, scope: Scope): Condition {
       : buildTypedLiteral(turn, drawNonNull(turn, column))
   const order = () => eb(left, dice.pick(['<', '<=', '>', '>=', '<>'] as const), value())
   const equal = () => eb(left, '=', value())
-  const other = () => (dice.chance(1, 2) ? value() : ref(dice.pick(listAlike(scope, column)).name))
+  // DuckDB 1.5.6 loses NULL in `k IS DISTINCT FROM 0 OR k = 2`, so it is no reference for other systems there.
+  const needsColumn = isPart && (world.language.isShared || world.language.isLake)
+  const other = () =>
+    !needsColumn && dice.chance(1, 2) ? value() : ref(dice.pick(listAlike(scope, column)).name)
   return dice.pick<() => Condition>([
     ...[order, order, order, equal, equal],
     () => eb(left, dice.pick(['in', 'in', 'not in'] as const), [value(), value()]),

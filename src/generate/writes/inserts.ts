@@ -136,10 +136,14 @@ export function drawValuesBody(
 }
 
 /** A column list or BY NAME, and a query. `allowsDuplicates` leaves the order of the rows open. */
-export function drawSelectBody(turn: Turn, allowsDuplicates = false): Clause {
+export function drawSelectBody(
+  turn: Turn,
+  chosen: readonly Column[],
+  allowsDuplicates = false,
+): Clause {
   const { world, dice } = turn
   const isByName = !world.language.isShared && dice.chance(1, 4)
-  const columns = isByName ? shuffle(dice, drawColumns(turn)) : drawColumns(turn)
+  const columns = isByName ? shuffle(dice, chosen) : chosen
   const query =
     (dice.chance(2, 3) && selectBulkRows(turn, columns)) ||
     drawSelect(turn, columns, allowsDuplicates)
@@ -187,6 +191,7 @@ export function insertValues(turn: Turn): void {
 function insertSelect(turn: Turn): void {
   const body = drawSelectBody(
     turn,
+    drawColumns(turn),
     turn.world.rowEstimate < DOUBLED_ROWS_MAX && turn.dice.chance(1, 2),
   )
   if (body) sendWrite(turn, [`INSERT INTO ${printTarget(turn)}`, body])

@@ -5,7 +5,7 @@ import { drawCondition } from './expressions.js'
 import { drawColumns, drawSelectBody, drawValuesBody, insertValues } from './inserts.js'
 import { printTarget } from './names.js'
 import { readTable } from './reads.js'
-import { qualifyColumns, qualifyTarget } from './scope.js'
+import { qualifyColumns, qualifyTarget, type Scope } from './scope.js'
 import { drawCell, drawPositions, drawRow } from './values.js'
 import { type Action, listKeys, listNames, listStored, type Table, type Turn } from './world.js'
 import { drawSet, sendWrite } from './write-clauses.js'
@@ -57,31 +57,37 @@ function insertOrReplace(turn: Turn): void {
 }
 
 /** Falls back to a plain INSERT if the table has no key. */
-function sendUpsert(turn: Turn, verb: string, drawClause?: (turn: Turn) => Clause): void {
+function sendUpsert(
+  turn: Turn,
+  verb: string,
+  drawClause?: (turn: Turn, readable: Scope) => Clause,
+): void {
   if (listKeys(turn.table).length === 0) {
     insertValues(turn)
     return
   }
   const isFree = !turn.world.language.isShared && turn.dice.chance(1, 2)
+  const columns = drawColumns(turn)
+  // After BY NAME, DuckDB's `excluded` has only the given columns.
+  const readable = isFree ? columns : listStored(turn.table)
   sendWrite(turn, [
     `${verb} INTO ${printTarget(turn)}`,
-    drawColliding(turn, isFree),
-    drawClause?.({ ...turn, allowsSubquery: false }),
+    drawColliding(turn, columns, isFree),
+    drawClause?.({ ...turn, allowsSubquery: false }, readable),
   ])
   // The row count does not show which of two colliding rows was kept.
   if (isFree) readTable(turn)
 }
 
 /** With `isFree`, rows may be invalid or collide with each other, which PostgreSQL treats differently. */
-function drawColliding(turn: Turn, isFree: boolean): Clause {
+function drawColliding(turn: Turn, chosen: Scope, isFree: boolean): Clause {
   const { world, dice } = turn
   if (isFree && dice.chance(1, 16)) return 'DEFAULT VALUES'
-  const selected = isFree && dice.chance(1, 2) && drawSelectBody(turn)
+  const selected = isFree && dice.chance(1, 2) && drawSelectBody(turn, chosen)
   if (selected) return selected
   // The table model needs a full read after such rows, which a large table does not get.
   const collides = isFree && !world.style.traits.has('write-many')
-  const columns =
-    collides && dice.chance(1, 8) ? pickSome(dice, listStored(turn.table)) : drawColumns(turn)
+  const columns = collides && dice.chance(1, 8) ? pickSome(dice, listStored(turn.table)) : chosen
   const rows = drawPositions(dice, ROWS_MAX).map((position) =>
     collides ? columns.map((column) => drawCell(turn, column)) : drawRow(turn, columns, position),
   )
@@ -104,9 +110,9 @@ function drawDoNothing(turn: Turn): Clause {
   )
 }
 
-function drawDoUpdate(turn: Turn): Clause {
+function drawDoUpdate(turn: Turn, readable: Scope): Clause {
   const { world, table, dice } = turn
-  const excluded = qualifyColumns('excluded', listStored(table))
+  const excluded = qualifyColumns('excluded', readable)
   const set = drawSet(turn, excluded)
   if (!set) return drawDoNothing(turn)
   const isImplied = !world.language.isShared && hasOneKey(table) && dice.chance(1, 4)
