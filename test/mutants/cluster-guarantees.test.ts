@@ -15,6 +15,9 @@ const ORACLES = INVESTIGATION.oracles.filter(({ name }) =>
   ['cluster-guarantees', 'acknowledged-writes', 'failover'].includes(name),
 )
 
+/** At least one plan in three has small writes. */
+const SEEDS_MAX = 100n
+
 async function openLab(mutant?: MutantName): Promise<Sides> {
   const opened = await openBoth(mutant === undefined ? 'lab' : `lab:mutant=${mutant}`, {
     reference: 'none',
@@ -30,7 +33,7 @@ function buildPlan(fault: string, sides: Sides, damage: Damage): Plan {
     faults: [fault],
     clients: { writers: 3, commits: undefined },
   }
-  for (let seed = 0n; ; seed += 1n) {
+  for (let seed = 0n; seed < SEEDS_MAX; seed += 1n) {
     const plan = planOf(failover, context, seed)
     if (!plan.clients?.some(({ program }) => program === 'burst-writer')) continue
     // Watchers cost time, and no verdict here depends on them.
@@ -42,6 +45,7 @@ function buildPlan(fault: string, sides: Sides, damage: Damage): Plan {
     )
     return { ...plan, clients }
   }
+  throw new Error(`none of the first ${SEEDS_MAX} plans for ${fault} has a burst-writer`)
 }
 
 /** Returns each oracle's mismatch code, or the kind of its verdict. */
