@@ -179,6 +179,9 @@ export const OUTAGE_ORACLE = 'no-outage'
 /** The oracle that compares the nodes of a cluster with each other. */
 export const NODE_ORACLE = 'node-agreement'
 
+/** The oracle that reports a failed takeover or recovery. */
+export const FAILOVER_ORACLE = 'failover'
+
 /** The oracle that compares a damaged node or a restored backup with an intact node. */
 export const GUARANTEES_ORACLE = 'cluster-guarantees'
 

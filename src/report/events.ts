@@ -179,6 +179,8 @@ const caseFinished = z.object({
   ).optional(),
   /** Set beside `lostWrites` if an oracle found missing or wrong data, which that count may not cover. */
   hasWrongData: z.boolean().optional(),
+  /** Names an oracle that the faults of concurrent clients need, but that did not judge the case. */
+  unjudgedFaults: z.string().optional(),
   /** If a recorded case no longer reproduces its mismatch: the kind of that mismatch. */
   mended: z.string().optional(),
   nodes: listOf(caseNodeSchema).optional(),

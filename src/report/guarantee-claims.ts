@@ -1,3 +1,4 @@
+import { GUARANTEES_ORACLE } from '../model/verdict.js'
 import { createLookupTable } from '../model/word-table.js'
 import type { Claim, EventOf } from './events.js'
 import type { CaseFaults } from './faults.js'
@@ -15,12 +16,12 @@ export function buildGuaranteeClaims(
   finished: readonly EventOf<'case-finished'>[],
 ): readonly Claim[] {
   const what = CLAIMS[guarantee]
-  const judged = finished
-    .findLast((one) => one.workload === workload && one.index === index)
-    ?.verdicts.find(({ oracle }) => oracle === 'cluster-guarantees')
-  if (!what || !judged) return []
-  const because = judged.verdict === 'inconclusive' ? judged.because : undefined
-  const verified = judged.verdict === 'inconclusive' ? 0 : 1
+  const end = finished.findLast((one) => one.workload === workload && one.index === index)
+  // The oracle does not apply to a guarantee that the cluster has not declared.
+  if (!what || !end || end.notJudgedBy?.includes(GUARANTEES_ORACLE)) return []
+  const judged = end.verdicts.find(({ oracle }) => oracle === GUARANTEES_ORACLE)
+  const because = judged ? judged.because : `the oracle ${GUARANTEES_ORACLE} was not selected`
+  const verified = judged && judged.verdict !== 'inconclusive' ? 1 : 0
   const next = 'see "Guarantees" in docs/reference/faults.md'
   return [{ what, unit: 'case', asked: 1, verified, because, next }]
 }

@@ -53,20 +53,20 @@ function buildFaultStepClaims({ faultSteps = [] }: EventOf<'case-finished'>): re
 
 /** Each kind of fault is a claim of its own, so that a command that works cannot hide one that does nothing. */
 function buildFaultClaims(one: CaseFaults, { finished }: RunEvidence): readonly Claim[] {
-  const isFinished = finished.some(
+  const end = finished.findLast(
     ({ workload, index }) => workload === one.workload && index === one.index,
   )
   const ofNodes = one.faults.filter(({ node, action }) => node !== undefined && !isUndo(action))
   const injected =
     ofNodes.length > 0 ? ofNodes : one.faults.filter(({ action }) => action === 'cut')
   // The time limit may end a run in the middle of a case, which says nothing about the fault commands.
-  if (!isFinished) return []
+  if (!end) return []
   return injected.map(({ action, because: failure, versions }) => {
     const unknown =
       versions && versions.after === undefined
         ? 'the node did not report its new version; raise "restartWithin" if it takes longer'
         : undefined
-    const because = failure ?? unknown ?? explainUncounted(one)
+    const because = failure ?? unknown ?? explainUncounted(one) ?? end.unjudgedFaults
     return {
       what: `acknowledged writes survive "${action}"`,
       unit: 'fault',

@@ -18,6 +18,7 @@ import type { Profile } from '../model/profile.js'
 import { comparesOnlyNodes } from '../model/replicas.js'
 import type { Scope, Target } from '../model/target.js'
 import {
+  FAILOVER_ORACLE,
   type Mismatch,
   mismatchesIn,
   NODE_ORACLE,
@@ -353,7 +354,9 @@ export function judgeWithOracles(
 
 function selectOraclesForPlan(plan: Plan, oracles: readonly Oracle[]): readonly Oracle[] {
   if (!comparesOnlyNodes(plan)) return selectOraclesForLogins(plan, oracles)
-  return oracles.filter(({ name, readsLog }) => name === NODE_ORACLE || readsLog)
+  return oracles.filter(
+    ({ name, readsLog }) => name === NODE_ORACLE || name === FAILOVER_ORACLE || readsLog,
+  )
 }
 
 /** Like Promise.all, but waits for both promises to settle before throwing. */

@@ -149,7 +149,7 @@ function applyFaults(
   faults: readonly string[] | undefined,
 ): readonly Workload[] {
   if (!faults || isDefaultRun(workloads)) return workloads
-  const hasFailover = workloads.some(({ name, isShownOnce }) => isShownOnce && name !== FIXED_STORM)
+  const hasFailover = workloads.some(injectsOwnFaults)
   if (!hasFailover && !workloads.some(acceptsFaultSteps))
     throw new UsageError(
       '--faults is for sequential workloads and for failover, but these workloads are neither',
@@ -159,6 +159,25 @@ function applyFaults(
   return workloads.map((one) =>
     names.length > 0 && acceptsFaultSteps(one) ? withFaults(one, names) : one,
   )
+}
+
+function injectsOwnFaults({ name, isShownOnce }: Workload): boolean {
+  return isShownOnce === true && name !== FIXED_STORM
+}
+
+/** Returns one note for each named workload that runs without some of the requested faults. */
+export function describeSkippedFaults({
+  workloads,
+  search: { faults },
+}: RunRequest): readonly string[] {
+  if (!faults || isDefaultRun(workloads)) return []
+  return workloads.flatMap((one) => {
+    const [skipped, because] = acceptsFaultSteps(one)
+      ? [faults.filter((name) => !STEP_SCENARIOS.has(name)), 'available only in failover']
+      : [faults, 'it has concurrent clients or a second login']
+    if (injectsOwnFaults(one) || skipped.length === 0) return []
+    return `the workload ${one.name} skips --faults ${skipped.join()}: ${because}`
+  })
 }
 
 /** The file to pass to --guidance in the next run. */

@@ -44,6 +44,7 @@ import { dropEmptyCorpus, selectSources } from './corpus/select-sources.js'
 import { removeLeftovers, repairFaults } from './recover.js'
 import { buildResumeRequest, isRunComplete, printResumeNote, runToResume } from './resume.js'
 import {
+  describeSkippedFaults,
   type LoadedRequest,
   listSmokeChecks,
   loadRequest,
@@ -169,6 +170,8 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
     sources && saveCorpus !== undefined
       ? await openCaseSaver(saveCorpus, { sources, sides, settings, learned })
       : undefined
+  for (const detail of describeSkippedFaults(parts))
+    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
   const able = filterSupported(fed, { noun: 'workload', sides, withoutClient }, emit)
   const judges = filterSupportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)

@@ -2,11 +2,10 @@ import { listCatalogRejections } from '../../model/catalog-query.js'
 import type { ClientEvent } from '../../model/client.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import type { Evidence } from '../../model/history.js'
-import { LAKE_ORACLE } from '../../model/lake-audit.js'
 import { isNotSent, isSuccess } from '../../model/outcome.js'
 import { type CaseId, statementAt } from '../../model/plan.js'
 import { isDataMismatch } from '../../model/severity.js'
-import { GUARANTEES_ORACLE, mismatchesIn, NODE_ORACLE } from '../../model/verdict.js'
+import { mismatchesIn } from '../../model/verdict.js'
 import { mergeReasons, UNSENT_STATEMENT } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -15,6 +14,7 @@ import type { Trial } from '../../trial/trial.js'
 import { countClientActivity } from './client-counts.js'
 import { summarizeClientLoad } from './client-load.js'
 import { countLostWrites } from './client-writes.js'
+import { explainUnjudgedClientFaults, explainUnverifiedFault } from './fault-evidence.js'
 import { computeCaseHashes, describeNodes, type HashOptions } from './hashes.js'
 
 export type CaseStatementCounts = Readonly<ReturnType<typeof countStatements>>
@@ -78,49 +78,23 @@ function describeRejections({ rejected = [], subject }: Evidence): readonly Coun
   return rejected.length > 0 ? [{ what: 'statement', because, count: rejected.length }] : []
 }
 
-/** A fault counts only if it had its effect, and if the nodes were compared afterwards. */
 function describeFaultSteps(trial: Trial) {
-  const {
-    evidence: { subject },
-    verdicts,
-  } = trial
-  const nodes = verdicts.find(({ oracle }) => oracle.name === NODE_ORACLE)?.verdict
-  const unread = nodes?.kind === 'inconclusive' ? nodes.because : explainUncheckedLake(trial)
-  const unjudged = verdicts.some(({ oracle }) => oracle.name === GUARANTEES_ORACLE)
-    ? undefined
-    : `the oracle ${GUARANTEES_ORACLE} did not compare the servers`
-  const isReplicated = subject.target.topology?.tables === 'replicated'
-  const uncompared =
-    isReplicated && subject.state.length === 0
-      ? `the oracle ${NODE_ORACLE} did not compare the nodes`
-      : undefined
-  return subject.faults?.map(
-    ({ action, nodes, unverified, states, versions, damage, isRefused }) => ({
-      action,
-      versions,
-      damage,
-      isRefused,
-      nodes: nodes.map(({ name }) => name),
-      because: unverified ?? (states && unjudged) ?? unread ?? uncompared,
-    }),
-  )
+  return trial.evidence.subject.faults?.map((fault) => {
+    const { action, versions, damage, isRefused } = fault
+    const nodes = fault.nodes.map(({ name }) => name)
+    const because = explainUnverifiedFault(fault, trial)
+    return { action, versions, damage, isRefused, nodes, because }
+  })
 }
 
 /** The count covers only the final reads. Data can also be missing from an earlier read, one node or a backup. */
-function describeLosses(clients: readonly (readonly ClientEvent[])[], { verdicts }: Trial) {
+function describeLosses(clients: readonly (readonly ClientEvent[])[], trial: Trial) {
   const lostWrites = countLostWrites(clients)
-  const hasWrongData = verdicts
+  const hasWrongData = trial.verdicts
     .flatMap(({ verdict }) => mismatchesIn(verdict))
     .some(({ mismatch }) => isDataMismatch(mismatch))
-  return { lostWrites, ...(lostWrites && hasWrongData && { hasWrongData }) }
-}
-
-function explainUncheckedLake({ evidence, verdicts }: Trial): string | undefined {
-  if (!evidence.subject.lakeReads) return undefined
-  if (evidence.upstreamFrom !== undefined) return 'the case hits an upstream bug'
-  const verdict = verdicts.find(({ oracle }) => oracle.name === LAKE_ORACLE)?.verdict
-  if (!verdict) return `the oracle ${LAKE_ORACLE} did not check the snapshots`
-  return verdict.kind === 'inconclusive' ? verdict.because : undefined
+  const unjudgedFaults = lostWrites && explainUnjudgedClientFaults(trial)
+  return { lostWrites, unjudgedFaults, ...(lostWrites && hasWrongData && { hasWrongData }) }
 }
 
 export function buildCaseFinishedEvent(

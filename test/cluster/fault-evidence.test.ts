@@ -1,0 +1,95 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { openBoth } from '../../bench/sides.js'
+import { describeSkippedFaults, runRequest } from '../../src/api/run/run-request.js'
+import { parseCase } from '../../src/cases/case-file.js'
+import type { Evidence } from '../../src/model/history.js'
+import { ALL_VOLATILE } from '../../src/model/replicas.js'
+import { buildCaseFinishedEvent } from '../../src/runner/events/case-events.js'
+import { buildTrialSettings, selectOracles } from '../../src/runner/registry.js'
+import { findFirstMismatch, judgeWithOracles, tryPlan } from '../../src/trial/trial.js'
+import { expectExit } from '../e2e/check-project.js'
+import { newPlace } from '../e2e/cli.js'
+
+const ALL = ['differential', 'state', 'failover']
+const UNCOMPARED = 'the oracle state did not compare the final state with a reference'
+
+/** Runs one case, so that its evidence can be judged by different oracles. */
+async function runFaults(subject: string, faults: readonly string[]) {
+  const opened = await openBoth(subject)
+  onTestFinished(() => opened.close())
+  const lines = ['CREATE VIEW v AS SELECT 1;', ...faults.map((one) => `-- @fault ${one}`)]
+  const { plan } = parseCase(lines.join('\n'), 'case')
+  const { evidence } = await tryPlan(
+    plan,
+    opened.sides,
+    selectOracles(ALL),
+    buildTrialSettings(600_000),
+  )
+  const judge = (oracles: readonly string[], changes: Partial<Evidence> = {}) =>
+    judgeWithOracles({ ...evidence, ...changes }, opened.sides, selectOracles(oracles))
+  const explain = (...given: Parameters<typeof judge>) =>
+    buildCaseFinishedEvent({ workload: 'case', index: 0, seed: '0' }, judge(...given), {
+      elapsedMs: 0,
+      newFeatures: [],
+    }).faultSteps?.map(({ because }) => because)
+  return { evidence, judge, explain }
+}
+
+test('a fault on a single server counts only if the final state was compared', async () => {
+  const { evidence, explain } = await runFaults('lab:nodes=1', ['kill all'])
+  expect(explain(ALL)).toEqual([undefined])
+  expect(explain(['differential', 'failover'])).toEqual([UNCOMPARED])
+  const state = [{ kind: 'unavailable', node: 'n1', reason: 'timed out' }] as const
+  expect(explain(ALL, { subject: { ...evidence.subject, state } })).toEqual([
+    'subject n1: timed out',
+  ])
+})
+
+test('agreement between nodes is evidence only if the fault spared one of them', async () => {
+  const { explain } = await runFaults('lab', ['pause n3', 'kill majority', 'kill n3'])
+  expect(explain(ALL)).toEqual([undefined, undefined, undefined])
+  expect(explain(['node-agreement', 'failover'])).toEqual([undefined, UNCOMPARED, UNCOMPARED])
+})
+
+test('a failed takeover is either a finding or no evidence', async () => {
+  const { evidence, explain, judge } = await runFaults('lab:nodes=1', ['kill all'])
+  // A real failure takes two minutes to detect.
+  const failure = { code: 'no-takeover', detail: 'writes were rejected' } as const
+  const faults = evidence.subject.faults?.map((one) => ({ ...one, failure }))
+  const subject = { ...evidence.subject, faults }
+  expect(explain(['differential', 'state'], { subject })).toEqual([
+    'the oracle failover did not check that writes resumed',
+  ])
+  for (const plan of [evidence.plan, { ...evidence.plan, volatileColumns: [ALL_VOLATILE] }])
+    expect(findFirstMismatch(judge(ALL, { plan, subject }))?.mismatch.code).toBe('no-takeover')
+})
+
+const run = (flags: string, code: number): Promise<string> =>
+  expectExit(newPlace(), `run failover ${flags} --seed 1`.split(' '), code)
+
+test('lost writes do not pass because their oracle was not selected', async () => {
+  const flags = '--subject lab:mutant=log-end-lost --faults kill-all --oracle failover --cases 1'
+  expect(await run(flags, 3)).toContain('checked the writes')
+})
+
+test('a run names the oracles that a fault needs, and the workload that skips it', async () => {
+  const oracles = '--oracle acknowledged-writes --oracle differential'
+  const output = await run(
+    `typed-mutations --subject lab --faults split-brain ${oracles} --cases 2`,
+    3,
+  )
+  expect(output).toContain('the oracle failover did not check')
+  expect(output).toContain('the oracle cluster-guarantees was not selected')
+  expect(output).toContain('the workload typed-mutations skips --faults split-brain')
+})
+
+test.each([
+  [['failover', 'queries'], 'kill-leader', []],
+  [['failover', 'queries'], 'kill-leader,readiness', ['queries skips --faults readiness:']],
+  [['transactions', 'queries'], 'kill-leader', ['transactions skips --faults kill-leader:']],
+  [[], 'split-brain', []],
+])('lists what %j skip of --faults %s', (workload, faults, notes) => {
+  expect(describeSkippedFaults(runRequest({ workload, faults, subject: 'lab' }))).toEqual(
+    notes.map((note) => expect.stringContaining(note)),
+  )
+})
