@@ -13,6 +13,7 @@ import { readEvents } from '../../report/read-events.js'
 import { formatDisplayPath } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
 import { type RunSummary, summarizeRun } from '../../report/summary.js'
+import { selectOracles } from '../../runner/registry.js'
 import { type RunProgress, readRunProgress } from '../../runner/run-progress.js'
 import { printStderrLine } from '../../terminal/lines.js'
 import { parseTargetFlags } from '../inputs/one-case.js'
@@ -164,7 +165,9 @@ function requireSameCases(started: EventOf<'run-started'>, request: RunRequest):
   const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name)
   const { search } = request
   const now = { ...search, workloads: names(request.workloads), oracles: names(request.oracles) }
-  const { workloads, oracles, config } = started
+  const { workloads, config } = started
+  // An older log lists `state` without the oracle that it now implies.
+  const oracles = names(selectOracles(started.oracles))
   const before: Readonly<Record<string, unknown>> = { ...config, workloads, oracles }
   for (const [name, value] of Object.entries(now)) {
     const [other, had] = [formatSettingValue(value), formatSettingValue(before[name])]

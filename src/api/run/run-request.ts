@@ -189,6 +189,8 @@ const NEWER_WORKLOADS: readonly string[] = [
   'node-postgres',
   'tenants',
   'introspection',
+  'replication',
+  'replication-concurrent',
 ]
 
 function isDefaultRun(workloads: readonly Workload[]): boolean {
