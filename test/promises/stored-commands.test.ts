@@ -1,0 +1,66 @@
+import { Command } from 'commander'
+import { expect, test } from 'vitest'
+import { addSubcommands } from '../../src/cli/commands/commands.js'
+import { expandAnonymiseFlag } from '../../src/cli/commands/flags.js'
+import { storedText } from './stored.js'
+
+interface StoredCommand {
+  readonly name: string
+  readonly takes: readonly string[]
+  readonly required: readonly string[]
+  readonly flags: readonly string[]
+}
+
+const COMMANDS: readonly StoredCommand[] = storedText('ba236bae/commands.ndjson')
+  .trimEnd()
+  .split('\n')
+  .map((line) => JSON.parse(line))
+
+/** Parses a command line without running it. Returns the command's name and arguments. */
+function parse(words: readonly string[]): readonly string[] {
+  const top = new Command().exitOverride().configureOutput({ outputError: () => undefined })
+  addSubcommands(top, () => undefined)
+  let parsed: readonly string[] = []
+  const intercept = (command: Command, names: readonly string[]): void => {
+    command.action(() => {
+      parsed = [...names, ...command.args]
+    })
+    for (const inner of command.commands) intercept(inner, [...names, inner.name()])
+  }
+  for (const command of top.commands) intercept(command, [command.name()])
+  top.parse(expandAnonymiseFlag(words), { from: 'user' })
+  return parsed
+}
+
+/** Fills only the required placeholders of a usage line. */
+function fillShortest(usage: string): readonly string[] {
+  return usage
+    .replaceAll(/ \[\S+\]/g, '')
+    .replaceAll(/<\S+>/g, 'x')
+    .split(' ')
+}
+
+/** Fills every placeholder, and gives a list two values. */
+function fillLongest(usage: string): readonly string[] {
+  return usage
+    .replaceAll(/(--\S+) \[\S+\]/g, '$1=x')
+    .replaceAll(/\S+\.{3}[>\]]/g, 'x x')
+    .replaceAll(/[<[]\S+/g, 'x')
+    .split(' ')
+}
+
+test.each(COMMANDS)(
+  '$name accepts its released arguments and flags',
+  ({ name, takes, required, flags }) => {
+    const command = [name, ...takes].join(' ')
+    for (const flag of ['', ...flags]) {
+      const usage = [command, ...required, flag].join(' ').trim()
+      for (const fill of [fillShortest, fillLongest])
+        expect(parse(fill(usage)), usage).toEqual(fill(command))
+    }
+  },
+)
+
+test.each(['run --gone', 'corpus gone', 'export x --format gone'])('%s is rejected', (line) => {
+  expect(() => parse(line.split(' '))).toThrow()
+})
