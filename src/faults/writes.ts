@@ -158,7 +158,7 @@ export const WRITES = {
   ),
   'check-not-held': rewriteMutant(
     'CHECK constraints are accepted but not enforced',
-    createSqlReplacement(`(?:CONSTRAINT \\w+ )?CHECK\\s*${BRACKETS}`, ''),
+    createSqlReplacement(`(?:,\\s*)?(?:CONSTRAINT \\w+ )?CHECK\\s*${BRACKETS}`, ''),
   ),
   'unique-not-held': rewriteMutant(
     'UNIQUE constraints are accepted but not enforced',
@@ -166,7 +166,10 @@ export const WRITES = {
   ),
   'foreign-key-not-held': rewriteMutant(
     'foreign keys are accepted but not enforced',
-    createSqlReplacement(`REFERENCES [^(]*${BRACKETS}`, ''),
+    createSqlReplacement(
+      `(?:,\\s*(?:CONSTRAINT \\w+ )?FOREIGN KEY\\s*${BRACKETS}\\s*)?REFERENCES [^(]*${BRACKETS}(?: ON \\w+ (?:RESTRICT|NO ACTION))*`,
+      '',
+    ),
   ),
 }
 
