@@ -43,26 +43,26 @@ export * from './generate/writer.js'
 /** @internal The query generator. */
 
 export { drawBlock, RESULT_ROWS_MAX } from './generate/queries/blocks.js'
+export { drawPredicate } from './generate/queries/conditions.js'
 export { drawQuerySwarm, drawSome, type QuerySwarm } from './generate/queries/constructs.js'
+export { listWiderTypes } from './generate/queries/conversions.js'
 export {
   buildSchemaScope,
   createQueryDraft,
   type Draft,
+  listSql,
   type QuerySchema,
   type QueryTable,
 } from './generate/queries/draft.js'
 export {
   drawBooleanExpression,
   drawTypedExpression,
+  formatLiteral,
   type Operand,
   wrapInTry,
 } from './generate/queries/expressions.js'
 export { type Form, listFunctionNames } from './generate/queries/functions/forms.js'
-export {
-  formatCastLiteral,
-  QUERY_TYPES,
-  type QueryType,
-} from './generate/queries/functions/types.js'
+export { QUERY_TYPES, type QueryType } from './generate/queries/functions/types.js'
 export {
   createQueryGenerator,
   type GivenTable as GivenQueryTable,
@@ -73,12 +73,15 @@ export {
   type ParameterizedQuery,
 } from './generate/queries/statements/prepared.js'
 export type { QueryKind } from './generate/queries/statements/query.js'
+export { drawScanQuery } from './generate/queries/statements/scans.js'
 export {
   drawAggregateQuery,
   drawColumnFunctionQuery,
   drawFunctionCallQuery,
   drawMacroQuery,
+  drawOperatorQuery,
   drawRandomQuery,
+  drawRangeJoinQuery,
   drawWholeTableQuery,
 } from './generate/queries/statements/selects.js'
 export { drawSpecialFormQuery } from './generate/queries/statements/shapes.js'

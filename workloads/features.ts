@@ -99,17 +99,18 @@ drivers Django DuckDB HikariCP SQLAlchemy asyncpg begin-in-other-words cancel co
   long-names lookup node-postgres pages pgjdbc pgx pool postgres.js psycopg savepoint
   temporary-tables tokio-postgres transaction
 queries aggregate aggregate-any aggregate-chosen aggregate-ordered-with-ties aggregate-unordered
-  checkpoint column-functions columns-by-pattern columns-in-call correlation cte cte-recursive
-  delete describe distinct distinct-on-any distinct-on-ordered empty-table except explain
-  explain-analyze failure filter functions group-by grouping-sets index insert-select intersect
-  join-anti join-asof join-cross join-full join-join join-lateral join-left join-natural join-nested
-  join-positional join-right join-semi join-using large-table limit-cuts-ties limit-in-subquery
-  limit-total limit-without-order macro order-total order-with-ties parameters parquet-round-trip
-  pivot prepared-again provably-empty reopen rowid sample scratch-database star-exclude star-rename
-  star-replace subquery subquery-as-value subquery-in-from summarize table-function
-  uncommitted-changes union unnest unpivot unusual-names update values-list view wal-replay
-  whole-table window-equal-ties window-ignore-nulls window-named window-peers window-qualify
-  window-total window-with-ties
+  altered-table any-write checkpoint column-functions columns-by-pattern columns-in-call
+  computed-column correlation cte cte-recursive delete describe distinct distinct-on-any
+  distinct-on-ordered empty-table except explain explain-analyze failure filter filter-pushdown
+  functions group-by grouping-sets index insert-select intersect join-anti join-asof join-cross
+  join-full join-join join-lateral join-left join-lookup join-natural join-nested join-positional
+  join-right join-semi join-using large-table limit-cuts-ties limit-in-subquery limit-total
+  limit-without-order macro operator-settings order-total order-with-ties parameters
+  parquet-round-trip parquet-scan pivot prepared-again provably-empty reopen rowid sample scan
+  scratch-database star-exclude star-rename star-replace subquery subquery-as-value subquery-in-from
+  summarize table-function top-per-group twin-subplans uncommitted-changes union unnest unpivot
+  unusual-names update values-list view wal-replay whole-table window-equal-ties window-ignore-nulls
+  window-named window-peers window-qualify window-total window-with-ties
 large-results cells-1-mib cells-64-kib copy extended extended-binary extended-pages
   extended-pages-binary pipeline pipeline-binary prepared prepared-binary prepared-pages
   prepared-pages-binary rows-100 rows-1000 rows-10000 rows-1024 rows-2048 rows-4096 rows-65536

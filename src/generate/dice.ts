@@ -18,6 +18,11 @@ export function diceOf(salt: number): Dice {
     bits = (bits + Math.imul(bits ^ (bits >>> 7), 61 | bits)) ^ bits
     return Math.floor((((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32) * limit)
   }
+  return buildDice(below)
+}
+
+/** Derives every kind of decision from a source of integers. */
+export function buildDice(below: Dice['below']): Dice {
   return {
     below,
     chance: (parts, whole) => below(whole) < parts,

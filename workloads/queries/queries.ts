@@ -10,23 +10,31 @@ import {
   drawFunctionCallQuery,
   drawLimitQuery,
   drawMacroQuery,
+  drawOperatorQuery,
   drawOrderByQuery,
   drawOrderDependentAggregate,
   drawQuerySwarm,
   drawRandomQuery,
+  drawScanQuery,
   drawSpecialFormQuery,
   drawWholeTableQuery,
   listFunctionNames,
+  type Plan,
   planFrom,
   type QueryKind,
   statementsOf,
+  type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
 import { UNUSUAL_NAMES } from '../unusual-names.js'
-import { addRandomRowChange, createViewOrMacro } from './schema/definitions.js'
+import { alterColumn } from './schema/alters.js'
+import { createViewOrMacro } from './schema/definitions.js'
+import { copyToParquet } from './schema/parquet.js'
+import { addRandomRowChange, addSharedWrite } from './schema/row-changes.js'
 import { createTables } from './schema/tables.js'
 import { sendFailingQuery } from './statements/failures.js'
 import { sendPreparedQuery } from './statements/prepared.js'
+import { chooseOperators } from './statements/settings.js'
 import { addQueriesOnUncommittedRows } from './statements/transactions.js'
 import { createQueryWorld, forkWorld, mergeWorld, sendQuery, type World } from './world.js'
 
@@ -39,7 +47,9 @@ function read(kind: QueryKind): Act {
 /** The weight of each kind of statement in wide cases and in dense cases. */
 const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
   [30, 0, read((draft) => drawFunctionCallQuery(draft, UNUSUAL_NAMES))],
-  [6, 20, read(drawColumnFunctionQuery)],
+  [8, 16, read(drawColumnFunctionQuery)],
+  [12, 14, read(drawScanQuery)],
+  [12, 16, read(drawOperatorQuery)],
   [20, 62, read(drawRandomQuery)],
   [10, 4, read(drawAggregateQuery)],
   [10, 3, read(drawSpecialFormQuery)],
@@ -50,8 +60,10 @@ const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
   [3, 1, read(drawDistinctOnQuery)],
   [1, 0, read(drawMacroQuery)],
   [1, 0, read(drawWholeTableQuery)],
-  [4, 2, addRandomRowChange],
-  [0, 1, addQueriesOnUncommittedRows],
+  [2, 1, addRandomRowChange],
+  [1, 1, addSharedWrite],
+  [1, 1, alterColumn],
+  [1, 1, addQueriesOnUncommittedRows],
   [2, 2, createViewOrMacro],
   [2, 0, sendFailingQuery],
 ]
@@ -59,8 +71,9 @@ const ACTS: readonly (readonly [wide: number, dense: number, act: Act])[] = [
 const WIDE_ACTS = ACTS.flatMap(([weight, , act]) => Array<Act>(weight).fill(act))
 const DENSE_ACTS = ACTS.flatMap(([, weight, act]) => Array<Act>(weight).fill(act))
 
+const TABLE_CHANGES = [addRandomRowChange, addRandomRowChange, addSharedWrite, alterColumn]
 /** Actions that later statements depend on. Guidance only rejects them if their weight is 0. */
-const CHANGES: ReadonlySet<Act> = new Set([addRandomRowChange, createViewOrMacro])
+const CHANGES: ReadonlySet<Act> = new Set([...TABLE_CHANGES, createViewOrMacro])
 /** A plan ends early after guidance rejects this many statements in a row. */
 const REJECTIONS_MAX = 200
 /** The resolution at which a probability is converted to an integer for `dice.chance`. */
@@ -91,7 +104,9 @@ function addGuidedStatement(
   return false
 }
 
-const QUERIES_MIN = 35
+/** The share of a stored case's steps that is reserved for storage steps. */
+const STORAGE_SHARE = 0.3
+const QUERIES_MIN = 45
 const QUERIES_SPREAD = 25
 
 export const queries = defineWorkload({
@@ -103,24 +118,35 @@ export const queries = defineWorkload({
   functions: listFunctionNames,
   // Generate the whole plan from one seed, because drawing each part from fast-check is many times slower.
   plan: (context) =>
-    fc.integer({ min: 0, max: 0x7fff_ffff }).map((salt) => {
-      const dice = diceOf(salt)
-      const world = createQueryWorld(context, drawQuerySwarm(context, dice))
-      createTables(world, dice)
-      const { wanted } = context
-      const act = (draw: () => Act) => {
-        if (wanted) return addGuidedStatement(world, dice, { draw, wanted })
-        draw()(world, dice)
-        return true
-      }
-      for (let changes = dice.below(3); changes > 0; changes -= 1) act(() => addRandomRowChange)
-      const length = Math.min(QUERIES_MIN + dice.below(QUERIES_SPREAD), context.maxSteps)
-      while (world.script.steps.length < length) {
-        if (!act(() => dice.pick(world.swarm.isDense ? DENSE_ACTS : WIDE_ACTS))) break
-      }
-      const plan = planFrom(world.script)
-      // Large tables gain most from compression and several row groups.
-      const odds = plan.features.includes('large-table') ? 2 : 10
-      return dice.chance(1, odds) ? addStorage(plan, context, dice) : plan
-    }),
+    fc.integer({ min: 0, max: 0x7fff_ffff }).map((salt) => drawPlan(context, diceOf(salt))),
 })
+
+function drawPlan(context: WorkloadContext, dice: Dice): Plan {
+  const { supports, wanted, maxSteps } = context
+  const hasFiles = supports('attach-file') && dice.chance(1, 5)
+  const hasSettings = dice.chance(1, 4)
+  // A setting belongs to one session, and a file to one node.
+  const world = createQueryWorld(context, drawQuerySwarm(context, dice), hasFiles || hasSettings)
+  const act = (draw: () => Act) => {
+    if (wanted) return addGuidedStatement(world, dice, { draw, wanted })
+    draw()(world, dice)
+    return true
+  }
+  createTables(world, dice)
+  for (let changes = dice.below(4); changes > 0; changes -= 1) act(() => dice.pick(TABLE_CHANGES))
+  if (hasFiles) for (const table of world.tables.slice(0, 2)) copyToParquet(world, table, dice)
+  const loadedAt = world.script.steps.length - 1
+  if (hasSettings) act(() => chooseOperators)
+  // Large tables gain most from compression and several row groups.
+  const isStored = !hasFiles && dice.chance(world.script.features.has('large-table') ? 6 : 1, 8)
+  const length = Math.min(
+    QUERIES_MIN + dice.below(QUERIES_SPREAD),
+    maxSteps * (isStored ? 1 - STORAGE_SHARE : 1),
+  )
+  while (world.script.steps.length < length) {
+    if (!act(() => dice.pick(world.swarm.isDense ? DENSE_ACTS : WIDE_ACTS))) break
+  }
+  const plan = planFrom(world.script)
+
+  return isStored ? addStorage(plan, { ...context, loadedAt }, dice) : plan
+}

@@ -18,6 +18,7 @@ import {
   statement,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
+import type { Domain } from './schema/domains.js'
 
 const SESSIONS: readonly SessionSpec[] = [
   { name: 'a', node: 'leader' },
@@ -27,20 +28,23 @@ const SESSIONS: readonly SessionSpec[] = [
 export interface Table extends QueryTable {
   columns: readonly Operand[]
   rows: number
-  /** The columns that an UPDATE may set, which excludes keys and constrained columns. Empty for views. */
-  readonly changeable: readonly string[]
+  /** The columns that an UPDATE may set, which excludes keys and constrained columns. */
+  changeable: readonly string[]
+  readonly hasIndex: boolean
 }
 
 export interface World extends QuerySchema {
   readonly script: Script
 
-  readonly hasTransactions: boolean
+  readonly context: WorkloadContext
+  readonly domains: Map<string, Domain>
+  readonly files: QueryTable[]
   readonly countStepsLeft: () => number
   /** Whether the plan uses temporary tables in a single session, because the login cannot create schemas. */
   readonly isTemporary: boolean
   /** Tables with keys come first. */
   readonly tables: Table[]
-  readonly views: Table[]
+  readonly views: QueryTable[]
   /** Macro signatures, in the same format as function overloads. */
   readonly macros: Form[]
   /** Queries with parameters, which are executed again after the tables have changed. */
@@ -51,19 +55,23 @@ interface PreparedQuery extends ParameterizedQuery {
   readonly session: string
 }
 
-const WRITER = 'a'
+export const WRITER = 'a'
 
 export function createQueryWorld(
-  { supports, maxSteps }: WorkloadContext,
+  context: WorkloadContext,
   swarm: QuerySwarm,
+  hasOneSession: boolean,
 ): World {
+  const { supports, maxSteps } = context
   const isTemporary = !supports('schemas')
-  const isAlone = isTemporary || !supports('multi-session')
+  const isAlone = hasOneSession || isTemporary || !supports('multi-session')
   const script = newScript(isAlone ? SESSIONS.slice(0, 1) : SESSIONS)
   return {
     script,
     swarm,
-    hasTransactions: supports('transactions'),
+    context,
+    domains: new Map(),
+    files: [],
     countStepsLeft: () => maxSteps - script.steps.length,
     isTemporary,
     tables: [],
@@ -80,7 +88,7 @@ export function forkWorld(world: World): World {
     ...world,
     script: { ...world.script, steps: [], features: new Set() },
     tables: copies(world.tables),
-    views: copies(world.views),
+    views: [...world.views],
     macros: [...world.macros],
     prepared: [...world.prepared],
   }
@@ -113,5 +121,9 @@ export function sendQuery(world: World, dice: Dice, kind: QueryKind): void {
 }
 
 export function startDraft(world: World, dice: Dice): Draft {
-  return createQueryDraft(world, dice, world.script.features)
+  return createQueryDraft(
+    { ...world, tables: [...world.tables, ...world.files, ...world.files] },
+    dice,
+    world.script.features,
+  )
 }

@@ -1,6 +1,16 @@
 import type { CellRule } from '../../model/statement.js'
-import { drawOperand, drawPredicate } from './conditions.js'
-import { buildSchemaScope, type Draft, drawOrder, type Relation, shouldUse } from './draft.js'
+import type { Dice } from '../dice.js'
+import { pickAny } from '../swarm.js'
+import { drawPredicate } from './conditions.js'
+import { drawSome } from './constructs.js'
+import {
+  buildSchemaScope,
+  type Draft,
+  drawOrder,
+  listSql,
+  type Relation,
+  shouldUse,
+} from './draft.js'
 import {
   drawTypedExpression,
   type Operand,
@@ -10,7 +20,8 @@ import {
 } from './expressions.js'
 import type { Form } from './functions/forms.js'
 import { AGGREGATING } from './functions/notes.js'
-import { CONSTANTS, QUERY_TYPES } from './functions/types.js'
+import { CONSTANTS, isExact, QUERY_TYPES } from './functions/types.js'
+import { drawKey, drawOperand } from './operands.js'
 
 /** How deterministic an aggregate is when the row order is unspecified. */
 type Determinism = 'exact' | 'by-order' | 'sum-of-floats' | 'ratio-of-floats' | 'estimate'
@@ -27,11 +38,11 @@ const UNSORTED = /^json_group_.*$/
 /** The summed values are below 100, so rounding errors stay far below this tolerance. */
 const TOLERANCE: CellRule = { absolute: 0.000_001 }
 
-/**
- * list() is only drawn if no table has more rows than this, because a window builds one such list
- * for every row.
- */
-const LIST_ROWS_MAX = 20
+/** A window builds a list, or sorts its frame, once for every row. */
+const LIST_ROWS_MAX = 40
+const ORDERED_ROWS_MAX = 300
+/** Likely values of a count or a rank. */
+export const COUNTS = ['1::BIGINT', '2::BIGINT', '3::BIGINT']
 
 function classifyDeterminism({ name, holes }: Form): Determinism {
   if (ESTIMATES.test(name) || UNSORTED.test(name)) return 'estimate'
@@ -50,57 +61,91 @@ export interface Aggregate {
   readonly rule?: CellRule | undefined
 }
 
-/** Draws an aggregate over a relation. With `isExact`, draws only deterministic aggregates. */
-export function drawAggregate(draft: Draft, from: Relation, isExact: boolean): Aggregate {
+/** Draws an aggregate over a relation. With `needsExact`, draws only deterministic aggregates. */
+export function drawAggregate(draft: Draft, from: Relation, needsExact: boolean): Aggregate {
   const { schema, dice } = draft
   const scope = buildSchemaScope(schema, from.columns)
   for (;;) {
-    if (dice.chance(isExact ? 3 : 1, 6)) {
-      const common = drawCommonAggregate(draft, from.columns)
+    if (dice.chance(needsExact ? 4 : 1, 6)) {
+      const common =
+        (dice.chance(1, 12) && drawOrderedSetAggregate(draft, from.columns)) ||
+        drawCommonAggregate(draft, from)
       return { ...common, sql: `${common.sql}${drawFilter(draft, from.columns)}` }
     }
     const form = pickOverload(dice.pick(scope.vocabulary.aggregates), scope, dice)
-    if (isExact && (form.isWide || !form.returns)) continue
+    if (needsExact && (form.isWide || !form.returns)) continue
     const determinism = classifyDeterminism(form)
     const needsOrder = determinism === 'by-order'
-    if (isExact && determinism !== 'exact' && !(needsOrder && from.keys)) continue
+    if (needsExact && determinism !== 'exact' && !(needsOrder && from.keys)) continue
     const call = drawAggregateCall(draft, form, scope)
     if (call === undefined) continue
     const isOrdered = needsOrder && from.keys !== undefined
     const order = isOrdered && from.keys?.length ? ` ${drawOrder(from.keys, dice)}` : ''
     const rule = isOrdered ? undefined : chooseCellRule(determinism)
-    const sql = order ? `${call.slice(0, -1)}${order})` : call
+    const sql = order ? `${call.slice(0, -1)}${order})` : maybeAddDistinct(call, form, dice)
     const filter = drawFilter(draft, from.columns)
     const type = form.isWide ? undefined : form.returns
     return { sql: `${sql}${isPlainCall(form) ? filter : ''}`, type, hasEdges: true, rule }
   }
 }
 
-/** Draws one of the aggregates that optimizers have special rules for. */
-export function drawCommonAggregate(draft: Draft, columns: readonly Operand[]): Operand {
+export function maybeAddDistinct(call: string, form: Form, dice: Dice): string {
+  return isExactForm(form) && form.holes.length > 0 && dice.chance(1, 5)
+    ? call.replace('(', '(DISTINCT ')
+    : call
+}
+
+/** Draws one of the aggregates that optimizers have special rules for, with any of DISTINCT and ORDER BY. */
+export function drawCommonAggregate(
+  draft: Draft,
+  { columns, rows }: Pick<Relation, 'columns' | 'rows'>,
+): Operand {
   const { dice } = draft
-  const value = drawOperand(draft, columns)
-  const argument = `${dice.chance(1, 4) ? 'DISTINCT ' : ''}${value.sql}`
-  const call = (sql: string, type: string): Operand => ({ sql, type, hasEdges: value.hasEdges })
-  const calls = [call('count(*)', 'i64'), call(`count(${argument})`, 'i64')]
-  if (QUERY_TYPES.get(value.type)?.isExact) {
-    calls.push(call(`min(${argument})`, value.type), call(`max(${argument})`, value.type))
-    if (
-      QUERY_TYPES.has(`${value.type}[]`) &&
-      columns.includes(value) &&
-      draft.schema.tables.every(({ rows }) => rows <= LIST_ROWS_MAX)
-    )
-      calls.push({
-        sql: `list(${argument} ${drawOrder([value.sql], dice)})`,
-        type: `${value.type}[]`,
-        hasEdges: true,
-      })
-  }
-  if (/^i(?:8|16|32|64)$/.test(value.type)) {
-    const sum = call(`sum(${argument})`, 'i128')
-    calls.push(sum, sum)
-  }
-  return dice.pick(calls)
+  const column = dice.pick(columns)
+  const isOrdered = isExact(column) && rows <= ORDERED_ROWS_MAX && dice.chance(1, 3)
+  const value = isOrdered ? drawKey(draft, column) : drawOperand(draft, columns)
+  const { type, hasEdges, values } = value
+  const distinct = dice.chance(1, 4) ? 'DISTINCT ' : ''
+  // Sorting by the value last makes tied rows interchangeable.
+  const keys = [...drawSome(columns.filter(isExact), distinct ? 0 : dice.below(3), dice), value]
+  const order = isOrdered ? ` ${drawOrder(listSql(keys), dice)}` : ''
+  const call = (name: string, returns: string, more = ''): Operand => ({
+    sql: `${name}(${distinct}${value.sql}${more}${order})`,
+    type: returns,
+    hasEdges: hasEdges || returns.endsWith('[]'),
+  })
+  const choose = (...names: readonly string[]) => ({ ...call(dice.pick(names), type), values })
+  const calls = [
+    { ...call('count', 'i64'), values: COUNTS },
+    isOrdered
+      ? choose('first', 'last', 'any_value')
+      : { sql: 'count(*)', type: 'i64', hasEdges: false, values: COUNTS },
+  ]
+  const hasList = isExact(value) && QUERY_TYPES.has(`${type}[]`)
+  const list =
+    isOrdered && rows <= LIST_ROWS_MAX
+      ? [
+          ...(hasList ? [call('list', `${type}[]`)] : []),
+          ...(type === 'text' ? [call('string_agg', 'text', ", '|'")] : []),
+        ]
+      : []
+  const extremes = isExact(value) ? [choose('min'), choose('max')] : []
+  const sums = /^[iu](?:8|16|32|64)$/.test(type) && type !== 'u64' ? [call('sum', 'i128')] : []
+  if (hasList && dice.chance(1, 16)) return call(dice.pick(['min', 'max']), `${type}[]`, ', 2')
+  return dice.pick([...calls, ...list, ...list, ...extremes, ...sums, ...sums])
+}
+
+function drawOrderedSetAggregate(
+  { dice }: Draft,
+  columns: readonly Operand[],
+): Operand | undefined {
+  const value = pickAny(dice, columns.filter(isExact))
+  return (
+    value && {
+      ...value,
+      sql: `percentile_disc(${dice.pick([0, 0.25, 0.5, 1])}) WITHIN GROUP (${drawOrder([value.sql], dice)})`,
+    }
+  )
 }
 
 export function drawFilter(draft: Draft, columns: readonly Operand[]): string {

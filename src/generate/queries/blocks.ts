@@ -1,15 +1,27 @@
+import { drawPredicate } from './conditions.js'
 import {
+  aliasSelectItems,
   type Block,
   canNest,
   type Draft,
-  drawOrder,
   generateUniqueAlias,
+  listSql,
   recordFeature,
   shouldUse,
 } from './draft.js'
-import { isExact } from './functions/types.js'
+import { drawOperand } from './operands.js'
 import { drawPivot, drawRecursion, drawUnnest, drawUnpivot } from './reshape.js'
-import { drawLimit, drawProjection, drawSelect } from './select.js'
+import {
+  drawFilterAbove,
+  drawLookupJoin,
+  drawRepeatedReads,
+  drawTopPerGroup,
+  drawTwinSubplans,
+} from './rewritten-shapes.js'
+import { drawSelect } from './select.js'
+import { drawSetOperation } from './set-operations.js'
+import { drawSeveral } from './twins.js'
+import { drawUsingJoin } from './using-joins.js'
 
 /** The most rows that a query without an aggregate returns. */
 export const RESULT_ROWS_MAX = 200
@@ -22,48 +34,44 @@ export function drawBlock(draft: Draft, depth: number): Block {
 }
 
 function drawBody(draft: Draft, depth: number): Block {
-  if (canNest(draft, depth + 1) && shouldUse(draft, 'set-operation', 4))
+  if (canNest(draft, depth + 1) && shouldUse(draft, 'set-operation', 5))
     return drawSetOperation(draft, depth)
-  if (shouldUse(draft, 'pivot', 10)) return draft.dice.pick([drawPivot, drawUnpivot])(draft, depth)
+  if (shouldUse(draft, 'pivot', 16)) return draft.dice.pick([drawPivot, drawUnpivot])(draft, depth)
   if (shouldUse(draft, 'unnest', 10)) return drawUnnest(draft, depth)
+  if (shouldUse(draft, 'top-per-group', 8)) return drawTopPerGroup(draft, depth)
+  if (canNest(draft, depth)) {
+    if (shouldUse(draft, 'using-join', 8)) return drawUsingJoin(draft, depth)
+    if (shouldUse(draft, 'lookup-join', 8)) return drawLookupJoin(draft, depth)
+    if (shouldUse(draft, 'twin', 6)) return drawTwinSubplans(draft, depth)
+    if (draft.dice.chance(1, 6)) return drawFilterAbove(draft, drawBlock(draft, depth - 1))
+  }
+  if (draft.outer.length > 0 && shouldUse(draft, 'values', 6)) return drawOuterRow(draft)
   return drawSelect(draft, depth)
+}
+
+/** Draws a correlated SELECT without FROM. */
+function drawOuterRow(draft: Draft): Block {
+  const { dice, outer } = draft
+  const { list, columns } = aliasSelectItems(
+    drawSeveral(draft, 1, (each) => drawOperand(each, outer)),
+  )
+  const where = dice.chance(1, 2) ? ` WHERE ${drawPredicate(draft, outer)}` : ''
+  return { sql: `SELECT ${list}${where}`, columns, keys: undefined, rows: 1 }
 }
 
 function drawWith(draft: Draft, depth: number): Block {
   const { dice } = draft
   recordFeature(draft, 'cte')
   const ctes = [...draft.ctes]
-  const definitions = Array.from({ length: dice.pick([1, 1, 2]) }, () => {
+  const definitions = Array.from({ length: dice.pick([1, 1, 1, 2, 2, 3]) }, () => {
     const block = drawBlock({ ...draft, ctes }, depth - 1)
     const name = `q${generateUniqueAlias(draft)}`
     ctes.push({ ...block, sql: name })
-    return `${name} AS${dice.pick(['', '', ' MATERIALIZED', ' NOT MATERIALIZED'])} (${block.sql})`
+    const names = dice.chance(1, 5) ? `(${listSql(block.columns).join(', ')})` : ''
+    return `${name}${names} AS${dice.pick(['', '', ' MATERIALIZED', ' NOT MATERIALIZED'])} (${block.sql})`
   })
-  const body = drawBody({ ...draft, ctes }, depth)
+  const body = dice.chance(1, 4)
+    ? drawRepeatedReads({ ...draft, ctes }, dice.pick(ctes))
+    : drawBody({ ...draft, ctes }, depth)
   return { ...body, sql: `WITH ${definitions.join(', ')} ${body.sql}` }
-}
-
-function drawSetOperation(draft: Draft, depth: number): Block {
-  const { dice } = draft
-  const left = depth > 0 ? drawBlock(draft, depth - 1) : drawSelect(draft, 0)
-  const right = drawProjection(draft, depth, left.columns)
-  const isComparable = left.columns.every(isExact)
-  const operator = isComparable ? dice.pick(['UNION', 'UNION', 'EXCEPT', 'INTERSECT']) : 'UNION'
-  recordFeature(draft, operator.toLowerCase())
-  const all = !isComparable || dice.chance(1, 2) ? ' ALL' : ''
-  const byName = operator === 'UNION' && dice.chance(1, 5) ? ' BY NAME' : ''
-  const arms = dice.chance(1, 2) ? [right.sql, `(${left.sql})`] : [`(${left.sql})`, right.sql]
-  const names = left.columns.map(({ sql }) => sql)
-  const isSorted = isComparable && shouldUse(draft, 'limit', 4)
-  const tail = isSorted ? ` ${drawOrder(names, dice)}${drawLimit(draft)}` : ''
-  return {
-    sql: `${arms.join(` ${operator}${all}${byName} `)}${tail}`,
-    columns: left.columns.map((column, at) => ({
-      ...column,
-      hasEdges: column.hasEdges || right.columns[at]?.hasEdges === true,
-    })),
-    keys: all ? undefined : names,
-    rows: left.rows + right.rows,
-    isSorted,
-  }
 }

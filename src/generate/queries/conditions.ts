@@ -1,16 +1,26 @@
-import { buildSchemaScope, type Draft, type Relation, recordFeature, shouldUse } from './draft.js'
+import type { Dice } from '../dice.js'
+import { pickAny, shuffle } from '../swarm.js'
+import { drawConversion, isNested, listRelatedTypes } from './conversions.js'
 import {
-  drawBooleanExpression,
-  drawCallOn,
-  drawLiteral,
-  type Operand,
-  wrapInTryKeepingType,
-} from './expressions.js'
-import { isComparable } from './functions/types.js'
+  buildSchemaScope,
+  type Draft,
+  listSql,
+  type Relation,
+  recordFeature,
+  shouldUse,
+} from './draft.js'
+import { drawTypedExpression, type Operand, wrapInTry } from './expressions.js'
+import { formatCastLiteral, isComparable, isExact, QUERY_TYPES } from './functions/types.js'
+import { drawOperand, drawPeer, drawVariation } from './operands.js'
 import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
+import { drawTextMatch } from './text-matches.js'
 
 export const COMPARISONS = ['=', '=', '<>', '<', '<=', '>', '>=']
 const NULL_SAFE = [...COMPARISONS, 'IS DISTINCT FROM', 'IS NOT DISTINCT FROM']
+/** Favors the operators that keep rows if the constant occurs in the column. */
+const FILTERS = [...NULL_SAFE, '<=', '>=', '<=', '>=', '<>']
+/** For a constant that the column probably lacks. */
+const BLIND_FILTERS = [...NULL_SAFE, '<>', '<>', '>', '>=', 'IS DISTINCT FROM', 'IS DISTINCT FROM']
 /** Conditions that the optimizer can prove to reject every row. */
 export const NEVER_TRUE = ['false', '1 = 0', 'NULL::BOOLEAN']
 
@@ -23,7 +33,7 @@ export function drawWhere(draft: Draft, from: Relation, depth: number): string {
   }
   if (canUseSubquery(draft, from, depth) && dice.chance(1, 2))
     terms.push(drawSubqueryTest(draft, from, depth))
-  if (dice.chance(terms.length > 0 ? 1 : 2, 5)) {
+  if (dice.chance(1, terms.length > 0 || draft.used.aliases > 2 ? 6 : 3)) {
     recordFeature(draft, 'filter')
     terms.push(drawPredicate(draft, from.columns))
   }
@@ -41,49 +51,66 @@ export function drawPredicate(draft: Draft, columns: readonly Operand[], depth =
       `(${p} AND ${q})`,
       `(${p} OR ${q})`,
       `(${p} OR ${q})`,
+      `(${p} OR ${q} OR ${r})`,
+      `(NOT (${p} AND ${r}))`,
       `(NOT (${q}))`,
-      `((${q}) IS ${dice.pick(['NULL', 'TRUE', 'NOT TRUE', 'NOT FALSE'])})`,
+      `((${q}) IS ${dice.pick(['NULL', 'NOT NULL', 'TRUE', 'NOT TRUE', 'NOT TRUE', 'NOT FALSE', 'NOT FALSE'])})`,
       `((${p} AND ${q}) OR (${p} AND ${r}))`,
     ])
   }
-  if (shouldUse(draft, 'empty', 16)) return dice.pick([...NEVER_TRUE, 'true'])
-  if (shouldUse(draft, 'functions', 3))
-    return drawBooleanExpression(buildSchemaScope(schema, columns), 1 + dice.below(2), dice)
-  return drawTest(draft, drawOperand(draft, columns), columns)
+  if (shouldUse(draft, 'empty', 40)) return dice.pick([...NEVER_TRUE, 'true'])
+  if (shouldUse(draft, 'functions', 6)) {
+    const call = drawTypedExpression(
+      'bool',
+      buildSchemaScope(schema, columns),
+      1 + dice.below(2),
+      dice,
+    )
+    if (!call.isConstant) return wrapInTry(call)
+  }
+  return drawTest(
+    draft,
+    dice.chance(1, 3) ? dice.pick(columns) : drawOperand(draft, columns),
+    columns,
+  )
 }
 
-/** Tests a value for NULL, or compares it with constants and columns of its type. */
+/** Tests a value for NULL, or compares it with constants and columns. */
 export function drawTest(draft: Draft, value: Operand, columns: readonly Operand[]): string {
   const { dice } = draft
+  const { sql, type } = value
   const not = dice.pick(['', 'NOT '])
-  if (value.type === 'text' && dice.chance(1, 3)) return `${value.sql} ${not}${drawLike(draft)}`
-  if (!isComparable(value) || dice.chance(1, 3)) return `${value.sql} IS ${not}NULL`
-  const other = () => drawPeer(draft, value, dice.chance(1, 3) ? columns : []).sql
-  if (dice.chance(2, 3)) return `${value.sql} ${dice.pick(NULL_SAFE)} ${other()}`
-  if (dice.chance(1, 3)) return `${value.sql} ${not}BETWEEN ${other()} AND ${other()}`
-  const list = Array.from({ length: dice.pick([1, 2, 3, 7]) }, other)
-  return `${value.sql} ${not}IN (${[...list, ...(dice.chance(1, 5) ? ['NULL'] : [])].join(', ')})`
+  if (type === 'text' && dice.chance(1, 3)) return drawTextMatch(value, dice)
+  if (type === 'bool' && dice.chance(1, 2)) return not ? `(NOT ${sql})` : sql
+  if (!isComparable(value) || dice.chance(1, 5)) return `${sql} IS ${dice.pick([not, 'NOT '])}NULL`
+  const peers = columns.filter((column) => column !== value)
+  const other = () => drawPeer(draft, value, dice.chance(1, 4) ? peers : []).sql
+  if (dice.chance(2, 3)) {
+    const sides = [
+      sql,
+      (shouldUse(draft, 'conversion', 3) && drawRelatedConstant(value, dice)) || other(),
+    ]
+    return (dice.chance(1, 6) ? sides.toReversed() : sides).join(
+      ` ${dice.pick(value.values ? FILTERS : BLIND_FILTERS)} `,
+    )
+  }
+  // DuckDB 1.5.6 cannot filter nested values with BETWEEN.
+  if (!isNested(value) && !type.endsWith(']') && dice.chance(1, 3)) {
+    const bounds = [other(), other()]
+    const sorted = ['least', 'greatest'].map((name) => `${name}(${bounds.join(', ')})`)
+    return `${sql} ${not}BETWEEN ${(not || !isExact(value) ? bounds : sorted).join(' AND ')}`
+  }
+  const list = Array.from({ length: dice.pick(not ? [1, 1, 2, 2, 6] : [1, 2, 3, 3, 6]) }, other)
+  if (dice.chance(1, not ? 12 : 5)) list.push('NULL')
+  return dice.chance(1, 10)
+    ? `(${sql} ${not}IN [${list.join(', ')}])`
+    : `${sql} ${not}IN (${list.join(', ')})`
 }
 
-/** Optimizers turn these patterns into prefix, suffix and range tests. */
-function drawLike({ dice }: Draft): string {
-  const wildcard = () => dice.pick(['', '%', '%', '_'])
-  const hasEscape = dice.chance(1, 4)
-  const pattern = `${wildcard()}${hasEscape ? '!' : ''}${dice.pick([...'aaAABDä%'])}${wildcard()}`
-  return `${dice.pick(['LIKE', 'LIKE', 'ILIKE'])} '${pattern}'${hasEscape ? " ESCAPE '!'" : ''}`
-}
-
-/** Draws a column of the same type, or a constant if there is none. */
-export function drawPeer(
-  { dice }: Draft,
-  { type, values, hasEdges }: Operand,
-  columns: readonly Operand[],
-): Operand {
-  const same = columns.filter((column) => column.type === type)
-  if (same.length > 0) return dice.pick(same)
-  return values?.length && dice.chance(3, 4)
-    ? { sql: dice.pick(values), type, hasEdges }
-    : drawLiteral(type, dice)
+/** A constant of another type makes DuckDB cast the column, and the optimizer then tries to undo that. */
+function drawRelatedConstant({ type }: Operand, dice: Dice): string | undefined {
+  const related = QUERY_TYPES.get(pickAny(dice, listRelatedTypes(type)) ?? '')
+  return related && formatCastLiteral(related, dice.pick(related.usual))
 }
 
 /** Lists the pairs of columns that can be compared. */
@@ -91,7 +118,7 @@ export function listPairs(
   left: readonly Operand[],
   right: readonly Operand[],
 ): readonly (readonly [Operand, Operand])[] {
-  const isInteger = ({ type }: Operand) => /^i\d+$/.test(type)
+  const isInteger = ({ type }: Operand) => /^[iu](?:8|16|32|64)$|^i128$/.test(type)
   return left
     .filter(isComparable)
     .flatMap((one) =>
@@ -109,45 +136,40 @@ export function drawLink(
 ): string {
   const { dice } = draft
   const pairs = listPairs(left, right)
-  if (pairs.length === 0 || dice.chance(1, 10)) return drawPredicate(draft, [...left, ...right])
-  return dice
-    .pick(pairs)
-    .map((column) => (dice.chance(1, 8) ? drawVariation(draft, column, []) : column).sql)
-    .join(` ${dice.chance(1, 3) ? '=' : dice.pick(NULL_SAFE)} `)
-}
-
-/** Draws a column or an expression over one. */
-export function drawOperand(draft: Draft, columns: readonly Operand[]): Operand {
-  const { schema, dice } = draft
-  const column = dice.pick(columns)
-  if (shouldUse(draft, 'functions', 2))
-    return wrapInTryKeepingType(drawCallOn(column, buildSchemaScope(schema, columns), dice))
-  if (dice.chance(1, 20)) return drawLiteral(column.type, dice)
-  return dice.chance(1, 4) ? drawVariation(draft, column, columns) : column
-}
-
-/** Adds or removes NULLs, or does arithmetic with a constant. Keeps the type and cannot fail. */
-function drawVariation(draft: Draft, value: Operand, columns: readonly Operand[]): Operand {
-  const { dice } = draft
-  const { sql, type, hasEdges } = value
-  if (/^i(?:32|64)$/.test(type) && !hasEdges && dice.chance(1, 2)) {
-    const [operator, constant] = [
-      dice.pick(['+', '-', '*', '//', '%']),
-      dice.pick([1, 2, 3, -1, -2]),
-    ]
-    return {
-      ...value,
-      sql: dice.chance(1, 6) ? `(${constant} - ${sql})` : `(${sql} ${operator} ${constant})`,
-    }
+  if (pairs.length === 0 || dice.chance(1, 16)) return drawPredicate(draft, [...left, ...right])
+  if (dice.chance(1, 16)) {
+    const both = () => `(${drawPredicate(draft, left, 0)} AND ${drawPredicate(draft, right, 0)})`
+    return `(${both()} OR ${both()})`
   }
-  // DuckDB has no CASE for fixed-size arrays.
-  if (!isComparable(value) || /\[\d/.test(type)) return value
-  const other = drawPeer(draft, value, dice.chance(1, 2) ? columns : [])
-  const varied = dice.pick([
-    `coalesce(${sql}, ${other.sql})`,
-    `nullif(${sql}, ${other.sql})`,
-    `CASE WHEN ${drawTest(draft, other, [value])} THEN ${sql} ELSE ${other.sql} END`,
-    `CASE WHEN ${sql} IS NULL THEN ${other.sql} END`,
-  ])
-  return { ...value, sql: varied, hasEdges: hasEdges || other.hasEdges }
+  const pair = drawPair(pairs, dice)
+  const [one, other] = listSql(shuffle(dice, varyPair(draft, pair)))
+  if (dice.chance(1, 16)) return `(${one} = ${other} OR (${one} IS NULL AND ${other} IS NULL))`
+  if (dice.chance(1, 16))
+    return `${pair[0].sql} BETWEEN ${pair[1].sql} AND ${drawPeer(draft, pair[1], right).sql}`
+  return `${one} ${dice.chance(1, 3) ? '=' : dice.pick(FILTERS)} ${other}`
+}
+
+/** Prefers columns with the same values, which are the most likely to match. */
+export function drawPair(
+  pairs: readonly (readonly [Operand, Operand])[],
+  dice: Dice,
+): readonly [Operand, Operand] {
+  const alike = pairs.filter(([one, other]) => one.values === other.values)
+  return dice.pick(alike.length > 0 && dice.chance(5, 6) ? alike : pairs)
+}
+
+function varyPair(draft: Draft, pair: readonly [Operand, Operand]): readonly Operand[] {
+  const { dice } = draft
+  if (shouldUse(draft, 'conversion', 3)) {
+    const [one, other] = [
+      drawConversion(draft, pair[0]),
+      dice.chance(1, 2) ? drawConversion(draft, pair[1]) : pair[1],
+    ]
+    if (canCompare(one, other)) return [one, other]
+  }
+  return pair.map((column) => (dice.chance(1, 8) ? drawVariation(draft, column, []) : column))
+}
+
+function canCompare(one: Operand, other: Operand): boolean {
+  return one.type === other.type || listRelatedTypes(one.type).includes(other.type)
 }

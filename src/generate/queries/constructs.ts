@@ -1,5 +1,6 @@
 import type { WorkloadContext } from '../../model/workload.js'
 import type { Dice } from '../dice.js'
+import { drawEnabled, shuffle } from '../swarm.js'
 import { getSharedVocabulary, type Vocabulary } from './functions/forms.js'
 
 const CONSTRUCTS = [
@@ -7,16 +8,21 @@ const CONSTRUCTS = [
   ...(['asof-join', 'lateral-join', 'nested-join', 'self-join', 'newer-join'] as const),
   ...(['subquery', 'set-operation', 'cte', 'recursion', 'pivot', 'unnest', 'values'] as const),
   ...(['group', 'grouping-sets', 'window', 'distinct', 'limit', 'empty', 'functions'] as const),
+  ...([
+    'conversion',
+    'computed-column',
+    'twin',
+    'using-join',
+    'top-per-group',
+    'lookup-join',
+  ] as const),
 ]
 
 export type Construct = (typeof CONSTRUCTS)[number]
 
-/**
- * The settings of one case. Each case enables a random subset of constructs, so that those few
- * are combined often (Groce et al., "Swarm Testing", ISSTA 2012).
- */
+/** The settings of one case. */
 export interface QuerySwarm {
-  /** Dense cases have tiny tables with few types and values, so that rows collide. */
+  /** Dense cases have tables with few types and values, so that rows collide. */
   readonly isDense: boolean
   readonly constructs: ReadonlySet<Construct>
   readonly vocabulary: Vocabulary
@@ -24,15 +30,13 @@ export interface QuerySwarm {
 }
 
 export function drawQuerySwarm({ sql }: Pick<WorkloadContext, 'sql'>, dice: Dice): QuerySwarm {
-  const isDense = dice.chance(2, 3)
-  const tenths = isDense ? 2 + dice.below(4) : 8
-  const constructs = new Set(CONSTRUCTS.filter(() => dice.chance(tenths, 10)))
+  const isDense = dice.chance(3, 4)
+
+  const constructs = drawEnabled(dice, CONSTRUCTS, isDense ? 20 + dice.below(40) : 70)
   return { isDense, constructs, vocabulary: getSharedVocabulary(sql), sql }
 }
 
-/** Draws up to `count` different items, in random order. */
+/** Draws exactly `count` different items in random order, or all of them if there are fewer. */
 export function drawSome<T>(items: readonly T[], count: number, dice: Dice): readonly T[] {
-  const rest = [...items]
-  const length = Math.min(count, rest.length)
-  return Array.from({ length }).flatMap(() => rest.splice(dice.below(rest.length), 1))
+  return shuffle(dice, items).slice(0, count)
 }

@@ -8,6 +8,7 @@ import { isExact } from './functions/types.js'
 export interface QueryTable {
   /** The SQL that follows FROM. */
   readonly name: string
+  readonly isFile?: boolean
   /** Each column's `sql` is its name. */
   readonly columns: readonly Operand[]
   /** The names of the columns that form a unique key, or undefined if there is no key. */
@@ -31,12 +32,14 @@ export interface Draft {
   readonly dice: Dice
   /** Collects the features that the statement covers. */
   readonly features: Set<string>
+  /** A construct that this statement prefers, even if the case does not enable it. */
+  readonly focus?: Construct
   /** The visible CTEs. Their `sql` is their name. */
   readonly ctes: readonly Block[]
   /** The columns of enclosing queries, for correlation. */
   readonly outer: readonly Operand[]
   /** Shared by the whole statement. */
-  readonly used: { aliases: number }
+  readonly used: { aliases: number; windows: number }
 }
 
 /** Nesting stops at this many relations, which keeps statements readable and fast. */
@@ -47,12 +50,15 @@ export function createQueryDraft(
   dice: Dice,
   features = new Set<string>(),
 ): Draft {
-  return { schema, dice, features, ctes: [], outer: [], used: { aliases: 0 } }
+  return { schema, dice, features, ctes: [], outer: [], used: { aliases: 0, windows: 0 } }
 }
 
 /** Makes columns visible to a subquery. Decorrelation merges equal values, so they must be identical. */
 export function exposeOuterColumns(draft: Draft, columns: readonly Operand[]): Draft {
-  return { ...draft, outer: [...draft.outer, ...columns.filter(isExact)] }
+  return {
+    ...draft,
+    outer: [...draft.outer, ...columns.filter((one) => isExact(one) && !one.rejectsTry)],
+  }
 }
 
 /** Returns an alias that is unique in the statement. */
@@ -66,7 +72,8 @@ export function canNest({ used }: Draft, depth: number): boolean {
 }
 
 /** Decides whether to use a construct. If the case enables it, the probability is 1 / `odds`. */
-export function shouldUse({ schema, dice }: Draft, construct: Construct, odds = 1): boolean {
+export function shouldUse({ schema, dice, focus }: Draft, construct: Construct, odds = 1): boolean {
+  if (construct === focus) return dice.chance(3, Math.max(3, odds))
   return schema.swarm.constructs.has(construct) && dice.chance(1, odds)
 }
 
@@ -106,12 +113,35 @@ export function aliasSelectItems(items: readonly Operand[]): {
 } {
   return {
     list: items.map(({ sql }, at) => `${sql} AS x${at}`).join(', '),
-    columns: items.map(({ type, hasEdges }, at) => ({ sql: `x${at}`, type, hasEdges })),
+    columns: items.map(({ type, hasEdges, values }, at) => ({
+      sql: `x${at}`,
+      type,
+      hasEdges,
+      values,
+    })),
   }
 }
 
-const DIRECTIONS = ['', '', ' DESC', ' NULLS FIRST', ' DESC NULLS LAST', ' DESC NULLS FIRST']
+const DIRECTIONS = [
+  '',
+  '',
+  ' ASC',
+  ' DESC',
+  ' DESC',
+  ' NULLS FIRST',
+  ' DESC NULLS LAST',
+  ' DESC NULLS FIRST',
+]
 
 export function drawOrder(terms: readonly string[], dice: Dice): string {
   return `ORDER BY ${terms.map((term) => `${term}${dice.pick(DIRECTIONS)}`).join(', ')}`
+}
+
+export function selectFrom(items: readonly Operand[], from: string, rows: number): Block {
+  const { list, columns } = aliasSelectItems(items)
+  return { sql: `SELECT ${list} FROM ${from}`, columns, keys: undefined, rows }
+}
+
+export function listSql(operands: readonly { readonly sql: string }[]): readonly string[] {
+  return operands.map(({ sql }) => sql)
 }

@@ -15,7 +15,7 @@ export interface Operand {
   readonly type: string
   /** Whether it may hold boundary values, on which some functions fail. */
   readonly hasEdges: boolean
-  /** It contains an aggregate or a window function, which TRY does not accept. */
+  /** It contains an aggregate, a window function or a subquery, which TRY does not accept. */
   readonly rejectsTry?: boolean
   /** Typed literals that occur in the column. Conditions prefer them, so that they select some rows. */
   readonly values?: readonly string[]
@@ -141,13 +141,18 @@ const LITERALS: ReadonlyMap<string, Literals> = new Map(
     const named = (hasEdges: boolean) => (value: string) => {
       return { sql: formatLiteral(type, value), type: key, hasEdges, isConstant: true }
     }
-    const none = { sql: `NULL::${type.sql}`, type: key, hasEdges: false, isConstant: true }
+    const none = {
+      sql: formatCastLiteral(type, 'NULL'),
+      type: key,
+      hasEdges: false,
+      isConstant: true,
+    }
     return [key, { none, usual: type.usual.map(named(false)), edges: type.edges.map(named(true)) }]
   }),
 )
 
 /** Formats a literal, and omits the cast if DuckDB infers the right type without it. */
-function formatLiteral(type: QueryType, value: string): string {
+export function formatLiteral(type: QueryType, value: string): string {
   const isPlain =
     type.key === 'i32' ? /^\d+$/.test(value) : type.key === 'bool' || type.key === 'text'
   return isPlain ? value : formatCastLiteral(type, value)

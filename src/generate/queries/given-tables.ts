@@ -4,6 +4,7 @@ import type { Dice } from '../dice.js'
 import { drawQuerySwarm } from './constructs.js'
 import { createQueryDraft, type QueryTable } from './draft.js'
 import { QUERY_TYPES } from './functions/types.js'
+import { drawScanQuery } from './statements/scans.js'
 import { drawColumnFunctionQuery, drawRandomQuery } from './statements/selects.js'
 export interface GivenColumn {
   /** The name as SQL, with quotes if it needs them. */
@@ -32,7 +33,13 @@ export interface GivenTable {
 export type QueryGenerator = (tables: readonly GivenTable[], dice: Dice) => Statement
 
 const DEFAULT_ROWS = 20
-const KINDS = [drawRandomQuery, drawRandomQuery, drawRandomQuery, drawColumnFunctionQuery]
+const KINDS = [
+  drawRandomQuery,
+  drawRandomQuery,
+  drawScanQuery,
+  drawScanQuery,
+  drawColumnFunctionQuery,
+]
 
 /** Call this once for each case, because it chooses the constructs that the case's queries combine. */
 export function createQueryGenerator(

@@ -1,9 +1,12 @@
+import { pickSome } from '../swarm.js'
 import { type Aggregate, drawAggregate } from './aggregates.js'
-import { drawOperand, drawPredicate } from './conditions.js'
 import { drawSome } from './constructs.js'
-import { type Draft, type Relation, recordFeature, shouldUse } from './draft.js'
+import { type Draft, listSql, type Relation, recordFeature, shouldUse } from './draft.js'
 import type { Operand } from './expressions.js'
-import { isExact } from './functions/types.js'
+import { isComparable, isExact } from './functions/types.js'
+import { drawKey } from './operands.js'
+import { drawLatePredicate } from './subqueries.js'
+import { drawSeveral } from './twins.js'
 
 interface Grouping {
   /** The columns to select: the keys first, and then the aggregates. */
@@ -17,31 +20,40 @@ interface Grouping {
 interface GroupingOptions {
   /** Allows only aggregates with a single correct value. */
   readonly isExact: boolean
-  /** Allows GROUP BY ALL, which needs exactly these items in the select list. */
+  /** Allows GROUP BY ALL and positions, which need exactly these items in the select list. */
   readonly allowsAll: boolean
 }
 
 const AGGREGATES_MAX = 3
-const GROUPS_MAX = 500
 
 /** Draws aggregates over all rows, or over groups. */
 export function drawGrouping(draft: Draft, from: Relation, options: GroupingOptions): Grouping {
   const { dice } = draft
   const count = 1 + dice.below(AGGREGATES_MAX)
-  const aggregates = Array.from({ length: count }, () =>
-    drawAggregate(draft, from, options.isExact),
-  )
+  const aggregates = drawSeveral(draft, count, (each) => drawAggregate(each, from, options.isExact))
   const by = dice.chance(1, 4) ? [] : drawKeys(draft, from)
-  const having = dice.chance(1, 4) ? drawHaving(draft, from, by) : ''
+  const having = dice.chance(1, 5) ? drawHaving(draft, from, by) : ''
+  // Any of its equal values may represent a group of an inexact key, so that key is not selected.
+  const hidden = dice.pick(from.columns)
+  if (!isExact(hidden) && isComparable(hidden) && dice.chance(1, 2))
+    return {
+      items: [...by, ...aggregates],
+      clause: ` GROUP BY ${listSql([hidden, ...by]).join(', ')}${having}`,
+      keys: undefined,
+      rows: from.rows,
+    }
   if (by.length === 0) {
     recordFeature(draft, 'aggregate')
     return { items: aggregates, clause: having, keys: [], rows: 1 }
   }
   const terms = by.map(({ sql }) => sql)
-  const items: Aggregate[] = [...by, ...aggregates]
+  const items: Aggregate[] = [...by, ...(dice.chance(1, 8) ? [] : aggregates)]
   if (!shouldUse(draft, 'grouping-sets', 2)) {
     recordFeature(draft, 'group-by')
-    const list = options.allowsAll && !having && dice.chance(1, 6) ? 'ALL' : terms.join(', ')
+    const references = options.allowsAll ? ['ALL', by.map((_, at) => at + 1).join(', ')] : []
+    const list = dice.chance(1, 4)
+      ? dice.pick([...references, [...terms, dice.pick(terms)].join(', ')])
+      : terms.join(', ')
     return {
       items,
       clause: ` GROUP BY ${list}${having}`,
@@ -51,7 +63,11 @@ export function drawGrouping(draft: Draft, from: Relation, options: GroupingOpti
   }
   recordFeature(draft, 'grouping-sets')
   if (dice.chance(1, 3))
-    items.push({ sql: `GROUPING(${dice.pick(terms)})`, type: 'i64', hasEdges: false })
+    items.push({
+      sql: `GROUPING(${pickSome(dice, terms).join(', ')})`,
+      type: 'i64',
+      hasEdges: false,
+    })
   const clause = ` GROUP BY ${drawSets(draft, terms)}${having}`
   return { items, clause, keys: undefined, rows: from.rows * 2 * by.length + 1 }
 }
@@ -62,17 +78,9 @@ export function drawGrouping(draft: Draft, from: Relation, options: GroupingOpti
  */
 function drawKeys(draft: Draft, from: Relation): readonly Operand[] {
   const { dice } = draft
-  // Thousands of groups take long, and their rows are not returned anyway.
-  const isKey = ({ sql }: Operand) => from.rows > GROUPS_MAX && from.keys?.includes(sql) === true
-  const columns = from.columns.filter((column) => isExact(column) && !isKey(column))
-  return drawSome(columns, dice.pick([1, 1, 2, 2, 3]), dice).map((column) => {
-    const key = dice.chance(1, 2) ? drawOperand(draft, [column]) : column
-    // GROUP BY would read a constant as a column position. DuckDB 1.5.6 fails with an internal
-    // error on unused TRY keys.
-    return isExact(key) && key.sql.includes(column.sql) && !key.sql.startsWith('TRY(')
-      ? key
-      : column
-  })
+  return drawSome(from.columns.filter(isExact), dice.pick([1, 1, 2, 2, 3]), dice).map((column) =>
+    drawKey(draft, column),
+  )
 }
 
 function drawSets({ dice }: Draft, terms: readonly string[]): string {
@@ -88,11 +96,10 @@ function drawSets({ dice }: Draft, terms: readonly string[]): string {
 }
 
 function drawHaving(draft: Draft, from: Relation, by: readonly Operand[]): string {
-  const { sql, type = '-', hasEdges } = drawAggregate(draft, from, true)
-  const operands = [...by.filter((key) => from.columns.includes(key)), { sql, type, hasEdges }]
-  return ` HAVING ${drawPredicate(
+  const { type = '-', ...aggregate } = drawAggregate(draft, from, true)
+  const operands = [...by.filter((key) => from.columns.includes(key)), { ...aggregate, type }]
+  return ` HAVING ${drawLatePredicate(
     draft,
     operands.map((one) => ({ ...one, rejectsTry: true })),
-    1,
   )}`
 }

@@ -1,21 +1,25 @@
+import type { Dice } from '../dice.js'
 import { drawBlock } from './blocks.js'
-import { drawLink, drawPeer, drawPredicate, listPairs } from './conditions.js'
-import type { Construct } from './constructs.js'
+import { drawLink, drawPair, drawPredicate, listPairs } from './conditions.js'
+import { type Construct, drawSome } from './constructs.js'
 import {
   type Draft,
   exposeOuterColumns,
   generateUniqueAlias,
+  listSql,
+  type QueryTable,
   type Relation,
   recordFeature,
   shouldUse,
 } from './draft.js'
 import type { Operand } from './expressions.js'
 import { isExact } from './functions/types.js'
+import { drawPeer } from './operands.js'
 import { addAlias } from './relations.js'
 import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
 
 /** The most pairs of rows that a join may compare, unless it is on a key. */
-const PAIRS_MAX = 2500
+const PAIRS_MAX = 25_000
 const CORRELATED_PAIRS_MAX = 200
 
 interface Sides {
@@ -28,10 +32,10 @@ interface Sides {
 type Join = (draft: Draft, sides: Sides) => Relation | undefined
 
 const JOINS: readonly (readonly [Construct, Join])[] = [
-  ['inner-join', joinOn(['JOIN'])],
-  ['left-join', joinOn(['LEFT JOIN'])],
+  ['inner-join', joinOn(['JOIN', 'INNER JOIN'])],
+  ['left-join', joinOn(['LEFT JOIN', 'LEFT OUTER JOIN'])],
   ['right-join', joinOn(['RIGHT JOIN'])],
-  ['full-join', joinOn(['FULL JOIN'])],
+  ['full-join', joinOn(['FULL JOIN', 'FULL OUTER JOIN'])],
   ['semi-join', joinOn(['SEMI JOIN', 'ANTI JOIN'])],
   ['cross-join', joinCross],
   ['asof-join', joinAsOf],
@@ -67,11 +71,13 @@ function joinOn(kinds: readonly string[]): Join {
   return (draft, sides) => {
     const { left, right, depth } = sides
     const kind = draft.dice.pick(kinds)
-    recordFeature(draft, `join-${kind.split(' ')[0]?.toLowerCase()}`)
+    recordFeature(draft, `join-${kind.replace('INNER ', '').split(' ')[0]?.toLowerCase()}`)
     if (isSmall(draft, sides)) {
       const joined = buildJoinRelation(sides, kind, drawOn(draft, sides))
       const hasSubquery =
-        kind === 'JOIN' && canUseSubquery(draft, joined, depth) && draft.dice.chance(1, 4)
+        /^(?:INNER )?JOIN/.test(kind) &&
+        canUseSubquery(draft, joined, depth) &&
+        draft.dice.chance(1, 4)
       return hasSubquery
         ? { ...joined, sql: `${joined.sql} AND ${drawSubqueryTest(draft, joined, depth)}` }
         : joined
@@ -81,8 +87,11 @@ function joinOn(kinds: readonly string[]): Join {
     )
     if (pairs.length === 0) return undefined
     const [one, other] = draft.dice.pick(pairs)
+    const residual = draft.dice.chance(1, 3)
+      ? ` AND ${drawLink(draft, left.columns, right.columns)}`
+      : ''
     return {
-      ...buildJoinRelation(sides, kind, ` ON ${one.sql} = ${other.sql}`),
+      ...buildJoinRelation(sides, kind, ` ON ${one.sql} = ${other.sql}${residual}`),
       rows: left.rows + right.rows,
     }
   }
@@ -90,12 +99,36 @@ function joinOn(kinds: readonly string[]): Join {
 
 function drawOn(draft: Draft, { left, right }: Sides): string {
   const { dice } = draft
-  const terms = Array.from({ length: dice.pick([1, 1, 1, 2, 2, 3]) }, (_, at) =>
+  const ranges = dice.chance(1, 10) && drawInequalities(left, right, dice)
+  if (ranges) return ` ON ${ranges}`
+  const terms = Array.from({ length: dice.pick([1, 1, 1, 1, 1, 2, 2, 3]) }, (_, at) =>
     at === 0 || dice.chance(1, 2)
       ? drawLink(draft, left.columns, right.columns)
       : drawPredicate(draft, dice.pick([left, right]).columns, 1),
   )
   return ` ON ${terms.join(dice.chance(1, 5) ? ' OR ' : ' AND ')}`
+}
+
+/** Two or more inequalities select a range join. */
+function drawInequalities(left: Relation, right: Relation, dice: Dice): string {
+  const pairs = drawSome(listPairs(left.columns, right.columns), dice.pick([2, 2, 3]), dice)
+  return pairs
+    .map((pair) => listSql(pair).join(dice.pick([' < ', ' <= ', ' <= ', ' >= ', ' >= ', ' > '])))
+    .join(' AND ')
+}
+
+/** Joins two tables on inequalities. It is never an outer join, which can crash the IEJoin of DuckDB 1.5.6. */
+export function drawRangeJoin(draft: Draft): Relation {
+  const { dice, schema } = draft
+  const read = (table: QueryTable) => addAlias(draft, table.name, table)
+  const [left, right] = [read(dice.pick(schema.tables)), read(dice.pick(schema.tables))]
+  const [sides, condition] = [{ left, right, depth: 0 }, drawInequalities(left, right, dice)]
+  if (!condition || !isSmall(draft, sides)) return left
+  return buildJoinRelation(
+    sides,
+    dice.pick(['JOIN', 'JOIN', 'SEMI JOIN', 'ANTI JOIN']),
+    ` ON ${condition}`,
+  )
 }
 
 function isUnique({ keys }: Relation, columns: readonly Operand[]): boolean {
@@ -121,11 +154,13 @@ function joinAsOf(draft: Draft, sides: Sides): Relation | undefined {
   const pairs = listPairs(left.columns, ordered)
   if (pairs.length === 0) return undefined
   recordFeature(draft, 'join-asof')
-  const used = Array.from({ length: dice.pick([1, 1, 2]) }, () => dice.pick(pairs))
+  const used = Array.from({ length: dice.pick([1, 1, 2]) }, () => drawPair(pairs, dice))
   const terms = used.map(([one, other], at) => {
-    const operators = at === 0 ? ['>=', '>', '<=', '<'] : ['=', '=', 'IS NOT DISTINCT FROM']
+    const operators =
+      at === 0 ? ['>=', '>=', '>', '<=', '<=', '<'] : ['=', '=', 'IS NOT DISTINCT FROM']
     return `${one.sql} ${dice.pick(operators)} ${other.sql}`
   })
+  if (isSmall(draft, sides) && dice.chance(1, 6)) terms.push(drawPredicate(draft, left.columns, 0))
   const matched = used.map(([, other]) => other)
   // DuckDB 1.5.6 hangs in ASOF RIGHT and FULL joins with an empty left side.
   const kind = dice.pick(['', '', 'LEFT ', 'LEFT ', 'SEMI ', 'ANTI '])

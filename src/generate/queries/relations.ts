@@ -1,5 +1,7 @@
+import { pickAny } from '../swarm.js'
 import { drawBlock } from './blocks.js'
 import { NEVER_TRUE } from './conditions.js'
+import { isNested } from './conversions.js'
 import {
   type Block,
   canNest,
@@ -9,12 +11,17 @@ import {
   recordFeature,
   shouldUse,
 } from './draft.js'
-import { drawLiteral, type Operand } from './expressions.js'
+import type { Operand } from './expressions.js'
+import { isExact } from './functions/types.js'
 import { drawJoin, drawLateralJoin } from './joins.js'
+import { drawCount } from './limits.js'
+import { drawPeer } from './operands.js'
 import { OUTER_ROWS_MAX } from './subqueries.js'
 
 export const SMALL_ROWS_MAX = 60
-const JOIN_COUNTS = [0, 0, 0, 0, 1, 1, 1, 1, 2, 3]
+/** Larger relations get no windows or subqueries, which can take quadratic time. */
+export const LARGE_ROWS_MAX = 8000
+const JOIN_COUNTS = [0, 0, 0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 1, 2, 3]
 
 export function drawFrom(draft: Draft, depth: number): Relation {
   const first = drawInput(draft, depth)
@@ -51,7 +58,7 @@ export function drawSource(draft: Draft, depth: number): Relation {
 /** Draws a table, view, CTE or subquery, without an alias. */
 function drawInput(draft: Draft, depth: number): Block {
   const { dice, schema, ctes, outer } = draft
-  if (shouldUse(draft, 'empty', 10)) {
+  if (shouldUse(draft, 'empty', draft.used.aliases === 0 ? 30 : 12)) {
     recordFeature(draft, 'provably-empty')
     const input = drawInput(draft, depth)
     const clause = dice.chance(1, 4) ? 'LIMIT 0' : `WHERE ${dice.pick(NEVER_TRUE)}`
@@ -116,19 +123,29 @@ function drawInlineSource(draft: Draft): Relation {
   if (dice.chance(1, 3)) {
     recordFeature(draft, 'table-function')
     const call = dice.pick(['range', 'generate_series'])
-    const sql = `${call}(${count}) AS ${alias}(x)`
+    const bounds = dice.pick([
+      `${count}`,
+      `${count}, 0, -1`,
+      `-2, ${count}, 2`,
+      `0, ${drawCount(draft, count, draft.outer)}`,
+    ])
+    const sql = `${call}(${bounds}) AS ${alias}(x)`
     return { sql, columns: [column('i64')], keys: [`${alias}.x`], rows: count + 1 }
   }
-  const type = dice.pick(['i32', 'text', 'date'])
-  const drawn = Array.from({ length: count }, () => drawLiteral(type, dice))
+  const like: Operand =
+    pickAny(dice, dice.pick(draft.schema.tables).columns.filter(isExact)) ?? column('i32')
+  const { type } = like
+  const drawn = Array.from({ length: count }, () =>
+    drawPeer(draft, like, dice.chance(1, 4) ? draft.outer : []),
+  )
   const columns = [
     column(
       type,
       drawn.some(({ hasEdges }) => hasEdges),
     ),
-  ]
+  ].map((one) => ({ ...one, values: like.values }))
   const values = drawn.map(({ sql }) => sql)
-  if (dice.chance(1, 2)) {
+  if (!isNested(like) && dice.chance(1, 2)) {
     recordFeature(draft, 'unnest')
     const sql = `unnest([${values.join(', ')}]) AS ${alias}(x)`
     return { sql, columns, keys: undefined, rows: count }

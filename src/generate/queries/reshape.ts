@@ -1,11 +1,11 @@
-import { drawLink, drawPeer, drawPredicate } from './conditions.js'
+import { drawLink, drawPredicate } from './conditions.js'
 import {
-  aliasSelectItems,
   type Block,
   buildSchemaScope,
   type Draft,
   generateUniqueAlias,
   recordFeature,
+  selectFrom,
 } from './draft.js'
 import {
   drawLiteral,
@@ -14,8 +14,10 @@ import {
   wrapInTryKeepingType,
 } from './expressions.js'
 import { isExact } from './functions/types.js'
+import { drawPeer } from './operands.js'
 import { drawSource, SMALL_ROWS_MAX } from './relations.js'
 import { drawFiltered } from './select.js'
+import { canUseSubquery, drawSubqueryTest } from './subqueries.js'
 
 function buildNamedColumn(sql: string, type: string, hasEdges = false): Operand {
   return { sql, type, hasEdges }
@@ -26,16 +28,14 @@ function drawExact({ dice }: Draft, columns: readonly Operand[]): Operand {
   return exact.length > 0 ? dice.pick(exact) : drawLiteral('i32', dice)
 }
 
-function selectFrom(items: readonly Operand[], from: string, rows: number): Block {
-  const { list, columns } = aliasSelectItems(items)
-  return { sql: `SELECT ${list} FROM ${from}`, columns, keys: undefined, rows }
-}
-
 export function drawUnnest(draft: Draft, depth: number): Block {
   const { schema, dice } = draft
   recordFeature(draft, 'unnest')
   const from = drawFiltered(draft, depth)
   const lists = Array.from({ length: 1 + dice.below(2) }, () => {
+    const column = dice.pick(from.columns)
+    if (column.type.endsWith('[]'))
+      return buildNamedColumn(`unnest(${column.sql})`, column.type.slice(0, -2), true)
     const type = dice.pick(['i32', 'i32', 'text', 'date', 'i64', 'i32[]'])
     const list = wrapInTryKeepingType(
       drawTypedExpression(`${type}[]`, buildSchemaScope(schema, from.columns), 1, dice),
@@ -78,7 +78,7 @@ export function drawUnpivot(draft: Draft, depth: number): Block {
   const second = drawPeer(draft, first, from.columns)
   const source = `(SELECT ${kept.sql} AS g, ${first.sql} AS p, ${second.sql} AS q FROM ${from.sql})`
   const unpivot = dice.chance(1, 2)
-    ? `${source} UNPIVOT${dice.pick(['', ' INCLUDE NULLS'])} (v FOR n IN (p, q))`
+    ? `${source} UNPIVOT${dice.pick(['', ' INCLUDE NULLS', ' EXCLUDE NULLS'])} (v FOR n IN (p, q))`
     : `(UNPIVOT ${source} ON p, q INTO NAME n VALUE v)`
   const items = [
     { ...kept, sql: 'g' },
@@ -89,7 +89,8 @@ export function drawUnpivot(draft: Draft, depth: number): Block {
 }
 
 /** Draws a recursive CTE. A counter bounds its depth, and a step with a join removes duplicates. */
-export function drawRecursion(draft: Draft, depth: number): Block {
+export function drawRecursion(enclosing: Draft, depth: number): Block {
+  const draft = excludeAsOfJoins(enclosing)
   const { schema, dice } = draft
   recordFeature(draft, 'cte-recursive')
   const name = `r${generateUniqueAlias(draft)}`
@@ -112,7 +113,12 @@ export function drawRecursion(draft: Draft, depth: number): Block {
     dice.chance(1, 3)
   const key = isKeyed ? ` USING KEY (v, ${dice.pick(['min', 'max'])}(n))` : ''
   const union = hasJoin || dice.chance(1, 3) ? 'UNION' : 'UNION ALL'
-  const step = `SELECT ${counter.sql} + 1, ${next.sql} FROM ${name}${join} WHERE ${counter.sql} < ${levels}`
+  const previous = { sql: name, columns: [counter, value], keys: undefined, rows: from.rows }
+  const test =
+    canUseSubquery(draft, previous, depth) && dice.chance(1, 2)
+      ? ` AND ${drawSubqueryTest(draft, previous, 1)}`
+      : ''
+  const step = `SELECT ${hasJoin && dice.chance(1, 4) ? 'DISTINCT ' : ''}${counter.sql} + 1, ${next.sql} FROM ${name}${join} WHERE ${counter.sql} < ${levels}${test}`
   const body = `SELECT 1, ${start.sql} FROM ${from.sql} ${union} ${step}`
   const where = dice.chance(1, 3) ? ` WHERE ${drawPredicate(draft, [counter, value])}` : ''
   const block = selectFrom(
@@ -120,5 +126,20 @@ export function drawRecursion(draft: Draft, depth: number): Block {
     `${name}${where}`,
     (from.rows + (hasJoin ? other.rows : 0)) * levels,
   )
-  return { ...block, sql: `WITH RECURSIVE ${name}(n, v)${key} AS (${body}) ${block.sql}` }
+  return {
+    ...block,
+    sql: `WITH RECURSIVE ${name}(n, v)${key} AS${dice.pick(['', '', ' MATERIALIZED'])} (${body}) ${block.sql}`,
+  }
+}
+
+/** DuckDB 1.5.6 corrupts its heap when it rejects an ASOF join in a recursive CTE. Views and CTEs can contain one. */
+function excludeAsOfJoins(draft: Draft): Draft {
+  const { swarm } = draft.schema
+  const constructs = new Set(swarm.constructs)
+  if (!constructs.delete('asof-join')) return draft
+  return {
+    ...draft,
+    ctes: [],
+    schema: { ...draft.schema, views: [], swarm: { ...swarm, constructs } },
+  }
 }

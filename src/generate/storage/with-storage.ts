@@ -30,11 +30,20 @@ export function withStorage(
   })
 }
 
+interface StorageContext extends WorkloadContext {
+  /** A checkpoint follows the step with this index, so that later steps read compressed data. */
+  readonly loadedAt?: number
+}
+
 /**
  * Runs a plan in a database that it attaches itself. The guard sends unqualified names as written
  * there. A plan that chooses its own schemas or databases is returned unchanged.
  */
-export function addStorage(plan: Plan, { supports, maxSteps }: WorkloadContext, dice: Dice): Plan {
+export function addStorage(
+  plan: Plan,
+  { supports, maxSteps, loadedAt }: StorageContext,
+  dice: Dice,
+): Plan {
   if (!supports('attach-memory') || !supports('multi-session') || !isMovable(plan)) return plan
   const hasFiles = supports('attach-file')
   const schema = dice.pick(['main', 'app'])
@@ -55,6 +64,10 @@ export function addStorage(plan: Plan, { supports, maxSteps }: WorkloadContext, 
   )
   for (const [at, step] of plan.steps.entries()) {
     steps.push(dice.chance(1, 6) ? writeFromOutside(step, tracker, schema) : step)
+    if (hasFiles && at === loadedAt && spare > 0) {
+      steps.push(toStep(STORAGE_SESSION, `CHECKPOINT ${DATABASE}`))
+      spare -= 1
+    }
     if (step.kind === 'open') steps.push(use(step.session))
     tracker.follow(step)
     // Unlike the other storage steps, these also run while transactions are open.

@@ -353,4 +353,8 @@ trim_from =TRIM(BOTH 'a' FROM {text})~>text; =TRIM(LEADING ' ' FROM {text})~>tex
 json_arrow =({json} -> '$.a')~>json; =({json} ->> '$.b')~>text; =({json} -> 0)~>json
 division_by_zero =({i32} / 0)~>f64; =coalesce({i32} // 0, {i32})~>i32; =coalesce({i32} % 0, {i64})~>i64; =({dec} / 0)~>f64
 row_compare =(({i32}, {text}) < ({i32}, {text}))~>bool; =(({i32}, {date}) = ({i32}, {date}))~>bool
+case_else =CASE WHEN {bool} THEN {dec4} ELSE {dec4} END~>dec4; =CASE WHEN {bool} THEN {dec38} ELSE {dec38} END~>dec38; =CASE WHEN {bool} THEN {nocase} ELSE {nocase} END~>nocase; =CASE WHEN {bool} THEN {deep} ELSE {deep} END~>deep; =CASE WHEN {bool} THEN {struct[]} ELSE {struct[]} END~>struct[]
+decimal_widths =({dec4} * {dec})~>dec*?; =({dec4} + {dec38})~>dec38?; =({dec38} - {i32})~>dec38?; =round({dec38}, {pos})~>dec*?; =round({dec4}, {pos})~>dec*; ={dec38}::DECIMAL(4,1)~>dec4?; =abs({dec4})~>dec4
+collated =contains({nocase}, {text})~>bool; =({nocase} LIKE {like})~>bool; =list_contains([{text}, {text}], {nocase})~>bool; =instr({nocase}, {text})~>i64
+nested_structs ={'s': {struct}, 'l': {i32[]}}~>deep; =to_json({deep})~>json; =list_sort({struct[]})~>struct[]; =list_append({struct[]}, {struct})~>struct[]; =list_position({struct[]}, {struct})~>i32; =({struct[]})[{pos}:{len}]~>struct[]
 `

@@ -63,10 +63,47 @@ const TYPES: readonly (readonly [
   ],
   ['dec', 'DECIMAL(18,2)', EXACT, ['0.00', '1.50', '-2.25', '19.99'], ['9999999999999999.99']],
   [
+    'dec4',
+    'DECIMAL(4,1)',
+    EXACT,
+    ['0.0', '1.0', '1.5', '-2.5', '2.0', '19.9'],
+    ['999.9', '-999.9'],
+  ],
+  [
+    'dec38',
+    'DECIMAL(38,10)',
+    EXACT,
+    ['0', '1', '1.5', '-2.25', '1.0000000001', '19.995'],
+    ['9'.repeat(28)],
+  ],
+  [
+    'nocase',
+    'VARCHAR COLLATE NOCASE',
+    INEXACT,
+    ["'a'", "'A'", "'b'", "'B'", "'duck'", "'Duck'", "'DUCK'"],
+  ],
+  [
     'text',
     'VARCHAR',
     EXACT,
-    ["''", "'a'", "'A'", "'b'", "'duck'", "'a b'", "'10'", "'ä'", "'e\u0301'", "'🦆'", "'x,y'"],
+    [
+      "''",
+      "'a'",
+      "'A'",
+      "'b'",
+      "'duck'",
+      "'a b'",
+      "'10'",
+      "'ä'",
+      "'e\u0301'",
+      "'🦆'",
+      "'x,y'",
+      "'ab'",
+      "'ducklings'",
+      "'ducklings swim'",
+      "'ducklings swim in a row'",
+      "'Ducklings swim in a pond'",
+    ],
     ["'日本'", "'%_'", "' '", "'NULL'", "'it''s'"],
   ],
   ['blob', 'BLOB', EXACT, ["''", "'a'", "'ab'", "'duck'"], ["'\\xFF\\x00'"]],
@@ -104,6 +141,8 @@ const TYPES: readonly (readonly [
       "'2023-12-31 23:59:59'",
       "'1970-01-01 00:00:00'",
       "'1969-07-20 20:17:40'",
+      "'2024-02-29 00:00:00'",
+      "'2000-01-01 00:00:00.5'",
     ],
     ["'0001-01-01 00:00:00'", "'infinity'", "'-infinity'"],
   ],
@@ -156,6 +195,32 @@ const TYPES: readonly (readonly [
     ["{'a': 1, 'b': 'x'}", "{'a': 2, 'b': 'y'}"],
     ["{'a': NULL, 'b': ''}"],
   ],
+  [
+    'deep',
+    'STRUCT(s STRUCT(a INTEGER, b VARCHAR), l INTEGER[])',
+    EXACT,
+    [
+      "{'s': {'a': 1, 'b': 'x'}, 'l': [1]}",
+      "{'s': {'a': 1, 'b': 'x'}, 'l': NULL}",
+      "{'s': {'a': 2, 'b': NULL}, 'l': []}",
+      "{'s': {'a': NULL, 'b': '10'}, 'l': [2, NULL]}",
+      "{'s': NULL, 'l': [7, 7]}",
+      "{'s': NULL, 'l': NULL}",
+    ],
+  ],
+  [
+    'struct[]',
+    'STRUCT(a INTEGER, b VARCHAR)[]',
+    EXACT,
+    [
+      "[{'a': 1, 'b': 'x'}]",
+      "[{'a': 1, 'b': 'x'}, {'a': 2, 'b': 'y'}]",
+      "[{'a': NULL, 'b': 'a'}]",
+      "[NULL, {'a': 2, 'b': NULL}]",
+      '[NULL]',
+      '[]',
+    ],
+  ],
   ['union', 'UNION(num INTEGER, str VARCHAR)', INEXACT, ['5', "'abc'", '7']],
 ]
 
@@ -164,7 +229,8 @@ const TYPES: readonly (readonly [
  * 128 before negating it.
  */
 export function formatCastLiteral({ sql }: QueryType, value: string): string {
-  return /^-?\d/.test(value) ? `'${value}'::${sql}` : `${value}::${sql}`
+  const cast = /^-?\d/.test(value) ? `'${value}'::${sql}` : `${value}::${sql}`
+  return sql.includes('COLLATE') ? `(${cast})` : cast
 }
 
 export const QUERY_TYPES: ReadonlyMap<string, QueryType> = new Map(

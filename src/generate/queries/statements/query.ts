@@ -18,7 +18,3 @@ export function buildQuery(sql: string, compare?: Comparison): Query {
 export function maybeOmitComparison(dice: Dice, compare: Comparison): Comparison | undefined {
   return dice.chance(1, 2) ? compare : undefined
 }
-
-export const TOTAL: Comparison = { rows: 'ordered', because: 'ordered by a unique key' }
-export const BAG: Comparison = { rows: 'bag', because: 'no ORDER BY' }
-export const ONE_ROW: Comparison = { rows: 'ordered', because: 'one row' }

@@ -1,13 +1,18 @@
 import type { CellRule, ColumnRule, Comparison } from '../../../model/statement.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
+import { ANY_ORDER, ONE_ROW, ORDERED } from '../../comparisons.js'
+import { pickSome } from '../../swarm.js'
 import { drawBlock, RESULT_ROWS_MAX } from '../blocks.js'
 import { drawTest, drawWhere } from '../conditions.js'
+import { drawConversion } from '../conversions.js'
 import {
   aliasSelectItems,
   type Block,
   buildSchemaScope,
   type Draft,
+  drawOrder,
   recordFeature,
+  selectFrom,
 } from '../draft.js'
 import {
   drawCallOn,
@@ -19,16 +24,19 @@ import {
 } from '../expressions.js'
 import { isExact } from '../functions/types.js'
 import { drawGrouping } from '../grouping.js'
-import { drawFrom, drawKeyedSource } from '../relations.js'
-import { BAG, buildQuery, maybeOmitComparison, ONE_ROW, type Query, TOTAL } from './query.js'
+import { drawRangeJoin } from '../joins.js'
+import { addAlias, drawFrom, drawKeyedSource, LARGE_ROWS_MAX } from '../relations.js'
+import { drawSelectOver } from '../select.js'
+import { buildQuery, maybeOmitComparison, type Query } from './query.js'
 
 const ITEMS_MAX = 4
 const CALLS_MAX = 10
+const GROUPS_MAX = 100
 /**
  * Subquery nesting depths to pick from. Most bugs need little nesting, and short statements are
  * easier to read.
  */
-const DEPTHS = [0, 1, 1, 1, 2, 2, 3]
+const DEPTHS = [0, 0, 1, 1, 1, 1, 2, 2, 3]
 /** Functions of the C library differ in their last digits between machines. */
 const LIBM_TOLERANCE: CellRule = { ulps: 16 }
 
@@ -51,7 +59,7 @@ export function drawFunctionCallQuery(draft: Draft, unusualNames: readonly strin
   const columns = buildLooseColumnRules(items)
   const isOrdered = dice.chance(1, 3)
   const order = isOrdered ? ` ORDER BY ${key}` : ''
-  return buildQuery(`${sql}${order}`, { ...(isOrdered ? TOTAL : BAG), columns })
+  return buildQuery(`${sql}${order}`, { ...(isOrdered ? ORDERED : ANY_ORDER), columns })
 }
 
 /** Draws result column names. Some are unusual, because clients look up columns by their exact name. */
@@ -85,7 +93,10 @@ export function drawColumnFunctionQuery(draft: Draft): Query {
   const scope = buildSchemaScope(schema, from.columns)
   const byType = [...scope.byType.values()]
   const items = Array.from({ length: 2 + dice.below(CALLS_MAX - 1) }, () => {
-    const call = wrapInTryKeepingType(drawCallOn(dice.pick(dice.pick(byType)), scope, dice))
+    const column = dice.pick(dice.pick(byType))
+    const call = dice.chance(1, 4)
+      ? drawConversion(draft, column)
+      : wrapInTryKeepingType(drawCallOn(column, scope, dice))
     if (dice.chance(1, 3)) return call
     return { sql: `(${drawTest(draft, call, from.columns)})`, type: 'bool', hasEdges: false }
   })
@@ -98,12 +109,36 @@ export function drawColumnFunctionQuery(draft: Draft): Query {
   })
 }
 
+export function drawRangeJoinQuery(draft: Draft): Query {
+  const { sql, columns, rows } = drawRangeJoin(draft)
+  return finishQuery(draft, selectFrom(pickSome(draft.dice, columns, ITEMS_MAX), sql, rows))
+}
+
+const OPERATORS = [
+  'window',
+  'window',
+  'window',
+  'group',
+  'grouping-sets',
+  'distinct',
+  'subquery',
+  'subquery',
+] as const
+
+/** Applies an operator directly to a table, because many optimizations need a plain scan below them. */
+export function drawOperatorQuery(unfocused: Draft): Query {
+  const draft = { ...unfocused, focus: unfocused.dice.pick(OPERATORS) }
+  const table = draft.dice.pick(draft.schema.tables)
+  return finishQuery(draft, drawSelectOver(draft, addAlias(draft, table.name, table), 1))
+}
+
 export function drawRandomQuery(draft: Draft): Query {
   const { dice } = draft
   return finishQuery(draft, drawBlock(draft, dice.pick(DEPTHS)))
 }
 
-function finishQuery(draft: Draft, block: Block): Query {
+/** Decides how to compare a block, and shortens a long result. */
+export function finishQuery(draft: Draft, block: Block): Query {
   return buildQuery(...chooseOrderAndComparison(draft, block))
 }
 
@@ -113,27 +148,28 @@ function chooseOrderAndComparison(
 ): [string, Comparison] {
   const { dice } = draft
   const isLong = rows > RESULT_ROWS_MAX
-  if (isSorted && !isLong) return [sql, TOTAL]
+  if (isSorted && !isLong) return [sql, ORDERED]
   if (keys?.length === 0) return [sql, ONE_ROW]
-  if (keys && !isSorted && (isLong || dice.chance(1, 3))) {
+  if (keys && !isSorted && dice.chance(1, 3)) {
     recordFeature(draft, 'order-total')
     const isCut = isLong || dice.chance(1, 3)
     if (isCut) recordFeature(draft, 'limit-total')
     const order = keys.map((key) => `${key}${dice.pick(['', '', ' DESC', ' NULLS FIRST'])}`)
     return [
       `${sql} ORDER BY ${order.join(', ')}${isCut ? ` LIMIT ${5 + dice.below(40)}` : ''}`,
-      TOTAL,
+      ORDERED,
     ]
   }
-  if (!isLong) return [sql, BAG]
-  if (columns.every(isExact))
-    return [
-      `SELECT *, count(*) AS n FROM (${sql}) AS q GROUP BY ALL ORDER BY ALL LIMIT ${RESULT_ROWS_MAX}`,
-      TOTAL,
-    ]
-  const counts = ['count(*)', ...columns.map((column) => `count(${column.sql})`)]
-  const list = counts.map((call, at) => `${call} AS n${at}`).join(', ')
-  return [`SELECT ${list} FROM (${sql}) AS q`, ONE_ROW]
+  if (!isLong) return [sql, ANY_ORDER]
+  // Equal values of an inexact type can differ, but their texts cannot.
+  const list = columns.map((column) =>
+    isExact(column) ? column.sql : `encode(q.${column.sql}::VARCHAR) AS ${column.sql}`,
+  )
+  const order = `ORDER BY ALL${dice.pick(['', ' DESC NULLS FIRST'])} LIMIT ${GROUPS_MAX}`
+  return [
+    `SELECT ${list.join(', ')}, count(*) AS n FROM (${sql}) AS q GROUP BY ALL ${order}`,
+    ORDERED,
+  ]
 }
 
 /**
@@ -142,15 +178,26 @@ function chooseOrderAndComparison(
  */
 export function drawAggregateQuery(draft: Draft): Query {
   const { dice } = draft
-  const from = drawFrom(draft, dice.below(2))
+  const source = drawFrom(draft, dice.below(2))
+  // A tolerance only covers the rounding errors of so many values.
+  const from = source.rows > LARGE_ROWS_MAX ? drawKeyedSource(draft) : source
   const where = drawWhere(draft, from, 1)
+
   const { items, clause, keys } = drawGrouping(draft, from, { isExact: false, allowsAll: true })
   recordFeature(draft, 'aggregate-any')
   const list = items.map(({ sql }, at) => `${sql} AS x${at}`).join(', ')
   const columns = items.flatMap(({ rule }, index) => (rule ? [{ index, rule }] : []))
-  const compare: Comparison = { ...(keys?.length === 0 ? ONE_ROW : BAG), columns }
+  const compare: Comparison = { ...(keys?.length === 0 ? ONE_ROW : ANY_ORDER), columns }
   const isPlain = columns.length === 0 && !clause.includes('HAVING')
   const sql = `SELECT ${list} FROM ${from.sql}${where}${clause}`
+  if (from.rows > RESULT_ROWS_MAX && keys?.length)
+    return buildQuery(
+      `${sql} ${drawOrder(
+        keys.map((at) => `x${at}`),
+        dice,
+      )} LIMIT ${GROUPS_MAX}`,
+      { ...ORDERED, columns },
+    )
   return buildQuery(sql, isPlain ? maybeOmitComparison(dice, compare) : compare)
 }
 
@@ -164,7 +211,7 @@ export function drawWholeTableQuery(draft: Draft): Query | undefined {
   if (!table?.keys) return undefined
   recordFeature(draft, 'whole-table')
   const columns = [dice.pick(table.columns), dice.pick(table.columns)].map(({ sql }) => sql)
-  return buildQuery(`SELECT k, ${columns.join(', ')} FROM ${table.name} ORDER BY k`, TOTAL)
+  return buildQuery(`SELECT k, ${columns.join(', ')} FROM ${table.name} ORDER BY k`, ORDERED)
 }
 
 export function drawMacroQuery(draft: Draft): Query | undefined {
@@ -175,5 +222,5 @@ export function drawMacroQuery(draft: Draft): Query | undefined {
   const calls = [0, 1].map(() => wrapInTry(drawFormCall(dice.pick(schema.macros), scope, 1, dice)))
   const [key = ''] = from.keys ?? []
   const sql = `SELECT ${key} AS x0, ${calls.join(' AS x1, ')} AS x2 FROM ${from.sql}`
-  return buildQuery(`${sql} ORDER BY ${key} LIMIT ${RESULT_ROWS_MAX}`, TOTAL)
+  return buildQuery(`${sql} ORDER BY ${key} LIMIT ${RESULT_ROWS_MAX}`, ORDERED)
 }

@@ -1,10 +1,20 @@
+import { ANY_ORDER, ONE_ROW, ORDERED } from '../../comparisons.js'
+import { pickSome, shuffle } from '../../swarm.js'
 import { drawBlock, RESULT_ROWS_MAX } from '../blocks.js'
-import { drawWhere } from '../conditions.js'
-import { buildSchemaScope, type Draft, type QueryTable, recordFeature } from '../draft.js'
+import { drawPredicate, drawWhere } from '../conditions.js'
+import {
+  buildSchemaScope,
+  type Draft,
+  drawOrder,
+  type QueryTable,
+  recordFeature,
+  selectFrom,
+} from '../draft.js'
 import { drawBooleanExpression, drawTypedExpression, wrapInTry } from '../expressions.js'
 import { isExact } from '../functions/types.js'
-import { drawKeyedSource, SMALL_ROWS_MAX } from '../relations.js'
-import { BAG, buildQuery, ONE_ROW, type Query, TOTAL } from './query.js'
+import { addAlias, drawKeyedSource } from '../relations.js'
+import { buildQuery, type Query } from './query.js'
+import { finishQuery } from './selects.js'
 
 /** Draws a query form that is specific to DuckDB or cannot be nested in other queries. */
 export function drawSpecialFormQuery(draft: Draft): Query | undefined {
@@ -13,17 +23,12 @@ export function drawSpecialFormQuery(draft: Draft): Query | undefined {
     drawUnnestQuery,
     drawTableSampleQuery,
     drawRowidQuery,
-    drawImplicitJoinQuery,
-    drawImplicitJoinQuery,
+    drawPositionalJoinQuery,
     drawStarExpressionQuery,
     drawStarExpressionQuery,
     drawDescribeOrExplainQuery,
   ]
   return dice.pick(kinds)(draft)
-}
-
-function isSmall({ rows }: { readonly rows: number }): boolean {
-  return rows <= SMALL_ROWS_MAX
 }
 
 function drawUnnestQuery(draft: Draft): Query {
@@ -36,27 +41,33 @@ function drawUnnestQuery(draft: Draft): Query {
   const [key] = from.keys ?? []
   const where = from.rows > RESULT_ROWS_MAX ? ` WHERE ${key} < 50` : drawWhere(draft, from, 0)
   const how = type === 'i32[][]' && dice.chance(1, 2) ? ', recursive := true' : ''
-  return buildQuery(`SELECT ${key} AS x0, unnest(${list}${how}) FROM ${from.sql}${where}`, BAG)
+  return buildQuery(
+    `SELECT ${key} AS x0, unnest(${list}${how}) FROM ${from.sql}${where}`,
+    ANY_ORDER,
+  )
 }
 
 /** Samples either all rows or none, so that the result is deterministic. */
 function drawTableSampleQuery(draft: Draft): Query {
   const { schema, dice } = draft
   recordFeature(draft, 'sample')
-  const { name, columns } = dice.pick(schema.tables)
-  const size = dice.pick(['100%', '0%', '5000 ROWS'])
+  const { name, columns } = dice.pick(schema.tables.filter(({ isFile }) => !isFile))
+  const size = dice.pick(['100%', '0%', '100000 ROWS'])
   const method = size.endsWith('%') ? dice.pick(['bernoulli', 'system']) : 'reservoir'
-  const sample = `TABLESAMPLE ${method}(${size}) REPEATABLE (${dice.below(100)})`
+  const sample = `${method}(${size}) REPEATABLE (${dice.below(100)})`
   const list = `count(*) AS n, count(${dice.pick(columns).sql}) AS m`
   const condition = drawBooleanExpression(buildSchemaScope(schema, columns), 2, dice)
-  return buildQuery(`SELECT ${list} FROM ${name} ${sample} WHERE ${condition}`, ONE_ROW)
+  return buildQuery(
+    `SELECT ${list} FROM ${name} ${dice.pick([`TABLESAMPLE ${sample} WHERE ${condition}`, `WHERE ${condition} USING SAMPLE ${sample}`])}`,
+    ONE_ROW,
+  )
 }
 
 /** Row ids are nondeterministic, so these queries rely only on their being unique. */
 function drawRowidQuery(draft: Draft): Query {
   const { schema, dice } = draft
   recordFeature(draft, 'rowid')
-  const { name, columns } = dice.pick(schema.tables)
+  const { name, columns } = dice.pick(schema.tables.filter(({ isFile }) => !isFile))
   const condition = drawBooleanExpression(buildSchemaScope(schema, columns), 2, dice)
   const some = `SELECT rowid FROM ${name} WHERE ${condition}`
   const kinds = [
@@ -67,64 +78,63 @@ function drawRowidQuery(draft: Draft): Query {
   return buildQuery(dice.pick(kinds), ONE_ROW)
 }
 
-/**
- * Draws a NATURAL, USING or POSITIONAL join. The inputs are sorted for POSITIONAL, and have two
- * columns otherwise.
- */
-function drawImplicitJoinQuery(draft: Draft): Query | undefined {
-  const { schema, dice } = draft
-  const small = schema.tables.filter(isSmall)
-  if (small.length === 0) return undefined
-  const [left, right] = [dice.pick(small), dice.pick(small)]
-  const shared = left.columns.filter(
-    (column) =>
-      isExact(column) &&
-      right.columns.some(({ sql, type }) => sql === column.sql && type === column.type),
-  )
-  const [one] = left.keys ?? []
-  const [other] = right.keys ?? []
-  if (one && other && dice.chance(1, 3)) {
-    recordFeature(draft, 'join-positional')
-    const side = (name: string) =>
-      `(SELECT k, i FROM ${name} ORDER BY k LIMIT ${1 + dice.below(20)})`
-    return buildQuery(
-      `SELECT a.k AS x0, b.k AS x1, a.i AS x2 FROM ${side(left.name)} AS a POSITIONAL JOIN ${side(right.name)} AS b`,
-      BAG,
+/** Both inputs are sorted, so that each row has a defined partner. */
+function drawPositionalJoinQuery(draft: Draft): Query {
+  const { dice } = draft
+  recordFeature(draft, 'join-positional')
+  const side = () => {
+    const { sql, columns, keys = [] } = drawKeyedSource(draft)
+    const rows = 1 + dice.below(20)
+    const block = selectFrom(
+      pickSome(dice, columns, 2),
+      `${sql} ${drawOrder(keys, dice)} LIMIT ${rows}`,
+      rows,
     )
+    return addAlias(draft, `(${block.sql})`, block)
   }
-  const column = shared.length > 0 ? dice.pick(shared).sql : 'i'
-  const kind = dice.pick(['', 'LEFT ', 'FULL ', 'RIGHT '])
-  const side = (name: string, extra: string) => `(SELECT ${column}, i AS ${extra} FROM ${name})`
-  const isNatural = dice.chance(1, 2)
-  recordFeature(draft, isNatural ? 'join-natural' : 'join-using')
-  const join = isNatural ? `NATURAL ${kind}JOIN` : `${kind}JOIN`
-  const using = isNatural ? '' : ` USING (${column})`
-  return buildQuery(
-    `SELECT * FROM ${side(left.name, 'p')} AS a ${join} ${side(right.name, 'q')} AS b${using}`,
-    BAG,
+  const [left, right] = [side(), side()]
+  const columns = [...left.columns, ...right.columns]
+  const where = dice.chance(1, 2) ? ` WHERE ${drawPredicate(draft, columns)}` : ''
+  return finishQuery(
+    draft,
+    selectFrom(columns, `${left.sql} POSITIONAL JOIN ${right.sql}${where}`, left.rows + right.rows),
   )
 }
 
 /** Selects columns with `* EXCLUDE`, `* REPLACE`, `* RENAME` or `COLUMNS()`. */
 function drawStarExpressionQuery(draft: Draft): Query {
   const { schema, dice } = draft
-  const { name, columns, rows }: QueryTable = dice.pick(schema.tables)
+  const { name, columns, keys, rows }: QueryTable = dice.pick(schema.tables)
   const [one, other] = [dice.pick(columns), dice.pick(columns.filter(isExact))]
   const value = wrapInTry(
     drawTypedExpression(other.type, buildSchemaScope(schema, columns), 1, dice),
   )
+  const [excluded, renamed] = shuffle(
+    dice,
+    columns.filter((column) => column !== other),
+  )
+  const modifiers = [
+    excluded && `EXCLUDE (${excluded.sql})`,
+    `REPLACE (${value} AS ${other.sql})`,
+    renamed && `RENAME (${renamed.sql} AS renamed)`,
+  ]
+  const star = (needed: number) =>
+    ['*', ...modifiers.filter((sql, at) => sql && (at === needed || dice.chance(1, 3)))].join(' ')
   const [feature, list] = dice.pick([
-    ['star-exclude', `* EXCLUDE (${one.sql})`],
-    ['star-replace', `* REPLACE (${value} AS ${other.sql})`],
-    ['star-rename', `* RENAME (${one.sql} AS renamed)`],
+    ['star-exclude', star(0)],
+    ['star-replace', star(1)],
+    ['star-rename', star(2)],
     ['columns-by-pattern', `COLUMNS('^i$|${one.sql}')`],
     ['columns-by-pattern', `COLUMNS(lambda c: c LIKE '%i%')`],
     ['columns-in-call', `max(COLUMNS(['i', '${other.sql}']))`],
     ['columns-in-call', `count(COLUMNS(* EXCLUDE (${one.sql})))`],
   ])
   recordFeature(draft, feature)
-  const where = rows > RESULT_ROWS_MAX ? ' WHERE i % 97 = 1' : ''
-  return buildQuery(`SELECT ${list} FROM ${name}${where}`, BAG)
+  const where = rows > RESULT_ROWS_MAX ? ` WHERE ${keys?.[0] ?? 'i'} % 97 = 1` : ''
+  return buildQuery(
+    `${shuffle(dice, [`SELECT ${list}`, `FROM ${name}`]).join(' ')}${where}`,
+    ANY_ORDER,
+  )
 }
 
 /**
@@ -135,6 +145,8 @@ function drawDescribeOrExplainQuery(draft: Draft): Query {
   const { dice } = draft
   const verb = dice.pick(['DESCRIBE', 'SUMMARIZE', 'EXPLAIN', 'EXPLAIN ANALYZE'])
   recordFeature(draft, verb.toLowerCase().replace(' ', '-'))
-  const { sql } = drawBlock(draft, dice.below(2))
-  return buildQuery(`${verb} ${sql}`, verb === 'DESCRIBE' ? TOTAL : undefined)
+  // A server may replicate EXPLAIN like a write, and other nodes lack the file.
+  const tables = draft.schema.tables.filter(({ isFile }) => !isFile)
+  const { sql } = drawBlock({ ...draft, schema: { ...draft.schema, tables } }, dice.below(2))
+  return buildQuery(`${verb} ${sql}`, verb === 'DESCRIBE' ? ORDERED : undefined)
 }

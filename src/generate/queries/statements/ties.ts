@@ -1,7 +1,8 @@
+import { ORDERED } from '../../comparisons.js'
 import type { Dice } from '../../dice.js'
 import { type Draft, type QuerySchema, type QueryTable, recordFeature } from '../draft.js'
 import { QUERY_TYPES } from '../functions/types.js'
-import { buildQuery, maybeOmitComparison, type Query, TOTAL } from './query.js'
+import { buildQuery, maybeOmitComparison, type Query } from './query.js'
 
 /**
  * Sort key types for the queries in this file, which can have several correct results. The judge
@@ -37,7 +38,7 @@ export function drawOrderByQuery(draft: Draft): Query | undefined {
     recordFeature(draft, 'order-total')
     return buildQuery(
       `SELECT k, ${by}, ${other} AS x FROM ${table} ORDER BY ${order}, k`,
-      maybeOmitComparison(dice, TOTAL),
+      maybeOmitComparison(dice, ORDERED),
     )
   }
   recordFeature(draft, 'order-with-ties')
@@ -54,7 +55,7 @@ export function drawLimitQuery(draft: Draft): Query | undefined {
     () => {
       recordFeature(draft, 'limit-total')
       const sql = `SELECT k, ${by}, ${other} AS x FROM ${table} ORDER BY ${by}, k ${cut}`
-      return buildQuery(sql, maybeOmitComparison(dice, TOTAL))
+      return buildQuery(sql, maybeOmitComparison(dice, ORDERED))
     },
     () => {
       recordFeature(draft, 'limit-cuts-ties')
