@@ -135,7 +135,9 @@ export class Lake {
     const run = () =>
       kind === 'SELECT' ? this.read(sql, view) : this.write(sql, { session, view, actual })
     const isValueError = actual.kind === 'error' && VALUE_ERRORS.test(actual.errorClass)
-    return isValueError ? this.mirror.withoutOptimizer(run) : run()
+    // Either run throws Unmodelled if the mirror fails too.
+    if (isValueError) await this.mirror.withoutOptimizer(run)
+    return run()
   }
 
   /** Only the names of views are modelled. */

@@ -253,6 +253,11 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     expect(findFirstMismatch(trial)?.mismatch.facts?.variant).toBe(variant)
   })
 
+  test("does not blame the lake for an error that DuckDB's optimizer causes", async () => {
+    const trial = await runScript('SELECT TRY(v::INT + v::INT) FROM LAKE.t', client)
+    expect(findFirstMismatch(trial)).toBeUndefined()
+  })
+
   const FLUSH = "FROM ducklake_flush_inlined_data('LAKE')"
   const INSERT = "INSERT INTO LAKE.t VALUES (4, 'd')"
   const INLINE = `CALL LAKE.set_option('data_inlining_row_limit', 10)\n${INSERT}`
