@@ -35,7 +35,10 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
   const dice = diceOf(seed ^ DELIVERY_SALT)
   // The DuckLake client runs in process and chooses its own protocol for the catalog.
   const isInProcess = workload.requires.includes('ducklake-client')
-  const sent = isInProcess ? (plan as Plan) : varyProtocol(plan as Plan, context.supports, dice)
+  // A user's SQL can have values that no binary format holds, such as DuckDB's earliest dates.
+  const supports: WorkloadContext['supports'] = (one) =>
+    context.supports(one) && (plan?.source === undefined || !one.startsWith('binary-'))
+  const sent = isInProcess ? (plan as Plan) : varyProtocol(plan as Plan, supports, dice)
   return varySpelling(sent, context.supports, dice)
 }
 

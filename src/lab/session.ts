@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { TransactionStatus } from '../model/outcome.js'
 import { splitStatements } from '../sql/split.js'
+import { statementKind } from '../sql/statement-kind.js'
 import type { Description } from '../targets/duckdb/describe.js'
 import {
   EngineError,
@@ -61,6 +62,9 @@ export class ClusterSession implements EngineSession {
   async describe(sql: string, types: readonly (string | undefined)[]): Promise<Description> {
     const level = readLevelStatement(sql, this.level)
     if (level) return { parameters: [], columns: level.result.columns }
+    // DuckDB creates an export's folder as soon as it binds the statement.
+    const handling = statementKind(sql) === 'EXPORT' ? classifyHandling(sql) : undefined
+    if (handling?.kind === 'refuse') throw buildCannotReplicateError(handling.because)
     if (this.status() !== 'T') return this.read(() => this.engine.describe(sql, types))
     const entry = {
       session: this.id,

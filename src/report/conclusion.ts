@@ -278,7 +278,7 @@ function explainNothingJudged(evidence: ConclusionFacts) {
   if (explained) return explained
   // The lake model follows only a part of SQL. For a user's script, the reference lake is the evidence.
   const isCompared =
-    evidence.input?.compared &&
+    (evidence.input?.compared || (only?.workload === 'corpus' && others.length === 0)) &&
     oracles.some(({ oracle, agree }) => oracle === 'differential' && agree > 0)
   const silent = oracles
     .filter(({ oracle }) => !isCompared || oracle !== LAKE_ORACLE)

@@ -78,6 +78,14 @@ test('a resumed run and shards have the same cases, even if they save into the c
   expect((await expectExit(place, 'run --resume', 2)).stderr).toContain('the corpus has changed')
 })
 
+test('the lab rejects EXPORT as unsupported in the extended protocol too', async () => {
+  const place = createProject({
+    'a.case.sql': `${SCRIPT}\n-- @delivery extended\nEXPORT DATABASE 'copy';`,
+  })
+  const { stdout } = await expectExit(place, 'replay sql --subject lab:nodes=1', 0)
+  expect(stdout).toContain('cannot replicate')
+})
+
 test("mutated statements cannot write the user's files", async () => {
   const place = createProject({})
   const file = join(place.folder, 'mine.csv')

@@ -120,7 +120,8 @@ function drawLiteral({ kind, text, start }: Token, sql: string, dice: Dice): str
   const before = earlier.at(-1)?.text.at(-1) ?? ''
   // After a word, as in DATE '2024-01-01', the grammar may need a plain literal.
   const isExpression = /[(,=<>[]/.test(before)
-  if (isExpression && dice.chance(1, 6)) return 'NULL '
+  if (isExpression && dice.chance(1, 6))
+    return /\w/.test(sql[start + text.length] ?? '') ? 'NULL ' : 'NULL'
   if (kind === 'string') return quoteString(drawSimilarValue(parseStringLiteral(text), dice))
   const number = drawSimilarNumber(text, dice)
   if (!number.startsWith('-')) return number

@@ -64,18 +64,27 @@ export const isSteeredByData = memoizeByText(
 )
 
 /** More than two of DuckDB's vectors, and of a scratch database's row groups. */
-export const SERIES_LENGTH_MAX = 5_000
+const SERIES_LENGTH_MAX = 5_000
+const SERIES_LENGTH_MIN = 10
+/** Limits rows times repetitions in `repeat(s, 200) FROM range(n)`, because added steps read whole tables. */
+const REPETITIONS_MAX = 50_000
 
 /** Shortens long integer series, such as `range(10_000_000)`, because a case runs many times. */
 export function shortenSeries(sql: string): string {
-  const edits = listSensitiveCalls(sql).flatMap(({ name, args }) => {
+  const calls = listSensitiveCalls(sql)
+  const widths = calls.map(
+    ({ name, args }) => (LATER_ARGUMENTS.test(name) && evaluateProduct(args[1] ?? [])) || 1,
+  )
+  const fitting = Math.floor(REPETITIONS_MAX / Math.max(1, ...widths))
+  const lengthMax = Math.min(SERIES_LENGTH_MAX, Math.max(SERIES_LENGTH_MIN, fitting))
+  const edits = calls.flatMap(({ name, args }) => {
     const numbers = args.map(evaluateProduct)
     const [start = 0, stop = 0, step = 1] = args.length === 1 ? [0, ...numbers] : numbers
     const bound = args[Math.min(1, args.length - 1)] ?? []
     const [first, last] = [bound[0], bound.at(-1)]
     if (!SERIES.test(name) || !first || !last || !numbers.every(Number.isSafeInteger)) return []
-    if (step === 0 || (stop - start) / step <= SERIES_LENGTH_MAX) return []
-    const text = String(start + step * SERIES_LENGTH_MAX)
+    if (step === 0 || (stop - start) / step <= lengthMax) return []
+    const text = String(start + step * lengthMax)
     return [{ start: first.start, end: last.start + last.text.length, text }]
   })
   return applyTextEdits(sql, edits)

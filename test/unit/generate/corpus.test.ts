@@ -4,7 +4,9 @@ import { MUTATION_FEATURES, mutateSource } from '../../../src/generate/corpus/mu
 import { shortenSeries } from '../../../src/generate/corpus/sizes.js'
 import { type CorpusSource, prepareForMutation } from '../../../src/generate/corpus/source.js'
 import { diceOf } from '../../../src/generate/dice.js'
+import { planOf } from '../../../src/generate/sample.js'
 import { type Plan, SCRATCH_DATABASE, statementsOf } from '../../../src/model/plan.js'
+import { corpusWorkload } from '../../../workloads/corpus/corpus.js'
 
 const TABLE = "CREATE TABLE t (n INTEGER, s TEXT); INSERT INTO t VALUES (7, 'seven');"
 
@@ -78,6 +80,7 @@ test.each([
 
 test.each([
   ['range(10_000_000)', 'range(5000)'],
+  ['repeat(s, 200) FROM range(9000)', 'repeat(s, 200) FROM range(250)'],
   ['range(2048 * 60)', 'range(5000)'],
   ['generate_series(10, -1000000, -2)', 'generate_series(10, -9990, -2)'],
   ['range(1000000, 1000010)', 'range(1000000, 1000010)'],
@@ -113,6 +116,16 @@ test('a long file gives short cases that keep its setup and reach its end', () =
     expect(listSql([plan], 'CREATE TABLE t')).not.toEqual([])
   }
   expect(listSql(plans, 'c149')).not.toEqual([])
+})
+
+test('varies the protocol mode, but uses binary results only where the file does', () => {
+  const { plan } = parseCase('SELECT a;\n-- @delivery extended results=binary\nSELECT b;', 'a.sql')
+  const context = { supports: () => true, maxSteps: 80, corpus: [{ name: 'a.sql', plan }] }
+  const sent = Array.from({ length: 40 }, (_, seed) =>
+    planOf(corpusWorkload, context, BigInt(seed)),
+  ).flatMap(statementsOf)
+  expect(sent.map(({ delivery }) => delivery)).toContain('prepared')
+  for (const { sql, wire } of sent) expect(wire?.results === 'binary').toBe(sql === 'SELECT b')
 })
 
 test('stores no clock or random value', () => {
