@@ -8,6 +8,7 @@ import {
   type Evidence,
   findUnreportedBegin,
   type Ignored,
+  isOneSidedAbort,
   isSuccess,
   listPrimaryFailures,
   type Mismatch,
@@ -80,6 +81,10 @@ function combineAnswers(
     )
     const isSameEnd = pair.every(isSuccess) || pair.every((one) => one?.kind === 'error')
     if (found.length > 0 && !isSameEnd) return verdictOf(mismatches, ignored)
+  }
+  if (mismatches.length === 0 && isOneSidedAbort(evidence, stepIndex)) {
+    const because = 'a statement was sent to only one side, where it aborted the transaction'
+    return { kind: 'inconclusive', because, stepIndex, ignored }
   }
   return verdictOf([...mismatches, ...listPrimaryFailures(status ? [status] : [])], ignored)
 }

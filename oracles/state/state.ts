@@ -8,6 +8,7 @@ import {
   type History,
   hasAttempts,
   isNotSent,
+  isOneSidedAbort,
   type StepRecord,
   type Verdict,
   verdictOf,
@@ -56,7 +57,11 @@ function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
     return buildInconclusiveVerdict(`the subject does not support step ${refused.stepIndex + 1}`)
   const kept = evidence.reference.records
     .filter(mayWrite)
-    .find((record) => isWithheldFromOneSide(record, evidence.subject))
+    .find(
+      (record) =>
+        isWithheldFromOneSide(record, evidence.subject) ||
+        isOneSidedAbort(evidence, record.stepIndex),
+    )
   if (kept) return buildInconclusiveVerdict(`step ${kept.stepIndex + 1} was sent to only one side`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]

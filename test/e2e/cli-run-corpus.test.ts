@@ -86,6 +86,20 @@ test('the lab rejects EXPORT as unsupported in the extended protocol too', async
   expect(stdout).toContain('cannot replicate')
 })
 
+test.each([
+  ['lab:nodes=1', 3, 'sent to only one side'],
+  ['lab:nodes=1,mutant=empty-text-as-null', 1, 'value mismatch'],
+])(
+  'a missing file that aborts only the transaction on %s exits %i',
+  async (subject, code, says) => {
+    const sql = `${SCRIPT} SELECT ''; BEGIN; DELETE FROM t; FROM ddb; SELECT 1; COMMIT; FROM t;`
+    const command = `replay sql --subject ${subject} --reduce-budget 1s`
+    const { stdout } = await expectExit(createProject({ 'a.case.sql': sql }), command, code)
+    expect(stdout).toContain(says)
+    expect(stdout).not.toContain('status mismatch')
+  },
+)
+
 test("mutated statements cannot write the user's files", async () => {
   const place = createProject({})
   const file = join(place.folder, 'mine.csv')
