@@ -31,10 +31,14 @@ export function listCheckpoints(plan: Plan): readonly Checkpoint[] {
   if (first < 0) return []
   const idle = listIdlePoints(plan).filter(({ after }) => after >= first)
   const last = idle.at(-1)
+  const idleAt = new Map(idle.map((point) => [point.after, point]))
+  const lastAttach = plan.steps.findLastIndex((step) => listKinds(step).includes('ATTACH'))
+  const following = listNextIdlePoints(plan, idleAt)
+  let before: Checkpoint | undefined
   const wanted = plan.steps.flatMap((step, at): readonly Checkpoint[] => {
-    const before = idle.findLast(({ after }) => after < at)
-    const next = idle.find(({ after, session }) => after >= at && session === step.session)
-    if (before && listKinds(step).includes('DETACH') && !isReattached(plan, at)) return [before]
+    before = idleAt.get(at - 1) ?? before
+    const next = following[at]
+    if (before && listKinds(step).includes('DETACH') && at > lastAttach) return [before]
     return listDdl(getSql(step)).flatMap((ddl) => {
       const point = validatesRows(ddl) ? next : mayRemoveConstraint(ddl) && before
       return point ? [{ ...point, tables: listChangedTables(ddl) }] : []
@@ -65,8 +69,17 @@ function listChangedTables({ kind, table }: Ddl): readonly string[] | undefined 
   return /^DROP (?:INDEX|SCHEMA)$/.test(kind) ? undefined : new SqlText(table).listNames().slice(-1)
 }
 
-function isReattached({ steps }: Plan, at: number): boolean {
-  return steps.slice(at).some((step) => listKinds(step).includes('ATTACH'))
+/** For each step, the first idle point of its session from that step on. */
+function listNextIdlePoints(
+  { steps }: Plan,
+  idleAt: ReadonlyMap<number, Checkpoint>,
+): readonly (Checkpoint | undefined)[] {
+  const bySession = new Map<string, Checkpoint | undefined>()
+  const backwards = [...steps.entries()].reverse().map(([at, { session }]) => {
+    bySession.set(session, idleAt.get(at) ?? bySession.get(session))
+    return bySession.get(session)
+  })
+  return backwards.reverse()
 }
 
 function mergeCheckpoints(same: readonly Checkpoint[]): readonly Checkpoint[] {

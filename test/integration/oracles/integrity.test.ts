@@ -26,6 +26,7 @@ function mutate(from: string | RegExp, to: string): Target {
     open: async (node, scope) => {
       const session = await duckdbs.honest.open(node, scope)
       return wrapWithOverrides(session, {
+        announce: undefined,
         send: (sent, limits) => session.send({ ...sent, sql: sent.sql.replace(from, to) }, limits),
       })
     },
