@@ -5,6 +5,7 @@ import {
   describeOutcome,
   type Evidence,
   type History,
+  hasSideEffects,
   type Ignored,
   type Mismatch,
   type Oracle,
@@ -111,8 +112,7 @@ export function extractCheckableQuery(
   const { session, statement: sent } = step
   const [only, ...others] = splitStatements(sent.sql)
   if (!only || others.length > 0 || statementKind(only.text) !== 'SELECT') return undefined
-  // `nextval` gives the same number on both sides, but repeating the query advances the sequence.
-  if (volatileCall(only.text) !== undefined || /\bnextval\b/i.test(only.text)) return undefined
+  if (volatileCall(only.text) !== undefined || hasSideEffects(only.text)) return undefined
   const { rows, columns = [] } = sent.compare ?? {}
   const isDetermined = rows !== 'none' && columns.length === 0
   return { session, query: { sql: only.text, parts: splitQuery(only.text), isDetermined } }

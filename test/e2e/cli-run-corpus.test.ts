@@ -100,6 +100,22 @@ test.each([
   },
 )
 
+test.each([
+  ['duckdb', 0],
+  ['lab:nodes=1,mutant=empty-text-as-null', 1],
+])(
+  'a query with side effects runs once on each side, and is compared: %s',
+  async (subject, code) => {
+    const sql =
+      "CREATE SEQUENCE s; SELECT '', nextval('s') FROM range(3) ORDER BY 1 LIMIT 2; SELECT nextval('s');"
+    await expectExit(
+      createProject({ 'a.sql': sql }),
+      `replay sql --subject ${subject} --reduce-budget 1s`,
+      code,
+    )
+  },
+)
+
 test("mutated statements cannot write the user's files", async () => {
   const place = createProject({})
   const file = join(place.folder, 'mine.csv')

@@ -14,6 +14,11 @@ export function volatileCall(sql: string, functions?: UnstableFunctions): string
   return findUnstableCall(placedTokens(sql), unstable)?.text
 }
 
+/** Whether a query advances a sequence or stores rejected CSV rows. Repeating it on one side would change later results. */
+export function hasSideEffects(sql: string): boolean {
+  return /\b(?:nextval|setval|store_rejects|rejects_table|rejects_scan)\b/i.test(sql)
+}
+
 /** Returns the first volatile call, or else the first call that is constant only within a statement. */
 export function findUnstableCall(
   tokens: readonly PlacedToken[],

@@ -7,6 +7,7 @@ import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { diffAgainstValueLists, findDisallowedRow } from '../../rows/allowed-rows.js'
 import { findNondeterministicColumns } from '../nondeterminism.js'
+import { hasSideEffects } from '../volatile.js'
 import { hasOnlyEqualTies } from './equal-ties.js'
 import { type AskReference, fetchDistinctOnCandidates, fetchRowsAroundLimit } from './ties.js'
 import { buildValueList } from './value-lists.js'
@@ -20,7 +21,7 @@ function canRerun({ sql, compare, wire }: Statement): boolean {
 
 /** Whether the query has a LIMIT, a DISTINCT ON, or a call whose allowed values can be listed. */
 function mayHaveOtherResults(statement: Statement): boolean {
-  if (!canRerun(statement)) return false
+  if (!canRerun(statement) || hasSideEffects(statement.sql)) return false
   const { limit, distinct, tokens, arms } = queryShape(statement.sql)
   if (limit || typeof distinct !== 'string' || tokens.some(({ word }) => word === 'OVER'))
     return true
