@@ -276,12 +276,15 @@ function explainNothingJudged(evidence: ConclusionFacts) {
   // A claim with a next step explains more than an oracle that has no verdict because of it.
   const explained = findMissingEvidence(evidence.claims.filter(({ next }) => next !== undefined))
   if (explained) return explained
+  const isMutated = only?.workload === 'corpus' && others.length === 0
   // The lake model follows only a part of SQL. For a user's script, the reference lake is the evidence.
   const isCompared =
-    (evidence.input?.compared || (only?.workload === 'corpus' && others.length === 0)) &&
+    (evidence.input?.compared || isMutated) &&
     oracles.some(({ oracle, agree }) => oracle === 'differential' && agree > 0)
   const silent = oracles
     .filter(({ oracle }) => !isCompared || oracle !== LAKE_ORACLE)
+    // Mutated metadata SQL breaks a catalog's invariants on both sides.
+    .filter(({ oracle }) => !(isCompared && isMutated && oracle === 'catalog-invariants'))
     .find((one) => one.inconclusive > 0 && one.agree + one.mismatch === 0)
   return (
     silent && {
