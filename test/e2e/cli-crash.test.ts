@@ -7,10 +7,11 @@ import { type Event, eventsOf, goldeneye, newPlace, type Place, start, until } f
 import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
 /** Matches a workload statement, but none of the initial probes. */
-const INSERT = /INSERT INTO \S*\bt0\b/
+const INSERT = /INSERT INTO \S*\.main\.t0\b/
 
+/** With this seed, the first INSERT into t0 comes early and has a qualified name. */
 const SEARCH = [
-  ...['run', 'typed-mutations', '--seed', '1', '--cases', '1'],
+  ...['run', 'typed-mutations', '--seed', '48', '--cases', '1'],
   ...['--reduce-budget', '2s', '--wait', '1s'],
 ]
 

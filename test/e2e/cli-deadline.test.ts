@@ -47,7 +47,7 @@ async function runUntil(server: UnrulyServer, isFarEnough: (place: Place) => boo
       'run',
       'typed-mutations',
       '--seed',
-      '1',
+      '48',
       '--cases',
       '1',
       '--duration',
@@ -118,7 +118,7 @@ test.each([
 test('writes the reports on SIGTERM while the server is unresponsive', TIMEOUT, async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'falls silent', at: INSERT })
-  const args = ['run', 'typed-mutations', '--seed', '1', '--duration', '10m']
+  const args = ['run', 'typed-mutations', '--seed', '48', '--duration', '10m']
   const running = start(place, [...args, '--subject', server.url])
   await until(running, () => (server.times > 0 ? true : undefined))
   running.kill('SIGTERM')
