@@ -100,7 +100,7 @@ export const PLACES: ReadonlyMap<string, Place> = new Map<string, Place>([
   ['precision-not-described', { workload: 'types', index: 0 }],
   ['one-sqlstate', { workload: 'protocol-states', index: 0 }],
   ['errors-as-not-supported', { workload: 'protocol-states', index: 0 }],
-  ['not-keeps-unknown', { workload: 'queries', index: 9, steps: 37 }],
+  ['not-keeps-unknown', { workload: 'queries', index: 10, steps: 11 }],
   ['left-join-loses-rows', { workload: 'ducklake-metadata', index: 1 }],
   ['union-keeps-duplicates', { workload: 'queries', index: 3, steps: 13 }],
   ['distinct-keeps-duplicates', { workload: 'queries', index: 3, steps: 31 }],

@@ -59,5 +59,7 @@ function drawOperator(draft: Draft, allowsDistinct: boolean): string {
     ? dice.pick(['UNION', 'UNION', 'UNION', 'EXCEPT', 'EXCEPT', 'INTERSECT'])
     : 'UNION'
   recordFeature(draft, operator.toLowerCase())
-  return !allowsDistinct || dice.chance(1, 2) ? `${operator} ALL` : operator
+  // DuckDB 1.5.6 fails with a fatal error if an ASOF join reads EXCEPT ALL, even through a view.
+  const allowsAll = operator === 'UNION' || !draft.schema.swarm.constructs.has('asof-join')
+  return !allowsDistinct || (dice.chance(1, 2) && allowsAll) ? `${operator} ALL` : operator
 }
