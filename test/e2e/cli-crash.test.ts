@@ -7,7 +7,8 @@ import { type Event, eventsOf, goldeneye, newPlace, type Place, start, until } f
 import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
 /** Matches a workload statement, but none of the initial probes. */
-const INSERT = /INSERT INTO \S*\.main\.t0\b/
+/** Matches only the first INSERT of the case, so that reduction cannot switch to another. */
+const INSERT = /INSERT INTO \S*\bt0 [^']*'0\.5'::DOUBLE, 4,/
 
 /** With this seed, the first INSERT into t0 comes early and has a qualified name. */
 const SEARCH = [
