@@ -3,7 +3,7 @@ import { parseTargetSpec, type TargetSpec } from '../src/config/target-spec.js'
 import { ORACLES } from '../src/runner/registry.js'
 import { type OpenedSides, openSides } from '../src/sides/sides.js'
 import { duckdbGrammar } from '../src/targets/duckdb/grammar.js'
-import type { Investigation } from '../src/triage/investigate/investigate.js'
+import type { Investigation } from '../src/triage/investigate/investigation.js'
 
 type OnIncident = Parameters<typeof openSides>[1]
 

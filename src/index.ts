@@ -162,10 +162,12 @@ export {
   /** @deprecated Internal to goldeneye. */ typeName,
 } from './judge/describe.js'
 export {
-  /** @deprecated Internal to goldeneye. */ type Determined,
   /** @deprecated Internal to goldeneye. */ determinedBy,
-  /** @deprecated Internal to goldeneye. */ type Ties,
 } from './judge/determined/determine.js'
+export type {
+  /** @deprecated Internal to goldeneye. */ Determined,
+  /** @deprecated Internal to goldeneye. */ Ties,
+} from './judge/determined/determined.js'
 export {
   /** @deprecated Internal to goldeneye. */ hasOneRow,
 } from './judge/determined/one-row.js'

@@ -5,7 +5,7 @@ import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.j
 import { getClusterFault, type MutantName } from '../../src/faults/mutants.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { OpenedSides } from '../../src/sides/sides.js'
-import type { Sides } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import { type BenchSidesOptions, openBoth } from '../sides.js'
 
 interface MutantSidesOptions extends Pick<BenchSidesOptions, 'onIncident'> {

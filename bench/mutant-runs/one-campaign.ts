@@ -8,7 +8,7 @@ import { createFixedWorkers } from '../../src/runner/loop/workers.js'
 import { PROGRAMS, WORKLOADS } from '../../src/runner/registry.js'
 import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import type { OpenedSides } from '../../src/sides/sides.js'
-import type { Sides } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import { INVESTIGATION } from '../sides.js'
 
 /** Maximum steps of a generated plan, as in `goldeneye run`. */

@@ -1,5 +1,6 @@
 import { UsageError } from '../model/errors.js'
-import { ACTIONS_WITHOUT_NODE, type Fault, NODE_FAULTS, parseFault } from '../model/fault-step.js'
+import { ACTIONS_WITHOUT_NODE, type Fault, NODE_FAULTS } from '../model/fault-kinds.js'
+import { parseFault } from '../model/fault-step.js'
 import type { ClientSpec, Driver, NodeChoice, Plan, SessionSpec, Step } from '../model/plan.js'
 import type { CopyData, Statement } from '../model/statement.js'
 import { isSignificant, scanTokenAt, type Token } from '../sql/lexer.js'

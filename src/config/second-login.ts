@@ -1,7 +1,7 @@
 import { TENANTS } from '../faults/tenants.js'
 import { UsageError } from '../model/errors.js'
 import type { Capability } from '../model/profile.js'
-import type { SideSpecs } from './settings.js'
+import type { SideSpecs } from './side-specs.js'
 import type { TargetSpec } from './target-spec.js'
 
 type Specs = Pick<SideSpecs, 'subject' | 'unprotected'>

@@ -3,16 +3,14 @@ import { join } from 'node:path'
 import { UsageError } from '../model/errors.js'
 import { findNearestWord } from '../model/nearest.js'
 import { EVENTS_FILE } from '../report/event-log.js'
-import type { NodeCommands } from '../targets/postgres-protocol/command-control.js'
-import type { SqlHooks } from '../targets/postgres-protocol/hooks/sql-hooks.js'
 import { checkSpec } from './check-spec.js'
 import { toClusterSettings } from './cluster.js'
 import { type Config, loadConfig } from './config.js'
 import { parseDuration } from './duration.js'
 import { getConfigPathFromEnv } from './find-config.js'
-import type { LakeStorageConfig } from './lake-storage.js'
 import { listConfiguredLogins } from './logins.js'
 import { listLogins } from './second-login.js'
+import type { SideSpecs } from './side-specs.js'
 import {
   buildLakeSpec,
   extractLakeCatalogTarget,
@@ -40,39 +38,6 @@ export interface TargetFlags {
   /** A target, or the folder of an earlier run (see findBaselineRun). */
   readonly baseline?: string
   readonly out?: string
-}
-
-export interface SideSpecs {
-  readonly reference: TargetSpec
-  readonly subject: TargetSpec
-  /** Findings that this target also has do not fail the run. */
-  readonly baseline?: TargetSpec
-  /**
-   * Whether no reference was specified. For an endpoint, the reference is then the DuckDB version
-   * that it runs.
-   */
-  readonly isReferenceOpen?: boolean
-  /** Set if the reference's results are stored, so a failed download must not change its version. */
-  readonly isRecording?: boolean
-  readonly passwords: ReadonlyMap<TargetSpec, string>
-  readonly extensionDirectory?: string
-  readonly lakeStorage?: LakeStorageConfig
-  readonly unprotected?: string
-  /** For each side, the database that the user declared disposable. */
-  readonly scratch?: Readonly<Partial<Record<'reference' | 'subject' | 'baseline', string>>>
-  /** Whether cases that crash the reference are sent to servers. */
-  readonly sendsCrashes?: boolean
-  /** Set by commands that do not need to know whether the server can cancel. */
-  readonly skipsCancelProbe?: boolean
-  /** How long to wait for a URL endpoint, at the start and whenever it goes down. */
-  readonly waitMs?: number
-  readonly restart?: string
-  /** A file or a command. */
-  readonly serverLog?: string
-  /** Kept out of the target spec, which is logged, because commands may contain secrets. */
-  readonly faults?: NodeCommands
-  /** Kept out of the target spec for the same reason. */
-  readonly hooks?: Readonly<Partial<Record<'subject' | 'baseline', SqlHooks>>>
 }
 
 /**

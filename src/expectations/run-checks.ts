@@ -1,15 +1,11 @@
 import type { Plan } from '../model/plan.js'
 import { judgeDeterministicResults } from '../triage/attribution/reference-stability.js'
-import type { Investigation } from '../triage/investigate/investigate.js'
+import type { Investigation } from '../triage/investigate/investigation.js'
+import { executeOnTarget } from '../trial/one-side.js'
 import { executeWithRejections } from '../trial/permitted-rejections.js'
 import { retryFailedLogin } from '../trial/retry-login.js'
-import {
-  executeOnTarget,
-  judgeWithOracles,
-  type Sides,
-  type Trial,
-  tryPlan,
-} from '../trial/trial.js'
+import { judgeWithOracles, type Trial, tryPlan } from '../trial/trial.js'
+import type { Sides } from '../trial/trial-settings.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { CheckResults } from './check-result.js'
 import { checkTrial } from './check-trial.js'

@@ -4,7 +4,7 @@ import { listCaseDifferences } from '../triage/differences.js'
 import { buildFindingEvents } from '../triage/finding-events.js'
 import { computeResultsId } from '../triage/identity/answers-id.js'
 import { buildUnreduced } from '../triage/unreduced.js'
-import type { Sides } from '../trial/trial.js'
+import type { Sides } from '../trial/trial-settings.js'
 import type { CaseVerdict } from './compare-run.js'
 
 /** The mismatches that the baseline has too. They do not fail the run, so each symptom gets one unreduced example. */

@@ -1,6 +1,7 @@
 import type { Config } from '../config/config.js'
 import { hasSecondLogin } from '../config/second-login.js'
-import { type SideSpecs, toCommandLineArgs } from '../config/settings.js'
+import { toCommandLineArgs } from '../config/settings.js'
+import type { SideSpecs } from '../config/side-specs.js'
 import { UsageError } from '../model/errors.js'
 import { unknownNameError } from '../model/nearest.js'
 import { WORKLOADS } from '../runner/registry.js'

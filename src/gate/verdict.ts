@@ -1,6 +1,6 @@
 import { EXIT } from '../model/exit-codes.js'
 import type { Claim } from '../report/events.js'
-import type { GateChanges } from '../report/gate/compare.js'
+import type { GateChanges } from '../report/gate/changes.js'
 import {
   type GateCommand,
   type GateGroup,

@@ -6,7 +6,8 @@ import type { ColumnRule } from '../model/statement.js'
 import type { Ignored } from '../model/verdict.js'
 import { splitStatements } from '../sql/split.js'
 import { compareOutcomes } from './compare-outcomes.js'
-import { AS_BAG, type Determined, determinedBy } from './determined/determine.js'
+import { AS_BAG, determinedBy } from './determined/determine.js'
+import type { Determined } from './determined/determined.js'
 
 /**
  * Identifies one result of a step. `answers` is the step's number of results, since its text may

@@ -1,6 +1,7 @@
 import type { ErrorClass } from '../model/error-class.js'
 import type { TransactionStatus } from '../model/outcome.js'
-import type { Description, ResultColumn } from '../targets/duckdb/describe.js'
+import type { Description } from '../targets/duckdb/describe.js'
+import type { ResultColumn } from '../targets/duckdb/result-columns.js'
 
 /** Executes the SQL that a protocol server receives: one DuckDB (local-engine.ts) or the replicated cluster. */
 export interface Engine {

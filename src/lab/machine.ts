@@ -3,12 +3,12 @@ import { dirname } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { CHANGES_ROWS } from '../faults/shapes.js'
 import type { Description } from '../targets/duckdb/describe.js'
-import { EngineError, type EngineResult, type EngineSession, type Login } from './engine.js'
+import type { EngineResult } from './engine.js'
+import { EngineError, type EngineSession, type Login } from './engine.js'
 import type { Abort, Describe, Entry, Execute } from './entry.js'
 import { findWrittenFile } from './local/full-path.js'
 import type { LocalEngine } from './local-engine.js'
 import type { ReadGate } from './read-gate.js'
-import type { SavedSession } from './snapshot.js'
 import { classifyInterruptibility } from './statement/interruption.js'
 import { UnsavedDatabases } from './unsaved-databases.js'
 
@@ -251,4 +251,11 @@ async function executeIgnoringErrors(engine: EngineSession, sql: string): Promis
 
 function ignoreEngineError(error: unknown): void {
   if (!(error instanceof EngineError)) throw error
+}
+
+/** An idle session. Its settings are enough to restore it. */
+export interface SavedSession {
+  readonly id: string
+  readonly login: Login
+  readonly settings: readonly string[]
 }

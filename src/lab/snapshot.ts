@@ -1,8 +1,8 @@
 import { cpSync, mkdirSync, rmSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
-import { EngineError, type EngineSession, type Login } from './engine.js'
-import type { MachineSession } from './machine.js'
+import { EngineError, type EngineSession } from './engine.js'
+import type { MachineSession, SavedSession } from './machine.js'
 
 /** The name of DuckDB's default in-memory database. */
 const MAIN = 'memory'
@@ -38,13 +38,6 @@ interface SavedDatabase {
   /** Relative to a node's working directory. Undefined for an in-memory database. */
   readonly path?: string
   readonly isReadOnly: boolean
-}
-
-/** An idle session. Its settings are enough to restore it. */
-export interface SavedSession {
-  readonly id: string
-  readonly login: Login
-  readonly settings: readonly string[]
 }
 
 export class SnapshotTaker {

@@ -1,82 +1,14 @@
+import {
+  ACTIONS_WITHOUT_NODE,
+  type Fault,
+  type FaultStep,
+  NODE_FAULTS,
+  type NodeFaultName,
+  type SessionEffect,
+} from './fault-kinds.js'
 import type { StepRecord } from './history.js'
-import { DAMAGES, type Damage, type NodeAction, type VersionChange } from './node-control.js'
+import { DAMAGES, type NodeAction } from './node-control.js'
 import type { Plan, Step } from './plan.js'
-import type { NodeState } from './state.js'
-
-/** The faults that a step can inject into nodes, with the commands that each one runs. */
-export const NODE_FAULTS = {
-  kill: ['kill'],
-  drain: ['drain'],
-  pause: ['pause'],
-  isolate: ['isolate'],
-  rebuild: ['kill', 'wipe'],
-  upgrade: ['upgrade'],
-  corrupt: ['kill', 'start', 'corrupt', 'reseed'],
-  backup: ['backup', 'restore'],
-} as const satisfies Readonly<Record<string, readonly NodeAction[]>>
-
-export type NodeFaultName = keyof typeof NODE_FAULTS
-
-/**
- * - `kill-in-commit` commits the session's transaction, and kills its node meanwhile.
- * - `storage-outage` stops the S3 storage of a DuckLake client.
- * - `recover` ends the current fault. So do the next fault and the end of the case.
- * - `use-recovered` recovers, and moves all sessions to the recovered node if it accepts writes.
- */
-export const ACTIONS_WITHOUT_NODE = [
-  'kill-in-commit',
-  'storage-outage',
-  'recover',
-  'use-recovered',
-] as const
-
-export type Fault =
-  | {
-      readonly action: NodeFaultName
-      /** `leader`, `follower`, `majority`, `all`, a node's name or its zero-based index. */
-      readonly node: string
-      /** For `corrupt`. If the target does not support it, it applies another one. */
-      readonly damage?: Damage
-    }
-  | { readonly action: (typeof ACTIONS_WITHOUT_NODE)[number] }
-
-/** What a fault did to the subject's sessions. The reference has no nodes, and only repeats this. */
-export interface SessionEffect {
-  /** The sessions that reconnected. They keep their settings, and lose everything else. */
-  readonly lost: readonly string[]
-  /** How often `kill-in-commit` committed its transaction. */
-  readonly commits?: number
-  /** Set if one more COMMIT got no answer, so that it may have been applied. */
-  readonly hasUnknownCommit?: boolean
-}
-
-export interface FaultStep {
-  readonly kind: 'fault'
-  readonly session: string
-  readonly fault: Fault
-  /** Taken from the subject's latest execution. Case files do not store it. */
-  readonly effect?: SessionEffect
-}
-
-/** One fault on the subject, from its injection to the recovery. */
-export interface FaultRecord {
-  readonly stepIndex: number
-  readonly action: Fault['action']
-  readonly nodes: readonly { readonly name: string; readonly address: string | undefined }[]
-  /** Why the fault proves nothing, such as a command that had no effect. */
-  readonly unverified?: string
-  readonly versions?: VersionChange
-  readonly damage?: Damage
-  /** Set if a damaged node did not serve its state, which is a valid reaction. */
-  readonly isRefused?: true
-  /** The state of an intact node, and then that of the damaged node or the restored server at the same time. */
-  readonly states?: readonly NodeState[]
-  /** How the cluster failed to cope with the fault. */
-  readonly failure?: {
-    readonly code: 'no-takeover' | 'no-recovery' | 'writes-not-resumed'
-    readonly detail: string
-  }
-}
 
 /** The session of the steps that `--faults` adds to a case. */
 export const FAULT_SESSION = 'faults'

@@ -1,15 +1,16 @@
 import type { AllowedRows } from './allowed-rows.js'
 import type { CheckRecord } from './check.js'
 import type { ClientEvent, OwnLoad } from './client.js'
-import type { FaultRecord, SessionEffect } from './fault-step.js'
+import type { Fault, SessionEffect } from './fault-kinds.js'
 import type { LakeRead } from './lake-audit.js'
+import type { Damage, VersionChange } from './node-control.js'
 import type { Reply } from './outcome.js'
 import { isDiskFull, isNotSent } from './outcome.js'
 import type { Plan } from './plan.js'
 import type { Prediction } from './prediction.js'
 import type { ProtocolTestResult } from './protocol-test.js'
 import type { ServerReport } from './server-report.js'
-import type { StateReport, StateUnavailable } from './state.js'
+import type { NodeState, StateReport, StateUnavailable } from './state.js'
 import type { TargetFacts } from './target.js'
 
 /** The recorded execution of one step. Times are in nanoseconds from goldeneye's monotonic clock. */
@@ -139,4 +140,24 @@ export function isUsableReference({ outcomes }: StepRecord): boolean {
 
 export function endsSession({ outcomes, isReopened }: StepRecord): boolean {
   return !isReopened && outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
+}
+
+/** One fault on the subject, from its injection to the recovery. */
+export interface FaultRecord {
+  readonly stepIndex: number
+  readonly action: Fault['action']
+  readonly nodes: readonly { readonly name: string; readonly address: string | undefined }[]
+  /** Why the fault proves nothing, such as a command that had no effect. */
+  readonly unverified?: string
+  readonly versions?: VersionChange
+  readonly damage?: Damage
+  /** Set if a damaged node did not serve its state, which is a valid reaction. */
+  readonly isRefused?: true
+  /** The state of an intact node, and then that of the damaged node or the restored server at the same time. */
+  readonly states?: readonly NodeState[]
+  /** How the cluster failed to cope with the fault. */
+  readonly failure?: {
+    readonly code: 'no-takeover' | 'no-recovery' | 'writes-not-resumed'
+    readonly detail: string
+  }
 }

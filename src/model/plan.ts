@@ -1,4 +1,4 @@
-import type { FaultStep } from './fault-step.js'
+import type { FaultStep } from './fault-kinds.js'
 import { type Statement, statement } from './statement.js'
 
 /**

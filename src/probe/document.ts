@@ -11,7 +11,7 @@ import {
   renderTableSection,
 } from '../report/html/parts.js'
 import { type Html, type HtmlFragment, html } from '../report/html/template.js'
-import type { ReportTable } from '../report/tables.js'
+import type { ReportTable } from '../report/report-table.js'
 import { escapeInvisible } from '../report/visible.js'
 import type { ProbeReportHeader } from './report.js'
 

@@ -6,7 +6,8 @@ import { renderEscapedLine, renderTable } from '../report/html/parts.js'
 import { html } from '../report/html/template.js'
 import { pluralize } from '../report/numbers.js'
 import { escapeInvisible } from '../report/visible.js'
-import { type Sides, type TrialSettings, tryPlan } from '../trial/trial.js'
+import { tryPlan } from '../trial/trial.js'
+import type { Sides, TrialSettings } from '../trial/trial-settings.js'
 import { type ProbeDocument, probeVerdict } from './document.js'
 import {
   type DriverTraits,

@@ -5,7 +5,7 @@ import { sumBy } from './case-tables.js'
 import type { EventOf } from './events.js'
 import { clipAroundDifference } from './headline/change-format.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
-import type { ReportTable } from './tables.js'
+import type { ReportTable } from './report-table.js'
 import { escapeInvisible } from './visible.js'
 
 /** A case's injected faults, the write availability during them, and the lost writes. */

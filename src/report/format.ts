@@ -27,7 +27,8 @@ import {
   type Occurrence,
   rankFindingSeverity,
 } from './findings.js'
-import { buildHeadline, type HeadlineInput } from './headline/headline.js'
+import { buildHeadline } from './headline/headline.js'
+import type { HeadlineInput } from './headline/headline-input.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import type { RunSummary } from './summary.js'
 import { formatRepair, formatUnrepaired } from './unrepaired.js'

@@ -1,6 +1,6 @@
 import type { CaseTables } from './case-tables.js'
 import { formatCount, formatDuration, formatRate } from './numbers.js'
-import type { ReportTable } from './tables.js'
+import type { ReportTable } from './report-table.js'
 
 type CaseLoad = CaseTables['loads'][number]
 

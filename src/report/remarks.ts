@@ -11,7 +11,6 @@ import {
   sumBy,
 } from './case-tables.js'
 import { listCheckRemarks } from './checks/check-format.js'
-import { formatFailedStatements, isUnreadable } from './conclusion.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
 import { formatCaseFaults, formatFaultSteps } from './faults.js'
@@ -33,6 +32,7 @@ import {
   formatVersionWarning,
   groupText,
 } from './format.js'
+import { formatFailedStatements, isUnreadable } from './inconclusive-run.js'
 import { formatGap } from './input/input-gaps.js'
 import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
 import {
@@ -43,21 +43,11 @@ import {
 } from './known.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
+import type { Remarks } from './remark-list.js'
 import { formatServerFacts } from './server-facts.js'
 import type { RunSummary } from './summary.js'
 import { listUntestedTenantFeatures } from './tenants.js'
 import { collapseToOneLine, escapeInvisible } from './visible.js'
-
-export interface Remarks {
-  readonly title: string
-  readonly lines: readonly string[]
-  /**
-   * The prefix that a terminal shows on each line instead of the title. If undefined, the lines
-   * appear only in report files.
-   */
-  readonly mark?: string
-  readonly tone?: TextColour
-}
 
 type Row = readonly [
   title: string,

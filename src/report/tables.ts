@@ -3,14 +3,8 @@ import { formatWorkloadName } from './case-tables.js'
 import type { FindingSummary } from './findings.js'
 import { formatCount, formatDuration, formatPercent } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
+import type { ReportTable } from './report-table.js'
 import type { RunSummary } from './summary.js'
-
-export interface ReportTable {
-  readonly title: string
-  readonly heads: readonly string[]
-  readonly rows: readonly (readonly string[])[]
-  readonly numbers?: readonly string[]
-}
 
 const VOTE_LENGTH_MAX = 300
 

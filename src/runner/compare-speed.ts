@@ -3,7 +3,7 @@ import type { Evidence, StepRecord } from '../model/history.js'
 import { isSuccess } from '../model/outcome.js'
 import type { Plan, Step } from '../model/plan.js'
 import type { Target } from '../model/target.js'
-import type { Sides, TrialSettings } from '../trial/trial.js'
+import type { Sides, TrialSettings } from '../trial/trial-settings.js'
 
 export const SPEED_RUNS = 5
 

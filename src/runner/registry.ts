@@ -57,7 +57,7 @@ import { UsageError } from '../model/errors.js'
 import { unknownNameError } from '../model/nearest.js'
 import type { Oracle } from '../model/verdict.js'
 import type { Workload } from '../model/workload.js'
-import type { TrialSettings } from '../trial/trial.js'
+import type { TrialSettings } from '../trial/trial-settings.js'
 
 /** Every workload of goldeneye. Only this file knows all workloads and all oracles. */
 export const WORKLOADS: readonly Workload[] = [

@@ -3,7 +3,7 @@ import type { Capability } from '../model/profile.js'
 import type { Oracle } from '../model/verdict.js'
 import type { EventBody } from '../report/events.js'
 import { isAbsent } from '../targets/absent.js'
-import type { Sides } from '../trial/trial.js'
+import type { Sides } from '../trial/trial-settings.js'
 import { type CapabilityRequirements, createCapabilityChecker } from './requirements.js'
 
 /**

@@ -5,7 +5,8 @@ import type { Outcome } from '../model/outcome.js'
 import { isOversized } from '../model/outcome.js'
 import type { Statement } from '../model/statement.js'
 import { isAbsent } from '../targets/absent.js'
-import type { Sides, Trial } from '../trial/trial.js'
+import type { Trial } from '../trial/trial.js'
+import type { Sides } from '../trial/trial-settings.js'
 
 /** Why a trial without a mismatch does not prove that both sides agree. */
 export interface VacuousAgreement {

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { listLogins } from '../config/second-login.js'
-import { getLoginTarget, type SideSpecs } from '../config/settings.js'
+import { getLoginTarget } from '../config/settings.js'
+import type { SideSpecs } from '../config/side-specs.js'
 import { ConnectFailure } from '../targets/postgres-protocol/connection/connect-failure.js'
 import { PgLink } from '../targets/postgres-protocol/pg-link.js'
 import type { ConnectionSettings } from '../targets/postgres-protocol/settings/connection-settings.js'

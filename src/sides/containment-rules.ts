@@ -1,8 +1,9 @@
-import { getLoginTarget, type SideSpecs } from '../config/settings.js'
+import { getLoginTarget } from '../config/settings.js'
+import type { SideSpecs } from '../config/side-specs.js'
 import { isExternalServer, type TargetSpec } from '../config/target-spec.js'
-import type { ContainmentRules } from '../targets/containment/containment.js'
 import { FunctionCatalog } from '../targets/containment/functions.js'
 import type { FileCopies } from '../targets/containment/read-files.js'
+import type { ContainmentRules } from '../targets/containment/rules.js'
 
 /**
  * What plans may do outside their own schemas. The rules are the same on both sides, and stricter

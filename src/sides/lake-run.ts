@@ -1,12 +1,8 @@
 import { loadConfig } from '../config/config.js'
 import { getConfigPathFromEnv } from '../config/find-config.js'
 import { parseDuckLakeVersion, type SearchFlags } from '../config/search-settings.js'
-import {
-  findBaselineRun,
-  resolveSetting,
-  type SideSpecs,
-  type TargetFlags,
-} from '../config/settings.js'
+import { findBaselineRun, resolveSetting, type TargetFlags } from '../config/settings.js'
+import type { SideSpecs } from '../config/side-specs.js'
 import { extractLakeCatalogTarget, type TargetSpec } from '../config/target-spec.js'
 import type { Workload } from '../model/workload.js'
 import { LakeUnavailable } from '../targets/ducklake/lake-extensions.js'

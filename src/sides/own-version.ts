@@ -1,11 +1,11 @@
-import type { SideSpecs } from '../config/settings.js'
+import type { SideSpecs } from '../config/side-specs.js'
 import type { TargetSpec } from '../config/target-spec.js'
 import { TargetLost, UsageError } from '../model/errors.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { listAvailableVersions, UnpublishedVersion } from '../targets/duckdb/other-versions.js'
 import { findNearestPatch } from '../targets/duckdb/version.js'
 import type { EmbeddedDuckDB } from '../targets/postgres-protocol/embedded-duckdb.js'
-import type { ReferenceVariant } from '../triage/attribution/reference-stability.js'
+import type { ReferenceVariant } from '../triage/investigate/investigation.js'
 import { ensureDuckDBLibrary, getDuckDBCacheFolder, openDuckDBSide } from './duckdb-side.js'
 import type { SideEnvironment } from './opened-side.js'
 

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { SideSpecs } from '../config/settings.js'
+import type { SideSpecs } from '../config/side-specs.js'
 import { clock } from '../config/surroundings.js'
 import { ReconnectingTarget } from '../trial/reconnecting-target.js'
 import type { TargetIncident } from './opened-side.js'

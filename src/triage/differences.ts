@@ -7,40 +7,18 @@ import { statementAt } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import { isProtocolTestCode } from '../model/protocol-test.js'
 import { severityRank } from '../model/severity.js'
-import {
-  comparesServers,
-  type Mismatch,
-  mismatchesIn,
-  type Oracle,
-  type Verdict,
-} from '../model/verdict.js'
+import { comparesServers, type Mismatch, mismatchesIn, type Verdict } from '../model/verdict.js'
 import type { Trial } from '../trial/trial.js'
 import { KnownDifferences } from './accepted/known-differences.js'
-import type { KnownCase } from './accepted/load.js'
+import type { CaseDifference } from './case-difference.js'
 import { dropLaterReads } from './diverged-tables.js'
 import { computeResultsId } from './identity/answers-id.js'
 import {
   buildBaseSymptomKey,
   buildDifferenceKey,
-  type DifferenceKey,
   isReportingDifference,
 } from './identity/difference-key.js'
 import { isConclusiveWithoutRerun } from './unanswered.js'
-
-/** A single mismatch of a trial, with the results that show it. */
-export interface CaseDifference {
-  readonly oracle: Oracle
-  readonly mismatch: Mismatch
-  readonly evidence: Evidence
-  readonly key: DifferenceKey
-  /** The known difference that covers this one, if any. */
-  readonly known: KnownCase | undefined
-  /**
-   * Set for a regression, which has failed the job already. Nothing excuses it, and it repeats only
-   * regressions of the same group. Its oracle reports only mismatches that still show it.
-   */
-  readonly regressionGroup?: string
-}
 
 /** The independent differences of a trial. */
 export interface CaseDifferences {

@@ -5,7 +5,7 @@ import { listReplicas } from '../model/replicas.js'
 import type { Oracle } from '../model/verdict.js'
 import { normalizeIdentifier } from '../sql/identifiers.js'
 import { significantTokens } from '../sql/lexer.js'
-import type { CaseDifference } from './differences.js'
+import type { CaseDifference } from './case-difference.js'
 
 /**
  * Lists the other objects on which the nodes differ. In a case with volatile values, each may have

@@ -4,7 +4,7 @@ import { compareWithReference } from '../judge/state-mismatch.js'
 import type { Evidence } from '../model/history.js'
 import { ROWS_KEY } from '../model/state.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
-import type { CaseDifference } from './differences.js'
+import type { CaseDifference } from './case-difference.js'
 
 /**
  * Drops the wrong rows that later statements read from a table that has diverged. A wrong result

@@ -5,23 +5,24 @@ import type { Profile } from '../model/profile.js'
 import { formatValueSymptom } from '../model/value-format.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import { getFindingGroup } from '../report/display-group.js'
-import type { RunEvent } from '../report/events.js'
 import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
 import type { CutShort } from '../trial/cut-short.js'
-import { findFirstMismatch, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
+import { findFirstMismatch, type Trial } from '../trial/trial.js'
+import type { Sides, TrialSettings } from '../trial/trial-settings.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
-import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
 import { judgeDeterministicResults, type Repetition } from './attribution/reference-stability.js'
 import { findClientBugs, findOptimizerBug } from './attribution/variant-bugs.js'
+import type { CaseDifference } from './case-difference.js'
 import { locateDelayedCrash } from './delayed-crash.js'
-import { type CaseDifference, type CaseDifferences, listCaseDifferences } from './differences.js'
+import { type CaseDifferences, listCaseDifferences } from './differences.js'
+import type { FindingsOptions, FindingsRecord, SeenDifference } from './findings-options.js'
 import { computeResultsId } from './identity/answers-id.js'
 import { type DifferenceKey, isSystematicMismatch } from './identity/difference-key.js'
 import { getCulpritSql } from './identity/signature.js'
 import { buildFinding, buildFindingDifferenceKey, type Finding } from './investigate/finding.js'
-import type { Investigation, InvestigationResult } from './investigate/investigate.js'
+import type { Investigation, InvestigationResult } from './investigate/investigation.js'
 import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
 import { confirmLaggingResponses, findFirstLagging } from './lagging-responses.js'
 import { isInternalStatement, Losses } from './losses.js'
@@ -38,38 +39,6 @@ import { UpstreamFindings } from './upstream.js'
 /** Both sides, with a subject profile that is updated as the run learns about the subject. */
 export interface LearningSides extends Sides {
   profile: Profile
-}
-
-export interface FindingsOptions extends Investigation {
-  readonly known: KnownDifferences
-  /**
-   * The case comes from a user's file. Findings then record no origin, because an origin names a
-   * generated case and must never be a local path.
-   */
-  readonly isFile?: boolean
-  /** Testing and triage share a time limit. */
-  readonly isTimed?: boolean
-  /** The events logged by an earlier process of the same run. */
-  readonly before?: readonly RunEvent[]
-  /** Aborted a few seconds after the run's deadline. From then on, not even the reference is queried. */
-  readonly end?: AbortSignal
-}
-
-/** A difference and where it was seen. */
-export interface SeenDifference extends Pick<WaitingDifference, 'difference' | 'trial' | 'from'> {
-  /** The difference only exposes an earlier step's bug, so its types must not appear in the headline. */
-  readonly isConsequence?: boolean
-}
-
-/** Records the differences of a run as soon as they are known. */
-export interface FindingsRecord {
-  /** Records a new difference before triage, in case the run ends in the meantime. */
-  seen(difference: Pick<CaseDifference, 'oracle' | 'mismatch'>, text: string, from: CaseId): void
-  accepted(known: KnownOccurrence, from: CaseId): void
-  finding(finding: Finding, waiting: WaitingDifference): void
-  /** Records a further occurrence of a finding. */
-  again(id: string, seen: SeenDifference): void
-  nothing(because: string, from: CaseId): void
 }
 
 /** Each waiting mismatch keeps its trial in memory. Beyond this number, the less severe half is reported unreduced. */

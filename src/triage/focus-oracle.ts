@@ -4,7 +4,7 @@ import type { Evidence } from '../model/history.js'
 import { LOCATION } from '../model/mismatch-location.js'
 import type { Profile } from '../model/profile.js'
 import { type Mismatch, mismatchesIn, type Oracle, verdictOf } from '../model/verdict.js'
-import type { CaseDifference } from './differences.js'
+import type { CaseDifference } from './case-difference.js'
 import {
   buildBaseSymptomKey,
   buildDifferenceKey,

@@ -1,23 +1,24 @@
 import type { CaseId, Plan } from '../model/plan.js'
 import { isDataMismatch, severityRank } from '../model/severity.js'
 import { ignoreLossOrInterrupt } from '../trial/cut-short.js'
-import { type Sides, type Trial, tryPlan } from '../trial/trial.js'
+import { type Trial, tryPlan } from '../trial/trial.js'
+import type { Sides } from '../trial/trial-settings.js'
 import { retryAfterTargetLoss } from '../trial/until-reached.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownCase } from './accepted/load.js'
 import { tryOnBaseline } from './attribution/baseline.js'
 import { findSimulatedBug } from './attribution/diagnosis.js'
-import { type CaseDifference, listCaseDifferences } from './differences.js'
+import type { CaseDifference } from './case-difference.js'
+import { listCaseDifferences } from './differences.js'
 import { removeDivergedObject } from './diverged-objects.js'
 import { WriteKind } from './identity/write-kind.js'
 import { buildFindingDifferenceKey, type Finding } from './investigate/finding.js'
 import {
   enableReferenceRerunsIfUsed,
-  type Investigation,
-  type InvestigationResult,
   investigateMismatch,
   shortenRerunTimeout,
 } from './investigate/investigate.js'
+import type { Investigation, InvestigationResult } from './investigate/investigation.js'
 import { type Replay, replayInterleaved, replaySerially } from './investigate/lockstep.js'
 import { buildLiteralsPlan, buildSymptomSignature } from './investigate/repro-templates.js'
 import {

@@ -3,8 +3,10 @@ import type { Evidence } from '../model/history.js'
 import type { Plan, Step } from '../model/plan.js'
 import { statement } from '../model/statement.js'
 import type { Mismatch } from '../model/verdict.js'
-import { executeOnTarget, type Sides, type Trial, type TrialSettings } from '../trial/trial.js'
-import type { CaseDifference } from './differences.js'
+import { executeOnTarget } from '../trial/one-side.js'
+import type { Trial } from '../trial/trial.js'
+import type { Sides, TrialSettings } from '../trial/trial-settings.js'
+import type { CaseDifference } from './case-difference.js'
 
 /** Marker values that reveal a lagging response. */
 const MARKERS = ['goldeneye 1', 'goldeneye 2'] as const

@@ -9,13 +9,9 @@ import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { Mismatch, Oracle } from '../model/verdict.js'
 import type { CutShort } from '../trial/cut-short.js'
-import {
-  executeOnTarget,
-  findFirstMismatch,
-  judgeWithOracles,
-  type Sides,
-  type TrialSettings,
-} from '../trial/trial.js'
+import { executeOnTarget } from '../trial/one-side.js'
+import { findFirstMismatch, judgeWithOracles } from '../trial/trial.js'
+import type { Sides, TrialSettings } from '../trial/trial-settings.js'
 import { type FoundMismatch, getCulpritSql } from './identity/signature.js'
 import { unanswered } from './unanswered.js'
 

@@ -3,7 +3,8 @@ import type {
   ReferenceAnswers,
   ResultDeterminacy,
 } from '../cases/export/shared.js'
-import { type Determined, determinedBy } from '../judge/determined/determine.js'
+import { determinedBy } from '../judge/determined/determine.js'
+import type { Determined } from '../judge/determined/determined.js'
 import type { Evidence } from '../model/history.js'
 import type { Outcome } from '../model/outcome.js'
 import type { UnstableFunctions } from '../model/profile.js'

@@ -4,7 +4,7 @@ import type { Plan } from '../model/plan.js'
 import type { MismatchKind } from '../model/verdict.js'
 import type { RunEvent } from '../report/events.js'
 import { describeExternalBlame } from '../report/findings.js'
-import type { CaseDifference } from './differences.js'
+import type { CaseDifference } from './case-difference.js'
 import { collectCaseFeatures, listDistinctiveFeatures } from './identity/case-features.js'
 import {
   buildBaseSymptomKey,

@@ -1,12 +1,8 @@
 import type { CaseId } from '../model/plan.js'
 import { isCutShort } from '../trial/cut-short.js'
 import { type Trial, tryPlan } from '../trial/trial.js'
-import {
-  Findings,
-  type FindingsOptions,
-  type FindingsRecord,
-  type LearningSides,
-} from './findings.js'
+import { Findings, type LearningSides } from './findings.js'
+import type { FindingsOptions, FindingsRecord } from './findings-options.js'
 import { type CaseInParts, runCaseInParts } from './rest-of-case.js'
 
 /** The maximum number of reruns of a case. Each rerun skips one difference that masks later steps. */

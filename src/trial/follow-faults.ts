@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { SessionEffect } from '../model/fault-step.js'
+import type { SessionEffect } from '../model/fault-kinds.js'
 import { getEffect } from '../model/fault-step.js'
 import type { Evidence, History } from '../model/history.js'
 import type { Plan } from '../model/plan.js'

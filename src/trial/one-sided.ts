@@ -7,7 +7,8 @@ import type { Plan } from '../model/plan.js'
 import type { Profile } from '../model/profile.js'
 import type { CountedReason } from '../report/events.js'
 import { hasCrashed } from './reference-crash.js'
-import type { Sides, Trial } from './trial.js'
+import type { Trial } from './trial.js'
+import type { Sides } from './trial-settings.js'
 
 /** Maximum number of reruns. Removing a statement can reveal that a later one is unsupported too. */
 const RERUNS_MAX = 8

@@ -1,6 +1,6 @@
 import { TargetLost } from '../model/errors.js'
 import { ReconnectingTarget } from './reconnecting-target.js'
-import type { Sides } from './trial.js'
+import type { Sides } from './trial-settings.js'
 
 /** Maximum attempts of an action during which a target is lost and comes back. */
 const LOST_ATTEMPTS = 5

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { UNPROTECTED } from '../../src/targets/containment/containment.js'
+import { UNPROTECTED } from '../../src/targets/containment/rules.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
 import { findLoadableExtensions } from '../../src/targets/duckdb/extension-files.js'
 import {

@@ -12,7 +12,8 @@ import { wrapWithOverrides } from '../../src/model/wrap.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { openLakeTarget } from '../../src/targets/ducklake/open-lake.js'
 import { ducklake } from '../../src/targets/profile/ducklake.js'
-import { executeOnTarget, findFirstMismatch, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { executeOnTarget } from '../../src/trial/one-side.js'
+import { findFirstMismatch, type Trial, tryPlan } from '../../src/trial/trial.js'
 import { findExtensions } from './extensions.js'
 
 const extensions = findExtensions()

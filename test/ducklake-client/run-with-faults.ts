@@ -4,7 +4,8 @@ import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import { clock, nextScope } from '../../src/config/surroundings.js'
 import { isAbsent } from '../../src/targets/absent.js'
-import { type Sides, type Trial, tryPlan } from '../../src/trial/trial.js'
+import { type Trial, tryPlan } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 
 /** Runs the text of a case file after snapshot 1 has created `LAKE.t` with a data file. */
 export function runLakeCase(text: string, sides: Sides): Promise<Trial> {

@@ -13,7 +13,9 @@ import type { Oracle, Verdict } from '../../src/model/verdict.js'
 import { probeDuckLakeFitness } from '../../src/probe/ducklake/fitness.js'
 import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import { type OpenedSides, openSides } from '../../src/sides/sides.js'
-import { executeOnTarget, type Trial, type TrialSettings, tryPlan } from '../../src/trial/trial.js'
+import { executeOnTarget } from '../../src/trial/one-side.js'
+import { type Trial, tryPlan } from '../../src/trial/trial.js'
+import type { TrialSettings } from '../../src/trial/trial-settings.js'
 import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 
 const SEED = 1n

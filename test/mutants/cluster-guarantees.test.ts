@@ -8,7 +8,8 @@ import type { Plan } from '../../src/model/plan.js'
 import { mismatchesIn } from '../../src/model/verdict.js'
 import { buildCaseFinishedEvent } from '../../src/runner/events/case-events.js'
 import { PROGRAMS } from '../../src/runner/registry.js'
-import { type Sides, tryPlan } from '../../src/trial/trial.js'
+import { tryPlan } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import { failover } from '../../workloads/failover/failover.js'
 
 const ORACLES = INVESTIGATION.oracles.filter(({ name }) =>

@@ -5,7 +5,8 @@ import type { MutantName } from '../../src/faults/mutants.js'
 import { type NodeControl, RESTORED_NODE } from '../../src/model/node-control.js'
 import { mismatchesIn } from '../../src/model/verdict.js'
 import { wrapWithOverrides } from '../../src/model/wrap.js'
-import { type Sides, tryPlan } from '../../src/trial/trial.js'
+import { tryPlan } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import { createProject, toUrl, useLab } from '../cluster/project.js'
 
 const OBJECTS =

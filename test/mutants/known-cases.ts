@@ -9,12 +9,9 @@ import type { History } from '../../src/model/history.js'
 import type { Plan } from '../../src/model/plan.js'
 import type { Mismatch } from '../../src/model/verdict.js'
 import { PROGRAMS, WORKLOADS } from '../../src/runner/registry.js'
-import {
-  executeOnTarget,
-  findFirstMismatch,
-  judgeWithOracles,
-  type Sides,
-} from '../../src/trial/trial.js'
+import { executeOnTarget } from '../../src/trial/one-side.js'
+import { findFirstMismatch, judgeWithOracles } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import type { Place } from './places.js'
 
 const SEED = 1n

@@ -8,7 +8,8 @@ import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import { type Plan, planOfStatements, statementsOf } from '../../src/model/plan.js'
 import { type Statement, statement } from '../../src/model/statement.js'
-import { executeOnTarget, tryPlan } from '../../src/trial/trial.js'
+import { executeOnTarget } from '../../src/trial/one-side.js'
+import { tryPlan } from '../../src/trial/trial.js'
 import { nodePostgres } from '../../workloads/node-postgres/node-postgres.js'
 
 const { settings } = INVESTIGATION

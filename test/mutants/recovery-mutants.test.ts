@@ -5,8 +5,8 @@ import type { MutantName } from '../../src/faults/mutants.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { Plan } from '../../src/model/plan.js'
 import { PROGRAMS } from '../../src/runner/registry.js'
-import type { Sides } from '../../src/trial/trial.js'
 import { tryPlan } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import { failover } from '../../workloads/failover/failover.js'
 
 /** Returns a failover plan that sends many small writes while this fault is injected. */

@@ -7,7 +7,8 @@ import { type Lab, startLab } from '../../src/lab/lab.js'
 import type { Plan } from '../../src/model/plan.js'
 import { statement } from '../../src/model/statement.js'
 import { type OpenedSides, openSides } from '../../src/sides/sides.js'
-import { executeOnTarget, type TrialSettings } from '../../src/trial/trial.js'
+import { executeOnTarget } from '../../src/trial/one-side.js'
+import type { TrialSettings } from '../../src/trial/trial-settings.js'
 
 /** One value of each type that clients parse. Each is selected in its own statement. */
 const VALUES = [

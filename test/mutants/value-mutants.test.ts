@@ -10,7 +10,8 @@ import type { History } from '../../src/model/history.js'
 import type { Plan, Step } from '../../src/model/plan.js'
 import type { Verdict } from '../../src/model/verdict.js'
 import { type OpenedSides, openSides } from '../../src/sides/sides.js'
-import { executeOnTarget, type TrialSettings } from '../../src/trial/trial.js'
+import { executeOnTarget } from '../../src/trial/one-side.js'
+import type { TrialSettings } from '../../src/trial/trial-settings.js'
 import { types } from '../../workloads/types/types.js'
 
 const VALUE_MUTANTS = MUTANTS.filter(({ area }) => area === 'values')

@@ -7,7 +7,8 @@ import type { Plan } from '../../src/model/plan.js'
 import { type Statement, statement } from '../../src/model/statement.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
-import { type Sides, tryPlan } from '../../src/trial/trial.js'
+import { tryPlan } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import type { Postgres } from './server.js'
 
 /** Values of every type that a catalog uses, including some that a text COPY must escape. */

@@ -9,7 +9,8 @@ import { type Statement, statement } from '../../src/model/statement.js'
 import type { Target } from '../../src/model/target.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
 import { postgres } from '../../src/targets/profile/postgres.js'
-import { type Sides, tryPlan } from '../../src/trial/trial.js'
+import { tryPlan } from '../../src/trial/trial.js'
+import type { Sides } from '../../src/trial/trial-settings.js'
 import { WAITING } from '../unit/workloads/ducklake-metadata/waiting-plans.js'
 
 const TIMEOUT_MS = 20_000

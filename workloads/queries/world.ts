@@ -1,7 +1,7 @@
+import type { Dice, QueryType } from '../../src/building-blocks.js'
 import {
   anySession,
   createQueryDraft,
-  type Dice,
   type Draft,
   type Form,
   newScript,
@@ -18,7 +18,6 @@ import {
   statement,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
-import type { Domain } from './schema/domains.js'
 
 const SESSIONS: readonly SessionSpec[] = [
   { name: 'a', node: 'leader' },
@@ -126,4 +125,14 @@ export function startDraft(world: World, dice: Dice): Draft {
     dice,
     world.script.features,
   )
+}
+
+/** The values of one type in a case. All tables share them, so that joins and filters find rows. */
+export interface Domain {
+  readonly type: QueryType
+  readonly hasEdges: boolean
+  /** The values without casts. */
+  readonly literals: readonly string[]
+  /** The values with casts. */
+  readonly values: readonly string[]
 }

@@ -2,12 +2,8 @@ import { join } from 'node:path'
 import { parseCount } from '../../config/duration.js'
 import { resolveSearch } from '../../config/search-settings.js'
 import { requireSecondLogin } from '../../config/second-login.js'
-import {
-  getLoginTarget,
-  resolveSetting,
-  resolveSides,
-  type SideSpecs,
-} from '../../config/settings.js'
+import { getLoginTarget, resolveSetting, resolveSides } from '../../config/settings.js'
+import type { SideSpecs } from '../../config/side-specs.js'
 import { DEFAULT_RUNS } from '../../expectations/record-case.js'
 import type { Manifest } from '../../expectations/suite/manifest.js'
 import { applyRecordedCluster } from '../../expectations/suite/recorded-cluster.js'

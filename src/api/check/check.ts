@@ -3,7 +3,6 @@ import { clock } from '../../config/surroundings.js'
 import type { CheckContext } from '../../expectations/run-checks.js'
 import { TargetLost } from '../../model/errors.js'
 import { shortHash } from '../../model/short-hash.js'
-import type { EventBody } from '../../report/events.js'
 import { pluralize } from '../../report/numbers.js'
 import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
@@ -12,6 +11,7 @@ import { ALL_DONE } from '../../runner/loop/run-loop.js'
 import { buildTrialSettings, mayCancel } from '../../runner/registry.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
 import { ReconnectingTarget } from '../../trial/reconnecting-target.js'
+import type { CheckJob } from './check-job.js'
 import {
   type CheckFlags,
   type CheckRequest,
@@ -20,12 +20,6 @@ import {
 } from './check-request.js'
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
-
-/** The work of the command once both sides are open. */
-export type CheckJob = (
-  context: CheckContext,
-  output: { readonly emit: (event: EventBody) => void; readonly secrets: readonly string[] },
-) => Promise<void>
 
 /** Records or verifies a suite. Throws UsageError and TargetLost. */
 export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> {

@@ -1,5 +1,5 @@
 import { relative, sep } from 'node:path'
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
 import type { CheckContext } from '../../expectations/run-checks.js'
 import { toFileName } from '../../expectations/suite/generate-cases.js'

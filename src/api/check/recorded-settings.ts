@@ -4,7 +4,7 @@ import { applyRecordedRules, type Manifest } from '../../expectations/suite/mani
 import { verifyRecordedCluster } from '../../expectations/suite/recorded-cluster.js'
 import { TargetLost, UsageError } from '../../model/errors.js'
 import type { EventBody } from '../../report/events.js'
-import type { Sides } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import type { CheckRequest } from './check-request.js'
 
 const SERVER_VERSION = "the server's DuckDB version"

@@ -25,7 +25,7 @@ import { createCapabilityChecker } from '../../runner/requirements.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
 import { isProfilePath } from '../../targets/profile/profile-file.js'
 import { STEPS_MAX } from '../run/run.js'
-import type { CheckJob } from './check.js'
+import type { CheckJob } from './check-job.js'
 import type { CheckRequest } from './check-request.js'
 import {
   accountForSkippedInput,

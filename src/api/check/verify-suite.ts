@@ -6,7 +6,7 @@ import { readCases, readExpectations, writeSuite } from '../../expectations/suit
 import type { EventBody } from '../../report/events.js'
 import { createMasker } from '../../report/mask.js'
 import { requireSecrets } from '../inputs/one-case.js'
-import type { CheckJob } from './check.js'
+import type { CheckJob } from './check-job.js'
 import { type CheckRequest, DEFAULT_SUITE_FOLDER, isPartial } from './check-request.js'
 import { accountForSkippedInput, selectRunnable, toPortablePath } from './corpus-cases.js'
 import { addUnrecordedFiles, type CurrentCase } from './current-cases.js'

@@ -7,9 +7,9 @@ import {
   resolveReportsFolder,
   resolveSetting,
   resolveSides,
-  type SideSpecs,
   type TargetFlags,
 } from '../../config/settings.js'
+import type { SideSpecs } from '../../config/side-specs.js'
 import { clock } from '../../config/surroundings.js'
 import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../model/errors.js'

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { type AnonymizedCase, anonymizeCase } from '../../corpus/anonymise/case.js'
 import { isReadableCopy } from '../../corpus/anonymise/copied-rows.js'
 import { createNumberReplacer } from '../../corpus/anonymise/swap.js'

@@ -1,12 +1,8 @@
 import { resolve } from 'node:path'
 import pLimit from 'p-limit'
 import type { FolderEntry } from '../../cases/import/folder.js'
-import {
-  EmptyLogError,
-  type LoadedCase,
-  type LoadOptions,
-  loadCase,
-} from '../../cases/import/load.js'
+import { EmptyLogError, loadCase } from '../../cases/import/load.js'
+import type { LoadedCase, LoadOptions } from '../../cases/import/loaded-case.js'
 import { UsageError } from '../../model/errors.js'
 import { printStderrLine } from '../../terminal/lines.js'
 import { type FindOptions, findInputs } from './case-files.js'

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { isFile, isFolder } from '../../files/file-tree.js'
 import { statementsOf } from '../../model/plan.js'
 import { readPaths } from '../../sql/read-paths.js'

@@ -10,7 +10,8 @@ import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { explainWhyNotApplicable } from '../../triage/accepted/known-events.js'
 import type { KnownCase } from '../../triage/accepted/load.js'
 import { listCaseDifferences } from '../../triage/differences.js'
-import { findFirstMismatch, type Sides, type Trial } from '../../trial/trial.js'
+import { findFirstMismatch, type Trial } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import type { RunOptions } from '../options.js'
 
 export interface KnownReplayResult {

@@ -1,5 +1,5 @@
 import { attachesLake } from '../../cases/import/duckdb/lake-script.js'
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { listCaseFeatures } from '../../corpus/features/case-features.js'
 import type { FunctionNames } from '../../corpus/features/reading.js'
 import { findGaps } from '../../corpus/minimize/gaps.js'

@@ -1,4 +1,4 @@
-import type { SideSpecs } from '../../config/settings.js'
+import type { SideSpecs } from '../../config/side-specs.js'
 import { buildLakeSpec } from '../../config/target-spec.js'
 import type { Target } from '../../model/target.js'
 import { type OpenedSides, openSides } from '../../sides/sides.js'

@@ -8,7 +8,7 @@ import { formatCount, formatDuration, pluralize } from '../../report/numbers.js'
 import { splitStatements } from '../../sql/split.js'
 import { isAgreement } from '../../targets/absent.js'
 import type { Finding } from '../../triage/investigate/finding.js'
-import type { ShrinkProgress } from '../../triage/investigate/shrink.js'
+import type { ShrinkProgress } from '../../triage/investigate/investigation.js'
 import type { ReduceFlags } from './reduce-flags.js'
 
 const MATTERED_SHOWN_MAX = 6

@@ -4,7 +4,7 @@ import { UsageError } from '../../model/errors.js'
 import { shortHash } from '../../model/short-hash.js'
 import { writeOrThrowUsageError } from '../../model/write-errors.js'
 import type { CandidateResult } from '../../reduce/search.js'
-import type { ReductionJournal } from '../../triage/investigate/shrink.js'
+import type { ReductionJournal } from '../../triage/investigate/investigation.js'
 
 /** Everything that a journal's results depend on. They are reused only if all of it is unchanged. */
 export interface ReduceJournalKey {

@@ -31,11 +31,8 @@ import { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { type FoundMismatch, serializeSignature } from '../../triage/identity/signature.js'
 import { FLAKY_RUNS } from '../../triage/investigate/confirm.js'
 import type { Finding } from '../../triage/investigate/finding.js'
-import {
-  type InvestigationResult,
-  investigateMismatch,
-} from '../../triage/investigate/investigate.js'
-import type { ShrinkOptions } from '../../triage/investigate/shrink.js'
+import { investigateMismatch } from '../../triage/investigate/investigate.js'
+import type { InvestigationResult, ShrinkOptions } from '../../triage/investigate/investigation.js'
 import { type IsolatedMismatch, isolateDifference } from '../../triage/isolate.js'
 import { findRecordedMismatch } from '../../triage/unreduced.js'
 import { findFirstMismatch } from '../../trial/trial.js'

@@ -4,7 +4,7 @@ import type { EventBody } from '../../report/events.js'
 import type { CampaignSettings } from '../../runner/campaign-settings.js'
 import type { OpenedSides } from '../../sides/sides.js'
 import { ReconnectingTarget } from '../../trial/reconnecting-target.js'
-import type { Sides } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 
 /** With a baseline, its capabilities and rules apply to both servers, so the run does not adapt to a regression. */
 export function applyBaselineRules({ sides, baseline }: OpenedSides): Sides {

@@ -10,7 +10,8 @@ import { lookUpRunState } from '../../sides/own-run.js'
 import { runCommand } from '../../targets/processes/user-command.js'
 import { printStderrLine } from '../../terminal/lines.js'
 import { removeLeftoversOf } from '../clean/clean.js'
-import { isRunComplete, type ResumedRun } from './resume.js'
+import { isRunComplete } from './resume.js'
+import type { ResumedRun } from './resumed-run.js'
 import type { RunRequest } from './run-request.js'
 
 /** Runs the repair commands for the faults that a killed run left. Returns the request with the repairs added to its log. */

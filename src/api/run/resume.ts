@@ -12,20 +12,14 @@ import { pluralize } from '../../report/numbers.js'
 import { readEvents } from '../../report/read-events.js'
 import { formatDisplayPath } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
-import { type RunSummary, summarizeRun } from '../../report/summary.js'
+import { summarizeRun } from '../../report/summary.js'
 import { selectOracles } from '../../runner/registry.js'
-import { type RunProgress, readRunProgress } from '../../runner/run-progress.js'
+import { readRunProgress } from '../../runner/run-progress.js'
 import { printStderrLine } from '../../terminal/lines.js'
 import { parseTargetFlags } from '../inputs/one-case.js'
 import type { SearchOptions } from '../options.js'
+import type { ResumedRun } from './resumed-run.js'
 import { type RunRequest, runRequest } from './run-request.js'
-
-/** A killed run that this process resumes. */
-export interface ResumedRun extends RunProgress {
-  readonly folder: string
-  readonly started: EventOf<'run-started'>
-  readonly summary: RunSummary
-}
 
 /**
  * The run that `--resume` names, or the latest one. Returns undefined if there is none yet. Throws

@@ -31,7 +31,7 @@ import { createCapabilityChecker } from '../../runner/requirements.js'
 import { addLakeClients, addLakeClientsForRun, allNeedLakeClient } from '../../sides/lake-run.js'
 import type { SearchOptions } from '../options.js'
 import { loadRunCorpus, type RunCorpus } from './corpus/load-sources.js'
-import type { ResumedRun } from './resume.js'
+import type { ResumedRun } from './resumed-run.js'
 
 export type RunRequest = ReturnType<typeof runRequest>
 

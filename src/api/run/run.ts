@@ -34,7 +34,7 @@ import {
   printProfileFile,
   readProfileFile,
 } from '../../targets/profile/profile-file.js'
-import type { Sides } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-folder.js'
 import type { SearchOptions } from '../options.js'
 import { resolveOutput } from '../output.js'

@@ -11,7 +11,8 @@ import {
 } from '../../sides/pg-side.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type FilesDirectory } from '../../targets/binder.js'
-import { Containment, type ContainmentRules } from '../../targets/containment/containment.js'
+import { Containment } from '../../targets/containment/containment.js'
+import type { ContainmentRules } from '../../targets/containment/rules.js'
 import { SessionGuard } from '../../targets/containment/session-guard.js'
 import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
 import {

@@ -1,4 +1,5 @@
-import { getLoginTarget, type SideSpecs } from '../../config/settings.js'
+import { getLoginTarget } from '../../config/settings.js'
+import type { SideSpecs } from '../../config/side-specs.js'
 import { clock } from '../../config/surroundings.js'
 import { UsageError } from '../../model/errors.js'
 import type { TargetFacts } from '../../model/target.js'

@@ -2,7 +2,7 @@ import { copyString } from '../../files/copy-string.js'
 import { UsageError } from '../../model/errors.js'
 import type { SourcePlace } from '../../model/input.js'
 import type { SkipCount } from './skips.js'
-import type { TraceRecord } from './trace/trace-records.js'
+import type { TraceRecord } from './trace/trace-record.js'
 
 const NAMED_MAX = 4
 

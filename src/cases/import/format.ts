@@ -3,10 +3,10 @@ import { UsageError } from '../../model/errors.js'
 import { hasCaseTitle } from './plain-sql.js'
 import type { Origin } from './postgres/origin.js'
 import { isTranscript, startsWithSql } from './psql/transcript.js'
+import type { RecordSource } from './record-source.js'
 import { isContainerLog, unwrapContainerLog } from './server-log/container.js'
 import { CSVLOG } from './server-log/entries.js'
 import { detectLinePrefix } from './server-log/line-prefix.js'
-import type { SkipCount } from './skips.js'
 import type { RecordReader } from './stream/record-ends.js'
 import { DbtLogReader, isDbtLog } from './tool-logs/dbt-log.js'
 import { DuckDBLogReader, isDuckDBLog } from './tool-logs/duckdb-log.js'
@@ -15,13 +15,6 @@ import { TraceReader } from './trace/trace-records.js'
 
 /** Length of the sample used to detect a format. */
 export const HEAD_LENGTH = 256 * 1024
-
-export interface RecordSource {
-  readonly path: string
-  readonly head: string
-  readonly skips: SkipCount
-  readonly logLinePrefix?: string
-}
 
 interface BaseReader {
   readonly matches: (head: string) => boolean

@@ -1,6 +1,7 @@
 import { mapStatements, type Plan, statementsOf } from '../../model/plan.js'
 import { ALL_VOLATILE } from '../../model/replicas.js'
-import { type LoadedCase, type LoadOptions, loadCase } from './load.js'
+import { loadCase } from './load.js'
+import type { LoadedCase, LoadOptions } from './loaded-case.js'
 
 /**
  * Translation replaces clock and random defaults, so that the reference stores the same rows. That

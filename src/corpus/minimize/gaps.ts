@@ -1,4 +1,4 @@
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { INERT } from '../../cases/import/skips.js'
 import { isNotSent, type Outcome } from '../../model/outcome.js'
 import { type Plan, statementsOf } from '../../model/plan.js'

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../model/errors.js'
-import type { FaultRecord } from '../../model/fault-step.js'
+import type { FaultRecord } from '../../model/history.js'
 import type { NodeAction } from '../../model/node-control.js'
 import type { Relocation, RelocationRequest } from '../../model/target.js'
 import { NodeFaults } from '../node-faults.js'

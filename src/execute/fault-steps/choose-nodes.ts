@@ -1,7 +1,7 @@
+import type { Fault } from '../../model/fault-kinds.js'
 import {
   chooseNodes,
   describeCommandSetting,
-  type Fault,
   listNeededActions,
   printFault,
 } from '../../model/fault-step.js'

@@ -1,12 +1,6 @@
-import {
-  chooseNodes,
-  type Fault,
-  type FaultRecord,
-  type FaultStep,
-  getEffect,
-  listNeededActions,
-  type SessionEffect,
-} from '../../model/fault-step.js'
+import type { Fault, FaultStep, SessionEffect } from '../../model/fault-kinds.js'
+import { chooseNodes, getEffect, listNeededActions } from '../../model/fault-step.js'
+import type { FaultRecord } from '../../model/history.js'
 import { STORAGE_NODE } from '../../model/node-control.js'
 import type { Plan } from '../../model/plan.js'
 import type { StateOptions } from '../../model/state.js'

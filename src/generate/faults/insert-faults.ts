@@ -1,4 +1,5 @@
-import { FAULT_SESSION, type Fault } from '../../model/fault-step.js'
+import type { Fault } from '../../model/fault-kinds.js'
+import { FAULT_SESSION } from '../../model/fault-step.js'
 import type { Plan, Step } from '../../model/plan.js'
 import { type Statement, statement } from '../../model/statement.js'
 import type { AroundFault } from './persisted-objects.js'

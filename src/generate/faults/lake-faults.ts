@@ -1,4 +1,4 @@
-import type { Fault } from '../../model/fault-step.js'
+import type { Fault } from '../../model/fault-kinds.js'
 import { mapStatements, type Plan, statementAt } from '../../model/plan.js'
 import { statement } from '../../model/statement.js'
 import { changesSchema, isDml } from '../../sql/statement-classes.js'

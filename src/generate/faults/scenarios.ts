@@ -1,10 +1,6 @@
 import { UsageError } from '../../model/errors.js'
-import {
-  describeCommandSetting,
-  type Fault,
-  listNeededActions,
-  type NodeFaultName,
-} from '../../model/fault-step.js'
+import type { Fault, NodeFaultName } from '../../model/fault-kinds.js'
+import { describeCommandSetting, listNeededActions } from '../../model/fault-step.js'
 import type { WorkloadContext } from '../../model/workload.js'
 
 /** Lists the faults of a scenario in order. Each ends before the next begins. */

@@ -2,19 +2,8 @@ import type { Dice } from '../dice.js'
 import { drawEnabled, pickSome } from '../swarm.js'
 import type { Language } from './language.js'
 import { drawNestedType, type SmallType } from './small-types.js'
-import type { Trait, WriteStyle } from './style.js'
-export interface ColumnBlueprint extends SmallType {
-  readonly isSmall: boolean
-  readonly traits: ReadonlySet<Trait>
-}
-
-/** A table without names. Keys are lists of column positions. */
-export interface Blueprint {
-  readonly columns: readonly ColumnBlueprint[]
-  readonly primaryKey: readonly number[]
-  readonly uniqueKeys: readonly (readonly number[])[]
-}
-
+import type { Trait } from './traits.js'
+import type { Blueprint, ColumnBlueprint, WriteStyle } from './world.js'
 export function drawBlueprint(language: Language, style: WriteStyle, dice: Dice): Blueprint {
   const small = (type: SmallType) => ({
     ...type,

@@ -3,15 +3,14 @@ import { quoteString } from '../../sql/identifiers.js'
 import { describeType } from '../columns/types.js'
 import { freshNumber, reach } from '../plan-state.js'
 import { shuffle } from '../swarm.js'
-import type { Blueprint } from './blueprints.js'
 import { type Clause, joinClauses, ref } from './compile.js'
 import { drawComputed, drawCondition, drawScalar } from './expressions.js'
 import { printTable } from './names.js'
 import { isComparable } from './scope.js'
 import { isStruct } from './small-types.js'
-import type { Trait } from './style.js'
+import type { Trait } from './traits.js'
 import { CHECK_LIMIT, DOMAIN_SIZE, drawNonNull, getValue, isInteger } from './values.js'
-import type { Column, Table, Turn } from './world.js'
+import type { Blueprint, Column, Table, Turn } from './world.js'
 /** A foreign key. */
 export interface Reference {
   readonly parent: Table

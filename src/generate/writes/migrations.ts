@@ -5,8 +5,9 @@ import { drawBlueprint } from './blueprints.js'
 import type { Language } from './language.js'
 import type { Move, Outline } from './moves.js'
 import { TABLE_READS } from './reads.js'
-import { isAvailable, type Trait, type WriteStyle } from './style.js'
-import type { Action } from './world.js'
+import { isAvailable } from './style.js'
+import type { Trait } from './traits.js'
+import type { Action, WriteStyle } from './world.js'
 
 /** More than fit into a case, because a move that does not suit its table sends nothing. */
 const TRANSACTION_COUNT = 24

@@ -1,11 +1,10 @@
 import type { Dice } from '../dice.js'
 import { anySession, reach } from '../plan-state.js'
 import { pickAny, pickWeighted } from '../swarm.js'
-import type { Blueprint } from './blueprints.js'
 import { readByIndex, readFiltered, readTable, sendGeneratedQuery } from './reads.js'
-import type { WriteStyle } from './style.js'
 import { beginTransaction, canRun, finishTransaction, recordWrite } from './transactions.js'
 import { readViews } from './views.js'
+import type { Blueprint, WriteStyle } from './world.js'
 import {
   type Action,
   type Actor,

@@ -1,60 +1,12 @@
 import type { Dice } from '../dice.js'
 import { drawEnabled, pickWeighted, shuffle } from '../swarm.js'
 import type { Language } from './language.js'
-import { listSmallTypes, type SmallType } from './small-types.js'
-import type { Action, Need } from './world.js'
-
-/** Optional parts of schemas and statements, with the percentage of cases that enable each. */
-const TRAITS = {
-  'primary-key': { percent: 60, needs: ['keys'] },
-  unique: { percent: 35, needs: ['keys'] },
-  index: { percent: 25, needs: ['keys'] },
-  check: { percent: 25, needs: ['keys'] },
-  'foreign-key': { percent: 20, needs: ['keys'] },
-  'generated-column': { percent: 20, needs: ['keys', 'duckdb'] },
-  'not-null': { percent: 30 },
-  'default-value': { percent: 60 },
-  returning: { percent: 40 },
-  subquery: { percent: 30 },
-  'write-many': { percent: 12, lakePercent: 10 },
-  'write-dozens': { percent: 15, lakePercent: 80, needs: ['duckdb'] },
-  expression: { percent: 35, needs: ['duckdb'] },
-  'target-alias': { percent: 20 },
-  'write-with-cte': { percent: 20, needs: ['duckdb'] },
-  'nested-types': { percent: 25, needs: ['duckdb'] },
-  compression: { percent: 15, needs: ['keys', 'duckdb'] },
-  'reused-names': { percent: 25, lakePercent: 80, needs: ['duckdb'] },
-  'quoted-names': { percent: 0, lakePercent: 10 },
-} satisfies Record<string, TraitOdds>
+import { listSmallTypes } from './small-types.js'
+import type { Need } from './traits.js'
+import { TRAITS, type Trait, type TraitOdds } from './traits.js'
+import type { Action, WriteStyle } from './world.js'
 
 const WANTED_TRAIT_PERCENT = 85
-
-interface TraitOdds {
-  readonly percent: number
-  readonly lakePercent?: number
-  readonly needs?: readonly Need[]
-}
-
-export type Trait = keyof typeof TRAITS
-
-/** The features of one case. With only a few enabled, they interact often (swarm testing). */
-export interface WriteStyle {
-  readonly traits: ReadonlySet<Trait>
-  readonly actions: readonly Action[]
-  /** Only a few actions are enabled. */
-  readonly isNarrow: boolean
-  /** Tables start with one or two rows and NULL is common, so a single write decides whether a constraint holds. */
-  readonly isSparse?: boolean
-  /** Every column has a tiny domain. */
-  readonly isSmall: boolean
-  readonly smallTypes: readonly SmallType[]
-  /** See `printSmallValue`. */
-  readonly awkwardFrom: number | undefined
-  readonly sessionCount: number
-  /** How often a session outside a transaction begins one. */
-  readonly beginPercent: number
-  readonly stepCount: number
-}
 
 /** Whether the subject has every capability that an action or a trait needs. */
 export function isAvailable(

@@ -2,7 +2,6 @@ import { sql } from 'kysely'
 import { describeType } from '../columns/types.js'
 import { freshNumber, reach } from '../plan-state.js'
 import { pickAny } from '../swarm.js'
-import type { Blueprint, ColumnBlueprint } from './blueprints.js'
 import { selectBulkRows } from './bulk-rows.js'
 import { joinClauses, ref } from './compile.js'
 import { drawTableElements, type Reference } from './definitions.js'
@@ -13,6 +12,7 @@ import { drawColumnName, drawTableName, printTable } from './names.js'
 import { isComparable, listAlike } from './scope.js'
 import type { SmallType } from './small-types.js'
 import { isInteger } from './values.js'
+import type { Blueprint, ColumnBlueprint } from './world.js'
 import {
   type Action,
   type Actor,

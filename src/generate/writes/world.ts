@@ -6,11 +6,10 @@ import { reach } from '../plan-state.js'
 import type { QueryGenerator } from '../queries/given-tables.js'
 import { type Script, send } from '../script.js'
 import { statementWriter } from '../writer.js'
-import type { Blueprint } from './blueprints.js'
 import { printQuery, type Query } from './compile.js'
 import type { Language } from './language.js'
 import type { SmallType } from './small-types.js'
-import type { Trait, WriteStyle } from './style.js'
+import type { Need, Trait } from './traits.js'
 
 export interface Column extends SmallType {
   /** Usually unique in the case, so a statement that assumes the wrong table definition fails to bind. */
@@ -148,8 +147,6 @@ export interface Action {
   readonly run: (turn: Turn) => void
 }
 
-export type Need = 'duckdb' | 'postgres' | 'keys'
-
 /** Decides whether to use an optional part here: half of the time, if the case has enabled it. */
 export function usesTrait({ world, dice }: Actor, trait: Trait): boolean {
   const isUsed = world.style.traits.has(trait) && dice.chance(1, 2)
@@ -233,4 +230,35 @@ export function sendDdl({ world, session }: Actor, query: Query, more: Annotatio
   const writer = statementWriter('simple')
   const text = printQuery(query, (value) => world.language.cast(writer.value(value)))
   send(world.script, session, writer.done(text, more))
+}
+
+/** The features of one case. With only a few enabled, they interact often (swarm testing). */
+export interface WriteStyle {
+  readonly traits: ReadonlySet<Trait>
+  readonly actions: readonly Action[]
+  /** Only a few actions are enabled. */
+  readonly isNarrow: boolean
+  /** Tables start with one or two rows and NULL is common, so a single write decides whether a constraint holds. */
+  readonly isSparse?: boolean
+  /** Every column has a tiny domain. */
+  readonly isSmall: boolean
+  readonly smallTypes: readonly SmallType[]
+  /** See `printSmallValue`. */
+  readonly awkwardFrom: number | undefined
+  readonly sessionCount: number
+  /** How often a session outside a transaction begins one. */
+  readonly beginPercent: number
+  readonly stepCount: number
+}
+
+export interface ColumnBlueprint extends SmallType {
+  readonly isSmall: boolean
+  readonly traits: ReadonlySet<Trait>
+}
+
+/** A table without names. Keys are lists of column positions. */
+export interface Blueprint {
+  readonly columns: readonly ColumnBlueprint[]
+  readonly primaryKey: readonly number[]
+  readonly uniqueKeys: readonly (readonly number[])[]
 }

@@ -1,10 +1,11 @@
 import type { AllowedRows } from '../../model/allowed-rows.js'
 import type { Column, Outcome, Rows } from '../../model/outcome.js'
 import type { UnstableFunctions } from '../../model/profile.js'
-import type { CellRule, ColumnRule, Comparison, Statement } from '../../model/statement.js'
+import type { CellRule, Statement } from '../../model/statement.js'
 import type { Ignored } from '../../model/verdict.js'
 import { type QueryShape, queryShape } from '../../sql/query-shape.js'
 import { placedTokens } from '../../sql/query-tokens.js'
+import type { Determined, Ties } from './determined.js'
 import { findNondeterministicColumns, type Nondeterminism } from './nondeterminism.js'
 import { orderKeys } from './order-keys.js'
 import { findTieGroups } from './tie-groups.js'
@@ -129,32 +130,4 @@ function describeIgnoredPart(rule: CellRule): string {
   if (rule === 'bag') return 'element order in column'
   if (rule === 'presence') return 'non-NULL values of column'
   return 'the last digits of column'
-}
-
-/** The sort keys must match position by position, while rows with equal keys may come in any order. */
-export interface Ties {
-  /** The column indices of the sort keys. There is at least one. */
-  readonly keys: readonly number[]
-  /**
-   * Whether OFFSET may split the first group of equal keys, and LIMIT the last. Any rows from a
-   * split group are correct.
-   */
-  readonly cut: { readonly first: boolean; readonly last: boolean }
-}
-
-/**
- * How much of a result the query determines. `columns` means only names and types, because even the
- * row count may vary.
- */
-export interface Determined {
-  readonly rows: Comparison['rows'] | 'ties' | 'columns'
-  readonly because: string
-  readonly ties?: Ties
-  readonly columns?: readonly ColumnRule[]
-  readonly ignored?: readonly Ignored[]
-  /**
-   * The other rows or values that the result may contain. With them, the nondeterministic parts can
-   * be checked too.
-   */
-  readonly allowed?: AllowedRows
 }

@@ -1,7 +1,7 @@
 import type { QueryShape } from '../../sql/query-shape.js'
 import type { PlacedToken } from '../../sql/query-tokens.js'
 import { assignsValues } from '../../sql/statement-classes.js'
-import type { Determined } from './determine.js'
+import type { Determined } from './determined.js'
 import { explainUnorderedCall, findUnorderedCalls, type IsProvenWindow } from './unordered-calls.js'
 import {
   findUnstableCall,

@@ -10,7 +10,7 @@ import {
   describeRows,
   rowFacts,
 } from '../describe.js'
-import type { Determined } from '../determined/determine.js'
+import type { Determined } from '../determined/determined.js'
 import { applyRules, type ListedValue } from './cell-rule.js'
 import { type ComparableRows, comparableRows } from './cells.js'
 import { diffRows, type RowDiff, serializeRow } from './row-diff.js'

@@ -2,6 +2,7 @@ import type { Cell, Column, Row } from '../../model/outcome.js'
 import type { CellRule, ColumnRule } from '../../model/statement.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { formatCanonicalElement } from '../../values/canonical.js'
+import type { Tolerance } from './tolerance.js'
 import { isWithinTolerance } from './tolerance.js'
 
 const CONTAINERS = new Set(['LIST', 'ARRAY', 'MAP'])
@@ -49,8 +50,6 @@ export interface RuledRows {
   /** The tolerance within which unequal cells still match, by column index. */
   readonly tolerant: ReadonlyMap<number, Tolerance | ListedValue>
 }
-
-export type Tolerance = Extract<CellRule, { ulps: number } | { absolute: number }>
 
 /** The reference's cell is a list, and the subject's cell of this type must be one of its elements. */
 export interface ListedValue {

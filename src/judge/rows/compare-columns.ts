@@ -14,7 +14,7 @@ import {
   type Difference,
   typeName,
 } from '../describe.js'
-import type { Determined } from '../determined/determine.js'
+import type { Determined } from '../determined/determined.js'
 
 export interface RowRules {
   readonly comparison: Determined

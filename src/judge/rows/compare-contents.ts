@@ -1,7 +1,7 @@
 import type { Assertion } from '../../model/assertion.js'
 import type { Column, Row, Rows } from '../../model/outcome.js'
 import { buildAssertion, type Difference, describeRows } from '../describe.js'
-import type { Determined } from '../determined/determine.js'
+import type { Determined } from '../determined/determined.js'
 import type { RowRules } from './compare-columns.js'
 import { type MatchedResults, matchResults } from './match-results.js'
 import { listMissingValues, printActualValue } from './missing-values.js'

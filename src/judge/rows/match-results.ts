@@ -1,5 +1,5 @@
 import type { Column, Row, Rows } from '../../model/outcome.js'
-import type { Ties } from '../determined/determine.js'
+import type { Ties } from '../determined/determined.js'
 import { findTieGroups, sortKeys } from '../determined/tie-groups.js'
 import { applyRules, type RuledRows } from './cell-rule.js'
 import type { ComparableRows } from './cells.js'

@@ -1,6 +1,6 @@
 import type { MissingValue } from '../../model/assertion.js'
 import type { Column, Row } from '../../model/outcome.js'
-import type { Determined } from '../determined/determine.js'
+import type { Determined } from '../determined/determined.js'
 import { findTieGroups } from '../determined/tie-groups.js'
 import type { MatchedResults } from './match-results.js'
 import { matchRows } from './row-match.js'

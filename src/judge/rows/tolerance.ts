@@ -1,5 +1,5 @@
 import type { Cell } from '../../model/outcome.js'
-import type { Tolerance } from './cell-rule.js'
+import type { CellRule } from '../../model/statement.js'
 
 /** NULL, NaN, infinities and -0 only match themselves. Nested values are compared number by number. */
 export function isWithinTolerance(one: Cell, other: Cell, tolerance: Tolerance): boolean {
@@ -51,3 +51,5 @@ function getDoubleOrdinal(value: number): bigint {
   const bits = view.getBigInt64(0)
   return bits < 0n ? -(bits & 0x7fff_ffff_ffff_ffffn) : bits
 }
+
+export type Tolerance = Extract<CellRule, { ulps: number } | { absolute: number }>

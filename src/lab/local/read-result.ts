@@ -1,7 +1,7 @@
 import { type DuckDBMaterializedResult, ResultReturnType, StatementType } from '@duckdb/node-api'
 import { statementKind } from '../../sql/statement-kind.js'
-import { readResultColumns } from '../../targets/duckdb/describe.js'
 import { readResultRows } from '../../targets/duckdb/read-result.js'
+import { readResultColumns } from '../../targets/duckdb/result-columns.js'
 import type { EngineResult } from '../engine.js'
 
 /** Copies a finished statement's whole result out of DuckDB's memory. */

@@ -1,4 +1,4 @@
-import type { ResultColumn } from '../../targets/duckdb/describe.js'
+import type { ResultColumn } from '../../targets/duckdb/result-columns.js'
 import type { DescribedColumn, Row } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import type { EngineParameter, EngineResult } from '../engine.js'

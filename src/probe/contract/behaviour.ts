@@ -1,5 +1,6 @@
 import { compareOutcomes } from '../../judge/compare-outcomes.js'
-import { type Determined, determinedBy } from '../../judge/determined/determine.js'
+import { determinedBy } from '../../judge/determined/determine.js'
+import type { Determined } from '../../judge/determined/determined.js'
 import { listPossibleErrorClasses } from '../../judge/error-class.js'
 import type { ErrorClass } from '../../model/error-class.js'
 import { TargetLost } from '../../model/errors.js'

@@ -6,7 +6,6 @@ import { formatTypedLiteral } from '../values/literal.js'
 import { PROBED_TYPES } from '../values/types.js'
 import type { Feature, FeatureExample, FeatureKind } from './feature.js'
 import { OWN_CALLS, OWN_TABLE_CALLS } from './own-calls.js'
-import type { WantedFeature } from './probe-contract.js'
 
 /** Functions that a probe must not call, and why. The patterns match names in lower case. */
 const NOT_CALLED: readonly (readonly [RegExp, string])[] = [
@@ -171,4 +170,11 @@ export function buildTypeExample({ name, logical }: CatalogType): Feature['examp
     return { sql: `SELECT ${formatTypedLiteral(value, probed.type, 'duckdb')} AS v` }
   const written = /^[\w ]+$/.test(name) ? name : quoteIdentifier(name)
   return { sql: `SELECT CAST(${quoteString(text)} AS ${written}) AS v` }
+}
+
+/** A feature whose example may still have to be found on the reference. */
+export interface WantedFeature {
+  readonly kind: FeatureKind
+  readonly name: string
+  readonly example: () => Promise<Feature['example']>
 }

@@ -5,6 +5,7 @@ import { isSuccess } from '../../model/outcome.js'
 import type { Profile } from '../../model/profile.js'
 import type { Scope, Target } from '../../model/target.js'
 import { type ContractSubject, probeExampleBehaviour } from './behaviour.js'
+import type { WantedFeature } from './catalog.js'
 import { type FunctionCalls, listCatalogFeatures, type QueryReference } from './catalog.js'
 import { CHANGES, FILES } from './changes.js'
 import { CLAUSES } from './clauses.js'
@@ -43,13 +44,6 @@ export interface ContractOptions {
   readonly onFeature?: (answered: FeatureResult, done: number, of: number) => void
   /** Checked between features. If it is aborted, the report contains the features tested so far. */
   readonly signal?: AbortSignal
-}
-
-/** A feature whose example may still have to be found on the reference. */
-export interface WantedFeature {
-  readonly kind: FeatureKind
-  readonly name: string
-  readonly example: () => Promise<Feature['example']>
 }
 
 export async function probeContract(

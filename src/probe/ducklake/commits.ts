@@ -3,7 +3,7 @@ import { isToldToRetry, RACE_SQLSTATES, RETRY_WORDS } from '../../model/error-cl
 import { isSuccess, type Outcome } from '../../model/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { summarizeOutcome } from '../session.js'
-import type { Clients, DuckLakeRequirement } from './fitness.js'
+import type { Clients, DuckLakeRequirement } from './requirement.js'
 
 export async function checkCommitRequirements(
   clients: Clients,

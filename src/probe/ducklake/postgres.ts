@@ -1,7 +1,7 @@
 import { isSuccess, type Outcome, type Reply } from '../../model/outcome.js'
 import { type Statement, statement } from '../../model/statement.js'
 import { getLastOutcome, summarizeOutcome } from '../session.js'
-import type { Clients, DuckLakeRequirement } from './fitness.js'
+import type { Clients, DuckLakeRequirement } from './requirement.js'
 
 interface ExtensionNeed {
   readonly what: string

@@ -1,14 +1,9 @@
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { parseText } from '../../sql/peg/parse.js'
+import type { RemovableParts } from './removable-parts.js'
 import { buildSanityCheck } from './sensible.js'
 import { listTreeGroups } from './tree-groups.js'
-
-export interface RemovableParts {
-  readonly labels: readonly string[]
-  /** Returns the SQL with only the parts at these indices, or undefined if that is not possible. */
-  textWith(kept: readonly number[]): string | undefined
-}
 
 /**
  * Lists the groups of removable parts in a statement. If the statement parses, the groups produce

@@ -2,8 +2,8 @@ import type { SyntaxNode, SyntaxTree } from '../../sql/peg/parse.js'
 import { getCharacterRange, nodeOf, nodesOf, type TokenRange, textOf } from '../../sql/peg/tree.js'
 import type { TextEdit } from '../../sql/text-edits.js'
 import { applyEditsAndFormat } from './edits.js'
-import type { RemovableParts } from './groups.js'
 import { buildItemRemovalEdits } from './prune.js'
+import type { RemovableParts } from './removable-parts.js'
 
 /** Individual tokens are not removed from statements with more tokens than this. */
 const TOKENS_MAX = 120

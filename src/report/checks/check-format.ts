@@ -1,5 +1,5 @@
 import { formatCount, pluralize } from '../numbers.js'
-import type { Remarks } from '../remarks.js'
+import type { Remarks } from '../remark-list.js'
 import { escapeInvisible } from '../visible.js'
 import { CHANGE_KINDS, type CheckChange } from './check-events.js'
 import { type CheckSummary, hasFailed } from './check-summary.js'

@@ -9,7 +9,8 @@ import {
   replayLines,
 } from '../format.js'
 import { formatCount, pluralize } from '../numbers.js'
-import { listRemarks, type Remarks } from '../remarks.js'
+import type { Remarks } from '../remark-list.js'
+import { listRemarks } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 import { escapeInvisible } from '../visible.js'
 import { formatFindingText } from '../writers/finding-text.js'

@@ -1,5 +1,5 @@
 import { formatCount, pluralize } from '../numbers.js'
-import type { GateChanges } from './compare.js'
+import type { GateChanges } from './changes.js'
 import type { GateCommand, TestResults } from './record.js'
 import { countExecutedTests, formatCommandLabel, listTestLines } from './shell-text.js'
 import { formatVerdict } from './verdicts.js'

@@ -1,15 +1,10 @@
 import { formatActivityText, isSmokeCheck } from '../case-tables.js'
 import { formatCount, pluralize } from '../numbers.js'
 import { escapeInvisible } from '../visible.js'
+import type { GateChanges } from './changes.js'
 import { compareShellCommands } from './compare-shell.js'
 import type { GateGroup, GateRecord, GateRun } from './record.js'
 import { formatVerdict } from './verdicts.js'
-
-export interface GateChanges {
-  readonly worse: readonly string[]
-  /** Changes in results that are not regressions. */
-  readonly other: readonly string[]
-}
 
 const CASES_NAMED = 5
 

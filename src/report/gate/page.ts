@@ -15,7 +15,7 @@ import {
 import { type Html, type HtmlFragment, html } from '../html/template.js'
 import { formatCount, formatDuration, formatPercent, pluralize } from '../numbers.js'
 import { escapeInvisible } from '../visible.js'
-import type { GateChanges } from './compare.js'
+import type { GateChanges } from './changes.js'
 import type { GateCommand, GateGroup, GateRecord, GateRun } from './record.js'
 import { renderShellResult } from './shell-card.js'
 import { countExecutedTests } from './shell-text.js'

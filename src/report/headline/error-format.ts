@@ -10,7 +10,7 @@ import {
 import { FAULTS } from '../../compat/symptoms.js'
 import { LIVENESS_CHECK, OWN_SESSION } from '../../model/liveness-check.js'
 import { joinText, NO_MESSAGE, renderMismatch } from './describe-mismatch.js'
-import type { HeadlineInput } from './headline.js'
+import type { HeadlineInput } from './headline-input.js'
 import { excerptSql } from './sql-excerpt.js'
 import {
   describeContext,

@@ -16,7 +16,6 @@ import { OUTAGE_ORACLE } from '../../model/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import type { EventMismatch, EventOf, EventStep } from '../events.js'
 import { collapseToOneLine, escapeInvisible } from '../visible.js'
 import {
   formatExpected,
@@ -39,6 +38,7 @@ import {
   describeWrongError,
   describeWrongOutcome,
 } from './error-format.js'
+import type { HeadlineInput } from './headline-input.js'
 import { describeProtocol } from './protocol-format.js'
 import { describeScope, formatNameList } from './scope.js'
 import {
@@ -58,28 +58,6 @@ import { describeWrongValue } from './value-format.js'
  * effect on clients.
  */
 const GUARANTEE_ORACLES = ['acknowledged-writes', 'commit-protocol', 'isolation', OUTAGE_ORACLE]
-
-/** The input of a headline: the minimal case's mismatch and steps, and the finding's other symptoms. */
-export interface HeadlineInput {
-  readonly headline?: string
-  readonly oracle?: string
-  readonly mismatch: EventMismatch
-  readonly steps?: readonly EventStep[]
-  /** The statement's SQL, if the steps of the case are not known. */
-  readonly statement?: string
-  readonly sighting?: EventOf<'finding-closed'>['sighting']
-  /** Further symptoms: `DATE became oid 25`, `INSERT n n became UPDATE n`. */
-  readonly shows?: readonly string[]
-  /** The kinds of statement that had the same symptom. */
-  readonly seenAt?: readonly string[]
-  readonly write?: EventOf<'finding-closed'>['write']
-  readonly diagnosis?: string
-  readonly rewritten?: string
-  readonly status?: string
-  readonly observed?: string
-  readonly votes?: EventOf<'finding-closed'>['votes']
-  readonly reduced?: { readonly minimal: boolean }
-}
 
 /** Builds a one-line sentence that describes the bug as a client sees it: what is wrong, the expected and actual result, and where. */
 export function buildHeadline(finding: HeadlineInput): string {

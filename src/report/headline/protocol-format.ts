@@ -3,7 +3,7 @@ import { decodeViolation } from '../../compat/outcomes.js'
 import { FAULTS } from '../../compat/symptoms.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { joinText, renderMismatch } from './describe-mismatch.js'
-import type { HeadlineInput } from './headline.js'
+import type { HeadlineInput } from './headline-input.js'
 import {
   formatAfterStep,
   formatAtStatement,

@@ -3,7 +3,7 @@ import { isSingleValueSelect } from '../../sql/one-value.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { pluralize } from '../numbers.js'
 import { escapeInvisible } from '../visible.js'
-import type { HeadlineInput } from './headline.js'
+import type { HeadlineInput } from './headline-input.js'
 import { getMismatchSql } from './statement-format.js'
 
 const NAMES_MAX = 4

@@ -8,7 +8,7 @@ import { statementKind } from '../../sql/statement-kind.js'
 import type { EventStep } from '../events.js'
 import { formatFrontendMessages } from '../message-names.js'
 import { escapeSignificantWhitespace } from '../visible.js'
-import type { HeadlineInput } from './headline.js'
+import type { HeadlineInput } from './headline-input.js'
 import { excerptSql } from './sql-excerpt.js'
 
 export const STATEMENT_LENGTH_MAX = 70

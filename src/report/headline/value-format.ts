@@ -21,7 +21,7 @@ import {
   resolvePgTypeName,
 } from './change-format.js'
 import { renderMismatch } from './describe-mismatch.js'
-import type { HeadlineInput } from './headline.js'
+import type { HeadlineInput } from './headline-input.js'
 import {
   extractSymptomTypes,
   formatNameList,

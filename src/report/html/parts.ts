@@ -1,12 +1,12 @@
 import { clip } from '../../model/clip.js'
 import { formatCount } from '../numbers.js'
+import type { ReportTable } from '../report-table.js'
 import {
   buildSideBySideDiff,
   CELL_SEPARATOR,
   type ValueLine,
   type ValueSide,
 } from '../side-by-side.js'
-import type { ReportTable } from '../tables.js'
 import { splitAtInvisibleChars, type VisiblePart } from '../visible.js'
 import { Html, type HtmlFragment, html } from './template.js'
 

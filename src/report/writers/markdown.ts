@@ -14,14 +14,11 @@ import {
 } from '../format.js'
 import { loadTable } from '../loads.js'
 import { formatDuration } from '../numbers.js'
-import { buildFindingRemarks, listRemarks, type Remarks } from '../remarks.js'
+import type { Remarks } from '../remark-list.js'
+import { buildFindingRemarks, listRemarks } from '../remarks.js'
+import type { ReportTable } from '../report-table.js'
 import type { RunSummary } from '../summary.js'
-import {
-  buildAttributionTable,
-  buildOracleTable,
-  buildWorkloadTable,
-  type ReportTable,
-} from '../tables.js'
+import { buildAttributionTable, buildOracleTable, buildWorkloadTable } from '../tables.js'
 import { escapeInvisible } from '../visible.js'
 import { formatBothResults, listReproStatements } from './finding-text.js'
 

@@ -17,13 +17,9 @@ import type { KnownDifferences } from '../../triage/accepted/known-differences.j
 import type { KnownOccurrence } from '../../triage/accepted/known-events.js'
 import { describeVersionChange } from '../../triage/identity/change-text.js'
 import { buildDifferenceKey } from '../../triage/identity/difference-key.js'
-import {
-  executeOnTarget,
-  type Sides,
-  type Trial,
-  type TrialSettings,
-  tryPlan,
-} from '../../trial/trial.js'
+import { executeOnTarget } from '../../trial/one-side.js'
+import { type Trial, tryPlan } from '../../trial/trial.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 import { parseDuckType } from '../../types/duck-type.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
 

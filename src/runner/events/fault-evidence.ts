@@ -1,5 +1,4 @@
-import type { FaultRecord } from '../../model/fault-step.js'
-import type { History } from '../../model/history.js'
+import type { FaultRecord, History } from '../../model/history.js'
 import { LAKE_ORACLE } from '../../model/lake-audit.js'
 import {
   FAILOVER_ORACLE,

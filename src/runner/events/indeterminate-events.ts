@@ -3,7 +3,8 @@ import type { Evidence } from '../../model/history.js'
 import { type Reply, warningOfLoss } from '../../model/outcome.js'
 import type { EventBody } from '../../report/events.js'
 import { describeIndeterminateCommits } from '../../trial/indeterminate-commits.js'
-import type { Sides, Trial } from '../../trial/trial.js'
+import type { Trial } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 
 export function listLossIncidents(
   { commits = [], lost = [], evidence }: Trial,

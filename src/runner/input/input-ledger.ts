@@ -1,5 +1,5 @@
 import type { FolderEntry } from '../../cases/import/folder.js'
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import {
   describeSkippedSetup,
   printInputSql,

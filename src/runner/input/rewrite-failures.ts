@@ -3,7 +3,7 @@ import {
   restoreWrittenSteps,
   type SourcedStep,
 } from '../../cases/import/duckdb/trial-run.js'
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { attachesExistingFile } from '../../targets/user-files.js'
 import type { StepResults } from './step-results.js'

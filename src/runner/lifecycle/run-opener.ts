@@ -14,10 +14,10 @@ import { withStartupNotice } from '../../terminal/startup-notice.js'
 import { buildLossMismatch, getLostSql } from '../../triage/loss.js'
 import { buildEarlyFindings, buildInternalLoss, OwnLosses } from '../../triage/own-losses.js'
 import { unanswered } from '../../triage/unanswered.js'
-import type { Sides } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import { DebugLog } from './debug-log.js'
-import type { RunSpec } from './run.js'
 import { openRecord, type RunOutcome, type RunRecord, type RunTargets } from './run-record.js'
+import type { RunSpec } from './run-spec.js'
 import type { TimeLimit } from './time-limit.js'
 
 const REFERENCE_TIMEOUT_MS = 5_000

@@ -1,4 +1,4 @@
-import { isByUrl, type SideSpecs } from '../../config/settings.js'
+import { isByUrl } from '../../config/settings.js'
 import { Interrupted, TargetLost } from '../../model/errors.js'
 import { EXIT } from '../../model/exit-codes.js'
 import { classifyStopError } from '../../report/conclusion.js'
@@ -6,32 +6,11 @@ import type { OpenedSides } from '../../sides/sides.js'
 import type { OwnLosses } from '../../triage/own-losses.js'
 import { emitLateServerReports } from '../late-reports.js'
 import type { RunEnd } from '../loop/pipeline.js'
-import { Interrupt, type StopOptions } from './interrupt.js'
+import { Interrupt } from './interrupt.js'
 import { RunOpener } from './run-opener.js'
-import type { RunDescription, RunOutcome, RunOutput, RunRecord } from './run-record.js'
+import type { RunOutcome, RunRecord } from './run-record.js'
+import type { RunSpec } from './run-spec.js'
 import { TimeLimit } from './time-limit.js'
-
-/** Everything that differs between commands before their first case. */
-export interface RunSpec extends StopOptions {
-  readonly specs: SideSpecs
-  readonly output: RunOutput
-  readonly description: RunDescription
-  /**
-   * `search` runs generated cases on a server that may hang or crash at any moment: it ends on
-   * time, and a crash during the initial probes is a finding. `replay` runs the user's own cases,
-   * whose data may be large, so its cleanup has no time limit.
-   */
-  readonly kind: 'search' | 'replay'
-  readonly deadline?: {
-    readonly durationMs: number | undefined
-    /** When the command began, by `performance.now()`. */
-    readonly startedMs: number
-    /** Whether mismatches may turn out to be accepted, which deserves a longer grace period. */
-    readonly hasKnown: boolean
-  }
-  /** Called once the endpoints respond, before the sides are opened. */
-  readonly prepare?: () => Promise<void>
-}
 
 /** A run whose sides and record are open. */
 export interface OpenRun {

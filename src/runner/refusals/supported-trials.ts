@@ -7,17 +7,16 @@ import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unanswered } from '../../triage/unanswered.js'
+import { executeOnTarget } from '../../trial/one-side.js'
 import { hasCrashed } from '../../trial/reference-crash.js'
 import {
-  executeOnTarget,
   judgeWithOracles,
   listFirstOracleMismatches,
-  type Sides,
   type Trial,
-  type TrialSettings,
   tryPlan,
 } from '../../trial/trial.js'
-import { restrictEvidence } from '../windows/earlier-steps.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
+import { restrictEvidence } from '../restrict-evidence.js'
 import { Learner, type UnsupportedStep } from './learner.js'
 import type { Refusals } from './refusals.js'
 import { findRejection, mayBreakLaterSteps } from './rejection.js'

@@ -1,4 +1,4 @@
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { clock } from '../../config/surroundings.js'
 import type { SourcePlace } from '../../model/input.js'
 import type { CaseId, Plan, Step } from '../../model/plan.js'
@@ -10,7 +10,7 @@ import type { KnownDifferences } from '../../triage/accepted/known-differences.j
 import { buildKnownMatchedEvent, describeKnownSkips } from '../../triage/accepted/known-events.js'
 import { checkCrashAfterCase, findEndStateLoss } from '../../triage/delayed-crash.js'
 import { FindingsLog } from '../../triage/findings-log.js'
-import type { Investigation } from '../../triage/investigate/investigate.js'
+import type { Investigation } from '../../triage/investigate/investigation.js'
 import type { CaseInParts } from '../../triage/rest-of-case.js'
 import { unanswered } from '../../triage/unanswered.js'
 import { findUpstreamBugs } from '../../triage/upstream.js'
@@ -23,9 +23,9 @@ import {
   type JudgedMismatch,
   judgeWithOracles,
   type Trial,
-  type TrialSettings,
   tryPlan,
 } from '../../trial/trial.js'
+import type { TrialSettings } from '../../trial/trial-settings.js'
 import type { PlanWithoutKnown } from '../changes/all-changes.js'
 import { buildCaseFinishedEvent, countParts } from '../events/case-events.js'
 import { listLossIncidents } from '../events/indeterminate-events.js'

@@ -1,9 +1,10 @@
 import { needsLakeClient } from '../../cases/import/duckdb/lake-script.js'
-import type { LoadedCase } from '../../cases/import/load.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
 import type { EventBody, EventOf } from '../../report/events.js'
 import { listCauseMatches } from '../../triage/accepted/cause-match.js'
-import type { Trial, TrialSettings } from '../../trial/trial.js'
+import type { Trial } from '../../trial/trial.js'
+import type { TrialSettings } from '../../trial/trial-settings.js'
 import { removeKnownDifferences } from '../changes/all-changes.js'
 import {
   createChangesSearch,

@@ -3,13 +3,9 @@ import { TargetLost } from '../../model/errors.js'
 import type { Evidence, StepRecord } from '../../model/history.js'
 import type { Outcome } from '../../model/outcome.js'
 import type { Plan, SessionSpec, Step } from '../../model/plan.js'
+import { buildExecutionOptions, type OneSide } from '../../trial/one-side.js'
 import { hasCrashed, WITHHELD_REASON } from '../../trial/reference-crash.js'
-import {
-  buildExecutionOptions,
-  type OneSide,
-  type Sides,
-  type TrialSettings,
-} from '../../trial/trial.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 
 /** The number of steps sent between checks of the total result size. */
 const CHUNK_STEPS = 100

@@ -1,6 +1,6 @@
 import { copyString } from '../../files/copy-string.js'
 import type { Evidence, History, StepRecord } from '../../model/history.js'
-import type { Plan, Step } from '../../model/plan.js'
+import type { Step } from '../../model/plan.js'
 import { isRead } from '../../sql/statement-kind.js'
 
 /**
@@ -95,14 +95,4 @@ function copyStepStrings(step: Step): Step {
   const data = copyData && 'text' in copyData ? { text: copyString(copyData.text) } : copyData
   const keptStatement = { ...statement, sql: copyString(sql), ...(data && { copyData: data }) }
   return { ...step, statement: keptStatement }
-}
-
-export function restrictEvidence({ plan, reference, subject }: Evidence, part: Plan): Evidence {
-  const steps = new Set(part.steps)
-  const indexes = [...plan.steps.keys()].filter((at) => steps.has(plan.steps[at] as Step))
-  const only = (history: History): History => {
-    const records = indexes.map((from) => history.records[from] as StepRecord)
-    return { ...history, records: records.map((one, stepIndex) => ({ ...one, stepIndex })) }
-  }
-  return { plan: part, reference: only(reference), subject: only(subject) }
 }

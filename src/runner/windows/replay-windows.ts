@@ -11,7 +11,7 @@ import { skeleton } from '../../sql/skeleton.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../../triage/accepted/known-events.js'
 import { Findings } from '../../triage/findings.js'
-import type { Investigation } from '../../triage/investigate/investigate.js'
+import type { Investigation } from '../../triage/investigate/investigation.js'
 import { isCutShort } from '../../trial/cut-short.js'
 import { findStepSkipReason } from '../../trial/one-sided.js'
 import {
@@ -19,16 +19,17 @@ import {
   type JudgedMismatch,
   judgeWithOracles,
   listFirstOracleMismatches,
-  type Sides,
   type Trial,
   tryPlan,
 } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import { describeNodes } from '../events/hashes.js'
 import type { InputLedger } from '../input/input-ledger.js'
 import { StepResults } from '../input/step-results.js'
 import { runPipeline } from '../loop/run-loop.js'
+import { restrictEvidence } from '../restrict-evidence.js'
 import { BothSides } from './both-sides.js'
-import { EarlierSteps, restrictEvidence } from './earlier-steps.js'
+import { EarlierSteps } from './earlier-steps.js'
 import type { FileLog } from './file-log.js'
 import { StepWindows, WINDOW_STEPS } from './step-windows.js'
 import type { Totals } from './totals.js'

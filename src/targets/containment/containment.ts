@@ -8,40 +8,12 @@ import { redirectFiles } from './files.js'
 import { FunctionCatalog } from './functions.js'
 import { mapObjectName, type NameMappingContext } from './map-names.js'
 import { usesSessionState } from './pooled-state.js'
-import { type FileCopies, redirectReads } from './read-files.js'
+import { redirectReads } from './read-files.js'
+import type { ContainmentRules } from './rules.js'
 import type { SessionNamespace } from './session-namespace.js'
 import { checkStatementKind } from './statement-kinds.js'
 import { findNewName, followTemporaryNames } from './temporary-names.js'
 import { type SentName, WalReplayGuard } from './wal-replay.js'
-
-/**
- * A property of a server that makes more statements unsafe. `duckdb-file`: its database is a DuckDB file that must
- * survive a crash. `transaction-pool`: other clients get its connections between transactions.
- */
-export type ServerTrait = 'duckdb-file' | 'transaction-pool' | 'postgres'
-
-/** What a plan's statements may do outside the case's schemas. Reference and subject use the same rules. */
-export interface ContainmentRules {
-  /** goldeneye started the server and stops it after the run, so settings and extensions may change. */
-  readonly isOwnServer: boolean
-  /** The user declared the database of every external server disposable. */
-  readonly isDisposable?: boolean
-  /** The endpoint has a folder for the case's files. */
-  readonly hasFiles: boolean
-  readonly copies?: FileCopies
-  /** The functions that are safe to call on a shared server. */
-  readonly functions?: FunctionCatalog
-  /** Each server adds its traits when it is opened. All sides share the set, so they skip the same statements. */
-  readonly traits?: Set<ServerTrait>
-  /**
-   * Disables the guard: statements are sent as written. Only for a database that the user named
-   * explicitly.
-   */
-  readonly isOff?: boolean
-}
-
-/** Rules for goldeneye's own statements, and for a database that the user named with `--unprotected`. */
-export const UNPROTECTED: ContainmentRules = { isOwnServer: true, hasFiles: true, isOff: true }
 
 /**
  * SQL that is safe to send, still with placeholders. Table names are qualified with the case's

@@ -1,7 +1,7 @@
 import type { Token } from '../../sql/lexer.js'
 import type { ObjectName } from '../../sql/names/object-names.js'
 import type { StatementFacts, StatementNode } from '../../sql/names/statement-facts.js'
-import type { ContainmentRules } from './containment.js'
+import type { ContainmentRules } from './rules.js'
 import { checkSettingStatement } from './settings.js'
 
 /** Returns why a statement would affect something outside the case, or undefined if it is safe. */

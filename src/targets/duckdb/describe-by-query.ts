@@ -1,5 +1,5 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
-import type { ResultColumn } from './describe.js'
+import type { ResultColumn } from './result-columns.js'
 
 /** The error for a statement that DESCRIBE does not support. */
 const NO_QUERY = /^Parser Error/

@@ -1,6 +1,5 @@
 import {
   type DuckDBConnection,
-  type DuckDBMaterializedResult,
   type DuckDBPreparedStatement,
   DuckDBTypeId,
   StatementType,
@@ -9,10 +8,9 @@ import { readLeadingWords, tokenize } from '../../sql/lexer.js'
 import { isQuery } from '../../sql/statement-kind.js'
 import { describeByQuery } from './describe-by-query.js'
 import { hasFunction } from './library-functions.js'
-import { readByLibrary } from './node-api-fixes.js'
 import { findParameterIndex, getResolvedParameterType } from './parameters.js'
 import { NOT_PREPARED, prepareStatement } from './prepare.js'
-import { formatDuckDBType } from './type-spelling.js'
+import { type ResultColumn, readResultColumns } from './result-columns.js'
 
 /** The parameter types and result columns of a statement, obtained without executing it. */
 export interface Description {
@@ -20,12 +18,6 @@ export interface Description {
   readonly parameters: readonly string[]
   /** Undefined for a statement that returns no rows. */
   readonly columns: readonly ResultColumn[] | undefined
-}
-
-export interface ResultColumn {
-  readonly name: string
-  /** The type as DuckDB writes it; src/types/duck-type.ts reads it. */
-  readonly type: string
 }
 
 /** Describes a statement. If DuckDB cannot resolve the columns, retries with casts around the parameters. */
@@ -51,18 +43,6 @@ export async function describeStatement(
   } finally {
     prepared.destroySync()
   }
-}
-
-/** The names and types of the columns of a result or of a prepared statement. Throws UnreadAnswer. */
-export function readResultColumns(
-  source: DuckDBMaterializedResult | DuckDBPreparedStatement,
-): readonly ResultColumn[] {
-  return readByLibrary(() =>
-    Array.from({ length: source.columnCount }, (_, index) => ({
-      name: source.columnName(index),
-      type: formatDuckDBType(source.columnType(index)),
-    })),
-  )
 }
 
 /** Statement types that return rows even if their only column is named `Count` or `Success`. */

@@ -7,9 +7,9 @@ import { CELL_BYTES, RESULT_BYTES_MAX, RESULT_TOO_LARGE, ROW_BYTES } from '../..
 import type { Cell, Column, Outcome } from '../../model/outcome.js'
 import { type DuckType, parseDuckType } from '../../types/duck-type.js'
 import { canonicalizeDuckDBValue } from '../../values/duckdb/from-duckdb.js'
-import { type ResultColumn, readResultColumns } from './describe.js'
 import { readByLibrary } from './node-api-fixes.js'
 import { createItemReader, type ItemReader } from './read-items.js'
+import { type ResultColumn, readResultColumns } from './result-columns.js'
 
 /** Converts a result to an outcome with canonical cell values. */
 export function readResult(result: DuckDBMaterializedResult): Outcome {

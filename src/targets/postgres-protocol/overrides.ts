@@ -1,6 +1,5 @@
 import { POOL_MODES, type ServerFacts } from '../../model/server-facts.js'
 import type { Catalog } from './default-catalog.js'
-import type { Pooler } from './pooler.js'
 
 /** The facts from the config file. Detection still runs, so that a less safe value is never applied silently. */
 export interface Overrides extends ServerFacts {
@@ -40,4 +39,11 @@ export function overrideStorage(
       `${conflict} ${catalog.storage === 'file' ? 'looks like' : 'may be'} a file; if it is one, a crash during this run can leave it unable to open`,
     )
   return { ...catalog, storage }
+}
+
+/** A connection pooler between goldeneye and the server. */
+export interface Pooler {
+  /** How long a client keeps its server connection. */
+  readonly mode: 'session' | 'transaction'
+  readonly isPostgres: boolean
 }

@@ -8,8 +8,9 @@ import { getConnectionThrottle } from './connection/connection-throttle.js'
 import { pingEndpoint } from './connection/ping.js'
 import { buildHookError } from './hooks/sql-hooks.js'
 import { detectInvalidation, parseEarlierInvalidation } from './invalidated.js'
+import type { Pooler } from './overrides.js'
 import { PgLink, type RunLimits } from './pg-link.js'
-import { addPoolerStartup, type Pooler, resolvePooler } from './pooler.js'
+import { addPoolerStartup, resolvePooler } from './pooler.js'
 import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import {
   detectSharedTransaction,

@@ -1,17 +1,11 @@
 import { isSuccess } from '../../model/outcome.js'
 import { INTEGER_CELL, readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
+import type { Pooler } from './overrides.js'
 import { overridePooler } from './overrides.js'
 import { PgLink } from './pg-link.js'
 import { type ConnectionSettings, formatAddress } from './settings/connection-settings.js'
 import { withPgLink } from './shared-session.js'
-
-/** A connection pooler between goldeneye and the server. */
-export interface Pooler {
-  /** How long a client keeps its server connection. */
-  readonly mode: 'session' | 'transaction'
-  readonly isPostgres: boolean
-}
 
 const LIMITS = { timeoutMs: 30_000, cancelGraceMs: 1000 }
 

@@ -1,5 +1,5 @@
 import { type Failure, isDiskFull } from '../../model/outcome.js'
-import type { Pooler } from './pooler.js'
+import type { Pooler } from './overrides.js'
 
 /** Properties of an endpoint that prevent goldeneye from running some tests. */
 export interface EndpointRestrictions {

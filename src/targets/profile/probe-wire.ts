@@ -3,7 +3,7 @@ import type { Capability } from '../../model/profile.js'
 import { type CopyData, type Statement, statement } from '../../model/statement.js'
 import { copyRows } from '../../wire/client/copy-writer.js'
 import { getFirstCell } from '../first-cell.js'
-import type { ProfileProbeConnection } from './probe.js'
+import type { ProfileProbeConnection } from './probe-connection.js'
 
 /**
  * A query that no optimizer can shorten and that runs longer than CANCEL_AFTER_MS. An endpoint that

@@ -1,28 +1,15 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../../model/errors.js'
-import { isSuccess, type Reply } from '../../model/outcome.js'
+import { isSuccess } from '../../model/outcome.js'
 import type { Capability, Profile } from '../../model/profile.js'
-import { type Statement, statement } from '../../model/statement.js'
+import { statement } from '../../model/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
-import type { FilesDirectory } from '../binder.js'
 import { buildCatalogQuery } from '../catalog-query.js'
 import { getFirstCell } from '../first-cell.js'
 import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
+import type { ProfileProbeConnection } from './probe-connection.js'
 import { probeCopyCapabilities, probeWireCapabilities } from './probe-wire.js'
-
-/** What a probe needs: a dedicated connection, a unique name, and a folder for files. */
-export interface ProfileProbeConnection {
-  /** Sends one statement. Without `timeoutMs`, the connection's default timeout applies. */
-  readonly ask: (question: Statement, timeoutMs?: number) => Promise<Reply>
-  /** Sends a statement on a second connection. */
-  readonly askBeside: (question: Statement, timeoutMs: number) => Promise<Reply>
-  /** A name that starts with `goldeneye_`, for the schema and database that the probe creates and drops. */
-  readonly name: string
-  readonly files: FilesDirectory | undefined
-  /** Sends no cancel request, and assumes that the server supports them. */
-  readonly skipsCancel?: boolean
-}
 
 /**
  * Runs about three dozen statements and drops what they create. Returns `base` with the detected

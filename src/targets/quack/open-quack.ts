@@ -1,7 +1,7 @@
 import { UsageError } from '../../model/errors.js'
 import type { Scope } from '../../model/target.js'
-import { type ContainmentRules, UNPROTECTED } from '../containment/containment.js'
 import { getSharedStatementReader } from '../containment/reader.js'
+import { type ContainmentRules, UNPROTECTED } from '../containment/rules.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'
 import { findLoadableExtensions } from '../duckdb/extension-files.js'
 import { getFirstCell } from '../first-cell.js'

@@ -9,16 +9,17 @@ import { skeleton } from '../../sql/skeleton.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
-import { Findings, type FindingsRecord, type SeenDifference } from '../../triage/findings.js'
-import type { Investigation } from '../../triage/investigate/investigate.js'
+import { Findings } from '../../triage/findings.js'
+import type { FindingsRecord, SeenDifference } from '../../triage/findings-options.js'
+import type { Investigation } from '../../triage/investigate/investigation.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import {
   judgeWithOracles,
   listFirstOracleMismatches,
-  type Sides,
   type Trial,
   tryPlan,
 } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import type { Doubts } from './doubts.js'
 import { isAboutServer } from './exchange.js'
 import {

@@ -4,10 +4,12 @@ import type { Plan } from '../../model/plan.js'
 import type { Target } from '../../model/target.js'
 import { isAbsent } from '../../targets/absent.js'
 import { ignoreLossOrInterrupt, isCutShort } from '../../trial/cut-short.js'
+import { executeOnTarget } from '../../trial/one-side.js'
 import { executeWithRejections } from '../../trial/permitted-rejections.js'
-import { executeOnTarget, type Sides, type Trial, type TrialSettings } from '../../trial/trial.js'
+import type { Trial } from '../../trial/trial.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import type { Investigation } from '../investigate/investigate.js'
+import type { Investigation, ReferenceVariant } from '../investigate/investigation.js'
 import { isUnanswered } from '../unanswered.js'
 import { diagnoseMismatch } from './diagnosis.js'
 import {
@@ -16,7 +18,6 @@ import {
   buildSubqueryVariants,
   type PlanVariant,
 } from './plan-variants.js'
-import type { ReferenceVariant } from './reference-stability.js'
 import { findRewrittenSql } from './rewritten.js'
 import {
   type Attribution,

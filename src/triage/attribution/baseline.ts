@@ -3,7 +3,7 @@ import { tryPlan } from '../../trial/trial.js'
 import { buildMismatchSignature, findReproducedMismatch } from '../identity/signature.js'
 import { computeRequiredAttempts } from '../investigate/confirm.js'
 import type { Finding } from '../investigate/finding.js'
-import type { Investigation } from '../investigate/investigate.js'
+import type { Investigation } from '../investigate/investigation.js'
 import type { AttributionRun } from './votes.js'
 
 /**

@@ -3,11 +3,13 @@ import type { Evidence, History, StepRecord } from '../../model/history.js'
 import { isAboutSqlstate } from '../../model/mismatch-code.js'
 import { statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
-import { executeOnTarget, type Sides, type TrialSettings } from '../../trial/trial.js'
-import { type CaseDifference, listCaseDifferences } from '../differences.js'
+import { executeOnTarget } from '../../trial/one-side.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
+import type { CaseDifference } from '../case-difference.js'
+import { listCaseDifferences } from '../differences.js'
 import { type DifferenceKey, isReportingDifference } from '../identity/difference-key.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import type { Investigation } from '../investigate/investigate.js'
+import type { Investigation } from '../investigate/investigation.js'
 import {
   type Hypothesis,
   simulateCommitOnClose,

@@ -3,30 +3,14 @@ import type { Evidence, History, Unrepeated } from '../../model/history.js'
 import type { Profile } from '../../model/profile.js'
 import type { Target } from '../../model/target.js'
 import { comparesServers, mismatchesIn, type Oracle } from '../../model/verdict.js'
+import { executeOnTarget } from '../../trial/one-side.js'
 import { executeWithRejections } from '../../trial/permitted-rejections.js'
 import { judgeSubject } from '../../trial/shared-mismatches.js'
-import {
-  executeOnTarget,
-  judgeWithOracles,
-  type Sides,
-  type Trial,
-  type TrialSettings,
-} from '../../trial/trial.js'
+import { judgeWithOracles, type Trial } from '../../trial/trial.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 import type { FoundMismatch } from '../identity/signature.js'
+import type { ReferenceVariant } from '../investigate/investigation.js'
 import { findErrorFromOtherClient } from './diagnosis.js'
-
-/** A reference with different settings, which should not change the result of any statement. */
-export interface ReferenceVariant {
-  readonly what: string
-  /**
-   * How the variant differs: in execution settings, in optimizer settings, by keeping prepared
-   * statements, by running the same DuckDB version as the endpoint, or by keeping a DuckLake's
-   * catalog on a server instead of in a file.
-   */
-  readonly path: 'engine' | 'optimizer' | 'prepared' | 'version' | 'catalog'
-  /** Starts the process on the first call and returns the same target afterwards. */
-  readonly open: () => Promise<Target>
-}
 
 export interface RepeatOptions {
   readonly settings: TrialSettings

@@ -12,7 +12,8 @@ import { type Statement, statement } from '../../model/statement.js'
 import type { Target } from '../../model/target.js'
 import { splitStatements } from '../../sql/split.js'
 import { getFirstCell } from '../../targets/first-cell.js'
-import { executeOnTarget, type Sides, type TrialSettings } from '../../trial/trial.js'
+import { executeOnTarget } from '../../trial/one-side.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 
 /** A server-wide bug that a short probe detects and that can corrupt any later result of a case. */
 interface ServerBug {

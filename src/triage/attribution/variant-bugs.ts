@@ -2,8 +2,10 @@ import { type Mismatch, type MismatchKind, mismatchesIn } from '../../model/verd
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
 import { isStandalone } from '../../trial/reference-crash.js'
 import { isExcusable } from '../../trial/shared-mismatches.js'
-import { type Sides, type Trial, tryPlan } from '../../trial/trial.js'
-import { type CaseDifference, listCaseDifferences } from '../differences.js'
+import { type Trial, tryPlan } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
+import type { CaseDifference } from '../case-difference.js'
+import { listCaseDifferences } from '../differences.js'
 import {
   collectNondeterministic,
   type RepeatOptions,

@@ -9,16 +9,11 @@ import type { CandidateResult, StillFails } from '../../reduce/search.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
+import { executeOnTarget } from '../../trial/one-side.js'
 import { hasCrashed, REFERENCE_CRASHED } from '../../trial/reference-crash.js'
-import {
-  executeOnTarget,
-  followSubject,
-  judgeWithOracles,
-  markNondeterministicResults,
-  type Sides,
-  type TrialSettings,
-} from '../../trial/trial.js'
+import { followSubject, judgeWithOracles, markNondeterministicResults } from '../../trial/trial.js'
 import { describeOutcomeOf, describeReferenceRejection } from '../../trial/trial-outcome.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 import {
   type FoundMismatch,
   findNewFailures,

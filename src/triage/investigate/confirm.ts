@@ -3,8 +3,9 @@ import type { Plan } from '../../model/plan.js'
 import type { Oracle } from '../../model/verdict.js'
 import { ANSWER_MS_MIN, SLOWER_MAX } from '../../trial/answer-times.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import { type Sides, type Trial, type TrialSettings, tryPlan } from '../../trial/trial.js'
+import { type Trial, tryPlan } from '../../trial/trial.js'
 import { describeOutcomeOf } from '../../trial/trial-outcome.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 import {
   type FoundMismatch,
   findReproducedMismatch,

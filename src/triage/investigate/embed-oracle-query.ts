@@ -1,8 +1,9 @@
 import { questionIn } from '../../judge/oracle-query-header.js'
 import { type Plan, statementsOf } from '../../model/plan.js'
-import { findFirstMismatch, type Sides, tryPlan } from '../../trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import type { FoundMismatch } from '../identity/signature.js'
-import type { Investigation } from './investigate.js'
+import type { Investigation } from './investigation.js'
 import { buildSymptomSignature } from './repro-templates.js'
 
 /** How often each plan with an embedded query is tried before falling back to the original mismatch. */

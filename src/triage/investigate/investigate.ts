@@ -5,25 +5,17 @@ import { usesSecondLogin } from '../../model/tenants.js'
 import type { Oracle } from '../../model/verdict.js'
 import { comparesServers } from '../../model/verdict.js'
 import { describeMismatch } from '../../report/headline/describe-mismatch.js'
-import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { LONG_SILENCE_MS } from '../../trial/answer-times.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import {
-  findFirstMismatch,
-  type Sides,
-  type Trial,
-  type TrialSettings,
-  tryPlan,
-} from '../../trial/trial.js'
+import { findFirstMismatch, type Trial, tryPlan } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import { attributeBlame } from '../attribution/attribute.js'
 import {
   checkReferenceStability,
   hasNondeterministicResults,
-  type ReferenceVariant,
 } from '../attribution/reference-stability.js'
 import { findDoubt, isConfirmed } from '../confirmation-rule.js'
-import type { CaseDifference } from '../differences.js'
 import {
   buildMismatchSignature,
   type FoundMismatch,
@@ -38,15 +30,16 @@ import {
   type ReproductionCounts,
 } from './confirm.js'
 import { buildOracleQueryFilter, embedOracleQuery } from './embed-oracle-query.js'
-import { buildFinding, type Finding } from './finding.js'
+import { buildFinding } from './finding.js'
 import { investigateConcurrentRun } from './investigate-run.js'
+import type {
+  ConfirmedReduction,
+  Investigation,
+  InvestigationResult,
+  ShrinkProgress,
+} from './investigation.js'
 import { tryTemplates } from './repro-templates.js'
-import {
-  type ConfirmedReduction,
-  reduceAndConfirmCase,
-  type ShrinkOptions,
-  type ShrinkProgress,
-} from './shrink.js'
+import { reduceAndConfirmCase } from './shrink.js'
 import { truncateAtMismatch } from './up-to-mismatch.js'
 
 /** The maximum number of confirmation series. A series restarts if a process dies during it. */
@@ -54,44 +47,6 @@ const CONFIRM_SERIES_MAX = 3
 
 /** Consecutive hangs of `SELECT 1` needed to rule out chance. */
 const HANGS_IN_A_ROW = 4
-
-export interface Investigation {
-  readonly settings: TrialSettings
-  readonly oracles: readonly Oracle[]
-  readonly confirm: number
-  /** The time budget for reducing one finding. 0 disables both reduction and attribution. */
-  readonly reduceBudgetMs: number
-  readonly nowMs: () => number
-  readonly signal: AbortSignal
-  /** References with different settings, started when the first mismatch needs them. */
-  readonly perturbed: () => Promise<readonly ReferenceVariant[]>
-  /**
-   * The reference paired with the baseline endpoint. A finding that also reproduces there does not
-   * fail the run.
-   */
-  readonly baseline?: Sides
-  /** Returns how many times a target process has died or restarted so far. Defaults to none. */
-  readonly disturbances?: () => number
-  /**
-   * DuckDB's grammar, for reducing within statements. Without it, the reducer uses only brackets
-   * and commas.
-   */
-  readonly grammar?: () => Promise<Grammar | undefined>
-  /** Reduction options for callers that need several workers or different limits than a campaign. */
-  readonly shrinking?: ShrinkOptions
-  /** Reports progress with a short description of the current phase. */
-  readonly tell?: (phase: string) => void
-  /** How many extra runs to try before giving up on a mismatch that did not reproduce. */
-  readonly patientRuns?: number
-  /** Whether the run already knows the cause of a difference. */
-  readonly isExplained?: (difference: CaseDifference) => boolean
-}
-
-/**
- * `doubtful` means that the mismatch is inconclusive, for example because the reference disagrees
- * with itself.
- */
-export type InvestigationResult = Finding | { readonly kind: 'doubtful'; readonly because: string }
 
 /**
  * Investigates a mismatch: checks that the reference agrees with itself, confirms the mismatch,

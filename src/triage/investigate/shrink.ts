@@ -2,13 +2,13 @@ import type { Case } from '../../model/case.js'
 import type { Oracle } from '../../model/verdict.js'
 import { createDialectFilter } from '../../reduce/dialects.js'
 import { type Reduction, reduceCase } from '../../reduce/reduce.js'
-import type { CandidateResult, ReduceOptions } from '../../reduce/search.js'
+import type { ReduceOptions } from '../../reduce/search.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import type { Sides, TrialSettings } from '../../trial/trial.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 import type { MismatchSignature } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
-import { type CandidateCounts, createCandidateRunner, type MismatchTrial } from './candidates.js'
+import { createCandidateRunner } from './candidates.js'
 import {
   computeRequiredAttempts,
   countRuns,
@@ -19,36 +19,9 @@ import {
   type ReproductionCounts,
 } from './confirm.js'
 import { buildOracleQueryFilter } from './embed-oracle-query.js'
+import type { ConfirmedReduction, ShrinkOptions } from './investigation.js'
 
 export const REDUCE_EXECUTIONS_MAX = 2_000
-
-/** Reduction options that a campaign does not need. */
-export interface ShrinkOptions {
-  readonly maxExecutions?: number
-  /**
-   * Pairs of targets for running candidates concurrently, starting with the campaign's own. If
-   * absent, candidates run one at a time.
-   */
-  readonly lanes?: readonly Sides[]
-  /**
-   * Opens a reduction's journal: the results from an interrupted attempt, and a function that
-   * stores new ones.
-   */
-  readonly journal?: (signature: MismatchSignature) => ReductionJournal
-  readonly onProgress?: (progress: ShrinkProgress) => void
-}
-
-export interface ReductionJournal {
-  readonly known: ReadonlyMap<string, CandidateResult>
-  readonly remember: (key: string, answer: CandidateResult) => void
-}
-
-/** The progress of a reduction. `recalled` counts the results taken from the journal. */
-export interface ShrinkProgress {
-  readonly case: Case
-  readonly executions: number
-  readonly recalled: number
-}
 
 export interface ShrinkTask {
   readonly original: Case
@@ -58,13 +31,6 @@ export interface ShrinkTask {
   readonly settings: TrialSettings
   readonly grammar: Grammar | undefined
   readonly shouldStop: () => boolean
-}
-
-export interface ConfirmedReduction {
-  readonly reduction: Reduction
-  readonly tiers: CandidateCounts
-  readonly runs: ReproductionCounts
-  readonly shown: MismatchTrial
 }
 
 /**

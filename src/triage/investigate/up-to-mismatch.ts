@@ -1,7 +1,8 @@
 import type { Evidence, History } from '../../model/history.js'
 import { type Plan, statementAt } from '../../model/plan.js'
 import { mismatchesIn } from '../../model/verdict.js'
-import { judgeWithOracles, type Sides } from '../../trial/trial.js'
+import { judgeWithOracles } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import { isSameVerdict } from '../differences.js'
 import type { FoundMismatch } from '../identity/signature.js'
 

@@ -2,9 +2,11 @@ import { questionIn, stripOracleHeader } from '../../judge/oracle-query-header.j
 import { mapStatements, statementsOf } from '../../model/plan.js'
 import { isAbsent } from '../../targets/absent.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import { findFirstMismatch, type Sides, tryPlan } from '../../trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import type { Finding } from './finding.js'
-import { type Investigation, investigateMismatch } from './investigate.js'
+import { investigateMismatch } from './investigate.js'
+import type { Investigation } from './investigation.js'
 
 /**
  * Oracles check their rules with queries, so a subject that evaluates `<` or HAVING wrongly seems

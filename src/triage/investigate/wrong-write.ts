@@ -9,16 +9,12 @@ import { statement } from '../../model/statement.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import {
-  findFirstMismatch,
-  markNondeterministicResults,
-  type Sides,
-  tryPlan,
-} from '../../trial/trial.js'
+import { findFirstMismatch, markNondeterministicResults, tryPlan } from '../../trial/trial.js'
+import type { Sides } from '../../trial/trial-settings.js'
 import type { WriteKind } from '../identity/write-kind.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
-import type { Investigation } from './investigate.js'
+import type { Investigation } from './investigation.js'
 
 interface Search {
   readonly sides: Sides

@@ -7,7 +7,7 @@ import type { Plan } from '../../../src/model/plan.js'
 import { type Statement, statement } from '../../../src/model/statement.js'
 import { type DuckDBTarget, openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
-import { executeOnTarget } from '../../../src/trial/trial.js'
+import { executeOnTarget } from '../../../src/trial/one-side.js'
 import { linesOf } from '../../unit/wire/backend.js'
 
 const LIMITS = { timeoutMs: 20_000 }

@@ -15,12 +15,9 @@ import {
   findReproducedMismatch,
 } from '../../../src/triage/identity/signature.js'
 import { investigateMismatch } from '../../../src/triage/investigate/investigate.js'
-import {
-  CHECKPOINTS_EVERYWHERE,
-  findFirstMismatch,
-  type Sides,
-  tryPlan,
-} from '../../../src/trial/trial.js'
+import { CHECKPOINTS_EVERYWHERE } from '../../../src/trial/one-side.js'
+import { findFirstMismatch, tryPlan } from '../../../src/trial/trial.js'
+import type { Sides } from '../../../src/trial/trial-settings.js'
 import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

@@ -12,7 +12,7 @@ import { runCampaign } from '../../../src/runner/campaign.js'
 import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import type { Sides } from '../../../src/trial/trial.js'
+import type { Sides } from '../../../src/trial/trial-settings.js'
 import { lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

@@ -12,7 +12,8 @@ import type { History, StepRecord } from '../../../src/model/history.js'
 import { type DuckDBTarget, openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { retryReference } from '../../../src/trial/retry-reference.js'
-import { type Trial, type TrialSettings, tryPlan } from '../../../src/trial/trial.js'
+import { type Trial, tryPlan } from '../../../src/trial/trial.js'
+import type { TrialSettings } from '../../../src/trial/trial-settings.js'
 import { ducklakeWriters } from '../../../workloads/ducklake-writers/ducklake-writers.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-lost-reference-'))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { planOfStatements } from '../../../src/model/plan.js'
 import { statement } from '../../../src/model/statement.js'
-import { executeOnTarget } from '../../../src/trial/trial.js'
+import { executeOnTarget } from '../../../src/trial/one-side.js'
 import { describeReferenceRejection } from '../../../src/trial/trial-outcome.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

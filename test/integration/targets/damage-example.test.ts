@@ -4,7 +4,10 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { newPlace } from '../../e2e/cli.js'
 
-const GUIDE = readFileSync(new URL('../../../docs/reference/fault-examples.md', import.meta.url), 'utf8')
+const GUIDE = readFileSync(
+  new URL('../../../docs/reference/fault-examples.md', import.meta.url),
+  'utf8',
+)
 const [SCRIPT = ''] = /# damage-mydb [^`]+/.exec(GUIDE) ?? []
 
 test.each([

@@ -16,12 +16,11 @@ import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-tar
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { lab as labProfile } from '../../../src/targets/profile/lab.js'
 import { attributeBlame } from '../../../src/triage/attribution/attribute.js'
-import {
-  checkReferenceStability,
-  type ReferenceVariant,
-} from '../../../src/triage/attribution/reference-stability.js'
+import { checkReferenceStability } from '../../../src/triage/attribution/reference-stability.js'
 import type { Attribution } from '../../../src/triage/attribution/votes.js'
-import { findFirstMismatch, type Sides, tryPlan } from '../../../src/trial/trial.js'
+import type { ReferenceVariant } from '../../../src/triage/investigate/investigation.js'
+import { findFirstMismatch, tryPlan } from '../../../src/trial/trial.js'
+import type { Sides } from '../../../src/trial/trial-settings.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-attribute-'))
 const closers: (() => Promise<void>)[] = []

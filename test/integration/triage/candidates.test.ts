@@ -6,7 +6,8 @@ import type { Oracle } from '../../../src/model/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { buildMismatchSignature } from '../../../src/triage/identity/signature.js'
 import { createCandidateRunner } from '../../../src/triage/investigate/candidates.js'
-import { executeOnTarget, findFirstMismatch, judgeWithOracles } from '../../../src/trial/trial.js'
+import { executeOnTarget } from '../../../src/trial/one-side.js'
+import { findFirstMismatch, judgeWithOracles } from '../../../src/trial/trial.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
 const duckdbs = twoDuckDBs('candidates')

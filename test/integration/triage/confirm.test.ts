@@ -6,11 +6,10 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Mismatch, Oracle } from '../../../src/model/verdict.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import {
-  type Investigation,
-  investigateMismatch,
-} from '../../../src/triage/investigate/investigate.js'
-import { type Sides, tryPlan } from '../../../src/trial/trial.js'
+import { investigateMismatch } from '../../../src/triage/investigate/investigate.js'
+import type { Investigation } from '../../../src/triage/investigate/investigation.js'
+import { tryPlan } from '../../../src/trial/trial.js'
+import type { Sides } from '../../../src/trial/trial-settings.js'
 
 const SEEN: Mismatch = {
   kind: 'mismatch',

@@ -12,9 +12,10 @@ import {
   buildDifferenceKey,
   type DifferenceKey,
 } from '../../../src/triage/identity/difference-key.js'
-import type { Investigation } from '../../../src/triage/investigate/investigate.js'
+import type { Investigation } from '../../../src/triage/investigate/investigation.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
-import { type Sides, tryPlan } from '../../../src/trial/trial.js'
+import { tryPlan } from '../../../src/trial/trial.js'
+import type { Sides } from '../../../src/trial/trial-settings.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { accepted } from '../../unit/triage/accepted.js'

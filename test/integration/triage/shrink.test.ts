@@ -14,12 +14,13 @@ import {
   countRuns,
   isOftenEnough,
 } from '../../../src/triage/investigate/confirm.js'
-import {
-  type ConfirmedReduction,
-  reduceAndConfirmCase,
-  type ShrinkOptions,
-} from '../../../src/triage/investigate/shrink.js'
-import { findFirstMismatch, type Sides, tryPlan } from '../../../src/trial/trial.js'
+import type {
+  ConfirmedReduction,
+  ShrinkOptions,
+} from '../../../src/triage/investigate/investigation.js'
+import { reduceAndConfirmCase } from '../../../src/triage/investigate/shrink.js'
+import { findFirstMismatch, tryPlan } from '../../../src/trial/trial.js'
+import type { Sides } from '../../../src/trial/trial-settings.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

@@ -6,10 +6,11 @@ import { statementsOf } from '../../../src/model/plan.js'
 import { countParts } from '../../../src/runner/events/case-events.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import type { Investigation } from '../../../src/triage/investigate/investigate.js'
+import type { Investigation } from '../../../src/triage/investigate/investigation.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
 import { trySupportedStatements } from '../../../src/trial/one-sided.js'
-import { type Sides, tryPlan } from '../../../src/trial/trial.js'
+import { tryPlan } from '../../../src/trial/trial.js'
+import type { Sides } from '../../../src/trial/trial-settings.js'
 import {
   type Lie,
   lyingTarget,

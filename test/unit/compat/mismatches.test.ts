@@ -10,7 +10,7 @@ import {
 import { FAULTS, SYMPTOMS } from '../../../src/compat/symptoms.js'
 import { MISMATCH_CODES } from '../../../src/model/mismatch-code.js'
 import { MISMATCH_KINDS } from '../../../src/model/verdict.js'
-import { mismatchSchema } from '../../../src/report/events.js'
+import { mismatchSchema } from '../../../src/report/event-schemas/common.js'
 import { buildHeadline } from '../../../src/report/headline/headline.js'
 import { EXAMPLES, identify } from './examples.js'
 

@@ -4,7 +4,8 @@ import { LOST_SINCE } from '../../../src/compat/findings.js'
 import { FAULTS } from '../../../src/compat/symptoms.js'
 import { OWN_SESSION } from '../../../src/model/liveness-check.js'
 import { lateAnswer } from '../../../src/model/outcome.js'
-import { buildHeadline, type HeadlineInput } from '../../../src/report/headline/headline.js'
+import { buildHeadline } from '../../../src/report/headline/headline.js'
+import type { HeadlineInput } from '../../../src/report/headline/headline-input.js'
 
 function headline(mismatch: Partial<HeadlineInput['mismatch']>, step: object, more: object = {}) {
   const sides = { reference: '', subject: '' }

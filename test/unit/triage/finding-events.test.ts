@@ -5,7 +5,7 @@ import type { Plan } from '../../../src/model/plan.js'
 import type { Mismatch } from '../../../src/model/verdict.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { buildFindingEvents } from '../../../src/triage/finding-events.js'
-import type { InvestigationResult } from '../../../src/triage/investigate/investigate.js'
+import type { InvestigationResult } from '../../../src/triage/investigate/investigation.js'
 
 const PLAN: Plan = { sessions: [{ name: 'a', node: 'any' }], steps: [], features: [] }
 const TARGET = { name: 'x', version: '', profile: 'duckdb', address: '', nodes: ['x'] }

@@ -2,8 +2,8 @@ import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll } from 'vitest'
 import { toWireType } from '../../../src/lab/pgwire/formats/wire-type.js'
 import type { Cell, DeclaredType, Rows } from '../../../src/model/outcome.js'
-import { readResultColumns } from '../../../src/targets/duckdb/describe.js'
 import { readResult, readResultRows } from '../../../src/targets/duckdb/read-result.js'
+import { readResultColumns } from '../../../src/targets/duckdb/result-columns.js'
 
 /** One result column: DuckDB's in-process values, and the same values as the lab encodes them. */
 export interface WireColumn {

@@ -24,10 +24,9 @@ import {
   buildDeletedPositionsQuery,
   buildFlushScanQuery,
   buildInlinedFileDeletesQuery,
-  SUPERSEDED_TABLES,
 } from '../reads/compaction.js'
 import { buildSchemaVersionQuery } from '../reads/inlined.js'
-import { probeInlinedDeletes } from '../reads/table-reads.js'
+import { probeInlinedDeletes, SUPERSEDED_TABLES } from '../reads/table-reads.js'
 import { buildDeletedFromTableChange, type DeletedRows, writeDeleteFiles } from './delete-files.js'
 
 /**

@@ -1,6 +1,5 @@
 import { identifierName, significantTokens, splitStatements } from '../../../src/building-blocks.js'
 import { formatMetadataLiteral, quoteIdentifierIfNeeded } from '../catalog/value.js'
-import type { StatementTexts } from './scan.js'
 
 /** The tables that clients have created, with the DuckDB type of each column. */
 export type CreatedTables = ReadonlyMap<string, ReadonlyMap<string, string>>
@@ -150,4 +149,10 @@ function formatByteaLiteral(text: string, type: string): string {
   if (type.toUpperCase() !== 'BLOB') return `'\\x${Buffer.from(text, 'utf8').toString('hex')}'`
   const bytes = text.replaceAll(/\\x(..)/g, (_, hex) => String.fromCharCode(Number(`0x${hex}`)))
   return `'\\x${Buffer.from(bytes, 'latin1').toString('hex')}'`
+}
+
+/** The texts of a statement for both sides. `postgres` is absent if DuckDB accepts the same text. */
+export interface StatementTexts {
+  readonly sql: string
+  readonly postgres?: string
 }

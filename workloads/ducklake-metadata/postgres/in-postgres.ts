@@ -11,8 +11,9 @@ import {
 import { BAG, ORDERED } from '../read.js'
 import { buildStatementStep, commit } from '../steps.js'
 import { KNOWN } from '../upkeep/cleanup.js'
+import type { StatementTexts } from './changes.js'
 import { type CreatedTables, trackTableDefinitions, translateWriteForPostgres } from './changes.js'
-import { chooseScanComparison, type Scan, type StatementTexts, scanTexts } from './scan.js'
+import { chooseScanComparison, type Scan, scanTexts } from './scan.js'
 import { deriveTableScans, listMaterializedCtes } from './scans-of.js'
 
 type FetchMode = 'copy-binary' | 'select'

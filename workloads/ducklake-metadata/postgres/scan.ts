@@ -1,4 +1,5 @@
 import { type Comparison, quoteIdentifier } from '../../../src/building-blocks.js'
+import type { StatementTexts } from './changes.js'
 import { type CreatedTables, isInlinedDataTable, mapToPostgresType } from './changes.js'
 
 /** A query that the client sends to the server: columns of one table, and conditions on single columns. */
@@ -9,12 +10,6 @@ export interface Scan {
   readonly conditions: readonly string[]
   /** `LIMIT 1` */
   readonly limit?: string | undefined
-}
-
-/** The texts of a statement for both sides. `postgres` is absent if DuckDB accepts the same text. */
-export interface StatementTexts {
-  readonly sql: string
-  readonly postgres?: string
 }
 
 export function scanTexts(scan: Scan, tables: CreatedTables): StatementTexts {

@@ -173,12 +173,3 @@ LEFT JOIN (
 ) existing_del ON del.file_id = existing_del.data_file_id`
   return buildUnorderedQuery(sql)
 }
-
-export const SUPERSEDED_TABLES = buildUnorderedQuery(`
-SELECT idt.table_id, idt.schema_version, idt.table_name
-FROM {M}.ducklake_inlined_data_tables idt
-WHERE idt.schema_version < (
-    SELECT MAX(idt2.schema_version)
-    FROM {M}.ducklake_inlined_data_tables idt2
-    WHERE idt2.table_id = idt.table_id
-);`)

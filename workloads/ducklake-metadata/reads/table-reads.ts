@@ -15,7 +15,6 @@ import {
   type ClientQueryMaker,
   formatVisibleAtSnapshot,
 } from '../read.js'
-import { SUPERSEDED_TABLES } from './compaction.js'
 
 export function buildTableStatsQuery({ spec }: Catalog, tableId: number): ClientQuery {
   const sql = `
@@ -128,3 +127,12 @@ FROM {M}.ducklake_data_file
 WHERE end_snapshot IS NOT NULL AND end_snapshot > ${since}`
   return buildUnorderedQuery(sql, 'delete-conflict-check')
 }
+
+export const SUPERSEDED_TABLES = buildUnorderedQuery(`
+SELECT idt.table_id, idt.schema_version, idt.table_name
+FROM {M}.ducklake_inlined_data_tables idt
+WHERE idt.schema_version < (
+    SELECT MAX(idt2.schema_version)
+    FROM {M}.ducklake_inlined_data_tables idt2
+    WHERE idt2.table_id = idt.table_id
+);`)

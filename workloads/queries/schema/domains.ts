@@ -8,17 +8,7 @@ import {
   type QueryType,
   shuffle,
 } from '../../../src/building-blocks.js'
-import type { World } from '../world.js'
-/** The values of one type in a case. All tables share them, so that joins and filters find rows. */
-export interface Domain {
-  readonly type: QueryType
-  readonly hasEdges: boolean
-  /** The values without casts. */
-  readonly literals: readonly string[]
-  /** The values with casts. */
-  readonly values: readonly string[]
-}
-
+import type { Domain, World } from '../world.js'
 export function getDomain({ domains, swarm }: World, key: string, dice: Dice): Domain {
   const known = domains.get(key)
   if (known) return known

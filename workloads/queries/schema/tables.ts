@@ -6,8 +6,9 @@ import {
   reach,
   shuffle,
 } from '../../../src/building-blocks.js'
+import type { Domain } from '../world.js'
 import { sendChange, type World } from '../world.js'
-import { type Domain, drawCells, drawDistribution, getDomain } from './domains.js'
+import { drawCells, drawDistribution, getDomain } from './domains.js'
 
 /** Servers often lack these types. A separate table keeps the other queries running. */
 const NEWER_TYPES = new Set(['variant', 'geometry', 'timens', 'bignum'])

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import type { SideSpecs } from '../../../config/settings.js'
+import type { SideSpecs } from '../../../config/side-specs.js'
 import type { ExecutionObserver } from '../../../execute/execute.js'
 import { UsageError } from '../../../model/errors.js'
 import type { Kept } from '../../../model/target.js'

@@ -1,18 +1,14 @@
 import { needsLakeClient } from '../../../cases/import/duckdb/lake-script.js'
-import { getCaseDisplayName, type LoadedCase } from '../../../cases/import/load.js'
+import { getCaseDisplayName } from '../../../cases/import/load.js'
+import type { LoadedCase } from '../../../cases/import/loaded-case.js'
 import { INERT } from '../../../cases/import/skips.js'
-import type { FileNeeds } from '../../../cases/import/sqllogictest/convert.js'
 import {
   isLargeFile,
   openCaseStream,
   STREAMED_FROM_BYTES,
 } from '../../../cases/import/stream/case-stream.js'
 import { resolveReportsFolder } from '../../../config/settings.js'
-import {
-  type CorpusSource,
-  isMutable,
-  prepareForMutation,
-} from '../../../generate/corpus/source.js'
+import { isMutable, prepareForMutation } from '../../../generate/corpus/source.js'
 import { UsageError } from '../../../model/errors.js'
 import { type Plan, statementsOf } from '../../../model/plan.js'
 import { shortHash } from '../../../model/short-hash.js'
@@ -23,15 +19,8 @@ import { describeBrokenFile } from '../../inputs/case-files.js'
 import { loadInputs } from '../../inputs/load-inputs.js'
 import { requireSecrets } from '../../inputs/one-case.js'
 import type { SearchOptions } from '../../options.js'
+import type { LoadedSource } from './loaded-source.js'
 import { addSchemas } from './schemas.js'
-
-export interface LoadedSource extends CorpusSource {
-  readonly needs: FileNeeds
-  /** Test files and saved findings are complete as they are, so they neither get nor lend a schema. */
-  readonly isSelfContained: boolean
-  /** What is left out of the file. */
-  readonly notes: readonly string[]
-}
 
 export interface SkippedFile {
   readonly name: string

@@ -8,7 +8,7 @@ import { NO_GUIDANCE } from '../../../runner/guidance/guidance-file.js'
 import { Learned } from '../../../runner/guidance/learned.js'
 import { type ObserveSettings, queryFunctionNames } from '../../../runner/observe.js'
 import { isAbsent } from '../../../targets/absent.js'
-import type { Sides } from '../../../trial/trial.js'
+import type { Sides } from '../../../trial/trial-settings.js'
 
 const HINT = 'choose a different folder with --save-corpus'
 

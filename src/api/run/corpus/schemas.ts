@@ -6,7 +6,7 @@ import { significantTokens } from '../../../sql/lexer.js'
 import { mayChangeRows } from '../../../sql/statement-classes.js'
 import { findWrittenObject } from '../../../sql/written-object.js'
 import { readCatalogTables } from './catalog-tables.js'
-import type { LoadedSource } from './load-sources.js'
+import type { LoadedSource } from './loaded-source.js'
 
 /** Finds the files that define a schema, and lends each schema to the files that only use its tables. */
 export async function addSchemas(

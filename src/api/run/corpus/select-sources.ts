@@ -6,8 +6,9 @@ import type { Workload } from '../../../model/workload.js'
 import type { EventBody } from '../../../report/events.js'
 import { accountForFiles } from '../../../runner/input/input-ledger.js'
 import { createNeedsChecker } from '../../../runner/needs.js'
-import type { Sides } from '../../../trial/trial.js'
-import type { LoadedSource, RunCorpus } from './load-sources.js'
+import type { Sides } from '../../../trial/trial-settings.js'
+import type { RunCorpus } from './load-sources.js'
+import type { LoadedSource } from './loaded-source.js'
 
 /** Moves the files that the subject cannot run to the skipped ones. */
 export function filterCorpus(

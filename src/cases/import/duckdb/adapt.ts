@@ -1,6 +1,6 @@
 import { statementsOf } from '../../../model/plan.js'
 import { attachesExistingFile } from '../../../targets/user-files.js'
-import type { LoadedCase } from '../load.js'
+import type { LoadedCase } from '../loaded-case.js'
 import { embedDataFiles } from './data-files.js'
 import { adaptLakeScript } from './lake-script.js'
 

@@ -1,5 +1,5 @@
 import type { Step } from '../../../model/plan.js'
-import type { LoadedCase } from '../load.js'
+import type { LoadedCase } from '../loaded-case.js'
 
 /** Replaces each step with any number of steps, which keep its line and input statement. */
 export function replaceSteps(

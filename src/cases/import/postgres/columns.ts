@@ -1,7 +1,8 @@
 import type { CollateClause, ColumnDef, Constraint, RangeVar, TypeName } from 'libpg-query'
-import { omitConstraint, readConstraint, type TableConstraint } from './constraints.js'
+import { omitConstraint, readConstraint } from './constraints.js'
 import type { Context } from './context.js'
 import { makeDefaultDeterministic } from './defaults.js'
+import type { Column, ColumnType, TableConstraint } from './definitions.js'
 import { extractNameParts } from './names.js'
 import {
   printNextvalCall,
@@ -11,26 +12,6 @@ import {
 } from './sequences.js'
 import { type DialectTexts, joinTexts, type Range, type Source, unwrapNode } from './source.js'
 import { findTypeEnd } from './types.js'
-
-interface ColumnType {
-  /** The translated type. */
-  readonly type: string
-  readonly isList: boolean
-  readonly isBytes: boolean
-  readonly hasZone: boolean
-}
-
-export interface Column extends ColumnType {
-  readonly name: string
-  /** The name as written. DuckDB preserves its case. */
-  readonly written: string
-  readonly isRequired?: boolean
-  readonly collation?: string
-  readonly default?: DialectTexts
-  /** The whole GENERATED clause. */
-  readonly generated?: DialectTexts
-  readonly sequence?: Sequence
-}
 
 interface ColumnPlace {
   readonly def: ColumnDef

@@ -1,6 +1,7 @@
 import type { Constraint, RangeVar } from 'libpg-query'
 import { findClosingBracket } from '../../../sql/brackets.js'
 import type { Context } from './context.js'
+import type { TableConstraint } from './definitions.js'
 import { extractNameParts, listReferencedColumns, quoteIfNeeded } from './names.js'
 import {
   type DialectTexts,
@@ -10,19 +11,6 @@ import {
   type Source,
 } from './source.js'
 import { findUnsupported } from './unsupported.js'
-
-export interface TableConstraint {
-  /** The given name, or the one that PostgreSQL generates. */
-  readonly name: string
-  readonly kind: 'PRIMARY KEY' | 'UNIQUE' | 'CHECK' | 'FOREIGN KEY'
-  readonly columns: readonly string[]
-  /** The condition of a CHECK, or the REFERENCES clause of a foreign key. */
-  readonly clause?: DialectTexts
-  /** The key of the table that a foreign key references. */
-  readonly references?: string
-  /** Whether it exists only in the input. */
-  readonly isOmitted: boolean
-}
 
 interface ConstraintPlace extends Range {
   readonly constraint: Constraint

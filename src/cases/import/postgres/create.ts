@@ -1,13 +1,9 @@
 import type { CreateStmt, Node, RangeVar } from 'libpg-query'
 import { findClosingBracket } from '../../../sql/brackets.js'
-import { type Column, printColumn, translateColumnDefinition } from './columns.js'
-import {
-  omitConstraint,
-  printConstraint,
-  readConstraint,
-  type TableConstraint,
-} from './constraints.js'
+import { printColumn, translateColumnDefinition } from './columns.js'
+import { omitConstraint, printConstraint, readConstraint } from './constraints.js'
 import type { Context } from './context.js'
+import type { Column, TableConstraint } from './definitions.js'
 import { createSequence } from './sequences.js'
 import {
   type DialectTexts,

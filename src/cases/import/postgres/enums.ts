@@ -1,7 +1,7 @@
 import type { AlterEnumStmt, CreateEnumStmt, RenameStmt } from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
-import type { Column } from './columns.js'
 import type { Context } from './context.js'
+import type { Column } from './definitions.js'
 import { extractNameParts, quoteIfNeeded } from './names.js'
 import { redefineTable } from './redefine.js'
 import { type Source, type Translation, unwrapNode } from './source.js'

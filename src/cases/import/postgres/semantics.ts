@@ -1,6 +1,6 @@
 import type { FuncCall, Node, SelectStmt } from 'libpg-query'
 import { findClosingBracket } from '../../../sql/brackets.js'
-import type { Column } from './columns.js'
+import type { Column } from './definitions.js'
 import { extractNameParts } from './names.js'
 import type { Origin } from './origin.js'
 import { findNodes, type Source, unwrapNode } from './source.js'

@@ -1,6 +1,6 @@
 import type { Node } from 'libpg-query'
-import type { Column } from './columns.js'
 import type { Context } from './context.js'
+import type { Column } from './definitions.js'
 import { extractNameParts } from './names.js'
 import { findNodes, unwrapNode } from './source.js'
 

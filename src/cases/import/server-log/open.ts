@@ -1,4 +1,4 @@
-import type { RecordSource } from '../format.js'
+import type { RecordSource } from '../record-source.js'
 import {
   createEntryEndFinder,
   endOfCsv,

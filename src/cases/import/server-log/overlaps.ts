@@ -1,6 +1,6 @@
 import { splitStatements } from '../../../sql/split.js'
 import { endsTransaction, statementKind } from '../../../sql/statement-kind.js'
-import type { TraceRecord } from '../trace/trace-records.js'
+import type { TraceRecord } from '../trace/trace-record.js'
 import { findLockedTable, HEAD_LENGTH } from './waits.js'
 
 type SentText = Pick<TraceRecord, 'connection' | 'sql' | 'failed' | 'waits'>

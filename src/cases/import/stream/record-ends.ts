@@ -1,7 +1,7 @@
 import { countSubstring } from '../../../files/count-substring.js'
 import { createLineReader, type LineReader } from '../server-log/line-prefix.js'
 import { lookUpLogLabel } from '../server-log/message.js'
-import type { TraceRecord } from '../trace/trace-records.js'
+import type { TraceRecord } from '../trace/trace-record.js'
 
 /**
  * Returns the offset after the last complete record, or 0 if there is none. The text must end with

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { type Fields, parseJsonObject } from '../server-log/entries.js'
 import { endOfLines, type RecordReader } from '../stream/record-ends.js'
-import type { TraceRecord } from '../trace/trace-records.js'
+import type { TraceRecord } from '../trace/trace-record.js'
 import { explainMissingValues } from './parameters.js'
 import { createRecord, ProjectDatabase } from './project-database.js'
 

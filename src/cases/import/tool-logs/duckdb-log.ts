@@ -5,7 +5,7 @@ import { type Fields, parseJsonObject } from '../server-log/entries.js'
 import { LogClock } from '../server-log/log-clock.js'
 import type { SkipCount } from '../skips.js'
 import { endOfCsv, type RecordEnd, type RecordReader } from '../stream/record-ends.js'
-import type { TraceRecord } from '../trace/trace-records.js'
+import type { TraceRecord } from '../trace/trace-record.js'
 import { explainMissingValues } from './parameters.js'
 
 /** DuckDB 1.2 used the second name. */

@@ -1,5 +1,5 @@
 import { significantTokens } from '../../../sql/lexer.js'
-import type { TraceRecord } from '../trace/trace-records.js'
+import type { TraceRecord } from '../trace/trace-record.js'
 
 /** The database of a dbt or SQLMesh project, whose name these tools put before every schema. */
 export class ProjectDatabase {

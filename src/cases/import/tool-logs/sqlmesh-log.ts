@@ -1,5 +1,5 @@
 import { endOfLines, type RecordReader } from '../stream/record-ends.js'
-import type { TraceRecord } from '../trace/trace-records.js'
+import type { TraceRecord } from '../trace/trace-record.js'
 import { explainMissingValues } from './parameters.js'
 import { createRecord, ProjectDatabase } from './project-database.js'
 

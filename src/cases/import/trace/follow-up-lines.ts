@@ -2,7 +2,7 @@ import type { ErrorClass } from '../../../model/error-class.js'
 import type { CopyData } from '../../../model/statement.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { quoteEndMarkers } from '../../copy-data.js'
-import type { TraceRecord } from './trace-records.js'
+import type { TraceRecord } from './trace-record.js'
 
 type Fields = Readonly<Record<string, unknown>>
 

@@ -6,22 +6,8 @@ import { classifyDuckDBError } from '../../../sql/duckdb-error.js'
 import { serializeOverlaps } from '../server-log/overlaps.js'
 import { endOfLines, type RecordReader } from '../stream/record-ends.js'
 import { RecordsInOrder } from './follow-up-lines.js'
-import { readSentForm, type SentForm } from './sent-form.js'
-
-/** One SQL text that a client sent, as recorded. Without a delivery it is sent as a simple query. */
-export interface TraceRecord extends SentForm {
-  readonly line: number
-  /** `transaction` for BEGIN, COMMIT and ROLLBACK in the trace of a DuckLake client. */
-  readonly kind: 'statement' | 'transaction'
-  readonly connection: string
-  readonly database?: string
-  readonly timeUs: bigint | undefined
-  readonly failed: ErrorClass | undefined
-  /** Whether it waited for a lock that the previous record released. */
-  readonly waits?: true
-  /** The reader added it as setup, so it is not a statement of the input. */
-  readonly isAdded?: true
-}
+import { readSentForm } from './sent-form.js'
+import type { TraceRecord } from './trace-record.js'
 
 const KNOWN_FORMS =
   'Expected {"kind":"sql","connection":1,"sql":"..."} or {"kind":"simple","session":"s", ...}.'

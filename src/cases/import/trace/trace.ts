@@ -8,7 +8,7 @@ import { Translator } from '../postgres/translator.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
 import { OnCommitActions } from './on-commit.js'
 import { isConnectionReset, SessionPool } from './session-pool.js'
-import type { TraceRecord } from './trace-records.js'
+import type { TraceRecord } from './trace-record.js'
 import {
   explainUnreplayable,
   rewriteCopyToStdout,

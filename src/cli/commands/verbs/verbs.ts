@@ -36,7 +36,7 @@ const OTHERS: Subcommands = {
       ...REPORTS,
     },
     run: async (groups, options) =>
-      (await import('../gate/gate.js')).runGateCommand(groups, options),
+      (await import('../gate/gate.js')).runGateCommand(groups, options, VERBS),
   },
   report: {
     says: 'regenerate the reports of a run from its event log',

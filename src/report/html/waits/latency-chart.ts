@@ -9,7 +9,7 @@ import {
   renderChartSvg,
   type Scale,
 } from './axes.js'
-import type { WaitKind } from './waits.js'
+import type { WaitKind } from './wait-kind.js'
 
 const HEIGHT = 240
 /** Shorter waits are drawn at the bottom of the logarithmic scale. */

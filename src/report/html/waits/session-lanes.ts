@@ -10,7 +10,7 @@ import {
   renderChartSvg,
   type Scale,
 } from './axes.js'
-import type { WaitKind } from './waits.js'
+import type { WaitKind } from './wait-kind.js'
 
 /** Lanes shrink to share this height, so that all sessions fit on a screen. */
 const HEIGHT_MAX = 600

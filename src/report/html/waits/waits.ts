@@ -1,12 +1,12 @@
-import { CONNECT } from '../../../model/client.js'
 import { describeOwnLoad, loadTable, loadText } from '../../loads.js'
 import { formatDuration } from '../../numbers.js'
 import type { RunSummary } from '../../summary.js'
-import type { Wait, WaitedGroup } from '../../waited.js'
+import type { WaitedGroup } from '../../waited.js'
 import { renderCard, renderEscapedLine, renderSection, renderTable } from '../parts.js'
 import { type Html, type HtmlFragment, html } from '../template.js'
 import { drawLatencyChart } from './latency-chart.js'
 import { drawSessionLanes } from './session-lanes.js'
+import { groupWaitsByKind, type WaitKind } from './wait-kind.js'
 
 /** The maximum number of cases with charts. A case with 500 sessions takes a third of a megabyte. */
 const CHARTS_MAX = 5
@@ -67,50 +67,4 @@ function renderLongestWaitsTable(all: WaitedGroup['waits']): Html {
     ])
   const heads = ['duration', 'session', 'operation', 'start', 'result']
   return renderTable({ heads, rows, numbers: ['duration', 'start'] })
-}
-
-export type WaitKind = ReturnType<typeof groupWaitsByKind>[number]
-
-const CONNECT_COLOUR = '#4A9FF0'
-/** Colors for the statement kinds with the longest total wait. */
-const COLOURS = ['#F39A11', '#1F9E84', '#9A78E0'] as const
-const OTHERS_COLOUR = '#98A1AD'
-const FAILED_COLOUR = '#DB2F86'
-
-/**
- * Groups waits for drawing. Only the slowest kinds get their own color. Failures come last, so they
- * are drawn on top.
- */
-export function groupWaitsByKind(waits: readonly Wait[]) {
-  const done = waits.filter(({ because }) => because === undefined)
-  const named = sortByTotalWait(done.filter(({ what }) => what !== CONNECT)).slice(
-    0,
-    COLOURS.length,
-  )
-  const colourOf = (what: string) => COLOURS[named.indexOf(what)]
-  const kinds = [
-    { name: 'other', colour: OTHERS_COLOUR, waits: done.filter(isOther) },
-    ...named.map((what) => ({
-      name: what,
-      colour: colourOf(what) ?? '',
-      waits: filterByKind(done, what),
-    })),
-    { name: CONNECT, colour: CONNECT_COLOUR, waits: filterByKind(done, CONNECT) },
-    { name: 'failed', colour: FAILED_COLOUR, waits: waits.filter((one) => !done.includes(one)) },
-  ]
-  return kinds.filter((kind) => kind.waits.length > 0)
-
-  function isOther({ what }: Wait): boolean {
-    return what !== CONNECT && !named.includes(what)
-  }
-}
-
-function filterByKind(waits: readonly Wait[], what: string): readonly Wait[] {
-  return waits.filter((one) => one.what === what)
-}
-
-function sortByTotalWait(waits: readonly Wait[]): readonly string[] {
-  const total = new Map<string, number>()
-  for (const { what, ms } of waits) total.set(what, (total.get(what) ?? 0) + ms)
-  return [...total].toSorted(([, one], [, other]) => other - one).map(([what]) => what)
 }

@@ -7,9 +7,9 @@ import {
   CopyOptionError,
   parseCopyFromStdin,
 } from '../../../sql/copy-from-stdin.js'
-import { readResultColumns } from '../describe.js'
 import { describeByQuery } from '../describe-by-query.js'
 import { hasFunction } from '../library-functions.js'
+import { readResultColumns } from '../result-columns.js'
 import { insertStatement, resolveCopyColumns } from './copy-target.js'
 import { readRowsOrAbortTransaction } from './read-rows.js'
 

@@ -1,7 +1,7 @@
 import type { Cell } from '../../../model/outcome.js'
 import type { CopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { identifierName, quoteIdentifier } from '../../../sql/identifiers.js'
-import type { ResultColumn } from '../describe.js'
+import type { ResultColumn } from '../result-columns.js'
 import { CopyDataError } from './copy-data-error.js'
 import { parseCsvRows, parseTextFormatRows } from './field-rows.js'
 

@@ -9,7 +9,7 @@ import { type Statement, statement } from '../../../../src/model/statement.js'
 import type { Target } from '../../../../src/model/target.js'
 import { openDuckDBTarget } from '../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
-import { executeOnTarget } from '../../../../src/trial/trial.js'
+import { executeOnTarget } from '../../../../src/trial/one-side.js'
 
 const TABLE = `CREATE TABLE cars AS SELECT * FROM (VALUES
   ('red', 'Ada', 3, 1.5), ('red', 'Bob', 3, 2.5), ('red', 'Cid', 1, NULL),

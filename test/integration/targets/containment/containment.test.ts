@@ -1,12 +1,10 @@
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import type { StatementReader } from '../../../../src/sql/names/statement-facts.js'
-import {
-  Containment,
-  type ContainmentRules,
-} from '../../../../src/targets/containment/containment.js'
+import { Containment } from '../../../../src/targets/containment/containment.js'
 import { FunctionCatalog } from '../../../../src/targets/containment/functions.js'
 import { getSharedStatementReader } from '../../../../src/targets/containment/reader.js'
+import type { ContainmentRules } from '../../../../src/targets/containment/rules.js'
 import { NEW_SESSION } from '../../../../src/targets/containment/session-namespace.js'
 
 const functions = new FunctionCatalog()

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import AdmZip from 'adm-zip'
 import { onTestFinished } from 'vitest'
-import { type LoadedCase, loadCase } from '../../../../src/cases/import/load.js'
+import { loadCase } from '../../../../src/cases/import/load.js'
+import type { LoadedCase } from '../../../../src/cases/import/loaded-case.js'
 import { statementsOf } from '../../../../src/model/plan.js'
 
 export type Files = Readonly<Record<string, string | Uint8Array>>

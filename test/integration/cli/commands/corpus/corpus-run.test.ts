@@ -12,7 +12,7 @@ import { type CorpusCaseResult, checkCases } from '../../../../../src/runner/rep
 import { openDuckDBTarget } from '../../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../../../src/triage/accepted/known-differences.js'
-import type { Sides } from '../../../../../src/trial/trial.js'
+import type { Sides } from '../../../../../src/trial/trial-settings.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-corpus-run-'))
 let sides: Sides

@@ -16,7 +16,8 @@ import { absentTarget } from '../../../../../../src/targets/absent.js'
 import { openDuckDBTarget } from '../../../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../../../src/targets/profile/duckdb.js'
 import { Dialogue } from '../../../../../../src/terminal/dialogue.js'
-import { type Sides, tryPlan } from '../../../../../../src/trial/trial.js'
+import { tryPlan } from '../../../../../../src/trial/trial.js'
+import type { Sides } from '../../../../../../src/trial/trial-settings.js'
 import { linesOf } from '../../../../../unit/wire/backend.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-step-'))

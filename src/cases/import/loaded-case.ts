@@ -1,0 +1,37 @@
+import type { Case } from '../../model/case.js'
+import type { SourceStatement } from '../../model/input.js'
+import type { SkippedInput } from './skips.js'
+import type { FileNeeds } from './sqllogictest/convert.js'
+import type { StreamOptions } from './stream/records.js'
+
+export interface LoadedCase {
+  readonly case: Case
+  /** The number of input statements, including skipped ones. */
+  readonly found: number
+  /** The input statement of each step, or undefined for a step that goldeneye added. By default, each step is one. */
+  readonly sources?: readonly (SourceStatement | undefined)[]
+  readonly skipped: readonly SkippedInput[]
+  /** The line on which each step begins, counted from 1, if the format has line numbers. */
+  readonly lines?: readonly number[]
+  /** The absolute paths of the files that it includes, directly or not. */
+  readonly includes?: readonly string[]
+  /** What both targets must provide; undefined if nothing special is needed. */
+  readonly needs?: FileNeeds
+  /** Whether it is a sqllogictest file, which may have statements that fail on purpose, or none. */
+  readonly isTest?: boolean
+  /** Whether a script was read as DuckDB's SQL, because translation would have changed it needlessly. */
+  readonly isDuckDB?: boolean
+  /** Caveats about the input for the report, as sentences without a final period. */
+  readonly remarks?: readonly string[]
+  /** The text of standard input, which cannot be read a second time. */
+  readonly piped?: string
+}
+
+export interface LoadOptions extends StreamOptions {
+  /** The folder to which relative paths in sqllogictest files refer, unless the file is in a checkout of the suite. */
+  readonly testData?: string
+  /** Leaves clocks and random values as they are (`Origin.keepsVolatile`). */
+  readonly keepsVolatile?: boolean
+  /** The text of an input that was piped in before. */
+  readonly piped?: string
+}

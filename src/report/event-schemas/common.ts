@@ -1,0 +1,44 @@
+import * as z from 'zod'
+import { anomalyFields } from '../mismatch-facts.js'
+
+export const count = z.number().int().nonnegative()
+export const listOf = <T extends z.ZodType>(item: T) => z.array(item).readonly()
+export const ofCase = { workload: z.string(), index: count }
+export const counted = z.object({ what: z.string(), because: z.string(), count })
+
+/** A mismatch as reported by an oracle (model/verdict.ts). Its kind is any string, so that old logs can be read. */
+export const mismatchSchema = z.object({
+  kind: z.literal('mismatch'),
+  mismatch: z.string(),
+  ...anomalyFields,
+  stepIndex: count.optional(),
+  summary: z.string(),
+  reference: z.string(),
+  subject: z.string(),
+  ignored: listOf(z.object({ what: z.string(), because: z.string() })),
+})
+
+export const verdictSchema = z.object({
+  oracle: z.string(),
+  verdict: z.enum(['agree', 'mismatch', 'inconclusive']),
+  because: z.string().optional(),
+})
+
+/** One step of a finding's minimal case, with a short form of each side's result (`ok`, `2 rows`). */
+export const stepSchema = z.object({
+  session: z.string(),
+  /** The driver whose messages the session imitates. */
+  driver: z.string().optional(),
+  text: z.string(),
+  delivery: z.string().optional(),
+  /** As in a case file: `BIGINT '1', VARCHAR NULL`. */
+  params: z.string().optional(),
+  /** Whether one of its parameters is NULL. */
+  hasNull: z.boolean().optional(),
+  /** Whether a parameter is sent with OID 0, so that the endpoint must infer its type. */
+  hasUndeclared: z.boolean().optional(),
+  /** The type OID of the subject's result, if it has exactly one column. */
+  oid: z.number().optional(),
+  reference: z.string(),
+  subject: z.string(),
+})

@@ -1,0 +1,30 @@
+import { clock } from '../config/surroundings.js'
+import type { Oracle } from '../model/verdict.js'
+import type { OpenedSides } from '../sides/sides.js'
+import type { Investigation } from '../triage/investigate/investigation.js'
+import { buildTrialSettings } from './registry.js'
+
+/** How often a mismatch in one of the user's cases is rerun to confirm it. */
+export const CONFIRM = 2
+
+/** The settings for triaging existing cases, without reducing them. */
+export function buildReplayInvestigation(
+  { perturbed, disturbances }: OpenedSides,
+  given: {
+    readonly oracles: readonly Oracle[]
+    readonly signal: AbortSignal
+    readonly timeoutMs: number
+  },
+): Investigation {
+  const { oracles, signal, timeoutMs } = given
+  return {
+    oracles,
+    signal,
+    perturbed,
+    disturbances,
+    settings: buildTrialSettings(timeoutMs),
+    confirm: CONFIRM,
+    reduceBudgetMs: 0,
+    nowMs: clock.nowMs,
+  }
+}

@@ -1,0 +1,40 @@
+import type { CaseId } from '../model/plan.js'
+import type { RunEvent } from '../report/events.js'
+import type { KnownDifferences } from './accepted/known-differences.js'
+import type { KnownOccurrence } from './accepted/known-events.js'
+import type { CaseDifference } from './case-difference.js'
+import type { Finding } from './investigate/finding.js'
+import type { Investigation } from './investigate/investigation.js'
+import type { WaitingDifference } from './queue.js'
+
+export interface FindingsOptions extends Investigation {
+  readonly known: KnownDifferences
+  /**
+   * The case comes from a user's file. Findings then record no origin, because an origin names a
+   * generated case and must never be a local path.
+   */
+  readonly isFile?: boolean
+  /** Testing and triage share a time limit. */
+  readonly isTimed?: boolean
+  /** The events logged by an earlier process of the same run. */
+  readonly before?: readonly RunEvent[]
+  /** Aborted a few seconds after the run's deadline. From then on, not even the reference is queried. */
+  readonly end?: AbortSignal
+}
+
+/** A difference and where it was seen. */
+export interface SeenDifference extends Pick<WaitingDifference, 'difference' | 'trial' | 'from'> {
+  /** The difference only exposes an earlier step's bug, so its types must not appear in the headline. */
+  readonly isConsequence?: boolean
+}
+
+/** Records the differences of a run as soon as they are known. */
+export interface FindingsRecord {
+  /** Records a new difference before triage, in case the run ends in the meantime. */
+  seen(difference: Pick<CaseDifference, 'oracle' | 'mismatch'>, text: string, from: CaseId): void
+  accepted(known: KnownOccurrence, from: CaseId): void
+  finding(finding: Finding, waiting: WaitingDifference): void
+  /** Records a further occurrence of a finding. */
+  again(id: string, seen: SeenDifference): void
+  nothing(because: string, from: CaseId): void
+}

@@ -1,0 +1,98 @@
+import type { Case } from '../../model/case.js'
+import type { Target } from '../../model/target.js'
+import type { Oracle } from '../../model/verdict.js'
+import type { Reduction } from '../../reduce/reduce.js'
+import type { CandidateResult } from '../../reduce/search.js'
+import type { Grammar } from '../../sql/peg/grammar.js'
+import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
+import type { CaseDifference } from '../case-difference.js'
+import type { MismatchSignature } from '../identity/signature.js'
+import type { CandidateCounts, MismatchTrial } from './candidates.js'
+import type { ReproductionCounts } from './confirm.js'
+import type { Finding } from './finding.js'
+
+/** A reference with different settings, which should not change the result of any statement. */
+export interface ReferenceVariant {
+  readonly what: string
+  /**
+   * How the variant differs: in execution settings, in optimizer settings, by keeping prepared
+   * statements, by running the same DuckDB version as the endpoint, or by keeping a DuckLake's
+   * catalog on a server instead of in a file.
+   */
+  readonly path: 'engine' | 'optimizer' | 'prepared' | 'version' | 'catalog'
+  /** Starts the process on the first call and returns the same target afterwards. */
+  readonly open: () => Promise<Target>
+}
+
+/** Reduction options that a campaign does not need. */
+export interface ShrinkOptions {
+  readonly maxExecutions?: number
+  /**
+   * Pairs of targets for running candidates concurrently, starting with the campaign's own. If
+   * absent, candidates run one at a time.
+   */
+  readonly lanes?: readonly Sides[]
+  /**
+   * Opens a reduction's journal: the results from an interrupted attempt, and a function that
+   * stores new ones.
+   */
+  readonly journal?: (signature: MismatchSignature) => ReductionJournal
+  readonly onProgress?: (progress: ShrinkProgress) => void
+}
+
+export interface ReductionJournal {
+  readonly known: ReadonlyMap<string, CandidateResult>
+  readonly remember: (key: string, answer: CandidateResult) => void
+}
+
+/** The progress of a reduction. `recalled` counts the results taken from the journal. */
+export interface ShrinkProgress {
+  readonly case: Case
+  readonly executions: number
+  readonly recalled: number
+}
+
+export interface ConfirmedReduction {
+  readonly reduction: Reduction
+  readonly tiers: CandidateCounts
+  readonly runs: ReproductionCounts
+  readonly shown: MismatchTrial
+}
+
+export interface Investigation {
+  readonly settings: TrialSettings
+  readonly oracles: readonly Oracle[]
+  readonly confirm: number
+  /** The time budget for reducing one finding. 0 disables both reduction and attribution. */
+  readonly reduceBudgetMs: number
+  readonly nowMs: () => number
+  readonly signal: AbortSignal
+  /** References with different settings, started when the first mismatch needs them. */
+  readonly perturbed: () => Promise<readonly ReferenceVariant[]>
+  /**
+   * The reference paired with the baseline endpoint. A finding that also reproduces there does not
+   * fail the run.
+   */
+  readonly baseline?: Sides
+  /** Returns how many times a target process has died or restarted so far. Defaults to none. */
+  readonly disturbances?: () => number
+  /**
+   * DuckDB's grammar, for reducing within statements. Without it, the reducer uses only brackets
+   * and commas.
+   */
+  readonly grammar?: () => Promise<Grammar | undefined>
+  /** Reduction options for callers that need several workers or different limits than a campaign. */
+  readonly shrinking?: ShrinkOptions
+  /** Reports progress with a short description of the current phase. */
+  readonly tell?: (phase: string) => void
+  /** How many extra runs to try before giving up on a mismatch that did not reproduce. */
+  readonly patientRuns?: number
+  /** Whether the run already knows the cause of a difference. */
+  readonly isExplained?: (difference: CaseDifference) => boolean
+}
+
+/**
+ * `doubtful` means that the mismatch is inconclusive, for example because the reference disagrees
+ * with itself.
+ */
+export type InvestigationResult = Finding | { readonly kind: 'doubtful'; readonly because: string }
