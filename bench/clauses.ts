@@ -1,7 +1,7 @@
 import { Option } from 'commander'
+import { statementsOf } from '../src/core/plan.js'
 import { planOf } from '../src/generate/sample.js'
 import { caseSeed } from '../src/generate/seed.js'
-import { statementsOf } from '../src/model/plan.js'
 import { WORKLOADS } from '../src/runner/registry.js'
 import { parseText, type SyntaxNode, type SyntaxTree } from '../src/sql/peg/parse.js'
 import { nodeOf } from '../src/sql/peg/tree.js'

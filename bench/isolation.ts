@@ -1,5 +1,5 @@
 import { judgeTransactions } from '../oracles/isolation/isolation.js'
-import { transactionsIn } from '../src/judge/transactions.js'
+import { transactionsIn } from '../src/compare/transactions.js'
 import { benchmark, count } from './parts/arguments.js'
 import { cpuSeconds } from './parts/figures.js'
 import { runInMemory } from './parts/transactions-in-memory.js'

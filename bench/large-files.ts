@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { runReplayCommand } from '../src/cli/commands/replay/replay.js'
+import { runReplayCommand } from '../src/cli/handlers/replay/replay.js'
 import { benchmark, count } from './parts/arguments.js'
 import { writeServerLog } from './parts/server-log.js'
 

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs'
 import { Argument, Option } from 'commander'
-import type { MutantName } from '../src/faults/mutants.js'
 import { parseSeed } from '../src/generate/seed.js'
+import type { MutantName } from '../src/mutants/mutants.js'
 import { type RecordingOptions, recordSuite } from './mutant-pairs/recording.js'
 import { explainOverwrite, type PairSuite, SUITES } from './mutant-pairs/suites.js'
 import { benchmark, read } from './parts/arguments.js'

@@ -1,6 +1,6 @@
 import { parseDuration } from '../src/config/duration.js'
-import { MUTANTS } from '../src/faults/mutants.js'
-import { findMutant } from '../src/faults/stack.js'
+import { MUTANTS } from '../src/mutants/mutants.js'
+import { findMutant } from '../src/mutants/stack.js'
 import { failover } from '../workloads/failover/failover.js'
 import { protocolRobustness } from '../workloads/protocol-robustness/protocol-robustness.js'
 import { protocolStates } from '../workloads/protocol-states/protocol-states.js'

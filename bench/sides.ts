@@ -1,7 +1,7 @@
 import { clock, nextScope } from '../src/config/surroundings.js'
 import { parseTargetSpec, type TargetSpec } from '../src/config/target-spec.js'
+import { type OpenedSides, openSides } from '../src/runner/open-targets/sides.js'
 import { ORACLES } from '../src/runner/registry.js'
-import { type OpenedSides, openSides } from '../src/sides/sides.js'
 import { duckdbGrammar } from '../src/targets/duckdb/grammar.js'
 import type { Investigation } from '../src/triage/investigate/investigation.js'
 

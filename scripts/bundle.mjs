@@ -23,7 +23,7 @@ const LOCK_AGE_MS_MAX = 60_000
 const PROGRAMS = [
   'src/index.ts',
   'src/cli/main.ts',
-  'src/cli/commands/shadow/compare-main.ts',
+  'src/cli/handlers/shadow/compare-main.ts',
   'src/targets/duckdb/child.ts',
   'src/lab/node-main.ts',
   'src/lab/daemon-main.ts',

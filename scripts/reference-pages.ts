@@ -1,10 +1,10 @@
 import type * as z from 'zod'
-import { expandFlagText } from '../src/cli/commands/commands.js'
-import * as FLAGS from '../src/cli/commands/flags.js'
-import type { Subcommand } from '../src/cli/commands/verbs/verb.js'
-import { listCommandGroups, VERBS } from '../src/cli/commands/verbs/verbs.js'
+import { expandFlagText } from '../src/cli/definitions/commands.js'
+import * as FLAGS from '../src/cli/definitions/flags.js'
+import type { Subcommand } from '../src/cli/definitions/verb.js'
+import { listCommandGroups, VERBS } from '../src/cli/definitions/verbs.js'
 import { buildConfigJsonSchema } from '../src/config/config.js'
-import { EXIT } from '../src/model/exit-codes.js'
+import { EXIT } from '../src/core/exit-codes.js'
 
 type Schema = z.core.JSONSchema.JSONSchema
 

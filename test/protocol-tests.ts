@@ -1,13 +1,13 @@
 import fc from 'fast-check'
-import { type Plan, planOfStatements } from '../src/model/plan.js'
+import { type Plan, planOfStatements } from '../src/core/plan.js'
 import {
   getAmountRange,
   INVALID_MESSAGE_NAMES,
   type InvalidTest,
   type ProtocolTest,
   VALID_TESTS,
-} from '../src/model/protocol-test.js'
-import { statement } from '../src/model/statement.js'
+} from '../src/core/protocol-test.js'
+import { statement } from '../src/core/statement.js'
 
 export const ALL_VALID: readonly ProtocolTest[] = VALID_TESTS.map((name) => ({
   kind: 'valid',

@@ -7,37 +7,40 @@ import { expect, test } from 'vitest'
 
 const root = resolve(dirname(fileURLToPath(import.meta.url)), '..')
 
-/** The layers of src/, lowest first. A folder may import only from itself and lower layers. */
+/**
+ * The layers of src/, lowest first. A module belongs to the longest path that contains it, and may
+ * import only from that path and from lower layers.
+ */
 const LAYERS = [
-  ['model'],
-  ['compat'],
-  ['files', 'sql', 'types'],
+  ['core'],
+  ['core/compat'],
+  ['core/files', 'sql', 'values/types'],
   ['values', 'generate'],
   ['wire'],
-  ['faults'],
+  ['mutants'],
   ['targets'],
   ['cases', 'lab'],
-  ['corpus', 'execute', 'judge', 'reduce', 'report'],
-  ['building-blocks.ts', 'terminal'],
-  ['trial'],
+  ['cases/features', 'cases/anonymize', 'execute', 'compare', 'triage/reduce', 'report'],
+  ['building-blocks.ts', 'report/terminal'],
+  ['execute/both-sides'],
   ['triage'],
-  ['config', 'probe'],
-  ['sides'],
+  ['config'],
+  ['runner/open-targets'],
   ['runner'],
-  ['expectations', 'gate', 'traffic'],
-  ['api'],
-  ['cli', 'index.ts'],
+  ['commands'],
+  ['api', 'cli'],
+  ['index.ts'],
 ] as const
 
-const FOLDERS = LAYERS.flat().filter((name) => !name.endsWith('.ts'))
+const FOLDERS = LAYERS.flat().filter((name) => !/[./]/.test(name))
 
 /** Packages that only some folders may import. */
 const RESTRICTED_PACKAGES: Readonly<Record<string, readonly string[]>> = {
   pg: ['src/targets/postgres-protocol', 'src/values/postgres', 'bench', 'test'],
   '@duckdb/node-api': ['src/targets/duckdb', 'src/lab', 'bench', 'test'],
-  'fast-check': ['src/generate', 'src/model', 'workloads', 'test'],
+  'fast-check': ['src/generate', 'src/core', 'workloads', 'test'],
   kysely: ['src/generate', 'workloads', 'test'],
-  pino: ['src/runner', 'src/sides', 'test'],
+  pino: ['src/runner', 'test'],
   commander: ['src/cli', 'bench', 'test'],
   'libpg-query': ['src/cases/import/postgres'],
 }
@@ -73,10 +76,16 @@ function importsOf(file: string): readonly Import[] {
 const all = sources('src', 'workloads', 'oracles').flatMap(importsOf)
 
 test('no module imports from a higher layer', () => {
+  const contains = (name: string, path: string) =>
+    `${path.replace(/\.js$/, '.ts')}/`.startsWith(`src/${name}/`)
   const layerOf = (folder: string | undefined) =>
     LAYERS.findIndex((folders) => folders.some((name) => name === folder))
   const folderOf = (path: string) =>
-    path.startsWith('src/') ? path.split('/')[1]?.replace(/\.js$/, '.ts') : undefined
+    LAYERS.flat().findLast(
+      (name, _, names) =>
+        contains(name, path) &&
+        !names.some((other) => other.length > name.length && contains(other, path)),
+    )
   const upwards = all.filter(({ file, to }) => {
     const [from, other] = [folderOf(file), folderOf(to)]
     if (!from || !other || from === other) return false
@@ -114,7 +123,8 @@ test.each(Object.entries(RESTRICTED_PACKAGES))(
 
 test('time, randomness and the environment come in as arguments', () => {
   const own = sources('src', 'workloads', 'oracles').filter(
-    (file) => !/^src\/(api|cli|config|lab|sides|terminal)\//.test(file),
+    (file) =>
+      !/^src\/(api|cli|commands|config|lab|runner\/open-targets|report\/terminal)\//.test(file),
   )
   const reaching = own.filter((file) =>
     /\b(Math\.random|Date\.now|process\.env)\b/.test(
@@ -145,11 +155,11 @@ const SQL_READING: readonly (readonly [
       'src/cases/import/postgres/session-state.ts',
       'src/cases/import/postgres/statement-template.ts',
       // Mutants imitate servers that match SQL with patterns.
-      'src/faults/prepared.ts',
-      'src/faults/shapes.ts',
-      'src/faults/writes.ts',
+      'src/mutants/prepared.ts',
+      'src/mutants/shapes.ts',
+      'src/mutants/writes.ts',
       // Its layer is below src/sql/.
-      'src/model/decisive-statements.ts',
+      'src/core/decisive-statements.ts',
     ],
   ],
   [

@@ -1,4 +1,4 @@
-import type { MutantName } from '../../src/faults/mutants.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 
 /** A small suite of one workload. Each old bug is paired with each new bug other than itself. */
 export interface PairSuite {

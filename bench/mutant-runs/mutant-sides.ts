@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseTargetSpec, type TargetSpec } from '../../src/config/target-spec.js'
-import { getClusterFault, type MutantName } from '../../src/faults/mutants.js'
+import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
-import type { OpenedSides } from '../../src/sides/sides.js'
-import type { Sides } from '../../src/trial/trial-settings.js'
+import { getClusterFault, type MutantName } from '../../src/mutants/mutants.js'
+import type { OpenedSides } from '../../src/runner/open-targets/sides.js'
 import { type BenchSidesOptions, openBoth } from '../sides.js'
 
 interface MutantSidesOptions extends Pick<BenchSidesOptions, 'onIncident'> {

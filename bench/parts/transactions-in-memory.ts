@@ -1,9 +1,9 @@
+import type { Client, ClientEvent } from '../../src/core/client.js'
+import type { Outcome, Reply, Row } from '../../src/core/outcome.js'
+import type { ClientSpec } from '../../src/core/plan.js'
+import type { Statement } from '../../src/core/statement.js'
 import { type Dice, diceOf } from '../../src/generate/dice.js'
 import { planOf } from '../../src/generate/sample.js'
-import type { Client, ClientEvent } from '../../src/model/client.js'
-import type { Outcome, Reply, Row } from '../../src/model/outcome.js'
-import type { ClientSpec } from '../../src/model/plan.js'
-import type { Statement } from '../../src/model/statement.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
 
 /** The isolation behavior of a simulated engine. All but the first two have a bug. */

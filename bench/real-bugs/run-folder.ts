@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseCase, printCase } from '../../src/cases/case-file.js'
-import type { Plan } from '../../src/model/plan.js'
+import type { Plan } from '../../src/core/plan.js'
 
 /** The part of a case up to its mismatch. */
 export interface CaseShape {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import type { Case } from '../model/case.js'
-import { UsageError } from '../model/errors.js'
+import type { Case } from '../core/case.js'
+import { UsageError } from '../core/errors.js'
 import { parseCase, printCase } from './case-file.js'
 
 export const BLOB_PREFIX = 'ge1:'

@@ -1,5 +1,5 @@
-import { parseJson } from '../files/json.js'
-import type { ClientSpec } from '../model/plan.js'
+import { parseJson } from '../core/files/json.js'
+import type { ClientSpec } from '../core/plan.js'
 
 export type ClientLine = Omit<ClientSpec, 'at'>
 

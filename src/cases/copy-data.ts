@@ -1,5 +1,5 @@
-import { UsageError } from '../model/errors.js'
-import type { CopyData } from '../model/statement.js'
+import { UsageError } from '../core/errors.js'
+import type { CopyData } from '../core/statement.js'
 import { knownCopyFromStdin } from '../sql/copy-from-stdin.js'
 import { isSignificant, scanTokenAt } from '../sql/lexer.js'
 import { splitCopyData } from '../wire/client/copy-pieces.js'

@@ -1,6 +1,6 @@
-import { ERROR_CLASSES } from '../model/error-class.js'
-import { mapStatements, type Plan } from '../model/plan.js'
-import type { Statement } from '../model/statement.js'
+import { ERROR_CLASSES } from '../core/error-class.js'
+import { mapStatements, type Plan } from '../core/plan.js'
+import type { Statement } from '../core/statement.js'
 
 const SUCCESS = '(?:\\d+ rows?(?: changed)?|done)'
 const ALL_DONE = new RegExp(`^${SUCCESS}(?:; ${SUCCESS})*$`)

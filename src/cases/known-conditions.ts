@@ -1,5 +1,5 @@
-import { type KnownCondition, VERSION_COMPARISONS } from '../model/known.js'
-import type { TargetFacts } from '../model/target.js'
+import { type KnownCondition, VERSION_COMPARISONS } from '../core/known.js'
+import type { TargetFacts } from '../core/target.js'
 
 const CONDITION = /^(?:(profile|oracle)=([^\s,]+(?:,[^\s,]+)*)|version(<=|>=|!=|<|>|=)(\S+))$/
 

@@ -1,5 +1,5 @@
-import type { Known } from '../model/known.js'
-import { VALUE_FORMATS } from '../model/value-format.js'
+import type { Known } from '../core/known.js'
+import { VALUE_FORMATS } from '../core/value-format.js'
 import { printConditions, readConditions } from './known-conditions.js'
 import { printMatch, readMatch } from './known-match-line.js'
 import { printOneLine, readOneLine } from './one-line-text.js'

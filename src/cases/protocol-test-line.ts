@@ -3,8 +3,8 @@ import {
   INVALID_MESSAGE_NAMES,
   type ProtocolTest,
   VALID_TESTS,
-} from '../model/protocol-test.js'
-import type { Statement } from '../model/statement.js'
+} from '../core/protocol-test.js'
+import type { Statement } from '../core/statement.js'
 
 /** Reads `close-portal` or `invalid bind-truncated 3`. Undefined for any other text, or an amount out of range. */
 export function readProtocolTest(value: string): ProtocolTest | undefined {

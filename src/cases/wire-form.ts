@@ -1,5 +1,5 @@
-import { DELIVERIES, type Statement, type WireForm } from '../model/statement.js'
-import { createLookupTable } from '../model/word-table.js'
+import { DELIVERIES, type Statement, type WireForm } from '../core/statement.js'
+import { createLookupTable } from '../core/word-table.js'
 
 export type DeliveryText = Pick<Statement, 'delivery' | 'wire'>
 

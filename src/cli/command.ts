@@ -1,10 +1,10 @@
 import { Command, CommanderError } from 'commander'
 import { readPackageVersion } from '../config/surroundings.js'
-import { UsageError } from '../model/errors.js'
-import { EXIT } from '../model/exit-codes.js'
-import { escapeStreamWrites } from '../terminal/guard.js'
-import { addSubcommands } from './commands/commands.js'
-import { expandAnonymiseFlag } from './commands/flags.js'
+import { UsageError } from '../core/errors.js'
+import { EXIT } from '../core/exit-codes.js'
+import { escapeStreamWrites } from '../report/terminal/guard.js'
+import { addSubcommands } from './definitions/commands.js'
+import { expandAnonymiseFlag } from './definitions/flags.js'
 import { reportCommandError } from './exit.js'
 
 const EXAMPLES = `

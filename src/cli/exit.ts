@@ -1,8 +1,8 @@
 import { tmpdir } from 'node:os'
 import { CommanderError } from 'commander'
-import { TargetLost, UsageError } from '../model/errors.js'
-import { EXIT, StoppedBySignal } from '../model/exit-codes.js'
-import { isOutOfSpace } from '../model/write-errors.js'
+import { TargetLost, UsageError } from '../core/errors.js'
+import { EXIT, StoppedBySignal } from '../core/exit-codes.js'
+import { isOutOfSpace } from '../core/write-errors.js'
 import { createMasker } from '../report/mask.js'
 
 /**

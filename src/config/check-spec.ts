@@ -1,5 +1,5 @@
-import { parseMutants } from '../faults/stack.js'
-import { unknownNameError } from '../model/nearest.js'
+import { unknownNameError } from '../core/nearest.js'
+import { parseMutants } from '../mutants/stack.js'
 import { PROFILES } from '../targets/profile/named.js'
 import { isProfilePath, readProfileFile } from '../targets/profile/profile-file.js'
 import { parsePostgresMutants, parseUrlMutants } from './mutant.js'

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type ClusterSettings, READ_CONSISTENCIES } from '../model/topology.js'
+import { type ClusterSettings, READ_CONSISTENCIES } from '../core/topology.js'
 import { address, duration } from './faults.js'
 
 const MAX_LAG_MS_MAX = 3_600_000

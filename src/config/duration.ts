@@ -1,5 +1,5 @@
-import { UsageError } from '../model/errors.js'
-import { createLookupTable } from '../model/word-table.js'
+import { UsageError } from '../core/errors.js'
+import { createLookupTable } from '../core/word-table.js'
 
 const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000]
 

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
 import {
   DAMAGES,
   type FaultAction,
@@ -7,7 +7,7 @@ import {
   RESTORED_NODE,
   type StorageAction,
   UNDONE_BY,
-} from '../model/node-control.js'
+} from '../core/node-control.js'
 import {
   expandNodeCommand,
   type NodeCommands,

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs'
 import { dirname, extname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { defineOracle } from '../compare/define.js'
+import { decodeEvidenceValues, decodeHistoryValues } from '../compare/rows/read-values.js'
+import { UsageError } from '../core/errors.js'
+import type { Evidence, History } from '../core/history.js'
+import type { Oracle, Verdict } from '../core/verdict.js'
+import type { Workload } from '../core/workload.js'
 import { wrapCustomWorkload } from '../generate/custom-workload.js'
-import { defineOracle } from '../judge/define.js'
-import { decodeEvidenceValues, decodeHistoryValues } from '../judge/rows/read-values.js'
-import { UsageError } from '../model/errors.js'
-import type { Evidence, History } from '../model/history.js'
-import type { Oracle, Verdict } from '../model/verdict.js'
-import type { Workload } from '../model/workload.js'
 
 /** All but the JSON file are modules, which can define workloads and oracles. */
 const CONFIG_FILES = ['json', 'ts', 'mts', 'js', 'mjs'].map((end) => `goldeneye.config.${end}`)

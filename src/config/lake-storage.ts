@@ -1,6 +1,6 @@
 import * as z from 'zod'
-import { UsageError } from '../model/errors.js'
-import { STORAGE_NODE } from '../model/node-control.js'
+import { UsageError } from '../core/errors.js'
+import { STORAGE_NODE } from '../core/node-control.js'
 import type { S3Settings } from '../targets/ducklake/s3/s3-client.js'
 import type { NodeCommands } from '../targets/postgres-protocol/command-control.js'
 

@@ -1,6 +1,6 @@
-import { isForAnyServer, isProxyMutant } from '../faults/mutants.js'
-import { type MutantStack, parseMutants } from '../faults/stack.js'
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
+import { isForAnyServer, isProxyMutant } from '../mutants/mutants.js'
+import { type MutantStack, parseMutants } from '../mutants/stack.js'
 
 export function parsePostgresMutants(text: string): MutantStack {
   const name = parseMutants(text).find((one) => !isProxyMutant(one))

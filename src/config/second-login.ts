@@ -1,6 +1,6 @@
-import { TENANTS } from '../faults/tenants.js'
-import { UsageError } from '../model/errors.js'
-import type { Capability } from '../model/profile.js'
+import { UsageError } from '../core/errors.js'
+import type { Capability } from '../core/profile.js'
+import { TENANTS } from '../mutants/tenants.js'
 import type { SideSpecs } from './side-specs.js'
 import type { TargetSpec } from './target-spec.js'
 

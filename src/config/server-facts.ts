@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { POOL_MODES, STORAGE_KINDS } from '../model/server-facts.js'
+import { POOL_MODES, STORAGE_KINDS } from '../core/server-facts.js'
 
 /** A target's `server` setting. */
 export const serverFactsSchema = z

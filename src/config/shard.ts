@@ -1,4 +1,4 @@
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
 
 /** Parses `3/8`, the third of eight shards. Throws UsageError. */
 export function parseShard(text: string, seed: string | undefined) {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Scope } from '../model/target.js'
+import type { Scope } from '../core/target.js'
 import { buildScopeName } from '../targets/own-names.js'
 import { findPackageFolder } from '../targets/processes/package-folder.js'
 

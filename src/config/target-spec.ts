@@ -1,6 +1,6 @@
-import { UsageError } from '../model/errors.js'
-import type { ServerFacts } from '../model/server-facts.js'
-import type { ClusterSettings } from '../model/topology.js'
+import { UsageError } from '../core/errors.js'
+import type { ServerFacts } from '../core/server-facts.js'
+import type { ClusterSettings } from '../core/topology.js'
 import {
   countOf,
   type ReadSettings,
@@ -11,7 +11,7 @@ import {
 
 /**
  * DuckDB configurations that must not change any result. Their settings are in
- * src/sides/duckdb-side.ts.
+ * src/runner/open-targets/duckdb-side.ts.
  */
 export const PERTURBATIONS = ['all', 'threads', 'order', 'optimizers', 'paths', 'vectors'] as const
 export type Perturbation = (typeof PERTURBATIONS)[number]

@@ -1,8 +1,8 @@
-import type { AllowedRows } from '../model/allowed-rows.js'
-import type { Outcome, Reply, Rows } from '../model/outcome.js'
-import type { Step } from '../model/plan.js'
-import type { Statement } from '../model/statement.js'
-import type { Limits } from '../model/target.js'
+import type { AllowedRows } from '../core/allowed-rows.js'
+import type { Outcome, Reply, Rows } from '../core/outcome.js'
+import type { Step } from '../core/plan.js'
+import type { Statement } from '../core/statement.js'
+import type { Limits } from '../core/target.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
 import type { DialectSession } from './dialect-session.js'
 

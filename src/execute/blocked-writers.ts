@@ -1,6 +1,6 @@
-import type { StepRecord } from '../model/history.js'
-import type { Reply } from '../model/outcome.js'
-import type { Plan, Step } from '../model/plan.js'
+import type { StepRecord } from '../core/history.js'
+import type { Reply } from '../core/outcome.js'
+import type { Plan, Step } from '../core/plan.js'
 
 export interface StatementInFlight {
   readonly invokedNs: bigint

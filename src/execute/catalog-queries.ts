@@ -1,8 +1,8 @@
-import { OID_PLACEHOLDER, parseCatalogQuery } from '../model/catalog-query.js'
-import type { StepRecord } from '../model/history.js'
-import type { Reply } from '../model/outcome.js'
-import { type Plan, type Step, statementAt } from '../model/plan.js'
-import type { Statement } from '../model/statement.js'
+import { OID_PLACEHOLDER, parseCatalogQuery } from '../core/catalog-query.js'
+import type { StepRecord } from '../core/history.js'
+import type { Reply } from '../core/outcome.js'
+import { type Plan, type Step, statementAt } from '../core/plan.js'
+import type { Statement } from '../core/statement.js'
 import { maskOtherNames } from './other-names.js'
 
 interface Position {

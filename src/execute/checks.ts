@@ -1,6 +1,6 @@
-import type { Check, CheckRecord } from '../model/check.js'
-import { groupBy } from '../model/group-by.js'
-import type { Limits } from '../model/target.js'
+import type { Check, CheckRecord } from '../core/check.js'
+import { groupBy } from '../core/group-by.js'
+import type { Limits } from '../core/target.js'
 import type { DialectSession, PostgresEmulation } from './dialect-session.js'
 
 interface Sessions {

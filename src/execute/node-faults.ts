@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { FaultEvent, Note } from '../model/client.js'
+import type { FaultEvent, Note } from '../core/client.js'
 import {
   DAMAGES,
   type Damage,
@@ -9,8 +9,8 @@ import {
   RESTORED_NODE,
   WAIT_LIMITS_MS,
   type WaitLimit,
-} from '../model/node-control.js'
-import type { Outcome, Reply, Rows } from '../model/outcome.js'
+} from '../core/node-control.js'
+import type { Outcome, Reply, Rows } from '../core/outcome.js'
 import { upgradeNode } from './upgrade-node.js'
 import { buildErrorOutcome } from './write-progress.js'
 

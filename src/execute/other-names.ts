@@ -1,7 +1,7 @@
-import { firstLine } from '../model/clip.js'
-import type { Outcome, Reply } from '../model/outcome.js'
-import { mapMiscounted } from '../model/outcome.js'
-import { type Plan, statementsOf } from '../model/plan.js'
+import { firstLine } from '../core/clip.js'
+import type { Outcome, Reply } from '../core/outcome.js'
+import { mapMiscounted } from '../core/outcome.js'
+import { type Plan, statementsOf } from '../core/plan.js'
 
 /** The words that a catalog uses to describe a case's tables: keywords, type names, parts of generated names, and setting values. */
 const CATALOG_WORDS =

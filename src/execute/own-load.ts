@@ -1,4 +1,4 @@
-import type { OwnLoad } from '../model/client.js'
+import type { OwnLoad } from '../core/client.js'
 
 const INTERVAL_MS = 10
 /** A timer can be this late on any machine, so shorter delays are not recorded as pauses. */

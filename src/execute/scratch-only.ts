@@ -1,7 +1,7 @@
-import { FAULT_SESSION } from '../model/fault-step.js'
-import type { StepRecord } from '../model/history.js'
-import { isSuccess, type Reply } from '../model/outcome.js'
-import { type Plan, SCRATCH_DATABASE, statementAt } from '../model/plan.js'
+import { FAULT_SESSION } from '../core/fault-step.js'
+import type { StepRecord } from '../core/history.js'
+import { isSuccess, type Reply } from '../core/outcome.js'
+import { type Plan, SCRATCH_DATABASE, statementAt } from '../core/plan.js'
 
 const ADDS_INDEX =
   /^(?:CREATE (?:UNIQUE )?INDEX|ALTER TABLE .*\bADD\b.*\b(?:PRIMARY KEY|UNIQUE))\b/is

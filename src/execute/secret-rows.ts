@@ -1,5 +1,5 @@
-import { type Plan, statementsOf } from '../model/plan.js'
-import type { NodeState } from '../model/state.js'
+import { type Plan, statementsOf } from '../core/plan.js'
+import type { NodeState } from '../core/state.js'
 
 export function usesSecrets(plan: Plan): boolean {
   return statementsOf(plan).some(({ sql, postgres, params }) =>

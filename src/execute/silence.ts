@@ -1,4 +1,4 @@
-import type { Outcome } from '../model/outcome.js'
+import type { Outcome } from '../core/outcome.js'
 
 const SILENT_NS_MAX = 30_000_000_000n
 

@@ -1,7 +1,7 @@
-import { type Plan, statementsOf } from '../model/plan.js'
-import { shortHash } from '../model/short-hash.js'
-import type { Target } from '../model/target.js'
-import { rotatesCases } from '../model/topology.js'
+import { type Plan, statementsOf } from '../core/plan.js'
+import { shortHash } from '../core/short-hash.js'
+import type { Target } from '../core/target.js'
+import { rotatesCases } from '../core/topology.js'
 
 /**
  * Picks the node for a plan whose sessions share one: the node that it names, or else a number

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { FaultEvent } from '../model/client.js'
-import type { NodeControl } from '../model/node-control.js'
-import type { Outcome } from '../model/outcome.js'
+import type { FaultEvent } from '../core/client.js'
+import type { NodeControl } from '../core/node-control.js'
+import type { Outcome } from '../core/outcome.js'
 import { buildErrorOutcome } from './write-progress.js'
 
 const POLL_INTERVAL_MS = 200

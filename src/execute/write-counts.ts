@@ -1,5 +1,5 @@
-import { isSuccess, type Reply } from '../model/outcome.js'
-import type { Statement } from '../model/statement.js'
+import { isSuccess, type Reply } from '../core/outcome.js'
+import type { Statement } from '../core/statement.js'
 import { splitStatements } from '../sql/split.js'
 import { changesRows, changesSchema } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'

@@ -1,6 +1,6 @@
-import { DecisiveStatements } from '../model/decisive-statements.js'
-import { isSuccess, type Outcome, type Reply } from '../model/outcome.js'
-import type { Statement } from '../model/statement.js'
+import { DecisiveStatements } from '../core/decisive-statements.js'
+import { isSuccess, type Outcome, type Reply } from '../core/outcome.js'
+import type { Statement } from '../core/statement.js'
 
 /** A client that waits for other clients' writes. */
 interface Waiting {

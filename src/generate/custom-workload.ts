@@ -1,9 +1,9 @@
 import fc from 'fast-check'
-import { UsageError } from '../model/errors.js'
-import type { Plan, Step } from '../model/plan.js'
-import { CAPABILITIES, CLIENT_CAPABILITIES } from '../model/profile.js'
-import { statement } from '../model/statement.js'
-import type { Workload } from '../model/workload.js'
+import { UsageError } from '../core/errors.js'
+import type { Plan, Step } from '../core/plan.js'
+import { CAPABILITIES, CLIENT_CAPABILITIES } from '../core/profile.js'
+import { statement } from '../core/statement.js'
+import type { Workload } from '../core/workload.js'
 
 /**
  * Wraps a workload from the user's config file, which may not have used defineWorkload. Fills in

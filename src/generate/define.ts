@@ -1,6 +1,6 @@
-import type { Client, ClientCall, Program } from '../model/client.js'
-import { assert, UsageError } from '../model/errors.js'
-import type { Workload } from '../model/workload.js'
+import type { Client, ClientCall, Program } from '../core/client.js'
+import { assert, UsageError } from '../core/errors.js'
+import type { Workload } from '../core/workload.js'
 
 const NAME = /^[a-z][a-z0-9-]*$/
 

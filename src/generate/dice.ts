@@ -1,4 +1,4 @@
-import { assert } from '../model/errors.js'
+import { assert } from '../core/errors.js'
 
 /** A pseudo-random generator whose decisions depend only on a 32-bit seed. */
 export interface Dice {

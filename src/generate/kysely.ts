@@ -8,8 +8,8 @@ import {
   type RawBuilder,
   sql,
 } from 'kysely'
-import { assert } from '../model/errors.js'
-import { type Delivery, type Parameter, type Statement, statement } from '../model/statement.js'
+import { assert } from '../core/errors.js'
+import { type Delivery, type Parameter, type Statement, statement } from '../core/statement.js'
 import type { TypedText } from './columns/scalar.js'
 import { asParameter } from './writer.js'
 

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import type { Plan } from '../model/plan.js'
+import type { Plan } from '../core/plan.js'
 import { type Dice, diceOf } from './dice.js'
 
 /** One possible action in a plan. It changes the model, or does nothing if the action makes no sense at this point. */

@@ -1,6 +1,6 @@
-import { assert } from '../model/errors.js'
-import type { Plan, SessionSpec, Step } from '../model/plan.js'
-import { type Statement, statement } from '../model/statement.js'
+import { assert } from '../core/errors.js'
+import type { Plan, SessionSpec, Step } from '../core/plan.js'
+import { type Statement, statement } from '../core/statement.js'
 
 /** The known state of a session's transaction. `unsure`: a conflict may have ended it. */
 export type TransactionState = 'idle' | 'open' | 'aborted' | 'unsure'

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
-import { clip } from '../model/clip.js'
-import { assert, UsageError } from '../model/errors.js'
+import { clip } from '../core/clip.js'
+import { assert, UsageError } from '../core/errors.js'
 
 const SEED_MAX = 2n ** 64n - 1n
 const SPELLING = /^(?:\d+|0x[0-9a-f]+)$/i

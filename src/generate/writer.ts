@@ -1,4 +1,4 @@
-import { type Delivery, type Parameter, type Statement, statement } from '../model/statement.js'
+import { type Delivery, type Parameter, type Statement, statement } from '../core/statement.js'
 import { quoteString } from '../sql/identifiers.js'
 import type { TypedText } from './columns/scalar.js'
 import { describeType } from './columns/types.js'

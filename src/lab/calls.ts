@@ -1,4 +1,4 @@
-import type { MutantName } from '../faults/mutants.js'
+import type { MutantName } from '../mutants/mutants.js'
 import type { Entry } from './entry.js'
 import type { Snapshot } from './snapshot.js'
 

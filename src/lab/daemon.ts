@@ -1,8 +1,8 @@
 import { fork } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { MutantName } from '../faults/mutants.js'
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
+import type { MutantName } from '../mutants/mutants.js'
 import { resolveCompiledProgram } from '../targets/processes/package-folder.js'
 import type { LabEndpoint, NodeReport } from './lab.js'
 

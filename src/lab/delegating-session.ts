@@ -1,4 +1,4 @@
-import type { TransactionStatus } from '../model/outcome.js'
+import type { TransactionStatus } from '../core/outcome.js'
 import type { Description } from '../targets/duckdb/describe.js'
 import type { EngineParameter, EngineResult, EngineSession } from './engine.js'
 

@@ -1,5 +1,5 @@
-import type { ErrorClass } from '../model/error-class.js'
-import type { TransactionStatus } from '../model/outcome.js'
+import type { ErrorClass } from '../core/error-class.js'
+import type { TransactionStatus } from '../core/outcome.js'
 import type { Description } from '../targets/duckdb/describe.js'
 import type { ResultColumn } from '../targets/duckdb/result-columns.js'
 

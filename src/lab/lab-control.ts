@@ -5,7 +5,7 @@ import {
   type NodeAction,
   type NodeControl,
   RESTORED_NODE,
-} from '../model/node-control.js'
+} from '../core/node-control.js'
 import type { Lab } from './lab.js'
 import { canPause } from './node-process.js'
 

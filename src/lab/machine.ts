@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { CHANGES_ROWS } from '../faults/shapes.js'
+import { CHANGES_ROWS } from '../mutants/shapes.js'
 import type { Description } from '../targets/duckdb/describe.js'
 import type { EngineResult } from './engine.js'
 import { EngineError, type EngineSession, type Login } from './engine.js'

@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { prepareLibraryEnvironment } from '../targets/duckdb/other-versions.js'
 import { Channel } from '../targets/processes/channel.js'

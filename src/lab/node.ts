@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { version } from '@duckdb/node-api'
-import { getClusterFault, type MutantName } from '../faults/mutants.js'
+import { getClusterFault, type MutantName } from '../mutants/mutants.js'
 import type { Channel } from '../targets/processes/channel.js'
 import type { LabCalls, NodeStart } from './calls.js'
 import type { Engine } from './engine.js'

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { ClusterFault } from '../faults/cluster-fault.js'
-import { CHANGES_ROWS } from '../faults/shapes.js'
+import type { ClusterFault } from '../mutants/cluster-fault.js'
+import { CHANGES_ROWS } from '../mutants/shapes.js'
 import type { Entry } from './entry.js'
 import type { Log } from './log.js'
 import type { NodeProcess } from './node-process.js'

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { TransactionStatus } from '../model/outcome.js'
+import type { TransactionStatus } from '../core/outcome.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import type { Description } from '../targets/duckdb/describe.js'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Damage } from '../model/node-control.js'
+import type { Damage } from '../core/node-control.js'
 import type { Entry } from './entry.js'
 import { markEntrySkipped } from './wrong-entries.js'
 

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import type { Damage } from '../model/node-control.js'
+import type { Damage } from '../core/node-control.js'
 import type { Snapshot } from './snapshot.js'
 
 /** The state of a cluster before its first write. */

@@ -1,4 +1,4 @@
-import type { ClusterFault } from '../faults/cluster-fault.js'
+import type { ClusterFault } from '../mutants/cluster-fault.js'
 import type { Entry, Execute } from './entry.js'
 
 /** The log entries for a starting node. They are unchanged unless a matching `starts` fault is enabled. */

@@ -1,4 +1,4 @@
-import { groupBy } from '../model/group-by.js'
+import { groupBy } from '../core/group-by.js'
 import type { CountedReason, EventOf } from './events.js'
 import { countWaits, type WaitedGroup } from './waited.js'
 

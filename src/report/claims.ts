@@ -1,4 +1,4 @@
-import { groupBy } from '../model/group-by.js'
+import { groupBy } from '../core/group-by.js'
 import { sumBy } from './case-tables.js'
 import type { Claim } from './events.js'
 import { formatCount, pluralize } from './numbers.js'

@@ -1,4 +1,4 @@
-import { EXIT } from '../model/exit-codes.js'
+import { EXIT } from '../core/exit-codes.js'
 import { findMissingEvidence } from './claims.js'
 import type { SummaryContent, SummaryRow } from './console/summary-layout.js'
 import type { Claim } from './events.js'

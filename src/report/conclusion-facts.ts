@@ -1,4 +1,4 @@
-import type { FaultState } from '../model/node-control.js'
+import type { FaultState } from '../core/node-control.js'
 import type { CaseTables } from './case-tables.js'
 import type { CheckSummary } from './checks/check-summary.js'
 import type { Claim, EventOf } from './events.js'

@@ -1,4 +1,4 @@
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
 import { countSmokeChecks } from './case-tables.js'
 import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
 import { hasFailed } from './checks/check-summary.js'

@@ -1,13 +1,13 @@
-import type { AnyMismatch } from '../compat/mismatches.js'
-import { type UpgradedMismatch, upgradeMismatch } from '../compat/older-facts.js'
-import { firstLine } from '../model/clip.js'
+import { firstLine } from '../core/clip.js'
+import type { AnyMismatch } from '../core/compat/mismatches.js'
+import { type UpgradedMismatch, upgradeMismatch } from '../core/compat/older-facts.js'
 import { identifierName } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
 import { significantTokens, wordOf } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { anyDuckType, getBaseTypeName, isList } from '../types/duck-type.js'
 import { parseMarked } from '../values/postgres/column-reader.js'
+import { anyDuckType, getBaseTypeName, isList } from '../values/types/duck-type.js'
 
 export interface DisplayGroupOptions {
   /** Regressions of different statement kinds never share a group. */

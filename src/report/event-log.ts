@@ -10,8 +10,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { assert, UsageError } from '../model/errors.js'
-import { describeWriteError, writeOrThrowUsageError } from '../model/write-errors.js'
+import { assert, UsageError } from '../core/errors.js'
+import { describeWriteError, writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENT_VERSION, type EventBody, eventSchema, type RunEvent } from './events.js'
 import { type Masker, maskDeep } from './mask.js'
 

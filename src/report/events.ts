@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { TargetFacts } from '../model/target.js'
+import type { TargetFacts } from '../core/target.js'
 import {
   caseChecked,
   checksStarted,

@@ -1,12 +1,16 @@
 import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
-import { hasOccurrenceCount } from '../compat/findings.js'
-import { translateObserved, translateReason, translateVersionChange } from '../compat/wording.js'
-import { clip } from '../model/clip.js'
-import { groupBy } from '../model/group-by.js'
-import { quoteShellWord } from '../model/shell-word.js'
-import { OUTAGE_ORACLE } from '../model/verdict.js'
-import { createLookupTable } from '../model/word-table.js'
+import { clip } from '../core/clip.js'
+import { hasOccurrenceCount } from '../core/compat/findings.js'
+import {
+  translateObserved,
+  translateReason,
+  translateVersionChange,
+} from '../core/compat/wording.js'
+import { groupBy } from '../core/group-by.js'
+import { quoteShellWord } from '../core/shell-word.js'
+import { OUTAGE_ORACLE } from '../core/verdict.js'
+import { createLookupTable } from '../core/word-table.js'
 import { extractDuckDBVersion } from '../targets/duckdb/version.js'
 import { type CaseTables, formatWorkloadName } from './case-tables.js'
 import { formatClaim } from './claims.js'

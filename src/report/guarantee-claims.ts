@@ -1,5 +1,5 @@
-import { GUARANTEES_ORACLE } from '../model/verdict.js'
-import { createLookupTable } from '../model/word-table.js'
+import { GUARANTEES_ORACLE } from '../core/verdict.js'
+import { createLookupTable } from '../core/word-table.js'
 import type { Claim, EventOf } from './events.js'
 import type { CaseFaults } from './faults.js'
 

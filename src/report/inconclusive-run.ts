@@ -1,5 +1,5 @@
-import { clip } from '../model/clip.js'
-import { LAKE_ORACLE } from '../model/lake-audit.js'
+import { clip } from '../core/clip.js'
+import { LAKE_ORACLE } from '../core/lake-audit.js'
 import { type CaseTables, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { ConclusionFacts } from './conclusion-facts.js'

@@ -5,7 +5,7 @@ import {
   MASK,
   replacePasswords,
   wholeWordPattern,
-} from '../model/secret.js'
+} from '../core/secret.js'
 
 export type Masker = (text: string) => string
 

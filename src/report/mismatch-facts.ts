@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type MismatchFacts, POSTGRES_RULES } from '../model/mismatch-code.js'
+import { type MismatchFacts, POSTGRES_RULES } from '../core/mismatch-code.js'
 
 const texts = z.array(z.string()).readonly()
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import * as z from 'zod'
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
 import { EVENT_TYPES, EVENT_VERSION, eventSchema, type RunEvent } from './events.js'
 
 const versioned = z.looseObject({ v: z.number().int().positive(), type: z.string() })

@@ -1,7 +1,7 @@
-import { translateReason, translateSymptom } from '../compat/wording.js'
-import { clip } from '../model/clip.js'
-import { parseValueSymptom } from '../model/value-format.js'
-import { WITHOUT_PROFILE } from '../model/without-profile.js'
+import { clip } from '../core/clip.js'
+import { translateReason, translateSymptom } from '../core/compat/wording.js'
+import { parseValueSymptom } from '../core/value-format.js'
+import { WITHOUT_PROFILE } from '../core/without-profile.js'
 import {
   countSmokeChecks,
   formatActivityText,

@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
-import { writeOrThrowUsageError } from '../model/write-errors.js'
+import { writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENTS_FILE } from './event-log.js'
 import { type FindingSummary, isCounted } from './findings.js'
 import { replayLines } from './format.js'

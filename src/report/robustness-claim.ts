@@ -1,4 +1,4 @@
-import { ROBUSTNESS_ORACLE, ROBUSTNESS_WORKLOAD } from '../model/protocol-test.js'
+import { ROBUSTNESS_ORACLE, ROBUSTNESS_WORKLOAD } from '../core/protocol-test.js'
 import type { Claim, EventOf } from './events.js'
 
 /** The statements of these cases succeed on any subject, so only the robustness oracle is evidence. */

@@ -1,4 +1,4 @@
-import { isUndo } from '../model/node-control.js'
+import { isUndo } from '../core/node-control.js'
 import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
 import { type Claim, type EventOf, stripEventEnvelope } from './events.js'

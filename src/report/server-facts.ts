@@ -4,7 +4,7 @@ import {
   type ResolvedServerFacts,
   type ServerFacts,
   STORAGE_KINDS,
-} from '../model/server-facts.js'
+} from '../core/server-facts.js'
 
 /** `ResolvedServerFacts` in the event log. */
 export const resolvedServerFactsSchema = z.object({

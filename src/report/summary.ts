@@ -1,5 +1,5 @@
-import { UsageError } from '../model/errors.js'
-import { groupBy } from '../model/group-by.js'
+import { UsageError } from '../core/errors.js'
+import { groupBy } from '../core/group-by.js'
 import { buildCaseTables } from './case-tables.js'
 import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
 import { buildClusterClaims, summarizeCluster } from './cluster/cluster-summary.js'

@@ -4,7 +4,7 @@ import {
   TENANT_ORACLE,
   TENANT_WORKLOAD,
   type TenantFeature,
-} from '../model/tenants.js'
+} from '../core/tenants.js'
 import type { Claim, CountedReason, EventOf } from './events.js'
 
 /** Tenant isolation is a claim of its own, so that other workloads cannot make a run pass for it. */

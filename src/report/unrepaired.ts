@@ -1,4 +1,4 @@
-import { type FaultState, findUndo } from '../model/node-control.js'
+import { type FaultState, findUndo } from '../core/node-control.js'
 import { escapeInvisible } from './visible.js'
 
 /** Returns the faults whose last logged state is not "repaired". */

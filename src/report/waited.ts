@@ -1,4 +1,4 @@
-import { CONNECT } from '../model/client.js'
+import { CONNECT } from '../core/client.js'
 import type { CountedReason, EventOf, FactsOf } from './events.js'
 
 /** The wait times of one group of concurrent clients. */

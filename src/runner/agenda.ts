@@ -1,5 +1,5 @@
-import type { Plan } from '../model/plan.js'
-import type { Workload } from '../model/workload.js'
+import type { Plan } from '../core/plan.js'
+import type { Workload } from '../core/workload.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import {
   type Budget,

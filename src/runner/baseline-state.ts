@@ -1,6 +1,6 @@
+import type { Trial } from '../execute/both-sides/trial.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { eventsOfType } from '../report/summary.js'
-import type { Trial } from '../trial/trial.js'
 
 type Hashes = EventOf<'case-finished'>['hashes']
 

@@ -1,11 +1,11 @@
-import type { CheckRecord } from '../model/check.js'
-import type { Evidence, StepRecord } from '../model/history.js'
-import type { Outcome } from '../model/outcome.js'
-import type { Plan } from '../model/plan.js'
-import type { Profile } from '../model/profile.js'
-import type { StateReport, StateUnavailable } from '../model/state.js'
-import { usesSecondLogin } from '../model/tenants.js'
-import type { Oracle } from '../model/verdict.js'
+import type { CheckRecord } from '../core/check.js'
+import type { Evidence, StepRecord } from '../core/history.js'
+import type { Outcome } from '../core/outcome.js'
+import type { Plan } from '../core/plan.js'
+import type { Profile } from '../core/profile.js'
+import type { StateReport, StateUnavailable } from '../core/state.js'
+import { usesSecondLogin } from '../core/tenants.js'
+import type { Oracle } from '../core/verdict.js'
 
 /**
  * The canary check: corrupts a subject result in a copy of real evidence, and returns whether an

@@ -1,5 +1,5 @@
-import type { CaseId, Plan } from '../model/plan.js'
-import type { Trial } from '../trial/trial.js'
+import type { CaseId, Plan } from '../core/plan.js'
+import type { Trial } from '../execute/both-sides/trial.js'
 
 /** A verdict policy that runs and logs each scheduled case itself, instead of reporting every mismatch. */
 export interface CaseJudge {

@@ -1,9 +1,9 @@
+import type { Evidence, StepRecord } from '../core/history.js'
+import { isSuccess } from '../core/outcome.js'
+import type { Plan, Step } from '../core/plan.js'
+import type { Target } from '../core/target.js'
+import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import { executePlan } from '../execute/execute.js'
-import type { Evidence, StepRecord } from '../model/history.js'
-import { isSuccess } from '../model/outcome.js'
-import type { Plan, Step } from '../model/plan.js'
-import type { Target } from '../model/target.js'
-import type { Sides, TrialSettings } from '../trial/trial-settings.js'
 
 export const SPEED_RUNS = 5
 

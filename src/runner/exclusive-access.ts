@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../model/plan.js'
+import type { Plan, Step } from '../core/plan.js'
 import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
 import { namesCaseDatabase, readsSharedCatalog } from '../sql/shared-state.js'
 import { splitStatements } from '../sql/split.js'

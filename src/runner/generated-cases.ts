@@ -1,6 +1,6 @@
+import type { CaseId, Plan } from '../core/plan.js'
 import { planOf } from '../generate/sample.js'
 import { caseSeed } from '../generate/seed.js'
-import type { CaseId, Plan } from '../model/plan.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/accepted/known-differences.js'
 import type { TriageClock } from '../triage/triage-clock.js'

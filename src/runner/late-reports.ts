@@ -1,4 +1,4 @@
-import type { Target } from '../model/target.js'
+import type { Target } from '../core/target.js'
 import type { EventBody } from '../report/events.js'
 
 /**

@@ -1,6 +1,6 @@
+import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { ExecutionObserver } from '../execute/execute.js'
 import { formatCount } from '../report/numbers.js'
-import type { TrialSettings } from '../trial/trial-settings.js'
 
 /** Cases with fewer statements finish too quickly for progress to be useful. */
 const SHOWN_FROM = 500

@@ -1,4 +1,4 @@
-import type { CaseId, Plan } from '../model/plan.js'
+import type { CaseId, Plan } from '../core/plan.js'
 import type { Findings } from '../triage/findings.js'
 import { buildNextPart } from '../triage/rest-of-case.js'
 import type { SupportedTrials } from './refusals/supported-trials.js'

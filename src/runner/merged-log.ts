@@ -1,4 +1,4 @@
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { summarizeRun } from '../report/summary.js'
 import { buildCaseKey, type Shard } from './schedule.js'

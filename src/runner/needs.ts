@@ -1,7 +1,7 @@
 import type { FileNeeds } from '../cases/import/sqllogictest/convert.js'
-import { statement } from '../model/statement.js'
-import type { Scope, Target } from '../model/target.js'
-import type { Sides } from '../trial/trial-settings.js'
+import { statement } from '../core/statement.js'
+import type { Scope, Target } from '../core/target.js'
+import type { Sides } from '../execute/both-sides/trial-settings.js'
 
 /** The lowercase names of a target's loaded extensions. Undefined if the query for them fails. */
 type LoadedExtensions = ReadonlySet<string> | undefined

@@ -52,12 +52,12 @@ import { types } from '../../workloads/types/types.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
 import { getCustomWorkloadsAndOracles } from '../config/find-config.js'
 import { clock, nextScope } from '../config/surroundings.js'
+import { UsageError } from '../core/errors.js'
+import { unknownNameError } from '../core/nearest.js'
+import type { Oracle } from '../core/verdict.js'
+import type { Workload } from '../core/workload.js'
+import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { ClientPrograms } from '../execute/clients.js'
-import { UsageError } from '../model/errors.js'
-import { unknownNameError } from '../model/nearest.js'
-import type { Oracle } from '../model/verdict.js'
-import type { Workload } from '../model/workload.js'
-import type { TrialSettings } from '../trial/trial-settings.js'
 
 /** Every workload of goldeneye. Only this file knows all workloads and all oracles. */
 export const WORKLOADS: readonly Workload[] = [

@@ -1,7 +1,7 @@
 import { clock } from '../config/surroundings.js'
-import type { Oracle } from '../model/verdict.js'
-import type { OpenedSides } from '../sides/sides.js'
+import type { Oracle } from '../core/verdict.js'
 import type { Investigation } from '../triage/investigate/investigation.js'
+import type { OpenedSides } from './open-targets/sides.js'
 import { buildTrialSettings } from './registry.js'
 
 /** How often a mismatch in one of the user's cases is rerun to confirm it. */

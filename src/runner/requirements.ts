@@ -1,4 +1,4 @@
-import type { Capability, Profile } from '../model/profile.js'
+import type { Capability, Profile } from '../core/profile.js'
 
 /** The capability requirements of a workload or an oracle. */
 export interface CapabilityRequirements {

@@ -1,5 +1,5 @@
-import type { Evidence, History, StepRecord } from '../model/history.js'
-import type { Plan, Step } from '../model/plan.js'
+import type { Evidence, History, StepRecord } from '../core/history.js'
+import type { Plan, Step } from '../core/plan.js'
 
 export function restrictEvidence({ plan, reference, subject }: Evidence, part: Plan): Evidence {
   const steps = new Set(part.steps)

@@ -1,5 +1,5 @@
-import type { CaseId, Plan } from '../model/plan.js'
-import type { Workload } from '../model/workload.js'
+import type { CaseId, Plan } from '../core/plan.js'
+import type { Workload } from '../core/workload.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 
 /** The limits of a campaign. It ends at the first one that is reached; `cases` or `durationMs` must be set. */

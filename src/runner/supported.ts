@@ -1,9 +1,9 @@
-import { describeMissingCapabilities } from '../model/missing-capabilities.js'
-import type { Capability } from '../model/profile.js'
-import type { Oracle } from '../model/verdict.js'
+import { describeMissingCapabilities } from '../core/missing-capabilities.js'
+import type { Capability } from '../core/profile.js'
+import type { Oracle } from '../core/verdict.js'
+import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../report/events.js'
 import { isAbsent } from '../targets/absent.js'
-import type { Sides } from '../trial/trial-settings.js'
 import { type CapabilityRequirements, createCapabilityChecker } from './requirements.js'
 
 /**

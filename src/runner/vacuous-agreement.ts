@@ -1,12 +1,12 @@
-import { describeOutcome } from '../judge/describe.js'
-import type { StepRecord } from '../model/history.js'
-import { RESULT_TOO_LARGE } from '../model/limits.js'
-import type { Outcome } from '../model/outcome.js'
-import { isOversized } from '../model/outcome.js'
-import type { Statement } from '../model/statement.js'
+import { describeOutcome } from '../compare/describe.js'
+import type { StepRecord } from '../core/history.js'
+import { RESULT_TOO_LARGE } from '../core/limits.js'
+import type { Outcome } from '../core/outcome.js'
+import { isOversized } from '../core/outcome.js'
+import type { Statement } from '../core/statement.js'
+import type { Trial } from '../execute/both-sides/trial.js'
+import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { isAbsent } from '../targets/absent.js'
-import type { Trial } from '../trial/trial.js'
-import type { Sides } from '../trial/trial-settings.js'
 
 /** Why a trial without a mismatch does not prove that both sides agree. */
 export interface VacuousAgreement {

@@ -1,5 +1,5 @@
-import type { Session, Target } from '../model/target.js'
-import { wrapWithOverrides } from '../model/wrap.js'
+import type { Session, Target } from '../core/target.js'
+import { wrapWithOverrides } from '../core/wrap.js'
 
 /** Wraps a target so that each session it opens has the overrides that `change` returns. */
 export function overrideTargetSessions(

@@ -1,4 +1,4 @@
-import type { CopyData } from '../model/statement.js'
+import type { CopyData } from '../core/statement.js'
 
 export function copyBytes(data: CopyData | undefined): Buffer {
   if (data === undefined) return Buffer.alloc(0)

@@ -1,5 +1,5 @@
-import type { ErrorClass } from '../model/error-class.js'
-import { createLookupTable } from '../model/word-table.js'
+import type { ErrorClass } from '../core/error-class.js'
+import { createLookupTable } from '../core/word-table.js'
 
 const CLASS_BY_PREFIX = createLookupTable<ErrorClass>({
   Parser: 'parser',

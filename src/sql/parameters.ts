@@ -1,4 +1,4 @@
-import type { Parameter, Statement } from '../model/statement.js'
+import type { Parameter, Statement } from '../core/statement.js'
 import { quoteString } from './identifiers.js'
 import { type Token, tokenize } from './lexer.js'
 

@@ -1,4 +1,4 @@
-import { UsageError } from '../model/errors.js'
+import { UsageError } from '../core/errors.js'
 
 /** A placeholder in a text, which each target replaces when it sends the statement. `${schema}` has no name. */
 export interface Placeholder {

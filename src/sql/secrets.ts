@@ -1,4 +1,4 @@
-import { MASK, replacePasswords } from '../model/secret.js'
+import { MASK, replacePasswords } from '../core/secret.js'
 import { isSignificant, type Token, tokenize } from './lexer.js'
 import { isDml } from './statement-classes.js'
 import { statementKind } from './statement-kind.js'

@@ -1,5 +1,5 @@
-import { mapStatements, type Plan } from '../model/plan.js'
-import type { Spelling, Statement } from '../model/statement.js'
+import { mapStatements, type Plan } from '../core/plan.js'
+import type { Spelling, Statement } from '../core/statement.js'
 import { identifierName } from './identifiers.js'
 import { isKeyword } from './keywords.js'
 import { significantTokens, type Token, wordOf } from './lexer.js'

@@ -1,4 +1,4 @@
-import { isSuccess, type Reply } from '../model/outcome.js'
+import { isSuccess, type Reply } from '../core/outcome.js'
 import { statementKind } from './statement-kind.js'
 
 /**

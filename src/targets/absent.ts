@@ -1,6 +1,6 @@
-import type { Reply } from '../model/outcome.js'
-import type { Profile } from '../model/profile.js'
-import type { Session, Target, TargetFacts } from '../model/target.js'
+import type { Reply } from '../core/outcome.js'
+import type { Profile } from '../core/profile.js'
+import type { Session, Target, TargetFacts } from '../core/target.js'
 
 /** The name of a side that does not exist: `--reference none`. */
 export const ABSENT = 'none'

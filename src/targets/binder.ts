@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { Outcome, Reply } from '../model/outcome.js'
-import { mapMiscounted } from '../model/outcome.js'
-import { isOrdinaryWord, wholeWordPattern } from '../model/secret.js'
+import type { Outcome, Reply } from '../core/outcome.js'
+import { mapMiscounted } from '../core/outcome.js'
+import { isOrdinaryWord, wholeWordPattern } from '../core/secret.js'
 import { mayCreateMacro } from '../sql/macros.js'
 import {
   bindPlaceholders,

@@ -1,4 +1,4 @@
-import type { Row } from '../model/outcome.js'
+import type { Row } from '../core/outcome.js'
 import { quoteString } from '../sql/identifiers.js'
 import type { StoredColumn } from './row-text.js'
 

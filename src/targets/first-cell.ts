@@ -1,4 +1,4 @@
-import type { Outcome } from '../model/outcome.js'
+import type { Outcome } from '../core/outcome.js'
 
 /** The first cell of a result, or undefined if it is NULL or missing. */
 export function getFirstCell(outcome: Outcome | undefined): string | undefined {

@@ -1,4 +1,4 @@
-import type { Outcome, Row } from '../model/outcome.js'
+import type { Outcome, Row } from '../core/outcome.js'
 
 /** One pattern for each column that a query selects. NULL is matched as the empty string. */
 export type Shape = readonly RegExp[]

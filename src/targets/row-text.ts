@@ -1,5 +1,5 @@
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
-import { anyDuckType, type DuckType } from '../types/duck-type.js'
+import { anyDuckType, type DuckType } from '../values/types/duck-type.js'
 
 export interface StoredColumn {
   readonly name: string

@@ -1,5 +1,5 @@
-import type { ErrorClass } from '../model/error-class.js'
-import { isSuccess, type Outcome } from '../model/outcome.js'
+import type { ErrorClass } from '../core/error-class.js'
+import { isSuccess, type Outcome } from '../core/outcome.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import { getFirstCell } from './first-cell.js'
 

@@ -1,4 +1,4 @@
-import type { NodeState, StateContents, StateOptions } from '../model/state.js'
+import type { NodeState, StateContents, StateOptions } from '../core/state.js'
 import {
   buildCatalogQuery,
   buildMacroQuery,

@@ -1,5 +1,5 @@
-import type { Evidence } from '../model/history.js'
-import type { Mismatch, Oracle } from '../model/verdict.js'
+import type { Evidence } from '../core/history.js'
+import type { Mismatch, Oracle } from '../core/verdict.js'
 import type { KnownCase } from './accepted/load.js'
 import type { DifferenceKey } from './identity/difference-key.js'
 

@@ -1,4 +1,4 @@
-import type { Oracle } from '../model/verdict.js'
+import type { Oracle } from '../core/verdict.js'
 
 /**
  * Why one occurrence of a mismatch may not be enough.

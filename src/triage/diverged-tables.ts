@@ -1,8 +1,8 @@
-import { isUnreadable } from '../compat/symptoms.js'
-import { listStepIdentifiers } from '../judge/affected-objects.js'
-import { compareWithReference } from '../judge/state-mismatch.js'
-import type { Evidence } from '../model/history.js'
-import { ROWS_KEY } from '../model/state.js'
+import { listStepIdentifiers } from '../compare/affected-objects.js'
+import { compareWithReference } from '../compare/state-mismatch.js'
+import { isUnreadable } from '../core/compat/symptoms.js'
+import type { Evidence } from '../core/history.js'
+import { ROWS_KEY } from '../core/state.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
 

@@ -1,6 +1,6 @@
 import { printCase } from '../cases/case-file.js'
 import { exportTest } from '../cases/export/test.js'
-import type { Profile } from '../model/profile.js'
+import type { Profile } from '../core/profile.js'
 import type { EventBody } from '../report/events.js'
 import type { Occurrence } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'

@@ -1,4 +1,4 @@
-import type { CaseId } from '../model/plan.js'
+import type { CaseId } from '../core/plan.js'
 import type { RunEvent } from '../report/events.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'

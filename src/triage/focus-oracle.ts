@@ -1,9 +1,9 @@
-import { buildMissingValue } from '../judge/rows/row-differences.js'
-import type { Assertion } from '../model/assertion.js'
-import type { Evidence } from '../model/history.js'
-import { LOCATION } from '../model/mismatch-location.js'
-import type { Profile } from '../model/profile.js'
-import { type Mismatch, mismatchesIn, type Oracle, verdictOf } from '../model/verdict.js'
+import { buildMissingValue } from '../compare/rows/row-differences.js'
+import type { Assertion } from '../core/assertion.js'
+import type { Evidence } from '../core/history.js'
+import { LOCATION } from '../core/mismatch-location.js'
+import type { Profile } from '../core/profile.js'
+import { type Mismatch, mismatchesIn, type Oracle, verdictOf } from '../core/verdict.js'
 import type { CaseDifference } from './case-difference.js'
 import {
   buildBaseSymptomKey,

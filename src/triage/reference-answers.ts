@@ -3,12 +3,12 @@ import type {
   ReferenceAnswers,
   ResultDeterminacy,
 } from '../cases/export/shared.js'
-import { determinedBy } from '../judge/determined/determine.js'
-import type { Determined } from '../judge/determined/determined.js'
-import type { Evidence } from '../model/history.js'
-import type { Outcome } from '../model/outcome.js'
-import type { UnstableFunctions } from '../model/profile.js'
-import type { Statement } from '../model/statement.js'
+import { determinedBy } from '../compare/determined/determine.js'
+import type { Determined } from '../compare/determined/determined.js'
+import type { Evidence } from '../core/history.js'
+import type { Outcome } from '../core/outcome.js'
+import type { UnstableFunctions } from '../core/profile.js'
+import type { Statement } from '../core/statement.js'
 import { splitStatements } from '../sql/split.js'
 
 /** Returns the reference's results for an export, each with how far its query determines it. */

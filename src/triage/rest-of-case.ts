@@ -1,10 +1,10 @@
-import { hasMissingResults } from '../judge/consequences.js'
-import type { Evidence } from '../model/history.js'
-import { isSuccess, isTimeout } from '../model/outcome.js'
-import type { Plan, Step } from '../model/plan.js'
-import { splitIntoSimpleQueries, toSimpleQuery } from '../reduce/delivery.js'
+import { hasMissingResults } from '../compare/consequences.js'
+import type { Evidence } from '../core/history.js'
+import { isSuccess, isTimeout } from '../core/outcome.js'
+import type { Plan, Step } from '../core/plan.js'
+import { keepEarlierMismatches, type Trial } from '../execute/both-sides/trial.js'
 import { isRead } from '../sql/statement-kind.js'
-import { keepEarlierMismatches, type Trial } from '../trial/trial.js'
+import { splitIntoSimpleQueries, toSimpleQuery } from './reduce/delivery.js'
 
 /** A judged trial, and the step whose difference makes all later steps inconclusive. */
 export interface JudgedPart {

@@ -1,5 +1,5 @@
-import { Interrupted } from '../model/errors.js'
-import type { TrialSettings } from '../trial/trial-settings.js'
+import { Interrupted } from '../core/errors.js'
+import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
 
 /** One mismatch has used up its share of the triage time. The run itself continues. */
 export class DeadlinePassed extends Interrupted {}

@@ -1,11 +1,11 @@
+import { compareOutcomes } from '../compare/compare-outcomes.js'
+import { defineOracle } from '../compare/define.js'
+import { waitsForAnother } from '../compare/waits.js'
+import type { Evidence, StepRecord } from '../core/history.js'
+import type { Outcome } from '../core/outcome.js'
+import type { Profile } from '../core/profile.js'
+import { type Mismatch, type Verdict, verdictOf } from '../core/verdict.js'
 import { endsConnection } from '../execute/ends-connection.js'
-import { compareOutcomes } from '../judge/compare-outcomes.js'
-import { defineOracle } from '../judge/define.js'
-import { waitsForAnother } from '../judge/waits.js'
-import type { Evidence, StepRecord } from '../model/history.js'
-import type { Outcome } from '../model/outcome.js'
-import type { Profile } from '../model/profile.js'
-import { type Mismatch, type Verdict, verdictOf } from '../model/verdict.js'
 
 /** Compares only whether both sides respond. */
 const ANY = { rows: 'none', because: 'there is no answer' } as const

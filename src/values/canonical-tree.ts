@@ -1,6 +1,4 @@
-import type { Cell } from '../model/outcome.js'
-import type { DuckType, Field } from '../types/duck-type.js'
-import { isTextual } from '../types/opaque-types.js'
+import type { Cell } from '../core/outcome.js'
 import {
   formatCanonicalElement,
   formatCanonicalMap,
@@ -8,6 +6,8 @@ import {
   listText,
 } from './canonical.js'
 import { TextScanner } from './text/text-scanner.js'
+import type { DuckType, Field } from './types/duck-type.js'
+import { isTextual } from './types/opaque-types.js'
 
 /**
  * The kind of value that contains an element. DuckDB writes JSON unquoted in a list and quoted

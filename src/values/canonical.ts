@@ -1,7 +1,7 @@
-import type { Cell } from '../model/outcome.js'
-import { type DuckType, getBaseTypeName } from '../types/duck-type.js'
-import { INTEGERS, SCALAR_SPELLINGS } from '../types/sql-types.js'
+import type { Cell } from '../core/outcome.js'
 import { findClosingQuote } from './text/text-scanner.js'
+import { type DuckType, getBaseTypeName } from './types/duck-type.js'
+import { INTEGERS, SCALAR_SPELLINGS } from './types/sql-types.js'
 
 /**
  * Canonical text: within a type, each value has exactly one text and each text exactly one value.

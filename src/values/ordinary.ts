@@ -1,4 +1,4 @@
-import type { Cell } from '../model/outcome.js'
+import type { Cell } from '../core/outcome.js'
 
 /** Traits of canonical text that distract a reader from a general bug, with their weights. */
 const UNUSUAL: readonly (readonly [pattern: RegExp, weight: number])[] = [

@@ -1,5 +1,5 @@
-import type { Cell } from '../model/outcome.js'
-import { getBaseTypeName, parseDuckType } from '../types/duck-type.js'
+import type { Cell } from '../core/outcome.js'
+import { getBaseTypeName, parseDuckType } from './types/duck-type.js'
 
 interface TypedCell {
   readonly cell: Cell

@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { NO_MUTATIONS } from '../../src/faults/mutants.js'
 import { EngineError, type EngineParameter, type EngineSession } from '../../src/lab/engine.js'
 import { openLocalEngine } from '../../src/lab/local-engine.js'
 import { startPgServer } from '../../src/lab/pgwire/server.js'
 import { ReadGate } from '../../src/lab/read-gate.js'
 import { bindVolatile } from '../../src/lab/statement/bind-volatile.js'
 import { classifyHandling } from '../../src/lab/statement/classify.js'
+import { NO_MUTATIONS } from '../../src/mutants/mutants.js'
 
 export interface AsyncClusterOptions {
   /** How long a follower waits before it applies a statement. */

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { resolveSides } from '../../src/config/settings.js'
-import { openSides } from '../../src/sides/sides.js'
-import type { Trial } from '../../src/trial/trial.js'
+import type { Trial } from '../../src/execute/both-sides/trial.js'
+import { openSides } from '../../src/runner/open-targets/sides.js'
 import { findExtensions } from './extensions.js'
 import { listProblems, runLakeCase } from './run-with-faults.js'
 

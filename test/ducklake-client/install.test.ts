@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { runRequest } from '../../src/api/run/run-request.js'
+import { runRequest } from '../../src/commands/run/run-request.js'
 import { detectDuckDBPlatform } from '../../src/targets/duckdb/platform.js'
 import {
   findLakeExtensions,

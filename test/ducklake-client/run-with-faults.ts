@@ -3,9 +3,9 @@ import { failover } from '../../oracles/failover/failover.js'
 import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import { clock, nextScope } from '../../src/config/surroundings.js'
+import { type Trial, tryPlan } from '../../src/execute/both-sides/trial.js'
+import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { isAbsent } from '../../src/targets/absent.js'
-import { type Trial, tryPlan } from '../../src/trial/trial.js'
-import type { Sides } from '../../src/trial/trial-settings.js'
 
 /** Runs the text of a case file after snapshot 1 has created `LAKE.t` with a data file. */
 export function runLakeCase(text: string, sides: Sides): Promise<Trial> {

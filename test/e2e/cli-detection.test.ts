@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { getBundledDuckDBVersion } from '../../src/sides/own-version.js'
+import { getBundledDuckDBVersion } from '../../src/runner/open-targets/own-version.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { goldeneye, newPlace, type Place } from './cli.js'
 import { startRewritingServer } from './rewriting-server.js'

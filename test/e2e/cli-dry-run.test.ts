@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { parseCase } from '../../src/cases/case-file.js'
-import { statementsOf } from '../../src/model/plan.js'
+import { statementsOf } from '../../src/core/plan.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectUsageError, goldeneye, newPlace } from './cli.js'
 

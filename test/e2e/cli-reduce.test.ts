@@ -31,7 +31,7 @@ test('an interrupted reduce prints the smallest case so far and keeps its journa
     `to resume: npx --no-install goldeneye reduce long.sql ${ON_VECTORS.join(' ')}`,
   )
   const known = answers().length
-  // test/unit/reduce/speculation.test.ts checks that resuming from these results gives the same case.
+  // test/unit/triage/reduce/speculation.test.ts checks that resuming from these results gives the same case.
   expect(known).toBeGreaterThan(0)
 })
 

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { NO_MUTATIONS } from '../../src/faults/mutants.js'
 import { openLocalEngine } from '../../src/lab/local-engine.js'
 import { startPgServer } from '../../src/lab/pgwire/server.js'
+import { NO_MUTATIONS } from '../../src/mutants/mutants.js'
 import { goldeneye, newPlace } from './cli.js'
 
 const WAYS: readonly (readonly [sql: string, place: string])[] = [

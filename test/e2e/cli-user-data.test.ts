@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import type { MutantName } from '../../src/faults/mutants.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgres } from '../postgres/server.js'
 import { startTestServer } from '../unit/lab/pgwire/harness.js'

@@ -1,6 +1,6 @@
-import { NO_MUTATIONS } from '../../src/faults/mutants.js'
 import { openLocalEngine } from '../../src/lab/local-engine.js'
 import { startPgServer } from '../../src/lab/pgwire/server.js'
+import { NO_MUTATIONS } from '../../src/mutants/mutants.js'
 
 /*
  * Serves a DuckDB file in a process that a test can kill: `file-server.ts PATH PORT`. Each start commits one order,

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { UsageError } from '../../src/core/errors.js'
 import {
   fetchLabStatus,
   sendLabAction,
   startBackgroundLab,
   stopBackgroundLab,
 } from '../../src/lab/daemon.js'
-import { UsageError } from '../../src/model/errors.js'
 
 let directory: string
 

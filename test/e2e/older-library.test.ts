@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { type Statement, statement } from '../../src/model/statement.js'
+import { type Statement, statement } from '../../src/core/statement.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
 import { findOrInstallLibrary } from '../../src/targets/duckdb/other-versions.js'
 

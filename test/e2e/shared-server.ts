@@ -1,9 +1,9 @@
 import pLimit from 'p-limit'
 import { onTestFinished } from 'vitest'
-import { NO_MUTATIONS } from '../../src/faults/mutants.js'
 import type { EngineSession } from '../../src/lab/engine.js'
 import { openLocalEngine } from '../../src/lab/local-engine.js'
 import { startPgServer } from '../../src/lab/pgwire/server.js'
+import { NO_MUTATIONS } from '../../src/mutants/mutants.js'
 import { ProtocolError } from '../../src/wire/server/protocol-error.js'
 
 /** How the server responds to a failed statement, and to which clients it reports an open transaction. */

@@ -3,12 +3,12 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { constants } from '../../oracles/constants/constants.js'
 import { parseCase } from '../../src/cases/case-file.js'
-import type { MutantName } from '../../src/faults/mutants.js'
-import { statementsOf } from '../../src/model/plan.js'
+import { statementsOf } from '../../src/core/plan.js'
+import { listFirstOracleMismatches, tryPlan } from '../../src/execute/both-sides/trial.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 import { ORACLES } from '../../src/runner/registry.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { investigateMismatch } from '../../src/triage/investigate/investigate.js'
-import { listFirstOracleMismatches, tryPlan } from '../../src/trial/trial.js'
 
 let mutants: MutantSides
 beforeAll(async () => {

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import { parseUrlMutants } from '../../src/config/mutant.js'
+import type { Plan } from '../../src/core/plan.js'
+import { type Statement, statement } from '../../src/core/statement.js'
+import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
 import { startLab } from '../../src/lab/lab.js'
-import type { Plan } from '../../src/model/plan.js'
-import { type Statement, statement } from '../../src/model/statement.js'
-import type { OpenedSides } from '../../src/sides/sides.js'
-import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
+import type { OpenedSides } from '../../src/runner/open-targets/sides.js'
 import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 
 const ORDERED = { rows: 'ordered', because: 'the query has a total order' } as const

@@ -1,5 +1,5 @@
+import type { Plan } from '../../src/core/plan.js'
 import { planOf } from '../../src/generate/sample.js'
-import type { Plan } from '../../src/model/plan.js'
 import { attachStormWithSessions } from '../../workloads/attach-storm/at-once/concurrent-storm.js'
 
 const SESSIONS = 6

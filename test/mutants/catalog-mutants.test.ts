@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-invariants.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
-import { MUTANTS, type MutantName } from '../../src/faults/mutants.js'
-import { describeIndeterminateCommits } from '../../src/trial/indeterminate-commits.js'
+import { describeIndeterminateCommits } from '../../src/execute/both-sides/indeterminate-commits.js'
+import { MUTANTS, type MutantName } from '../../src/mutants/mutants.js'
 import { CatalogHunt } from './catalog-hunt.js'
 import { PLACES } from './places.js'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import { catalogConvergence } from '../../oracles/catalog-convergence/catalog-convergence.js'
 import { leaks } from '../../oracles/leaks/leaks.js'
-import { findFirstMismatch, tryPlan } from '../../src/trial/trial.js'
+import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
 import { burst, PROGRAMS } from './burst.js'
 import { retryUntilDetected } from './shown-by.js'
 

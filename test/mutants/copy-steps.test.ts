@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
 import { parseCase, printCase } from '../../src/cases/case-file.js'
-import type { MutantName } from '../../src/faults/mutants.js'
-import { type NodeControl, RESTORED_NODE } from '../../src/model/node-control.js'
-import { mismatchesIn } from '../../src/model/verdict.js'
-import { wrapWithOverrides } from '../../src/model/wrap.js'
-import { tryPlan } from '../../src/trial/trial.js'
-import type { Sides } from '../../src/trial/trial-settings.js'
+import { type NodeControl, RESTORED_NODE } from '../../src/core/node-control.js'
+import { mismatchesIn } from '../../src/core/verdict.js'
+import { wrapWithOverrides } from '../../src/core/wrap.js'
+import { tryPlan } from '../../src/execute/both-sides/trial.js'
+import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 import { createProject, toUrl, useLab } from '../cluster/project.js'
 
 const OBJECTS =

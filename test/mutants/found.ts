@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
-import type { MutantName } from '../../src/faults/mutants.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 import type { KnownCases } from './known-cases.js'
 import { PLACES } from './places.js'
 

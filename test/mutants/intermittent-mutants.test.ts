@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
-import { buildSmokeChecks } from '../../src/probe/smoke-checks.js'
 import { WORKLOADS } from '../../src/runner/registry.js'
+import { buildSmokeChecks } from '../../workloads/smoke/smoke-checks.js'
 
 /** Most are found in the first ten cases, whatever the seed. */
 const CASES = 40

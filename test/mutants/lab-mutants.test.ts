@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
-import { MUTANTS } from '../../src/faults/mutants.js'
+import { MUTANTS } from '../../src/mutants/mutants.js'
 import { expectDetected } from './found.js'
 import { KnownCases } from './known-cases.js'
 import { PLACES } from './places.js'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { assert, expect, onTestFinished, test } from 'vitest'
 import { recordSuite } from '../../bench/mutant-pairs/recording.js'
 import { SUITES } from '../../bench/mutant-pairs/suites.js'
-import type { MutantName } from '../../src/faults/mutants.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 
 test.each<readonly [suite: string, oldBug: MutantName, newBug: MutantName]>([
   ['transactions', 'snapshot-per-statement', 'rollback-ignored'],

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
-import type { MutantName } from '../../src/faults/mutants.js'
-import { type Plan, statementsOf } from '../../src/model/plan.js'
-import { buildSmokeChecks } from '../../src/probe/smoke-checks.js'
-import { tryPlan } from '../../src/trial/trial.js'
+import { type Plan, statementsOf } from '../../src/core/plan.js'
+import { tryPlan } from '../../src/execute/both-sides/trial.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
+import { buildSmokeChecks } from '../../workloads/smoke/smoke-checks.js'
 
 const QUESTIONS = buildSmokeChecks(() => true)
 

@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION, openBoth } from '../../bench/sides.js'
-import type { MutantName } from '../../src/faults/mutants.js'
+import type { Plan } from '../../src/core/plan.js'
+import { tryPlan } from '../../src/execute/both-sides/trial.js'
+import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { planOf } from '../../src/generate/sample.js'
-import type { Plan } from '../../src/model/plan.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 import { PROGRAMS } from '../../src/runner/registry.js'
-import { tryPlan } from '../../src/trial/trial.js'
-import type { Sides } from '../../src/trial/trial-settings.js'
 import { failover } from '../../workloads/failover/failover.js'
 
 /** Returns a failover plan that sends many small writes while this fault is injected. */

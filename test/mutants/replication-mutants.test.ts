@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { MUTANTS } from '../../src/faults/mutants.js'
+import { MUTANTS } from '../../src/mutants/mutants.js'
 import { createProject, GENEROUS, listLeftovers, toUrl, useLab } from '../cluster/project.js'
 
 const FAST = '--seed 1 --confirm 1 --reduce-budget 0 --max-findings 1'

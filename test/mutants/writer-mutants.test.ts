@@ -3,7 +3,7 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { commitOrder } from '../../oracles/commit-order/commit-order.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../oracles/differential/differential.js'
-import type { MutantName } from '../../src/faults/mutants.js'
+import type { MutantName } from '../../src/mutants/mutants.js'
 import { foundByWriters, runWriters, type WritersRun } from './writers-run.js'
 
 /** Total commits: two for each writer, or three if the mutant loses a session's third commit. */

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../src/model/outcome.js'
+import type { Outcome } from '../../src/core/outcome.js'
 import { describeFailureReason, PgNode } from '../../src/targets/postgres-protocol/pg-node.js'
 import { resolveProfile } from '../../src/targets/profile/named.js'
 import type { Postgres } from './server.js'

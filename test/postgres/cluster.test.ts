@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { warningOfLoss } from '../../src/model/outcome.js'
-import type { NodeChoice } from '../../src/model/plan.js'
-import type { Session, Target } from '../../src/model/target.js'
+import { warningOfLoss } from '../../src/core/outcome.js'
+import type { NodeChoice } from '../../src/core/plan.js'
+import type { Session, Target } from '../../src/core/target.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { PgLink } from '../../src/targets/postgres-protocol/pg-link.js'
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Statement } from '../../src/model/statement.js'
-import type { Session } from '../../src/model/target.js'
+import type { Statement } from '../../src/core/statement.js'
+import type { Session } from '../../src/core/target.js'
 import type { Postgres } from './server.js'
 import { lineOf, openSession, send } from './session.js'
 

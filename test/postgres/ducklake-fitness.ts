@@ -3,7 +3,7 @@ import {
   type DuckLakeFitness,
   formatSuitabilityLines,
   probeDuckLakeFitness,
-} from '../../src/probe/ducklake/fitness.js'
+} from '../../src/commands/probe/ducklake/fitness.js'
 import type { PgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
 import { asOwner } from './as-owner.js'
 import type { Postgres } from './server.js'

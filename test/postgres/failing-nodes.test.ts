@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
-import type { NodeControl } from '../../src/model/node-control.js'
+import type { NodeControl } from '../../src/core/node-control.js'
 import { getFirstCell } from '../../src/targets/first-cell.js'
 import { createCommandControl } from '../../src/targets/postgres-protocol/command-control.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'

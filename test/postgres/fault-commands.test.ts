@@ -2,8 +2,8 @@ import { execSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import type { NodeAction } from '../../src/core/node-control.js'
 import { NodeFaults } from '../../src/execute/node-faults.js'
-import type { NodeAction } from '../../src/model/node-control.js'
 import { getFirstCell } from '../../src/targets/first-cell.js'
 import {
   createCommandControl,

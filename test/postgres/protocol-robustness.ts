@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { robustness } from '../../oracles/robustness/robustness.js'
 import { wire } from '../../oracles/wire/wire.js'
-import { tryPlan } from '../../src/trial/trial.js'
+import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { ALL_VALID, listInvalidTests, planOfTests } from '../protocol-tests.js'
 import type { Postgres } from './server.js'
 import { openWithDuckDB, settingsOf } from './workload.js'

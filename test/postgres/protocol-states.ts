@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Session } from '../../src/model/target.js'
+import type { Session } from '../../src/core/target.js'
 import type { Postgres } from './server.js'
 import { lineOf, openSession, openSessions, send } from './session.js'
 

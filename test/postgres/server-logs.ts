@@ -4,7 +4,7 @@ import pg from 'pg'
 import { beforeAll, expect, test } from 'vitest'
 import { loadCase } from '../../src/cases/import/load.js'
 import type { LoadedCase } from '../../src/cases/import/loaded-case.js'
-import { statementsOf } from '../../src/model/plan.js'
+import { statementsOf } from '../../src/core/plan.js'
 import type { Postgres } from './server.js'
 
 /** The last statement sent. Once it appears, the log is complete. */

@@ -4,15 +4,15 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import pg from 'pg'
 import { afterAll, assert, beforeAll, describe, expect, test, vi } from 'vitest'
-import { openOwnLink } from '../../src/api/shadow/servers.js'
+import { proveDistinct } from '../../src/commands/shadow/comparison/distinct-databases.js'
+import { Footprints } from '../../src/commands/shadow/comparison/footprints.js'
+import { openOwnLink } from '../../src/commands/shadow/servers.js'
 import { formatAddress } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import {
   type PostgresCluster,
   startPostgresCluster,
 } from '../../src/targets/postgres-server/cluster.js'
-import { proveDistinct } from '../../src/traffic/shadow/distinct-databases.js'
-import { Footprints } from '../../src/traffic/shadow/footprints.js'
 import { newPlace, type Place, start, until } from '../e2e/cli.js'
 import { makeCertificate } from './certificate.js'
 import { PGBOUNCER, startPgBouncer } from './pgbouncer.js'

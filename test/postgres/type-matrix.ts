@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { probeMatrix } from '../../src/probe/matrix.js'
+import { probeMatrix } from '../../src/commands/probe/matrix.js'
 import {
   type CellState,
   classifyMatrixCell,
   type MatrixReport,
   type MatrixRow,
-} from '../../src/probe/report.js'
-import { ProbeSession } from '../../src/probe/session.js'
+} from '../../src/commands/probe/report.js'
+import { ProbeSession } from '../../src/commands/probe/session.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
 import type { Postgres } from './server.js'
 import { openTarget } from './session.js'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { decodeEvidenceValues } from '../../src/compare/rows/read-values.js'
+import type { Evidence, History } from '../../src/core/history.js'
 import { comparableRows, type Rows, wireCanonical } from '../../src/index.js'
-import { decodeEvidenceValues } from '../../src/judge/rows/read-values.js'
-import type { Evidence, History } from '../../src/model/history.js'
 
 const ids = { name: 'ids', type: { kind: 'pg', oid: 1016, modifier: -1 } } as const
 const total = { name: 'total', type: { kind: 'pg', oid: 20, modifier: -1 } } as const

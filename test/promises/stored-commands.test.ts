@@ -1,7 +1,7 @@
 import { Command } from 'commander'
 import { expect, test } from 'vitest'
-import { addSubcommands } from '../../src/cli/commands/commands.js'
-import { expandAnonymiseFlag } from '../../src/cli/commands/flags.js'
+import { addSubcommands } from '../../src/cli/definitions/commands.js'
+import { expandAnonymiseFlag } from '../../src/cli/definitions/flags.js'
 import { storedText } from './stored.js'
 
 interface StoredCommand {

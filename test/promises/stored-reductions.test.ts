@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { openJournal } from '../../src/api/reduce/reduce-journal.js'
 import { loadCase } from '../../src/cases/import/load.js'
-import { runReduceCommand } from '../../src/cli/commands/reduce/reduce.js'
+import { runReduceCommand } from '../../src/cli/handlers/reduce/reduce.js'
+import { openJournal } from '../../src/commands/reduce/reduce-journal.js'
 import { parseTargetSpec } from '../../src/config/target-spec.js'
-import { hashCandidatePlan } from '../../src/reduce/search.js'
 import { readBundledDuckDBVersion } from '../../src/targets/duckdb/installed.js'
+import { hashCandidatePlan } from '../../src/triage/reduce/search.js'
 import { printedBy, storedCopy, storedPath } from './stored.js'
 
 const CASE = storedPath('reductions/interrupted.sql')

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { renderWorkflow } from '../../src/api/init/workflow.js'
+import { renderWorkflow } from '../../src/commands/init/workflow.js'
 
 function read(file: string): string {
   return readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8')

@@ -1,5 +1,5 @@
-import type { Cell } from '../../model/outcome.js'
-import type { Statement } from '../../model/statement.js'
+import type { Cell } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
 import { findClosingBracket, splitAtCommas } from '../../sql/brackets.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import { type CopyFromStdin, knownCopyFromStdin } from '../../sql/copy-from-stdin.js'

@@ -1,6 +1,6 @@
-import type { Case } from '../../model/case.js'
-import type { Outcome } from '../../model/outcome.js'
-import { type Plan, statementsOf } from '../../model/plan.js'
+import type { Case } from '../../core/case.js'
+import type { Outcome } from '../../core/outcome.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
 import {
   bindPlaceholders,
   findPlaceholders,

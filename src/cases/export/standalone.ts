@@ -1,4 +1,4 @@
-import { mapStatements, type Plan, statementsOf } from '../../model/plan.js'
+import { mapStatements, type Plan, statementsOf } from '../../core/plan.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { applyTextEdits } from '../../sql/text-edits.js'
 import { buildCreateSecrets } from '../../targets/ducklake/lake-catalog.js'

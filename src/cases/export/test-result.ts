@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
-import type { Cell, Column, Rows } from '../../model/outcome.js'
+import type { Cell, Column, Rows } from '../../core/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { type Token, tokenize } from '../../sql/lexer.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
-import { type DuckType, getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
 import { duckdbTextOf } from '../../values/duckdb/canonical-to-duckdb.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../values/types/duck-type.js'
 
 const VALUES_MAX = 2_000
 

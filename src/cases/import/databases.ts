@@ -1,6 +1,6 @@
-import { copyString } from '../../files/copy-string.js'
-import { UsageError } from '../../model/errors.js'
-import type { SourcePlace } from '../../model/input.js'
+import { UsageError } from '../../core/errors.js'
+import { copyString } from '../../core/files/copy-string.js'
+import type { SourcePlace } from '../../core/input.js'
 import type { SkipCount } from './skips.js'
 import type { TraceRecord } from './trace/trace-record.js'
 

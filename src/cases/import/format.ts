@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { UsageError } from '../../model/errors.js'
+import { UsageError } from '../../core/errors.js'
 import { hasCaseTitle } from './plain-sql.js'
 import type { Origin } from './postgres/origin.js'
 import { isTranscript, startsWithSql } from './psql/transcript.js'

@@ -1,5 +1,5 @@
-import type { Case } from '../../model/case.js'
-import type { SourceStatement } from '../../model/input.js'
+import type { Case } from '../../core/case.js'
+import type { SourceStatement } from '../../core/input.js'
 import type { SkippedInput } from './skips.js'
 import type { FileNeeds } from './sqllogictest/convert.js'
 import type { StreamOptions } from './stream/records.js'

@@ -1,4 +1,4 @@
-import { type Step, statementsOf } from '../../model/plan.js'
+import { type Step, statementsOf } from '../../core/plan.js'
 import { parseCaseWithLines } from '../case-file.js'
 import { SkipCount } from './skips.js'
 

@@ -1,6 +1,6 @@
-import { UsageError } from '../../model/errors.js'
-import { COLUMNS_MAX, formatLimit } from '../../model/limits.js'
-import type { Step } from '../../model/plan.js'
+import { UsageError } from '../../core/errors.js'
+import { COLUMNS_MAX, formatLimit } from '../../core/limits.js'
+import type { Step } from '../../core/plan.js'
 import { countWidestColumnList } from '../../sql/column-count.js'
 
 /**

@@ -1,5 +1,5 @@
-import { clipLine } from '../../model/clip.js'
-import type { SourcePlace } from '../../model/input.js'
+import { clipLine } from '../../core/clip.js'
+import type { SourcePlace } from '../../core/input.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { redactSecrets } from '../../sql/secrets.js'

@@ -1,5 +1,5 @@
-import { clipLine } from '../../model/clip.js'
-import { type InputUnit, PLACES_MAX, type SourcePlace } from '../../model/input.js'
+import { clipLine } from '../../core/clip.js'
+import { type InputUnit, PLACES_MAX, type SourcePlace } from '../../core/input.js'
 import { redactSecrets } from '../../sql/secrets.js'
 import { describeSkippedSetup, SETUPS_MAX, type SkippedSetup } from './skipped-setup.js'
 

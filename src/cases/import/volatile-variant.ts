@@ -1,5 +1,5 @@
-import { mapStatements, type Plan, statementsOf } from '../../model/plan.js'
-import { ALL_VOLATILE } from '../../model/replicas.js'
+import { mapStatements, type Plan, statementsOf } from '../../core/plan.js'
+import { ALL_VOLATILE } from '../../core/replicas.js'
 import { loadCase } from './load.js'
 import type { LoadedCase, LoadOptions } from './loaded-case.js'
 

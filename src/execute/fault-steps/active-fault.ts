@@ -1,8 +1,8 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { Interrupted } from '../../model/errors.js'
-import type { FaultRecord } from '../../model/history.js'
-import type { NodeAction } from '../../model/node-control.js'
-import type { Relocation, RelocationRequest } from '../../model/target.js'
+import { Interrupted } from '../../core/errors.js'
+import type { FaultRecord } from '../../core/history.js'
+import type { NodeAction } from '../../core/node-control.js'
+import type { Relocation, RelocationRequest } from '../../core/target.js'
 import { NodeFaults } from '../node-faults.js'
 import type { OpenSessions } from '../open-sessions.js'
 

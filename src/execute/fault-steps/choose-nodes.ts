@@ -1,11 +1,11 @@
-import type { Fault } from '../../model/fault-kinds.js'
+import type { Fault } from '../../core/fault-kinds.js'
 import {
   chooseNodes,
   describeCommandSetting,
   listNeededActions,
   printFault,
-} from '../../model/fault-step.js'
-import { listFaultActions, type Target, type TargetFacts } from '../../model/target.js'
+} from '../../core/fault-step.js'
+import { listFaultActions, type Target, type TargetFacts } from '../../core/target.js'
 
 const ROLES: readonly string[] = ['leader', 'follower']
 const GROUPS: readonly string[] = ['majority', 'all']

@@ -1,6 +1,6 @@
-import { isSuccess } from '../../model/outcome.js'
-import { statement } from '../../model/statement.js'
-import type { Limits } from '../../model/target.js'
+import { isSuccess } from '../../core/outcome.js'
+import { statement } from '../../core/statement.js'
+import type { Limits } from '../../core/target.js'
 import type { OpenSessions } from '../open-sessions.js'
 
 const PING = statement('SELECT 1')

@@ -1,7 +1,7 @@
-import { isSuccess, type Outcome } from '../../model/outcome.js'
-import type { Plan } from '../../model/plan.js'
-import { type Statement, statement } from '../../model/statement.js'
-import type { Limits } from '../../model/target.js'
+import { isSuccess, type Outcome } from '../../core/outcome.js'
+import type { Plan } from '../../core/plan.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { Limits } from '../../core/target.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { OpenSessions } from '../open-sessions.js'
 

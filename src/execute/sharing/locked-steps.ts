@@ -1,7 +1,7 @@
-import type { Check } from '../../model/check.js'
-import type { History } from '../../model/history.js'
-import type { Outcome } from '../../model/outcome.js'
-import { type Plan, statementAt, statementsOf } from '../../model/plan.js'
+import type { Check } from '../../core/check.js'
+import type { History } from '../../core/history.js'
+import type { Outcome } from '../../core/outcome.js'
+import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
 import {
   namesCaseDatabase,
   readsSharedCatalog,

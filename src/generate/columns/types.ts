@@ -1,4 +1,4 @@
-import { assert } from '../../model/errors.js'
+import { assert } from '../../core/errors.js'
 import { NUMBERS } from './numbers.js'
 import { type ScalarType, scalar } from './scalar.js'
 import { TEXTS } from './texts.js'

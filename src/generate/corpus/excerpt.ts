@@ -1,4 +1,4 @@
-import type { Step } from '../../model/plan.js'
+import type { Step } from '../../core/plan.js'
 import { mayChangeRows } from '../../sql/statement-classes.js'
 import { findWrittenObject } from '../../sql/written-object.js'
 import type { Dice } from '../dice.js'

@@ -1,4 +1,4 @@
-import type { Step } from '../../model/plan.js'
+import type { Step } from '../../core/plan.js'
 import type { Dice } from '../dice.js'
 import { pickSome } from '../swarm.js'
 import { getSql, type Steps, toStep } from './steps.js'

@@ -1,5 +1,5 @@
-import type { Step } from '../../model/plan.js'
-import type { Parameter, Statement } from '../../model/statement.js'
+import type { Step } from '../../core/plan.js'
+import type { Parameter, Statement } from '../../core/statement.js'
 import { findClosingBracket } from '../../sql/brackets.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
 import { quoteString } from '../../sql/identifiers.js'

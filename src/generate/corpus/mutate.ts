@@ -1,5 +1,5 @@
-import { mapStatements, type Plan, type Step } from '../../model/plan.js'
-import type { WorkloadContext } from '../../model/workload.js'
+import { mapStatements, type Plan, type Step } from '../../core/plan.js'
+import type { WorkloadContext } from '../../core/workload.js'
 import type { Dice } from '../dice.js'
 import { STORAGE_SESSION } from '../storage/storage-steps.js'
 import { addStorage } from '../storage/with-storage.js'

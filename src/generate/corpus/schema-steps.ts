@@ -1,4 +1,4 @@
-import type { WorkloadContext } from '../../model/workload.js'
+import type { WorkloadContext } from '../../core/workload.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { Dice } from '../dice.js'
 import { createQueryGenerator } from '../queries/given-tables.js'

@@ -1,5 +1,5 @@
-import type { Plan, Step } from '../../model/plan.js'
-import type { Statement } from '../../model/statement.js'
+import type { Plan, Step } from '../../core/plan.js'
+import type { Statement } from '../../core/statement.js'
 import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { applyTextEdits } from '../../sql/text-edits.js'

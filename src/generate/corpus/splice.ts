@@ -1,4 +1,4 @@
-import type { Step } from '../../model/plan.js'
+import type { Step } from '../../core/plan.js'
 import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { applyTextEdits } from '../../sql/text-edits.js'

@@ -1,5 +1,5 @@
-import type { Step } from '../../model/plan.js'
-import { type Statement, statement } from '../../model/statement.js'
+import type { Step } from '../../core/plan.js'
+import { type Statement, statement } from '../../core/statement.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { PlanTracker } from '../storage/plan-tracker.js'

@@ -1,4 +1,4 @@
-import type { Step } from '../../model/plan.js'
+import type { Step } from '../../core/plan.js'
 import { changesRows, isSelectOrDml } from '../../sql/statement-classes.js'
 import type { Dice } from '../dice.js'
 import { pickAny } from '../swarm.js'

@@ -1,7 +1,7 @@
-import type { Fault } from '../../model/fault-kinds.js'
-import { FAULT_SESSION } from '../../model/fault-step.js'
-import type { Plan, Step } from '../../model/plan.js'
-import { type Statement, statement } from '../../model/statement.js'
+import type { Fault } from '../../core/fault-kinds.js'
+import { FAULT_SESSION } from '../../core/fault-step.js'
+import type { Plan, Step } from '../../core/plan.js'
+import { type Statement, statement } from '../../core/statement.js'
 import type { AroundFault } from './persisted-objects.js'
 
 const COMMIT_TABLES = ['kept_debit', 'kept_credit', 'kept_audit']

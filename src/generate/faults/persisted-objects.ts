@@ -1,6 +1,6 @@
-import type { Capability } from '../../model/profile.js'
-import { type Statement, statement } from '../../model/statement.js'
-import type { WorkloadContext } from '../../model/workload.js'
+import type { Capability } from '../../core/profile.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { WorkloadContext } from '../../core/workload.js'
 
 /** The statements to send before a fault, while the node is away, and on the recovered node. */
 export type AroundFault<T = Statement> = Readonly<

@@ -1,4 +1,4 @@
-import { type Plan, statementAt } from '../../model/plan.js'
+import { type Plan, statementAt } from '../../core/plan.js'
 import type { Dice } from '../dice.js'
 import { PlanTracker } from '../storage/plan-tracker.js'
 import type { FaultPositions } from './insert-faults.js'

@@ -1,4 +1,4 @@
-import type { CellRule } from '../../model/statement.js'
+import type { CellRule } from '../../core/statement.js'
 import type { Dice } from '../dice.js'
 import { pickAny } from '../swarm.js'
 import { drawPredicate } from './conditions.js'

@@ -1,4 +1,4 @@
-import type { WorkloadContext } from '../../model/workload.js'
+import type { WorkloadContext } from '../../core/workload.js'
 import type { Dice } from '../dice.js'
 import { drawEnabled, shuffle } from '../swarm.js'
 import { getSharedVocabulary, type Vocabulary } from './functions/forms.js'

@@ -1,5 +1,5 @@
-import { type Statement, statement } from '../../model/statement.js'
-import type { WorkloadContext } from '../../model/workload.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { WorkloadContext } from '../../core/workload.js'
 import type { Dice } from '../dice.js'
 import { drawQuerySwarm } from './constructs.js'
 import { createQueryDraft, type QueryTable } from './draft.js'

@@ -1,4 +1,4 @@
-import type { Step } from '../../model/plan.js'
+import type { Step } from '../../core/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'

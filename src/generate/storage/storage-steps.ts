@@ -1,4 +1,4 @@
-import { type Statement, statement } from '../../model/statement.js'
+import { type Statement, statement } from '../../core/statement.js'
 import type { Dice } from '../dice.js'
 
 /** The session that runs storage steps. Their protocol mode is not varied, so their results can be compared as text. */

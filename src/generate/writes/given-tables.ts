@@ -1,5 +1,5 @@
-import type { Statement } from '../../model/statement.js'
-import type { WorkloadContext } from '../../model/workload.js'
+import type { Statement } from '../../core/statement.js'
+import type { WorkloadContext } from '../../core/workload.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { COLUMN_TYPES } from '../columns/types.js'
 import type { Dice } from '../dice.js'

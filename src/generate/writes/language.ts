@@ -1,4 +1,4 @@
-import { filterSharedTypes, type WorkloadContext } from '../../model/workload.js'
+import { filterSharedTypes, type WorkloadContext } from '../../core/workload.js'
 import type { ScalarType } from '../columns/scalar.js'
 import { COLUMN_TYPES, columnType, describeType } from '../columns/types.js'
 

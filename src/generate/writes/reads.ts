@@ -1,5 +1,5 @@
 import { type OrderByItemBuilder, sql } from 'kysely'
-import { statement } from '../../model/statement.js'
+import { statement } from '../../core/statement.js'
 import { NUL_TEXT } from '../columns/texts.js'
 import { describeType } from '../columns/types.js'
 import { ANY_ORDER, ONE_ROW, ORDERED } from '../comparisons.js'

@@ -1,6 +1,6 @@
 import type { Expression } from 'kysely'
-import type { Statement } from '../../model/statement.js'
-import type { WorkloadContext } from '../../model/workload.js'
+import type { Statement } from '../../core/statement.js'
+import type { WorkloadContext } from '../../core/workload.js'
 import type { Dice } from '../dice.js'
 import { reach } from '../plan-state.js'
 import type { QueryGenerator } from '../queries/given-tables.js'

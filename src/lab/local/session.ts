@@ -3,8 +3,8 @@ import type {
   DuckDBMaterializedResult,
   DuckDBPreparedStatement,
 } from '@duckdb/node-api'
-import { AssertionFailure, assert } from '../../model/errors.js'
-import type { TransactionStatus } from '../../model/outcome.js'
+import { AssertionFailure, assert } from '../../core/errors.js'
+import type { TransactionStatus } from '../../core/outcome.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { splitStatements } from '../../sql/split.js'
 import { type Description, describeStatement } from '../../targets/duckdb/describe.js'

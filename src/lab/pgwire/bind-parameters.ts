@@ -1,5 +1,5 @@
 import { createTextFieldReader } from '../../targets/duckdb/copy-in/cell-readers.js'
-import { OID } from '../../types/sql-types.js'
+import { OID } from '../../values/types/sql-types.js'
 import type { Bind } from '../../wire/server/frontend-message.js'
 import { decodeUtf8 } from '../../wire/server/message-reader.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'

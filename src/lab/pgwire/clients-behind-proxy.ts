@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net'
-import { getClusterFault, type Mutations } from '../../faults/mutants.js'
-import { FaultyConnections } from '../../faults/proxy/faulty-connections.js'
-import { Loopback } from '../../faults/proxy/loopback.js'
-import type { MutantStack } from '../../faults/stack.js'
+import { getClusterFault, type Mutations } from '../../mutants/mutants.js'
+import { FaultyConnections } from '../../mutants/proxy/faulty-connections.js'
+import { Loopback } from '../../mutants/proxy/loopback.js'
+import type { MutantStack } from '../../mutants/stack.js'
 
 export interface BehindProxyOptions {
   readonly mutations: Mutations

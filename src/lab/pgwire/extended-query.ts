@@ -1,4 +1,4 @@
-import { unreachable } from '../../model/errors.js'
+import { unreachable } from '../../core/errors.js'
 import { splitStatements } from '../../sql/split.js'
 import type { Description } from '../../targets/duckdb/describe.js'
 import type { Bind, FrontendMessage, Parse } from '../../wire/server/frontend-message.js'

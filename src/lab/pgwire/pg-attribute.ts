@@ -1,5 +1,5 @@
 import { significantTokens, type Token } from '../../sql/lexer.js'
-import { getPgKindOfSharedType, OID } from '../../types/sql-types.js'
+import { getPgKindOfSharedType, OID } from '../../values/types/sql-types.js'
 
 /**
  * The scalar types that DuckDB's pg_type lists with PostgreSQL's OID. It lists strings as varchar,

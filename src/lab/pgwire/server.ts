@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type Socket } from 'node:net'
-import type { Mutations } from '../../faults/mutants.js'
+import type { Mutations } from '../../mutants/mutants.js'
 import { buildErrorResponse } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { type Engine, EngineError } from '../engine.js'

@@ -1,4 +1,4 @@
-import type { ErrorClass } from '../../model/error-class.js'
+import type { ErrorClass } from '../../core/error-class.js'
 import type { EngineError } from '../engine.js'
 
 const BY_CLASS: Readonly<Record<ErrorClass, string>> = {

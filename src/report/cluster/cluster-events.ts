@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { READ_CONSISTENCIES } from '../../model/topology.js'
+import { READ_CONSISTENCIES } from '../../core/topology.js'
 
 /** `Topology` in model/topology.ts. */
 export const topologySchema = z.object({

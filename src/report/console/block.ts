@@ -1,4 +1,4 @@
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 import { formatMismatchKind, formatOccurrence, formatTargetAndVersion } from '../format.js'
 import { formatCount, formatDuration, formatPercent, formatRate, pluralize } from '../numbers.js'
 import { formatOnBothSuffix } from '../on-both.js'

@@ -1,4 +1,4 @@
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 import type { EventOf, EventType, RunEvent } from '../events.js'
 import { formatDuration } from '../numbers.js'
 import { escapeInvisible } from '../visible.js'

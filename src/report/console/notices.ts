@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
-import { isAboutSkipping } from '../../compat/findings.js'
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
+import { isAboutSkipping } from '../../core/compat/findings.js'
 import { formatActivityText } from '../case-tables.js'
 import { formatFailure } from '../checks/check-format.js'
 import { getDisplayGroup } from '../display-group.js'

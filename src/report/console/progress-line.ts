@@ -1,4 +1,4 @@
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 import { formatCount, formatDuration, formatPercent, pluralize } from '../numbers.js'
 import { formatOnBothSuffix } from '../on-both.js'
 import { collapseToOneLine } from '../visible.js'

@@ -1,5 +1,5 @@
-import { isAboutSkipping } from '../../compat/findings.js'
-import { groupBy } from '../../model/group-by.js'
+import { isAboutSkipping } from '../../core/compat/findings.js'
+import { groupBy } from '../../core/group-by.js'
 import { countSmokeChecks, isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
 import { formatCluster } from '../cluster/cluster-summary.js'

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { VALUE_FORMATS } from '../../model/value-format.js'
+import { VALUE_FORMATS } from '../../core/value-format.js'
 import { anomalyFields } from '../mismatch-facts.js'
 import { count, listOf, mismatchSchema, ofCase, stepSchema } from './common.js'
 

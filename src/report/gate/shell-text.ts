@@ -1,4 +1,4 @@
-import { clipLine } from '../../model/clip.js'
+import { clipLine } from '../../core/clip.js'
 import { formatCount, pluralize } from '../numbers.js'
 import type { TestResults } from './record.js'
 

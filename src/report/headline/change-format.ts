@@ -1,7 +1,7 @@
-import type { AnyMismatch } from '../../compat/mismatches.js'
-import { excerptFirstDifference } from '../../model/clip.js'
-import type { Cell } from '../../model/outcome.js'
-import { findTypeNameByOid } from '../../types/sql-types.js'
+import { excerptFirstDifference } from '../../core/clip.js'
+import type { AnyMismatch } from '../../core/compat/mismatches.js'
+import type { Cell } from '../../core/outcome.js'
+import { findTypeNameByOid } from '../../values/types/sql-types.js'
 
 const CHANGED_LENGTH_MAX = 30
 const CELL_LENGTH_MAX = 60

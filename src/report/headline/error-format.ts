@@ -1,14 +1,14 @@
-import { isServerLost } from '../../compat/findings.js'
-import { decodeMismatch } from '../../compat/mismatches.js'
+import { isServerLost } from '../../core/compat/findings.js'
+import { decodeMismatch } from '../../core/compat/mismatches.js'
 import {
   isProcessCrash,
   isUnfinished,
   parseError,
   parseFatalError,
   type StoredError,
-} from '../../compat/outcomes.js'
-import { FAULTS } from '../../compat/symptoms.js'
-import { LIVENESS_CHECK, OWN_SESSION } from '../../model/liveness-check.js'
+} from '../../core/compat/outcomes.js'
+import { FAULTS } from '../../core/compat/symptoms.js'
+import { LIVENESS_CHECK, OWN_SESSION } from '../../core/liveness-check.js'
 import { joinText, NO_MESSAGE, renderMismatch } from './describe-mismatch.js'
 import type { HeadlineInput } from './headline-input.js'
 import { excerptSql } from './sql-excerpt.js'

@@ -1,5 +1,5 @@
-import { type AnyMismatch, decodeMismatch } from '../../compat/mismatches.js'
-import type { PostgresRule } from '../../model/mismatch-code.js'
+import { type AnyMismatch, decodeMismatch } from '../../core/compat/mismatches.js'
+import type { PostgresRule } from '../../core/mismatch-code.js'
 
 const NOTES: Readonly<Record<PostgresRule, string>> = {
   'command-tag': "The expected command tag follows PostgreSQL's rules; DuckDB has no command tags.",

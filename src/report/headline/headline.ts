@@ -1,3 +1,4 @@
+import { clip } from '../../core/clip.js'
 import {
   DIAGNOSES,
   formatDiagnosis,
@@ -5,14 +6,13 @@ import {
   normalizeToRootCause,
   parseNoEffect,
   printNoEffect,
-} from '../../compat/diagnoses.js'
-import { parseReferenceSettings, parseTablePresence } from '../../compat/findings.js'
-import { decodeMismatch } from '../../compat/mismatches.js'
-import { hasError, parseError } from '../../compat/outcomes.js'
-import { parseInjectedFaults, parseReplacement } from '../../compat/symptoms.js'
-import { clip } from '../../model/clip.js'
-import { isProtocolTestCode } from '../../model/protocol-test.js'
-import { OUTAGE_ORACLE } from '../../model/verdict.js'
+} from '../../core/compat/diagnoses.js'
+import { parseReferenceSettings, parseTablePresence } from '../../core/compat/findings.js'
+import { decodeMismatch } from '../../core/compat/mismatches.js'
+import { hasError, parseError } from '../../core/compat/outcomes.js'
+import { parseInjectedFaults, parseReplacement } from '../../core/compat/symptoms.js'
+import { isProtocolTestCode } from '../../core/protocol-test.js'
+import { OUTAGE_ORACLE } from '../../core/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'

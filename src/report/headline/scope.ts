@@ -1,4 +1,4 @@
-import { parseValueSymptom } from '../../model/value-format.js'
+import { parseValueSymptom } from '../../core/value-format.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { pluralize } from '../numbers.js'

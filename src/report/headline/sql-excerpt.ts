@@ -1,4 +1,4 @@
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 import { getBracketDepthChange } from '../../sql/brackets.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'

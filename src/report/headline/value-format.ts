@@ -1,4 +1,5 @@
-import { decodeMismatch } from '../../compat/mismatches.js'
+import { clip } from '../../core/clip.js'
+import { decodeMismatch } from '../../core/compat/mismatches.js'
 import {
   FAULTS,
   isUnreadable,
@@ -6,12 +7,11 @@ import {
   parseReplacement,
   parseValueSymptom,
   type ValueSymptom,
-} from '../../compat/symptoms.js'
-import { translateSymptom } from '../../compat/wording.js'
-import { clip } from '../../model/clip.js'
+} from '../../core/compat/symptoms.js'
+import { translateSymptom } from '../../core/compat/wording.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
-import { findTypeNameByOid } from '../../types/sql-types.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
+import { findTypeNameByOid } from '../../values/types/sql-types.js'
 import {
   formatCell,
   formatCellPair,

@@ -1,4 +1,4 @@
-import { createLookupTable } from '../../model/word-table.js'
+import { createLookupTable } from '../../core/word-table.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
   formatFindingStatus,

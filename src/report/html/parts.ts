@@ -1,4 +1,4 @@
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 import { formatCount } from '../numbers.js'
 import type { ReportTable } from '../report-table.js'
 import {

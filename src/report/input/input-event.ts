@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { INPUT_STATUSES, INPUT_UNITS } from '../../model/input.js'
+import { INPUT_STATUSES, INPUT_UNITS } from '../../core/input.js'
 
 const count = z.number().int().nonnegative()
 

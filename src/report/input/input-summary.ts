@@ -1,5 +1,5 @@
-import { groupBy } from '../../model/group-by.js'
-import type { InputStatus } from '../../model/input.js'
+import { groupBy } from '../../core/group-by.js'
+import type { InputStatus } from '../../core/input.js'
 import { sumBy } from '../case-tables.js'
 import { formatCount, pluralize } from '../numbers.js'
 import type { InputAccount, InputFailure, InputGroup } from './input-event.js'

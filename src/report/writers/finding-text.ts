@@ -1,4 +1,4 @@
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 import type { FindingSummary } from '../findings.js'
 import {
   formatFindingStatus,

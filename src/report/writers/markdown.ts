@@ -1,4 +1,4 @@
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 import { buildFaultTable } from '../faults.js'
 import { explainUncountedFinding, type FindingSummary, isCounted } from '../findings.js'
 import {

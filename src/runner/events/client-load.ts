@@ -1,7 +1,7 @@
-import { type ClientWait, percentile, waitsOf } from '../../judge/waits.js'
-import { type ClientGroup, CONNECT } from '../../model/client.js'
-import type { Concurrent } from '../../model/history.js'
-import { isSuccess } from '../../model/outcome.js'
+import { type ClientWait, percentile, waitsOf } from '../../compare/waits.js'
+import { type ClientGroup, CONNECT } from '../../core/client.js'
+import type { Concurrent } from '../../core/history.js'
+import { isSuccess } from '../../core/outcome.js'
 import type { ClientLoad } from '../../report/events.js'
 
 export interface WaitedGroup extends Pick<ClientGroup, 'ownLoad'> {

@@ -4,18 +4,18 @@ import {
   askedIn,
   wholeReads,
   writesIn,
-} from '../../judge/answered-writes.js'
-import { findLostTransactions, listWrites } from '../../judge/lost-transactions.js'
+} from '../../compare/answered-writes.js'
+import { findLostTransactions, listWrites } from '../../compare/lost-transactions.js'
 import {
   type Attempt,
   attemptsOf,
   newestOrder,
   ordersIn,
   type TellsOrder,
-} from '../../judge/serial/attempts.js'
-import { type Transaction, transactionsIn } from '../../judge/transactions.js'
-import type { ClientEvent, ClientStatement, RowChange } from '../../model/client.js'
-import { groupBy } from '../../model/group-by.js'
+} from '../../compare/serial/attempts.js'
+import { type Transaction, transactionsIn } from '../../compare/transactions.js'
+import type { ClientEvent, ClientStatement, RowChange } from '../../core/client.js'
+import { groupBy } from '../../core/group-by.js'
 import type { FactsOf } from '../../report/events.js'
 import { findEarliestInvokedNs } from './client-load.js'
 

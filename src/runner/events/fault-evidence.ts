@@ -1,12 +1,12 @@
-import type { FaultRecord, History } from '../../model/history.js'
-import { LAKE_ORACLE } from '../../model/lake-audit.js'
+import type { FaultRecord, History } from '../../core/history.js'
+import { LAKE_ORACLE } from '../../core/lake-audit.js'
 import {
   FAILOVER_ORACLE,
   GUARANTEES_ORACLE,
   NODE_ORACLE,
   type Verdict,
-} from '../../model/verdict.js'
-import type { Trial } from '../../trial/trial.js'
+} from '../../core/verdict.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
 
 /** One of these reports lost writes, depending on the kind of client. */
 const WRITE_ORACLES: readonly string[] = ['acknowledged-writes', 'isolation', 'commit-order']

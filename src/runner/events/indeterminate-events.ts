@@ -1,10 +1,10 @@
+import type { Evidence } from '../../core/history.js'
+import { type Reply, warningOfLoss } from '../../core/outcome.js'
+import { describeIndeterminateCommits } from '../../execute/both-sides/indeterminate-commits.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { isCommit, isCommitText } from '../../execute/ends-connection.js'
-import type { Evidence } from '../../model/history.js'
-import { type Reply, warningOfLoss } from '../../model/outcome.js'
 import type { EventBody } from '../../report/events.js'
-import { describeIndeterminateCommits } from '../../trial/indeterminate-commits.js'
-import type { Trial } from '../../trial/trial.js'
-import type { Sides } from '../../trial/trial-settings.js'
 
 export function listLossIncidents(
   { commits = [], lost = [], evidence }: Trial,

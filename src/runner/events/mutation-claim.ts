@@ -1,8 +1,8 @@
+import { FAULT_SESSION } from '../../core/fault-step.js'
+import type { Evidence } from '../../core/history.js'
+import { isSuccess } from '../../core/outcome.js'
 import { hasOnlyKind } from '../../generate/corpus/steps.js'
 import { STORAGE_SESSION } from '../../generate/storage/storage-steps.js'
-import { FAULT_SESSION } from '../../model/fault-step.js'
-import type { Evidence } from '../../model/history.js'
-import { isSuccess } from '../../model/outcome.js'
 import type { EventBody } from '../../report/events.js'
 
 /** Test files and mutations both make statements fail on purpose. */

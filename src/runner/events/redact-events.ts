@@ -1,15 +1,15 @@
 import { createHmac } from 'node:crypto'
+import { anonymizeCase } from '../../cases/anonymize/case.js'
+import { createNumberReplacer, type NumberReplacer } from '../../cases/anonymize/swap.js'
 import { parseCase, printCase } from '../../cases/case-file.js'
-import { anonymizeCase } from '../../corpus/anonymise/case.js'
-import { createNumberReplacer, type NumberReplacer } from '../../corpus/anonymise/swap.js'
-import { formatRowCount } from '../../judge/describe.js'
-import type { Case } from '../../model/case.js'
-import type { Evidence } from '../../model/history.js'
-import type { Column, Outcome, Row, Rows } from '../../model/outcome.js'
+import { formatRowCount } from '../../compare/describe.js'
+import type { Case } from '../../core/case.js'
+import type { Evidence } from '../../core/history.js'
+import type { Column, Outcome, Row, Rows } from '../../core/outcome.js'
 import type { EventBody } from '../../report/events.js'
 import { formatStepText } from '../../triage/steps-shown.js'
-import { parseDuckType } from '../../types/duck-type.js'
 import { columnReader } from '../../values/postgres/column-reader.js'
+import { parseDuckType } from '../../values/types/duck-type.js'
 
 type EventOfType<T extends EventBody['type']> = Extract<EventBody, { readonly type: T }>
 type ReportedMismatch = EventOfType<'finding-opened'>['mismatch']

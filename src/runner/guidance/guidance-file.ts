@@ -1,12 +1,12 @@
 import * as z from 'zod'
+import { UsageError } from '../../core/errors.js'
 import {
   formatSchemaIssue,
   type GoldeneyeFile,
   printByLine,
   readGoldeneyeJson,
-} from '../../files/goldeneye-json.js'
-import { UsageError } from '../../model/errors.js'
-import { findNearestWord } from '../../model/nearest.js'
+} from '../../core/files/goldeneye-json.js'
+import { findNearestWord } from '../../core/nearest.js'
 
 const GUIDANCE: GoldeneyeFile = {
   kind: 'guidance',

@@ -1,8 +1,8 @@
-import { questionIn } from '../../judge/oracle-query-header.js'
-import type { Reply } from '../../model/outcome.js'
-import { shortHash } from '../../model/short-hash.js'
-import { type Statement, statement } from '../../model/statement.js'
-import type { Limits, Session, Target } from '../../model/target.js'
+import { questionIn } from '../../compare/oracle-query-header.js'
+import type { Reply } from '../../core/outcome.js'
+import { shortHash } from '../../core/short-hash.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { Limits, Session, Target } from '../../core/target.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { overrideTargetSessions } from '../with-sessions.js'
 

@@ -10,8 +10,8 @@ import {
   PLACES_MAX,
   type SourcePlace,
   type SourceStatement,
-} from '../../model/input.js'
-import type { Step } from '../../model/plan.js'
+} from '../../core/input.js'
+import type { Step } from '../../core/plan.js'
 import type {
   InputAccount,
   InputFailure,

@@ -1,5 +1,5 @@
 import { SETUPS_MAX, type SkippedSetup } from '../../cases/import/skipped-setup.js'
-import type { SourcePlace } from '../../model/input.js'
+import type { SourcePlace } from '../../core/input.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { statementKind } from '../../sql/statement-kind.js'

@@ -1,14 +1,14 @@
-import { clipLine } from '../../model/clip.js'
-import type { Evidence } from '../../model/history.js'
-import type { InputStatus } from '../../model/input.js'
-import { RESULT_TOO_LARGE } from '../../model/limits.js'
-import { isOversized } from '../../model/outcome.js'
-import type { Plan, Step } from '../../model/plan.js'
-import type { Profile } from '../../model/profile.js'
+import { clipLine } from '../../core/clip.js'
+import type { Evidence } from '../../core/history.js'
+import type { InputStatus } from '../../core/input.js'
+import { RESULT_TOO_LARGE } from '../../core/limits.js'
+import { isOversized } from '../../core/outcome.js'
+import type { Plan, Step } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { findStepSkipReason } from '../../execute/both-sides/one-sided.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../../triage/accepted/known-events.js'
-import { findStepSkipReason } from '../../trial/one-sided.js'
 
 export interface StepResult {
   readonly status: InputStatus

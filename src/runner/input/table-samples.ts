@@ -1,12 +1,12 @@
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import type { StepsPart } from '../../cases/import/stream/case-stream.js'
-import type { SourceStatement } from '../../model/input.js'
-import type { Step } from '../../model/plan.js'
-import { statement } from '../../model/statement.js'
+import type { SourceStatement } from '../../core/input.js'
+import type { Step } from '../../core/plan.js'
+import { statement } from '../../core/statement.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { normalizeQualifiedName } from '../../sql/identifiers.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
-import type { Sides } from '../../trial/trial-settings.js'
 
 const SAMPLE_ROWS = 1_000
 const TABLES_MAX = 1_000

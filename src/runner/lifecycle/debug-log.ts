@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { type DestinationStream, type Logger, pino } from 'pino'
-import { clip } from '../../model/clip.js'
-import { MASK } from '../../model/secret.js'
+import { clip } from '../../core/clip.js'
+import { MASK } from '../../core/secret.js'
 import { createMasker, type Masker, maskDeep } from '../../report/mask.js'
 
 const SQL_LENGTH_MAX = 2_000

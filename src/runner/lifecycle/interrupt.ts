@@ -1,10 +1,10 @@
 import { once, setMaxListeners } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
-import { Interrupted } from '../../model/errors.js'
-import { EXIT, StoppedBySignal } from '../../model/exit-codes.js'
+import { Interrupted } from '../../core/errors.js'
+import { EXIT, StoppedBySignal } from '../../core/exit-codes.js'
 import type { CommandResult } from '../../report/command-result.js'
 import type { StopReason } from '../../report/conclusion.js'
-import { printStderrLine } from '../../terminal/lines.js'
+import { printStderrLine } from '../../report/terminal/lines.js'
 
 export interface StopOptions {
   /** Stops the command like a first Ctrl-C, but prints nothing. */

@@ -1,11 +1,11 @@
 import { isByUrl } from '../../config/settings.js'
-import { Interrupted, TargetLost } from '../../model/errors.js'
-import { EXIT } from '../../model/exit-codes.js'
+import { Interrupted, TargetLost } from '../../core/errors.js'
+import { EXIT } from '../../core/exit-codes.js'
 import { classifyStopError } from '../../report/conclusion.js'
-import type { OpenedSides } from '../../sides/sides.js'
 import type { OwnLosses } from '../../triage/own-losses.js'
 import { emitLateServerReports } from '../late-reports.js'
 import type { RunEnd } from '../loop/pipeline.js'
+import type { OpenedSides } from '../open-targets/sides.js'
 import { Interrupt } from './interrupt.js'
 import { RunOpener } from './run-opener.js'
 import type { RunOutcome, RunRecord } from './run-record.js'
@@ -74,7 +74,7 @@ async function openWithinDeadline(
 ): ReturnType<RunOpener['open']> {
   const isExternal = [specs.reference, specs.subject].some(isByUrl)
   if (deadline && isExternal) {
-    const { awaitEndpoints } = await import('../../sides/await-endpoints.js')
+    const { awaitEndpoints } = await import('../open-targets/await-endpoints.js')
     const waitedMs = await awaitEndpoints(specs, interrupt.signal)
     limit.start(deadline.durationMs, performance.now() - deadline.startedMs - waitedMs)
   }

@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events'
-import { Interrupted } from '../../model/errors.js'
+import { Interrupted } from '../../core/errors.js'
 
 /** How long the current case may continue after the time limit, to confirm and reduce its findings. */
 const GRACE_MS = 5_000

@@ -1,7 +1,7 @@
 import { cpus } from 'node:os'
-import { TargetLost, UsageError } from '../../model/errors.js'
-import type { Capability, Profile } from '../../model/profile.js'
-import type { Sides } from '../../trial/trial-settings.js'
+import { TargetLost, UsageError } from '../../core/errors.js'
+import type { Capability, Profile } from '../../core/profile.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { Workers } from './workers.js'
 
 /** Each worker needs several connections, and the user has not asked for any of them. */

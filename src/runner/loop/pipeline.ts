@@ -1,5 +1,5 @@
-import type { CutShort } from '../../trial/cut-short.js'
-import type { Sides } from '../../trial/trial-settings.js'
+import type { CutShort } from '../../execute/both-sides/cut-short.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { Workers } from './workers.js'
 
 /**

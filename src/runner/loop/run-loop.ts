@@ -1,4 +1,4 @@
-import { type CutShort, isCutShort } from '../../trial/cut-short.js'
+import { type CutShort, isCutShort } from '../../execute/both-sides/cut-short.js'
 import type { LoopEnd, Pipeline } from './pipeline.js'
 import { Turn } from './turn.js'
 

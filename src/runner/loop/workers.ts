@@ -1,4 +1,4 @@
-import type { Sides } from '../../trial/trial-settings.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 
 /** Decides how many cases run concurrently, and provides the sides for each. */
 export interface Workers {

@@ -2,12 +2,12 @@ import {
   hasUnsupportedSqlstate,
   isUnsupportedValidSql,
   listPossibleErrorClasses,
-} from '../../judge/error-class.js'
-import { firstLine } from '../../model/clip.js'
-import type { ErrorClass } from '../../model/error-class.js'
-import type { Evidence, StepRecord } from '../../model/history.js'
-import { type Failure, isSuccess, type Outcome } from '../../model/outcome.js'
-import { statementAt } from '../../model/plan.js'
+} from '../../compare/error-class.js'
+import { firstLine } from '../../core/clip.js'
+import type { ErrorClass } from '../../core/error-class.js'
+import type { Evidence, StepRecord } from '../../core/history.js'
+import { type Failure, isSuccess, type Outcome } from '../../core/outcome.js'
+import { statementAt } from '../../core/plan.js'
 import { isRead } from '../../sql/statement-kind.js'
 
 /** Whether the reference executed a whole step and the subject did not. */

@@ -1,11 +1,11 @@
-import { type ParsedType, readType } from '../../corpus/features/type-names.js'
-import { type Plan, planOfStatements } from '../../model/plan.js'
-import type { Refused } from '../../model/profile.js'
-import { statement } from '../../model/statement.js'
-import { filterTableColumns, findTableOfStep } from '../../reduce/inside/columns.js'
-import type { CreatedColumn } from '../../reduce/inside/shapes.js'
+import { type ParsedType, readType } from '../../cases/features/type-names.js'
+import { type Plan, planOfStatements } from '../../core/plan.js'
+import type { Refused } from '../../core/profile.js'
+import { statement } from '../../core/statement.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
+import { filterTableColumns, findTableOfStep } from '../../triage/reduce/inside/columns.js'
+import type { CreatedColumn } from '../../triage/reduce/inside/shapes.js'
 
 /** The prefix that marks an unstorable type in the list of unsupported features. */
 const PREFIX = 'stored:'

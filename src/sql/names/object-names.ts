@@ -1,4 +1,4 @@
-import { createLookupTable } from '../../model/word-table.js'
+import { createLookupTable } from '../../core/word-table.js'
 import { normalizeIdentifier } from '../identifiers.js'
 import type { Token } from '../lexer.js'
 import type { SyntaxNode } from '../peg/parse.js'

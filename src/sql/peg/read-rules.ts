@@ -1,4 +1,4 @@
-import { assert } from '../../model/errors.js'
+import { assert } from '../../core/errors.js'
 import { createGrammarPart, type GrammarPart, type GrammarRules } from './part.js'
 
 const KINDS = ['name', 'arrow', 'literal', 'class', 'mark'] as const

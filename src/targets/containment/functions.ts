@@ -1,4 +1,4 @@
-import type { Outcome, Row } from '../../model/outcome.js'
+import type { Outcome, Row } from '../../core/outcome.js'
 import type { Token } from '../../sql/lexer.js'
 import { getUnqualifiedName } from '../../sql/names/object-names.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'

@@ -1,4 +1,4 @@
-import { UsageError } from '../../model/errors.js'
+import { UsageError } from '../../core/errors.js'
 import { addPostgresSyntax } from '../../sql/dialect-grammar.js'
 import { StatementReader } from '../../sql/names/statement-facts.js'
 import { readUsableGrammar } from '../../sql/peg/usable.js'

@@ -1,4 +1,4 @@
-import { isSuccess, type Reply, type TransactionStatus } from '../../model/outcome.js'
+import { isSuccess, type Reply, type TransactionStatus } from '../../core/outcome.js'
 import { HOME } from './case-names.js'
 import type { ContainedStatement, Containment, ContainmentRefusal } from './containment.js'
 import { NEW_SESSION, type SessionNamespace } from './session-namespace.js'

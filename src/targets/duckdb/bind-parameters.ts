@@ -8,7 +8,7 @@ import {
   DuckDBTypeId,
   type DuckDBUnionType,
 } from '@duckdb/node-api'
-import type { Parameter } from '../../model/statement.js'
+import type { Parameter } from '../../core/statement.js'
 import { hasFunction } from './library-functions.js'
 import { castTexts, type TypedValue } from './parameters.js'
 

@@ -1,4 +1,4 @@
-import type { Reply } from '../../model/outcome.js'
+import type { Reply } from '../../core/outcome.js'
 import type { ChildInstance } from './child-instance.js'
 import type { ChildSession } from './child-session.js'
 import type { StatementAnswer, StatementRequest } from './protocol.js'

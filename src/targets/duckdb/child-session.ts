@@ -1,6 +1,6 @@
 import type { DuckDBConnection, DuckDBPreparedStatement } from '@duckdb/node-api'
-import { isSuccess, type Outcome, type Reply, type TransactionStatus } from '../../model/outcome.js'
-import type { Parameter, Statement } from '../../model/statement.js'
+import { isSuccess, type Outcome, type Reply, type TransactionStatus } from '../../core/outcome.js'
+import type { Parameter, Statement } from '../../core/statement.js'
 import { isCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { readLeadingWords, significantTokens, wordOf } from '../../sql/lexer.js'
 import { takeRequiredParameters } from '../../sql/parameters.js'

@@ -1,7 +1,7 @@
 /** The child process of the duckdb target: one DuckDB instance and its sessions, driven by messages from the parent. */
 
-import { assert } from '../../model/errors.js'
-import type { Reply } from '../../model/outcome.js'
+import { assert } from '../../core/errors.js'
+import type { Reply } from '../../core/outcome.js'
 import { Channel } from '../processes/channel.js'
 import { delayOptimizingCompiler } from '../processes/compile-less.js'
 import { NativeMemory } from '../processes/native-memory.js'

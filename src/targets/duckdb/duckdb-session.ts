@@ -1,7 +1,7 @@
-import { clipLine } from '../../model/clip.js'
-import type { Reply, Unknown } from '../../model/outcome.js'
-import type { Statement } from '../../model/statement.js'
-import type { BatchConditions, Limits, Session } from '../../model/target.js'
+import { clipLine } from '../../core/clip.js'
+import type { Reply, Unknown } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
+import type { BatchConditions, Limits, Session } from '../../core/target.js'
 import { readPaths } from '../../sql/read-paths.js'
 import type { Binder } from '../binder.js'
 import type {

@@ -1,8 +1,8 @@
 import { join, resolve } from 'node:path'
-import { TargetLost, UsageError } from '../../model/errors.js'
-import type { Outcome } from '../../model/outcome.js'
-import type { NodeChoice } from '../../model/plan.js'
-import type { StateOptions, StateReport, StateUnavailable } from '../../model/state.js'
+import { TargetLost, UsageError } from '../../core/errors.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { NodeChoice } from '../../core/plan.js'
+import type { StateOptions, StateReport, StateUnavailable } from '../../core/state.js'
 import {
   IN_PROCESS,
   type Kept,
@@ -11,7 +11,7 @@ import {
   type Session,
   type Target,
   type TargetFacts,
-} from '../../model/target.js'
+} from '../../core/target.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import { Binder, type SecretSource } from '../binder.js'

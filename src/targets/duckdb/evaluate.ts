@@ -1,5 +1,5 @@
-import type { Outcome } from '../../model/outcome.js'
-import type { Evaluate } from '../../model/prediction.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { Evaluate } from '../../core/prediction.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { ChildDied, DuckDBChild } from './child-process.js'

@@ -1,5 +1,5 @@
-import type { Outcome } from '../../model/outcome.js'
-import type { Statement } from '../../model/statement.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
 
 /** A portal that is abandoned has returned only its first page of rows. */
 export function keepFirstPageIfAbandoned(outcome: Outcome, wire: Statement['wire']): Outcome {

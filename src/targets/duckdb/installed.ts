@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { assert } from '../../model/errors.js'
+import { assert } from '../../core/errors.js'
 import { detectMachine, formatBindingsPackage } from './platform.js'
 
 const PACKAGE = '@duckdb/node-api'

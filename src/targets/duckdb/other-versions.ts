@@ -14,7 +14,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { UsageError } from '../../model/errors.js'
+import { UsageError } from '../../core/errors.js'
 import { findBindingsPackage, readBundledDuckDBVersion } from './installed.js'
 
 const INSTALL_MS_MAX = 300_000

@@ -1,6 +1,6 @@
-import type { Reply } from '../../model/outcome.js'
-import type { Statement } from '../../model/statement.js'
-import type { BatchConditions } from '../../model/target.js'
+import type { Reply } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
+import type { BatchConditions } from '../../core/target.js'
 
 /** Requests from the parent to the child process. The parent numbers the sessions; each has one request at a time. */
 export type DuckDBProcessRequest =

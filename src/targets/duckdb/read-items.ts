@@ -7,7 +7,7 @@ import {
   type DuckDBUnionType,
   DuckDBVector,
 } from '@duckdb/node-api'
-import type { DuckType } from '../../types/duck-type.js'
+import type { DuckType } from '../../values/types/duck-type.js'
 
 export type ItemReader = (vector: DuckDBVector, row: number) => unknown
 

@@ -3,10 +3,10 @@ import {
   type DuckDBMaterializedResult,
   ResultReturnType,
 } from '@duckdb/node-api'
-import { CELL_BYTES, RESULT_BYTES_MAX, RESULT_TOO_LARGE, ROW_BYTES } from '../../model/limits.js'
-import type { Cell, Column, Outcome } from '../../model/outcome.js'
-import { type DuckType, parseDuckType } from '../../types/duck-type.js'
+import { CELL_BYTES, RESULT_BYTES_MAX, RESULT_TOO_LARGE, ROW_BYTES } from '../../core/limits.js'
+import type { Cell, Column, Outcome } from '../../core/outcome.js'
 import { canonicalizeDuckDBValue } from '../../values/duckdb/from-duckdb.js'
+import { type DuckType, parseDuckType } from '../../values/types/duck-type.js'
 import { readByLibrary } from './node-api-fixes.js'
 import { createItemReader, type ItemReader } from './read-items.js'
 import { type ResultColumn, readResultColumns } from './result-columns.js'

@@ -4,7 +4,7 @@ import { formatDuckDBType } from './type-spelling.js'
 
 export interface ResultColumn {
   readonly name: string
-  /** The type as DuckDB writes it; src/types/duck-type.ts reads it. */
+  /** The type as DuckDB writes it; src/values/types/duck-type.ts reads it. */
   readonly type: string
 }
 

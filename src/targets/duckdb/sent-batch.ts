@@ -1,5 +1,5 @@
-import { lateAnswer, type Unknown } from '../../model/outcome.js'
-import type { Limits } from '../../model/target.js'
+import { lateAnswer, type Unknown } from '../../core/outcome.js'
+import type { Limits } from '../../core/target.js'
 import type { DuckDBChild, RunningBatch } from './child-process.js'
 import type { StatementAnswer, StatementRequest } from './protocol.js'
 

@@ -1,6 +1,6 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
-import type { Statement } from '../../model/statement.js'
+import type { Statement } from '../../core/statement.js'
 
 /** When the file would grow beyond this size, it is emptied first. */
 const LOG_BYTES_MAX = 1 << 20

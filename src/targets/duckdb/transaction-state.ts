@@ -1,4 +1,4 @@
-import type { TransactionStatus } from '../../model/outcome.js'
+import type { TransactionStatus } from '../../core/outcome.js'
 import { readLeadingWords } from '../../sql/lexer.js'
 
 /** What a statement does to the transaction. */

@@ -1,5 +1,5 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
-import type { Outcome, TransactionStatus } from '../../model/outcome.js'
+import type { Outcome, TransactionStatus } from '../../core/outcome.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { explainConfinementError } from './confine.js'
 import { UnreadAnswer } from './node-api-fixes.js'

@@ -1,8 +1,8 @@
-import { Interrupted } from '../../model/errors.js'
-import type { LakeQuestion, LakeRead } from '../../model/lake-audit.js'
-import { isSuccess, type Outcome, type Row } from '../../model/outcome.js'
-import { statement } from '../../model/statement.js'
-import type { Limits, Session } from '../../model/target.js'
+import { Interrupted } from '../../core/errors.js'
+import type { LakeQuestion, LakeRead } from '../../core/lake-audit.js'
+import { isSuccess, type Outcome, type Row } from '../../core/outcome.js'
+import { statement } from '../../core/statement.js'
+import type { Limits, Session } from '../../core/target.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 
 const LAKE = '${db:lake}'

@@ -1,8 +1,8 @@
-import { TargetLost } from '../../model/errors.js'
-import type { LakeRead } from '../../model/lake-audit.js'
-import type { NodeControl } from '../../model/node-control.js'
-import type { NodeChoice } from '../../model/plan.js'
-import type { StateOptions, StateReport, StateUnavailable } from '../../model/state.js'
+import { TargetLost } from '../../core/errors.js'
+import type { LakeRead } from '../../core/lake-audit.js'
+import type { NodeControl } from '../../core/node-control.js'
+import type { NodeChoice } from '../../core/plan.js'
+import type { StateOptions, StateReport, StateUnavailable } from '../../core/state.js'
 import {
   IN_PROCESS,
   type LakeAccess,
@@ -13,8 +13,8 @@ import {
   type Session,
   type Target,
   type TargetFacts,
-} from '../../model/target.js'
-import { wrapWithOverrides } from '../../model/wrap.js'
+} from '../../core/target.js'
+import { wrapWithOverrides } from '../../core/wrap.js'
 import type { DuckDBTarget } from '../duckdb/duckdb-target.js'
 import { auditLake } from './audit-lake.js'
 import {

@@ -1,5 +1,5 @@
-import type { StateOptions } from '../../model/state.js'
-import type { Scope, Target } from '../../model/target.js'
+import type { StateOptions } from '../../core/state.js'
+import type { Scope, Target } from '../../core/target.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { moveToAddress } from '../postgres-protocol/cluster-nodes.js'
 import type { ConnectionSettings } from '../postgres-protocol/settings/connection-settings.js'

@@ -8,7 +8,7 @@ import {
   readSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import { UsageError } from '../../model/errors.js'
+import { UsageError } from '../../core/errors.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { DuckDBChild } from '../duckdb/child-process.js'
 import { findExtensionFiles, findLoadableExtensions } from '../duckdb/extension-files.js'

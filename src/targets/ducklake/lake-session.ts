@@ -1,6 +1,6 @@
-import type { Outcome, Reply } from '../../model/outcome.js'
-import type { Statement } from '../../model/statement.js'
-import type { Limits, Session, Shell } from '../../model/target.js'
+import type { Outcome, Reply } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
+import type { Limits, Session, Shell } from '../../core/target.js'
 import type { LakeStorage } from './s3/lake-storage.js'
 
 /** A session of the client, whose results do not depend on where the data files are, and whose errors start with their cause. */

@@ -1,4 +1,4 @@
-import type { Evaluate } from '../../model/prediction.js'
+import type { Evaluate } from '../../core/prediction.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { ChildDied, DuckDBChild } from '../duckdb/child-process.js'
 import type { InstanceSettings } from '../duckdb/protocol.js'

@@ -1,4 +1,4 @@
-import type { NodeControl } from '../../model/node-control.js'
+import type { NodeControl } from '../../core/node-control.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'
 import { DuckLakeTarget } from './ducklake-target.js'
 import type { LakeCatalog } from './lake-catalog.js'

@@ -1,4 +1,4 @@
-import type { Failure } from '../../model/outcome.js'
+import type { Failure } from '../../core/outcome.js'
 import {
   verifySchemaIsolation,
   verifyTablePlacement,

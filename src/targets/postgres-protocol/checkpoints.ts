@@ -1,4 +1,4 @@
-import { isSuccess, type Outcome, type Reply } from '../../model/outcome.js'
+import { isSuccess, type Outcome, type Reply } from '../../core/outcome.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { describeFailureReason } from './pg-node.js'

@@ -7,8 +7,8 @@ import {
   RESTORED_NODE,
   UNDONE_BY,
   WAIT_LIMITS_MS,
-} from '../../model/node-control.js'
-import { quoteShellWord } from '../../model/shell-word.js'
+} from '../../core/node-control.js'
+import { quoteShellWord } from '../../core/shell-word.js'
 import { runCommand } from '../processes/user-command.js'
 import { type ClusterNodes, splitAddress } from './cluster-nodes.js'
 import { pingEndpoint } from './connection/ping.js'

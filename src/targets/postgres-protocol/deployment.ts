@@ -1,5 +1,5 @@
-import type { Profile } from '../../model/profile.js'
-import type { StorageKind } from '../../model/server-facts.js'
+import type { Profile } from '../../core/profile.js'
+import type { StorageKind } from '../../core/server-facts.js'
 import type { ServerTrait } from '../containment/rules.js'
 import { type Catalog, mayBeFile } from './default-catalog.js'
 import { dropCapabilities } from './probe-node.js'

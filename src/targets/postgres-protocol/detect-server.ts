@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Outcome } from '../../model/outcome.js'
-import type { Profile } from '../../model/profile.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { Profile } from '../../core/profile.js'
 import { getFirstCell } from '../first-cell.js'
 import { postgres } from '../profile/postgres.js'
 import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'

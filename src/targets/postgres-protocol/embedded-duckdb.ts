@@ -1,6 +1,6 @@
-import type { Outcome } from '../../model/outcome.js'
-import type { Profile } from '../../model/profile.js'
-import type { ServerFacts } from '../../model/server-facts.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { Profile } from '../../core/profile.js'
+import type { ServerFacts } from '../../core/server-facts.js'
 import { extractDuckDBVersion } from '../duckdb/version.js'
 import { ANY_CELL, readShapedRows, readShapedValue } from '../result-shape.js'
 

@@ -1,5 +1,5 @@
-import type { Unknown, Violation } from '../../model/outcome.js'
-import type { Statement } from '../../model/statement.js'
+import type { Unknown, Violation } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
 import type { RestartReason } from '../retry-until-back.js'
 
 /**

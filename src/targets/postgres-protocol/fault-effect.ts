@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { FaultAction, FaultObserver, NodeAction } from '../../model/node-control.js'
+import type { FaultAction, FaultObserver, NodeAction } from '../../core/node-control.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { getFirstCell } from '../first-cell.js'
 import { runCommand } from '../processes/user-command.js'

@@ -1,4 +1,4 @@
-import type { Outcome, Unknown } from '../../model/outcome.js'
+import type { Outcome, Unknown } from '../../core/outcome.js'
 
 /** Once invalidated, DuckDB returns this error for every statement until its process restarts. */
 const INVALIDATED = /database has been invalidated/

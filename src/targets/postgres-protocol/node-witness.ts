@@ -1,4 +1,4 @@
-import { isSuccess, type Outcome } from '../../model/outcome.js'
+import { isSuccess, type Outcome } from '../../core/outcome.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'

@@ -1,4 +1,4 @@
-import { POOL_MODES, type ServerFacts } from '../../model/server-facts.js'
+import { POOL_MODES, type ServerFacts } from '../../core/server-facts.js'
 import type { Catalog } from './default-catalog.js'
 
 /** The facts from the config file. Detection still runs, so that a less safe value is never applied silently. */

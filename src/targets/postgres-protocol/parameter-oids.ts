@@ -1,8 +1,8 @@
-import type { Parameter, Statement } from '../../model/statement.js'
+import type { Parameter, Statement } from '../../core/statement.js'
 import { significantTokens } from '../../sql/lexer.js'
-import { mapNamesToOids } from '../../types/sql-types.js'
 import { readDuckBlob } from '../../values/postgres/scalar-readers.js'
 import { encodePgBinaryParameter } from '../../values/postgres/to-pg-binary.js'
+import { mapNamesToOids } from '../../values/types/sql-types.js'
 
 /** Types whose text is the same in DuckDB and in the protocol's text format. */
 const OIDS = {

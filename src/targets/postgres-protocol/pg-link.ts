@@ -1,7 +1,7 @@
-import { lateAnswer, type Outcome, type Unknown } from '../../model/outcome.js'
-import type { ProtocolTest, ProtocolTestResult } from '../../model/protocol-test.js'
-import { maskEchoedSecret } from '../../model/secret.js'
-import type { Limits } from '../../model/target.js'
+import { lateAnswer, type Outcome, type Unknown } from '../../core/outcome.js'
+import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
+import { maskEchoedSecret } from '../../core/secret.js'
+import type { Limits } from '../../core/target.js'
 import { splitStatements } from '../../sql/split.js'
 import { requestCancel } from './connection/cancel.js'
 import {

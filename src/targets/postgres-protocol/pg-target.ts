@@ -1,11 +1,11 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { assert, TargetLost, UsageError } from '../../model/errors.js'
-import type { NodeControl } from '../../model/node-control.js'
-import { isSuccess, type Outcome } from '../../model/outcome.js'
-import type { Driver, NodeChoice } from '../../model/plan.js'
-import type { Profile } from '../../model/profile.js'
-import { quoteShellWord } from '../../model/shell-word.js'
-import type { NodeState, StateOptions } from '../../model/state.js'
+import { assert, TargetLost, UsageError } from '../../core/errors.js'
+import type { NodeControl } from '../../core/node-control.js'
+import { isSuccess, type Outcome } from '../../core/outcome.js'
+import type { Driver, NodeChoice } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { quoteShellWord } from '../../core/shell-word.js'
+import type { NodeState, StateOptions } from '../../core/state.js'
 import type {
   Kept,
   NodeAddress,
@@ -16,7 +16,7 @@ import type {
   SessionAttempt,
   Target,
   TargetFacts,
-} from '../../model/target.js'
+} from '../../core/target.js'
 import { Binder } from '../binder.js'
 import { Containment } from '../containment/containment.js'
 import { ScopeSchemas } from '../scope-schemas.js'

@@ -1,4 +1,4 @@
-import { isSuccess } from '../../model/outcome.js'
+import { isSuccess } from '../../core/outcome.js'
 import { INTEGER_CELL, readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import type { Pooler } from './overrides.js'

@@ -1,4 +1,4 @@
-import { type Failure, isDiskFull } from '../../model/outcome.js'
+import { type Failure, isDiskFull } from '../../core/outcome.js'
 import type { Pooler } from './overrides.js'
 
 /** Properties of an endpoint that prevent goldeneye from running some tests. */

@@ -1,4 +1,4 @@
-import { isSuccess, isTimeout, type Outcome } from '../../model/outcome.js'
+import { isSuccess, isTimeout, type Outcome } from '../../core/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { parseOwnName } from '../own-names.js'
 import { ANY_CELL, INTEGER_CELL, readShapedValue } from '../result-shape.js'

@@ -1,5 +1,5 @@
-import { UsageError } from '../../model/errors.js'
-import { isSuccess, type Outcome } from '../../model/outcome.js'
+import { UsageError } from '../../core/errors.js'
+import { isSuccess, type Outcome } from '../../core/outcome.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import type { PgNode } from './pg-node.js'
 import { pollUntil } from './poll.js'

@@ -1,5 +1,5 @@
-import type { ErrorClass } from '../../model/error-class.js'
-import type { Failure } from '../../model/outcome.js'
+import type { ErrorClass } from '../../core/error-class.js'
+import type { Failure } from '../../core/outcome.js'
 import { classifyDuckDBError, classifyForwardedError } from '../../sql/duckdb-error.js'
 
 /** SQLSTATEs whose error class differs from that of their two-character prefix. */

@@ -1,4 +1,4 @@
-import { isSuccess } from '../../model/outcome.js'
+import { isSuccess } from '../../core/outcome.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { WireReply } from './connection/message-batch.js'

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Outcome } from '../../model/outcome.js'
+import type { Outcome } from '../../core/outcome.js'
 import { getFirstCell } from '../first-cell.js'
 import { describeFailureReason, PgNode } from '../postgres-protocol/pg-node.js'
 import type { CatchUp } from '../postgres-protocol/pg-session.js'

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { UsageError } from '../../model/errors.js'
-import { describeWriteError } from '../../model/write-errors.js'
+import { UsageError } from '../../core/errors.js'
+import { describeWriteError } from '../../core/write-errors.js'
 
 /**
  * A script that removes a folder once stdin closes, which happens however the parent dies. It

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import type { ProcessUsage } from '../../model/target.js'
+import type { ProcessUsage } from '../../core/target.js'
 
 /**
  * Sums the resource usage of processes and their descendants. Undefined if none is running or there

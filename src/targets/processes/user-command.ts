@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { closeSync, fstatSync, openSync, readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { clip } from '../../model/clip.js'
+import { clip } from '../../core/clip.js'
 
 /** Starts a user's shell command in its own process group. Processes that it starts may outlive this one. */
 export function startCommand(command: string, output: SpawnOptions['stdio'] = 'ignore') {

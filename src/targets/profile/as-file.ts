@@ -3,7 +3,7 @@ import {
   type Capability,
   type EndpointCapability,
   type Profile,
-} from '../../model/profile.js'
+} from '../../core/profile.js'
 import type { ProfileFile } from './profile-file.js'
 
 /** Converts an endpoint's profile to the profile file format. The types are passed separately. */

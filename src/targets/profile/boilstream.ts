@@ -1,5 +1,5 @@
-import { ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
-import { buildTypeSpellingMap, COMMON_TYPES } from '../../types/profile-oids.js'
+import { ENGINE_CAPABILITIES, type Profile } from '../../core/profile.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../values/types/profile-oids.js'
 
 /**
  * BoilStream takes up to 30 s to set up a connection. A client that gives up earlier misses the

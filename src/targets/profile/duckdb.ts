@@ -1,4 +1,4 @@
-import { CAPABILITIES, type Profile } from '../../model/profile.js'
+import { CAPABILITIES, type Profile } from '../../core/profile.js'
 
 /** The reference. Its types are DuckDB's own, so they have no OIDs. */
 export const duckdb: Profile = {

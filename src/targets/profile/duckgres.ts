@@ -1,6 +1,6 @@
-import { ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
-import { buildTypeSpellingMap, COMMON_TYPES } from '../../types/profile-oids.js'
-import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
+import { ENGINE_CAPABILITIES, type Profile } from '../../core/profile.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../values/types/profile-oids.js'
+import { ARRAY_OIDS, OID } from '../../values/types/sql-types.js'
 
 /** Types that are sent as text without their DuckDB type: the value is kept, the type is not. */
 const AS_TEXT = [OID.text, OID.varchar] as const

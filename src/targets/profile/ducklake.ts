@@ -1,4 +1,4 @@
-import type { Profile } from '../../model/profile.js'
+import type { Profile } from '../../core/profile.js'
 import { duckdb } from './duckdb.js'
 
 /** The real DuckLake client, limited to the DuckDB capabilities that lake plans need. */

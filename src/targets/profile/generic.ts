@@ -1,4 +1,4 @@
-import type { Profile } from '../../model/profile.js'
+import type { Profile } from '../../core/profile.js'
 
 /**
  * An unknown endpoint, whose capabilities probe.ts discovers. A column may have any OID of the

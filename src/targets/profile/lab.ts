@@ -1,6 +1,6 @@
-import { CAPABILITIES, type Profile } from '../../model/profile.js'
-import { buildTypeSpellingMap, COMMON_TYPES } from '../../types/profile-oids.js'
-import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
+import { CAPABILITIES, type Profile } from '../../core/profile.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../values/types/profile-oids.js'
+import { ARRAY_OIDS, OID } from '../../values/types/sql-types.js'
 
 /**
  * The lab uses PostgreSQL's binary formats. It sends types without one as text, and rejects a DATE

@@ -1,5 +1,5 @@
-import { UsageError } from '../../model/errors.js'
-import type { Profile } from '../../model/profile.js'
+import { UsageError } from '../../core/errors.js'
+import type { Profile } from '../../core/profile.js'
 import { boilstream } from './boilstream.js'
 import { duckdb } from './duckdb.js'
 import { duckgres } from './duckgres.js'

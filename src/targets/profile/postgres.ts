@@ -1,6 +1,6 @@
-import type { Profile } from '../../model/profile.js'
-import { buildTypeSpellingMap } from '../../types/profile-oids.js'
-import { ARRAY_OIDS, OID } from '../../types/sql-types.js'
+import type { Profile } from '../../core/profile.js'
+import { buildTypeSpellingMap } from '../../values/types/profile-oids.js'
+import { ARRAY_OIDS, OID } from '../../values/types/sql-types.js'
 
 /**
  * Source: PostgreSQL 15's pg_type, and how versions 15 and 18 respond in test/postgres/protocol-states.ts.

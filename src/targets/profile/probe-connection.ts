@@ -1,5 +1,5 @@
-import type { Reply } from '../../model/outcome.js'
-import type { Statement } from '../../model/statement.js'
+import type { Reply } from '../../core/outcome.js'
+import type { Statement } from '../../core/statement.js'
 import type { FilesDirectory } from '../binder.js'
 
 /** What a probe needs: a dedicated connection, a unique name, and a folder for files. */

@@ -1,14 +1,14 @@
 import { basename } from 'node:path'
 import * as z from 'zod'
+import { clip } from '../../core/clip.js'
 import {
   formatSchemaIssue,
   type GoldeneyeFile,
   readGoldeneyeJson,
   unusableFileError,
-} from '../../files/goldeneye-json.js'
-import { clip } from '../../model/clip.js'
-import { CAPABILITIES, PROJECTIONS, type Profile, type TypeSpelling } from '../../model/profile.js'
-import { getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
+} from '../../core/files/goldeneye-json.js'
+import { CAPABILITIES, PROJECTIONS, type Profile, type TypeSpelling } from '../../core/profile.js'
+import { getBaseTypeName, parseDuckType } from '../../values/types/duck-type.js'
 
 /**
  * The format versions, declared at the top of a file. Version 2 adds the features that the endpoint

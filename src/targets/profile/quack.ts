@@ -1,4 +1,4 @@
-import { CAPABILITIES, ENGINE_CAPABILITIES, type Profile } from '../../model/profile.js'
+import { CAPABILITIES, ENGINE_CAPABILITIES, type Profile } from '../../core/profile.js'
 import { duckdb } from './duckdb.js'
 
 /** DuckDB over its own protocol, which has no cancellation, formats, paging or COPY data. */

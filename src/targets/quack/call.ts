@@ -1,4 +1,4 @@
-import type { Failure, Outcome } from '../../model/outcome.js'
+import type { Failure, Outcome } from '../../core/outcome.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'

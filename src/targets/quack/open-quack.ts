@@ -1,5 +1,5 @@
-import { UsageError } from '../../model/errors.js'
-import type { Scope } from '../../model/target.js'
+import { UsageError } from '../../core/errors.js'
+import type { Scope } from '../../core/target.js'
 import { getSharedStatementReader } from '../containment/reader.js'
 import { type ContainmentRules, UNPROTECTED } from '../containment/rules.js'
 import { type DuckDBTargetOptions, openDuckDBTarget } from '../duckdb/duckdb-target.js'

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
 import { setTimeout as pause } from 'node:timers/promises'
-import { clipLine } from '../../model/clip.js'
-import { UsageError } from '../../model/errors.js'
+import { clipLine } from '../../core/clip.js'
+import { UsageError } from '../../core/errors.js'
 
 /**
  * A script that runs a command until stdin closes, which happens however the parent dies, and then

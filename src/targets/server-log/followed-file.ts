@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { StringDecoder } from 'node:string_decoder'
-import { describeReadError } from '../../files/read-bytes.js'
-import { UsageError } from '../../model/errors.js'
+import { UsageError } from '../../core/errors.js'
+import { describeReadError } from '../../core/files/read-bytes.js'
 
 const CHUNK_BYTES = 1_048_576
 

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
-import { clip } from '../../model/clip.js'
-import type { ServerReport } from '../../model/server-report.js'
+import { clip } from '../../core/clip.js'
+import type { ServerReport } from '../../core/server-report.js'
 import { redactSecrets } from '../../sql/secrets.js'
 
 interface ReportPattern {

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { ServerLog, ServerReport } from '../../model/server-report.js'
+import type { ServerLog, ServerReport } from '../../core/server-report.js'
 import { FollowedCommand } from './followed-command.js'
 import { FollowedFile } from './followed-file.js'
 import { ReportReader } from './report-reader.js'

@@ -1,5 +1,5 @@
-import type { Outcome } from '../../model/outcome.js'
-import type { NodeState, StateUnavailable } from '../../model/state.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { NodeState, StateUnavailable } from '../../core/state.js'
 import type { CatalogEntry } from '../catalog-query.js'
 import { isInScope } from '../own-names.js'
 

@@ -1,5 +1,5 @@
-import type { Outcome, Rows } from '../../model/outcome.js'
-import type { TableRows } from '../../model/state.js'
+import type { Outcome, Rows } from '../../core/outcome.js'
+import type { TableRows } from '../../core/state.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { sentText } from '../../values/postgres/cell-encoding.js'
 import type { CatalogEntry } from '../catalog-query.js'

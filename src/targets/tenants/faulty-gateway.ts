@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
-import { Conversation } from '../../faults/proxy/conversation.js'
-import type { Fault } from '../../faults/proxy/fault.js'
+import { Conversation } from '../../mutants/proxy/conversation.js'
+import type { Fault } from '../../mutants/proxy/fault.js'
 import {
   type ConnectionSettings,
   formatAddress,

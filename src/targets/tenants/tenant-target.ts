@@ -1,7 +1,7 @@
-import { statement } from '../../model/statement.js'
-import type { Kept, Scope, Target } from '../../model/target.js'
-import type { TenantFacts } from '../../model/tenants.js'
-import { wrapWithOverrides } from '../../model/wrap.js'
+import { statement } from '../../core/statement.js'
+import type { Kept, Scope, Target } from '../../core/target.js'
+import type { TenantFacts } from '../../core/tenants.js'
+import { wrapWithOverrides } from '../../core/wrap.js'
 
 const PROBE_TIMEOUT_MS = 30_000
 

@@ -1,6 +1,6 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
-import type { KnownMatch } from '../../model/known.js'
-import { MISMATCH_KINDS, type MismatchKind } from '../../model/verdict.js'
+import type { KnownMatch } from '../../core/known.js'
+import { MISMATCH_KINDS, type MismatchKind } from '../../core/verdict.js'
 import type { EventBody } from '../../report/events.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
 import { coversDifference } from './covers.js'

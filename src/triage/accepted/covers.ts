@@ -1,7 +1,7 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
-import { toStoredOracleName } from '../../compat/oracles.js'
-import { generalizeSymptom } from '../../compat/symptoms.js'
-import type { KnownMatch } from '../../model/known.js'
+import { toStoredOracleName } from '../../core/compat/oracles.js'
+import { generalizeSymptom } from '../../core/compat/symptoms.js'
+import type { KnownMatch } from '../../core/known.js'
 import type { DifferenceKey } from '../identity/difference-key.js'
 
 /** Also accepts the long texts that earlier versions truncated in the middle of a word. */

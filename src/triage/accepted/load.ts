@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadCase } from '../../cases/import/load.js'
-import type { Case } from '../../model/case.js'
-import { UsageError } from '../../model/errors.js'
-import type { Known } from '../../model/known.js'
+import type { Case } from '../../core/case.js'
+import { UsageError } from '../../core/errors.js'
+import type { Known } from '../../core/known.js'
 import { skeleton } from '../../sql/skeleton.js'
 
 export const KNOWN_FOLDER = 'corpus/known'

@@ -1,6 +1,6 @@
 import { ANY_STATEMENT } from '../../cases/known-match-line.js'
-import { generalizeSymptom } from '../../compat/symptoms.js'
-import type { KnownMatch } from '../../model/known.js'
+import { generalizeSymptom } from '../../core/compat/symptoms.js'
+import type { KnownMatch } from '../../core/known.js'
 import { type DifferenceKey, isSystematicMismatch } from '../identity/difference-key.js'
 
 /**

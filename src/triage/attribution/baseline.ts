@@ -1,5 +1,5 @@
-import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import { tryPlan } from '../../trial/trial.js'
+import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
+import { tryPlan } from '../../execute/both-sides/trial.js'
 import { buildMismatchSignature, findReproducedMismatch } from '../identity/signature.js'
 import { computeRequiredAttempts } from '../investigate/confirm.js'
 import type { Finding } from '../investigate/finding.js'

@@ -1,20 +1,20 @@
-import { DIAGNOSES, printNoEffect } from '../../compat/diagnoses.js'
-import type { ExecutionObserver } from '../../execute/execute.js'
-import { type Evidence, type History, statusBefore } from '../../model/history.js'
+import { DIAGNOSES, printNoEffect } from '../../core/compat/diagnoses.js'
+import { type Evidence, type History, statusBefore } from '../../core/history.js'
 import {
   mapStatements,
   type Plan,
   planOfSessions,
   planOfStatements,
   statementsOf,
-} from '../../model/plan.js'
-import { isDataMismatch } from '../../model/severity.js'
-import { type Statement, statement } from '../../model/statement.js'
-import type { Limits } from '../../model/target.js'
-import type { Mismatch } from '../../model/verdict.js'
+} from '../../core/plan.js'
+import { isDataMismatch } from '../../core/severity.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { Limits } from '../../core/target.js'
+import type { Mismatch } from '../../core/verdict.js'
+import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import type { ExecutionObserver } from '../../execute/execute.js'
 import { isDml, isSelectOrDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import type { TrialSettings } from '../../trial/trial-settings.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import { holdOlderTransaction } from './older-transaction.js'
 import { buildNoOpStep } from './server-bugs.js'

@@ -1,5 +1,5 @@
-import type { Evidence } from '../../model/history.js'
-import { statementAt } from '../../model/plan.js'
+import type { Evidence } from '../../core/history.js'
+import { statementAt } from '../../core/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 

@@ -1,8 +1,8 @@
+import type { Evidence } from '../../core/history.js'
+import { statementsOf } from '../../core/plan.js'
+import { statement } from '../../core/statement.js'
+import { IN_PROCESS, type Limits } from '../../core/target.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
-import type { Evidence } from '../../model/history.js'
-import { statementsOf } from '../../model/plan.js'
-import { statement } from '../../model/statement.js'
-import { IN_PROCESS, type Limits } from '../../model/target.js'
 import { isRead } from '../../sql/statement-kind.js'
 
 /**

@@ -1,7 +1,7 @@
-import { DIAGNOSES } from '../../compat/diagnoses.js'
-import { mapStatements, type Plan, planOfStatements, statementsOf } from '../../model/plan.js'
-import { type Parameter, type Statement, statement } from '../../model/statement.js'
-import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
+import { DIAGNOSES } from '../../core/compat/diagnoses.js'
+import { mapStatements, type Plan, planOfStatements, statementsOf } from '../../core/plan.js'
+import { type Parameter, type Statement, statement } from '../../core/statement.js'
+import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import type { Hypothesis } from './hypotheses.js'
 import { runProbeForValues } from './server-bugs.js'
 

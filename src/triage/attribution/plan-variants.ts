@@ -1,8 +1,8 @@
-import { isLivenessCheck } from '../../model/liveness-check.js'
-import { mapStatements, type Plan } from '../../model/plan.js'
-import type { Capability, Profile } from '../../model/profile.js'
-import type { Comparison, Statement, WireForm } from '../../model/statement.js'
-import type { Mismatch, MismatchKind } from '../../model/verdict.js'
+import { isLivenessCheck } from '../../core/liveness-check.js'
+import { mapStatements, type Plan } from '../../core/plan.js'
+import type { Capability, Profile } from '../../core/profile.js'
+import type { Comparison, Statement, WireForm } from '../../core/statement.js'
+import type { Mismatch, MismatchKind } from '../../core/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 

@@ -1,5 +1,5 @@
-import type { Plan, Step } from '../../model/plan.js'
-import { statement } from '../../model/statement.js'
+import type { Plan, Step } from '../../core/plan.js'
+import { statement } from '../../core/statement.js'
 import { findPlaceholders } from '../../sql/placeholders.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'

@@ -1,19 +1,19 @@
-import { DIAGNOSES } from '../../compat/diagnoses.js'
-import { isSuccess } from '../../model/outcome.js'
+import { DIAGNOSES } from '../../core/compat/diagnoses.js'
+import { isSuccess } from '../../core/outcome.js'
 import {
   mapStatements,
   type Plan,
   planOfSessions,
   type Step,
   statementsOf,
-} from '../../model/plan.js'
-import type { Capability } from '../../model/profile.js'
-import { type Statement, statement } from '../../model/statement.js'
-import type { Target } from '../../model/target.js'
+} from '../../core/plan.js'
+import type { Capability } from '../../core/profile.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { Target } from '../../core/target.js'
+import { executeOnTarget } from '../../execute/both-sides/one-side.js'
+import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { splitStatements } from '../../sql/split.js'
 import { getFirstCell } from '../../targets/first-cell.js'
-import { executeOnTarget } from '../../trial/one-side.js'
-import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 
 /** A server-wide bug that a short probe detects and that can corrupt any later result of a case. */
 interface ServerBug {

@@ -1,10 +1,10 @@
-import { formatStoredSummary } from '../../compat/mismatches.js'
-import { formatStoredSides } from '../../judge/state-mismatch.js'
-import type { Evidence, StepRecord } from '../../model/history.js'
-import type { Outcome } from '../../model/outcome.js'
-import type { Plan } from '../../model/plan.js'
-import { shortHash } from '../../model/short-hash.js'
-import type { Mismatch } from '../../model/verdict.js'
+import { formatStoredSides } from '../../compare/state-mismatch.js'
+import { formatStoredSummary } from '../../core/compat/mismatches.js'
+import type { Evidence, StepRecord } from '../../core/history.js'
+import type { Outcome } from '../../core/outcome.js'
+import type { Plan } from '../../core/plan.js'
+import { shortHash } from '../../core/short-hash.js'
+import type { Mismatch } from '../../core/verdict.js'
 import { buildMessageTemplate } from './message-template.js'
 
 /** The address of a node started for this run, whose port changes every time. */

@@ -1,7 +1,7 @@
-import type { Case } from '../../model/case.js'
-import { findBlamedStatement } from '../../model/liveness-check.js'
-import { type Plan, statementAt, statementsOf } from '../../model/plan.js'
-import type { Statement } from '../../model/statement.js'
+import type { Case } from '../../core/case.js'
+import { findBlamedStatement } from '../../core/liveness-check.js'
+import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
+import type { Statement } from '../../core/statement.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { statementKind } from '../../sql/statement-kind.js'
 

@@ -1,3 +1,4 @@
+import { formatStoredSides } from '../../compare/state-mismatch.js'
 import {
   generalizeSymptom,
   isUnreadable,
@@ -5,14 +6,13 @@ import {
   printReplacement,
   printWrongOutcome,
   SYMPTOMS,
-} from '../../compat/symptoms.js'
-import { formatStoredSides } from '../../judge/state-mismatch.js'
-import type { Evidence, History } from '../../model/history.js'
-import type { Outcome } from '../../model/outcome.js'
-import { statementsOf } from '../../model/plan.js'
-import type { Profile } from '../../model/profile.js'
-import { formatOf, type ValueFormat } from '../../model/value-format.js'
-import type { Mismatch, MismatchKind } from '../../model/verdict.js'
+} from '../../core/compat/symptoms.js'
+import type { Evidence, History } from '../../core/history.js'
+import type { Outcome } from '../../core/outcome.js'
+import { statementsOf } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { formatOf, type ValueFormat } from '../../core/value-format.js'
+import type { Mismatch, MismatchKind } from '../../core/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { getLegacyErrorClass } from '../../targets/postgres-protocol/sqlstate.js'
 import { findEdge } from '../accepted/edge-value.js'

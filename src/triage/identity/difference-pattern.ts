@@ -1,31 +1,29 @@
-import { toStoredConnectFailure } from '../../compat/connect-failures.js'
+import { isOutage } from '../../compare/outage.js'
+import { findWrongCell } from '../../compare/rows/differing-cells.js'
+import { toStoredConnectFailure } from '../../core/compat/connect-failures.js'
 import {
   decodeMismatch,
   formatStoredSentence,
   formatStoredSummary,
-} from '../../compat/mismatches.js'
-import { decodeViolation } from '../../compat/outcomes.js'
+} from '../../core/compat/mismatches.js'
+import { decodeViolation } from '../../core/compat/outcomes.js'
 import {
   FAULTS,
   printInjectedFaults,
   printReplacement,
   printWrongOutcome,
   SYMPTOMS,
-} from '../../compat/symptoms.js'
-import { isOutage } from '../../judge/outage.js'
-import { findWrongCell } from '../../judge/rows/differing-cells.js'
-import type { Evidence } from '../../model/history.js'
-import { isLivenessCheck } from '../../model/liveness-check.js'
-import { isAboutSqlstate } from '../../model/mismatch-code.js'
-import { type DifferingCell, LOCATION } from '../../model/mismatch-location.js'
-import type { Outcome, Violation } from '../../model/outcome.js'
-import { MISCOUNTED } from '../../model/outcome.js'
-import { statementAt } from '../../model/plan.js'
-import type { Profile } from '../../model/profile.js'
-import { isProtocolTestCode } from '../../model/protocol-test.js'
-import type { Mismatch } from '../../model/verdict.js'
-import { type DuckType, parseDuckType } from '../../types/duck-type.js'
-import { isTextual } from '../../types/opaque-types.js'
+} from '../../core/compat/symptoms.js'
+import type { Evidence } from '../../core/history.js'
+import { isLivenessCheck } from '../../core/liveness-check.js'
+import { isAboutSqlstate } from '../../core/mismatch-code.js'
+import { type DifferingCell, LOCATION } from '../../core/mismatch-location.js'
+import type { Outcome, Violation } from '../../core/outcome.js'
+import { MISCOUNTED } from '../../core/outcome.js'
+import { statementAt } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { isProtocolTestCode } from '../../core/protocol-test.js'
+import type { Mismatch } from '../../core/verdict.js'
 import { formatCanonicalStruct, listText } from '../../values/canonical.js'
 import {
   CANONICAL_FOLD,
@@ -35,6 +33,8 @@ import {
 import { classifyValueDifference } from '../../values/compare/value-difference.js'
 import { readMarkedText } from '../../values/postgres/column-reader.js'
 import { getTextReader } from '../../values/postgres/from-pg-text.js'
+import { type DuckType, parseDuckType } from '../../values/types/duck-type.js'
+import { isTextual } from '../../values/types/opaque-types.js'
 import { normalizeErrorSentence } from './change-text.js'
 import { describeSizeLimit } from './size-limit.js'
 

@@ -1,4 +1,4 @@
-import { type Plan, statementsOf } from '../../model/plan.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens } from '../../sql/lexer.js'

@@ -1,6 +1,6 @@
 import { printDelivery } from '../../cases/wire-form.js'
-import type { Evidence, History } from '../../model/history.js'
-import type { Plan, Step } from '../../model/plan.js'
+import type { Evidence, History } from '../../core/history.js'
+import type { Plan, Step } from '../../core/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 

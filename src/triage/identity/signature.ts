@@ -1,14 +1,14 @@
-import { SYMPTOMS } from '../../compat/symptoms.js'
-import type { Evidence, History } from '../../model/history.js'
-import { findBlamedStatement, isLivenessCheck } from '../../model/liveness-check.js'
-import type { Outcome } from '../../model/outcome.js'
-import { type Plan, statementAt } from '../../model/plan.js'
-import type { Profile } from '../../model/profile.js'
-import { type Mismatch, mismatchesIn, type Oracle } from '../../model/verdict.js'
+import { SYMPTOMS } from '../../core/compat/symptoms.js'
+import type { Evidence, History } from '../../core/history.js'
+import { findBlamedStatement, isLivenessCheck } from '../../core/liveness-check.js'
+import type { Outcome } from '../../core/outcome.js'
+import { type Plan, statementAt } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
+import { listFirstOracleMismatches, type Trial } from '../../execute/both-sides/trial.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
-import { listFirstOracleMismatches, type Trial } from '../../trial/trial.js'
 import {
   buildDifferencePattern,
   describeOutcomeKind,

@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../../model/plan.js'
+import type { Plan, Step } from '../../core/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import {

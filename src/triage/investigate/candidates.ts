@@ -1,19 +1,25 @@
-import type { Case } from '../../model/case.js'
-import { groupBy } from '../../model/group-by.js'
-import { type History, hasAnswer } from '../../model/history.js'
-import { type Plan, type Step, statementsOf } from '../../model/plan.js'
-import { isDataMismatch, severityRank } from '../../model/severity.js'
-import type { Statement } from '../../model/statement.js'
-import type { MismatchKind, Oracle } from '../../model/verdict.js'
-import type { CandidateResult, StillFails } from '../../reduce/search.js'
+import type { Case } from '../../core/case.js'
+import { groupBy } from '../../core/group-by.js'
+import { type History, hasAnswer } from '../../core/history.js'
+import { type Plan, type Step, statementsOf } from '../../core/plan.js'
+import { isDataMismatch, severityRank } from '../../core/severity.js'
+import type { Statement } from '../../core/statement.js'
+import type { MismatchKind, Oracle } from '../../core/verdict.js'
+import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
+import { executeOnTarget } from '../../execute/both-sides/one-side.js'
+import { hasCrashed, REFERENCE_CRASHED } from '../../execute/both-sides/reference-crash.js'
+import {
+  followSubject,
+  judgeWithOracles,
+  markNondeterministicResults,
+} from '../../execute/both-sides/trial.js'
+import {
+  describeOutcomeOf,
+  describeReferenceRejection,
+} from '../../execute/both-sides/trial-outcome.js'
+import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
-import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import { executeOnTarget } from '../../trial/one-side.js'
-import { hasCrashed, REFERENCE_CRASHED } from '../../trial/reference-crash.js'
-import { followSubject, judgeWithOracles, markNondeterministicResults } from '../../trial/trial.js'
-import { describeOutcomeOf, describeReferenceRejection } from '../../trial/trial-outcome.js'
-import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
 import {
   type FoundMismatch,
   findNewFailures,
@@ -21,6 +27,7 @@ import {
   type MismatchSignature,
   mayReproduce,
 } from '../identity/signature.js'
+import type { CandidateResult, StillFails } from '../reduce/search.js'
 
 export interface CandidateCounts {
   /** Candidates rejected on the reference's result alone, without running on the subject. */

@@ -1,6 +1,6 @@
-import { type Attempt, attemptsOf } from '../../judge/serial/attempts.js'
-import type { Concurrent, Evidence, StepRecord } from '../../model/history.js'
-import type { Mismatch } from '../../model/verdict.js'
+import { type Attempt, attemptsOf } from '../../compare/serial/attempts.js'
+import type { Concurrent, Evidence, StepRecord } from '../../core/history.js'
+import type { Mismatch } from '../../core/verdict.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
 const STEPS_MAX = 60

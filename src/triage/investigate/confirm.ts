@@ -1,11 +1,11 @@
-import { isTimeout } from '../../model/outcome.js'
-import type { Plan } from '../../model/plan.js'
-import type { Oracle } from '../../model/verdict.js'
-import { ANSWER_MS_MIN, SLOWER_MAX } from '../../trial/answer-times.js'
-import { ignoreLossOrInterrupt } from '../../trial/cut-short.js'
-import { type Trial, tryPlan } from '../../trial/trial.js'
-import { describeOutcomeOf } from '../../trial/trial-outcome.js'
-import type { Sides, TrialSettings } from '../../trial/trial-settings.js'
+import { isTimeout } from '../../core/outcome.js'
+import type { Plan } from '../../core/plan.js'
+import type { Oracle } from '../../core/verdict.js'
+import { ANSWER_MS_MIN, SLOWER_MAX } from '../../execute/both-sides/answer-times.js'
+import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
+import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
+import { describeOutcomeOf } from '../../execute/both-sides/trial-outcome.js'
+import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import {
   type FoundMismatch,
   findReproducedMismatch,

@@ -1,8 +1,8 @@
-import type { Evidence, History } from '../../model/history.js'
-import { type Plan, statementAt } from '../../model/plan.js'
-import { mismatchesIn } from '../../model/verdict.js'
-import { judgeWithOracles } from '../../trial/trial.js'
-import type { Sides } from '../../trial/trial-settings.js'
+import type { Evidence, History } from '../../core/history.js'
+import { type Plan, statementAt } from '../../core/plan.js'
+import { mismatchesIn } from '../../core/verdict.js'
+import { judgeWithOracles } from '../../execute/both-sides/trial.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { isSameVerdict } from '../differences.js'
 import type { FoundMismatch } from '../identity/signature.js'
 

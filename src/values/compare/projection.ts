@@ -1,13 +1,13 @@
-import { unreachable } from '../../model/errors.js'
-import type { Cell } from '../../model/outcome.js'
-import type { Loss, Profile, Projection } from '../../model/profile.js'
-import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
-import { listChildTypes } from '../../types/loss-on-wire.js'
+import { unreachable } from '../../core/errors.js'
+import type { Cell } from '../../core/outcome.js'
+import type { Loss, Profile, Projection } from '../../core/profile.js'
 import { stripRawTextTags } from '../canonical.js'
 import { CANONICAL_FOLD, type CanonicalValueFold, foldCanonical } from '../canonical-tree.js'
 import { duckdbTextOf } from '../duckdb/canonical-to-duckdb.js'
 import { readMarkedText, recoverIntendedValue } from '../postgres/column-reader.js'
 import { formatDouble } from '../text/number-text.js'
+import { type DuckType, getBaseTypeName } from '../types/duck-type.js'
+import { listChildTypes } from '../types/loss-on-wire.js'
 import { normalizeJsonText } from './json-value.js'
 
 /** Applies a projection to a cell, so that cells that differ only in the lost information become equal. */

@@ -1,5 +1,5 @@
-import { listObjectKeys } from '../../model/replicas.js'
-import { ROWS_KEY, type StateContents } from '../../model/state.js'
+import { listObjectKeys } from '../../core/replicas.js'
+import { ROWS_KEY, type StateContents } from '../../core/state.js'
 import { isSameDefinition } from '../../sql/same-definition.js'
 
 /**

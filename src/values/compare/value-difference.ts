@@ -1,7 +1,7 @@
-import { SYMPTOMS } from '../../compat/symptoms.js'
-import type { Cell } from '../../model/outcome.js'
-import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
+import { SYMPTOMS } from '../../core/compat/symptoms.js'
+import type { Cell } from '../../core/outcome.js'
 import { recoverIntendedValue } from '../postgres/column-reader.js'
+import { type DuckType, getBaseTypeName } from '../types/duck-type.js'
 import { normalizeJsonText } from './json-value.js'
 import { parseValueTree, type ValueTree } from './value-tree.js'
 

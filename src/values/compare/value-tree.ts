@@ -1,6 +1,6 @@
-import type { Cell } from '../../model/outcome.js'
-import type { DuckType } from '../../types/duck-type.js'
+import type { Cell } from '../../core/outcome.js'
 import { foldCanonical } from '../canonical-tree.js'
+import type { DuckType } from '../types/duck-type.js'
 
 /** A canonical value split into its parts. Scalars, NULLs and values that are compared as a whole are leaves. */
 export type ValueTree =

@@ -1,8 +1,8 @@
-import type { Cell } from '../../model/outcome.js'
-import type { DuckType } from '../../types/duck-type.js'
-import { isTextual } from '../../types/opaque-types.js'
+import type { Cell } from '../../core/outcome.js'
 import { unwrapRawText } from '../canonical.js'
 import { type CanonicalValueFold, foldCanonical, type KeyedValue } from '../canonical-tree.js'
+import type { DuckType } from '../types/duck-type.js'
+import { isTextual } from '../types/opaque-types.js'
 import { formatDuckDBScalar } from './duckdb-scalar-text.js'
 import { quoteNestedText, quoteNestedTextIfNeeded } from './duckdb-text.js'
 

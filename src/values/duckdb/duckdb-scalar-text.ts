@@ -1,6 +1,6 @@
-import type { DuckType } from '../../types/duck-type.js'
 import { timeText } from '../text/calendar.js'
 import { formatDouble } from '../text/number-text.js'
+import type { DuckType } from '../types/duck-type.js'
 
 /** DuckDB's text of a scalar value, given its canonical text. */
 export function formatDuckDBScalar(cell: string, type: DuckType): string {

@@ -1,4 +1,4 @@
-import { type DuckType, type Field, getBaseTypeName, parseDuckType } from '../../types/duck-type.js'
+import { type DuckType, type Field, getBaseTypeName, parseDuckType } from '../types/duck-type.js'
 import { formatDuckDBScalar } from './duckdb-scalar-text.js'
 import { canonicalizeScalar } from './from-scalar.js'
 import { convertWkbToWkt } from './wkt.js'

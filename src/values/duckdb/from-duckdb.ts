@@ -1,7 +1,5 @@
-import { unreachable } from '../../model/errors.js'
-import type { Cell } from '../../model/outcome.js'
-import type { DuckType, Field } from '../../types/duck-type.js'
-import { isTextual } from '../../types/opaque-types.js'
+import { unreachable } from '../../core/errors.js'
+import type { Cell } from '../../core/outcome.js'
 import {
   formatCanonicalElement,
   formatCanonicalMap,
@@ -9,6 +7,8 @@ import {
   listText,
   markAsRawText,
 } from '../canonical.js'
+import type { DuckType, Field } from '../types/duck-type.js'
+import { isTextual } from '../types/opaque-types.js'
 import { formatAsDuckDBText, listStructValues } from './duckdb-text.js'
 import { canonicalizeScalar, readValuePart } from './from-scalar.js'
 

@@ -1,6 +1,4 @@
-import { assert } from '../../model/errors.js'
-import type { DuckType } from '../../types/duck-type.js'
-import { buildCodecTable } from '../../types/sql-types.js'
+import { assert } from '../../core/errors.js'
 import {
   formatDate,
   formatTimestamp,
@@ -9,6 +7,8 @@ import {
   timeText,
 } from '../text/calendar.js'
 import { formatDecimal, formatDouble, formatFloat32 } from '../text/number-text.js'
+import type { DuckType } from '../types/duck-type.js'
+import { buildCodecTable } from '../types/sql-types.js'
 
 /** DuckDB stores infinity as the largest integer, and -infinity as its negative, one more than the smallest. */
 const DATE_INFINITY = 2_147_483_647

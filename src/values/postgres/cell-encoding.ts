@@ -1,5 +1,5 @@
-import type { DeclaredType } from '../../model/outcome.js'
-import { isAsciiType } from '../../types/sql-types.js'
+import type { DeclaredType } from '../../core/outcome.js'
+import { isAsciiType } from '../types/sql-types.js'
 
 /**
  * Whether cells of this type hold one character per byte, instead of decoded UTF-8. This applies to

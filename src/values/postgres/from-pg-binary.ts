@@ -1,13 +1,13 @@
-import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
+import { markAsRawText } from '../canonical.js'
+import { convertWkbToWkt } from '../duckdb/wkt.js'
+import { type DuckType, getBaseTypeName } from '../types/duck-type.js'
 import {
   findPgTypeByOid,
   getPgKindOfSharedType,
   isCreatedType,
   type OidType,
   type PgKind,
-} from '../../types/sql-types.js'
-import { markAsRawText } from '../canonical.js'
-import { convertWkbToWkt } from '../duckdb/wkt.js'
+} from '../types/sql-types.js'
 import { canonicalizeArray, createJsonReader, getTextReader } from './from-pg-text.js'
 import { readBinaryArray } from './pg-binary-array.js'
 import { BINARY, hasSameForm } from './pg-binary-scalars.js'

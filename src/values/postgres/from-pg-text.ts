@@ -1,9 +1,9 @@
-import { type DuckType, isList, type ListType } from '../../types/duck-type.js'
-import { isTextual } from '../../types/opaque-types.js'
 import { isQuoted, listText, markAsRawText } from '../canonical.js'
 import { CANONICAL_FOLD, foldNested, type NestedSyntax } from '../canonical-tree.js'
 import { quoteNestedTextIfNeeded } from '../duckdb/duckdb-text.js'
 import { buildUnquotedValuePattern, removeBackslashEscapes } from '../text/text-scanner.js'
+import { type DuckType, isList, type ListType } from '../types/duck-type.js'
+import { isTextual } from '../types/opaque-types.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
 import {
   createDecimalReader,

@@ -1,6 +1,6 @@
-import type { DeclaredType } from '../../model/outcome.js'
-import { type DuckType, getBaseTypeName } from '../../types/duck-type.js'
-import { findPgTypeByOid, OID, type PgKind } from '../../types/sql-types.js'
+import type { DeclaredType } from '../../core/outcome.js'
+import { type DuckType, getBaseTypeName } from '../types/duck-type.js'
+import { findPgTypeByOid, OID, type PgKind } from '../types/sql-types.js'
 import { checkNodePostgresText, parseWithNodePostgres } from './node-postgres-values.js'
 import { type ArrayElement, parseArrayText } from './pg-array-text.js'
 

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module'
-import { findPgTypeByOid, OID, type PgKind } from '../../types/sql-types.js'
 import { timeText } from '../text/calendar.js'
+import { findPgTypeByOid, OID, type PgKind } from '../types/sql-types.js'
 import { type ArrayElement, formatPgArray, parseArrayText } from './pg-array-text.js'
 import { DecodeError, wireCanonical } from './wire-canonical.js'
 

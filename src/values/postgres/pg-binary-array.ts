@@ -1,5 +1,5 @@
-import { findPgTypeByOid, isCreatedType, type PgKind } from '../../types/sql-types.js'
 import { readInt32At, readUint32At } from '../text/byte-string.js'
+import { findPgTypeByOid, isCreatedType, type PgKind } from '../types/sql-types.js'
 import type { ArrayElement } from './pg-array-text.js'
 import { BINARY, type BinaryDecoder } from './pg-binary-scalars.js'
 

@@ -1,4 +1,3 @@
-import { COUNTERPARTS, type PgKind } from '../../types/sql-types.js'
 import { formatCanonicalInterval, formatCanonicalTimestamp } from '../duckdb/from-scalar.js'
 import {
   decodeUtf8ByteString,
@@ -14,6 +13,7 @@ import {
 } from '../text/byte-string.js'
 import { formatDate, formatUtcOffset, timeText } from '../text/calendar.js'
 import { formatDouble, formatFloat32 } from '../text/number-text.js'
+import { COUNTERPARTS, type PgKind } from '../types/sql-types.js'
 import { decodeBinaryNumeric } from './pg-numeric.js'
 
 /** The text of the bytes from `start` to `end`; undefined if they are not a value of this kind. */

@@ -1,5 +1,5 @@
-import type { PgKind } from '../../types/sql-types.js'
 import { convertCivilDateToDays } from '../text/calendar.js'
+import type { PgKind } from '../types/sql-types.js'
 
 /** The reverse of BINARY; undefined if PostgreSQL's binary format cannot hold the value. */
 export type BinaryWriter = (canonical: string) => Buffer | undefined

@@ -1,7 +1,7 @@
-import { assert } from '../../model/errors.js'
-import { buildCodecTable } from '../../types/sql-types.js'
+import { assert } from '../../core/errors.js'
 import { formatBytesAsHex } from '../duckdb/from-scalar.js'
 import { formatDouble, formatFloat32 } from '../text/number-text.js'
+import { buildCodecTable } from '../types/sql-types.js'
 import {
   decodeDate,
   decodeInterval,

@@ -1,12 +1,7 @@
-import type { Cell } from '../../model/outcome.js'
-import {
-  anyDuckType,
-  type DuckType,
-  getBaseTypeName,
-  type ListType,
-} from '../../types/duck-type.js'
-import { COUNTERPARTS, type PgKind, type PostgresCounterpart } from '../../types/sql-types.js'
+import type { Cell } from '../../core/outcome.js'
 import { CANONICAL_FOLD, foldCanonical } from '../canonical-tree.js'
+import { anyDuckType, type DuckType, getBaseTypeName, type ListType } from '../types/duck-type.js'
+import { COUNTERPARTS, type PgKind, type PostgresCounterpart } from '../types/sql-types.js'
 import { getTextReader } from './from-pg-text.js'
 import { BINARY_WRITERS } from './pg-binary-writers.js'
 import { readDuckBlob, type TextReader } from './scalar-readers.js'

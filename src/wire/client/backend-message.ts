@@ -1,4 +1,4 @@
-import type { Column, TransactionStatus } from '../../model/outcome.js'
+import type { Column, TransactionStatus } from '../../core/outcome.js'
 import { type BufferedMessage, formatMessageType } from './frame-reader.js'
 import { MessageReader } from './message-reader.js'
 

@@ -1,4 +1,4 @@
-import type { Cell } from '../../model/outcome.js'
+import type { Cell } from '../../core/outcome.js'
 import { WireViolation } from './wire-violation.js'
 
 /** Every binary COPY begins with this. Flags and the length of a header extension follow, four bytes each. */

@@ -1,4 +1,4 @@
-import type { CopyData } from '../../model/statement.js'
+import type { CopyData } from '../../core/statement.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import type { CopyFromStdin } from '../../sql/copy-from-stdin.js'
 

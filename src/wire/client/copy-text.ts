@@ -1,4 +1,4 @@
-import type { Cell } from '../../model/outcome.js'
+import type { Cell } from '../../core/outcome.js'
 import { COPY_ESCAPES } from '../../sql/copy-data.js'
 import { decodeUtf8 } from './message-reader.js'
 import { WireViolation } from './wire-violation.js'

@@ -1,6 +1,6 @@
+import type { CopyData } from '../../core/statement.js'
 import type { TypedText } from '../../generate/columns/scalar.js'
 import { describeType } from '../../generate/columns/types.js'
-import type { CopyData } from '../../model/statement.js'
 import { COPY_ESCAPES } from '../../sql/copy-data.js'
 import type { CopyFormat } from '../../sql/copy-from-stdin.js'
 import { encodePgBinaryParameter } from '../../values/postgres/to-pg-binary.js'

@@ -1,5 +1,5 @@
 /** The bytes of protocol tests: valid messages, and invalid variations of them. */
-import type { InvalidMessageName, InvalidTest, ValidTestName } from '../../model/protocol-test.js'
+import type { InvalidMessageName, InvalidTest, ValidTestName } from '../../core/protocol-test.js'
 
 /**
  * All SQL that protocol tests send. Each text is a query without a table, and so is every part of

@@ -1,4 +1,4 @@
-import type { Violation } from '../../model/outcome.js'
+import type { Violation } from '../../core/outcome.js'
 
 /** The maximum number of bytes of an invalid message that a report shows. */
 export const VIOLATION_BYTES_MAX = 256

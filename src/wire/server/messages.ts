@@ -1,4 +1,4 @@
-import type { TransactionStatus } from '../../model/outcome.js'
+import type { TransactionStatus } from '../../core/outcome.js'
 import type { WireMessage } from './frame-reader.js'
 import { type Bind, readFrontendMessage } from './frontend-message.js'
 import { MessageReader } from './message-reader.js'

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
+import type { Plan } from '../../../src/core/plan.js'
 import {
   type ExecutionObserver,
   type ExecutionState,
@@ -7,7 +8,6 @@ import {
 } from '../../../src/execute/execute.js'
 import { CatalogLock } from '../../../src/execute/sharing/catalog-lock.js'
 import { holdLockDuring, listLockedSteps } from '../../../src/execute/sharing/locked-steps.js'
-import type { Plan } from '../../../src/model/plan.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
 const two = twoDuckDBs('lock')

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { settings } from '../../../oracles/settings/settings.js'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Target } from '../../../src/model/target.js'
+import type { Target } from '../../../src/core/target.js'
+import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { tryPlan } from '../../../src/trial/trial.js'
 import { type Lie, lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

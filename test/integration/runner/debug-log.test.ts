@@ -1,12 +1,15 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { replayInputs } from '../../../src/api/replay/replay.js'
+import { replayInputs } from '../../../src/commands/replay/replay.js'
 import { resolveSides } from '../../../src/config/settings.js'
 import { nextScope } from '../../../src/config/surroundings.js'
 import { DebugLog } from '../../../src/runner/lifecycle/debug-log.js'
-import { PendingOperations, WAITING_MS } from '../../../src/sides/pending-operations.js'
-import { openSides } from '../../../src/sides/sides.js'
+import {
+  PendingOperations,
+  WAITING_MS,
+} from '../../../src/runner/open-targets/pending-operations.js'
+import { openSides } from '../../../src/runner/open-targets/sides.js'
 import { newPlace } from '../../e2e/cli.js'
 
 function readLog(folder = '') {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Workload } from '../../../src/model/workload.js'
+import type { Workload } from '../../../src/core/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { isCounted } from '../../../src/report/findings.js'
 import { eventsOfType, summarizeRun } from '../../../src/report/summary.js'

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { searchForBugs } from '../../../src/api/run/run.js'
+import { searchForBugs } from '../../../src/commands/run/run.js'
 import { replayCases, runCampaign, UsageError } from '../../../src/index.js'
 import { newPlace } from '../../e2e/cli.js'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { planOfStatements } from '../../../src/model/plan.js'
-import { statement } from '../../../src/model/statement.js'
-import { executeOnTarget } from '../../../src/trial/one-side.js'
-import { describeReferenceRejection } from '../../../src/trial/trial-outcome.js'
+import { planOfStatements } from '../../../src/core/plan.js'
+import { statement } from '../../../src/core/statement.js'
+import { executeOnTarget } from '../../../src/execute/both-sides/one-side.js'
+import { describeReferenceRejection } from '../../../src/execute/both-sides/trial-outcome.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
 const two = twoDuckDBs('outcome')

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Workload } from '../../../src/model/workload.js'
+import type { Workload } from '../../../src/core/workload.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { Refusals } from '../../../src/runner/refusals/refusals.js'

@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
-import { statement } from '../../../src/model/statement.js'
+import { statement } from '../../../src/core/statement.js'
 import { requestCancel } from '../../../src/targets/postgres-protocol/connection/cancel.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import {

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest'
-import { statementsOf } from '../../../src/model/plan.js'
+import { statementsOf } from '../../../src/core/plan.js'
 import { Containment } from '../../../src/targets/containment/containment.js'
 import { FunctionCatalog } from '../../../src/targets/containment/functions.js'
 import { getSharedStatementReader } from '../../../src/targets/containment/reader.js'

@@ -1,6 +1,6 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Outcome } from '../../../src/model/outcome.js'
+import type { Outcome } from '../../../src/core/outcome.js'
 import { verifySchemaIsolation } from '../../../src/targets/postgres-protocol/cleanup/schema-isolation.js'
 import {
   findDefaultCatalogs,

@@ -1,6 +1,6 @@
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Row } from '../../../src/model/outcome.js'
+import type { Row } from '../../../src/core/outcome.js'
 import type { RunQuery } from '../../../src/targets/state/table-contents.js'
 import { readState } from '../../../src/targets/state-queries.js'
 

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Mismatch, Oracle } from '../../../src/model/verdict.js'
+import type { Mismatch, Oracle } from '../../../src/core/verdict.js'
+import { tryPlan } from '../../../src/execute/both-sides/trial.js'
+import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { investigateMismatch } from '../../../src/triage/investigate/investigate.js'
 import type { Investigation } from '../../../src/triage/investigate/investigation.js'
-import { tryPlan } from '../../../src/trial/trial.js'
-import type { Sides } from '../../../src/trial/trial-settings.js'
 
 const SEEN: Mismatch = {
   kind: 'mismatch',

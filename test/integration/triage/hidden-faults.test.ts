@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { statement } from '../../../src/model/statement.js'
-import type { Target } from '../../../src/model/target.js'
-import type { Oracle } from '../../../src/model/verdict.js'
+import { statement } from '../../../src/core/statement.js'
+import type { Target } from '../../../src/core/target.js'
+import type { Oracle } from '../../../src/core/verdict.js'
+import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../../src/triage/differences.js'
-import { tryPlan } from '../../../src/trial/trial.js'
 import {
   type Lie,
   lyingTarget,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Outcome } from '../../../src/model/outcome.js'
+import type { Outcome } from '../../../src/core/outcome.js'
 import { type Lie, mistakenTarget, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { lookingOn } from '../../unit/triage/looked-into.js'

@@ -4,10 +4,15 @@ import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { QUERIES } from '../../../src/faults/queries.js'
-import { Interrupted, TargetLost } from '../../../src/model/errors.js'
-import type { StepRecord } from '../../../src/model/history.js'
-import type { Target } from '../../../src/model/target.js'
+import { Interrupted, TargetLost } from '../../../src/core/errors.js'
+import type { StepRecord } from '../../../src/core/history.js'
+import type { Target } from '../../../src/core/target.js'
+import {
+  findFirstMismatch,
+  judgeWithOracles,
+  tryPlan,
+} from '../../../src/execute/both-sides/trial.js'
+import { QUERIES } from '../../../src/mutants/queries.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { diagnoseMismatch } from '../../../src/triage/attribution/diagnosis.js'
@@ -15,7 +20,6 @@ import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { WriteKind } from '../../../src/triage/identity/write-kind.js'
 import { findWrongWriteOfKind } from '../../../src/triage/investigate/wrong-write.js'
-import { findFirstMismatch, judgeWithOracles, tryPlan } from '../../../src/trial/trial.js'
 import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,

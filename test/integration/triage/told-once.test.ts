@@ -3,10 +3,10 @@ import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { wire } from '../../../oracles/wire/wire.js'
-import type { Statement } from '../../../src/model/statement.js'
-import type { Session, Target } from '../../../src/model/target.js'
-import { parseDuckType } from '../../../src/types/duck-type.js'
+import type { Statement } from '../../../src/core/statement.js'
+import type { Session, Target } from '../../../src/core/target.js'
 import { getTextReader } from '../../../src/values/postgres/from-pg-text.js'
+import { parseDuckType } from '../../../src/values/types/duck-type.js'
 import {
   type Lie,
   lyingTarget,

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { quoteString } from '../../../src/sql/identifiers.js'
-import { parseDuckType } from '../../../src/types/duck-type.js'
 import { applyProjection } from '../../../src/values/compare/projection.js'
 import { columnReader, createCellDecoder } from '../../../src/values/postgres/column-reader.js'
+import { parseDuckType } from '../../../src/values/types/duck-type.js'
 import { oddText, SCALARS } from '../../unit/values/expressions.js'
 import { useReference } from '../../unit/values/reference.js'
 

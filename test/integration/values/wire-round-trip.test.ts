@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Cell } from '../../../src/model/outcome.js'
-import { parseDuckType } from '../../../src/types/duck-type.js'
+import type { Cell } from '../../../src/core/outcome.js'
 import { applyProjection } from '../../../src/values/compare/projection.js'
 import { columnReader } from '../../../src/values/postgres/column-reader.js'
 import { encodePgBinaryParameter } from '../../../src/values/postgres/to-pg-binary.js'
 import { wireCanonical } from '../../../src/values/postgres/wire-canonical.js'
+import { parseDuckType } from '../../../src/values/types/duck-type.js'
 import { anyExpression, SCALARS } from '../../unit/values/expressions.js'
 import { useWire, type WireColumn } from '../../unit/values/wire.js'
 

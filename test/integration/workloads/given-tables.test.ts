@@ -1,10 +1,10 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { expect, test } from 'vitest'
+import type { Statement } from '../../../src/core/statement.js'
 import { drawValue } from '../../../src/generate/columns/scalar.js'
 import { COLUMN_TYPES } from '../../../src/generate/columns/types.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import { createQueryGenerator } from '../../../src/generate/queries/given-tables.js'
-import type { Statement } from '../../../src/model/statement.js'
 import { quoteString } from '../../../src/sql/identifiers.js'
 
 const CASES = 30

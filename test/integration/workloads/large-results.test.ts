@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { statementsOf } from '../../../src/core/plan.js'
 import { planOf } from '../../../src/generate/sample.js'
 import { caseSeed } from '../../../src/generate/seed.js'
-import { statementsOf } from '../../../src/model/plan.js'
 import { largeResults } from '../../../workloads/large-results/large-results.js'
 import { runInProcess } from '../../unit/workloads/in-process.js'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { Plan } from '../../../src/core/plan.js'
 import { planOf } from '../../../src/generate/sample.js'
 import { caseSeed } from '../../../src/generate/seed.js'
-import type { Plan } from '../../../src/model/plan.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { runInProcess } from '../../unit/workloads/in-process.js'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { statementsOf } from '../../../src/core/plan.js'
+import type { Capability } from '../../../src/core/profile.js'
 import { planOf } from '../../../src/generate/sample.js'
-import { statementsOf } from '../../../src/model/plan.js'
-import type { Capability } from '../../../src/model/profile.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { runInProcess } from '../../unit/workloads/in-process.js'
 

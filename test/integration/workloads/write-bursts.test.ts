@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { acknowledgedWrites } from '../../../oracles/acknowledged-writes/acknowledged-writes.js'
+import { writesIn } from '../../../src/compare/answered-writes.js'
+import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { planOf } from '../../../src/generate/sample.js'
-import { writesIn } from '../../../src/judge/answered-writes.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { tryPlan } from '../../../src/trial/trial.js'
 import { writeBursts } from '../../../workloads/write-bursts/write-bursts.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

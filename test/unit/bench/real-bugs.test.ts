@@ -17,7 +17,7 @@ import {
 import { listLaterReleases, SEARCH_TARGETS } from '../../../bench/real-bugs/releases.js'
 import { formatReport } from '../../../bench/real-bugs/report.js'
 import { EMPTY_RUN, type Finding, readPlan } from '../../../bench/real-bugs/run-folder.js'
-import { statementsOf } from '../../../src/model/plan.js'
+import { statementsOf } from '../../../src/core/plan.js'
 
 const BUG: Bug = {
   name: 'duckdb-1-lost-delete',

@@ -11,8 +11,8 @@ import {
   isBlob,
 } from '../../../src/cases/blob.js'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { UsageError } from '../../../src/model/errors.js'
-import { anyCase } from '../corpus/any-case.js'
+import { UsageError } from '../../../src/core/errors.js'
+import { anyCase } from './corpus/any-case.js'
 
 const SMALL = `-- goldeneye case 1
 -- finding: GE-7f3a9c21   oracle: differential   kind: type

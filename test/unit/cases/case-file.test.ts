@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import { UsageError } from '../../../src/model/errors.js'
-import type { Plan } from '../../../src/model/plan.js'
-import { statement } from '../../../src/model/statement.js'
-import { anyCase, anySql } from '../corpus/any-case.js'
+import { UsageError } from '../../../src/core/errors.js'
+import type { Plan } from '../../../src/core/plan.js'
+import { statement } from '../../../src/core/statement.js'
+import { anyCase, anySql } from './corpus/any-case.js'
 
 test('a case survives printing and parsing', () =>
   fc.assert(

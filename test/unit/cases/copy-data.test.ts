@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeBlob, encodeBlob } from '../../../src/cases/blob.js'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import type { Case } from '../../../src/model/case.js'
-import { statementsOf } from '../../../src/model/plan.js'
-import { type CopyData, type Statement, statement } from '../../../src/model/statement.js'
+import type { Case } from '../../../src/core/case.js'
+import { statementsOf } from '../../../src/core/plan.js'
+import { type CopyData, type Statement, statement } from '../../../src/core/statement.js'
 
 const anyText = () =>
   fc

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { addExpectations } from '../../../src/cases/expectations.js'
-import { describeOutcome } from '../../../src/judge/describe.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statementsOf } from '../../../src/model/plan.js'
+import { describeOutcome } from '../../../src/compare/describe.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statementsOf } from '../../../src/core/plan.js'
 
 const ROWS: Outcome = { kind: 'rows', columns: [], rows: [[], []] }
 const DONE: Outcome = { kind: 'done', affected: undefined }

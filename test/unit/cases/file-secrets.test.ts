@@ -6,7 +6,7 @@ import { encodeText } from '../../../src/cases/blob.js'
 import { getFileSecret } from '../../../src/cases/file-secrets.js'
 import { loadCase } from '../../../src/cases/import/load.js'
 import { openCaseStream } from '../../../src/cases/import/stream/case-stream.js'
-import type { Step } from '../../../src/model/plan.js'
+import type { Step } from '../../../src/core/plan.js'
 
 const SETTING = "SET s3_secret_access_key = 'hush-001'"
 const JSON_ROLE = `{"kind":"sql","connection":1,"sql":"ATTACH 'host=h password=hush-002' AS p (TYPE postgres)"}`

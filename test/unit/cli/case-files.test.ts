@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { findInputs } from '../../../src/api/inputs/case-files.js'
+import { findInputs } from '../../../src/commands/shared/inputs/case-files.js'
 
 test('skips cases in node_modules unless that folder is named', async () => {
   const project = mkdtempSync(join(tmpdir(), 'goldeneye-'))

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Command } from 'commander'
 import { expect, test } from 'vitest'
-import { addSubcommands } from '../../../src/cli/commands/commands.js'
+import { addSubcommands } from '../../../src/cli/definitions/commands.js'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const PAGES = [

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { reportCommandError } from '../../../src/cli/exit.js'
-import { EXIT } from '../../../src/model/exit-codes.js'
+import { EXIT } from '../../../src/core/exit-codes.js'
 
 test.runIf(process.platform === 'linux')(
   'reports a full disk as inconclusive, not as a goldeneye bug',

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { applyOriginalTargets } from '../../../src/api/inputs/one-case.js'
+import { applyOriginalTargets } from '../../../src/commands/shared/inputs/one-case.js'
 
 /** Creates a run with these target flags and returns the path of a finding's case file in it. */
 function findingOf(targetFlags: readonly string[]): string {

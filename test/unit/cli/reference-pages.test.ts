@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { Command } from 'commander'
 import { expect, test } from 'vitest'
 import { renderReferencePages } from '../../../scripts/reference-pages.js'
-import { addSubcommands } from '../../../src/cli/commands/commands.js'
-import { VERBS } from '../../../src/cli/commands/verbs/verbs.js'
+import { addSubcommands } from '../../../src/cli/definitions/commands.js'
+import { VERBS } from '../../../src/cli/definitions/verbs.js'
 import { OPT_IN_WORKLOADS } from '../../../src/runner/registry.js'
 
 test.each(Object.entries(renderReferencePages()))('%s is up to date', (path, text) => {

@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { loadConfig } from '../../../src/config/config.js'
 import { prepareConfig } from '../../../src/config/find-config.js'
+import { UsageError } from '../../../src/core/errors.js'
+import type { Evidence, History } from '../../../src/core/history.js'
+import type { Profile } from '../../../src/core/profile.js'
 import { planOf } from '../../../src/generate/sample.js'
-import { UsageError } from '../../../src/model/errors.js'
-import type { Evidence, History } from '../../../src/model/history.js'
-import type { Profile } from '../../../src/model/profile.js'
 import { listAllOracles, listAllWorkloads } from '../../../src/runner/registry.js'
 
 function written(name: string, text: string): string {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { loadConfig } from '../../../src/config/config.js'
-import { UsageError } from '../../../src/model/errors.js'
+import { UsageError } from '../../../src/core/errors.js'
 
 function configFile(text: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'goldeneye-config-'))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCount, parseDuration } from '../../../src/config/duration.js'
-import { UsageError } from '../../../src/model/errors.js'
+import { UsageError } from '../../../src/core/errors.js'
 
 test.each([
   ['90s', 90_000],

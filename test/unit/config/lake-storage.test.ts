@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lakeStorageSchema, mergeRepairCommands } from '../../../src/config/lake-storage.js'
-import { STORAGE_NODE } from '../../../src/model/node-control.js'
-import { findRepairCommand } from '../../../src/sides/fault-journal.js'
+import { STORAGE_NODE } from '../../../src/core/node-control.js'
+import { findRepairCommand } from '../../../src/runner/open-targets/fault-journal.js'
 
 const VALID = {
   endpoint: 'https://s3.example',

@@ -3,8 +3,8 @@ import { checkSpec } from '../../../src/config/check-spec.js'
 import { parsePostgresMutants, parseUrlMutants } from '../../../src/config/mutant.js'
 import { listTargetFlags, resolveSides } from '../../../src/config/settings.js'
 import { parseTargetSpec } from '../../../src/config/target-spec.js'
-import { isProxyMutant, MUTANTS } from '../../../src/faults/mutants.js'
-import { findMutant } from '../../../src/faults/stack.js'
+import { isProxyMutant, MUTANTS } from '../../../src/mutants/mutants.js'
+import { findMutant } from '../../../src/mutants/stack.js'
 
 function check(text: string): void {
   checkSpec(parseTargetSpec(text, '--subject'))

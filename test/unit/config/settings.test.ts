@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { resolveSearch } from '../../../src/config/search-settings.js'
 import { findBaselineRun, listTargetFlags, resolveSides } from '../../../src/config/settings.js'
-import { UsageError } from '../../../src/model/errors.js'
+import { UsageError } from '../../../src/core/errors.js'
 
 beforeEach(() => {
   for (const name of Object.keys(process.env)) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseTargetSpec, stripUrlPassword } from '../../../src/config/target-spec.js'
-import { UsageError } from '../../../src/model/errors.js'
+import { UsageError } from '../../../src/core/errors.js'
 
 const POSTGRES = { kind: 'postgres', name: 'postgres', directory: undefined }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import type { Reply } from '../../../src/core/outcome.js'
+import type { Plan, Step } from '../../../src/core/plan.js'
+import { statement } from '../../../src/core/statement.js'
 import { BlockedWriters, listWaitersAfter } from '../../../src/execute/blocked-writers.js'
-import type { Reply } from '../../../src/model/outcome.js'
-import type { Plan, Step } from '../../../src/model/plan.js'
-import { statement } from '../../../src/model/statement.js'
 
 /**
  * `a:` is a statement in session a, `a!` is a statement that waits for a lock, and `a/` closes the

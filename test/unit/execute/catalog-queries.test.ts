@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { formatStandIn } from '../../../src/core/catalog-query.js'
+import type { Outcome, Reply, Row } from '../../../src/core/outcome.js'
+import { planOfStatements } from '../../../src/core/plan.js'
+import { type Statement, statement } from '../../../src/core/statement.js'
 import { sendWithCatalogLookup } from '../../../src/execute/catalog-queries.js'
 import { maskOtherNames } from '../../../src/execute/other-names.js'
-import { formatStandIn } from '../../../src/model/catalog-query.js'
-import type { Outcome, Reply, Row } from '../../../src/model/outcome.js'
-import { planOfStatements } from '../../../src/model/plan.js'
-import { type Statement, statement } from '../../../src/model/statement.js'
 
 const buildReply = (outcome: Outcome): Reply => ({ outcomes: [outcome], status: 'I' })
 const buildRows = (...rows: readonly Row[]) => buildReply({ kind: 'rows', columns: [], rows })

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
+import type { Client, Program } from '../../../src/core/client.js'
+import { Interrupted, UsageError } from '../../../src/core/errors.js'
+import type { Reply } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { type ClientEnvironment, runClients } from '../../../src/execute/clients.js'
 import { NodeFaults } from '../../../src/execute/node-faults.js'
 import { defineProgram, readArguments } from '../../../src/generate/define.js'
-import type { Client, Program } from '../../../src/model/client.js'
-import { Interrupted, UsageError } from '../../../src/model/errors.js'
-import type { Reply } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
 
 const OK: Reply = { outcomes: [{ kind: 'done', affected: 1 }], status: 'I' }
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import type { StepRecord } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import type { Plan, Step } from '../../../src/core/plan.js'
+import { statement } from '../../../src/core/statement.js'
 import { endsConnection } from '../../../src/execute/ends-connection.js'
-import type { StepRecord } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import type { Plan, Step } from '../../../src/model/plan.js'
-import { statement } from '../../../src/model/statement.js'
 
 const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
 const DONE: Outcome = { kind: 'done', affected: undefined }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { Reply } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { SessionState } from '../../../src/execute/open-sessions.js'
-import type { Reply } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
 
 const DONE: Reply = { outcomes: [{ kind: 'done', affected: undefined }], status: 'I' }
 const FAILED: Reply = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { buildErrorOutcome, WriteProgress } from '../../../src/execute/write-progress.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
 
 const WRITE = statement('INSERT INTO t VALUES (1)')
 const DONE: Outcome = { kind: 'done', affected: 1 }

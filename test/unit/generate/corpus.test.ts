@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
+import { type Plan, SCRATCH_DATABASE, statementsOf } from '../../../src/core/plan.js'
 import { MUTATION_FEATURES, mutateSource } from '../../../src/generate/corpus/mutate.js'
 import { shortenSeries } from '../../../src/generate/corpus/sizes.js'
 import { type CorpusSource, prepareForMutation } from '../../../src/generate/corpus/source.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import { planOf } from '../../../src/generate/sample.js'
-import { type Plan, SCRATCH_DATABASE, statementsOf } from '../../../src/model/plan.js'
 import { corpusWorkload } from '../../../workloads/corpus/corpus.js'
 
 const TABLE = "CREATE TABLE t (n INTEGER, s TEXT); INSERT INTO t VALUES (7, 'seven');"

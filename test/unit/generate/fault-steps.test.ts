@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
+import { FAULT_SESSION } from '../../../src/core/fault-step.js'
+import { statementsOf } from '../../../src/core/plan.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import { insertFaults } from '../../../src/generate/faults/insert-faults.js'
 import { drawPositions, spreadPositions } from '../../../src/generate/faults/positions.js'
 import { resolveScenario } from '../../../src/generate/faults/scenarios.js'
 import { withFaults } from '../../../src/generate/faults/with-faults.js'
 import { LAB_ACTIONS } from '../../../src/lab/lab-control.js'
-import { FAULT_SESSION } from '../../../src/model/fault-step.js'
-import { statementsOf } from '../../../src/model/plan.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 
 const toPlan = (sql: string) => parseCase(sql, 'case').plan

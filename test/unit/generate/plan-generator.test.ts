@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { statementsOf } from '../../../src/core/plan.js'
 import { story } from '../../../src/generate/plan-generator.js'
 import { newScript, planFrom, send } from '../../../src/generate/script.js'
-import { statementsOf } from '../../../src/model/plan.js'
 
 const script = () => newScript([{ name: 'a', node: 'any' }])
 const counting = story({

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { UsageError } from '../../../src/core/errors.js'
 import { caseSeed, deriveSeed, parseSeed } from '../../../src/generate/seed.js'
-import { UsageError } from '../../../src/model/errors.js'
 
 test.each([
   ['0', 0n],

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { type Plan, type Step, statementsOf } from '../../../src/core/plan.js'
+import type { Capability } from '../../../src/core/profile.js'
+import { type Statement, statement } from '../../../src/core/statement.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import { varyProtocol } from '../../../src/generate/sample.js'
-import { type Plan, type Step, statementsOf } from '../../../src/model/plan.js'
-import type { Capability } from '../../../src/model/profile.js'
-import { type Statement, statement } from '../../../src/model/statement.js'
 
 const everything = () => true
 const nothing = () => false

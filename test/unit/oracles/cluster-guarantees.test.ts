@@ -8,11 +8,11 @@ import {
   type Note,
   ROWS_OF_NODE,
   type TestedGuarantee,
-} from '../../../src/model/client.js'
-import type { History } from '../../../src/model/history.js'
-import { type Guarantees, RESTORED_NODE } from '../../../src/model/node-control.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
+} from '../../../src/core/client.js'
+import type { History } from '../../../src/core/history.js'
+import { type Guarantees, RESTORED_NODE } from '../../../src/core/node-control.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
-import { mismatchesIn } from '../../../src/model/verdict.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
+import { mismatchesIn } from '../../../src/core/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { DONE, evidenceOf, failed, integers, type Side } from './evidence.js'
 

@@ -1,7 +1,7 @@
-import type { Evidence, History } from '../../../src/model/history.js'
-import type { Cell, Outcome, TransactionStatus } from '../../../src/model/outcome.js'
-import type { StateReport, StateUnavailable } from '../../../src/model/state.js'
-import { type Statement, statement } from '../../../src/model/statement.js'
+import type { Evidence, History } from '../../../src/core/history.js'
+import type { Cell, Outcome, TransactionStatus } from '../../../src/core/outcome.js'
+import type { StateReport, StateUnavailable } from '../../../src/core/state.js'
+import { type Statement, statement } from '../../../src/core/statement.js'
 
 /** One side's results, one entry per step, and the final state of its nodes. */
 export interface Side {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { failover } from '../../../oracles/failover/failover.js'
-import type { ClientEvent, FaultEvent, Note } from '../../../src/model/client.js'
-import type { History } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
-import { mismatchesIn } from '../../../src/model/verdict.js'
+import type { ClientEvent, FaultEvent, Note } from '../../../src/core/client.js'
+import type { History } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
+import { mismatchesIn } from '../../../src/core/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 
 const DONE: Outcome = { kind: 'done', affected: 1 }

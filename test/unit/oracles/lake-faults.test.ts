@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { findLostSnapshots } from '../../../oracles/lake-model/lost-snapshots.js'
 import { listSnapshotChecks } from '../../../oracles/lake-model/predict.js'
-import { listLakeFaultFailures } from '../../../src/judge/lake-fault-failures.js'
-import { listNeededActions, parseFault } from '../../../src/model/fault-step.js'
-import type { Evidence, History } from '../../../src/model/history.js'
-import { planOfSessions, type Step } from '../../../src/model/plan.js'
+import { listLakeFaultFailures } from '../../../src/compare/lake-fault-failures.js'
+import { listNeededActions, parseFault } from '../../../src/core/fault-step.js'
+import type { Evidence, History } from '../../../src/core/history.js'
+import { planOfSessions, type Step } from '../../../src/core/plan.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 
 /** One session runs these statements and faults. The last fails with `message`, if that is given. */

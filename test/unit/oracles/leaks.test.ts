@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { leaks } from '../../../oracles/leaks/leaks.js'
-import type { ClientEvent } from '../../../src/model/client.js'
-import type { History } from '../../../src/model/history.js'
+import type { ClientEvent } from '../../../src/core/client.js'
+import type { History } from '../../../src/core/history.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 
 function judge(values: readonly number[], noise = 0) {

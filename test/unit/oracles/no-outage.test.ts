@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { outageIn } from '../../../src/compare/outage.js'
+import type { ClientEvent } from '../../../src/core/client.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { Silence } from '../../../src/execute/silence.js'
-import { outageIn } from '../../../src/judge/outage.js'
-import type { ClientEvent } from '../../../src/model/client.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
 
 const done: Outcome = { kind: 'done', affected: undefined }
 const lost = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { noStall } from '../../../oracles/no-stall/no-stall.js'
-import type { ClientEvent, OwnLoad } from '../../../src/model/client.js'
-import type { History } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
+import type { ClientEvent, OwnLoad } from '../../../src/core/client.js'
+import type { History } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 
 const DONE: Outcome = { kind: 'done', affected: undefined }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { generic } from '../../../src/targets/profile/generic.js'
 import { evidenceOf, integers } from './evidence.js'

@@ -3,7 +3,7 @@ import {
   listDatabaseChanges,
   listPossibleFinalStates,
 } from '../../../oracles/catalog-convergence/database-changes.js'
-import { statement } from '../../../src/model/statement.js'
+import { statement } from '../../../src/core/statement.js'
 import { failed } from './evidence.js'
 
 test.each([

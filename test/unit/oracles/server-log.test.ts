@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { serverLog } from '../../../oracles/server-log/server-log.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { DONE, evidenceOf, failed } from './evidence.js'
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { sessionIsolation } from '../../../oracles/session-isolation/session-isolation.js'
-import type { ClientEvent } from '../../../src/model/client.js'
-import type { History } from '../../../src/model/history.js'
-import type { Row } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
+import type { ClientEvent } from '../../../src/core/client.js'
+import type { History } from '../../../src/core/history.js'
+import type { Row } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 
 /** Judges a session that reads back the database and time zone that it set, and gets `row`. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { nodeAgreement } from '../../../oracles/node-agreement/node-agreement.js'
 import { state } from '../../../oracles/state/state.js'
-import { mismatchesIn } from '../../../src/model/verdict.js'
+import { mismatchesIn } from '../../../src/core/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { DONE, evidenceOf, failed, type Side, stateOf } from './evidence.js'
 

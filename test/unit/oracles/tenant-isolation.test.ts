@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { tenantIsolation } from '../../../oracles/tenant-isolation/tenant-isolation.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import type { Plan } from '../../../src/model/plan.js'
-import { type Statement, statement } from '../../../src/model/statement.js'
-import type { Tenant, TenantFacts } from '../../../src/model/tenants.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import type { Plan } from '../../../src/core/plan.js'
+import { type Statement, statement } from '../../../src/core/statement.js'
+import type { Tenant, TenantFacts } from '../../../src/core/tenants.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 

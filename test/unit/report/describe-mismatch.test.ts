@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { MismatchCode, MismatchFacts } from '../../../src/model/mismatch-code.js'
+import type { MismatchCode, MismatchFacts } from '../../../src/core/mismatch-code.js'
 import { formatSides } from '../../../src/report/headline/change-format.js'
 import { describeMismatch } from '../../../src/report/headline/describe-mismatch.js'
 import { buildHeadline } from '../../../src/report/headline/headline.js'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { MismatchCode, MismatchFacts } from '../../../src/model/mismatch-code.js'
+import type { MismatchCode, MismatchFacts } from '../../../src/core/mismatch-code.js'
 import { getDisplayGroup, getFindingGroup } from '../../../src/report/display-group.js'
 import { groupFindings, isCounted, NOT_TRIAGED } from '../../../src/report/findings.js'
 import { findingEvents, numbered } from './synthetic-run.js'

@@ -9,7 +9,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { UsageError } from '../../../src/model/errors.js'
+import { UsageError } from '../../../src/core/errors.js'
 import { EventLog } from '../../../src/report/event-log.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { createMasker } from '../../../src/report/mask.js'

@@ -1,6 +1,6 @@
-import type { Outcome } from '../../../src/model/outcome.js'
-import type { Statement } from '../../../src/model/statement.js'
-import type { Session, Target } from '../../../src/model/target.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import type { Statement } from '../../../src/core/statement.js'
+import type { Session, Target } from '../../../src/core/target.js'
 
 /** Changes a target's outcome for one statement. `undefined` leaves it unchanged. */
 export type Lie = (sql: string, outcome: Outcome, sent?: Statement) => Outcome | undefined

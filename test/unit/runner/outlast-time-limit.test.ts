@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { Interrupted } from '../../../src/model/errors.js'
+import { Interrupted } from '../../../src/core/errors.js'
 import { TimeLimit } from '../../../src/runner/lifecycle/time-limit.js'
 
 test('one case with a fault may outlast the time limit, and no second one starts', async () => {

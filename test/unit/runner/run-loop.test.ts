@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { TargetLost } from '../../../src/model/errors.js'
+import { TargetLost } from '../../../src/core/errors.js'
 import { AutomaticWorkers } from '../../../src/runner/loop/automatic-workers.js'
 import { runPipeline } from '../../../src/runner/loop/run-loop.js'
 import { createFixedWorkers } from '../../../src/runner/loop/workers.js'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Workload } from '../../../src/model/workload.js'
+import type { Workload } from '../../../src/core/workload.js'
 import { buildCaseKey, Schedule } from '../../../src/runner/schedule.js'
 
 const workload = (name: string, isShownOnce: boolean): Workload => ({

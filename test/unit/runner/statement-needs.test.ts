@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { statement } from '../../../src/model/statement.js'
+import { statement } from '../../../src/core/statement.js'
 import { needsOfSteps } from '../../../src/runner/refusals/statement-needs.js'
 
 /** The functions that a server needs for a statement. */

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll } from 'vitest'
-import type { Scope, Target } from '../../../src/model/target.js'
+import type { Scope, Target } from '../../../src/core/target.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 
 /** Two DuckDB targets that stay open while a test file runs. */

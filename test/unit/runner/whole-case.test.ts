@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import { CAPABILITIES } from '../../../src/model/profile.js'
-import { statement } from '../../../src/model/statement.js'
+import { CAPABILITIES } from '../../../src/core/profile.js'
+import { statement } from '../../../src/core/statement.js'
 import { findExclusiveAccessReason } from '../../../src/runner/exclusive-access.js'
 import {
   findMissingCapability,

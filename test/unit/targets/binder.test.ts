@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Binder } from '../../../src/targets/binder.js'
-import { parseDuckType } from '../../../src/types/duck-type.js'
 import { createBinaryReader } from '../../../src/values/postgres/from-pg-binary.js'
+import { parseDuckType } from '../../../src/values/types/duck-type.js'
 
 const TEXT_ARRAY = 1009
 const TEXT = 25

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
-import { NO_MUTATIONS } from '../../../src/faults/mutants.js'
 import { openLocalEngine } from '../../../src/lab/local-engine.js'
 import { type PgServerOptions, startPgServer } from '../../../src/lab/pgwire/server.js'
+import { NO_MUTATIONS } from '../../../src/mutants/mutants.js'
 
 /** Starts one DuckDB behind the lab's protocol server on a free port. It stops when the test ends. */
 export async function startServer(

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { UsageError } from '../../../src/model/errors.js'
-import { diffProfiles, formatProbeChanges } from '../../../src/probe/changes.js'
+import { diffProfiles, formatProbeChanges } from '../../../src/commands/probe/changes.js'
+import { UsageError } from '../../../src/core/errors.js'
 import { resolveProfile } from '../../../src/targets/profile/named.js'
 import {
   type ProfileFile,

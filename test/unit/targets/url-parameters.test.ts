@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { UsageError } from '../../../src/model/errors.js'
+import { UsageError } from '../../../src/core/errors.js'
 import {
   formatAddress,
   parsePgUrl,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Evidence, History } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import type { Mismatch } from '../../../src/model/verdict.js'
+import type { Evidence, History } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import type { Mismatch } from '../../../src/core/verdict.js'
 import { computeResultsId } from '../../../src/triage/identity/answers-id.js'
 
 const { plan } = parseCase('SELECT i FROM t;', 'a.sql')

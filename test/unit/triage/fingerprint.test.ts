@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { History } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import type { Plan } from '../../../src/model/plan.js'
-import { type Statement, statement } from '../../../src/model/statement.js'
-import type { MismatchKind } from '../../../src/model/verdict.js'
+import type { History } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import type { Plan } from '../../../src/core/plan.js'
+import { type Statement, statement } from '../../../src/core/statement.js'
+import type { MismatchKind } from '../../../src/core/verdict.js'
 import type { DifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
 import {
   computeFindingId,

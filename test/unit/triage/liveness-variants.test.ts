@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { LIVENESS_CHECK } from '../../../src/model/liveness-check.js'
-import { planOfStatements } from '../../../src/model/plan.js'
-import { statement } from '../../../src/model/statement.js'
+import { LIVENESS_CHECK } from '../../../src/core/liveness-check.js'
+import { planOfStatements } from '../../../src/core/plan.js'
+import { statement } from '../../../src/core/statement.js'
 import { buildSubqueryVariants } from '../../../src/triage/attribution/plan-variants.js'
 
 test('attribution rewrites a query that crashes the server, but not the liveness check', () => {

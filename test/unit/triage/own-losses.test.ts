@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { statement } from '../../../src/model/statement.js'
+import { statement } from '../../../src/core/statement.js'
 import { getLostSql } from '../../../src/triage/loss.js'
 import { buildInternalLoss, OwnLosses } from '../../../src/triage/own-losses.js'
 

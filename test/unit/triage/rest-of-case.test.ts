@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Evidence } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { statementsOf } from '../../../src/model/plan.js'
+import type { Evidence } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { statementsOf } from '../../../src/core/plan.js'
 import { buildRestOfCase } from '../../../src/triage/rest-of-case.js'
 
 function restOf(text: string, blockedAt: number, outcome: Outcome = { kind: 'done', affected: 0 }) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
-import type { Evidence } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { planOfStatements } from '../../../src/model/plan.js'
-import { statement } from '../../../src/model/statement.js'
-import type { Mismatch, MismatchKind } from '../../../src/model/verdict.js'
+import type { Evidence } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { planOfStatements } from '../../../src/core/plan.js'
+import { statement } from '../../../src/core/statement.js'
+import type { Mismatch, MismatchKind } from '../../../src/core/verdict.js'
 import {
   buildDifferencePattern,
   formatDifferencePattern,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
-import type { MismatchKind } from '../../../src/model/verdict.js'
+import type { MismatchKind } from '../../../src/core/verdict.js'
 import { coversDifference } from '../../../src/triage/accepted/covers.js'
 import { buildDifferenceKey } from '../../../src/triage/identity/difference-key.js'
 import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Evidence } from '../../../src/model/history.js'
-import { IN_PROCESS } from '../../../src/model/target.js'
+import type { Evidence } from '../../../src/core/history.js'
+import { IN_PROCESS } from '../../../src/core/target.js'
 import { describeStepsForReport } from '../../../src/triage/steps-shown.js'
 
 test.each([

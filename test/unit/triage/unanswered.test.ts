@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Evidence, StepRecord } from '../../../src/model/history.js'
-import type { Outcome } from '../../../src/model/outcome.js'
-import { mismatchesIn } from '../../../src/model/verdict.js'
+import type { Evidence, StepRecord } from '../../../src/core/history.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import { mismatchesIn } from '../../../src/core/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { unanswered } from '../../../src/triage/unanswered.js'
 

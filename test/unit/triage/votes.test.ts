@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Plan } from '../../../src/model/plan.js'
+import type { Plan } from '../../../src/core/plan.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { rankUnusual } from '../../../src/values/ordinary.js'
-import { EXAMPLES } from '../compat/examples.js'
+import { EXAMPLES } from '../core/compat/examples.js'
 
 test.each([
   [

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll } from 'vitest'
-import type { Rows } from '../../../src/model/outcome.js'
-import { statement } from '../../../src/model/statement.js'
-import type { Session } from '../../../src/model/target.js'
+import type { Rows } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
+import type { Session } from '../../../src/core/target.js'
 import { type DuckDBTarget, openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 
 const SCOPE = { schema: 'goldeneye_values' }

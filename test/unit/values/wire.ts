@@ -1,7 +1,7 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll } from 'vitest'
+import type { Cell, DeclaredType, Rows } from '../../../src/core/outcome.js'
 import { toWireType } from '../../../src/lab/pgwire/formats/wire-type.js'
-import type { Cell, DeclaredType, Rows } from '../../../src/model/outcome.js'
 import { readResult, readResultRows } from '../../../src/targets/duckdb/read-result.js'
 import { readResultColumns } from '../../../src/targets/duckdb/result-columns.js'
 

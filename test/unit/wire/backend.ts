@@ -1,6 +1,6 @@
 import { createServer, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
-import type { Outcome } from '../../../src/model/outcome.js'
+import type { Outcome } from '../../../src/core/outcome.js'
 import type {
   WireReply,
   WireStatement,

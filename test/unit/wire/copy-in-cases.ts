@@ -1,7 +1,7 @@
-import { canonicalizeRows } from '../../../src/judge/rows/cells.js'
-import type { Reply } from '../../../src/model/outcome.js'
-import { type CopyData, type Statement, statement } from '../../../src/model/statement.js'
-import type { Session } from '../../../src/model/target.js'
+import { canonicalizeRows } from '../../../src/compare/rows/cells.js'
+import type { Reply } from '../../../src/core/outcome.js'
+import { type CopyData, type Statement, statement } from '../../../src/core/statement.js'
+import type { Session } from '../../../src/core/target.js'
 
 /** A table, a COPY into it, and a query that reads what was stored. */
 export interface CopyInCase {

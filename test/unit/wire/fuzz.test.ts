@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Outcome } from '../../../src/model/outcome.js'
+import type { Outcome } from '../../../src/core/outcome.js'
 import type { ExpectedResponse } from '../../../src/targets/postgres-protocol/connection/message-batch.js'
 import { ResponseCollector } from '../../../src/targets/postgres-protocol/connection/response-collector.js'
 import { type BufferedMessage, FrameReader } from '../../../src/wire/client/frame-reader.js'

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { statementsOf } from '../../../src/core/plan.js'
 import { planOf } from '../../../src/generate/sample.js'
-import { statementsOf } from '../../../src/model/plan.js'
-import { buildSmokeChecks } from '../../../src/probe/smoke-checks.js'
 import { selectWorkloads } from '../../../src/runner/registry.js'
 import { buildVariation, TEST_SQL } from '../../../src/wire/client/test-messages.js'
 import { protocolRobustness } from '../../../workloads/protocol-robustness/protocol-robustness.js'
+import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
 import { ALL_INVALID } from '../../protocol-tests.js'
 
 const VARIATIONS = ALL_INVALID.map((one) => ({ ...one, ...buildVariation(one) }))

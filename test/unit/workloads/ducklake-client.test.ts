@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { statementsOf } from '../../../src/core/plan.js'
 import { planOf } from '../../../src/generate/sample.js'
 import { caseSeed } from '../../../src/generate/seed.js'
-import { statementsOf } from '../../../src/model/plan.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { ducklakeClient } from '../../../workloads/ducklake-client/ducklake-client.js'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Plan, statementsOf } from '../../../src/model/plan.js'
+import { type Plan, statementsOf } from '../../../src/core/plan.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { readTrace } from '../../traces/read-trace.js'
 import { convertTrace } from '../cases/import/trace/convert-trace.js'

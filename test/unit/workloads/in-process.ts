@@ -6,9 +6,9 @@ import {
   DuckDBInstance,
   type DuckDBPreparedStatement,
 } from '@duckdb/node-api'
-import type { ErrorClass } from '../../../src/model/error-class.js'
-import type { Plan } from '../../../src/model/plan.js'
-import type { Statement } from '../../../src/model/statement.js'
+import type { ErrorClass } from '../../../src/core/error-class.js'
+import type { Plan } from '../../../src/core/plan.js'
+import type { Statement } from '../../../src/core/statement.js'
 import { isCopyFromStdin } from '../../../src/sql/copy-from-stdin.js'
 import { classifyDuckDBError } from '../../../src/sql/duckdb-error.js'
 import { bindPlaceholders, resolvePlaceholder } from '../../../src/sql/placeholders.js'

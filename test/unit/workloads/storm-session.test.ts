@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Reply } from '../../../src/model/outcome.js'
+import type { Reply } from '../../../src/core/outcome.js'
 import { stormSession } from '../../../workloads/attach-storm/at-once/session.js'
 
 const DONE: Reply = { outcomes: [{ kind: 'done', affected: undefined }], status: 'I' }

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import { hasSecondLogin, requireSecondLogin } from '../../../src/config/second-login.js'
 import { parseTargetSpec } from '../../../src/config/target-spec.js'
+import { statementsOf } from '../../../src/core/plan.js'
 import { planOf } from '../../../src/generate/sample.js'
-import { statementsOf } from '../../../src/model/plan.js'
 import { tenants } from '../../../workloads/tenants/tenants.js'
 
 const PLANS = [true, false].flatMap((isSupported) => {

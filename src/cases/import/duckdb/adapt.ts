@@ -1,4 +1,4 @@
-import { statementsOf } from '../../../model/plan.js'
+import { statementsOf } from '../../../core/plan.js'
 import { attachesExistingFile } from '../../../targets/user-files.js'
 import type { LoadedCase } from '../loaded-case.js'
 import { embedDataFiles } from './data-files.js'

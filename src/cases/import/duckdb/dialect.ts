@@ -1,5 +1,5 @@
-import type { SourceStatement } from '../../../model/input.js'
-import type { Step } from '../../../model/plan.js'
+import type { SourceStatement } from '../../../core/input.js'
+import type { Step } from '../../../core/plan.js'
 import { isRead } from '../../../sql/statement-kind.js'
 import { detectOrigin } from '../postgres/origin.js'
 import { attachesLake } from './lake-script.js'

@@ -1,5 +1,5 @@
 import { basename, dirname, join, relative, resolve } from 'node:path'
-import { isFile } from '../../../files/file-tree.js'
+import { isFile } from '../../../core/files/file-tree.js'
 import { readPaths } from '../../../sql/read-paths.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { isOutsideFolder } from '../psql/included-files.js'

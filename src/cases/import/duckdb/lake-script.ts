@@ -1,4 +1,4 @@
-import { type Plan, statementsOf } from '../../../model/plan.js'
+import { type Plan, statementsOf } from '../../../core/plan.js'
 import { findClosingBracket, splitAtCommas } from '../../../sql/brackets.js'
 import { significantTokens, type Token } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'

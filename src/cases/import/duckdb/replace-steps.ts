@@ -1,4 +1,4 @@
-import type { Step } from '../../../model/plan.js'
+import type { Step } from '../../../core/plan.js'
 import type { LoadedCase } from '../loaded-case.js'
 
 /** Replaces each step with any number of steps, which keep its line and input statement. */

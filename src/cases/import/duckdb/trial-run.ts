@@ -1,6 +1,6 @@
-import type { SourceStatement } from '../../../model/input.js'
-import { isSuccess, type Outcome } from '../../../model/outcome.js'
-import type { Step } from '../../../model/plan.js'
+import type { SourceStatement } from '../../../core/input.js'
+import { isSuccess, type Outcome } from '../../../core/outcome.js'
+import type { Step } from '../../../core/plan.js'
 import { type PrivateMode, withPrivateDatabase } from '../../../targets/duckdb/private-database.js'
 
 /** A step with the input statement that it comes from. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
-import { UsageError } from '../../../model/errors.js'
-import { formatLimit, TEXT_LENGTH_MAX } from '../../../model/limits.js'
+import { UsageError } from '../../../core/errors.js'
+import { formatLimit, TEXT_LENGTH_MAX } from '../../../core/limits.js'
 import { adaptDuckDBInput } from '../duckdb/adapt.js'
 import { readInBestDialect } from '../duckdb/dialect.js'
 import type { LoadedCase, LoadOptions } from '../loaded-case.js'

@@ -1,7 +1,7 @@
 import type { TypeName } from 'libpg-query'
-import { createLookupTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../core/word-table.js'
 import { findClosingBracket } from '../../../sql/brackets.js'
-import { SCALAR_SPELLINGS } from '../../../types/sql-types.js'
+import { SCALAR_SPELLINGS } from '../../../values/types/sql-types.js'
 import { extractNameParts } from './names.js'
 import type { Range, Source } from './source.js'
 

@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer'
 import { realpathSync } from 'node:fs'
 import { isAbsolute, relative, resolve } from 'node:path'
-import { readBytes } from '../../../files/read-bytes.js'
-import { UsageError } from '../../../model/errors.js'
-import { formatLimit, INCLUDED_FILES_MAX, TEXT_LENGTH_MAX } from '../../../model/limits.js'
+import { UsageError } from '../../../core/errors.js'
+import { readBytes } from '../../../core/files/read-bytes.js'
+import { formatLimit, INCLUDED_FILES_MAX, TEXT_LENGTH_MAX } from '../../../core/limits.js'
 
 export type IncludedFile =
   | { readonly path: string; readonly bytes: Buffer }

@@ -1,6 +1,6 @@
+import { createLookupTable } from '../../../core/word-table.js'
 import type { Dice } from '../../../generate/dice.js'
 import { deriveSeed } from '../../../generate/seed.js'
-import { createLookupTable } from '../../../model/word-table.js'
 
 /** An integer, a double or a boolean. */
 export type PgbenchValue = bigint | number | boolean

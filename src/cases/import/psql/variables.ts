@@ -1,4 +1,4 @@
-import { formatLimit, NESTING_MAX, SETTINGS_LENGTH_MAX } from '../../../model/limits.js'
+import { formatLimit, NESTING_MAX, SETTINGS_LENGTH_MAX } from '../../../core/limits.js'
 import { foldPostgresIdentifier, quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { scanTokenAt, significantTokens } from '../../../sql/lexer.js'
 

@@ -1,5 +1,5 @@
 import { CsvError, parse } from 'csv-parse/sync'
-import { countSubstring } from '../../../files/count-substring.js'
+import { countSubstring } from '../../../core/files/count-substring.js'
 
 export interface CsvRecord {
   readonly line: number

@@ -1,5 +1,5 @@
-import { parseJson } from '../../../files/json.js'
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
+import { parseJson } from '../../../core/files/json.js'
 import { type CsvRecord, readCsv } from './csv.js'
 import { LogClock } from './log-clock.js'
 import { ProcessSessions } from './process-sessions.js'

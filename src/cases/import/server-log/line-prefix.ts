@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
 import { ANY_LABEL } from './message.js'
 
 const DATE_TIME = '\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d'

@@ -1,4 +1,4 @@
-import { copyString } from '../../../files/copy-string.js'
+import { copyString } from '../../../core/files/copy-string.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
 import type { SkipCount } from '../skips.js'

@@ -1,4 +1,4 @@
-import { copyString } from '../../../files/copy-string.js'
+import { copyString } from '../../../core/files/copy-string.js'
 import { anyOf } from './log-words.js'
 
 const RECEIVED = new RegExp(`^(?:${anyOf('received')}) ?:`, 'iu')

@@ -1,4 +1,4 @@
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
 import { splitStatements } from '../../../sql/split.js'
 import { Source } from '../postgres/source.js'
 import {

@@ -1,4 +1,4 @@
-import { createLookupTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../core/word-table.js'
 
 export type LoopVariables = ReadonlyMap<string, string>
 

@@ -1,4 +1,4 @@
-import { createLookupTable } from '../../../model/word-table.js'
+import { createLookupTable } from '../../../core/word-table.js'
 
 export interface Requirement {
   /** A required extension. Whether it is available is checked later, on the targets. */

@@ -1,4 +1,4 @@
-import { countSubstring } from '../../../files/count-substring.js'
+import { countSubstring } from '../../../core/files/count-substring.js'
 import { createLineReader, type LineReader } from '../server-log/line-prefix.js'
 import { lookUpLogLabel } from '../server-log/message.js'
 import type { TraceRecord } from '../trace/trace-record.js'

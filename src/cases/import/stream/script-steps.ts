@@ -1,5 +1,5 @@
-import type { SourcePlace } from '../../../model/input.js'
-import type { ClientSpec, SessionSpec, Step } from '../../../model/plan.js'
+import type { SourcePlace } from '../../../core/input.js'
+import type { ClientSpec, SessionSpec, Step } from '../../../core/plan.js'
 import { type Place, PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
 import { detectOrigin } from '../postgres/origin.js'

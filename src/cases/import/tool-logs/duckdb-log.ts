@@ -1,5 +1,5 @@
-import { countSubstring } from '../../../files/count-substring.js'
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
+import { countSubstring } from '../../../core/files/count-substring.js'
 import { readCsv } from '../server-log/csv.js'
 import { type Fields, parseJsonObject } from '../server-log/entries.js'
 import { LogClock } from '../server-log/log-clock.js'

@@ -1,5 +1,5 @@
-import type { ErrorClass } from '../../../model/error-class.js'
-import type { CopyData } from '../../../model/statement.js'
+import type { ErrorClass } from '../../../core/error-class.js'
+import type { CopyData } from '../../../core/statement.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { quoteEndMarkers } from '../../copy-data.js'
 import type { TraceRecord } from './trace-record.js'

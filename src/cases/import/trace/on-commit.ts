@@ -1,4 +1,4 @@
-import { type Statement, statement } from '../../../model/statement.js'
+import { type Statement, statement } from '../../../core/statement.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 

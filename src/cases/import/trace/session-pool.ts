@@ -1,4 +1,4 @@
-import type { SessionSpec } from '../../../model/plan.js'
+import type { SessionSpec } from '../../../core/plan.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { leavesSessionState } from '../../../sql/session-state.js'
 import { statementKind } from '../../../sql/statement-kind.js'

@@ -1,4 +1,4 @@
-import type { CopyData } from '../../../model/statement.js'
+import type { CopyData } from '../../../core/statement.js'
 
 /**
  * A bound parameter. Without `type`, the server inferred the type. `hex` is in PostgreSQL's binary

@@ -1,4 +1,4 @@
-import type { ErrorClass } from '../../../model/error-class.js'
+import type { ErrorClass } from '../../../core/error-class.js'
 import type { SentForm } from './sent-form.js'
 
 /** One SQL text that a client sent, as recorded. Without a delivery it is sent as a simple query. */

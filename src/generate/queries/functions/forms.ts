@@ -1,4 +1,4 @@
-import type { WorkloadContext } from '../../../model/workload.js'
+import type { WorkloadContext } from '../../../core/workload.js'
 import { NEWER_SCALAR_FORMS, NEWER_SYNTAX_FORMS } from './newer.js'
 import { DELICATE, FRAGILE } from './notes.js'
 import { AGGREGATE_FORMS, SCALAR_FORMS, SYNTAX_FORMS, WINDOW_FORMS } from './table.js'

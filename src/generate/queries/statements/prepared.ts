@@ -1,4 +1,4 @@
-import type { Comparison, Parameter } from '../../../model/statement.js'
+import type { Comparison, Parameter } from '../../../core/statement.js'
 import { ANY_ORDER, ONE_ROW, ORDERED } from '../../comparisons.js'
 import type { Dice } from '../../dice.js'
 import { RESULT_ROWS_MAX } from '../blocks.js'

@@ -1,4 +1,4 @@
-import type { Comparison } from '../../../model/statement.js'
+import type { Comparison } from '../../../core/statement.js'
 import type { Dice } from '../../dice.js'
 import type { Draft } from '../draft.js'
 /** A complete query. Without `compare`, the judge infers which parts of the result are deterministic. */

@@ -1,4 +1,4 @@
-import type { CellRule, ColumnRule, Comparison } from '../../../model/statement.js'
+import type { CellRule, ColumnRule, Comparison } from '../../../core/statement.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { ANY_ORDER, ONE_ROW, ORDERED } from '../../comparisons.js'
 import { pickSome } from '../../swarm.js'

@@ -1,8 +1,8 @@
-import { findPgTypeByOid, OID } from '../../../types/sql-types.js'
 import { formatPgArray } from '../../../values/postgres/pg-array-text.js'
 import { readBinaryArray } from '../../../values/postgres/pg-binary-array.js'
 import { BINARY } from '../../../values/postgres/pg-binary-scalars.js'
 import { duckTypeOfOid } from '../../../values/postgres/wire-canonical.js'
+import { findPgTypeByOid, OID } from '../../../values/types/sql-types.js'
 import { ProtocolError } from '../../../wire/server/protocol-error.js'
 import { toWireType } from './wire-type.js'
 

@@ -1,4 +1,3 @@
-import type { PgKind } from '../../../types/sql-types.js'
 import {
   formatFixedOrScientific,
   formatIntervalTime,
@@ -6,6 +5,7 @@ import {
   shortenUtcOffset,
   trimFractionZeros,
 } from '../../../values/duckdb/duckdb-scalar-text.js'
+import type { PgKind } from '../../../values/types/sql-types.js'
 
 /**
  * Converts canonical text to PostgreSQL's text, as psql shows it with `DateStyle = ISO` in UTC.

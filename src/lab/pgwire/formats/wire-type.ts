@@ -1,10 +1,10 @@
-import { type DuckType, getBaseTypeName, parseDuckType } from '../../../types/duck-type.js'
-import { COUNTERPARTS, OID, type PgKind } from '../../../types/sql-types.js'
 import { formatAsDuckDBText } from '../../../values/duckdb/duckdb-text.js'
 import { canonicalizeDuckDBValue } from '../../../values/duckdb/from-duckdb.js'
 import { formatPgArray } from '../../../values/postgres/pg-array-text.js'
 import { BINARY_WRITERS } from '../../../values/postgres/pg-binary-writers.js'
 import { encodeBinaryArray } from '../../../values/postgres/to-pg-binary.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../../values/types/duck-type.js'
+import { COUNTERPARTS, OID, type PgKind } from '../../../values/types/sql-types.js'
 import { EngineError } from '../../engine.js'
 import { PG_TEXT } from './pg-text.js'
 

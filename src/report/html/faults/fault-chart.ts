@@ -1,4 +1,4 @@
-import { clip } from '../../../model/clip.js'
+import { clip } from '../../../core/clip.js'
 import { type CaseFaults, formatFault } from '../../faults.js'
 import { escapeInvisible } from '../../visible.js'
 import { type Html, html } from '../template.js'

@@ -1,5 +1,5 @@
-import { severityRank } from '../../../model/severity.js'
-import type { MismatchKind } from '../../../model/verdict.js'
+import { severityRank } from '../../../core/severity.js'
+import type { MismatchKind } from '../../../core/verdict.js'
 import { type FindingSummary, rankFindingSeverity } from '../../findings.js'
 
 /** The severity levels, most severe first. Each level extends down to the rank of its `last` kind. */

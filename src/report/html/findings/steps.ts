@@ -1,4 +1,4 @@
-import { clip } from '../../../model/clip.js'
+import { clip } from '../../../core/clip.js'
 import type { EventStep } from '../../events.js'
 import type { FindingSummary } from '../../findings.js'
 import { formatSendComment } from '../../format.js'

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../model/group-by.js'
+import { groupBy } from '../../../core/group-by.js'
 import { formatDuration, pluralize, roundToTenths } from '../../numbers.js'
 import { escapeInvisible } from '../../visible.js'
 import type { Wait } from '../../waited.js'

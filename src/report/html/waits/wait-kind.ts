@@ -1,4 +1,4 @@
-import { CONNECT } from '../../../model/client.js'
+import { CONNECT } from '../../../core/client.js'
 import type { Wait } from '../../waited.js'
 
 export type WaitKind = ReturnType<typeof groupWaitsByKind>[number]

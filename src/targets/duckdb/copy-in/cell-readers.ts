@@ -1,10 +1,10 @@
-import { type DuckType, getBaseTypeName, parseDuckType } from '../../../types/duck-type.js'
-import { COUNTERPARTS, OID } from '../../../types/sql-types.js'
 import { duckdbTextOf } from '../../../values/duckdb/canonical-to-duckdb.js'
 import { formatDuckDBBlob } from '../../../values/duckdb/duckdb-scalar-text.js'
 import { createBinaryReader } from '../../../values/postgres/from-pg-binary.js'
 import { getTextReader } from '../../../values/postgres/from-pg-text.js'
 import { parseArrayText } from '../../../values/postgres/pg-array-text.js'
+import { type DuckType, getBaseTypeName, parseDuckType } from '../../../values/types/duck-type.js'
+import { COUNTERPARTS, OID } from '../../../values/types/sql-types.js'
 import { CopyDataError, decodeUtf8Field } from './copy-data-error.js'
 
 /** Converts a COPY field to text that DuckDB can cast to the column's type. Throws CopyDataError. */

@@ -1,6 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
-import type { Outcome } from '../../../model/outcome.js'
-import type { CopyData } from '../../../model/statement.js'
+import type { Outcome } from '../../../core/outcome.js'
+import type { CopyData } from '../../../core/statement.js'
 import { copyBytes } from '../../../sql/copy-data.js'
 import {
   type CopyFromStdin,

@@ -1,4 +1,4 @@
-import type { Cell } from '../../../model/outcome.js'
+import type { Cell } from '../../../core/outcome.js'
 import type { CopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { identifierName, quoteIdentifier } from '../../../sql/identifiers.js'
 import type { ResultColumn } from '../result-columns.js'

@@ -1,4 +1,4 @@
-import type { Cell } from '../../../model/outcome.js'
+import type { Cell } from '../../../core/outcome.js'
 import { COPY_ESCAPES } from '../../../sql/copy-data.js'
 import type { ColumnChoice, CopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { splitRawRows } from '../../../wire/client/copy-pieces.js'

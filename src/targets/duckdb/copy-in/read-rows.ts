@@ -1,5 +1,5 @@
-import type { Cell } from '../../../model/outcome.js'
-import type { CopyData } from '../../../model/statement.js'
+import type { Cell } from '../../../core/outcome.js'
+import type { CopyData } from '../../../core/statement.js'
 import { copyBytes } from '../../../sql/copy-data.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { parseBinaryCopy } from '../../../wire/client/copy-binary.js'

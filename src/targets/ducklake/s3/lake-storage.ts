@@ -1,6 +1,6 @@
 import pLimit from 'p-limit'
-import { assert } from '../../../model/errors.js'
-import { maskEchoedSecret } from '../../../model/secret.js'
+import { assert } from '../../../core/errors.js'
+import { maskEchoedSecret } from '../../../core/secret.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { OWN_PREFIX } from '../../own-names.js'
 import type { S3Client } from './s3-client.js'

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { type NodeControl, STORAGE_NODE } from '../../../model/node-control.js'
+import { type NodeControl, STORAGE_NODE } from '../../../core/node-control.js'
 import {
   expandNodeCommand,
   listConfiguredActions,

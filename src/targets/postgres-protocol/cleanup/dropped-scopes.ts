@@ -1,4 +1,4 @@
-import type { Profile } from '../../../model/profile.js'
+import type { Profile } from '../../../core/profile.js'
 import { isInScope, OWN_PREFIX } from '../../own-names.js'
 import type { ClusterNodes } from '../cluster-nodes.js'
 import { describeFailureReason, type PgNode } from '../pg-node.js'

@@ -1,5 +1,5 @@
-import type { Outcome, Row } from '../../../model/outcome.js'
-import type { ClusterSettings } from '../../../model/topology.js'
+import type { Outcome, Row } from '../../../core/outcome.js'
+import type { ClusterSettings } from '../../../core/topology.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { OWN_PREFIX } from '../../own-names.js'
 import { generic } from '../../profile/generic.js'

@@ -1,5 +1,5 @@
-import { isSuccess, type Outcome } from '../../../model/outcome.js'
-import type { Profile } from '../../../model/profile.js'
+import { isSuccess, type Outcome } from '../../../core/outcome.js'
+import type { Profile } from '../../../core/profile.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { getFirstCell } from '../../first-cell.js'
 import { isInScope, OWN_PREFIX } from '../../own-names.js'

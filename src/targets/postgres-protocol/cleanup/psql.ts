@@ -1,5 +1,5 @@
-import { quoteShellWord } from '../../../model/shell-word.js'
-import type { Shell } from '../../../model/target.js'
+import { quoteShellWord } from '../../../core/shell-word.js'
+import type { Shell } from '../../../core/target.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import {
   type ConnectionSettings,

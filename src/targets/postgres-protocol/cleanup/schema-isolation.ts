@@ -1,5 +1,5 @@
-import { UsageError } from '../../../model/errors.js'
-import { type Failure, isDiskFull, type Outcome } from '../../../model/outcome.js'
+import { UsageError } from '../../../core/errors.js'
+import { type Failure, isDiskFull, type Outcome } from '../../../core/outcome.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { getFirstCell } from '../../first-cell.js'
 

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { isSuccess } from '../../../model/outcome.js'
+import { isSuccess } from '../../../core/outcome.js'
 import { findLeaderAmong } from '../detect-server.js'
 import type { PgNode } from '../pg-node.js'
 import { probeWrite } from './write-probe.js'

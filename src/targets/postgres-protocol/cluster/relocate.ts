@@ -1,5 +1,5 @@
-import { isSuccess } from '../../../model/outcome.js'
-import type { Relocation, RelocationRequest, Scope } from '../../../model/target.js'
+import { isSuccess } from '../../../core/outcome.js'
+import type { Relocation, RelocationRequest, Scope } from '../../../core/target.js'
 import type { ClusterNodes } from '../cluster-nodes.js'
 import type { OpenedOptions } from '../pg-target-options.js'
 import type { ReplicationSupport } from './replication-support.js'

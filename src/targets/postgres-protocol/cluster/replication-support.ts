@@ -1,4 +1,4 @@
-import type { Scope } from '../../../model/target.js'
+import type { Scope } from '../../../core/target.js'
 import type { ClusterNodes } from '../cluster-nodes.js'
 import { hasObjectHooks, ObjectHooks } from '../hooks/object-hooks.js'
 import type { PgNode } from '../pg-node.js'

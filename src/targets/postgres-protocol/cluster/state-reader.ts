@@ -1,8 +1,8 @@
-import { Interrupted } from '../../../model/errors.js'
-import type { Profile } from '../../../model/profile.js'
-import { listReplicas } from '../../../model/replicas.js'
-import type { NodeState, StateOptions } from '../../../model/state.js'
-import type { Topology } from '../../../model/topology.js'
+import { Interrupted } from '../../../core/errors.js'
+import type { Profile } from '../../../core/profile.js'
+import { listReplicas } from '../../../core/replicas.js'
+import type { NodeState, StateOptions } from '../../../core/state.js'
+import type { Topology } from '../../../core/topology.js'
 import { listDifferingObjects } from '../../../values/compare/states.js'
 import {
   buildNoCatalogState,

@@ -1,5 +1,5 @@
-import { isSuccess } from '../../../model/outcome.js'
-import type { Topology } from '../../../model/topology.js'
+import { isSuccess } from '../../../core/outcome.js'
+import type { Topology } from '../../../core/topology.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { getFirstCell } from '../../first-cell.js'
 import type { ObjectHooks } from '../hooks/object-hooks.js'

@@ -1,4 +1,4 @@
-import { isSuccess, type Outcome } from '../../../model/outcome.js'
+import { isSuccess, type Outcome } from '../../../core/outcome.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import type { PgNode } from '../pg-node.js'
 

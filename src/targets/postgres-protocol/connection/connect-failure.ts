@@ -1,4 +1,4 @@
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
 
 /** Connection failures for which a retry may help, either later or with different encryption. */
 export type ConnectFailureReason =

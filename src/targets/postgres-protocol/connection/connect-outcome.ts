@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../model/outcome.js'
+import type { Outcome } from '../../../core/outcome.js'
 import type { ConnectFailure } from './connect-failure.js'
 
 /** The outcome of a connection attempt that the run's deadline interrupted. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
-import { NOT_LISTENING } from '../../../compat/outcomes.js'
-import { maskEchoedSecret } from '../../../model/secret.js'
+import { NOT_LISTENING } from '../../../core/compat/outcomes.js'
+import { maskEchoedSecret } from '../../../core/secret.js'
 import {
   type ConnectionSettings,
   formatAddress,

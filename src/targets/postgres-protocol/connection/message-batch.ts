@@ -1,6 +1,6 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import type { Column, Notice, Outcome, TransactionStatus } from '../../../model/outcome.js'
-import type { Delivery, WireForm } from '../../../model/statement.js'
+import type { Column, Notice, Outcome, TransactionStatus } from '../../../core/outcome.js'
+import type { Delivery, WireForm } from '../../../core/statement.js'
 import { hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { takeRequiredParameters } from '../../../sql/parameters.js'
 import { splitStatements } from '../../../sql/split.js'

@@ -1,5 +1,5 @@
-import type { Outcome } from '../../../model/outcome.js'
-import { maskEchoedSecret } from '../../../model/secret.js'
+import type { Outcome } from '../../../core/outcome.js'
+import { maskEchoedSecret } from '../../../core/secret.js'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import type { WireReply, WireStatement } from './message-batch.js'
 

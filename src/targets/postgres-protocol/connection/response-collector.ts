@@ -1,5 +1,5 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import { CELL_BYTES, RESULT_BYTES_MAX, ROW_BYTES } from '../../../model/limits.js'
+import { CELL_BYTES, RESULT_BYTES_MAX, ROW_BYTES } from '../../../core/limits.js'
 import type {
   Cell,
   Column,
@@ -7,10 +7,10 @@ import type {
   Outcome,
   Row,
   TransactionStatus,
-} from '../../../model/outcome.js'
-import { MISCOUNTED } from '../../../model/outcome.js'
-import { findPgTypeByOid } from '../../../types/sql-types.js'
+} from '../../../core/outcome.js'
+import { MISCOUNTED } from '../../../core/outcome.js'
 import { isByteEncodedType } from '../../../values/postgres/cell-encoding.js'
+import { findPgTypeByOid } from '../../../values/types/sql-types.js'
 import {
   type BackendMessage,
   countOfTag,

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import type { Notice, Outcome, Unknown } from '../../../model/outcome.js'
+import type { Notice, Outcome, Unknown } from '../../../core/outcome.js'
 import { readMessage } from '../../../wire/client/backend-message.js'
 import {
   type BufferedMessage,

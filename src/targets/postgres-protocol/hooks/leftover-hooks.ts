@@ -1,4 +1,4 @@
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
 import { getSharedStatementReader } from '../../containment/reader.js'
 import type { PgNode } from '../pg-node.js'
 import { ObjectHooks } from './object-hooks.js'

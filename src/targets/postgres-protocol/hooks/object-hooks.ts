@@ -1,4 +1,4 @@
-import { isSuccess } from '../../../model/outcome.js'
+import { isSuccess } from '../../../core/outcome.js'
 import type { StatementReader } from '../../../sql/names/statement-facts.js'
 import { quoteTableName } from '../../state/portable-state.js'
 import { describeFailureReason, type PgNode } from '../pg-node.js'

@@ -1,5 +1,5 @@
-import { firstLine } from '../../../model/clip.js'
-import { UsageError } from '../../../model/errors.js'
+import { firstLine } from '../../../core/clip.js'
+import { UsageError } from '../../../core/errors.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { tokenize } from '../../../sql/lexer.js'
 import { parseStringLiteral } from '../../../sql/string-value.js'

@@ -1,4 +1,4 @@
-import { assert } from '../../../model/errors.js'
+import { assert } from '../../../core/errors.js'
 import { hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import type { ExpectedResponse, WireReply, WireStatement } from '../connection/message-batch.js'
 import type { WireConnection } from '../connection/wire-connection.js'

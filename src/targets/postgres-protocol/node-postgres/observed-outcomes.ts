@@ -1,5 +1,5 @@
 import type pg from 'pg'
-import { type Column, isSuccess, type Outcome, type Rows } from '../../../model/outcome.js'
+import { type Column, isSuccess, type Outcome, type Rows } from '../../../core/outcome.js'
 import { sentText } from '../../../values/postgres/cell-encoding.js'
 import { checkNodePostgresValue } from '../../../values/postgres/node-postgres-values.js'
 import { WireViolation } from '../../../wire/client/wire-violation.js'

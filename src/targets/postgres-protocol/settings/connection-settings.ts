@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
 import type { EndpointHooks } from '../endpoint-hooks.js'
 import type { Overrides } from '../overrides.js'
 import { type HostPort, parseHostList } from './host-list.js'

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
-import { refuse } from '../../../model/errors.js'
+import { refuse } from '../../../core/errors.js'
 import type { ConnectionParameters } from './parameters.js'
 
 export interface HostPort {

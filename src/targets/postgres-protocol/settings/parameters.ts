@@ -1,5 +1,5 @@
-import { UsageError } from '../../../model/errors.js'
-import { findNearestWord } from '../../../model/nearest.js'
+import { UsageError } from '../../../core/errors.js'
+import { findNearestWord } from '../../../core/nearest.js'
 
 /** How goldeneye treats a parameter of libpq. */
 interface ParameterSupport {

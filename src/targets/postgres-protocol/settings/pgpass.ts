@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs'
 import { platform } from 'node:os'
-import { readTextFile } from '../../../files/read-text.js'
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
+import { readTextFile } from '../../../core/files/read-text.js'
 import { SOCKET_FOLDERS } from './host-list.js'
 
 /** The lookup key for a password in a pgpass file. */

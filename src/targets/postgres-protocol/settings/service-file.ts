@@ -1,5 +1,5 @@
-import { readTextFile } from '../../../files/read-text.js'
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
+import { readTextFile } from '../../../core/files/read-text.js'
 import {
   type ConnectionParameter,
   type ConnectionParameters,

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { refuse } from '../../../model/errors.js'
+import { refuse } from '../../../core/errors.js'
 import type { ConnectionParameter, ConnectionParameters } from './parameters.js'
 
 const SSL_MODES = [

@@ -1,4 +1,4 @@
-import { UsageError } from '../../../model/errors.js'
+import { UsageError } from '../../../core/errors.js'
 import {
   type ConnectionParameter,
   type ConnectionParameters,

@@ -5,10 +5,10 @@ import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { parseCase } from '../../../../src/cases/case-file.js'
 import { exportScript } from '../../../../src/cases/export/script.js'
-import type { MutantName } from '../../../../src/faults/mutants.js'
 import { openLocalEngine } from '../../../../src/lab/local-engine.js'
 import { startPgServer } from '../../../../src/lab/pgwire/server.js'
-import { buildTypeSpellingMap, COMMON_TYPES } from '../../../../src/types/profile-oids.js'
+import type { MutantName } from '../../../../src/mutants/mutants.js'
+import { buildTypeSpellingMap, COMMON_TYPES } from '../../../../src/values/types/profile-oids.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-script-test-'))
 beforeAll(() => symlinkSync(resolve('node_modules'), join(folder, 'node_modules')))

@@ -6,11 +6,11 @@ import { parseCase } from '../../../../src/cases/case-file.js'
 import { exportTest } from '../../../../src/cases/export/test.js'
 import { formatRecordSql, formatResultLines } from '../../../../src/cases/export/test-result.js'
 import { convertSqlLogicTest } from '../../../../src/cases/import/sqllogictest/convert.js'
+import type { Case } from '../../../../src/core/case.js'
+import type { StepRecord } from '../../../../src/core/history.js'
+import { type Plan, statementsOf } from '../../../../src/core/plan.js'
 import { executePlan } from '../../../../src/execute/execute.js'
 import { planOf } from '../../../../src/generate/sample.js'
-import type { Case } from '../../../../src/model/case.js'
-import type { StepRecord } from '../../../../src/model/history.js'
-import { type Plan, statementsOf } from '../../../../src/model/plan.js'
 import {
   type DuckDBTarget,
   openDuckDBTarget,

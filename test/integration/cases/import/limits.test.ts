@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { loadCase } from '../../../../src/cases/import/load.js'
-import { UsageError } from '../../../../src/model/errors.js'
-import { TEXT_LENGTH_MAX } from '../../../../src/model/limits.js'
-import { statementsOf } from '../../../../src/model/plan.js'
+import { UsageError } from '../../../../src/core/errors.js'
+import { TEXT_LENGTH_MAX } from '../../../../src/core/limits.js'
+import { statementsOf } from '../../../../src/core/plan.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-limits-'))
 afterAll(() => rmSync(folder, { recursive: true }))

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { MUTANTS, type MutantName } from '../../../../src/faults/mutants.js'
-import { QUERIES } from '../../../../src/faults/queries.js'
-import { WRITES } from '../../../../src/faults/writes.js'
+import { MUTANTS, type MutantName } from '../../../../src/mutants/mutants.js'
+import { QUERIES } from '../../../../src/mutants/queries.js'
+import { WRITES } from '../../../../src/mutants/writes.js'
 import { cancelUntil } from '../../../cancel-until.js'
 import {
   bind,

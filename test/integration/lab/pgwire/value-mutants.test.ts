@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { MUTANTS, type MutantName } from '../../../../src/faults/mutants.js'
+import { MUTANTS, type MutantName } from '../../../../src/mutants/mutants.js'
 import {
   bind,
   cellsOf,

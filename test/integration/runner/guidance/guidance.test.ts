@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { parseCase } from '../../../../src/cases/case-file.js'
+import { statementsOf } from '../../../../src/core/plan.js'
+import type { Workload } from '../../../../src/core/workload.js'
+import { tryPlan } from '../../../../src/execute/both-sides/trial.js'
 import { planOf } from '../../../../src/generate/sample.js'
-import { statementsOf } from '../../../../src/model/plan.js'
-import type { Workload } from '../../../../src/model/workload.js'
 import {
   type Guidance,
   NO_GUIDANCE,
@@ -19,7 +20,6 @@ import {
   extractGuidanceWords,
 } from '../../../../src/runner/guidance/weights.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
-import { tryPlan } from '../../../../src/trial/trial.js'
 import { queries } from '../../../../workloads/queries/queries.js'
 import { twoDuckDBs } from '../../../unit/runner/two-duckdbs.js'
 

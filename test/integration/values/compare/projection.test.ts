@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { Projection } from '../../../../src/model/profile.js'
-import { parseDuckType } from '../../../../src/types/duck-type.js'
-import { lostOnWire } from '../../../../src/types/loss-on-wire.js'
+import type { Projection } from '../../../../src/core/profile.js'
 import {
   applyLossProjection,
   applyProjection,
   listColumnLosses,
 } from '../../../../src/values/compare/projection.js'
 import { duckTypeOfOid } from '../../../../src/values/postgres/wire-canonical.js'
+import { parseDuckType } from '../../../../src/values/types/duck-type.js'
+import { lostOnWire } from '../../../../src/values/types/loss-on-wire.js'
 import { SCALARS } from '../../../unit/values/expressions.js'
 import { useReference } from '../../../unit/values/reference.js'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Step } from '../../../../src/model/plan.js'
+import type { Step } from '../../../../src/core/plan.js'
 import { WAITING } from '../../../unit/workloads/ducklake-metadata/waiting-plans.js'
 import { runPlan } from '../../../unit/workloads/ducklake-metadata-run.js'
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { loadCase } from '../../../../src/cases/import/load.js'
 import { openCaseStream } from '../../../../src/cases/import/stream/case-stream.js'
-import { type Plan, statementsOf } from '../../../../src/model/plan.js'
+import { type Plan, statementsOf } from '../../../../src/core/plan.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-databases-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

@@ -1,7 +1,7 @@
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
-import { loadInputs } from '../../../../src/api/inputs/load-inputs.js'
 import { loadCase } from '../../../../src/cases/import/load.js'
+import { loadInputs } from '../../../../src/commands/shared/inputs/load-inputs.js'
 import { type Files, listSql, writeFolder, zip } from './inputs.js'
 
 const [A, B, C, DOWN] = ['SELECT 1;', 'SELECT 2', 'SELECT 3;', 'DROP TABLE t;']

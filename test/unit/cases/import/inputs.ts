@@ -5,7 +5,7 @@ import AdmZip from 'adm-zip'
 import { onTestFinished } from 'vitest'
 import { loadCase } from '../../../../src/cases/import/load.js'
 import type { LoadedCase } from '../../../../src/cases/import/loaded-case.js'
-import { statementsOf } from '../../../../src/model/plan.js'
+import { statementsOf } from '../../../../src/core/plan.js'
 
 export type Files = Readonly<Record<string, string | Uint8Array>>
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { hasAtLeastBytes } from '../../../../src/files/stream-text.js'
+import { hasAtLeastBytes } from '../../../../src/core/files/stream-text.js'
 import {
   auditLine,
   csvLine,

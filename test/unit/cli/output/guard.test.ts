@@ -7,7 +7,7 @@ import { LiveState } from '../../../../src/report/console/state.js'
 import type { EventBody } from '../../../../src/report/events.js'
 import { formatUntriaged } from '../../../../src/report/format.js'
 import { summarizeRun } from '../../../../src/report/summary.js'
-import { escapeForTerminal } from '../../../../src/terminal/guard.js'
+import { escapeForTerminal } from '../../../../src/report/terminal/guard.js'
 import { numbered, syntheticRun } from '../../report/synthetic-run.js'
 
 afterEach(() => void vi.unstubAllEnvs())

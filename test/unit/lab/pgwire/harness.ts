@@ -1,11 +1,11 @@
 import { connect, type Socket } from 'node:net'
-import { type Mutations, NO_MUTATIONS } from '../../../../src/faults/mutants.js'
 import { type LocalEngine, openLocalEngine } from '../../../../src/lab/local-engine.js'
 import {
   type PgServer,
   type PgServerOptions,
   startPgServer,
 } from '../../../../src/lab/pgwire/server.js'
+import { type Mutations, NO_MUTATIONS } from '../../../../src/mutants/mutants.js'
 import { FrameReader, type WireMessage } from '../../../../src/wire/server/frame-reader.js'
 import type { MessageWriter } from '../../../../src/wire/server/message-writer.js'
 import { buildWireMessage, serializeMessage } from '../../../../src/wire/server/messages.js'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { catalogInvariants } from '../../../../oracles/catalog-invariants/catalog-invariants.js'
-import { questionIn } from '../../../../src/judge/oracle-query-header.js'
-import type { CheckRecord } from '../../../../src/model/check.js'
-import type { Evidence, History, StepRecord } from '../../../../src/model/history.js'
-import type { Outcome, Row } from '../../../../src/model/outcome.js'
-import { type Plan, type Step, statementsOf } from '../../../../src/model/plan.js'
-import { statement } from '../../../../src/model/statement.js'
+import { questionIn } from '../../../../src/compare/oracle-query-header.js'
+import type { CheckRecord } from '../../../../src/core/check.js'
+import type { Evidence, History, StepRecord } from '../../../../src/core/history.js'
+import type { Outcome, Row } from '../../../../src/core/outcome.js'
+import { type Plan, type Step, statementsOf } from '../../../../src/core/plan.js'
+import { statement } from '../../../../src/core/statement.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 
 function say(sql: string, session = 'a'): Step {

@@ -5,9 +5,9 @@ import {
   pickEvenlySpaced,
 } from '../../../../oracles/catalog-invariants/checks.js'
 import { parseMetadataStatements } from '../../../../oracles/catalog-invariants/statements.js'
-import type { ErrorClass } from '../../../../src/model/error-class.js'
-import type { Plan, Step } from '../../../../src/model/plan.js'
-import { statement } from '../../../../src/model/statement.js'
+import type { ErrorClass } from '../../../../src/core/error-class.js'
+import type { Plan, Step } from '../../../../src/core/plan.js'
+import { statement } from '../../../../src/core/statement.js'
 
 const M = '"${schema:lake}".'
 const SNAPSHOT = `INSERT INTO ${M}ducklake_snapshot VALUES (1)`

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { commitProtocol } from '../../../../oracles/commit-protocol/commit-protocol.js'
-import type { Outcome } from '../../../../src/model/outcome.js'
-import { mismatchesIn } from '../../../../src/model/verdict.js'
+import type { Outcome } from '../../../../src/core/outcome.js'
+import { mismatchesIn } from '../../../../src/core/verdict.js'
 import { lab } from '../../../../src/targets/profile/lab.js'
 import { postgres } from '../../../../src/targets/profile/postgres.js'
 import {

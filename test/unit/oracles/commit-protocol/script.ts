@@ -1,7 +1,7 @@
-import type { Evidence, StepRecord } from '../../../../src/model/history.js'
-import type { Outcome, TransactionStatus } from '../../../../src/model/outcome.js'
-import type { Plan, Step } from '../../../../src/model/plan.js'
-import { statement } from '../../../../src/model/statement.js'
+import type { Evidence, StepRecord } from '../../../../src/core/history.js'
+import type { Outcome, TransactionStatus } from '../../../../src/core/outcome.js'
+import type { Plan, Step } from '../../../../src/core/plan.js'
+import { statement } from '../../../../src/core/statement.js'
 
 /** One line of a script: a session, its statement and the subject's response. */
 export type Line = readonly [

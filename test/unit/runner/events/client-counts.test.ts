@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { ClientEvent, ExpectedWrite } from '../../../../src/model/client.js'
-import type { Outcome } from '../../../../src/model/outcome.js'
-import { statement } from '../../../../src/model/statement.js'
+import type { ClientEvent, ExpectedWrite } from '../../../../src/core/client.js'
+import type { Outcome } from '../../../../src/core/outcome.js'
+import { statement } from '../../../../src/core/statement.js'
 import { countClientActivity } from '../../../../src/runner/events/client-counts.js'
 
 const DONE: Outcome = { kind: 'done', affected: 1 }

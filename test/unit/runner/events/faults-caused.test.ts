@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { ClientEvent, Note } from '../../../../src/model/client.js'
-import type { Outcome } from '../../../../src/model/outcome.js'
-import { statement } from '../../../../src/model/statement.js'
+import type { ClientEvent, Note } from '../../../../src/core/client.js'
+import type { Outcome } from '../../../../src/core/outcome.js'
+import { statement } from '../../../../src/core/statement.js'
 import { countLostWrites } from '../../../../src/runner/events/client-writes.js'
 import { buildFaultsCausedEvent } from '../../../../src/runner/events/faults-caused.js'
 

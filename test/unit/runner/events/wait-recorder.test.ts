@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { ClientEvent } from '../../../../src/model/client.js'
-import type { Outcome, Unknown } from '../../../../src/model/outcome.js'
-import { statement } from '../../../../src/model/statement.js'
+import type { ClientEvent } from '../../../../src/core/client.js'
+import type { Outcome, Unknown } from '../../../../src/core/outcome.js'
+import { statement } from '../../../../src/core/statement.js'
 import type { EventBody } from '../../../../src/report/events.js'
 import { WaitRecorder } from '../../../../src/runner/events/wait-recorder.js'
 

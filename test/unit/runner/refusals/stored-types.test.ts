@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../../src/cases/case-file.js'
-import type { Plan } from '../../../../src/model/plan.js'
+import type { Plan } from '../../../../src/core/plan.js'
 import { StoredTypes } from '../../../../src/runner/refusals/stored-types.js'
 import { duckdbGrammar } from '../../../../src/targets/duckdb/grammar.js'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Target } from '../../../../src/model/target.js'
+import type { Target } from '../../../../src/core/target.js'
 import {
   buildCreateSecrets,
   buildDropSecrets,

@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { readDelivery } from '../../../../src/cases/wire-form.js'
-import type { Outcome } from '../../../../src/model/outcome.js'
+import type { Outcome } from '../../../../src/core/outcome.js'
 import { BridgedClient } from '../../../../src/targets/postgres-protocol/node-postgres/bridged-client.js'
 import { applyResponse } from '../../../../src/targets/postgres-protocol/node-postgres/observed-outcomes.js'
 import { toApplicationValue } from '../../../../src/targets/postgres-protocol/node-postgres/parameter-values.js'
-import { parseDuckType } from '../../../../src/types/duck-type.js'
-import { ARRAY_OIDS, OID } from '../../../../src/types/sql-types.js'
 import { columnReader } from '../../../../src/values/postgres/column-reader.js'
+import { parseDuckType } from '../../../../src/values/types/duck-type.js'
+import { ARRAY_OIDS, OID } from '../../../../src/values/types/sql-types.js'
 import { readMessage } from '../../../../src/wire/client/backend-message.js'
 
 function buildMessage(type: string, body: Buffer | string): Buffer {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Outcome } from '../../../../src/model/outcome.js'
+import type { Outcome } from '../../../../src/core/outcome.js'
 import { buildQuackCall, unwrapQuackOutcome } from '../../../../src/targets/quack/call.js'
 
 test("a statement cannot escape the call's quoting", () => {

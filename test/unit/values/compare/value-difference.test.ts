@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseDuckType } from '../../../../src/types/duck-type.js'
 import { classifyValueDifference } from '../../../../src/values/compare/value-difference.js'
+import { parseDuckType } from '../../../../src/values/types/duck-type.js'
 
 test.each([
   ['DOUBLE', 'nan', null, 'DOUBLE', 'nan became NULL'],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { parseDuckType } from '../../../../src/types/duck-type.js'
 import { columnReader } from '../../../../src/values/postgres/column-reader.js'
 import { wireCanonical } from '../../../../src/values/postgres/wire-canonical.js'
+import { parseDuckType } from '../../../../src/values/types/duck-type.js'
 
 const bytes = (hex: string) => Buffer.from(hex.replaceAll(' ', ''), 'hex').toString('latin1')
 const binary = (oid: number) => ({ kind: 'pg', oid, modifier: -1, format: 'binary' }) as const

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { parseDuckType } from '../../../../src/types/duck-type.js'
 import { columnReader } from '../../../../src/values/postgres/column-reader.js'
 import { getTextReader } from '../../../../src/values/postgres/from-pg-text.js'
+import { parseDuckType } from '../../../../src/values/types/duck-type.js'
 
 test.each([
   ['BOOLEAN', 't', 'true'],

@@ -1,11 +1,11 @@
 import { types } from 'pg'
 import { expect, test } from 'vitest'
-import { parseDuckType } from '../../../../src/types/duck-type.js'
 import {
   columnReader,
   recoverIntendedValue,
 } from '../../../../src/values/postgres/column-reader.js'
 import { createMisreadCheck } from '../../../../src/values/postgres/misread-text.js'
+import { parseDuckType } from '../../../../src/values/types/duck-type.js'
 
 const NUMERIC_8_2 = ((8 << 16) | 2) + 4
 

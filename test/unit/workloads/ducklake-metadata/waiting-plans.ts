@@ -1,4 +1,4 @@
-import type { Plan } from '../../../../src/model/plan.js'
+import type { Plan } from '../../../../src/core/plan.js'
 import {
   planOperationAction,
   planRaceAction,

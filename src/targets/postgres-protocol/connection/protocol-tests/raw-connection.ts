@@ -1,4 +1,4 @@
-import type { ProtocolResponse } from '../../../../model/protocol-test.js'
+import type { ProtocolResponse } from '../../../../core/protocol-test.js'
 import { readReportFields } from '../../../../wire/client/backend-message.js'
 import type { BufferedMessage } from '../../../../wire/client/frame-reader.js'
 import { MessageReader } from '../../../../wire/client/message-reader.js'

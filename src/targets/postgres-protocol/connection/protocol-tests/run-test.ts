@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { isSuccess, type Outcome } from '../../../../model/outcome.js'
+import { isSuccess, type Outcome } from '../../../../core/outcome.js'
 import {
   describeProtocolResponse,
   type InvalidTest,
@@ -9,8 +9,8 @@ import {
   type ProtocolTest,
   type ProtocolTestResult,
   type ValidTestName,
-} from '../../../../model/protocol-test.js'
-import type { Limits } from '../../../../model/target.js'
+} from '../../../../core/protocol-test.js'
+import type { Limits } from '../../../../core/target.js'
 import {
   buildVariation,
   MARKER,

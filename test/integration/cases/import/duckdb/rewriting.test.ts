@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { isSuccess, type Outcome } from '../../../../../src/model/outcome.js'
-import { type Plan, planOfSessions } from '../../../../../src/model/plan.js'
+import { isSuccess, type Outcome } from '../../../../../src/core/outcome.js'
+import { type Plan, planOfSessions } from '../../../../../src/core/plan.js'
 import { quoteString } from '../../../../../src/sql/identifiers.js'
 import { splitStatements } from '../../../../../src/sql/split.js'
 import {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { loadCase } from '../../../../../src/cases/import/load.js'
 import { isLargeFile, openCaseStream } from '../../../../../src/cases/import/stream/case-stream.js'
-import type { Step } from '../../../../../src/model/plan.js'
+import type { Step } from '../../../../../src/core/plan.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-scripts-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

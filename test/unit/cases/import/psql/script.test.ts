@@ -5,8 +5,8 @@ import fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { parseCaseWithLines } from '../../../../../src/cases/case-file.js'
 import { convertScript } from '../../../../../src/cases/import/stream/script-steps.js'
-import { UsageError } from '../../../../../src/model/errors.js'
-import { statementsOf } from '../../../../../src/model/plan.js'
+import { UsageError } from '../../../../../src/core/errors.js'
+import { statementsOf } from '../../../../../src/core/plan.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-psql-'))
 afterAll(() => rmSync(folder, { recursive: true }))

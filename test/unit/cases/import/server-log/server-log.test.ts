@@ -7,7 +7,7 @@ import {
   readParameters,
 } from '../../../../../src/cases/import/server-log/parameters.js'
 import { SkipCount } from '../../../../../src/cases/import/skips.js'
-import { UsageError } from '../../../../../src/model/errors.js'
+import { UsageError } from '../../../../../src/core/errors.js'
 import { statementsOfLog } from './statements-of-log.js'
 
 const quote = (field: string) => `"${field.replaceAll('"', '""')}"`

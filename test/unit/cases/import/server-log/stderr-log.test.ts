@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readStderrLog } from '../../../../../src/cases/import/server-log/stderr-log.js'
 import { SkipCount } from '../../../../../src/cases/import/skips.js'
-import { UsageError } from '../../../../../src/model/errors.js'
+import { UsageError } from '../../../../../src/core/errors.js'
 import { statementsOfLog } from './statements-of-log.js'
 
 function read(text: string, prefix?: string) {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { convertSqlLogicTest } from '../../../../../src/cases/import/sqllogictest/convert.js'
-import { type Plan, statementsOf } from '../../../../../src/model/plan.js'
+import { type Plan, statementsOf } from '../../../../../src/core/plan.js'
 
 const convert = (text: string, repository?: string) =>
   convertSqlLogicTest(text, 'suite/test/sql/a.test', { repository })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { UsageError } from '../../../../../src/model/errors.js'
+import { UsageError } from '../../../../../src/core/errors.js'
 import { parseTestFile } from './parsed.js'
 
 const steps = (text: string) => parseTestFile(text, 'a.test').steps

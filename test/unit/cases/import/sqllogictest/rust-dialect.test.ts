@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { convertSqlLogicTest } from '../../../../../src/cases/import/sqllogictest/convert.js'
-import { statementsOf } from '../../../../../src/model/plan.js'
+import { statementsOf } from '../../../../../src/core/plan.js'
 import { parseTestFile } from './parsed.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-slt-'))

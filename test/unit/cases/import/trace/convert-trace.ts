@@ -1,6 +1,6 @@
 import { convertRecords, type TracePlan } from '../../../../../src/cases/import/trace/trace.js'
 import { TraceReader } from '../../../../../src/cases/import/trace/trace-records.js'
-import type { ErrorClass } from '../../../../../src/model/error-class.js'
+import type { ErrorClass } from '../../../../../src/core/error-class.js'
 
 /** Converts a whole trace to a plan, with the error class of each step that failed in the recording. */
 export function convertTrace(

@@ -1,8 +1,0 @@
-import type { CheckContext } from '../../expectations/run-checks.js'
-import type { EventBody } from '../../report/events.js'
-
-/** The work of the command once both sides are open. */
-export type CheckJob = (
-  context: CheckContext,
-  output: { readonly emit: (event: EventBody) => void; readonly secrets: readonly string[] },
-) => Promise<void>

@@ -1,0 +1,90 @@
+import type { Parameter } from '../../core/statement.js'
+import { findClosingBracket, iterateTopLevelIndexes } from '../../sql/brackets.js'
+import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
+import type { ParsedPlanStatement } from './reading.js'
+import { listTypeEdges, type ParsedType, readType } from './type-names.js'
+
+/** `result:LIST of DATE`, `parameter:DATE 2`, `parameter:DATE null`, `column:DATE`, `cast:DATE` */
+export function* listTypeFeatures(read: ParsedPlanStatement): Generator<string> {
+  const { outcome, sent, tokens, kind } = read
+  if (outcome?.kind === 'rows') {
+    for (const { type } of outcome.columns) {
+      if (type.kind === 'duckdb') yield* listPrefixedTypeEdges('result', parseTypeName(type.name))
+    }
+  }
+  for (const [at, parameter] of sent.params.entries())
+    yield* listParameterFeatures(parameter, at + 1)
+  if (kind === 'CREATE TABLE')
+    for (const type of listDeclaredColumnTypes(tokens)) yield* listPrefixedTypeEdges('column', type)
+  if (kind === 'ALTER TABLE') yield* listPrefixedTypeEdges('column', findAlteredColumnType(tokens))
+  for (const type of listCastTypes(tokens)) yield* listPrefixedTypeEdges('cast', type)
+}
+
+/** Parameters at this position or later share one feature. */
+const PLACES_MAX = 6
+
+function* listParameterFeatures({ type, text }: Parameter, place: number): Generator<string> {
+  const name = parseTypeName(type)?.name ?? 'of the case'
+  yield* listPrefixedTypeEdges('parameter', parseTypeName(type))
+  yield `parameter:${name} ${place < PLACES_MAX ? place : 'later'}`
+  if (text === null) yield `parameter:${name} null`
+}
+
+function* listPrefixedTypeEdges(kind: string, type: ParsedType | undefined): Generator<string> {
+  if (type) for (const edge of listTypeEdges(type)) yield `${kind}:${edge}`
+}
+
+export function parseTypeName(name: string): ParsedType | undefined {
+  return readType(significantTokens(name), 0)
+}
+
+const CONSTRAINTS = /^(?:PRIMARY|FOREIGN|UNIQUE|CHECK|CONSTRAINT|EXCLUDE|LIKE)$/
+const NO_TYPE = /^(?:PRIMARY|UNIQUE|CHECK|DEFAULT|NOT|NULL|REFERENCES|GENERATED|AS|COLLATE)$/
+
+function* listDeclaredColumnTypes(tokens: readonly Token[]): Generator<ParsedType> {
+  const open = tokens.findIndex(({ text }) => text === '(')
+  const asAt = tokens.findIndex((token) => wordOf(token) === 'AS')
+  if (open < 0 || (asAt >= 0 && asAt < open)) return
+  const end = findClosingBracket(tokens, open)
+  for (let at = open + 1; at < end; at = findNextListItem(tokens, at, end)) {
+    if (CONSTRAINTS.test(wordOf(tokens[at])) || NO_TYPE.test(wordOf(tokens[at + 1]))) continue
+    const type = readType(tokens, at + 1)
+    if (type) yield type
+  }
+}
+
+function findNextListItem(tokens: readonly Token[], from: number, end: number): number {
+  for (const at of iterateTopLevelIndexes(tokens, from, end))
+    if (tokens[at]?.text === ',') return at + 1
+  return end
+}
+
+/** The type in `ADD COLUMN [IF NOT EXISTS] c DATE` or `ALTER c [SET DATA] TYPE DATE`. */
+function findAlteredColumnType(tokens: readonly Token[]): ParsedType | undefined {
+  const words = tokens.map(wordOf)
+  const typeAt = words.lastIndexOf('TYPE')
+  if (typeAt > 0) return readType(tokens, typeAt + 1)
+  const addAt = words.indexOf('ADD')
+  if (addAt < 0 || CONSTRAINTS.test(words[addAt + 1] ?? '')) return undefined
+  let at = addAt + 1
+  while (/^(?:COLUMN|IF|NOT|EXISTS)$/.test(words[at] ?? '')) at += 1
+  return readType(tokens, at + 1)
+}
+
+/** The types in `x::DATE`, `CAST(x AS DATE)` and `TRY_CAST(x AS DATE)`. */
+function* listCastTypes(tokens: readonly Token[]): Generator<ParsedType> {
+  for (const [at, token] of tokens.entries()) {
+    const typeAt = token.text === '::' ? at + 1 : findCastTypeIndex(tokens, at)
+    const type = typeAt === undefined ? undefined : readType(tokens, typeAt)
+    if (type) yield type
+  }
+}
+
+/** Returns the index after the last top-level AS inside `CAST(...)`. */
+function findCastTypeIndex(tokens: readonly Token[], at: number): number | undefined {
+  if (!/^(?:TRY_)?CAST$/.test(wordOf(tokens[at])) || tokens[at + 1]?.text !== '(') return undefined
+  const end = findClosingBracket(tokens, at + 1)
+  const inside = [...iterateTopLevelIndexes(tokens, at + 2, end)]
+  const asAt = inside.findLast((index) => wordOf(tokens[index]) === 'AS')
+  return asAt === undefined ? undefined : asAt + 1
+}

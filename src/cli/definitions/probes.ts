@@ -1,0 +1,91 @@
+import { CONFIG, EXTENSIONS, type Flags, QUIET, WAIT } from './flags.js'
+import type { Subcommands } from './verb.js'
+import { summarize } from './verb.js'
+
+const PROBED: Flags = {
+  '--subject <target>':
+    'probe this target: lab, a URL or a name from the config file (default: lab)',
+  '--profile <name>': 'use this server profile: a name, or a file from probe profile',
+  ...EXTENSIONS,
+  ...CONFIG,
+  ...WAIT,
+}
+const WRITES: Flags = {
+  '--force': 'overwrite files that exist',
+  ...QUIET,
+}
+const PAGES: Flags = {
+  '--html <file>': 'write the report as HTML',
+  '--json <file>': 'write the report as JSON',
+}
+const ONLY_TYPE: Flags = {
+  '--type <name>': {
+    says: 'probe only this type, such as DATE or LIST; may be repeated',
+    many: true,
+  },
+}
+
+/** The reference of a probe is always standalone DuckDB. */
+export const PROBES: Subcommands = {
+  probe: {
+    says: 'find out what a server supports: types, SQL, drivers and DuckLake catalogs',
+  },
+  'probe types': {
+    says: 'compare every type with DuckDB, as a result and as a parameter, in text and binary format',
+    flags: {
+      ...PROBED,
+      ...ONLY_TYPE,
+      '--values <n>':
+        'test this many random values per type, besides its edge values (default: 20)',
+      '--seed <number>':
+        'generate the values from this seed (default: a random seed, which is printed)',
+      ...PAGES,
+      ...WRITES,
+    },
+    run: async (options) =>
+      summarize((await import('../../commands/probe/probe-types.js')).probeTypes(options)),
+  },
+  'probe sql': {
+    says: 'test which DuckDB statements, clauses, types and functions the server supports (its SQL contract)',
+    flags: {
+      ...PROBED,
+      '--feature <name>': {
+        says: 'probe only this feature, such as PIVOT or list_sum; may be repeated',
+        many: true,
+      },
+      ...PAGES,
+      '--output <file>': 'write the contract to this file, for use with --against',
+      '--against <file>': 'print what changed since that contract was written',
+      ...WRITES,
+    },
+    run: async (options) =>
+      summarize((await import('../../commands/probe/probe-sql.js')).probeSql(options)),
+  },
+  'probe drivers': {
+    says: 'test which drivers work with the server: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy and others',
+    flags: { ...PROBED, ...PAGES, ...WRITES },
+    run: async (options) =>
+      summarize((await import('../../commands/probe/probe-drivers.js')).probeDriversOf(options)),
+  },
+  'probe profile': {
+    says: "write a profile of the server's capabilities and type formats, for use with --profile",
+    flags: {
+      ...PROBED,
+      ...ONLY_TYPE,
+      '--output <file>': 'write the profile to this file instead of stdout',
+      '--against <file>': 'print what changed since that profile was written',
+      ...WRITES,
+    },
+    run: async (options) =>
+      summarize(
+        (await import('../../commands/probe/probe-types.js')).probeProfile(options),
+        options.against === undefined ? 'stderr' : 'stdout',
+      ),
+  },
+  'probe ducklake': {
+    says: 'test whether the server meets each requirement of a DuckLake catalog',
+    flags: PROBED,
+    run: async (options) =>
+      summarize((await import('../../commands/probe/probe.js')).probeDucklake(options)),
+  },
+}

@@ -1,0 +1,8 @@
+import type { EventBody } from '../../report/events.js'
+import type { CheckContext } from './expectations/run-checks.js'
+
+/** The work of the command once both sides are open. */
+export type CheckJob = (
+  context: CheckContext,
+  output: { readonly emit: (event: EventBody) => void; readonly secrets: readonly string[] },
+) => Promise<void>

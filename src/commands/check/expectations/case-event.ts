@@ -1,0 +1,73 @@
+import { clipLine } from '../../../core/clip.js'
+import { groupBy } from '../../../core/group-by.js'
+import { statementAt } from '../../../core/plan.js'
+import { CHANGE_KINDS, type CheckChange } from '../../../report/checks/check-events.js'
+import type { EventBody } from '../../../report/events.js'
+import { type CheckLocation, formatCheckId, parseStepIndex } from './check-result.js'
+import type { Change } from './compare.js'
+import type { CaseVerdict } from './compare-run.js'
+import { describeFailure } from './expectation.js'
+import type { RecordedCase } from './suite/suite-folder.js'
+
+/** Maximum number of checks of each kind that a case's event lists. The counts are always complete. */
+const LISTED_MAX = 50
+const SQL_LENGTH_MAX = 200
+
+type CheckedResults = Omit<CaseVerdict, 'run'> & {
+  readonly run: Pick<CaseVerdict['run'], 'results'>
+}
+
+/** The event from which the exit code is computed. */
+export function describeCheckedCase(
+  { id, name, plan, expectations }: RecordedCase,
+  { run, changes, unverified, nondeterministic }: CheckedResults,
+): EventBody {
+  const locate = (check: CheckLocation) => {
+    const sql = statementAt(plan, parseStepIndex(check))?.sql
+    return { check: formatCheckId(check), sql: sql && clipLine(sql, SQL_LENGTH_MAX) }
+  }
+  const describe = (change: Change): string => {
+    if (change.kind === 'fixed')
+      return `previously ${expectations.get(formatCheckId(change))?.note ?? 'failed'}`
+    return change.result?.failure ? describeFailure(change.result.failure) : 'no longer executes'
+  }
+  const executedFirst = changes.toSorted(
+    (one, other) => Number(!one.result) - Number(!other.result),
+  )
+  const byKind = groupBy(executedFirst, ({ kind }) => kind as string)
+  const unstable = [...expectations.values()].filter(({ status }) => status === 'unstable')
+  const listed: CheckChange[] = [
+    ...CHANGE_KINDS.flatMap((kind) =>
+      (byKind.get(kind) ?? [])
+        .slice(0, LISTED_MAX)
+        .map((change) => ({ kind, ...locate(change), detail: describe(change) })),
+    ),
+    ...unstable
+      .slice(0, LISTED_MAX)
+      .map((one) => ({ kind: 'unstable' as const, ...locate(one), detail: one.note ?? '' })),
+  ]
+  const changedIds = new Set(changes.map(formatCheckId))
+  const failed = [...run.results].filter(([, { failure }]) => failure).map(([key]) => key)
+  const count = (kind: Change['kind']): number => byKind.get(kind)?.length ?? 0
+  const counts = {
+    passed: run.results.size - failed.length,
+    failedAsExpected: failed.filter((key) => !changedIds.has(key)).length,
+    regression: count('regression'),
+    fixed: count('fixed'),
+    changed: count('changed'),
+    flaky: count('flaky'),
+    version: count('version'),
+    unrecorded: count('unrecorded'),
+    unstable: unstable.length,
+    unverified,
+    nondeterministic,
+  }
+  return {
+    type: 'case-checked',
+    workload: id.workload,
+    index: id.index,
+    name,
+    counts,
+    changes: listed,
+  }
+}

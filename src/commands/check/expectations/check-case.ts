@@ -1,0 +1,157 @@
+import { hasConsequences } from '../../../compare/consequences.js'
+import { isTimeout } from '../../../core/outcome.js'
+import { type Plan, statementsOf } from '../../../core/plan.js'
+import { type Doubt, findDoubt, isConfirmed } from '../../../triage/confirmation-rule.js'
+import { formatCheckId, isFatal } from './check-result.js'
+import { type Change, isRegression } from './compare.js'
+import { type CaseVerdict, compareRun } from './compare-run.js'
+import type { Expectations } from './expectation.js'
+import { Instability } from './instability.js'
+import { judgeOnNewVersion } from './new-version.js'
+import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
+import { dropSharedVariants } from './varying-reference.js'
+import { markVaryingResults } from './varying-results.js'
+
+/** How often a case is run again to confirm a regression that chance or timing could explain. */
+const CONFIRMATION_RUNS = 2
+
+export interface ExpectedCase {
+  readonly plan: Plan
+  readonly expectations: Expectations
+  readonly instability: Instability
+}
+
+/**
+ * Runs a case on the subject. After the first hang, statements get shorter timeouts so that known
+ * hangs stay cheap. A slow machine can exceed those, so a new hang needs the full timeout.
+ */
+export async function runOnSubject(
+  { plan, expectations }: Omit<ExpectedCase, 'instability'>,
+  context: CheckContext,
+): Promise<CheckedRun> {
+  if (plan.clients) return runChecks(plan, withFullTimeout(context))
+  const run = await runChecks(plan, context)
+  const timeoutNs = BigInt(context.settings.timeoutMs) * 1_000_000n
+  const isCutEarly = run.trial.evidence.subject.records.some(
+    ({ outcomes, stepIndex, invokedNs, completedNs }) =>
+      outcomes.some(isTimeout) &&
+      completedNs - invokedNs < timeoutNs &&
+      expectations.get(`step ${stepIndex + 1} no-hang`)?.status !== 'fail' &&
+      run.results.has(`step ${stepIndex + 1} no-hang`),
+  )
+  return isCutEarly ? runChecks(plan, withFullTimeout(context)) : run
+}
+
+function withFullTimeout(context: CheckContext): CheckContext {
+  return { ...context, settings: { ...context.settings, isTimeoutFixed: true } }
+}
+
+/** Decides which checks of a finished run have regressed. Nothing is reduced or grouped here. */
+export async function judgeCase(
+  first: CheckedRun,
+  expected: ExpectedCase,
+  context: CheckContext,
+): Promise<CaseVerdict> {
+  const judge = async (run: CheckedRun): Promise<Attempt> => {
+    const compare = (one: CheckedRun) => compareRun(one, expected.expectations, context)
+    const rerun = async () => compare(await runOnSubject(expected, context))
+    const own = await dropSharedVariants(await compare(run), expected.expectations, context)
+    const asRecorded = await markVaryingResults(own, expected, rerun)
+    const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
+    const verdict = moved
+      ? await judgeOnNewVersion(asRecorded, expected.expectations, moved)
+      : asRecorded
+    return { verdict, suspects: listSuspects(verdict, expected, context) }
+  }
+  const original = await judge(first)
+  const attempts = [original]
+  while (original.suspects.length > 0) {
+    for (const attempt of attempts) {
+      const others = attempts.filter((other) => other !== attempt)
+      if (attempt.suspects.some((one) => isRecurring(one, others)))
+        return markFlaky(attempt, others)
+    }
+    if (attempts.length > CONFIRMATION_RUNS) break
+    attempts.push(await judge(await runOnSubject(expected, context)))
+  }
+  return markFlaky(original, attempts.slice(1))
+}
+
+interface Attempt {
+  readonly verdict: CaseVerdict
+  readonly suspects: readonly Suspect[]
+}
+
+/** A regressed check, before confirmation. */
+interface Suspect {
+  readonly change: Change
+  readonly doubt: Doubt
+  /** It recurs in a run that has a suspect with the same key. */
+  readonly key: string
+}
+
+/** An intermittent bug strikes different statements in each run, so most recurrence is counted per case. */
+const WHOLE_CASE = 'case'
+
+function isRecurring({ doubt, key }: Suspect, others: readonly Attempt[]): boolean {
+  const seen = others.filter(({ suspects }) => suspects.some((one) => one.key === key)).length
+  return isConfirmed(doubt, { seen, of: CONFIRMATION_RUNS })
+}
+
+/** If the case fails before all reruns are done, its other regressions stand, because they may be consequences. */
+function markFlaky({ verdict, suspects }: Attempt, others: readonly Attempt[]): CaseVerdict {
+  if (others.length < CONFIRMATION_RUNS) return verdict
+  const flaky = new Set(
+    suspects.filter((one) => !isRecurring(one, others)).map(({ change }) => change),
+  )
+  return {
+    ...verdict,
+    changes: verdict.changes.map((one) => (flaky.has(one) ? { ...one, kind: 'flaky' } : one)),
+  }
+}
+
+function listSuspects(
+  { run, changes }: CaseVerdict,
+  expected: ExpectedCase,
+  { oracles }: CheckContext,
+): Suspect[] {
+  const { plan, expectations, instability } = expected
+  const own = Instability.of(expectations)
+  const disturbedFrom = findDisturbance(run, expected)
+  const mayCancel = statementsOf(plan).some(({ wire }) => wire?.cancelAfterMs !== undefined)
+  return changes.filter(isRegression).map((change): Suspect => {
+    const { result } = change
+    const id = formatCheckId(change)
+    if (isFatal(result?.failure)) return { change, doubt: undefined, key: id }
+    if (!result || mayCancel || own.strikesAtRandom(result))
+      return { change, doubt: 'timing', key: id }
+    if (instability.strikesAtRandom(result)) return { change, doubt: 'timing', key: 'random' }
+    // No recording has every anomaly that concurrent clients can meet.
+    const mayBeOld =
+      plan.clients !== undefined ||
+      instability.includes(result) ||
+      (result.stepIndex ?? Infinity) > disturbedFrom
+    const doubt = findDoubt(
+      oracles.find(({ name }) => name === result.oracle),
+      mayBeOld,
+    )
+    return { change, doubt, key: plan.clients || doubt === 'timing' ? id : WHOLE_CASE }
+  })
+}
+
+/** Returns the first step at which an old, intermittent bug may have made the two sides diverge. */
+function findDisturbance(
+  { results, trial }: CheckedRun,
+  { expectations, instability }: ExpectedCase,
+): number {
+  for (const [id, result] of results) {
+    const isIntermittent = instability.includes(result) && expectations.get(id)?.status !== 'fail'
+    if (
+      isIntermittent &&
+      result.failure &&
+      hasConsequences(result.failure.mismatch, trial.evidence)
+    )
+      return result.stepIndex ?? Infinity
+  }
+  return Infinity
+}

@@ -1,0 +1,82 @@
+import type { MissingValue } from '../../../core/assertion.js'
+import type { Mismatch, MismatchKind } from '../../../core/verdict.js'
+
+export interface CheckFailure {
+  /** The mismatch to show. */
+  readonly mismatch: Mismatch
+  /** A column can have wrong values with several symptoms. */
+  readonly all: readonly Mismatch[]
+  /** How the check fails, without values or names: `wrong-value/sign`. */
+  readonly symptoms: readonly string[]
+  /** The wrong result without names, addresses and other details that vary between runs. */
+  readonly observed: string
+  readonly isSecondary?: boolean
+  readonly missing?: readonly MissingValue[]
+}
+
+/** An assertion of an oracle, under the name that expectation files use for it. */
+export interface CheckResult extends CheckLocation {
+  readonly oracle: string
+  readonly stepIndex?: number
+  readonly sqlstate?: string
+  /** Undefined if the check passed. */
+  readonly failure?: CheckFailure
+}
+
+/** The executed checks of one case, by `formatCheckId`. A check that did not execute is absent. */
+export type CheckResults = ReadonlyMap<string, CheckResult>
+
+export interface CheckLocation {
+  /** `step 3`, `step 3.2` for the second statement of a batch, `state` or `oracle NAME`. */
+  readonly section: string
+  readonly name: string
+}
+
+export function formatCheckId({ section, name }: CheckLocation): string {
+  return `${section} ${name}`
+}
+
+/** The check that passes if an oracle reached a verdict. Its other checks are anomalies. */
+export const JUDGED = 'judged'
+
+/** An anomaly is listed only if it occurs, so its absence is a pass. */
+export function isAnomaly({ section, name }: CheckLocation): boolean {
+  return section.startsWith('oracle ') && name !== JUDGED
+}
+
+/** The name without its column, object or step: `value` for `value:2`. */
+export function getAspect({ name }: Pick<CheckLocation, 'name'>): string {
+  return name.replace(/:.*/, '')
+}
+
+/**
+ * A dependent check covers what the step's other checks leave over, so it depends on their
+ * results. Its absence is not a regression by itself.
+ */
+export function isDependent(check: CheckLocation): boolean {
+  return ['rows', 'order', 'other'].includes(getAspect(check))
+}
+
+export function parseStepIndex({ section }: Pick<CheckLocation, 'section'>): number | undefined {
+  const number = /^step (\d+)/.exec(section)?.[1]
+  return number === undefined ? undefined : Number(number) - 1
+}
+
+const FATAL_KINDS: ReadonlySet<MismatchKind> = new Set([
+  'crash',
+  'hang',
+  'lost-commit',
+  'server-report',
+])
+
+/** A new failure of these kinds fails the job even if it does not reproduce. */
+export function isFatal(failure: CheckFailure | undefined): boolean {
+  return failure !== undefined && FATAL_KINDS.has(failure.mismatch.mismatch)
+}
+
+/** Escapes every character that could separate words in an expectation file. */
+export function escapeWord(text: string): string {
+  return text.replaceAll(/[^\w:.${}"-]/gu, (char) =>
+    Buffer.from(char).toString('hex').replaceAll(/../g, '%$&'),
+  )
+}

@@ -1,0 +1,92 @@
+import type { Assertion } from '../../../core/assertion.js'
+import { getAnomalyName } from '../../../core/compat/mismatches.js'
+import type { Evidence } from '../../../core/history.js'
+import type { Profile } from '../../../core/profile.js'
+import { type Mismatch, mismatchesIn } from '../../../core/verdict.js'
+import type { Trial } from '../../../execute/both-sides/trial.js'
+import { buildDifferencePattern } from '../../../triage/identity/difference-pattern.js'
+import {
+  type CheckResult,
+  type CheckResults,
+  escapeWord,
+  formatCheckId,
+  JUDGED,
+} from './check-result.js'
+
+type PlacedAssertion = Assertion<Mismatch> & { readonly section: string }
+
+/**
+ * Names the assertions and mismatches of a trial as checks. Nothing is compared here. A concurrent
+ * case has different steps in every run, so its only checks are the anomaly types of each oracle.
+ */
+export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): CheckResults {
+  const results = new Map<string, CheckResult>()
+  for (const judged of verdicts)
+    for (const assertion of placeAssertions(judged, evidence, profile)) {
+      const { section, name, stepIndex, sqlstate, missing, failures: all } = assertion
+      const [mismatch] = all
+      const failure = mismatch && {
+        mismatch,
+        all,
+        missing,
+        isSecondary: assertion.isSecondary,
+        observed: assertion.observed ?? mismatch.mismatch,
+        symptoms: all.map((one) =>
+          nameSymptom(one, judged.oracle.judgeEachStep && evidence, profile),
+        ),
+      }
+      const id = formatCheckId(assertion)
+      if (!results.has(id))
+        results.set(id, { section, name, oracle: judged.oracle.name, stepIndex, sqlstate, failure })
+    }
+  return results
+}
+
+function placeAssertions(
+  { oracle, verdict }: Trial['verdicts'][number],
+  evidence: Evidence,
+  profile: Profile,
+): PlacedAssertion[] {
+  const own = evidence.concurrent ? undefined : oracle.listAssertions?.(evidence, profile)
+  if (own && oracle.judgeEachStep)
+    return own.map((one) => ({ ...one, section: formatStepSection(one) }))
+  const named = own?.map((one) => ({ ...one, name: escapeWord(one.name) }))
+  if (named && oracle.name === 'state') return named.map((one) => ({ ...one, section: 'state' }))
+  if (verdict.kind === 'inconclusive' && !verdict.isPartial) return []
+  const anomalies = named ?? mismatchesIn(verdict).map((one) => toAnomaly(one, evidence))
+  const section = `oracle ${escapeWord(oracle.name)}`
+  return [{ name: JUDGED, failures: [] }, ...anomalies].map((one) => ({ ...one, section }))
+}
+
+function formatStepSection({ stepIndex = 0, answer }: Assertion<Mismatch>): string {
+  return `step ${stepIndex + 1}${answer === undefined ? '' : `.${answer + 1}`}`
+}
+
+function toAnomaly(mismatch: Mismatch, { concurrent }: Evidence): Assertion<Mismatch> {
+  const { stepIndex, code, subject } = mismatch
+  const step = !concurrent && stepIndex !== undefined ? `:step-${stepIndex + 1}` : ''
+  const type = escapeWord(getAnomalyName(mismatch)).replaceAll(':', '/')
+  // No other check compares the rows of a catalog query, so the wrong ones are recorded here.
+  const observed = code === 'wrong-introspection' ? subject : undefined
+  return { name: `${mismatch.mismatch}/${type}${step}`, failures: [mismatch], stepIndex, observed }
+}
+
+/** For these kinds, one code covers failures as different as a rounded number and a lost one. */
+const SUBDIVIDED_KINDS: ReadonlySet<string> = new Set([
+  'value',
+  'row-count',
+  'outcome',
+  'status',
+  'tag',
+])
+
+/** Without evidence, the type of anomaly is the whole symptom. */
+function nameSymptom(
+  mismatch: Mismatch,
+  evidence: Evidence | undefined,
+  { types }: Profile,
+): string {
+  const isSubdivided = evidence && !evidence.concurrent && SUBDIVIDED_KINDS.has(mismatch.mismatch)
+  const how = isSubdivided ? [buildDifferencePattern(evidence, mismatch, types).how] : []
+  return [getAnomalyName(mismatch), ...how].map((part) => part.match(/\w+/g)?.join('-')).join('/')
+}

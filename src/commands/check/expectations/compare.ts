@@ -1,0 +1,166 @@
+import { buildMissingValue } from '../../../compare/rows/row-differences.js'
+import type { MissingValue } from '../../../core/assertion.js'
+import { isFormat1Failure, wasHiddenInFormat1 } from '../../../core/compat/expectations.js'
+import { LOCATION } from '../../../core/mismatch-location.js'
+import { isDataMismatch, severityRank } from '../../../core/severity.js'
+import type { MismatchKind } from '../../../core/verdict.js'
+import { rankUnusual } from '../../../values/ordinary.js'
+import {
+  type CheckFailure,
+  type CheckLocation,
+  type CheckResult,
+  type CheckResults,
+  formatCheckId,
+  isAnomaly,
+  isDependent,
+  isFatal,
+  JUDGED,
+  parseStepIndex,
+} from './check-result.js'
+import { digestFailure, digestValue, type Expectation, type Expectations } from './expectation.js'
+
+/**
+ * A difference between a check's recorded and current result.
+ *
+ * - `regression`: the check fails in a way that was not recorded, or no longer executes.
+ * - `fixed`: the check failed, and now passes.
+ * - `changed`: a detail of a failure changed, or a fix exposed a milder failure. Neither is wrong data.
+ * - `flaky`: a regression that needed confirmation and did not reproduce.
+ * - `version`: the result is correct for the DuckDB version to which the server has moved.
+ * - `unrecorded`: a failure that the suite's older format could not record.
+ */
+export interface Change extends CheckLocation {
+  readonly kind: 'regression' | 'fixed' | 'changed' | 'flaky' | 'version' | 'unrecorded'
+  /** Undefined if the check did not execute. The mismatch of a regression shows what is new. */
+  readonly result?: CheckResult
+}
+
+/** The regression rule. It is a pure function of the expectations and the results. */
+export function compareResults(expectations: Expectations, results: CheckResults): Change[] {
+  const changes = [...expectations].flatMap(([id, expectation]) => {
+    const result = results.get(id)
+    return result ? compareCheck(expectation, result) : compareAbsent(expectation, results)
+  })
+  const fixes = changes.filter(({ kind, name }) => kind === 'fixed' && BLOCKING_CHECKS.has(name))
+  const older = [...expectations.values()].filter(isFormat1Failure)
+  const failed = new Set<string>()
+  for (const [id, result] of results) {
+    if (!result.failure) continue
+    failed.add(id)
+    if (expectations.has(id)) continue
+    // Format 1 recorded a COMMIT without this check.
+    const isNewCheck =
+      result.name === 'commit-response' && expectations.has(`${result.section} no-crash`)
+    if (isNewCheck || wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
+      changes.push(toChange('unrecorded', result))
+    else changes.push(toChange(isExposedByFix(result, fixes) ? 'changed' : 'regression', result))
+  }
+  return changes
+}
+
+/** The checks whose failure keeps other checks from executing. */
+const BLOCKING_CHECKS: ReadonlyMap<string, MismatchKind> = new Map([
+  ['no-crash', 'crash'],
+  ['no-hang', 'hang'],
+  ['protocol', 'protocol'],
+  ['succeeds', 'outcome'],
+  ['outcome', 'outcome'],
+])
+
+/** Whether a check executes for the first time because a more severe failure was fixed. */
+function isExposedByFix(result: CheckResult, fixes: readonly Change[]): boolean {
+  const { failure, stepIndex } = result
+  if (!failure || stepIndex === undefined || isAnomaly(result)) return false
+  return fixes.some((fix) => {
+    const [kind = '', at = Infinity] = [BLOCKING_CHECKS.get(fix.name), parseStepIndex(fix)]
+    const wasBlocked =
+      at === stepIndex || (at < stepIndex && kind !== 'outcome' && !isDependent(result))
+    return wasBlocked && severityRank(kind) < severityRank(failure.mismatch.mismatch)
+  })
+}
+
+function toChange(kind: Change['kind'], result: CheckResult): Change {
+  return { kind, section: result.section, name: result.name, result }
+}
+
+function compareAbsent(expectation: Expectation, results: CheckResults): Change[] {
+  const { section, name, status } = expectation
+  // These checks are listed only if they fail. Another check shows whether they executed.
+  const witness = isAnomaly(expectation) ? JUDGED : name.startsWith('other:') && 'outcome'
+  if (witness)
+    return status === 'fail' && results.has(formatCheckId({ section, name: witness }))
+      ? [{ kind: 'fixed', section, name }]
+      : []
+  return status === 'pass' && !isDependent(expectation)
+    ? [{ kind: 'regression', section, name }]
+    : []
+}
+
+function compareCheck(expectation: Expectation, result: CheckResult): Change[] {
+  const { status, positions = [], sqlstate, note } = expectation
+  const { failure } = result
+  if (!failure) return status === 'fail' ? [toChange('fixed', result)] : []
+  const regress = (shown: CheckFailure, previous?: string): Change[] => [
+    toChange('regression', { ...result, failure: previous ? addPrevious(shown, previous) : shown }),
+  ]
+  if (status === 'pass' || status === 'optional')
+    return regress(
+      failure,
+      sqlstate && sqlstate !== result.sqlstate ? `SQLSTATE ${sqlstate}` : undefined,
+    )
+  const recorded = new Set(positions)
+  const added = failure.missing?.filter(({ position }) => !recorded.has(position)) ?? []
+  if (added.length > 0) return regress(focusOnValues(failure, added))
+  const kind = classifyFailure(expectation, failure)
+  if (kind === 'regression')
+    return regress(focusOnValues(failure, listNewValues(expectation, failure)), note)
+  return kind && status === 'fail' ? [toChange(kind, result)] : []
+}
+
+/** Compares a failure with the recorded failure of the same check. Undefined if nothing has changed. */
+function classifyFailure(
+  expectation: Expectation,
+  failure: CheckFailure,
+): Change['kind'] | undefined {
+  const { digest, symptoms, values, positions = [] } = expectation
+  // Format 1 has the same digest for all wrong results of an anomaly.
+  if (isFormat1Failure(expectation) && isAnomaly(expectation)) return undefined
+  const isSameResult = digest === digestFailure(failure)
+  // Which rows are paired, and so the symptom of the same wrong values, can depend on the row order.
+  if (isSameResult && !isFatal(failure)) return undefined
+  const hasNewSymptom = symptoms && failure.symptoms.some((one) => !symptoms.includes(one))
+  if (failure.missing && failure.missing.length < positions.length)
+    return (values ? listNewValues(expectation, failure).length > 0 : hasNewSymptom)
+      ? 'regression'
+      : 'fixed'
+  if (hasNewSymptom) return 'regression'
+  if (isSameResult || digest === undefined) return undefined
+  return isDataMismatch(failure.mismatch.mismatch) ? 'regression' : 'changed'
+}
+
+function listNewValues({ values }: Expectation, { missing = [] }: CheckFailure): MissingValue[] {
+  return values ? missing.filter((one) => !values.includes(digestValue(one))) : []
+}
+
+/** Makes a column's failure show one of these values, because its other wrong values are old. */
+function focusOnValues(failure: CheckFailure, values: readonly MissingValue[]): CheckFailure {
+  const [first] = values.toSorted(
+    (one, other) => rankUnusual(one.expected) - rankUnusual(other.expected),
+  )
+  const column = failure.mismatch[LOCATION]?.cell?.column
+  if (!first || !column) return failure
+  const at = failure.all.findIndex((one) =>
+    values.some(({ expected }) => expected === one[LOCATION]?.cell?.reference),
+  )
+  const mismatch = failure.all[at] ?? { ...failure.mismatch, ...buildMissingValue(column, first) }
+  return { ...failure, mismatch }
+}
+
+function addPrevious(failure: CheckFailure, previous: string): CheckFailure {
+  const { mismatch } = failure
+  return { ...failure, mismatch: { ...mismatch, facts: { ...mismatch.facts, previous } } }
+}
+
+export function isRegression({ kind }: Pick<Change, 'kind'>): boolean {
+  return kind === 'regression'
+}

@@ -1,0 +1,82 @@
+import type { Plan } from '../../../core/plan.js'
+import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
+import { executeWithRejections } from '../../../execute/both-sides/permitted-rejections.js'
+import { retryFailedLogin } from '../../../execute/both-sides/retry-login.js'
+import { judgeWithOracles, type Trial, tryPlan } from '../../../execute/both-sides/trial.js'
+import type { Sides } from '../../../execute/both-sides/trial-settings.js'
+import { retryAfterTargetLoss } from '../../../execute/both-sides/until-reached.js'
+import { judgeDeterministicResults } from '../../../triage/attribution/reference-stability.js'
+import type { Investigation } from '../../../triage/investigate/investigation.js'
+import type { CheckResults } from './check-result.js'
+import { checkTrial } from './check-trial.js'
+
+export interface CheckContext
+  extends Pick<
+    Investigation,
+    | 'settings'
+    | 'oracles'
+    | 'signal'
+    | 'perturbed'
+    | 'nowMs'
+    | 'grammar'
+    | 'reduceBudgetMs'
+    | 'tell'
+  > {
+  readonly sides: Sides
+  /** Set if the server has moved to another DuckDB version. Resolves to undefined if that version is unavailable. */
+  readonly openNewVersion?: () => Promise<CheckContext | undefined>
+  /** Called when an attempt is discarded because a login failed. */
+  readonly onLoginRetry?: () => void
+}
+
+/** One finished execution of a case. */
+export interface CheckedRun {
+  readonly trial: Trial
+  readonly results: CheckResults
+}
+
+/** Throws TargetLost or Interrupted, so a run that was cut short never has results. */
+export async function runChecks(
+  plan: Plan,
+  { sides, oracles, settings, signal, onLoginRetry }: CheckContext,
+): Promise<CheckedRun> {
+  const { trial } = await retryFailedLogin(
+    async () => ({
+      trial: await retryAfterTargetLoss(sides, signal, () =>
+        tryPlan(plan, sides, oracles, settings),
+      ),
+    }),
+    onLoginRetry,
+  )
+  return { trial, results: checkTrial(trial, sides.profile) }
+}
+
+/** Runs the reference again, also with other settings, and drops the checks for which it disagrees with itself. */
+export async function dropNondeterministic(
+  run: CheckedRun,
+  context: CheckContext,
+): Promise<CheckedRun> {
+  const { concurrent, unrepeated } = run.trial.evidence
+  if (concurrent || unrepeated) return run
+  const { sides, oracles, settings, signal } = context
+  const options = { settings, oracles, perturbed: await context.perturbed() }
+  const trial = await retryAfterTargetLoss(sides, signal, () =>
+    judgeDeterministicResults(run.trial, sides, options),
+  )
+  return { trial, results: checkTrial(trial, sides.profile) }
+}
+
+/** Judges the subject's results against a new run of the context's reference. */
+export async function rerunReference(
+  { trial: { evidence } }: CheckedRun,
+  { sides, settings, oracles }: CheckContext,
+): Promise<CheckedRun> {
+  const { profile } = sides
+  const history = await executeWithRejections(evidence, (plan) =>
+    executeOnTarget(plan, sides.reference, { settings, oracles, profile }),
+  )
+  // The replay of concurrent clients has no final state if their order is unknown.
+  const reference = evidence.reference.state.length > 0 ? history : { ...history, state: [] }
+  const trial = judgeWithOracles({ ...evidence, reference }, sides, oracles)
+  return { trial, results: checkTrial(trial, profile) }
+}

@@ -1,0 +1,74 @@
+import { getAnomalyName } from '../../../core/compat/mismatches.js'
+import type { Evidence } from '../../../core/history.js'
+import { statementAt } from '../../../core/plan.js'
+import type { Profile } from '../../../core/profile.js'
+import type { Mismatch } from '../../../core/verdict.js'
+import type { MismatchPredicate } from '../../../triage/focus-oracle.js'
+import { buildDifferencePattern } from '../../../triage/identity/difference-pattern.js'
+import { buildMessageTemplate } from '../../../triage/identity/message-template.js'
+import { getMismatchStatementKinds } from '../../../triage/identity/signature.js'
+
+/** The expected failures that a job has seen. They tell a regression from the server's old bugs. */
+export class OldBugs {
+  private readonly symptoms = new Set<string>()
+
+  constructor(private readonly profile: Profile) {}
+
+  add(mismatch: Mismatch, evidence: Evidence): void {
+    for (const symptom of this.listSymptoms(mismatch, evidence)) this.symptoms.add(symptom)
+  }
+
+  /**
+   * Returns the predicate by which triage recognizes a regression in a smaller case. The symptom and
+   * the statement kind must be the same. If an old bug has those too, the statement and both of its
+   * results must also be unchanged.
+   */
+  createStillRegresses(original: Mismatch, within: Evidence): MismatchPredicate {
+    const wanted = this.listSymptoms(original, within)
+    const exact = describeExactly(original, within)
+    return (mismatch, evidence) => {
+      if (getAnomalyName(mismatch) !== getAnomalyName(original)) return false
+      if (evidence.concurrent) return true
+      const symptoms = this.listSymptoms(mismatch, evidence)
+      if (!symptoms.every((one) => wanted.includes(one))) return false
+      return (
+        !symptoms.some((one) => this.symptoms.has(one)) ||
+        describeExactly(mismatch, evidence) === exact
+      )
+    }
+  }
+
+  /** One symptom for each kind of statement in the step's text. */
+  private listSymptoms(mismatch: Mismatch, evidence: Evidence): string[] {
+    const { facts = {}, stepIndex = -1 } = mismatch
+    const { how } = buildDifferencePattern(evidence, mismatch, this.profile.types)
+    const last = evidence.subject.records[stepIndex]?.outcomes.at(-1)
+    const error = last?.kind === 'error' && [
+      last.sqlstate,
+      buildMessageTemplate(last.message, evidence.plan).slice(0, MESSAGE_START),
+    ]
+    const parts = [
+      getAnomalyName(mismatch),
+      how,
+      facts.type,
+      facts.cell?.expected,
+      facts.nodes && facts.name,
+      error,
+    ]
+    const [first = '', ...others] = getMismatchStatementKinds(mismatch, evidence.plan)
+    return [first, ...others].map((kind) => JSON.stringify([kind, ...parts]))
+  }
+}
+
+/** The rest of an error message often quotes the statement, which reduction changes. */
+const MESSAGE_START = 24
+
+function describeExactly({ stepIndex, facts = {}, subject }: Mismatch, { plan }: Evidence): string {
+  return JSON.stringify([
+    statementAt(plan, stepIndex),
+    facts.cell,
+    facts.expected,
+    facts.actual,
+    facts.nodes && subject,
+  ])
+}

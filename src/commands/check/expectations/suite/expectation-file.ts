@@ -1,0 +1,169 @@
+import { clip, clipLine } from '../../../../core/clip.js'
+import { UsageError } from '../../../../core/errors.js'
+import { groupBy } from '../../../../core/group-by.js'
+import { type Plan, statementAt } from '../../../../core/plan.js'
+import { escapeInvisible } from '../../../../report/visible.js'
+import { formatCheckId, parseStepIndex } from '../check-result.js'
+import type { Expectation, Expectations } from '../expectation.js'
+
+const HEADER = 'goldeneye expectations 2'
+/** Format 1 has no `as`, `values` or `sqlstate`. */
+const READABLE_HEADER = /^goldeneye expectations [12]$/
+/** The last line. Without it, a truncated file would silently drop checks. */
+const FOOTER = 'end'
+const SQL_LENGTH_MAX = 100
+/** Maximum total size of the expanded ranges in one file. */
+const NUMBERS_MAX = 5_000_000
+
+const { compare: compareNames } = new Intl.Collator('en', { numeric: true })
+
+/** Prints a sorted section for each step: one line for the passing checks, and one for each other check. */
+export function printExpectations(expectations: Expectations, plan: Plan): string {
+  const sections = [...groupBy([...expectations.values()], ({ section }) => section)]
+  const lines = sections
+    .sort(([left], [right]) => compareNames(left, right))
+    .flatMap(([section, checks]) => {
+      const sorted = checks.toSorted((left, right) => compareNames(left.name, right.name))
+      const printNames = (status: Expectation['status']): string[] => {
+        const names = sorted
+          .filter((check) => check.status === status)
+          .map(({ name, sqlstate }) => (sqlstate ? `${name}=${sqlstate}` : name))
+        return names.length > 0 ? [`${status} ${collapseColumnRanges(names).join(' ')}`] : []
+      }
+      return [
+        `[${section}]${printComment(describeSection(section, plan))}`,
+        ...printNames('pass'),
+        ...printNames('optional'),
+        ...sorted
+          .filter(({ status }) => status === 'fail' || status === 'unstable')
+          .map(printFailure),
+      ]
+    })
+  return `${[HEADER, ...lines, FOOTER].join('\n')}\n`
+}
+
+function describeSection(section: string, plan: Plan): string | undefined {
+  const sql = section.includes('.')
+    ? undefined
+    : statementAt(plan, parseStepIndex({ section }))?.sql
+  return sql && clipLine(sql, SQL_LENGTH_MAX)
+}
+
+function printComment(text: string | undefined): string {
+  return text ? ` # ${escapeInvisible(text.replaceAll(/\s+/g, ' ').trim())}` : ''
+}
+
+function printFailure({
+  status,
+  name,
+  positions,
+  digest,
+  values,
+  symptoms,
+  note,
+}: Expectation): string {
+  const words = [
+    status,
+    name,
+    positions && `at=${printRanges(positions)}`,
+    digest && `got=${digest}`,
+    values && `values=${values.join()}`,
+    symptoms && `as=${symptoms.join()}`,
+  ]
+  return words.filter(Boolean).join(' ') + printComment(note)
+}
+
+const OF_COLUMNS = /^(name|type|format|value):([\d,-]+)$/
+
+/** `type:1 type:2 type:3` becomes `type:1-3`. */
+function collapseColumnRanges(names: readonly string[]): string[] {
+  return [...groupBy(names, (name) => OF_COLUMNS.exec(name)?.[1] ?? ` ${name}`)].flatMap(
+    ([aspect, all]) =>
+      aspect.startsWith(' ')
+        ? all
+        : `${aspect}:${printRanges(all.map((name) => Number(name.slice(aspect.length + 1))))}`,
+  )
+}
+
+function printRanges(sorted: readonly number[]): string {
+  const ranges: [from: number, to: number][] = []
+  for (const number of sorted) {
+    const last = ranges.at(-1)
+    if (last?.[1] === number - 1) last[1] = number
+    else ranges.push([number, number])
+  }
+  return ranges.map(([from, to]) => (from === to ? from : `${from}-${to}`)).join(',')
+}
+
+const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|oracle \S+)\]$/
+const FAILURE =
+  /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: as=(\S+))?$/
+
+/** Throws UsageError with the file and line. */
+export function parseExpectations(text: string, file: string): Expectations {
+  const expectations = new Map<string, Expectation>()
+  const lines = text.trimEnd().split('\n')
+  let [lineNumber, section, numberCount] = [1, '', 0]
+  const reject = (problem: string): never => {
+    const hint = 'restore the file from version control, or record it again with check --update'
+    throw new UsageError(`${file}:${lineNumber}: ${problem}`, hint)
+  }
+  const parseRanges = (ranges: string): number[] =>
+    ranges.split(',').flatMap((range) => {
+      const [, from = '0', to = from] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? []
+      const length = Number(to) - Number(from) + 1
+      numberCount += length
+      if (!(Number(from) >= 1 && length >= 1 && numberCount <= NUMBERS_MAX))
+        reject(`"${clip(range, 40)}" is not a valid range`)
+      return Array.from({ length }, (_, at) => Number(from) + at)
+    })
+  if (!READABLE_HEADER.test(lines[0]?.trim() ?? ''))
+    reject(`expected "${HEADER}" as the first line`)
+  for (const line of lines.slice(1, -1)) {
+    lineNumber += 1
+    const [code = '', ...comment] = line.split('#')
+    const words = code.trim().replaceAll(/\s+/g, ' ')
+    const heading = SECTION.exec(words)?.[1]
+    section = heading ?? section
+    if (heading || words === '') continue
+    const checks = section ? parseChecks(words, comment.join('#').trim(), parseRanges) : undefined
+    for (const check of checks ??
+      reject(`expected a [section] or its pass, fail or unstable line, got "${clip(words, 40)}"`)) {
+      const id = formatCheckId({ section, ...check })
+      if (expectations.has(id)) reject(`the check ${check.name} is listed twice in [${section}]`)
+      expectations.set(id, { section, ...check })
+    }
+  }
+  lineNumber = lines.length
+  if (lines.at(-1)?.trim() !== FOOTER)
+    reject(`the file is truncated: expected "${FOOTER}" as the last line`)
+  return expectations
+}
+
+function parseChecks(
+  line: string,
+  note: string,
+  parseRanges: (ranges: string) => number[],
+): Omit<Expectation, 'section'>[] | undefined {
+  const [first, ...words] = line.split(' ')
+  if (first === 'pass' || first === 'optional') {
+    const names = words.flatMap((word) => {
+      const [, aspect, ranges] = OF_COLUMNS.exec(word) ?? []
+      return ranges ? parseRanges(ranges).map((column) => `${aspect}:${column}`) : [word]
+    })
+    return names.map((word) => {
+      const [name = '', sqlstate] = word.split('=')
+      return { name, status: first, ...(sqlstate && { sqlstate }) }
+    })
+  }
+  const [, status, name, ranges, digest, values, symptoms] = FAILURE.exec(line) ?? []
+  if (name === undefined) return undefined
+  const details = {
+    ...(ranges && { positions: parseRanges(ranges) }),
+    ...(digest && { digest }),
+    ...(values && { values: values.split(',') }),
+    ...(symptoms && { symptoms: symptoms.split(',') }),
+    ...(note && { note }),
+  }
+  return [{ name, status: status === 'fail' ? 'fail' : 'unstable', ...details }]
+}

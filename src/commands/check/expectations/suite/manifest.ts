@@ -1,0 +1,113 @@
+import { z } from 'zod'
+import {
+  formatSchemaIssue,
+  type GoldeneyeFile,
+  printByLine,
+  readGoldeneyeJson,
+  unusableFileError,
+} from '../../../../core/files/goldeneye-json.js'
+import { type Capability, PROJECTIONS, type Profile } from '../../../../core/profile.js'
+import { recordedClusterSchema } from './recorded-cluster.js'
+
+export const SUITE_FILE: GoldeneyeFile = {
+  kind: 'suite',
+  format: 1,
+  writtenBy: 'npx --no-install goldeneye check --update --regenerate',
+}
+
+const typeSchema = z.object({
+  oids: z.array(z.number()).readonly(),
+  lossy: z.object({ as: z.enum(PROJECTIONS), because: z.string() }).optional(),
+  textOnly: z
+    .array(z.enum(['results', 'parameters']))
+    .readonly()
+    .optional(),
+})
+
+/** The parts of a profile that decide how results are compared. */
+const rulesSchema = z.object({
+  capabilities: z.array(z.string()),
+  statusAfterError: z.enum(['duckdb', 'postgres']),
+  status: z.literal('untold').optional(),
+  batches: z.enum(['each', 'transaction']).optional(),
+  reads: z.enum(['linearizable', 'local']),
+  movesSessions: z.literal(true).optional(),
+  types: z.record(z.string(), typeSchema),
+})
+
+/** A case's name is its path in the suite, so it must not be able to leave the folder. */
+const CASE_NAME = /^[\w-]+\/[\w-]+$/
+
+const manifestSchema = z.object({
+  goldeneye: z.string(),
+  seed: z.string().regex(/^\d+$/),
+  workloads: z.array(z.string()).readonly(),
+  oracles: z.array(z.string()).readonly(),
+  timeoutMs: z.number().int().positive(),
+  reference: z.object({ kind: z.string(), version: z.string() }),
+  /** The name of a built-in profile, or of the profile file in the suite. Absent if it was probed. */
+  profile: z
+    .string()
+    .regex(/^[\w.-]+$/)
+    .optional(),
+  rules: rulesSchema,
+  /** Absent for a single server, and in older suites. */
+  cluster: recordedClusterSchema.optional(),
+  /** Facts that decide what is sent and how it is judged, so that a check can name a change. Absent in older suites. */
+  environment: z.record(z.string(), z.string()).optional(),
+  /** The files and folders given with `--corpus`. */
+  corpus: z.array(z.string()).readonly().optional(),
+  /** Workloads and corpus files that have no case in the suite, with the reason. */
+  skipped: z.record(z.string(), z.string()),
+  cases: z.record(
+    z.string().regex(CASE_NAME),
+    z.object({
+      workload: z.string(),
+      index: z.number().int().nonnegative(),
+      hash: z.string(),
+      /** The number of recorded checks. */
+      checks: z.number().int().default(0),
+    }),
+  ),
+})
+
+/** Everything besides the subject that a verdict depends on. It holds no address. */
+export type Manifest = z.output<typeof manifestSchema>
+export type SuiteSettings = Omit<Manifest, 'goldeneye' | 'cases'>
+
+/** Throws UsageError. */
+export function readManifest(file: string): Manifest {
+  const parsed = manifestSchema.safeParse(readGoldeneyeJson(file, SUITE_FILE))
+  if (parsed.success) return parsed.data
+  const problems = parsed.error.issues.slice(0, 3).map(formatSchemaIssue).join('; ')
+  throw unusableFileError(`${file} is not a valid suite: ${problems}`, SUITE_FILE)
+}
+
+export function printManifest(settings: SuiteSettings, cases: Manifest['cases']): string {
+  const manifest = manifestSchema.parse({
+    ...settings,
+    goldeneye: `suite ${SUITE_FILE.format}`,
+    cases,
+  })
+  return `${printByLine(JSON.parse(JSON.stringify(manifest)), 2)}\n`
+}
+
+export function extractRules(profile: Profile): Manifest['rules'] {
+  const capabilities = [...profile.capabilities].sort()
+  return rulesSchema.parse({ ...profile, capabilities, types: Object.fromEntries(profile.types) })
+}
+
+/** Replaces the probed rules with the recorded ones. Otherwise the probe could adapt to a regression and hide it. */
+export function applyRecordedRules(profile: Profile, rules: Manifest['rules']): Profile {
+  const { statusAfterError, status, batches, reads, movesSessions } = rules
+  return {
+    ...profile,
+    statusAfterError,
+    status,
+    batches,
+    reads,
+    movesSessions,
+    capabilities: new Set(rules.capabilities as Capability[]),
+    types: new Map(Object.entries(rules.types)),
+  }
+}

@@ -1,0 +1,129 @@
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseCase, printCase } from '../../../../cases/case-file.js'
+import { SUITE_MANIFEST } from '../../../../core/case.js'
+import { UsageError } from '../../../../core/errors.js'
+import type { CaseId, Plan } from '../../../../core/plan.js'
+import { shortHash } from '../../../../core/short-hash.js'
+import { writeOrThrowUsageError } from '../../../../core/write-errors.js'
+import { writeFileAtomically } from '../../../../report/render.js'
+import type { Expectations } from '../expectation.js'
+import { parseExpectations, printExpectations } from './expectation-file.js'
+import { type Manifest, printManifest, readManifest, type SuiteSettings } from './manifest.js'
+
+export interface SuiteCase {
+  /** The path in the suite without an extension: `typed-mutations/003`. */
+  readonly name: string
+  readonly id: CaseId
+  readonly plan: Plan
+}
+
+export interface RecordedCase extends SuiteCase {
+  readonly expectations: Expectations
+  /** A corpus file that was added or edited since the recording. */
+  readonly isUnrecorded?: boolean
+}
+
+/** The suite's copy of a profile file. */
+export const PROFILE_COPY = 'profile.json'
+
+const CASE_SUFFIX = '.case.sql'
+const EXPECTED_SUFFIX = '.expected'
+const HASH_LENGTH = 12
+
+/** String literals contain carriage returns, so git must not convert line endings. */
+const GIT_ATTRIBUTES = `*${CASE_SUFFIX} -text linguist-generated\n`
+
+/** Undefined if the folder holds no suite. Throws UsageError. */
+export function findManifest(folder: string): Manifest | undefined {
+  const file = join(folder, SUITE_MANIFEST)
+  return existsSync(file) ? readManifest(file) : undefined
+}
+
+/** Throws UsageError unless a suite can be written to the folder without replacing the user's files. */
+export function assertSuiteFolder(folder: string): void {
+  if (!existsSync(folder) || existsSync(join(folder, SUITE_MANIFEST))) return
+  if (statSync(folder).isDirectory() && readdirSync(folder).length === 0) return
+  throw new UsageError(
+    `${folder} exists and is not a recorded suite`,
+    'name a new or empty folder with --expected',
+  )
+}
+
+/** Throws UsageError if a case is missing or was edited, because its expectations would no longer apply. */
+export function readCases(folder: string, { cases, seed }: Manifest): SuiteCase[] {
+  return Object.entries(cases).map(([name, { workload, index, hash }]) => {
+    const file = join(folder, name + CASE_SUFFIX)
+    const text = readSuiteFile(file)
+    if (shortHash(text, HASH_LENGTH) !== hash)
+      throw new UsageError(`${file} has changed since it was recorded`, RESTORE)
+    return { name, id: { workload, seed, index }, plan: parseCase(text, file).plan }
+  })
+}
+
+/** Throws UsageError. */
+export function readExpectations(folder: string, name: string, checksMin = 0): Expectations {
+  const file = join(folder, name + EXPECTED_SUFFIX)
+  const expectations = parseExpectations(readSuiteFile(file), file)
+  if (expectations.size >= checksMin) return expectations
+  throw new UsageError(
+    `${file} is incomplete: expected ${checksMin} checks, got ${expectations.size}`,
+    RESTORE,
+  )
+}
+
+const RESTORE =
+  'restore the file from version control, or record a new suite with check --update --regenerate'
+
+function readSuiteFile(file: string): string {
+  try {
+    return readFileSync(file, 'utf8')
+  } catch (error) {
+    throw new UsageError(
+      `${file} cannot be read (${(error as NodeJS.ErrnoException).code})`,
+      RESTORE,
+    )
+  }
+}
+
+export interface Suite {
+  readonly settings: SuiteSettings
+  readonly cases: readonly RecordedCase[]
+  readonly profileText?: string
+  /** The entries of cases whose files stay as they are. */
+  readonly kept?: Manifest['cases']
+}
+
+/** Writes a suite. It removes only files that the previous manifest lists. Throws UsageError. */
+export function writeSuite(
+  folder: string,
+  { settings, cases, profileText, kept }: Suite,
+  previous?: Manifest,
+): void {
+  const files = new Map([['.gitattributes', GIT_ATTRIBUTES]])
+  const entries: Manifest['cases'] = { ...kept }
+  for (const { name, id, plan, expectations } of cases) {
+    const text = printCase({ header: {}, plan })
+    files.set(name + CASE_SUFFIX, text)
+    files.set(name + EXPECTED_SUFFIX, printExpectations(expectations, plan))
+    entries[name] = {
+      workload: id.workload,
+      index: id.index,
+      hash: shortHash(text, HASH_LENGTH),
+      checks: expectations.size,
+    }
+  }
+  if (profileText !== undefined) files.set(PROFILE_COPY, profileText)
+  files.set(SUITE_MANIFEST, printManifest(settings, entries))
+  writeOrThrowUsageError(`the suite in ${folder}`, 'name a writable folder with --expected', () => {
+    for (const [name, text] of files) writeFileAtomically(join(folder, name), text)
+    for (const name of Object.keys(previous?.cases ?? {}).filter((old) => !entries[old]))
+      for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX])
+        rmSync(join(folder, name + suffix), { force: true })
+  })
+}
+
+/** The hash that the manifest stores for a case with this plan. */
+export function hashPlan(plan: Plan): string {
+  return shortHash(printCase({ header: {}, plan }), HASH_LENGTH)
+}

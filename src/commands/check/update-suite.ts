@@ -1,0 +1,210 @@
+import { readFileSync } from 'node:fs'
+import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
+import { getLoginTarget } from '../../config/settings.js'
+import { UsageError } from '../../core/errors.js'
+import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
+import { usesSecondLogin } from '../../core/tenants.js'
+import { createMasker, type Masker } from '../../report/mask.js'
+import { createCapabilityChecker } from '../../runner/requirements.js'
+import { probeSharedSql } from '../../runner/shared-sql.js'
+import { filterSupportedOracles } from '../../runner/supported.js'
+import { isProfilePath } from '../../targets/profile/profile-file.js'
+import { STEPS_MAX } from '../run/run.js'
+import type { CheckJob } from './check-job.js'
+import type { CheckRequest } from './check-request.js'
+import {
+  accountForSkippedInput,
+  CORPUS_PREFIX,
+  type CorpusCase,
+  loadSuiteCorpus,
+  selectRunnable,
+  toCorpusCase,
+  toPortablePath,
+} from './corpus-cases.js'
+import type { Expectations } from './expectations/expectation.js'
+import { type CaseToRecord, recordSuite } from './expectations/record-suite.js'
+import type { CheckContext } from './expectations/run-checks.js'
+import { generateCases, nameSmokeCases } from './expectations/suite/generate-cases.js'
+import { extractRules } from './expectations/suite/manifest.js'
+import { recordCluster } from './expectations/suite/recorded-cluster.js'
+import {
+  hashPlan,
+  PROFILE_COPY,
+  type RecordedCase,
+  readCases,
+  readExpectations,
+  type Suite,
+  writeSuite,
+} from './expectations/suite/suite-folder.js'
+import { describeEnvironment } from './recorded-settings.js'
+
+interface Selection {
+  readonly cases: readonly CaseToRecord[]
+  readonly skipped: Readonly<Record<string, string>>
+}
+
+/** Reads the corpus and the stored cases. The job writes the suite only after every case has finished. Throws UsageError. */
+export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
+  const { flags, kept, manifest, runs } = request
+  const paths = flags.corpus?.map(toPortablePath) ?? kept?.corpus
+  const inputs = await loadSuiteCorpus(paths)
+  const corpus = inputs.cases.map(toCorpusCase)
+  const stored = selectStored(request)
+  return async (opened, { emit, secrets }) => {
+    emit({ type: 'checks-started', mode: 'update', source: flags.expected })
+    const context = {
+      ...opened,
+      runs,
+      oracles: filterSupportedOracles(opened.oracles, opened.sides, emit),
+    }
+    const generated = stored ?? (await selectGenerated(request, context))
+    const own = await selectCorpus(corpus, context, request)
+    const skipped = { ...generated.skipped, ...own.skipped }
+    for (const [workload, because] of Object.entries(skipped))
+      emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
+    for (const account of accountForSkippedInput(inputs)) emit(account)
+    const detail = describeRemovedFiles(request, corpus)
+    if (detail) emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
+    const recorded = await recordSuite([...generated.cases, ...own.cases], context, emit)
+    // The run is inconclusive in that case, and a suite without a success could never detect a regression.
+    if (!recorded.some(hasSuccess)) return
+    const { settings, profileText } = describeSettings(request, context)
+    const mask = createMasker(secrets)
+    const cases = recorded.map((one) => maskNotes(one, mask))
+    writeSuite(
+      flags.expected,
+      { settings: { ...settings, corpus: paths, skipped }, profileText, cases },
+      manifest,
+    )
+  }
+}
+
+function describeRemovedFiles(
+  { manifest, flags }: CheckRequest,
+  corpus: readonly CorpusCase[],
+): string | undefined {
+  const current = new Set(corpus.map(({ name }) => name))
+  const removed = Object.keys(manifest?.cases ?? {}).filter(
+    (name) =>
+      name.startsWith(CORPUS_PREFIX) &&
+      !current.has(name.replace(/(?:-volatile)?(?:-part\d+)?$/, '')),
+  )
+  if (removed.length === 0) return undefined
+  const reason = flags.corpus
+    ? '--corpus replaces the whole corpus (to record one file, use check FILE --update)'
+    : 'their files no longer exist'
+  return `this update removes recorded cases, because ${reason}: ${removed.join(', ')}`
+}
+
+function selectStored({ flags, kept }: CheckRequest): Selection | undefined {
+  if (!kept) return undefined
+  const entries = Object.entries(kept.cases).filter(([name]) => !name.startsWith(CORPUS_PREFIX))
+  const cases = readCases(flags.expected, { ...kept, cases: Object.fromEntries(entries) })
+  return {
+    cases: cases.map((one) => ({
+      ...one,
+      origin: 'stored',
+      previous: readPrevious(flags.expected, one.name),
+    })),
+    skipped: Object.fromEntries(
+      Object.entries(kept.skipped).filter(([name]) => kept.workloads.includes(name)),
+    ),
+  }
+}
+
+/** An update replaces a damaged file, for example one with a merge conflict. */
+export function readPrevious(folder: string, name: string): Expectations | undefined {
+  try {
+    return readExpectations(folder, name)
+  } catch (error) {
+    if (error instanceof UsageError) return undefined
+    throw error
+  }
+}
+
+async function selectGenerated(
+  { workloads, search: { seed }, count, flags }: CheckRequest,
+  { sides, settings }: CheckContext,
+): Promise<Selection> {
+  const { profile, subject } = sides
+  const { has, divide } = createCapabilityChecker(profile)
+  const { able, unable } = divide(workloads)
+  const context = {
+    supports: has,
+    sql: await probeSharedSql(sides, settings.nextScope),
+    maxSteps: STEPS_MAX,
+    nodeActions: subject.control?.actions,
+    nodeCount: subject.control?.nodes.length,
+  }
+  const smoke = nameSmokeCases(flags.workload ? [] : buildSmokeChecks(has), seed)
+  const generated = able.flatMap((workload) => generateCases(workload, { seed, context, count }))
+  const reasons = unable.map(({ name, missing }) => [
+    name,
+    missing.includes('ducklake-client')
+      ? `it needs its own suite: add --workload ${name} --expected FOLDER`
+      : describeMissingCapabilities(missing),
+  ])
+  return {
+    cases: [
+      ...smoke.map((one) => ({ ...one, origin: 'fixed' as const })),
+      ...generated.map((one) => ({ ...one, origin: 'generated' as const })),
+    ],
+    skipped: Object.fromEntries(reasons),
+  }
+}
+
+async function selectCorpus(
+  corpus: readonly CorpusCase[],
+  context: CheckContext,
+  { flags, kept }: CheckRequest,
+): Promise<Selection> {
+  const { cases, skipped } = await selectRunnable(corpus, context)
+  const toRecord = cases.map(({ name, id, plan }): CaseToRecord => {
+    const isUnchanged = kept?.cases[name]?.hash === hashPlan(plan)
+    return {
+      name,
+      id,
+      plan,
+      origin: 'fixed',
+      previous: isUnchanged ? readPrevious(flags.expected, name) : undefined,
+    }
+  })
+  return { cases: toRecord, skipped }
+}
+
+function hasSuccess({ plan, expectations }: RecordedCase): boolean {
+  return [...expectations.values()].some(
+    ({ name, status }) =>
+      status === 'pass' && (name === 'succeeds' || plan.clients || usesSecondLogin(plan)),
+  )
+}
+
+export function maskNotes(recorded: RecordedCase, mask: Masker): RecordedCase {
+  const entries = [...recorded.expectations].map(
+    ([id, one]) => [id, { ...one, note: one.note && mask(one.note) }] as const,
+  )
+  return { ...recorded, expectations: new Map(entries) }
+}
+
+function describeSettings(
+  { specs, search, workloads }: CheckRequest,
+  { sides, oracles }: CheckContext,
+): Omit<Suite, 'cases'> {
+  const endpoint = getLoginTarget(specs.subject)
+  const profile = endpoint.kind === 'pg' ? endpoint.profile : undefined
+  const profileText = profile && isProfilePath(profile) ? readFileSync(profile, 'utf8') : undefined
+  const { duckdb, version } = sides.reference.facts
+  const settings = {
+    seed: search.seed.toString(),
+    workloads: workloads.map(({ name }) => name),
+    oracles: oracles.map(({ name }) => name),
+    timeoutMs: search.timeoutMs,
+    reference: { kind: specs.reference.kind, version: duckdb ?? version },
+    profile: profileText === undefined ? profile : PROFILE_COPY,
+    rules: extractRules(sides.profile),
+    cluster: recordCluster(sides.subject.facts),
+    environment: describeEnvironment(sides),
+    skipped: {},
+  }
+  return { settings, profileText }
+}

@@ -1,0 +1,53 @@
+import { availableParallelism } from 'node:os'
+import { parseCount } from '../../config/duration.js'
+import { resolveSetting } from '../../config/settings.js'
+import { accountForFiles } from '../../runner/input/input-ledger.js'
+import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
+import { executeReplayRun, resolveReplaySettings } from '../replay/replay-run.js'
+import { describeBrokenFile } from '../shared/inputs/case-files.js'
+import type { InputCase } from '../shared/inputs/load-inputs.js'
+import type { RunOptions } from '../shared/options.js'
+import { type CorpusCaseResult, type CorpusFile, checkCases } from './check-cases.js'
+import { loadCorpus } from './corpus-folder.js'
+
+/** With more workers, contention between cases outweighs the time saved. */
+const WORKERS_DEFAULT_MAX = 4
+const WORKERS_MAX = 64
+
+export interface CorpusCheckOutcome extends RunOutcome {
+  /** The results of the cases that the run reached. */
+  readonly results: readonly CorpusCaseResult[]
+  readonly caseCount: number
+}
+
+/** Replays every case. The exit code is 1 if any case differs, 3 if any cannot run, and otherwise 0. */
+export async function checkCorpus(
+  names: readonly string[],
+  options: RunOptions,
+): Promise<CorpusCheckOutcome> {
+  const settings = resolveReplaySettings({ ...options, name: options.name ?? 'corpus-check' })
+  const workers = resolveWorkerCount(options)
+  const { cases, skipped } = await loadCorpus(names)
+  const files = cases.map(toCorpusFile)
+  const plan = {
+    verb: 'corpus check',
+    needsCapabilities: true,
+    cases: files.map(({ file }) => file),
+  }
+  const results: CorpusCaseResult[] = []
+  const outcome = await executeReplayRun(settings, plan, (run) => {
+    if (skipped.length > 0) run.record.emit(accountForFiles(skipped))
+    return checkCases(files, { ...run, workers, onResult: (result) => results.push(result) })
+  })
+  return { ...outcome, results, caseCount: files.length }
+}
+
+export function toCorpusFile({ file, loaded, broken }: InputCase): CorpusFile {
+  return loaded ? { file, loaded } : { file, ...describeBrokenFile(file, broken) }
+}
+
+function resolveWorkerCount(flags: RunOptions): number {
+  const text = resolveSetting(flags.workers, 'workers')
+  if (text === undefined) return Math.min(WORKERS_DEFAULT_MAX, availableParallelism())
+  return parseCount(text, '--workers', { min: 1, max: WORKERS_MAX })
+}

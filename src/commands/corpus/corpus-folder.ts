@@ -1,0 +1,87 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { UsageError } from '../../core/errors.js'
+import { findArchive, isFolder } from '../../core/files/file-tree.js'
+import { findUnusedPath } from '../../core/files/new-files.js'
+import { writeOrThrowUsageError } from '../../core/write-errors.js'
+import { slugify } from '../../triage/identity/case-name.js'
+import { looksLikeFolder } from '../shared/inputs/case-files.js'
+import { type Inputs, type InputsOptions, loadInputs } from '../shared/inputs/load-inputs.js'
+
+export const CORPUS = 'corpus'
+
+export type CorpusKind = 'seed' | 'regression' | 'known' | 'case'
+
+/** Loads the named paths, or else the default corpus, with each case once and sorted by path. Throws UsageError. */
+export async function loadCorpus(
+  names: readonly string[],
+  options: InputsOptions = {},
+): Promise<Inputs> {
+  const asked = names.length > 0 ? names : [CORPUS]
+  const missing = asked.find((name) => !existsSync(name) && findArchive(name) === undefined)
+  if (missing !== undefined) throw missingPathError(missing)
+  const inputs = await loadInputs(asked, options)
+  const cases = new Map(inputs.cases.map((one) => [one.file, one])).values()
+  return { ...inputs, cases: [...cases].sort((a, b) => (a.file < b.file ? -1 : 1)) }
+}
+
+/** Loads a folder that may be absent or empty. */
+export async function loadCorpusIfAny(folder: string): Promise<Inputs> {
+  return isFolder(folder)
+    ? loadCorpus([folder], { mayBeEmpty: true })
+    : { cases: [], streamed: [], skipped: [] }
+}
+
+function missingPathError(name: string): UsageError {
+  return new UsageError(
+    `there is no ${looksLikeFolder(name) ? 'folder' : 'file'} ${name}`,
+    name === CORPUS
+      ? 'name a folder of cases, or create one: npx --no-install goldeneye corpus add GE-...'
+      : 'name a folder of cases, or a case file',
+  )
+}
+
+const KINDS: Readonly<Record<string, CorpusKind>> = {
+  seeds: 'seed',
+  regressions: 'regression',
+  known: 'known',
+}
+
+/** The nearest parent folder named seeds, regressions or known determines the kind. */
+export function classifyCorpusFile(file: string): CorpusKind {
+  const folder = file
+    .split(/[\\/]/)
+    .slice(0, -1)
+    .findLast((name) => Object.hasOwn(KINDS, name))
+  return (folder && KINDS[folder]) || 'case'
+}
+
+interface CaseFileName {
+  readonly name: string | undefined
+  /** The default name if --name is not given. A number is appended if it is taken. */
+  readonly otherwise: string
+  readonly flag: '--to' | '--known'
+}
+
+export function writeCase(
+  folder: string,
+  text: string,
+  { name, otherwise, flag }: CaseFileName,
+): string {
+  if (name !== undefined && slugify(name) !== name)
+    throw new UsageError(
+      `--name "${name}" is not a valid case name`,
+      `use lower-case letters, digits and dashes: --name ${slugify(name) || otherwise}`,
+    )
+  const wanted = join(folder, `${name ?? otherwise}.case.sql`)
+  const file = findUnusedPath(wanted)
+  if (name !== undefined && file !== wanted) {
+    const next = 'choose a different name with --name'
+    throw new UsageError(`${wanted} already exists`, next)
+  }
+  writeOrThrowUsageError(file, `choose a different folder with ${flag}`, () => {
+    mkdirSync(folder, { recursive: true })
+    writeFileSync(file, text, { flag: 'wx' })
+  })
+  return file
+}

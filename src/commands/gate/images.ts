@@ -1,0 +1,24 @@
+import type { Config } from '../../config/config.js'
+import { resolveSetting, type TargetFlags } from '../../config/settings.js'
+import { runCommand } from '../../targets/processes/user-command.js'
+
+/**
+ * Runs each side's configured `image` command, if any, and returns its output, such as the name of
+ * a container image.
+ */
+export async function runImageCommands(
+  config: Config,
+  flags: TargetFlags,
+): Promise<Readonly<Record<string, string>>> {
+  const sides = {
+    reference: resolveSetting(flags.reference, 'reference', config.reference),
+    subject: resolveSetting(flags.subject, 'subject', config.subject),
+  }
+  const images: Record<string, string> = {}
+  for (const [side, name = ''] of Object.entries(sides)) {
+    const target = config.targets[name]
+    if (target?.kind !== 'pg' || target.image === undefined) continue
+    images[side] = await runCommand(target.image).catch((error: Error) => error.message)
+  }
+  return images
+}

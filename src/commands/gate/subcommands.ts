@@ -1,0 +1,36 @@
+import { UsageError } from '../../core/errors.js'
+
+/** goldeneye's subcommands by name. A flag's key includes its argument, as in `--seed <number>`. */
+export type SubcommandTable = Readonly<
+  Record<string, { readonly run?: unknown; readonly flags?: object }>
+>
+
+export interface GoldeneyeCommand {
+  readonly kind: 'goldeneye'
+  /** All arguments, including the subcommand. */
+  readonly words: readonly string[]
+  /** Such as `run` or `corpus check`. */
+  readonly subcommand: string
+  readonly supportedFlags: ReadonlySet<string>
+}
+
+/** `gate` would recurse, and `init` writes project files. */
+const FORBIDDEN = ['gate', 'init']
+
+/** Looks up the subcommand in `words`. Throws UsageError if a gate cannot run it. */
+export function resolveGoldeneyeCommand(
+  words: readonly string[],
+  group: string,
+  subcommands: SubcommandTable,
+): GoldeneyeCommand {
+  const [first = '', second = ''] = words
+  const subcommand = `${first} ${second}` in subcommands ? `${first} ${second}` : first
+  const { run, flags = {} } = subcommands[subcommand] ?? {}
+  if (!run || FORBIDDEN.includes(subcommand))
+    throw new UsageError(
+      `the group ${group} contains "${words.join(' ')}", which is not a command that a gate can run`,
+      'write a goldeneye command without the npx --no-install goldeneye prefix, as in "run types --cases 40", or your own as { "shell": "make test" }',
+    )
+  const supportedFlags = new Set(Object.keys(flags).map((flag) => flag.replace(/ .*/, '')))
+  return { kind: 'goldeneye', words, subcommand, supportedFlags }
+}

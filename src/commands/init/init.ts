@@ -1,0 +1,88 @@
+import { parseDuration } from '../../config/duration.js'
+import { resolveSetting } from '../../config/settings.js'
+import { parseTargetSpec, type TargetSpec } from '../../config/target-spec.js'
+import { UsageError } from '../../core/errors.js'
+import { EXIT } from '../../core/exit-codes.js'
+import { quoteShellWord } from '../../core/shell-word.js'
+import { printLine } from '../../report/terminal/lines.js'
+import { awaitEndpoints } from '../../runner/open-targets/await-endpoints.js'
+import { resolveEndpoints } from '../../runner/open-targets/pg-side.js'
+import { formatAddress } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import type { ConnectionParameter } from '../../targets/postgres-protocol/settings/parameters.js'
+import type { RunOptions } from '../shared/options.js'
+import { createConfig, createWorkflow, detectPackageManager } from './project-files.js'
+import { toStorableUrl } from './storable-url.js'
+import { formatLauncher } from './workflow.js'
+
+const REVIEW_CLUSTER =
+  'Review "cluster" in the config file. It declares what the nodes guarantee: see docs/guides/clusters.md.'
+
+/** `goldeneye init`: tests the connection, then creates the project files that are missing. Throws UsageError. */
+export async function runInitCommand(flags: RunOptions): Promise<number> {
+  const manager = detectPackageManager()
+  const launcher = formatLauncher(manager)
+  const subject = resolveSubject(flags, launcher)
+  const waitMs = parseDuration(resolveSetting(flags.wait, 'wait') ?? '0', '--wait')
+  const passwords = new Map<TargetSpec, string>()
+  const endpoints = resolveEndpoints(subject, { passwords, onSecret: () => undefined })
+  const { url, omitted } = toStorableUrl(subject.url)
+
+  // This logs in to every node and disconnects. It changes nothing on the server.
+  const reference = { kind: 'none', name: 'none' } as const
+  await awaitEndpoints({ reference, subject, passwords, waitMs }, undefined)
+  printLine(`Connected to ${endpoints.map(formatAddress).join(', ')}`)
+
+  const needsPassword = endpoints.some(({ password }) => password)
+  const isConfigNew = createConfig(url, endpoints.length > 1)
+  const workflow = createWorkflow(manager, needsPassword)
+
+  // An existing config file may name a different subject, or none.
+  const target = isConfigNew ? '' : ` --subject ${quoteShellWord(url)}`
+  const steps = [
+    ...omitted.map(describeOmitted),
+    ...(isConfigNew && endpoints.length > 1 ? [REVIEW_CLUSTER] : []),
+    `Search for bugs for one minute:\n${launcher} run${target}`,
+    `Record the server's current behavior in corpus/expected/:\n${launcher} check${target} --update`,
+    ...(workflow ? listWorkflowSteps(workflow, { needsPassword, isConfigNew }) : []),
+    'Commit the new files and corpus/expected/, and add reports/ and .goldeneye/ to .gitignore.',
+  ]
+  printLine('\nNext steps:')
+  for (const [at, step] of steps.entries())
+    printLine(`  ${at + 1}. ${step.replaceAll('\n', '\n       ')}`)
+  return EXIT.agree
+}
+
+function resolveSubject(flags: RunOptions, launcher: string): Extract<TargetSpec, { kind: 'pg' }> {
+  const text = resolveSetting(flags.subject, 'subject')?.trim()
+  const hint = `${launcher} init --subject postgres://user@host:5432/db`
+  if (!text) throw new UsageError('init needs the URL of the server to test', hint)
+  const spec = /^postgres(?:ql)?:\/\//i.test(text) ? parseTargetSpec(text, '--subject') : undefined
+  if (spec?.kind === 'pg') return spec
+  // The text is not shown, because a mistyped URL may contain a password.
+  throw new UsageError('init needs a --subject that starts with postgres://', hint)
+}
+
+function describeOmitted(name: ConnectionParameter): string {
+  if (name === 'password')
+    return 'Set PGPASSWORD or use ~/.pgpass. The password in the URL was not saved.'
+  const where = name === 'options' ? 'in PGOPTIONS' : 'in a connection service file (PGSERVICE)'
+  return `Set "${name}" ${where}, locally and in CI. It was not saved, because it may contain a secret.`
+}
+
+function listWorkflowSteps(
+  workflow: string,
+  {
+    needsPassword,
+    isConfigNew,
+  }: { readonly needsPassword: boolean; readonly isConfigNew: boolean },
+): readonly string[] {
+  return [
+    `Edit ${workflow} to start your server. It needs goldeneye as a dependency in package.json.`,
+    ...(isConfigNew
+      ? []
+      : ['Check "subject" in your config file: the workflow tests that target.']),
+    ...(needsPassword
+      ? ['Add the password to your GitHub repository as the secret PGPASSWORD.']
+      : []),
+  ]
+}

@@ -1,0 +1,162 @@
+import { existsSync } from 'node:fs'
+import { printCase } from '../../cases/case-file.js'
+import { getCaseDisplayName } from '../../cases/import/load.js'
+import { readConditions } from '../../cases/known-conditions.js'
+import { isDay } from '../../cases/known-header.js'
+import { ANY_STATEMENT } from '../../cases/known-match-line.js'
+import { loadConfig } from '../../config/config.js'
+import { resolveReportsFolder } from '../../config/settings.js'
+import { UsageError } from '../../core/errors.js'
+import { EXIT } from '../../core/exit-codes.js'
+import { OUTAGE_ORACLE } from '../../core/verdict.js'
+import { formatFindingTitle } from '../../report/format.js'
+import { printLine, printStderrLine } from '../../report/terminal/lines.js'
+import { coversDifference } from '../../triage/accepted/covers.js'
+import { mayDependOnEarlierSteps } from '../../triage/accepted/known-differences.js'
+import { isExpired } from '../../triage/accepted/known-events.js'
+import { loadKnown } from '../../triage/accepted/load.js'
+import { buildCaseSlug, slugify } from '../../triage/identity/case-name.js'
+import { writeCase } from '../corpus/corpus-folder.js'
+import {
+  loadOnlyCase,
+  readConfirmedMismatch,
+  readFindingRecord,
+} from '../shared/inputs/one-case.js'
+import type { RunOptions } from '../shared/options.js'
+import { buildKnownCase, type KnownMetadata, readRecordedDifference } from './known-case.js'
+import { getTodayIsoDate, resolveKnownFolder } from './known-folder.js'
+import { observeNewDifference } from './observe-difference.js'
+
+export interface KnownAddFlags extends RunOptions {
+  readonly issue?: string
+  readonly reason?: string
+  readonly owner?: string
+  readonly expires?: string
+  readonly applies?: string
+  readonly anyTypes?: boolean
+}
+
+/** Marks several differences as known with the same reason. Returns the highest exit code. */
+export async function addKnownDifferences(
+  words: readonly string[],
+  flags: KnownAddFlags,
+): Promise<number> {
+  if (words.length > 1 && flags.name !== undefined)
+    throw new UsageError(
+      '--name applies to a single difference',
+      'omit --name, or add the differences one at a time',
+    )
+  // Validate all arguments first, so that a mistyped id does not leave half of them accepted.
+  const files: string[] = []
+  for (const word of words)
+    files.push((await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })).file)
+  for (const file of files) readConfirmedMismatch(file)
+  let exitCode: number = EXIT.agree
+  for (const word of words) exitCode = Math.max(exitCode, await addKnownDifference(word, flags))
+  const named = new Set(files.map((file) => readFindingRecord(file)?.finding.id))
+  for (const { finding, run } of files.flatMap((file) => readFindingRecord(file) ?? []))
+    for (const one of run.findings) {
+      if ((one.cause ?? one.id) !== (finding.cause ?? finding.id) || named.has(one.id)) continue
+      named.add(one.id)
+      printStderrLine(
+        `${one.id} is grouped with ${finding.id}, but is not accepted unless you name it: ${formatFindingTitle(one)}`,
+      )
+    }
+  return exitCode
+}
+
+/**
+ * `goldeneye known add`: marks a difference as known, using its run's record. A case without a
+ * record is run first.
+ */
+export async function addKnownDifference(word: string, flags: KnownAddFlags): Promise<number> {
+  const said = parseKnownMetadata(flags)
+  const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
+  const accepted = existsSync(folder) ? await loadKnown(folder) : []
+  const { file, loaded } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
+  readConfirmedMismatch(file)
+  const record = readFindingRecord(file)
+  const found =
+    (record && readRecordedDifference(record)) ??
+    (await observeNewDifference(loaded.case, flags, accepted))
+  if (typeof found === 'string') {
+    printStderrLine(`${getCaseDisplayName(word)}: ${found}`)
+    return EXIT.inconclusive
+  }
+  const known = buildKnownCase(found, said, flags)
+  const { change, skeleton, shows, after, edge } = known.header.known.match
+  const there = accepted.find(
+    ({ known: { match } }) =>
+      coversDifference(match, found.sighting) &&
+      (match.after ?? after) === after &&
+      match.cause === found.cause,
+  )
+  if (there) {
+    printLine(`this is already a known difference: ${there.file}`)
+    const { issue, reason } = there.known
+    if (issue !== said.issue || reason !== said.reason)
+      printStderrLine('its issue and reason are unchanged; to change them, edit that file')
+    return EXIT.agree
+  }
+  const cause = found.cause ?? change ?? (skeleton === ANY_STATEMENT ? shows : undefined)
+  const otherwise =
+    (cause && slugify(cause)) ||
+    buildCaseSlug(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
+  const names = { name: flags.name, otherwise, flag: '--known' } as const
+  printLine(writeCase(folder, printCase(known), names))
+  if (after !== undefined)
+    printStderrLine(`this known difference accepts wrong rows after every write like ${after}`)
+  if (edge !== undefined)
+    printStderrLine(`this known difference accepts only values of this class: ${edge}`)
+  if (found.cause)
+    printStderrLine(`this known difference accepts every mismatch with this cause: ${found.cause}`)
+  const isOfQuery = !after && !cause && !known.plan.clients && found.stepIndex !== undefined
+  if (isOfQuery && mayDependOnEarlierSteps(known.header.known.match, known.plan))
+    printStderrLine(
+      `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, even if a different bug causes it`,
+    )
+  if (found.sighting.oracle === OUTAGE_ORACLE)
+    printStderrLine(
+      `regardless of which statements are running, this known difference accepts that ${shows}`,
+    )
+  if (isOfQuery && known.header.repeat)
+    printStderrLine(
+      `this difference may be flaky; at any statement other than ${skeleton} it is reported as a new finding`,
+    )
+  if (said.issue === 'URL' || said.reason === '...')
+    printStderrLine('URL and ... are placeholders: write the issue and the reason into that file')
+  if (isExpired(said.expires, getTodayIsoDate()))
+    printStderrLine(
+      `--expires ${said.expires} is in the past; known check will report it as expired`,
+    )
+  return EXIT.agree
+}
+
+function parseKnownMetadata({
+  issue,
+  reason,
+  owner,
+  expires,
+  applies,
+}: KnownAddFlags): KnownMetadata {
+  const conditions = applies === undefined ? undefined : readConditions(applies.trim())
+  if (expires !== undefined && !isDay(expires))
+    throw new UsageError(`--expires "${expires}" is not a valid date`, 'write it as 2027-02-01')
+  if (applies !== undefined && !conditions)
+    throw new UsageError(
+      `--applies "${applies}" is not a valid condition`,
+      'write it as "profile=duckgres version<0.32 oracle=wire"',
+    )
+  return {
+    issue: requireKnownField(issue, 'issue', '--issue <url>: the issue that tracks it'),
+    reason: requireKnownField(reason, 'reason', '--reason "...": why it is accepted'),
+    ...(owner?.trim() && { owner }),
+    ...(expires !== undefined && { expires }),
+    applies: conditions,
+  }
+}
+
+function requireKnownField(text: string | undefined, what: string, next: string): string {
+  if (text?.trim()) return text.trim()
+  throw new UsageError(`a known difference needs an ${what}`.replace('an r', 'a r'), `add ${next}`)
+}

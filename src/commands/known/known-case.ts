@@ -1,0 +1,153 @@
+import { parseCase } from '../../cases/case-file.js'
+import type { Case } from '../../core/case.js'
+import { normalizeToRootCause } from '../../core/compat/diagnoses.js'
+import type { Known, KnownMatch } from '../../core/known.js'
+import type { TargetFacts } from '../../core/target.js'
+import { MISMATCH_KINDS } from '../../core/verdict.js'
+import type { FindingSummary } from '../../report/findings.js'
+import { formatFindingTitle } from '../../report/format.js'
+import { listSeenKnownDifferences } from '../../report/known.js'
+import { readRun } from '../../report/render.js'
+import type { RunSummary } from '../../report/summary.js'
+import { skeleton } from '../../sql/skeleton.js'
+import { buildCauseMatch } from '../../triage/accepted/cause-match.js'
+import type { KnownCase } from '../../triage/accepted/load.js'
+import { buildSystematicMatch } from '../../triage/accepted/systematic-match.js'
+import type { DifferenceKey } from '../../triage/identity/difference-key.js'
+import { WriteKind } from '../../triage/identity/write-kind.js'
+
+interface RecordedFinding {
+  readonly finding: FindingSummary
+  readonly run: Pick<RunSummary, 'oracles'> & Partial<Record<'reference' | 'subject', Facts>>
+}
+
+/** Converts an earlier run's findings, and the known differences that it matched, to known differences. */
+export function readRunAsKnownCases(folder: string): readonly KnownCase[] {
+  const run = readRun(folder)
+  const accepted = listSeenKnownDifferences(run.known).flatMap(({ name, case: text }) => {
+    const whole = text === undefined ? undefined : parseCase(text, name)
+    const known = whole?.header.known
+    return known ? [{ name, file: folder, known, case: whole }] : []
+  })
+  const found = run.findings.flatMap((finding) => {
+    const { id, status, observed } = finding
+    const observation = readRecordedDifference({ finding, run })
+    // A mismatch that did not reproduce is not evidence.
+    if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
+    const said = { issue: `in ${folder}, too`, reason: formatFindingTitle(finding), applies: [] }
+    const whole = buildKnownCase(observation, said)
+    const { known } = whole.header
+    return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
+  })
+  return [...accepted, ...found]
+}
+
+export interface ObservedDifference {
+  readonly case: Case
+  readonly sighting: DifferenceKey
+  readonly stepIndex: number | undefined
+  /** Whether the case is minimal, so that all its features matter, including the result format. */
+  readonly isMinimal?: boolean
+  /** In a minimal case, the index of the step that writes the wrong rows. */
+  readonly writeIndex?: number
+  readonly cause?: string
+  readonly hasRightRows?: boolean
+  readonly answers: readonly string[]
+  readonly profile: string
+  /**
+   * Whether the sides are two versions of standalone DuckDB. If so, a change is accepted in any
+   * statement.
+   */
+  readonly isUpgrade: boolean
+}
+
+export type KnownMetadata = Pick<Known, 'issue' | 'reason' | 'owner' | 'expires'> & {
+  readonly applies: Known['applies'] | undefined
+}
+
+/** Turns an observed difference into a case with a `known` header that matches it. */
+export function buildKnownCase(
+  found: ObservedDifference,
+  said: KnownMetadata,
+  flags: { readonly anyTypes?: boolean } = {},
+) {
+  const { case: whole, sighting, profile, isUpgrade, answers } = found
+  const { oracle, kind, types, shows, format, limit, edge } = sighting
+  // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
+  const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
+  const habit = buildSystematicMatch(sighting, found.hasRightRows)
+  // Accepting "UUID is described as text" must not accept that for INTEGER.
+  const isExact = kind === 'tag' || (kind === 'type' && !flags.anyTypes)
+  const everywhere =
+    (isUpgrade && buildCauseMatch(sighting)) || (habit && isExact ? { ...habit, shows } : habit)
+  const seen: KnownMatch = everywhere ?? {
+    oracle,
+    kinds: [kind],
+    skeleton: sighting.skeleton,
+    ...(!flags.anyTypes && { types }),
+    ...(hasShows && { shows }),
+    ...(edge !== undefined && { edge }),
+    ...(kind === 'value' && found.isMinimal && format && { format }),
+    ...(limit !== undefined && { limit }),
+    ...(!isUpgrade && buildAfterWriteMatch(found)),
+  }
+  const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
+  const { applies = [{ about: 'profile', names: [profile] } as const] } = said
+  const known = {
+    ...said,
+    applies,
+    match,
+    ...(answers.length > 0 && { answers }),
+  }
+  return { ...whole, header: { ...whole.header, oracle, kind, known } }
+}
+
+/**
+ * Sets `after` only for a distinctive write. Accepting wrong rows after any plain INSERT would hide
+ * almost every bug.
+ */
+function buildAfterWriteMatch({
+  case: { plan },
+  writeIndex = -1,
+}: ObservedDifference): Pick<KnownMatch, 'after'> {
+  const step = plan.steps[writeIndex]
+  const isTelling = step?.kind === 'statement' && new WriteKind(plan, writeIndex, true).isTelling
+  return isTelling ? { after: skeleton(step.statement.sql) } : {}
+}
+
+/**
+ * Reads a finding from its run's record. Returns undefined if the log, from an older version, lacks
+ * the needed fields.
+ */
+export function readRecordedDifference({
+  finding,
+  run,
+}: RecordedFinding): ObservedDifference | undefined {
+  const kind = MISMATCH_KINDS.find((one) => one === finding.mismatch.mismatch)
+  if (!finding.sighting || !run.subject || !kind) return undefined
+  const isStateJudged = run.oracles.some(
+    (one) => one.oracle === 'state' && one.agree + one.mismatch > 0,
+  )
+  return {
+    case: parseCase(finding.case, finding.id),
+    sighting: { oracle: finding.oracle, kind, ...finding.sighting },
+    stepIndex: finding.mismatch.stepIndex,
+    isMinimal: finding.reduced?.minimal,
+    writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
+    hasRightRows:
+      isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
+    cause: isUpgrade(run.reference, run.subject)
+      ? undefined
+      : normalizeToRootCause(finding.diagnosis),
+    answers: finding.answers,
+    profile: run.subject.profile,
+    isUpgrade: isUpgrade(run.reference, run.subject),
+  }
+}
+
+type Facts = Pick<TargetFacts, 'profile' | 'duckdb'>
+
+export function isUpgrade(reference: Facts | undefined, subject: Facts): boolean {
+  const isStandalone = reference?.profile === 'duckdb' && subject.profile === 'duckdb'
+  return isStandalone && reference.duckdb !== subject.duckdb
+}

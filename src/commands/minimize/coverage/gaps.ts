@@ -1,0 +1,62 @@
+import type { Observation } from '../../../cases/features/reading.js'
+import type { LoadedCase } from '../../../cases/import/loaded-case.js'
+import { INERT } from '../../../cases/import/skips.js'
+import { isNotSent, type Outcome } from '../../../core/outcome.js'
+import { type Plan, statementsOf } from '../../../core/plan.js'
+import { normalizeIdentifier } from '../../../sql/identifiers.js'
+import { significantTokens } from '../../../sql/lexer.js'
+import { readPaths } from '../../../sql/read-paths.js'
+
+/** A statement that did not do what it was written for, so its features are unknown. */
+export interface Gap {
+  readonly stepIndex: number
+  readonly line: number
+  readonly kind: 'not-run' | 'missing-file' | 'missing-object'
+  /** The lowercase name of the missing object. */
+  readonly name?: string
+}
+
+/** Lists the statements that were withheld, not reached or timed out, or that lack a file or object unexpectedly. */
+export function findGaps(
+  { case: { plan }, lines, sources }: LoadedCase,
+  { records }: Observation,
+): readonly Gap[] {
+  return plan.steps.flatMap((step, stepIndex): readonly Gap[] => {
+    const source = sources?.[stepIndex]
+    if (step.kind !== 'statement' || (sources && !source)) return []
+    const { sql, expect = 'ok' } = step.statement
+    const place = { stepIndex, line: lines?.[stepIndex] ?? stepIndex + 1 }
+    const outcome = records[stepIndex]?.outcomes.at(-1)
+    if (outcome?.kind === 'error' && expect === 'ok' && !source?.mayFail) {
+      const { errorClass, message } = outcome
+      if ((errorClass === 'io' || errorClass === 'not-sent') && readPaths(sql).length > 0)
+        return [{ ...place, kind: 'missing-file' }]
+      const name = /with name "?(.+?)"? does not exist/.exec(message)?.[1]?.toLowerCase()
+      if (name !== undefined || /does not exist|extension/.test(message))
+        return [{ ...place, kind: 'missing-object', name }]
+    }
+    return hasRun(outcome) ? [] : [{ ...place, kind: 'not-run' }]
+  })
+}
+
+/** A crash is a feature like any other. */
+function hasRun(outcome: Outcome | undefined): boolean {
+  if (outcome?.kind === 'unknown') return outcome.reason === 'crash'
+  return outcome !== undefined && !isNotSent(outcome)
+}
+
+/** The line of a statement that the reader skipped and that may have features. */
+export function findSkippedLine({ skipped }: LoadedCase): number | undefined {
+  const inert: readonly string[] = Object.values(INERT)
+  const first = skipped.find(({ unit, reason }) => unit === 'statement' && !inert.includes(reason))
+  return first && (first.places[0]?.line ?? 1)
+}
+
+/** A superset of the names that a plan defines: the words of each CREATE before its columns or query. */
+export function listCreatedNames(plan: Plan): readonly string[] {
+  return statementsOf(plan).flatMap(({ sql }) => {
+    const words = significantTokens(sql).map(({ text }) => normalizeIdentifier(text))
+    const end = words.findIndex((word) => word === '(' || word === 'as')
+    return words[0] === 'create' ? words.slice(1, end < 0 ? undefined : end) : []
+  })
+}

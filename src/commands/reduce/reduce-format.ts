@@ -1,0 +1,112 @@
+import { listTargetFlags, toCommandLineArgs } from '../../config/settings.js'
+import type { Case } from '../../core/case.js'
+import { findUnusedPath } from '../../core/files/new-files.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
+import { quoteShellWord } from '../../core/shell-word.js'
+import type { CommandResult } from '../../report/command-result.js'
+import { formatCount, formatDuration, pluralize } from '../../report/numbers.js'
+import { splitStatements } from '../../sql/split.js'
+import { isAgreement } from '../../targets/absent.js'
+import type { Finding } from '../../triage/investigate/finding.js'
+import type { ShrinkProgress } from '../../triage/investigate/investigation.js'
+import type { ReduceFlags } from './reduce-flags.js'
+
+const MATTERED_SHOWN_MAX = 6
+
+export function summarizeReduction(
+  finding: Finding,
+  original: Case,
+): Omit<CommandResult, 'exitCode'> {
+  const { reduction, id, seen, of } = finding
+  const { minimal = false, mattered = [] } = reduction ?? {}
+  const [before, after] = [measurePlanSize(original.plan), measurePlanSize(finding.case.plan)]
+  const change = (key: keyof typeof before, noun: string) =>
+    `${formatCount(before[key])} → ${pluralize(after[key], noun)}`
+  const sizes = [
+    change('steps', 'step'),
+    change('statements', 'statement'),
+    change('bytes', 'byte'),
+  ]
+  const end = minimal ? 'the case is minimal' : 'not minimal, the reduction stopped early'
+  const shown = mattered.slice(0, MATTERED_SHOWN_MAX)
+  const more = mattered.length - shown.length
+  const { finding: former = id } = original.header
+  const renamed = `the input file has the id ${former}; ids are computed from the minimal case`
+  const tried = shown.map(({ what, instead }) => `${what}: ${instead}`)
+  return {
+    conclusion: `${id}: ${sizes.join(', ')}; ${end}`,
+    rows: [
+      ['note', former === id ? [] : [renamed]],
+      ['flaky', finding.status === 'confirmed' ? [] : [`reproduced in ${seen} of ${of} runs`]],
+      ['also tried', more > 0 ? [...tried, `and ${formatCount(more)} more`] : tried],
+      ['effort', [formatReductionEffort(finding)]],
+    ],
+    duration: formatDuration(finding.reduceMs),
+  }
+}
+
+function formatReductionEffort({ reduction, tiers }: Finding): string {
+  const { executions = 0, recalled = 0, runs = 0 } = reduction ?? {}
+  const parts = [
+    pluralize(executions, 'execution'),
+    ...(tiers && tiers.reference > 0
+      ? [`${formatCount(tiers.reference)} ruled out on the reference`]
+      : []),
+    ...(recalled > 0 ? [`${formatCount(recalled)} more reused from the journal`] : []),
+    ...(runs > executions ? [`${formatCount(runs - executions)} discarded`] : []),
+  ]
+  return parts.join(', ')
+}
+
+export function formatUnconfirmedReason({ of, instead }: Pick<Finding, 'of' | 'instead'>): string {
+  const others = instead.filter((one) => !isAgreement(one))
+  const runs = `${of} more runs`
+  if (others.length === 0) return `the difference occurred once and did not reproduce in ${runs}`
+  return `the case fails differently each time; the first difference did not reproduce in ${runs}; instead: ${others.join('; ')}`
+}
+
+/** The command that continues a reduction. `--output` gets the name of a file that does not exist yet. */
+export function resumeCommand(name: string, flags: ReduceFlags): string {
+  const { timeout, reduceBudget, maxExecutions, workers, journal, out } = flags
+  const output = flags.output === undefined ? undefined : findUnusedPath(flags.output)
+  const given = { timeout, reduceBudget, maxExecutions, workers, journal, out, output }
+  return formatCaseCommand('reduce', name, flags, given)
+}
+
+/** Builds a command line for the same case on the same targets. */
+export function formatCaseCommand(
+  verb: string,
+  name: string,
+  flags: ReduceFlags,
+  more = {},
+): string {
+  const words = [name, ...listTargetFlags(flags), ...toCommandLineArgs(more)].map(quoteShellWord)
+  return ['npx --no-install goldeneye', verb, ...words].join(' ')
+}
+
+export function measurePlanSize(plan: Plan) {
+  const statements = statementsOf(plan)
+  const bytes = statements.reduce((sum, { sql, params }) => {
+    const values = params.map(({ type, text }) => type + (text ?? '')).join('')
+    return sum + Buffer.byteLength(sql + values)
+  }, 0)
+  const { length } = statements.flatMap(({ sql }) => splitStatements(sql))
+  return { steps: plan.steps.length, statements: length, bytes }
+}
+
+const PROGRESS_INTERVAL_MS = 1_000
+
+export function reduceProgress(say: (text: string) => void, nowMs: () => number) {
+  const startedMs = nowMs()
+  let lastMs = startedMs
+  return ({ case: { plan }, executions, recalled }: ShrinkProgress): void => {
+    const now = nowMs()
+    if (now - lastMs < PROGRESS_INTERVAL_MS) return
+    lastMs = now
+    const known = recalled > 0 ? ` and ${formatCount(recalled)} from the journal` : ''
+    const { steps, statements, bytes } = measurePlanSize(plan)
+    const size = `${pluralize(steps, 'step')}, ${pluralize(statements, 'statement')}, ${pluralize(bytes, 'byte')}`
+    const work = `${pluralize(executions, 'execution')}${known}, ${formatDuration(now - startedMs)}`
+    say(`${size} after ${work}`)
+  }
+}

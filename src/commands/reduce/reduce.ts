@@ -1,0 +1,275 @@
+import { availableParallelism } from 'node:os'
+import { join } from 'node:path'
+import { printCase } from '../../cases/case-file.js'
+import { questionIn } from '../../compare/oracle-query-header.js'
+import { parseCount, parseDuration } from '../../config/duration.js'
+import { resolveReportsFolder } from '../../config/settings.js'
+import { clock } from '../../config/surroundings.js'
+import { stripUrlPassword, type TargetSpec } from '../../config/target-spec.js'
+import type { Case } from '../../core/case.js'
+import { UsageError } from '../../core/errors.js'
+import { EXIT } from '../../core/exit-codes.js'
+import { refuseToOverwrite, writeNewFile } from '../../core/files/new-files.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
+import { findFirstMismatch } from '../../execute/both-sides/trial.js'
+import { explainUnparsableCase } from '../../execute/both-sides/unreadable.js'
+import { type CommandResult, maskResult } from '../../report/command-result.js'
+import { formatFailure } from '../../report/input/input-summary.js'
+import { createMasker } from '../../report/mask.js'
+import { writeCaseText } from '../../report/terminal/guard.js'
+import { createPrinter } from '../../report/terminal/printer.js'
+import { escapeInvisible } from '../../report/visible.js'
+import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
+import { accountForCase } from '../../runner/input/input-ledger.js'
+import { StepResults } from '../../runner/input/step-results.js'
+import { type BothSides, useBothSides } from '../../runner/lifecycle/both-sides.js'
+import { runToResult } from '../../runner/lifecycle/interrupt.js'
+import type { OpenedSides } from '../../runner/open-targets/sides.js'
+import { selectOracles } from '../../runner/registry.js'
+import { getAgreementMessage } from '../../targets/absent.js'
+import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
+import { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import { type FoundMismatch, serializeSignature } from '../../triage/identity/signature.js'
+import { FLAKY_RUNS } from '../../triage/investigate/confirm.js'
+import type { Finding } from '../../triage/investigate/finding.js'
+import { investigateMismatch } from '../../triage/investigate/investigate.js'
+import type { InvestigationResult, ShrinkOptions } from '../../triage/investigate/investigation.js'
+import { type IsolatedMismatch, isolateDifference } from '../../triage/isolate.js'
+import { hashCandidatePlan } from '../../triage/reduce/search.js'
+import { findRecordedMismatch } from '../../triage/unreduced.js'
+import { loadSingleCase, requireSecrets } from '../shared/inputs/one-case.js'
+import type { ReduceFlags } from './reduce-flags.js'
+import {
+  formatCaseCommand,
+  formatUnconfirmedReason,
+  reduceProgress,
+  resumeCommand,
+  summarizeReduction,
+} from './reduce-format.js'
+import { openJournal, type ReduceJournal, validateJournalFile } from './reduce-journal.js'
+
+const CONFIRM = 3
+/** With more concurrent candidates, most of their runs are wasted. */
+const WORKERS_MAX = 4
+/**
+ * The version in the journal key. Later releases resume these journals, so change it only if old
+ * results would be wrong.
+ */
+const JOURNAL_KEY_VERSION = '0.1.0'
+/** High enough that the time budget is the effective limit, because a user is waiting. */
+const EXECUTIONS_MAX = 1_000_000
+
+type ReduceRequest = Awaited<ReturnType<typeof resolveReduceRequest>>
+
+export interface ReduceOutcome extends CommandResult {
+  /** The mismatch with its reduced case. Undefined if there was nothing to reduce. */
+  readonly finding?: Finding
+}
+
+/**
+ * `goldeneye reduce <case>`: finds the minimal case that reproduces the same mismatch. The exit code
+ * is 3 if there is none. Throws UsageError and TargetLost.
+ */
+export async function reduceInput(word: string, flags: ReduceFlags): Promise<ReduceOutcome> {
+  const request = await resolveReduceRequest(word, flags)
+  const { specs, timeoutMs, loaded } = request
+  const oracles = selectOracles(flags.oracle ?? listQueryingOracles(loaded.case.plan))
+  const isQuiet = flags.quiet || flags.isSilent
+  const options = { ...specs, timeoutMs, oracles, isQuiet, stopsItself: true }
+  const reduce = async (both: BothSides): Promise<ReduceOutcome> => {
+    const { sides, secrets } = both.opened
+    const outcome = await reduceOn(both, request)
+    return maskResult({ ...outcome, subject: sides.subject.facts.name }, createMasker(secrets))
+  }
+  return runToResult((signal) => useBothSides(options, signal, reduce), flags)
+}
+
+async function resolveReduceRequest(word: string, flags: ReduceFlags) {
+  const cores = Math.min(WORKERS_MAX, availableParallelism())
+  const most = flags.maxExecutions ?? String(EXECUTIONS_MAX)
+  const request = {
+    word,
+    reduceBudgetMs: parseDuration(flags.reduceBudget ?? '60s', '--reduce-budget', 1),
+    maxExecutions: parseCount(most, '--max-executions', { min: 1 }),
+    workers: parseCount(flags.workers ?? String(cores), '--workers', { min: 1, max: 64 }),
+    say: createPrinter(flags).progress,
+  }
+  if (flags.output !== undefined) refuseToOverwrite([{ path: flags.output, flag: '--output' }])
+  if (flags.journal !== undefined) validateJournalFile(flags.journal)
+  const one = await loadSingleCase(word, flags)
+  const { plan } = one.loaded.case
+  if (plan.clients)
+    throw new UsageError(
+      `${one.name} has concurrent clients, which cannot be reduced step by step`,
+      `replay reduces the case if the order of their statements is enough to reproduce the difference: ${formatCaseCommand('replay', one.file, one.flags)}`,
+    )
+  if (plan.steps.length === 0)
+    throw new UsageError(`${one.name} has no step to run`, 'its file says why it is skipped')
+  requireSecrets(one.name, plan.steps, one.loaded.lines)
+  return { ...one, ...request }
+}
+
+/** The oracles whose check queries appear in the plan. The case reproduces a finding of one of them. */
+function listQueryingOracles(plan: Plan): readonly string[] {
+  const asked = statementsOf(plan).flatMap(({ sql }) => questionIn(sql)?.oracle ?? [])
+  return [...new Set(asked)]
+}
+
+async function reduceOn(both: BothSides, request: ReduceRequest): Promise<ReduceOutcome> {
+  const { opened, investigation } = both
+  const { loaded, name, say } = request
+  if (investigation.signal.aborted) return notReduced(`${name}: ${formatNotReproduced(0, '')}`)
+  const first = await reproduceMismatch(request, both)
+  if (typeof first === 'string') return notReduced(`${name}: ${first}`)
+  const kept: KeptJournal = {}
+  const target = await selectMismatch(first, loaded.case, both)
+  const result = await investigateMismatch(target, loaded.case.header.from, opened.sides, {
+    ...investigation,
+    oracles: target.oracles,
+    confirm: CONFIRM,
+    patientRuns: Math.max(FLAKY_RUNS, loaded.case.header.repeat ?? 0),
+    reduceBudgetMs: request.reduceBudgetMs,
+    grammar: duckdbGrammar,
+    shrinking: await buildShrinkOptions(opened, request, kept),
+    // `onProgress` already reports the size of the case.
+    tell: (phase) => phase.startsWith('reducing') || say(phase),
+  })
+  return saveReduction(result, request, kept)
+}
+
+/** Selects the mismatch that the case's finding names, or else the first one. */
+async function selectMismatch(
+  first: FoundMismatch,
+  saved: Case,
+  { opened: { sides }, investigation }: BothSides,
+): Promise<IsolatedMismatch> {
+  const recorded = findRecordedMismatch(saved, first.trial, sides)
+  if (!recorded || recorded.others.length === 1) return { ...first, oracles: investigation.oracles }
+  return isolateDifference(recorded, { sides, known: new KnownDifferences([]), investigation })
+}
+
+/** Holds the journal, which is opened only if there is something to reduce. */
+interface KeptJournal {
+  journal?: ReduceJournal
+}
+
+async function buildShrinkOptions(
+  opened: OpenedSides,
+  request: ReduceRequest,
+  kept: KeptJournal,
+): Promise<ShrinkOptions> {
+  const { say, maxExecutions, loaded, flags } = request
+  // Concurrent candidates would see each other's changes to global state.
+  const why = request.workers === 1 ? undefined : findExclusiveAccessReason(loaded.case.plan)
+  if (why !== undefined) say(`this case cannot be reduced in parallel: ${why}`)
+  return {
+    maxExecutions,
+    lanes: await opened.lanes(why === undefined ? request.workers : 1),
+    // With --anonymise each run uses different values, so earlier results cannot be reused.
+    ...(flags.anonymise === undefined && {
+      journal: (signature) => {
+        kept.journal ??= openReduceJournal(opened, request)
+        return kept.journal.about(serializeSignature(signature))
+      },
+    }),
+    onProgress: reduceProgress(say, clock.nowMs),
+  }
+}
+
+function openReduceJournal({ sides, secrets }: OpenedSides, request: ReduceRequest): ReduceJournal {
+  const { flags, specs, loaded, say } = request
+  const key = hashCandidatePlan(loaded.case.plan)
+  const said = {
+    tool: JOURNAL_KEY_VERSION,
+    case: key,
+    sides: [specs.reference, specs.subject].map(stripSpecPassword),
+    versions: [sides.reference, sides.subject].map(({ facts }) => facts.version),
+  }
+  const file = flags.journal ?? join(resolveReportsFolder(flags), 'reductions', `${key}.ndjson`)
+  const mask = createMasker(secrets)
+  const journal = openJournal(file, said, { isOwn: flags.journal === undefined, mask })
+  if (journal.unused) say(`${file} is not used: ${journal.unused}`)
+  if (journal.size > 0) say(`resuming from ${file}: ${journal.size} results are cached`)
+  return journal
+}
+
+function stripSpecPassword(spec: TargetSpec): unknown {
+  if (spec.kind === 'pg') return { ...spec, url: stripUrlPassword(spec.url) }
+  if (spec.kind !== 'ducklake' || spec.catalog === undefined) return spec
+  return { ...spec, catalog: stripSpecPassword(spec.catalog) }
+}
+
+function notReduced(conclusion: string): ReduceOutcome {
+  return { exitCode: EXIT.inconclusive, conclusion }
+}
+
+function saveReduction(
+  result: InvestigationResult,
+  { word, name, loaded, flags }: ReduceRequest,
+  { journal }: KeptJournal,
+): ReduceOutcome {
+  if (result.kind === 'doubtful') return notReduced(`${name}: ${result.because}`)
+  if (!result.reduction) return notReduced(`${name}: ${formatUnconfirmedReason(result)}`)
+  const text = printCase(result.case)
+  if (flags.output !== undefined)
+    writeNewFile({ path: flags.output, flag: '--output' }, text, false)
+  else if (!flags.isSilent) writeCaseText(text)
+  // Do this after writing: the journal must survive a failed write, and the resume command needs an
+  // unused output name.
+  const { minimal } = result.reduction
+  if (minimal) journal?.finish()
+  const resume = journal ? resumeCommand(word, flags) : 'reduce the printed case'
+  return {
+    ...summarizeReduction(result, loaded.case),
+    exitCode: EXIT.findings,
+    next: minimal ? undefined : `to resume: ${resume}`,
+    finding: result,
+  }
+}
+
+/** Some differences are flaky, so a case counts as agreeing only after this many runs. */
+const TRIES = 10
+
+const NOTHING_TO_JUDGE = 'no oracle can check this case, so there is nothing to reduce'
+
+async function reproduceMismatch(
+  { name, loaded, flags }: ReduceRequest,
+  { opened, tryCase }: BothSides,
+): Promise<FoundMismatch | string> {
+  const { header, plan } = loaded.case
+  const repeat = Math.max(header.repeat ?? 1, TRIES)
+  const trial = await tryCase({ header: { repeat }, plan })
+  const shown = findFirstMismatch(trial)
+  if (shown) return { trial, ...shown }
+  if (trial.verdicts.length === 0) return NOTHING_TO_JUDGE
+  const unreadable = explainUnparsableCase(trial.evidence)
+  if (unreadable !== undefined) return unreadable
+  const results = new StepResults()
+  results.observe(trial.evidence)
+  const { firstFailure } = accountForCase(name, loaded, results)
+  if (firstFailure)
+    createPrinter(flags).note(
+      escapeInvisible(
+        createMasker(opened.secrets)(`first failure: ${formatFailure(firstFailure)}`),
+      ),
+    )
+  const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
+  if (unclear?.kind !== 'inconclusive')
+    return formatNotReproduced(
+      trial.runs ?? 1,
+      getAgreementMessage(opened.sides.reference.facts),
+      repeat,
+    )
+  const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
+  return `the result is inconclusive${where}, so there is nothing to reduce: ${unclear.because}`
+}
+
+/**
+ * Explains why there is no mismatch after `tries` runs. `agreement` is a phrase such as `both sides
+ * agree`. Fewer runs than planned mean that the user interrupted.
+ */
+export function formatNotReproduced(tries: number, agreement: string, planned = TRIES): string {
+  if (tries === 0) return 'interrupted before the case ran, so there is no result'
+  if (tries < planned) return `interrupted; ${agreement} so far (${tries} of ${planned} runs)`
+  return `${agreement}, there is nothing to reduce (${tries} runs)`
+}

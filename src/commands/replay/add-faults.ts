@@ -1,0 +1,92 @@
+import { UsageError } from '../../core/errors.js'
+import type { Fault } from '../../core/fault-kinds.js'
+import { listNeededActions } from '../../core/fault-step.js'
+import type { Plan } from '../../core/plan.js'
+import { listFaultActions, type Target } from '../../core/target.js'
+import { usesSecondLogin } from '../../core/tenants.js'
+import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
+import { insertFaults } from '../../generate/faults/insert-faults.js'
+import { attachesLake, insertLakeFaults } from '../../generate/faults/lake-faults.js'
+import { spreadPositions } from '../../generate/faults/positions.js'
+import { resolveScenario } from '../../generate/faults/scenarios.js'
+import type { NamedCase } from './files/replay-case.js'
+
+/**
+ * Adds the scenarios of `--faults` to each case that has no fault steps of its own. Throws UsageError
+ * if the subject cannot take one of a case's faults.
+ */
+export function addFaultsToCases(
+  cases: readonly NamedCase[],
+  names: string | undefined,
+  subject: Target,
+): readonly NamedCase[] {
+  const nodes = { nodeActions: listFaultActions(subject), nodeCount: subject.control?.nodes.length }
+  const faults = [...new Set(names?.split(',').map((name) => name.trim()))].flatMap((name) =>
+    resolveScenario(name, nodes),
+  )
+  const all = cases.map((one) => (faults.length > 0 ? addFaults(one, faults) : one))
+  for (const { name, loaded } of all)
+    for (const step of loaded.case.plan.steps) {
+      const reason = step.kind === 'fault' && explainImpossibleFault(step.fault, subject)
+      if (reason)
+        throw new UsageError(`${name}: the fault ${reason}.`, 'See docs/reference/faults.md.')
+    }
+  return all
+}
+
+function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
+  const { loaded } = one
+  const { plan: given, header } = loaded.case
+  if (given.steps.length === 0) return one
+  if (
+    given.steps.some((step) => step.kind === 'fault' && listNeededActions(step.fault).length > 0)
+  ) {
+    const remark = 'skipping --faults, because the file has its own @fault steps'
+    return { ...one, loaded: { ...loaded, remarks: [...(loaded.remarks ?? []), remark] } }
+  }
+  if (given.clients || usesSecondLogin(given))
+    throw new UsageError(
+      `${one.name} has concurrent clients or a second login, so --faults cannot add steps to it.`,
+      'Replay it without --faults.',
+    )
+  const plan = attachesLake(given) ? insertLakeFaults(given, faults) : insertIntoFile(given, faults)
+  const indexes = new Map(given.steps.map((step, index) => [step, index]))
+  const origins = plan.steps.map((step) => indexes.get(step) ?? -1)
+  const sources =
+    loaded.sources ??
+    given.steps.map((_, at) => ({
+      line: loaded.lines?.[at] ?? at + 1,
+      mayFail: header.finding !== undefined,
+    }))
+  return {
+    ...one,
+    loaded: {
+      ...loaded,
+      case: { header, plan },
+      sources: origins.map((at) => sources[at]),
+      lines: loaded.lines && origins.map((at) => loaded.lines?.[at] ?? 1),
+    },
+  }
+}
+
+/**
+ * A recovery, a backup and the read of a damaged node test only what exists by then. So a restart in the
+ * middle is repeated after the last statement, and the other two are postponed until then.
+ */
+function insertIntoFile(plan: Plan, faults: readonly Fault[]): Plan {
+  const { starts, end } = spreadPositions(plan, faults.length)
+  const { length } = plan.steps
+  const first = insertFaults(plan, faults, {
+    starts: starts.map((start, at) => (faults[at]?.action === 'backup' ? length : start)),
+    end: faults.at(-1)?.action === 'corrupt' ? length : end,
+  })
+  const again = faults.filter(
+    ({ action }, at) => RESTARTS.includes(action) && starts[at] !== length,
+  )
+  const last = first.steps.length
+  return again.length === 0
+    ? first
+    : insertFaults(first, again, { starts: again.map(() => last), end: last })
+}
+
+const RESTARTS: readonly Fault['action'][] = ['kill', 'drain', 'rebuild']

@@ -1,0 +1,121 @@
+import {
+  type CaseStream,
+  openCaseStream,
+  type StreamObserver,
+} from '../../../cases/import/stream/case-stream.js'
+import type { StreamOptions } from '../../../cases/import/stream/records.js'
+import { clock } from '../../../config/surroundings.js'
+import { Interrupted, TargetLost, UsageError } from '../../../core/errors.js'
+import type { EventBody } from '../../../report/events.js'
+import { formatCount, formatPercent, formatRate, pluralize } from '../../../report/numbers.js'
+import { printStderrLine } from '../../../report/terminal/lines.js'
+import { InputLedger } from '../../../runner/input/input-ledger.js'
+import { streamWithTableSamples } from '../../../runner/input/table-samples.js'
+import { ChangedLines } from '../../upgrade/changes/changed-lines.js'
+import { FileLog } from '../streaming/file-log.js'
+import { replayWindows, type WindowsProgress } from '../streaming/replay-windows.js'
+import { Totals } from '../streaming/totals.js'
+import { emitSubjectNote, type ReplayRun } from './replay-run.js'
+
+export interface LargeFile {
+  readonly name: string
+  readonly stream: CaseStream
+}
+
+/** How a file is streamed and split into windows. Tests use these options to stream small files. */
+export interface WindowOptions extends StreamOptions {
+  readonly windowSteps?: number
+  /** Files of at least this size are streamed. Defaults to STREAMED_FROM_BYTES. */
+  readonly fromBytes?: number
+  readonly onWindow?: (progress: WindowsProgress) => void
+  /** Set if the sides are different DuckDB versions: selects what is reported besides the findings. */
+  readonly upgrade?: { readonly speed: boolean }
+}
+
+const PROGRESS_INTERVAL_MS = 10_000
+
+export async function openLargeFile(
+  name: string,
+  options: WindowOptions & Pick<StreamObserver, 'see'> & { readonly quiet?: boolean },
+): Promise<LargeFile> {
+  let saidMs = clock.nowMs()
+  const tell = (share: number) => {
+    if (options.quiet || clock.nowMs() - saidMs < PROGRESS_INTERVAL_MS) return
+    saidMs = clock.nowMs()
+    printStderrLine(`reading ${name}: ${formatPercent(share, 1)}`)
+  }
+  const stream = await openCaseStream(name, options, { tell, see: options.see })
+  if (stream.statements > 0) return { name, stream }
+  throw new UsageError(
+    `${name}: there is no statement to run in it.`,
+    'PostgreSQL logs statements with log_statement = all.',
+  )
+}
+
+export async function replayLargeFile(
+  { name, stream }: LargeFile,
+  index: number,
+  { run, windowSteps, onWindow, upgrade }: WindowOptions & { readonly run: ReplayRun },
+): Promise<void> {
+  const { record, investigation, known, opened } = run
+  const { sides } = opened
+  const startedMs = clock.nowMs()
+  const totals = new Totals()
+  const ledger = new InputLedger(name, stream.skipped())
+  let isCutShort = false
+  const id = { workload: name, index }
+  const say = (detail: string) => emitSubjectNote(run, `${name}: ${detail}`)
+  const changed = upgrade ? new ChangedLines(run) : undefined
+  const emit = (event: EventBody) => {
+    changed?.learn([event])
+    record.emit(event)
+  }
+  const nameOf = (count: number) => (count === 1 ? `F${index + 1}` : `F${index + 1}.${count}`)
+  const log = new FileLog(sides, emit, { withholding: record.withholding, nameOf })
+  let at: WindowsProgress | undefined
+  const tell = (progress: WindowsProgress) => {
+    at = progress
+    onWindow?.(progress)
+    const { statements, share, findings } = progress
+    const rate = formatRate(statements, clock.nowMs() - startedMs)
+    const counts = `${formatCount(statements)} statements, ${formatPercent(share, 1)}, ${rate}`
+    record.within(`${counts}, ${pluralize(findings, 'finding')}: ${name}`)
+  }
+  try {
+    await replayWindows(streamWithTableSamples(stream.parts(), sides), {
+      sides,
+      investigation,
+      known,
+      log,
+      totals,
+      ledger,
+      tell,
+      windowSteps,
+      from: { ...id, seed: '0' },
+      remark: say,
+      differs: (one) => changed?.see(one),
+    })
+    // Report how many statements of the file reproduce each finding.
+    for (const [found, { count, firstLine }] of log.shown)
+      if (count > 1)
+        say(`${found} occurs in ${pluralize(count, 'statement')}, first at line ${firstLine}`)
+  } catch (error) {
+    isCutShort = true
+    if (error instanceof Interrupted || error instanceof TargetLost)
+      say(`stopped after line ${at?.line ?? 0}; everything up to there was compared`)
+    throw error
+  } finally {
+    stream.remarks().forEach(say)
+    for (const change of changed?.all ?? [])
+      record.emit({ type: 'version-change', what: name, ...change })
+    const notJudgedBy = investigation.oracles
+      .filter(({ checks }) => checks !== undefined)
+      .map((oracle) => oracle.name)
+    const skipped = stream
+      .skipped()
+      .map(({ reason, unit, count: times }) => ({ what: unit, because: reason, count: times }))
+    const elapsedMs = clock.nowMs() - startedMs
+    record.emit(ledger.finish({ found: stream.found, skipped: stream.skipped() }, isCutShort))
+    record.emit(totals.finished(id, { elapsedMs, notJudgedBy, skipped }))
+  }
+}

@@ -1,0 +1,18 @@
+import type { RunRecord } from '../../../runner/lifecycle/run-record.js'
+import type { OpenedSides } from '../../../runner/open-targets/sides.js'
+import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
+import type { Investigation } from '../../../triage/investigate/investigation.js'
+
+/** A run of existing cases. `investigation.signal` is aborted by Ctrl-C. */
+export interface ReplayRun {
+  readonly opened: OpenedSides
+  readonly record: Pick<RunRecord, 'emit' | 'within' | 'withholding' | 'folder'>
+  readonly investigation: Investigation
+  readonly known: KnownDifferences
+}
+
+/** Logs a note about the subject. */
+export function emitSubjectNote({ record, opened }: ReplayRun, detail: string): void {
+  const target = opened.sides.subject.facts.name
+  record.emit({ type: 'incident', kind: 'other', target, detail })
+}

@@ -1,0 +1,132 @@
+import { TargetLost } from '../../../core/errors.js'
+import type { Evidence, StepRecord } from '../../../core/history.js'
+import type { Outcome } from '../../../core/outcome.js'
+import type { Plan, SessionSpec, Step } from '../../../core/plan.js'
+import { buildExecutionOptions, type OneSide } from '../../../execute/both-sides/one-side.js'
+import { hasCrashed, WITHHELD_REASON } from '../../../execute/both-sides/reference-crash.js'
+import type { Sides, TrialSettings } from '../../../execute/both-sides/trial-settings.js'
+import { WindowExecution } from '../../../execute/window-execution.js'
+
+/** The number of steps sent between checks of the total result size. */
+const CHUNK_STEPS = 100
+/** A window ends early once its results exceed this many characters. */
+const RESULTS_LENGTH_MAX = 64 * 1024 * 1024
+
+export class BothSides {
+  private constructor(
+    private readonly reference: WindowExecution,
+    private readonly subject: WindowExecution,
+    private readonly sides: Sides,
+    private readonly common: Omit<OneSide, 'profile'>,
+  ) {}
+
+  static async open(sides: Sides, settings: TrialSettings): Promise<BothSides> {
+    const scope = { ...settings.nextScope(), turn: 0 }
+    const reference = await WindowExecution.open(sides.reference, scope)
+    try {
+      const subject = await WindowExecution.open(sides.subject, scope)
+      return new BothSides(reference, subject, sides, { scope, settings, oracles: [] })
+    } catch (error) {
+      await reference.close()
+      throw error
+    }
+  }
+
+  /**
+   * Runs steps on both sides, and stops early if the results are large. Throws TargetLost and
+   * Interrupted.
+   */
+  async run(steps: readonly Step[], sessions: readonly SessionSpec[]): Promise<Evidence> {
+    const records: { reference: StepRecord[]; subject: StepRecord[] } = {
+      reference: [],
+      subject: [],
+    }
+    let [done, length] = [0, 0]
+    while (done < steps.length && length < RESULTS_LENGTH_MAX) {
+      const end = findSplitPoint(steps, done + CHUNK_STEPS)
+      const plan: Plan = { sessions, steps: steps.slice(done, end), features: [] }
+      for (const [side, added] of await this.runChunk(plan))
+        for (const one of added) {
+          records[side].push({ ...one, stepIndex: one.stepIndex + done })
+          length += sumCellLengths(one.outcomes)
+        }
+      done = end
+    }
+    const { reference, subject } = this.sides
+    return {
+      plan: { sessions, steps: steps.slice(0, done), features: [] },
+      reference: { target: reference.facts, records: records.reference, state: [] },
+      subject: { target: subject.facts, records: records.subject, state: [] },
+    }
+  }
+
+  private async runChunk(plan: Plan) {
+    const { reference, subject, profile } = this.sides
+    const onReference = this.reference.run(
+      plan,
+      buildExecutionOptions(plan, reference, { ...this.common, profile }),
+    )
+    if (subject.crashScreen) {
+      const records = await onReference
+      const history = { target: reference.facts, records, state: [] }
+      // A readable state proves that the reference survived an internal error in the last step.
+      if (hasCrashed(history) && hasCrashed({ ...history, state: await this.reference.state() }))
+        throw new TargetLost(reference.facts.name, WITHHELD_REASON)
+    }
+    const running = [
+      onReference,
+      this.subject.run(
+        plan,
+        buildExecutionOptions(plan, subject, { ...this.common, profile: undefined }),
+      ),
+    ] as const
+    await Promise.allSettled(running) // Let both sides finish before throwing.
+    return [
+      ['reference', await running[0]],
+      ['subject', await running[1]],
+    ] as const
+  }
+
+  async reopen(session: string): Promise<void> {
+    const { timeoutMs, signal } = this.common.settings
+    const sides = [this.reference, this.subject]
+    await Promise.all(sides.map((side) => side.reopen(session, { timeoutMs, signal })))
+  }
+
+  async state(): Promise<Pick<Evidence, 'reference' | 'subject'>> {
+    const [reference, subject] = await Promise.all([this.reference.state(), this.subject.state()])
+    return {
+      reference: { target: this.sides.reference.facts, records: [], state: reference },
+      subject: {
+        target: this.sides.subject.facts,
+        records: [],
+        state: subject,
+        writes: this.subject.writes,
+      },
+    }
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.reference.close(), this.subject.close()])
+  }
+}
+
+/**
+ * Returns the first index from `at` on where the steps can be split. A `waits` step must stay with
+ * the step before it.
+ */
+export function findSplitPoint(steps: readonly Step[], at: number): number {
+  let end = at
+  for (let step = steps[end]; step?.kind === 'statement' && step.statement.waits; step = steps[end])
+    end += 1
+  return Math.min(end, steps.length)
+}
+
+function sumCellLengths(outcomes: readonly Outcome[]): number {
+  let length = 0
+  for (const outcome of outcomes) {
+    if (outcome.kind !== 'rows') continue
+    for (const row of outcome.rows) for (const cell of row) length += cell?.length ?? 0
+  }
+  return length
+}

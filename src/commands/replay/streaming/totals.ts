@@ -1,0 +1,106 @@
+import type { Evidence } from '../../../core/history.js'
+import type { Ignored, Verdict } from '../../../core/verdict.js'
+import type { CountedReason, EventBody, EventOf } from '../../../report/events.js'
+import {
+  type CaseStatementCounts,
+  countStatements,
+  listBlockedStatements,
+  sumStatementCounts,
+} from '../../../runner/events/case-events.js'
+
+const REASONS_MAX = 200
+
+/** The summary of a long replay. It holds counts and reasons, but no statements or results. */
+export class Totals {
+  private counts: CaseStatementCounts = {
+    statements: 0,
+    executedOnBoth: 0,
+    failedOnBoth: 0,
+    failures: [],
+  }
+  nodes: EventOf<'case-finished'>['nodes']
+  private readonly verdicts = new Map<string, Verdict>()
+  private readonly ignored = new Map<string, { readonly one: Ignored; count: number }>()
+  private readonly skipped = new Map<string, number>()
+
+  get statements(): number {
+    return this.counts.statements
+  }
+
+  /** Counts statements that both sides executed with the same result. */
+  agreed(count: number): void {
+    this.addVerdict('differential', { kind: 'agree', ignored: [] })
+    const { statements, executedOnBoth } = this.counts
+    this.counts = {
+      ...this.counts,
+      statements: statements + count,
+      executedOnBoth: executedOnBoth + count,
+    }
+  }
+
+  addEvidence(evidence: Evidence): void {
+    const sum = sumStatementCounts([this.counts, countStatements(evidence)])
+    this.counts = { ...sum, failures: sum.failures.slice(0, REASONS_MAX) }
+    for (const { because, count } of listBlockedStatements(evidence)) this.skip(because, count)
+  }
+
+  /** Keeps each oracle's worst verdict: mismatch, then inconclusive, then agree. */
+  addVerdict(oracle: string, verdict: Verdict): void {
+    const known = this.verdicts.get(oracle)
+    if (!known || RANK[verdict.kind] > RANK[known.kind])
+      this.verdicts.set(oracle, { ...verdict, ignored: [] })
+    for (const one of verdict.ignored) {
+      // Step numbers are relative to a window, so they mean nothing in the file.
+      const what = maskStepNumbers(one.what)
+      const because = maskStepNumbers(one.because)
+      const key = this.ignored.size < REASONS_MAX ? `${what}\n${because}` : ''
+      const entry = this.ignored.get(key) ?? { one: { what, because }, count: 0 }
+      entry.count += 1
+      this.ignored.set(key, entry)
+    }
+  }
+
+  skip(because: string, count = 1): void {
+    const isNew = !this.skipped.has(because) && this.skipped.size >= REASONS_MAX
+    const reason = isNew ? 'for other reasons' : because
+    this.skipped.set(reason, (this.skipped.get(reason) ?? 0) + count)
+  }
+
+  finished(
+    id: { readonly workload: string; readonly index: number },
+    more: {
+      readonly elapsedMs: number
+      readonly notJudgedBy: readonly string[]
+      readonly skipped: readonly CountedReason[]
+    },
+  ): EventBody {
+    const skipped = [...this.skipped].map(([because, count]) => ({
+      what: 'statement',
+      because,
+      count,
+    }))
+    return {
+      type: 'case-finished',
+      ...id,
+      verdicts: [...this.verdicts].map(([oracle, verdict]) => ({
+        oracle,
+        verdict: verdict.kind,
+        ...(verdict.kind === 'inconclusive' && { because: verdict.because }),
+      })),
+      notJudgedBy: [...more.notJudgedBy],
+      ...this.counts,
+      failures: [...this.counts.failures],
+      elapsedMs: more.elapsedMs,
+      ...(this.nodes && { nodes: this.nodes }),
+      newFeatures: [],
+      ignored: [...this.ignored.values()].map(({ one, count }) => ({ ...one, count })),
+      skipped: [...more.skipped, ...skipped],
+    }
+  }
+}
+
+const RANK = { agree: 0, inconclusive: 1, mismatch: 2 } as const
+
+function maskStepNumbers(text: string): string {
+  return text.replaceAll(/\bstep \d+/g, 'an earlier step')
+}

@@ -1,0 +1,162 @@
+import type { Evidence } from '../core/history.js'
+import type { Plan } from '../core/plan.js'
+import type { Profile } from '../core/profile.js'
+import { normalizeIdentifier } from '../sql/identifiers.js'
+import { significantTokens } from '../sql/lexer.js'
+import { splitStatements } from '../sql/split.js'
+import { changesSchema, mayChangeRows } from '../sql/statement-classes.js'
+import { statementKind } from '../sql/statement-kind.js'
+import { hasDivergedStatus } from './consequences.js'
+
+const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE', 'EXPLAIN'])
+
+/** Statements that change one object, which is the first name in the statement. */
+function changesOneObject(kind: string): boolean {
+  return mayChangeRows(kind) || changesSchema(kind)
+}
+
+/** Keywords that may come between a statement's first word and the name of the object that it changes. */
+const BEFORE_NAME = new Set([
+  ...['or', 'replace', 'temp', 'temporary', 'unique', 'recursive', 'table', 'view', 'schema'],
+  ...['index', 'sequence', 'type', 'macro', 'function', 'into', 'from', 'only', 'if', 'not'],
+  ...['exists', 'concurrently'],
+])
+
+/**
+ * Tracks the objects that may differ between the sides after a mismatch. A later difference in a
+ * step that names one of them is inconclusive. Objects that appear in the same CREATE count as one.
+ */
+export class AffectedObjects {
+  /** Set when any later step may differ because of an earlier one. */
+  isEverything = false
+  /** Maps each object name to the step that caused its difference. */
+  private readonly causes = new Map<string, number>()
+
+  constructor(
+    private readonly plan: Plan,
+    private readonly profile: Profile,
+  ) {}
+
+  /** Returns the earlier step that may cause this one to differ, if any. */
+  causeOf(stepIndex: number): number | undefined {
+    if (this.causes.size === 0) return undefined
+    const step = this.plan.steps[stepIndex]
+    const known = step && listStepIdentifiers(step).find((name) => this.causes.has(name))
+    return known === undefined ? undefined : this.causes.get(known)
+  }
+
+  has(name: string): boolean {
+    return this.causes.has(normalizeIdentifier(name))
+  }
+
+  add(evidence: Evidence, stepIndex: number, cause: number): void {
+    const { reference, subject } = evidence
+    const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
+    const outcomes = [...(left?.outcomes ?? []), ...(right?.outcomes ?? [])]
+    const isLost = outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
+    const isOtherStatus = hasDivergedStatus(evidence, stepIndex, this.profile)
+    const texts = listSqlTextsAt(this.plan, stepIndex)
+    if (!left || !right || isLost || isOtherStatus || texts.length === 0) {
+      this.isEverything = true
+      return
+    }
+    if (outcomes.every(({ kind }) => kind === 'error')) return
+    for (const text of texts) {
+      const kind = statementKind(text)
+      // Later statements may read a file through any glob, so its name does not say which are
+      // affected. COPY FROM DATABASE names none of its tables.
+      const isUnnamed = kind === 'COPY' && /\bTO\s+'|\bFROM\s+DATABASE\b/i.test(text)
+      const target = changesOneObject(kind) && !isUnnamed ? findChangedObjectName(text) : undefined
+      if (READS.has(kind)) continue
+      if (target === undefined) this.isEverything = true
+      else
+        for (const name of getCachedRelatedObjects(this.plan).get(target) ?? [target])
+          if (!this.causes.has(name)) this.causes.set(name, cause)
+    }
+  }
+}
+
+/** Returns the kind of the last statement that changes an object, or an empty string. */
+export function findLastWriteKind({ steps }: Plan, name: string): string {
+  if (name === '') return ''
+  const changes = (text: string): boolean =>
+    changesOneObject(statementKind(text)) &&
+    findChangedObjectName(text) === normalizeIdentifier(name)
+  const last = steps.flatMap(listStepSqlTexts).findLast(changes)
+  return last === undefined ? '' : statementKind(last)
+}
+
+type Step = Plan['steps'][number]
+
+// Caches: a case is judged again after each rerun, and tokenizing its statements costs more than judging.
+const RELATED = new WeakMap<Plan['steps'], ReadonlyMap<string, ReadonlySet<string>>>()
+const NAMES = new WeakMap<Step, readonly string[]>()
+
+function getCachedRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
+  const related = RELATED.get(plan.steps) ?? mapRelatedObjects(plan)
+  RELATED.set(plan.steps, related)
+  return related
+}
+
+export function listStepIdentifiers(step: Step): readonly string[] {
+  const names = NAMES.get(step) ?? listStepSqlTexts(step).flatMap(listIdentifiers)
+  NAMES.set(step, names)
+  return names
+}
+
+function listSqlTextsAt({ steps }: Plan, stepIndex: number): readonly string[] {
+  const step = steps[stepIndex]
+  return step ? listStepSqlTexts(step) : []
+}
+
+function listStepSqlTexts(step: Step): readonly string[] {
+  return step.kind === 'statement'
+    ? splitStatements(step.statement.sql).map(({ text }) => text)
+    : []
+}
+
+/** Returns the unqualified name of the object that a statement changes, or undefined if it is unclear. */
+function findChangedObjectName(sql: string): string | undefined {
+  const tokens = significantTokens(sql).slice(1)
+  let at = tokens.findIndex(({ text }) => !BEFORE_NAME.has(text.toLowerCase()))
+  while (tokens[at + 1]?.text === '.') at += 2
+  const token = tokens[at]
+  return token && isName(token.kind) ? normalizeIdentifier(token.text) : undefined
+}
+
+/**
+ * Lists every word of a statement. A column or keyword that shares an object's name only makes the
+ * oracle more cautious.
+ */
+function listIdentifiers(sql: string): readonly string[] {
+  return significantTokens(sql)
+    .filter(({ kind }) => isName(kind))
+    .map(({ text }) => normalizeIdentifier(text))
+}
+
+function isName(kind: string): boolean {
+  return kind === 'word' || kind === 'quoted-identifier'
+}
+
+/** Maps each object that a plan creates to the objects that are created from it or with it. */
+function mapRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
+  const created = [...plan.steps.keys()].flatMap((index) =>
+    listSqlTextsAt(plan, index).flatMap((text) => {
+      const target = /^CREATE /.test(statementKind(text)) ? findChangedObjectName(text) : undefined
+      return target === undefined ? [] : [{ target, text }]
+    }),
+  )
+  const groups = new Map(created.map(({ target }) => [target, new Set([target])]))
+  for (const { target, text } of created) {
+    const group = groups.get(target) ?? new Set()
+    for (const name of listIdentifiers(text)) {
+      const other = groups.get(name)
+      if (!other || other === group) continue
+      for (const member of other) {
+        group.add(member)
+        groups.set(member, group)
+      }
+    }
+  }
+  return groups
+}

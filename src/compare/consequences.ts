@@ -1,0 +1,80 @@
+import type { Evidence } from '../core/history.js'
+import { isSuccess } from '../core/outcome.js'
+import { statementAt } from '../core/plan.js'
+import type { Profile } from '../core/profile.js'
+import { isProtocolTestCode } from '../core/protocol-test.js'
+import { isDataMismatch } from '../core/severity.js'
+import type { Mismatch } from '../core/verdict.js'
+import { isRead } from '../sql/statement-kind.js'
+import { findUnreportedBegin, haveBothSucceeded } from './unreported-transactions.js'
+
+/** Mismatch kinds in which both sides had the same effect and only their responses differ. */
+const RESPONSE_ONLY_KINDS = ['column-names', 'type', 'value', 'order', 'tag', 'tenant-leak']
+
+/**
+ * Whether later mismatches may be consequences of this one: the transaction states differ, a
+ * connection was lost, or only one side performed a write.
+ */
+export function hasConsequences(
+  found: Mismatch,
+  evidence: Evidence,
+  profile: Pick<Profile, 'status'> = {},
+): boolean {
+  const { mismatch, stepIndex } = found
+  if (stepIndex === undefined || RESPONSE_ONLY_KINDS.includes(mismatch)) return false
+  // A protocol test has its own connection.
+  if (isProtocolTestCode(found.code)) return mismatch === 'crash'
+  if (mismatch === 'status' && findUnreportedBegin(evidence, stepIndex) !== undefined) return false
+  const isDone = haveBothSucceeded(evidence, stepIndex) && !hasMissingResults(evidence, stepIndex)
+  // The response was read successfully, for example in the wrong format, so the effect is the same.
+  if ((mismatch === 'outcome' || mismatch === 'protocol') && isDone) return false
+  if (mismatch === 'server-report')
+    return evidence.subject.records[stepIndex]?.outcomes.every(isSuccess) !== true
+  if (evidence.subject.records[stepIndex]?.isReopened) return false
+  if (mismatch === 'status' || mismatch === 'crash' || mismatch === 'hang') return true
+  if (hasDivergedStatus(evidence, stepIndex, profile)) return true
+  const sent = statementAt(evidence.plan, stepIndex)
+  if (!sent || losesConnection(evidence, stepIndex)) return true
+  return mismatch !== 'error-class' && !isRead(sent.sql)
+}
+
+/** Whether the step left its session in different transaction states on the two sides. */
+export function hasDivergedStatus(
+  evidence: Evidence,
+  stepIndex: number,
+  { status }: Pick<Profile, 'status'>,
+): boolean {
+  const [left, right] = [evidence.reference, evidence.subject].map(
+    ({ records }) => records[stepIndex]?.status,
+  )
+  const isReported = left !== undefined && right !== undefined && status !== 'untold'
+  return isReported && left !== right && findUnreportedBegin(evidence, stepIndex) === undefined
+}
+
+/** Whether the two sides' tables may hold different rows before or after a mismatch. */
+export function mayHaveDivergedRows(mismatch: Mismatch, evidence: Evidence): boolean {
+  return isDataMismatch(mismatch.mismatch) || hasConsequences(mismatch, evidence)
+}
+
+/**
+ * Whether the subject returned fewer results for a multi-statement query than the reference. It may
+ * not have executed the remaining statements.
+ */
+export function hasMissingResults({ reference, subject }: Evidence, stepIndex: number): boolean {
+  const [right = 0, said = 0] = [reference, subject].map(
+    ({ records }) => records[stepIndex]?.outcomes.length,
+  )
+  return right > 1 && said < right
+}
+
+/** Whether the step's session gets no further response, or only the remainder of a malformed one. */
+function losesConnection({ subject: { records } }: Evidence, stepIndex: number): boolean {
+  const { session, outcomes } = records[stepIndex] ?? {}
+  const next = records.find((record) => record.stepIndex > stepIndex && record.session === session)
+  // A response with a status was read to its end, so it is not the remainder of an earlier one.
+  const isBroken = outcomes?.at(-1)?.kind === 'violation' && next?.status === undefined
+  return (
+    next?.outcomes.some(({ kind }) => kind === 'unknown' || (isBroken && kind === 'violation')) ??
+    false
+  )
+}

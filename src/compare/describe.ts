@@ -1,0 +1,114 @@
+import type { Assertion } from '../core/assertion.js'
+import { clip, excerptFirstDifference, firstLine } from '../core/clip.js'
+import { unreachable } from '../core/errors.js'
+import type { Anomaly, MismatchFacts } from '../core/mismatch-code.js'
+import { LOCATION, type MismatchLocation } from '../core/mismatch-location.js'
+import type { Column, DeclaredType, Outcome, Row } from '../core/outcome.js'
+import type { MismatchKind } from '../core/verdict.js'
+
+const ROWS_SHOWN_MAX = 20
+
+export function typeName(type: DeclaredType): string {
+  if (type.kind === 'duckdb') return type.name
+  return type.modifier === -1 ? `oid ${type.oid}` : `oid ${type.oid} modifier ${type.modifier}`
+}
+
+/** Formats the column names and types, followed by at most twenty rows. */
+export function describeRows(columns: readonly Column[], rows: readonly Row[]): string {
+  const heading = columns.map((column) => `${column.name} ${typeName(column.type)}`).join(' | ')
+  const shown = rows.slice(0, ROWS_SHOWN_MAX).map(describeRow)
+  const rest = rows.length - shown.length
+  return [heading, ...shown, ...(rest > 0 ? [`and ${rest} more rows`] : [])].join('\n')
+}
+
+export function describeRow(row: Row): string {
+  return row.map((cell) => (cell === null ? 'NULL' : cell)).join(' | ')
+}
+
+/** The combined length up to which two rows are shown in full. */
+const ROWS_LENGTH_MAX = 188
+const CELL_SHOWN_MAX = 60
+/** Column names are truncated, because a column without an alias is named after its whole expression. */
+const NAME_LENGTH_MAX = 30
+
+/**
+ * Describes how two rows differ. For long rows, shows only the cell in column `at`, around the
+ * position of the difference.
+ */
+export function describeChange(
+  columns: readonly Column[],
+  [one, other]: readonly [Row, Row],
+  at = one.findIndex((cell, index) => cell !== other[index]),
+): string {
+  if (rowFacts([one, other]).expectedRow)
+    return `(${describeRow(one)}) became (${describeRow(other)})`
+  const change = excerptFirstDifference(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
+  const name = clip(columns[at]?.name ?? String(at + 1), NAME_LENGTH_MAX)
+  const far = change.same > CELL_SHOWN_MAX && `at character ${change.same + 1}`
+  const where = [one.length > 1 && `in column ${name}`, far].filter(Boolean).join(' ')
+  return `${where && `${where}, `}${change.left} became ${change.right}`
+}
+
+/** The printed cells of an expected and an actual row; empty if they are too long to show in full. */
+export function rowFacts([expected, actual]: readonly [Row, Row]): MismatchFacts {
+  if (describeRow(expected).length + describeRow(actual).length > ROWS_LENGTH_MAX) return {}
+  const print = (row: Row) => row.map((cell) => cell ?? 'NULL')
+  return { expectedRow: print(expected), actualRow: print(actual) }
+}
+
+export function describeOutcome(outcome: Outcome | undefined): string {
+  if (!outcome) return 'nothing was executed'
+  switch (outcome.kind) {
+    case 'rows':
+      return formatRowCount(outcome.rows.length)
+    case 'done':
+      return outcome.affected === undefined ? 'done' : `${formatRowCount(outcome.affected)} changed`
+    case 'error': {
+      const code = outcome.lacksSqlstate ? 'without SQLSTATE' : (outcome.sqlstate ?? '')
+      return `${`error ${outcome.errorClass} ${code}`.trim()}: ${firstLine(outcome.message)}`
+    }
+    case 'violation': {
+      const due = outcome.unanswered ? `; ${outcome.unanswered} is not answered` : ''
+      return `protocol violation: ${outcome.what} (bytes ${outcome.hex})${due}`
+    }
+    case 'unknown':
+      return `unknown (${outcome.reason}): ${firstLine(outcome.detail)}`
+    default:
+      return unreachable(outcome)
+  }
+}
+
+export function formatRowCount(count: number): string {
+  return `${count} row${count === 1 ? '' : 's'}`
+}
+
+/** An anomaly and the sentence that describes it. */
+export interface Described extends Anomaly {
+  readonly summary: string
+}
+
+/** One difference between two outcomes. The oracle adds the step at which it was found. */
+export interface Difference extends Partial<Anomaly> {
+  readonly mismatch: MismatchKind
+  readonly summary: string
+  readonly reference: string
+  readonly subject: string
+  readonly [LOCATION]?: MismatchLocation
+}
+
+export function buildDifference(
+  mismatch: MismatchKind,
+  described: Described,
+  [reference = '', subject = '']: readonly string[],
+): Difference {
+  return { mismatch, ...described, reference, subject }
+}
+
+/** Builds an assertion that passes if there is no difference. */
+export function buildAssertion(
+  name: string,
+  difference: Difference | undefined,
+  observed = difference?.subject,
+): Assertion<Difference> {
+  return difference ? { name, failures: [difference], observed } : { name, failures: [] }
+}

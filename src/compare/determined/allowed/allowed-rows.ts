@@ -1,0 +1,91 @@
+import type { AllowedPart, AllowedRows } from '../../../core/allowed-rows.js'
+import type { Outcome, Rows } from '../../../core/outcome.js'
+import type { UnstableFunctions } from '../../../core/profile.js'
+import type { Statement } from '../../../core/statement.js'
+import { type QueryShape, queryShape } from '../../../sql/query-shape.js'
+import { splitStatements } from '../../../sql/split.js'
+import { statementKind } from '../../../sql/statement-kind.js'
+import { diffAgainstValueLists, findDisallowedRow } from '../../rows/allowed-rows.js'
+import { findNondeterministicColumns } from '../nondeterminism.js'
+import { hasSideEffects } from '../volatile.js'
+import { hasOnlyEqualTies } from './equal-ties.js'
+import { type AskReference, fetchDistinctOnCandidates, fetchRowsAroundLimit } from './ties.js'
+import { buildValueList } from './value-lists.js'
+import { fetchAllowedValues } from './values.js'
+
+/** Whether the query can be rerun: it is a single SELECT whose result was read completely. */
+function canRerun({ sql, compare, wire }: Statement): boolean {
+  const isPart = wire?.abandon || wire?.describeOnly || wire?.cancelAfterMs !== undefined
+  return !compare && !isPart && statementKind(sql) === 'SELECT' && splitStatements(sql).length === 1
+}
+
+/** Whether the query has a LIMIT, a DISTINCT ON, or a call whose allowed values can be listed. */
+function mayHaveOtherResults(statement: Statement): boolean {
+  if (!canRerun(statement) || hasSideEffects(statement.sql)) return false
+  const { limit, distinct, tokens, arms } = queryShape(statement.sql)
+  if (limit || typeof distinct !== 'string' || tokens.some(({ word }) => word === 'OVER'))
+    return true
+  return arms[0]?.some((item) => buildValueList(statement.sql, item)) ?? false
+}
+
+/**
+ * Asks the reference which other results would be correct for a nondeterministic query. Returns
+ * undefined if that cannot be determined.
+ */
+export async function findAllowedRows(
+  statement: Statement,
+  reference: Outcome | undefined,
+  by: { readonly ask: AskReference; readonly functions?: UnstableFunctions },
+): Promise<AllowedRows | undefined> {
+  if (reference?.kind !== 'rows' || reference.rows.length === 0) return undefined
+  if (!mayHaveOtherResults(statement)) return undefined
+  const { sql } = statement
+  const shape = queryShape(sql)
+  const { whole, columns } = findNondeterministicColumns(shape, reference, by.functions)
+  if (whole) return undefined
+  const query = { sql, shape, reference }
+  if (typeof shape.distinct !== 'string') {
+    const parts = await fetchDistinctOnCandidates(query, by.ask)
+    return parts && validateParts(parts, reference)
+  }
+  if (columns.length === 0) {
+    const parts = isCut(shape, reference) ? await fetchRowsAroundLimit(query, by.ask) : undefined
+    return parts && validateParts(parts, reference)
+  }
+  const only = columns.length === 1 ? columns[0] : undefined
+  if (only?.isWindow && (await hasOnlyEqualTies(query, only.index, by.ask)))
+    return { parts: [{ from: 0, to: reference.rows.length, rows: reference.rows }] }
+  const loose = new Set(columns.map(({ index }) => index))
+  const values = await fetchAllowedValues(query, loose, by.ask)
+  if (!values) return undefined
+  const diff = diffAgainstValueLists(
+    values,
+    { columns: reference.columns, rows: reference.rows },
+    columns,
+  )
+  return diff.kind === 'same' ? { values } : undefined
+}
+
+function isCut({ limit }: QueryShape, { rows }: Rows): boolean {
+  return limit !== undefined && (limit.hasOffset || rows.length >= (limit.count ?? 0))
+}
+
+/**
+ * Returns undefined if the reference's own result is not among the allowed rows, for example
+ * because a view returns random values.
+ */
+function validateParts(parts: readonly AllowedPart[], reference: Rows): AllowedRows | undefined {
+  return findDisallowedRow(reference.rows, parts) ? undefined : { parts }
+}
+
+/**
+ * Binds `findAllowedRows` to the functions that either side reports as unstable, for use while
+ * executing a plan.
+ */
+export function createAllowedRowsFinder(functions: UnstableFunctions | undefined) {
+  return {
+    mayAsk: mayHaveOtherResults,
+    find: (statement: Statement, reference: Outcome | undefined, ask: AskReference) =>
+      findAllowedRows(statement, reference, { ask, functions }),
+  }
+}

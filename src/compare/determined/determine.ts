@@ -1,0 +1,133 @@
+import type { AllowedRows } from '../../core/allowed-rows.js'
+import type { Column, Outcome, Rows } from '../../core/outcome.js'
+import type { UnstableFunctions } from '../../core/profile.js'
+import type { CellRule, Statement } from '../../core/statement.js'
+import type { Ignored } from '../../core/verdict.js'
+import { type QueryShape, queryShape } from '../../sql/query-shape.js'
+import { placedTokens } from '../../sql/query-tokens.js'
+import type { Determined, Ties } from './determined.js'
+import { findNondeterministicColumns, type Nondeterminism } from './nondeterminism.js'
+import { orderKeys } from './order-keys.js'
+import { findTieGroups } from './tie-groups.js'
+import { findVolatileInCondition, getUnstableFunctionNames } from './volatile.js'
+
+export const AS_BAG: Determined = { rows: 'bag', because: 'no total order is known' }
+
+/**
+ * Decides how strictly to compare a result: as the workload specifies, or else as strictly as the
+ * SQL and the reference's result justify. Runs no queries.
+ */
+export function determinedBy(
+  { sql, compare }: Pick<Statement, 'sql' | 'compare'>,
+  reference: Outcome | undefined,
+  functions?: UnstableFunctions,
+  allowed?: AllowedRows,
+): Determined {
+  if (compare) return compare
+  if (reference?.kind === 'done') return determineAffectedRows(sql, functions)
+  if (reference?.kind !== 'rows') return AS_BAG
+  const by = [sql, functions, allowed]
+  const before = determinedCache.get(reference)
+  if (before?.by.every((one, at) => one === by[at])) return before.determined
+  const determined = determineRows(sql, reference, { functions, allowed })
+  determinedCache.set(reference, { by, determined })
+  return determined
+}
+
+/**
+ * A cache, because a result is judged again for each mismatch in its case, and analyzing a long
+ * statement is the slowest part.
+ */
+const determinedCache = new WeakMap<Rows, { by: readonly unknown[]; determined: Determined }>()
+
+interface DeterminacyInputs {
+  readonly functions: UnstableFunctions | undefined
+  readonly allowed: AllowedRows | undefined
+}
+
+function determineRows(sql: string, reference: Rows, { functions, allowed }: DeterminacyInputs) {
+  const shape = queryShape(sql)
+  const hazards = findNondeterministicColumns(shape, reference, functions)
+  const columns = hazards.columns.map(({ index, rule }) => ({ index, rule }))
+  const order = orderOf(shape, reference, hazards)
+  if (allowed?.parts) return { ...refineWithAllowedParts(order), columns, allowed }
+  const listed = new Set(allowed?.values?.lists)
+  const ignored = hazards.columns
+    .filter(({ index }) => !listed.has(index))
+    .map((hazard) => describeIgnoredColumn(hazard, reference.columns))
+  return { ...order, columns, ignored: [...(order.ignored ?? []), ...ignored], allowed }
+}
+
+/**
+ * With the allowed rows known, only the order among ties is ignored. Tied rows are compared with
+ * the rows allowed at their position.
+ */
+function refineWithAllowedParts(order: Determined): Determined {
+  if (order.ties) return { ...order, ignored: order.ignored?.filter(({ what }) => what !== AT_CUT) }
+  if (order.rows !== 'count') return order
+  return {
+    rows: 'ties',
+    because: order.because,
+    ties: { keys: [], cut: { first: true, last: true } },
+  }
+}
+
+/** A volatile function in a condition makes the affected-row count unpredictable. */
+function determineAffectedRows(sql: string, functions: UnstableFunctions | undefined): Determined {
+  const call = findVolatileInCondition(placedTokens(sql), getUnstableFunctionNames(functions))
+  if (!call) return AS_BAG
+  return { rows: 'columns', because: `${call.text} is nondeterministic` }
+}
+
+function orderOf(shape: QueryShape, reference: Rows, hazards: Nondeterminism): Determined {
+  if (hazards.whole) return hazards.whole
+  const cut = findTruncatedEnds(shape, reference)
+  const keys = orderKeys(shape, reference)?.keys ?? []
+  const loose = new Map(hazards.columns.map(({ index, rule }) => [index, rule]))
+  const firstLoose = keys.findIndex((key) => loose.has(key))
+  const exact = firstLoose < 0 ? keys : keys.slice(0, firstLoose)
+  if (exact.length > 0) return determineTies({ keys: exact, cut }, reference)
+  if (!cut.first && !cut.last) return AS_BAG
+  return { rows: 'count', because: 'LIMIT without a total order may return any rows' }
+}
+
+/**
+ * Returns which ends of the result OFFSET and LIMIT may have cut off. A result shorter than its
+ * limit is complete at the end.
+ */
+function findTruncatedEnds({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
+  if (!limit) return { first: false, last: false }
+  const isFull = limit.count === undefined || rows.length >= limit.count
+  return { first: limit.hasOffset, last: isFull }
+}
+
+const AT_CUT = 'non-key values of the rows at the LIMIT or OFFSET boundary'
+
+function determineTies(ties: Ties, reference: Rows): Determined {
+  const groups = findTieGroups(reference, ties.keys)
+  const hasTies = groups.some(({ from, to }) => to - from > 1)
+  const isAllKeys = ties.keys.length === reference.columns.length
+  const ignored: Ignored[] = []
+  if (hasTies) {
+    ignored.push({ what: 'row order among ties', because: 'ORDER BY does not order them' })
+  }
+  if ((ties.cut.first || ties.cut.last) && reference.rows.length > 0 && !isAllKeys) {
+    const because = 'LIMIT or OFFSET may split a group of ties, and any of those rows is valid'
+    ignored.push({ what: AT_CUT, because })
+  }
+  return { rows: 'ties', because: 'ORDER BY', ties, ignored }
+}
+
+function describeIgnoredColumn(
+  { index, rule, because }: Nondeterminism['columns'][number],
+  columns: readonly Column[],
+): Ignored {
+  return { what: `${describeIgnoredPart(rule)} ${columns[index]?.name ?? index + 1}`, because }
+}
+
+function describeIgnoredPart(rule: CellRule): string {
+  if (rule === 'any') return 'values of column'
+  if (rule === 'bag') return 'element order in column'
+  if (rule === 'presence') return 'non-NULL values of column'
+  return 'the last digits of column'
+}

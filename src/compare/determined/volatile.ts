@@ -1,0 +1,88 @@
+import type { UnstableFunctions } from '../../core/profile.js'
+import { type PlacedToken, placedTokens } from '../../sql/query-tokens.js'
+import { CLOCK_WORDS, DETERMINED_HERE, VOLATILE, WITHIN_QUERY } from './function-classes.js'
+
+/** `within-query`: the value is the same within one statement. */
+export interface UnstableCall {
+  readonly kind: 'volatile' | 'within-query'
+  readonly text: string
+}
+
+/** Returns the text of the first call in a statement whose value cannot be compared, if any. */
+export function volatileCall(sql: string, functions?: UnstableFunctions): string | undefined {
+  const unstable = getUnstableFunctionNames(functions)
+  return findUnstableCall(placedTokens(sql), unstable)?.text
+}
+
+/** Whether a query advances a sequence or stores rejected CSV rows. Repeating it on one side would change later results. */
+export function hasSideEffects(sql: string): boolean {
+  return /\b(?:nextval|setval|store_rejects|rejects_table|rejects_scan)\b/i.test(sql)
+}
+
+/** Returns the first volatile call, or else the first call that is constant only within a statement. */
+export function findUnstableCall(
+  tokens: readonly PlacedToken[],
+  unstable: UnstableFunctionNames,
+): UnstableCall | undefined {
+  let first: UnstableCall | undefined
+  for (const [at, token] of tokens.entries()) {
+    const call = token.kind === 'word' ? classifyUnstableCall(tokens, at, unstable) : undefined
+    if (call?.kind === 'volatile') return call
+    first ??= call
+  }
+  return first
+}
+
+function classifyUnstableCall(
+  tokens: readonly PlacedToken[],
+  at: number,
+  unstable: UnstableFunctionNames,
+): UnstableCall | undefined {
+  const name = tokens[at]?.text.toLowerCase() ?? ''
+  const text = tokens[at]?.text ?? ''
+  const isQualified = tokens[at - 1]?.text === '.'
+  if (tokens[at + 1]?.text !== '(') {
+    return CLOCK_WORDS.has(name) && !isQualified ? { kind: 'within-query', text } : undefined
+  }
+  if (unstable.volatile.has(name)) return { kind: 'volatile', text: `${text}()` }
+  return unstable.withinQuery.has(name) ? { kind: 'within-query', text: `${text}()` } : undefined
+}
+
+export interface UnstableFunctionNames {
+  readonly volatile: ReadonlySet<string>
+  readonly withinQuery: ReadonlySet<string>
+}
+
+const namesOf = new WeakMap<UnstableFunctions, UnstableFunctionNames>()
+const NONE_REPORTED: UnstableFunctions = { volatile: new Set(), withinQuery: new Set() }
+
+/** Merges the functions that the two sides report as unstable with the built-in lists. */
+export function getUnstableFunctionNames(functions = NONE_REPORTED): UnstableFunctionNames {
+  const known = namesOf.get(functions) ?? mergeWithBuiltInLists(functions)
+  namesOf.set(functions, known)
+  return known
+}
+
+function mergeWithBuiltInLists(functions: UnstableFunctions): UnstableFunctionNames {
+  const merged = (floor: readonly string[], said: ReadonlySet<string>) =>
+    new Set([...floor, ...said].filter((name) => !DETERMINED_HERE.has(name)))
+  return {
+    volatile: merged(VOLATILE, functions.volatile),
+    withinQuery: merged(WITHIN_QUERY, functions.withinQuery),
+  }
+}
+
+const CONDITIONS = new Set(['WHERE', 'HAVING', 'QUALIFY', 'ON', 'SAMPLE', 'TABLESAMPLE'])
+
+/**
+ * Returns the first volatile call after WHERE or another condition keyword. Such a call decides
+ * which rows are selected and how many.
+ */
+export function findVolatileInCondition(
+  tokens: readonly PlacedToken[],
+  unstable: UnstableFunctionNames,
+): UnstableCall | undefined {
+  const first = tokens.findIndex(({ word }) => CONDITIONS.has(word))
+  const call = first < 0 ? undefined : findUnstableCall(tokens.slice(first), unstable)
+  return call?.kind === 'volatile' ? call : undefined
+}

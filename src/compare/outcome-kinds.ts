@@ -1,0 +1,295 @@
+import { type Failure, isDiskFull, isNotSent, isOversized, type Outcome } from '../core/outcome.js'
+import type { Ignored } from '../core/verdict.js'
+import { extractErrorPrefix } from '../sql/duckdb-error.js'
+import { buildDifference, type Described, type Difference, describeOutcome } from './describe.js'
+import {
+  hasUnsupportedSqlstate,
+  isSameErrorClass,
+  isUnsupportedError,
+  isUnsupportedValidSql,
+  listPossibleErrorClasses,
+} from './error-class.js'
+
+export type OutcomeVerdict =
+  | { readonly kind: 'same'; readonly ignored?: readonly Ignored[] }
+  | { readonly kind: 'ignored'; readonly what: string; readonly because: string }
+  | {
+      readonly kind: 'different'
+      readonly difference: Difference
+      readonly ignored?: readonly Ignored[]
+    }
+  /** The comparison cannot continue: neither this step nor any later one can be judged. */
+  | { readonly kind: 'undecided'; readonly because: string }
+
+const SAME: OutcomeVerdict = { kind: 'same' }
+
+/** Compares how two statements ended. Two successes of the same kind are the same here, whatever they returned. */
+export function compareOutcomeKinds(
+  reference: Outcome | undefined,
+  subject: Outcome | undefined,
+): OutcomeVerdict {
+  const violation = [reference, subject].find((outcome) => outcome?.kind === 'violation')
+  if (violation) {
+    const summary = `the endpoint broke the protocol: ${violation.what}`
+    const facts = { detail: violation.what, name: violation.unanswered }
+    return buildDifferentVerdict(
+      'protocol',
+      { code: 'protocol-violation', facts, summary },
+      reference,
+      subject,
+    )
+  }
+  if (reference?.kind === 'unknown' || subject?.kind === 'unknown') {
+    return compareUnknownOutcomes(reference, subject)
+  }
+  const kept = [reference, subject].find(isNotSent)
+  if (kept) return compareUnsent(kept, { reference, subject })
+  if (isInternal(reference) && !isInternal(subject)) {
+    const because = `the reference fails with an internal error: ${describeOutcome(reference)}`
+    return { kind: 'undecided', because }
+  }
+  for (const [side, outcome] of Object.entries({ reference, subject })) {
+    if (!isDiskFull(outcome)) continue
+    const because = `the disk of the ${side} is full; free some space: ${describeOutcome(outcome)}`
+    return { kind: 'undecided', because }
+  }
+  if (reference?.kind === 'error' && subject?.kind === 'error')
+    return compareErrors(reference, subject)
+  if (subject?.kind === 'error' && isUnsupportedValidSql(subject)) {
+    return {
+      kind: 'undecided',
+      because: `the subject does not support it: ${describeOutcome(subject)}`,
+    }
+  }
+  if (reference?.kind === subject?.kind) return SAME
+  if (reference?.kind === 'error' && ONLY_WARNS.test(reference.message)) {
+    const because = 'PostgreSQL only warns in this case, and clients rely on that'
+    return {
+      kind: 'ignored',
+      what: 'a nested BEGIN, or COMMIT or ROLLBACK outside a transaction',
+      because,
+    }
+  }
+  return { kind: 'different', difference: buildWrongOutcome(reference, subject) }
+}
+
+export function buildWrongOutcome(
+  reference: Outcome | undefined,
+  subject: Outcome | undefined,
+): Difference {
+  return buildDifference(
+    'outcome',
+    describeWrongOutcome(reference, subject),
+    [reference, subject].map(describeOutcome),
+  )
+}
+
+function describeWrongOutcome(
+  reference: Outcome | undefined,
+  subject: Outcome | undefined,
+): Described {
+  if (reference?.kind === 'done' && subject?.kind === 'rows')
+    return {
+      code: 'unexpected-result-set',
+      summary: 'expected no result set, got one',
+    }
+  if (reference?.kind === 'rows' && subject?.kind === 'done')
+    return { code: 'missing-result-set', summary: 'expected a result set, got none' }
+  if (subject?.kind === 'error')
+    return {
+      code: 'unexpected-error',
+      summary: 'the statement succeeds on the reference but fails on the subject',
+    }
+  if (reference?.kind === 'error' && subject)
+    return {
+      code: 'missing-error',
+      summary: 'the statement fails on the reference but succeeds on the subject',
+    }
+  const code = reference?.kind === 'error' ? 'missing-error' : 'wrong-outcome'
+  return {
+    code,
+    summary: subject ? 'the server sends more results than expected' : 'a statement gets no result',
+  }
+}
+
+/** DuckDB's errors for a BEGIN in a transaction, and for a COMMIT or ROLLBACK outside of one. */
+const ONLY_WARNS = /no transaction is active|cannot start a transaction within a transaction/
+
+/**
+ * A crash is a difference, and so is a timeout of the subject alone. A timeout of the reference is
+ * inconclusive.
+ */
+function compareUnknownOutcomes(
+  reference: Outcome | undefined,
+  subject: Outcome | undefined,
+): OutcomeVerdict {
+  if (reference?.kind === 'unknown' && reference.reason === 'crash' && reference.isSent === false)
+    return { kind: 'undecided', because: `no further response arrived: ${reference.detail}` }
+  if (subject?.kind === 'unknown' && subject.isInvalidated && subject.isSent === false)
+    return { kind: 'undecided', because: `no further response arrived: ${subject.detail}` }
+  const sides = [reference, subject].flatMap((one) => (one?.kind === 'unknown' ? [one] : []))
+  const isLate = sides.every(({ reason, isTooLarge }) => reason === 'timeout' || isTooLarge)
+  const isLarge = subject?.kind === 'unknown' && subject.isTooLarge === true
+  if ((isLarge && isAlsoLarge(reference)) || (isLate && isOversized(reference))) {
+    return { kind: 'undecided', because: 'the result is too large to be compared' }
+  }
+  if (isLate && reference && reference.kind !== 'unknown') {
+    const summary = isLarge
+      ? 'the response of the subject never ends'
+      : 'the subject does not respond'
+    const code = isLarge ? 'endless-response' : 'no-response'
+    return buildDifferentVerdict('hang', { code, summary }, reference, subject)
+  }
+  if (isLate) {
+    return { kind: 'undecided', because: 'a statement timed out, so its outcome is unknown' }
+  }
+  return buildDifferentVerdict('crash', describeCrash(reference, subject), reference, subject)
+}
+
+/**
+ * Above this size (in characters, plus `CELL` per cell), the subject's result may be correct and
+ * merely too large to read.
+ */
+const LARGE = 32 << 20
+const CELL = 16
+
+function isAlsoLarge(reference: Outcome | undefined): boolean {
+  if (reference?.kind !== 'rows') return false
+  let size = 0
+  for (const row of reference.rows) for (const cell of row) size += CELL + (cell?.length ?? 0)
+  return size > LARGE
+}
+
+/** Says only what was observed, not a cause: a connection can be closed for many reasons. */
+function describeCrash(reference: Outcome | undefined, subject: Outcome | undefined): Described {
+  if (subject?.kind === 'unknown' && subject.isInvalidated)
+    return {
+      code: 'database-invalidated',
+      summary: 'an internal error has invalidated the database',
+    }
+  const isSubject = subject?.kind === 'unknown' && subject.reason === 'connection-lost'
+  if (!isSubject || reference?.kind === 'unknown')
+    return { code: 'process-died', summary: 'a process or a connection died' }
+  if (subject.isOpened === false)
+    return { code: 'connect-failed', summary: 'no session could be opened for this statement' }
+  const summary =
+    subject.isSent === false
+      ? 'the connection was closed before this statement was sent'
+      : 'the connection was closed while the statement ran'
+  return { code: 'connection-closed', summary }
+}
+
+/** A statement that neither side executed cannot affect later steps. The run counts it as not executed. */
+function compareUnsent(
+  kept: Failure,
+  { reference, subject }: Readonly<Record<'reference' | 'subject', Outcome | undefined>>,
+): OutcomeVerdict {
+  if (reference?.kind === 'error' && subject?.kind === 'error') return SAME
+  if (kept.isUnread) return { kind: 'ignored', what: 'an answer', because: kept.message }
+  return {
+    kind: 'undecided',
+    because: `a statement was sent to only one side: ${kept.message}`,
+  }
+}
+
+function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
+  const same = isSameErrorClass(reference, subject)
+  if (same !== false && subject.lacksSqlstate) {
+    const summary = 'an error has no SQLSTATE, so clients cannot classify it'
+    return buildDifferentVerdict(
+      'protocol',
+      { code: 'sqlstate-missing', summary },
+      reference,
+      subject,
+    )
+  }
+  if (same && hasFalseInternalSqlstate(subject)) {
+    const summary = `SQLSTATE ${subject.sqlstate} marks an ordinary error as internal`
+    return buildDifferentVerdict(
+      'error-class',
+      { code: 'sqlstate-internal', summary },
+      reference,
+      subject,
+    )
+  }
+  if (same) return SAME
+  const facts = { expected: reference.errorClass }
+  if (same === undefined && isInternal(subject) && !isNamedAlike(reference, subject)) {
+    const summary = `${reference.errorClass} became an internal error of the endpoint`
+    return buildDifferentVerdict(
+      'error-class',
+      { code: 'unexpected-internal-error', facts, summary },
+      reference,
+      subject,
+    )
+  }
+  if (same === undefined) {
+    return {
+      kind: 'ignored',
+      what: 'error class',
+      because: `the endpoint's SQLSTATE ${subject.sqlstate ?? '(none)'} has no DuckDB class`,
+    }
+  }
+  if (isUnsupportedError(subject)) {
+    return { kind: 'undecided', because: `the subject does not support it: ${subject.message}` }
+  }
+  if (hasUnsupportedSqlstate(subject)) {
+    const summary = `SQLSTATE 0A000 marks a ${reference.errorClass} error as an unsupported feature`
+    return buildDifferentVerdict(
+      'error-class',
+      { code: 'sqlstate-unsupported', summary },
+      reference,
+      subject,
+    )
+  }
+  return { kind: 'different', difference: buildWrongErrorClass(reference, subject) }
+}
+
+export function buildWrongErrorClass(reference: Failure, subject: Failure): Difference {
+  const facts = {
+    expected: reference.errorClass,
+    actual: listPossibleErrorClasses(subject).join(' or '),
+  }
+  const summary = `${facts.expected} became ${facts.actual}`
+  return buildDifference(
+    'error-class',
+    { code: 'wrong-error-class', facts, summary },
+    [reference, subject].map(describeOutcome),
+  )
+}
+
+/**
+ * Checks the error class rather than the SQLSTATE, because a server may send XX000 for every error
+ * and still pass on DuckDB's message.
+ */
+function isInternal(outcome: Outcome | undefined): boolean {
+  return outcome?.kind === 'error' && outcome.errorClass === 'internal'
+}
+
+/**
+ * Whether both messages name the same DuckDB error type, even one with no class here. The rest of
+ * the message may differ, for example in a path.
+ */
+function isNamedAlike(reference: Failure, subject: Failure): boolean {
+  const name = extractErrorPrefix(reference.message)
+  return (
+    subject.message === reference.message || (name !== undefined && subject.message.includes(name))
+  )
+}
+
+/** Whether the SQLSTATE claims an internal error although the message shows a different kind. */
+function hasFalseInternalSqlstate(failure: Failure): boolean {
+  return failure.sqlstate?.startsWith('XX') === true && !isInternal(failure)
+}
+
+function buildDifferentVerdict(
+  mismatch: Difference['mismatch'],
+  described: Described,
+  reference: Outcome | undefined,
+  subject: Outcome | undefined,
+): OutcomeVerdict {
+  return {
+    kind: 'different',
+    difference: buildDifference(mismatch, described, [reference, subject].map(describeOutcome)),
+  }
+}

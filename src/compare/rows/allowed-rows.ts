@@ -1,0 +1,162 @@
+import type { AllowedPart, AllowedValues } from '../../core/allowed-rows.js'
+import type { Column, Row, Rows } from '../../core/outcome.js'
+import type { Profile } from '../../core/profile.js'
+import type { ColumnRule } from '../../core/statement.js'
+import { parseDuckType } from '../../values/types/duck-type.js'
+import {
+  type Difference,
+  describeChange,
+  describeRow,
+  describeRows,
+  rowFacts,
+} from '../describe.js'
+import type { Determined } from '../determined/determined.js'
+import { applyRules, type ListedValue } from './cell-rule.js'
+import { type ComparableRows, comparableRows } from './cells.js'
+import { diffRows, type RowDiff, serializeRow } from './row-diff.js'
+import { matchRows } from './row-match.js'
+
+interface AllowedRules {
+  readonly comparison: Determined
+  readonly profile: Profile
+  readonly both: ComparableRows
+}
+
+/**
+ * Checks the nondeterministic parts of a result against the other results that the reference could
+ * have returned.
+ */
+export function compareAllowed(
+  reference: Rows,
+  subject: Rows,
+  { comparison, profile, both }: AllowedRules,
+): Difference | undefined {
+  const { parts, values } = comparison.allowed ?? {}
+  const toCompare = (allowed: Pick<Rows, 'columns' | 'rows'>) =>
+    comparableRows({ ...reference, ...allowed }, { ...subject, rows: [] }, profile.types).reference
+  if (parts) {
+    const { columns } = reference
+    const comparable = parts.map((part) => ({ ...part, rows: toCompare({ columns, ...part }) }))
+    return describeDisallowedRow(findDisallowedRow(both.subject, comparable), columns)
+  }
+  if (!values) return undefined
+  const listed = { ...values, rows: toCompare(values) }
+  const answers = [both.reference, both.subject].map((rows) =>
+    diffAgainstValueLists(listed, { columns: reference.columns, rows }, comparison.columns),
+  )
+  // The protocol may lose different details of a type inside a list. If even the reference's rows
+  // do not match the lists, the lists are unusable.
+  if (answers[0]?.kind !== 'same') return undefined
+  return (
+    describeUnlistedValue(answers[1], values, reference.columns) ??
+    compareRowNumbers(both, values, reference)
+  )
+}
+
+interface RowOutsidePart {
+  readonly row: Row
+  readonly part: AllowedPart
+}
+
+/**
+ * Returns the first row that is not allowed in its part of the result, or that appears more often
+ * than allowed.
+ */
+export function findDisallowedRow(
+  rows: readonly Row[],
+  parts: readonly AllowedPart[],
+): RowOutsidePart | undefined {
+  for (const part of parts) {
+    const left = new Map<string, number>()
+    for (const row of part.rows) left.set(serializeRow(row), (left.get(serializeRow(row)) ?? 0) + 1)
+    for (const row of rows.slice(part.from, part.to)) {
+      const count = left.get(serializeRow(row)) ?? 0
+      if (count === 0) return { row, part }
+      left.set(serializeRow(row), count - 1)
+    }
+  }
+  return undefined
+}
+
+function describeDisallowedRow(
+  found: RowOutsidePart | undefined,
+  columns: readonly Column[],
+): Difference | undefined {
+  if (!found) return undefined
+  const { row, part } = found
+  const count = part.rows.length
+  const wrong = count === 1 ? 'is not the only row' : `is none of the ${count} rows`
+  return {
+    mismatch: 'value',
+    code: 'wrong-value',
+    summary: `(${describeRow(row)}) ${wrong} that can appear at this position`,
+    reference: `${part.to - part.from} of these rows:\n${describeRows(columns, part.rows)}`,
+    subject: describeRows(columns, [row]),
+  }
+}
+
+/**
+ * Compares rows as a multiset, requiring the cells of some columns to be among the values listed in
+ * `allowed`.
+ */
+export function diffAgainstValueLists(
+  allowed: AllowedValues,
+  answer: Pick<Rows, 'columns' | 'rows'>,
+  rules: readonly ColumnRule[] = [],
+): RowDiff {
+  const others = rules.filter(({ index }) => !allowed.lists.includes(index))
+  const left = applyRules(allowed.rows, answer.columns, others)
+  const right = applyRules(answer.rows, answer.columns, others)
+  const listed = allowed.lists.map((index): readonly [number, ListedValue] => {
+    const type = answer.columns[index]?.type
+    return [index, { elementOf: parseDuckType(type?.kind === 'duckdb' ? type.name : 'VARCHAR') }]
+  })
+  return matchRows(left.rows, right.rows, false, new Map([...left.tolerant, ...listed]))
+}
+
+function describeUnlistedValue(
+  diff: RowDiff | undefined,
+  { lists }: AllowedValues,
+  columns: readonly Column[],
+): Difference | undefined {
+  if (diff?.kind !== 'content') return undefined
+  const shown = diff.onlyReference.map((row) =>
+    row.map((cell, index) => (lists.includes(index) ? `one of ${cell}` : cell)),
+  )
+  const pair = [shown[0] ?? [], diff.onlySubject[0] ?? []] as const
+  return {
+    mismatch: 'value',
+    code: 'wrong-value',
+    facts: rowFacts(pair),
+    summary: describeChange(columns, pair),
+    reference: describeRows(columns, shown),
+    subject: describeRows(columns, diff.onlySubject),
+  }
+}
+
+/**
+ * Checks that the row numbers match as a multiset. Each may be valid for its own row while two tied
+ * rows wrongly share one.
+ */
+function compareRowNumbers(
+  both: ComparableRows,
+  { numbering }: AllowedValues,
+  { columns }: Rows,
+): Difference | undefined {
+  for (const index of numbering) {
+    const [left, right] = [both.reference, both.subject].map((rows) =>
+      rows.map((row) => [row[index] ?? null]),
+    )
+    const diff = diffRows(left ?? [], right ?? [], false)
+    if (diff.kind !== 'content') continue
+    const column = columns.slice(index, index + 1)
+    return {
+      mismatch: 'value',
+      code: 'wrong-value',
+      summary: `column ${column[0]?.name} numbers the rows differently`,
+      reference: describeRows(column, diff.onlyReference),
+      subject: describeRows(column, diff.onlySubject),
+    }
+  }
+  return undefined
+}

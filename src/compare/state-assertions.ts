@@ -1,0 +1,39 @@
+import type { Assertion } from '../core/assertion.js'
+import type { Evidence } from '../core/history.js'
+import { listReplicas } from '../core/replicas.js'
+import type { Mismatch } from '../core/verdict.js'
+import { buildStateMismatch, compareNodes, compareWithReference } from './state-mismatch.js'
+
+/** One assertion for each object of the reference's final state, and one for objects that only the subject has. */
+export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
+  const difference = compareWithReference(evidence)
+  if (!difference) return []
+  const { left, right, keys } = difference
+  const build = (key: string): Mismatch => buildStateMismatch({ ...difference, keys: [key] })
+  const compared = [...left.objects.keys()].filter(
+    (key) => !evidence.unrepeated?.objects.includes(key),
+  )
+  const extra = keys.filter((key) => !left.objects.has(key)).sort()
+  return [
+    ...compared.map((key) => ({
+      name: `object:${key}`,
+      failures: keys.includes(key) ? [build(key)] : [],
+      observed: right.objects.get(key) ?? 'no such object',
+    })),
+    { name: 'no-extra-objects', failures: extra.map(build), observed: extra.join(', ') },
+  ]
+}
+
+/** One failed assertion for each object on which two nodes differ. Which node is the leader does not affect `observed`. */
+export function assertNodes(evidence: Evidence): Assertion<Mismatch>[] {
+  const replicas = listReplicas(evidence.subject.state)
+  return compareNodes(evidence).flatMap((difference) =>
+    difference.keys.map((key) => ({
+      name: `nodes:${key}`,
+      failures: [buildStateMismatch({ ...difference, keys: [key] })],
+      observed: JSON.stringify(
+        [...new Set(replicas.map(({ objects }) => objects.get(key)))].sort(),
+      ),
+    })),
+  )
+}

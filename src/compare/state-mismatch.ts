@@ -1,0 +1,144 @@
+import { clipLine } from '../core/clip.js'
+import type { Evidence } from '../core/history.js'
+import { listReplicas, type Replica } from '../core/replicas.js'
+import { ROWS_KEY, type TableRows } from '../core/state.js'
+import type { Mismatch } from '../core/verdict.js'
+import { quoteString } from '../sql/identifiers.js'
+import { listDifferingObjects } from '../values/compare/states.js'
+
+const OBJECTS_SHOWN_MAX = 20
+const ROWS_SHOWN_MAX = 5
+const CELL_LENGTH_MAX = 120
+
+/** Two final states, and the keys of the objects that differ between them. */
+export interface StateDifference {
+  readonly kind: 'state' | 'nodes'
+  readonly left: Replica
+  readonly right: Replica
+  readonly keys: readonly string[]
+}
+
+/** Compares the reference with the node that the case wrote through. Undefined if either could not be read. */
+export function compareWithReference({
+  reference,
+  subject,
+  unrepeated,
+}: Evidence): StateDifference | undefined {
+  const [[left], [right]] = [reference.state, subject.state]
+  if (left?.kind !== 'state' || right?.kind !== 'state') return undefined
+  const keys = listDifferingObjects([left, right]).filter(
+    (key) => !unrepeated?.objects.includes(key),
+  )
+  return { kind: 'state', left, right, keys }
+}
+
+/** Compares the first node with each of the others, and returns the pairs that differ. */
+export function compareNodes({ subject }: Evidence): readonly StateDifference[] {
+  const all = listReplicas(subject.state)
+  // An entry point stands for any of its nodes, so a finding should name the nodes themselves.
+  const [left, ...others] = subject.target.topology?.hasEntry
+    ? [...all.slice(1), ...all.slice(0, 1)]
+    : all
+  if (!left) return []
+  return others
+    .map(
+      (right): StateDifference => ({
+        kind: 'nodes',
+        left,
+        right,
+        keys: listDifferingObjects([left, right]),
+      }),
+    )
+    .filter(({ keys }) => keys.length > 0)
+}
+
+/** Builds the mismatch, which shows the definitions and rows that differ. The first key names it. */
+export function buildStateMismatch({ kind, left, right, keys }: StateDifference): Mismatch {
+  const [first = ''] = keys
+  const [variant, name] = first.split(/:(.*)/s)
+  const isUnreplicated = kind === 'nodes' && hasTables(left) !== hasTables(right)
+  const detail = isUnreplicated ? (hasTables(left) ? right : left).node : undefined
+  return {
+    kind: 'mismatch',
+    mismatch: kind,
+    code: kind === 'nodes' ? 'nodes-diverge' : 'wrong-final-state',
+    // `detail` is a node that has none of the tables.
+    facts: { variant, name, nodes: [left.node, right.node], ...(detail && { detail }) },
+    stepIndex: undefined,
+    summary: `${first} differs between ${left.node} and ${right.node}`,
+    reference: formatSide(left.node, keys, (key) => describeObject(key, left, right)),
+    subject: formatSide(right.node, keys, (key) => describeObject(key, right, left)),
+    ignored: [],
+  }
+}
+
+function hasTables({ objects }: Replica): boolean {
+  return [...objects.keys()].some((key) => key.startsWith(ROWS_KEY))
+}
+
+function formatSide(
+  node: string,
+  keys: readonly string[],
+  describe: (key: string) => string,
+): string {
+  return [node, ...keys.slice(0, OBJECTS_SHOWN_MAX).map((key) => `${key}: ${describe(key)}`)].join(
+    '\n',
+  )
+}
+
+/** Returns the two sides of a mismatch with digests in place of rows, which is how known differences identify it. */
+export function formatStoredSides(mismatch: Mismatch, evidence: Evidence): readonly string[] {
+  const difference =
+    mismatch.code === 'nodes-diverge'
+      ? compareNodes(evidence).find(({ right }) => right.node === mismatch.facts?.nodes?.[1])
+      : mismatch.code === 'wrong-final-state' && compareWithReference(evidence)
+  if (!difference) return [mismatch.reference, mismatch.subject]
+  const { left, right, keys } = difference
+  return [left, right].map(({ node, objects }) =>
+    formatSide(node, keys, (key) => objects.get(key) ?? 'absent'),
+  )
+}
+
+/** Returns an object's definition, or a table's row count followed by the rows that the other state lacks. */
+export function describeObject(key: string, own: Replica, other: Replica): string {
+  const digest = own.objects.get(key)
+  if (digest === undefined) return 'absent'
+  if (!key.startsWith(ROWS_KEY)) return digest
+  const [table, otherTable] = [findRows(key, own), findRows(key, other)]
+  if (!table || !otherTable) return digest
+  const count = `${table.rows.length} ${table.rows.length === 1 ? 'row' : 'rows'}`
+  const extra = subtractRows(table, otherTable)
+  if (extra.length === 0) return count
+  const shown = extra.slice(0, ROWS_SHOWN_MAX).map((row) => row.map(formatCell))
+  const lines = [table.columns, ...shown].map((cells) => `| ${cells.join(' | ')}`)
+  return [`${count}, ${extra.length} only here`, ...lines].join('\n')
+}
+
+/** Undefined if the table has rows that were not read. */
+function findRows(key: string, { objects, tables }: Replica): TableRows | undefined {
+  const isEmpty = Number.parseInt(objects.get(key) ?? '0', 10) === 0
+  return isEmpty ? { columns: [], rows: [] } : tables?.get(key)
+}
+
+/** Subtracts as multisets, so that a duplicated row is shown. */
+function subtractRows(table: TableRows, other: TableRows): TableRows['rows'] {
+  const counts = new Map<string, number>()
+  const add = (row: unknown, change: number): number => {
+    const text = JSON.stringify(row)
+    const count = (counts.get(text) ?? 0) + change
+    counts.set(text, count)
+    return count
+  }
+  for (const row of other.rows) add(row, 1)
+  return table.rows
+    .filter((row) => add(row, -1) < 0)
+    .sort((a, b) => ROW_ORDER.compare(a.join(), b.join()))
+}
+
+const ROW_ORDER = new Intl.Collator('en', { numeric: true })
+
+function formatCell(cell: string | null): string {
+  if (cell === null) return 'NULL'
+  const text = /^(?:NULL)?$|^\s|\s$|\|/.test(cell) ? quoteString(cell) : cell
+  return clipLine(text.replaceAll('\n', '\\n'), CELL_LENGTH_MAX)
+}

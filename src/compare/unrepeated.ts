@@ -1,0 +1,216 @@
+import type { Evidence, History, Unrepeated, UnrepeatedAnswer } from '../core/history.js'
+import type { Outcome, Rows } from '../core/outcome.js'
+import type { Plan } from '../core/plan.js'
+import type { Profile } from '../core/profile.js'
+import type { ColumnRule } from '../core/statement.js'
+import type { Ignored } from '../core/verdict.js'
+import { splitStatements } from '../sql/split.js'
+import { compareOutcomes } from './compare-outcomes.js'
+import { AS_BAG, determinedBy } from './determined/determine.js'
+import type { Determined } from './determined/determined.js'
+
+/**
+ * Identifies one result of a step. `answers` is the step's number of results, since its text may
+ * hold several statements.
+ */
+export interface AnswerPlace {
+  readonly stepIndex: number
+  readonly answer: number
+  readonly answers: number
+}
+
+/**
+ * Returns the strictest comparison that the workload, the statement and the reference's result
+ * allow, excluding whatever proved nondeterministic.
+ */
+export function comparisonAt(
+  { plan, reference, unrepeated }: Pick<Evidence, 'plan' | 'reference' | 'unrepeated'>,
+  place: AnswerPlace,
+  { unstable, movesSessions }: Profile,
+): Determined {
+  const step = plan.steps[place.stepIndex]
+  if (step?.kind !== 'statement') return AS_BAG
+  const { outcomes, allowed } = reference.records[place.stepIndex] ?? {}
+  const outcome = outcomes?.[place.answer]
+  const { sql } = step.statement
+  // In a multi-statement text, use only the statement that produced this result.
+  const own = place.answers > 1 ? (splitStatements(sql)[place.answer]?.text ?? sql) : sql
+  if (movesSessions && READS_SEARCH_PATH.test(own))
+    return { rows: 'columns', because: 'the profile says that the search path may change' }
+  const determined = determinedBy({ ...step.statement, sql: own }, outcome, unstable, allowed)
+  const left = unrepeated?.answers.find((one) => isAt(one, place))
+  return left ? relaxComparison(determined, left, outcome) : determined
+}
+
+const READS_SEARCH_PATH = /\b(?:current_schema|(?:in_)?search_path)\b/i
+
+const NOT_REPEATED = 'the result of the reference is nondeterministic'
+
+/**
+ * Relaxes a comparison to exclude nondeterministic parts. `none` means that not even the
+ * statement's success is deterministic.
+ */
+function relaxComparison(
+  determined: Determined,
+  { columns, beyond }: UnrepeatedAnswer,
+  outcome: Outcome | undefined,
+): Determined {
+  const names = outcome?.kind === 'rows' ? outcome.columns.map(({ name }) => name) : []
+  const spared = columns.map((index): Ignored => {
+    return { what: `values of column ${names[index] ?? index + 1}`, because: NOT_REPEATED }
+  })
+  const rules: readonly ColumnRule[] = [
+    ...(determined.columns ?? []).filter(({ index }) => !columns.includes(index)),
+    ...columns.map((index) => ({ index, rule: 'any' as const })),
+  ]
+  const rest = dropUnstableSortKeys(determined, columns)
+  const rows =
+    beyond === undefined ? rest.rows : pickWeakerComparison(rest.rows, REMAINING_COMPARISON[beyond])
+  const because = rows === determined.rows ? determined.because : NOT_REPEATED
+  const ignored = [...(determined.ignored ?? []), ...spared]
+  return { ...rest, rows, because, columns: rules, ignored }
+}
+
+/** The comparison that remains possible after each kind of variation. */
+const REMAINING_COMPARISON = {
+  order: 'bag',
+  contents: 'count',
+  number: 'columns',
+  success: 'none',
+} as const
+
+/** From strictest to weakest. */
+const STRICTNESS = ['ordered', 'ties', 'bag', 'count', 'columns', 'none'] as const
+
+function pickWeakerComparison(
+  one: Determined['rows'],
+  other: Determined['rows'],
+): Determined['rows'] {
+  return STRICTNESS.indexOf(one) > STRICTNESS.indexOf(other) ? one : other
+}
+
+/** If a sort key is nondeterministic, the order is determined only by the keys before it. */
+function dropUnstableSortKeys(determined: Determined, columns: readonly number[]): Determined {
+  const { ties } = determined
+  if (determined.rows !== 'ties' || !ties) return determined
+  const first = ties.keys.findIndex((key) => columns.includes(key))
+  if (first < 0) return determined
+  const keys = ties.keys.slice(0, first)
+  if (keys.length > 0) return { ...determined, ties: { ...ties, keys } }
+  return { ...determined, ties: undefined, rows: ties.cut.first || ties.cut.last ? 'count' : 'bag' }
+}
+
+function isAt(one: UnrepeatedAnswer, { stepIndex, answer }: Omit<AnswerPlace, 'answers'>): boolean {
+  return one.stepIndex === stepIndex && one.answer === answer
+}
+
+/** Compares two runs of a plan on the reference and returns the parts that differ between them. */
+export function findNondeterministicResults(
+  plan: Plan,
+  runs: { readonly first: History; readonly again: History },
+  profile: Profile,
+): Unrepeated {
+  const { first, again } = runs
+  const answers = first.records.flatMap(({ stepIndex, outcomes, status }) => {
+    const other = again.records[stepIndex]
+    const count = Math.max(outcomes.length, other?.outcomes.length ?? 0)
+    return Array.from({ length: count }, (_, answer) => {
+      const place = { stepIndex, answer, answers: count }
+      if (status !== other?.status) return [{ ...place, columns: [], beyond: 'success' as const }]
+      const comparison = comparisonAt({ plan, reference: first }, place, profile)
+      return findVariation(outcomes[answer], other?.outcomes[answer], {
+        place,
+        comparison,
+        profile,
+      })
+    }).flat()
+  })
+  return {
+    answers: answers.map(({ answers: _, ...one }) => one),
+    objects: findChangedObjects(runs),
+  }
+}
+
+interface ChangeSearch {
+  readonly place: AnswerPlace
+  readonly comparison: Determined
+  readonly profile: Profile
+}
+
+/** Finds the least that must be excluded for the two results to match. */
+function findVariation(
+  left: Outcome | undefined,
+  right: Outcome | undefined,
+  { place, comparison, profile }: ChangeSearch,
+): readonly (UnrepeatedAnswer & AnswerPlace)[] {
+  const differs = (as: Determined): boolean =>
+    compareOutcomes(left, right, { comparison: as, profile }).kind === 'different'
+  if (!differs(comparison)) return []
+  const columns =
+    left?.kind === 'rows' && right?.kind === 'rows'
+      ? findChangedColumns(left, right, comparison)
+      : []
+  const changes = [undefined, 'order', 'contents', 'number'] as const
+  const least = changes.findIndex(
+    (beyond) => !differs(relaxComparison(comparison, { ...place, columns, beyond }, left)),
+  )
+  return [{ ...place, columns, beyond: least < 0 ? 'success' : changes[least] }]
+}
+
+/** Returns the columns whose values differ, ignoring order. Columns that already have a rule are skipped. */
+function findChangedColumns(
+  left: Rows,
+  right: Rows,
+  { columns = [] }: Determined,
+): readonly number[] {
+  const ruled = new Set(columns.map(({ index }) => index))
+  const valuesOf = ({ rows }: Rows, index: number) =>
+    JSON.stringify(rows.map((row) => row[index] ?? null).sort())
+  return [...left.columns.keys()].filter(
+    (index) => !ruled.has(index) && valuesOf(left, index) !== valuesOf(right, index),
+  )
+}
+
+function findChangedObjects({
+  first,
+  again,
+}: {
+  first: History
+  again: History
+}): readonly string[] {
+  const [left, right] = [first, again].map(({ state }) =>
+    state.flatMap((report) => (report.kind === 'state' ? [report.objects] : [])).at(0),
+  )
+  if (!left || !right) return []
+  const names = new Set([...left.keys(), ...right.keys()])
+  return [...names].filter((name) => left.get(name) !== right.get(name))
+}
+
+export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
+  const answers = new Map<string, UnrepeatedAnswer>()
+  for (const one of all.flatMap((each) => each.answers)) {
+    const key = `${one.stepIndex} ${one.answer}`
+    const before = answers.get(key)
+    const columns = [...new Set([...(before?.columns ?? []), ...one.columns])]
+    answers.set(key, {
+      ...one,
+      columns,
+      beyond: pickWiderNondeterminism(before?.beyond, one.beyond),
+    })
+  }
+  return {
+    answers: [...answers.values()],
+    objects: [...new Set(all.flatMap(({ objects }) => objects))],
+  }
+}
+
+function pickWiderNondeterminism(
+  one: UnrepeatedAnswer['beyond'],
+  other: UnrepeatedAnswer['beyond'],
+) {
+  if (one === undefined || other === undefined) return one ?? other
+  return pickWeakerComparison(REMAINING_COMPARISON[one], REMAINING_COMPARISON[other]) ===
+    REMAINING_COMPARISON[one]
+    ? one
+    : other
+}

@@ -1,0 +1,81 @@
+/** Reads the one-line outcomes and the protocol violations that event logs and known differences store. */
+import { UNFINISHED } from '../outcome.js'
+
+export interface StoredError {
+  readonly errorClass: string
+  /** The server's own message. */
+  readonly message: string
+  /** The class, the SQLSTATE and the message. */
+  readonly text: string
+}
+
+/** Reads `error catalog 42P01: no such table`; undefined for any other outcome. */
+export function parseError(outcome = ''): StoredError | undefined {
+  const [, text, errorClass = ''] = /^error (([\w-]*).*)$/s.exec(outcome) ?? []
+  if (text === undefined || errorClass === 'not-sent') return undefined
+  return { errorClass, message: text.replace(/^[^:]*: /, '').trim(), text }
+}
+
+/** Whether any statement of a step failed. */
+export function hasError(outcomes = ''): boolean {
+  return /(?:^|; )error (?!not-sent)/.test(outcomes)
+}
+
+/** A statement that goldeneye did not send is stored like an error, but must not be shown as one. */
+export function translateNotSent(outcomes: string): string {
+  return outcomes.replaceAll(/(^|; )error not-sent\b/g, '$1not sent')
+}
+
+/** The error that a server sent before it closed the connection. */
+export function parseFatalError(outcomes = ''): StoredError | undefined {
+  return parseError(/^(.*); unknown /.exec(outcomes)?.[1])
+}
+
+export function isProcessCrash(outcome: string): boolean {
+  return outcome.includes('(crash)')
+}
+
+/** Whether a response had begun when it timed out. */
+export function isUnfinished(outcome: string): boolean {
+  return outcome.includes(UNFINISHED)
+}
+
+export type ViolationCode =
+  | 'unexpected-message'
+  | 'unknown-message'
+  | 'wrong-length'
+  | 'copy-not-started'
+  | 'wrong-row-count'
+  | 'other'
+
+const VIOLATIONS: readonly (readonly [ViolationCode, RegExp])[] = [
+  ['unexpected-message', /has no place here$/],
+  ['unknown-message', /^no message has/],
+  ['wrong-length', /^a row (?:is (?:long|short)er|has a cell|has text)|cannot have the length/],
+  ['wrong-row-count', /counts \w+ rows|suspends a page/],
+  ['copy-not-started', /COPY TO STDOUT that has not begun/],
+]
+
+export interface DecodedViolation {
+  readonly code: ViolationCode
+  /** The type byte of the offending message, such as `Z`. */
+  readonly messageType: string | undefined
+}
+
+/** Decodes `Violation.what`, which is part of finding ids. */
+export function decodeViolation(what: string): DecodedViolation {
+  const [code = 'other'] = VIOLATIONS.find(([, pattern]) => pattern.test(what)) ?? []
+  return { code, messageType: /type '(.)'/.exec(what)?.[1] }
+}
+
+/** Prefixes of the stored detail of a connection attempt that failed because no process was listening. */
+export const NOT_LISTENING = { port: 'Nothing listens on', socket: 'There is no socket' } as const
+
+export function isNotListening(detail: string): boolean {
+  return Object.values(NOT_LISTENING).some((start) => detail.startsWith(`${start} `))
+}
+
+/** The type in a printed cell such as `not BOOLEAN (psycopg reads False): true`. */
+export function parseMisformattedType(rows: string): string | undefined {
+  return /(?:\n| \| )not ([A-Z][A-Z_ ]*[A-Z])/.exec(rows)?.[1]
+}

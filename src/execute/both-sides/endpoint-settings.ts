@@ -1,0 +1,157 @@
+import { TargetLost } from '../../core/errors.js'
+import type { Rows, Unknown } from '../../core/outcome.js'
+import type { UnstableFunctions } from '../../core/profile.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { Scope, Session, Target } from '../../core/target.js'
+
+/**
+ * The properties of a target that affect how results are compared. Each is undefined if it cannot
+ * be queried.
+ */
+export interface EndpointSettings {
+  readonly functions: UnstableFunctions | undefined
+  /** Values of RESULT_SETTINGS and ROW_ORDER_SETTINGS, by lowercase name. */
+  readonly settings: ReadonlyMap<string, string> | undefined
+}
+
+/** Settings that change the result of a statement. */
+const RESULT_SETTINGS = [
+  ...['timezone', 'calendar', 'default_order', 'default_null_order', 'default_collation'],
+  ...['integer_division', 'ieee_floating_point_ops', 'old_implicit_casting', 'binary_as_string'],
+  ...['order_by_non_integer_literal', 'scalar_subquery_error_on_multiple_rows'],
+  ...['disable_timestamptz_casts', 'preserve_identifier_case', 'lambda_syntax'],
+] as const
+
+/** Settings that only choose among several correct results. */
+const ROW_ORDER_SETTINGS = ['preserve_insertion_order'] as const
+
+const ASK_TIMEOUT_MS = 30_000
+
+type Asked = Pick<Session, 'send' | 'close'>
+
+/** Called when a query was sent but got no response. */
+export type UnansweredHandler = (asked: {
+  statements: readonly Statement[]
+  outcome: Unknown
+}) => void
+
+/**
+ * Reads a target's settings in a separate scope. Both fields are undefined if the target is lost
+ * meanwhile.
+ */
+export async function readEndpointSettings(
+  target: Target,
+  scope: Scope,
+  onUnanswered?: UnansweredHandler,
+): Promise<EndpointSettings> {
+  try {
+    await target.reset(scope)
+    const session = reportUnanswered(await target.open('any', scope), onUnanswered)
+    try {
+      return {
+        functions: await readUnstableFunctions(session),
+        settings: await readSettingValues(session),
+      }
+    } finally {
+      await session.close()
+      await target.clean(scope)
+    }
+  } catch (error) {
+    if (error instanceof TargetLost) return { functions: undefined, settings: undefined }
+    throw error
+  }
+}
+
+function reportUnanswered(session: Session, onUnanswered: UnansweredHandler | undefined): Asked {
+  return {
+    close: () => session.close(),
+    send: async (one, limits) => {
+      const reply = await session.send(one, limits)
+      const last = reply.outcomes.at(-1)
+      if (last?.kind === 'unknown' && last.isSent !== false)
+        onUnanswered?.({ statements: [one], outcome: last })
+      return reply
+    },
+  }
+}
+
+async function queryRows(session: Asked, sql: string): Promise<Rows['rows'] | undefined> {
+  const { outcomes } = await session.send(statement(sql), { timeoutMs: ASK_TIMEOUT_MS })
+  const [outcome] = outcomes
+  return outcome?.kind === 'rows' ? outcome.rows : undefined
+}
+
+async function readUnstableFunctions(session: Asked): Promise<UnstableFunctions | undefined> {
+  const rows = await queryRows(
+    session,
+    "SELECT DISTINCT function_name, stability FROM duckdb_functions() WHERE stability <> 'CONSISTENT'",
+  )
+  const named = (stability: string) =>
+    new Set(
+      (rows ?? []).flatMap(([name, said]) =>
+        said === stability && name ? [toLowercase(name)] : [],
+      ),
+    )
+  return rows && { volatile: named('VOLATILE'), withinQuery: named('CONSISTENT_WITHIN_QUERY') }
+}
+
+async function readSettingValues(session: Asked): Promise<EndpointSettings['settings']> {
+  const names = [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].map((name) => `'${name}'`).join(', ')
+  const rows = await queryRows(
+    session,
+    `SELECT name, value FROM duckdb_settings() WHERE lower(name) IN (${names})`,
+  )
+  if (!rows) return readTimeZoneOnly(session)
+  return new Map(rows.map(([name, value]) => [toLowercase(name ?? ''), value ?? '']))
+}
+
+/**
+ * Fallback for servers without `duckdb_settings()`: any PostgreSQL-protocol server can report its
+ * time zone.
+ */
+async function readTimeZoneOnly(session: Asked): Promise<EndpointSettings['settings']> {
+  const zone = (await queryRows(session, 'SHOW TimeZone'))?.[0]?.[0]
+  return zone ? new Map([['timezone', zone]]) : undefined
+}
+
+function toLowercase(text: string): string {
+  return text.toLowerCase()
+}
+
+/** The functions that at least one side reports as unstable. */
+export function mergeFunctions(sides: readonly EndpointSettings[]): UnstableFunctions | undefined {
+  const known = sides.flatMap(({ functions }) => functions ?? [])
+  if (known.length === 0) return undefined
+  const all = (list: keyof UnstableFunctions) => new Set(known.flatMap((side) => [...side[list]]))
+  return { volatile: all('volatile'), withinQuery: all('withinQuery') }
+}
+
+/**
+ * Returns a message for each setting that differs between the sides. It is a warning if the setting
+ * changes results.
+ */
+export function describeSettingDifferences(
+  reference: EndpointSettings,
+  subject: EndpointSettings,
+): readonly string[] {
+  const pairs = [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].flatMap((name) => {
+    const [left, right] = [reference.settings?.get(name), subject.settings?.get(name)]
+    const differs =
+      left !== undefined &&
+      right !== undefined &&
+      normalizeSettingValue(left) !== normalizeSettingValue(right)
+    return differs ? [{ name, left, right }] : []
+  })
+  return pairs.map(({ name, left, right }) => {
+    const fact = `the setting ${name} is "${left}" on the reference and "${right}" on the subject`
+    return ROW_ORDER_SETTINGS.some((quiet) => quiet === name)
+      ? `${fact}; it only selects among valid results`
+      : `warning: ${fact}; results that depend on it are reported as mismatches`
+  })
+}
+
+/** Normalizes a setting's value for comparison: ignores case and unifies the aliases of UTC. */
+function normalizeSettingValue(value: string): string {
+  const text = toLowercase(value)
+  return ['utc', 'etc/utc', 'gmt', 'z', 'zulu'].includes(text) ? 'utc' : text
+}

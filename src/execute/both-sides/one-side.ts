@@ -1,0 +1,174 @@
+import { createAllowedRowsFinder } from '../../compare/determined/allowed/allowed-rows.js'
+import type { Check } from '../../core/check.js'
+import { hasFaultSteps } from '../../core/fault-step.js'
+import type { History } from '../../core/history.js'
+import { isTimeout } from '../../core/outcome.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
+import type { Prediction } from '../../core/prediction.js'
+import type { Profile } from '../../core/profile.js'
+import { comparesOnlyNodes } from '../../core/replicas.js'
+import type { Scope, Target } from '../../core/target.js'
+import { FAILOVER_ORACLE, NODE_ORACLE, type Oracle } from '../../core/verdict.js'
+import { isAbsent } from '../../targets/absent.js'
+import { evaluateInDuckDB } from '../../targets/duckdb/evaluate.js'
+import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
+import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
+import { followReference, listOracleChecks } from './oracle-checks.js'
+import { buildWithheldHistory, hasCrashed } from './reference-crash.js'
+import { selectOraclesForLogins, selectTargetForLogins } from './tenants.js'
+import type { TrialSettings } from './trial-settings.js'
+
+/** Runs a plan on the target's crash screen. Concurrent clients cannot be screened: their statements depend on the target's results. */
+export async function runOnCrashScreen(
+  plan: Plan,
+  { crashScreen }: Target,
+  { settings, oracles }: OneSide,
+): Promise<History | undefined> {
+  if (!crashScreen || plan.clients) return undefined
+  const { reference, profile } = crashScreen
+  return executeOnTarget(plan, reference, { settings, oracles, profile, isOnlyCompared: true })
+}
+
+export function selectOraclesForPlan(plan: Plan, oracles: readonly Oracle[]): readonly Oracle[] {
+  if (!comparesOnlyNodes(plan)) return selectOraclesForLogins(plan, oracles)
+  return oracles.filter(
+    ({ name, readsLog }) => name === NODE_ORACLE || name === FAILOVER_ORACLE || readsLog,
+  )
+}
+
+/**
+ * Default number of points within a plan at which an oracle may send checks. It is low because
+ * DuckDB takes about 100 ms to plan a check, and running more cases finds more bugs than checking
+ * one case everywhere.
+ */
+const CHECKPOINTS_MAX = 1
+
+/** Enough for a check after every step, except in the longest recordings. */
+export const CHECKPOINTS_EVERYWHERE = 500
+
+export interface OneSide {
+  /** Without it, the execution gets a new scope. */
+  readonly scope?: Scope
+  readonly settings: TrialSettings
+  /** The oracles that judge the execution. They decide whether end states are read and which checks are sent. */
+  readonly oracles: readonly Oracle[]
+  /** The subject's profile. Set only if the target acts as the reference. */
+  readonly profile: Profile | undefined
+  readonly watch?: ExecutionObserver
+  readonly isAlone?: boolean
+  /**
+   * The history is only a baseline for comparison, so only oracles that report upstream bugs make
+   * predictions for it.
+   */
+  readonly isOnlyCompared?: boolean
+  /** Skips the checks of the oracles that check the subject first: all of them, or those with fixed checks. */
+  readonly deferredChecks?: 'all' | 'fixed'
+  /** The reference's history of this plan, which saves a run on the target's crash screen. */
+  readonly screened?: History
+}
+
+/**
+ * Executes a plan on one target with the campaign's settings. This is the only place that adds the
+ * oracles' checks and predictions.
+ */
+export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): Promise<History> {
+  const target = selectTargetForLogins(plan, on, asked.profile !== undefined)
+  const side = { ...asked, oracles: selectOraclesForPlan(plan, asked.oracles) }
+  const screened = side.screened ?? (await runOnCrashScreen(plan, target, side))
+  if (target.crashScreen && screened && hasCrashed(screened)) {
+    side.watch?.ended?.()
+    return buildWithheldHistory(plan, target.facts)
+  }
+  const execution = buildExecutionOptions(plan, target, { ...side, screened })
+  const lock = target.crashScreen && side.settings.catalogLock
+  const watch =
+    lock && screened
+      ? holdLockDuring(listLockedSteps(plan, screened, execution.checks ?? []), lock, side.watch)
+      : side.watch
+  const execute = () => executePlan(plan, target, { ...execution, watch })
+  const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
+  const history = await (outlast ? outlast(execute) : execute())
+  if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
+    const settings = { ...side.settings, retriesHang: false }
+    return executeOnTarget(plan, target, { ...side, settings, scope: undefined })
+  }
+  if (plan.clients || isAbsent(target.facts)) return history
+  const predictions = new Map<string, readonly Prediction[]>()
+  for (const oracle of side.oracles) {
+    if (side.isOnlyCompared && !oracle.reportsUpstream) continue
+    const made = await oracle.predict?.(plan, history, evaluateInDuckDB)
+    if (made) predictions.set(oracle.name, made)
+  }
+  return predictions.size > 0 ? { ...history, predictions } : history
+}
+
+/** Builds the options for executing a plan on one target. */
+export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide): Execution {
+  const { settings, scope = settings.nextScope(), oracles, profile, watch } = side
+  const { programs } = settings
+  // A reference with the same profile as the subject does not need to emulate it.
+  const dialect = target.facts.profile === profile?.name ? undefined : profile
+  const isRetried = settings.retriesHang && !profile && !plan.clients && !target.writersWait
+  return {
+    scope,
+    limits: {
+      timeoutMs: settings.timeoutMs,
+      signal: settings.signal,
+      isRetried,
+      isTimeoutFixed: settings.isTimeoutFixed,
+    },
+    nowNs: settings.nowNs,
+    opensInOrder: settings.opensInOrder,
+    readState: oracles.some(
+      ({ readsState, name }) =>
+        readsState && (name !== NODE_ORACLE || target.facts.nodes.length > 1),
+    ),
+    stateOptions: {
+      volatileColumns: plan.volatileColumns,
+      ...(hasFaultSteps(plan) && { isAfterFault: true }),
+      expected: side.isAlone ? [] : (side.screened?.state ?? 'unknown'),
+      isLagWaitShort: settings.isLagWaitShort,
+      signal: settings.signal,
+    },
+    checks: collectOracleChecks(plan, target, side).flatMap((one) =>
+      followReference(one, side.screened),
+    ),
+    watch,
+    programs,
+    allowedRows:
+      profile && isRepeatable(plan) ? createAllowedRowsFinder(profile.unstable) : undefined,
+    // Without a profile, the target is the subject.
+    ...(profile === undefined && {
+      runsProtocolTests: true,
+      injectsFaults: true,
+      onLost: settings.onLost,
+      onStep: settings.onStep,
+      onCut: settings.onCut,
+      onClients: settings.onClients,
+    }),
+    everyErrorFailsTransaction: dialect?.statusAfterError === 'postgres',
+    batchesAreTransactions: dialect?.batches === 'transaction',
+  }
+}
+
+/**
+ * A query may advance a sequence, even through a view or macro. In that case it must not be rerun
+ * on the reference.
+ */
+function isRepeatable(plan: Plan): boolean {
+  return !statementsOf(plan).some(({ sql }) => /nextval/i.test(sql))
+}
+
+/** The checks for a plan. A target with a single node skips those that repeat a check on another node. */
+export function collectOracleChecks(
+  plan: Plan,
+  { facts }: Target,
+  { oracles, settings, isAlone, deferredChecks }: OneSide,
+): readonly Check[] {
+  const most = settings.checkpointsMax ?? CHECKPOINTS_MAX
+  const isDeferred = ({ asksSubjectFirst, hasFixedChecks }: Oracle): boolean | undefined =>
+    asksSubjectFirst && (deferredChecks === 'all' || (deferredChecks === 'fixed' && hasFixedChecks))
+  const asking = oracles.filter((oracle) => !isDeferred(oracle))
+  const all = asking.flatMap((oracle) => listOracleChecks(oracle, plan, { most, isAlone }))
+  return facts.nodes.length > 1 ? all : all.filter(({ isRepeat }) => !isRepeat)
+}

@@ -1,0 +1,59 @@
+import type { History } from '../../core/history.js'
+import type { Profile } from '../../core/profile.js'
+import type { Scope, Target } from '../../core/target.js'
+import type { ClientPrograms } from '../clients.js'
+import type { Execution, ExecutionObserver } from '../execute.js'
+import type { CatalogLock } from '../sharing/catalog-lock.js'
+
+/** The two sides of a campaign, and what is known about the subject. */
+export interface Sides {
+  readonly reference: Target
+  readonly subject: Target
+  readonly profile: Profile
+}
+
+/** Callbacks that fire only for executions on the subject. */
+type SubjectListeners = Pick<Execution, 'onLost' | 'onStep' | 'onCut' | 'onClients'>
+
+/** Settings that all executions of a campaign share. */
+export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensInOrder'> {
+  readonly timeoutMs: number
+  readonly nowNs: () => bigint
+  /** Returns a new scope for one case. */
+  readonly nextScope: () => Scope
+  /** Aborting this signal stops a running trial, which throws Interrupted. */
+  readonly signal?: AbortSignal
+  /** Keeps the run's time limit from ending a case during a fault, when its objects could not be dropped. */
+  readonly outlastTimeLimit?: (work: () => Promise<History>) => Promise<History>
+  /** The programs that a plan's concurrent clients run. */
+  readonly programs?: ClientPrograms
+  /** Maximum number of points within a plan at which an oracle may send checks. */
+  readonly checkpointsMax?: number
+  /**
+   * Leaves a COMMIT whose response was lost unresolved. Set while investigating the lost connection
+   * itself.
+   */
+  readonly keepsLostCommits?: boolean
+  /**
+   * Runs each plan twice on the reference and judges only the results that repeat. Set once the
+   * reference has returned a nondeterministic result.
+   */
+  readonly repeatsReference?: boolean
+  /**
+   * Reruns a plan on the subject once after a hang. Set while reproducing a different mismatch,
+   * which a hung run can neither confirm nor rule out.
+   */
+  readonly retriesHang?: boolean
+  /** Whether every statement gets the full timeout, even after an earlier hang. */
+  readonly isTimeoutFixed?: boolean
+  /** Set during triage, where waiting for the full replication lag in every rerun would take minutes. */
+  readonly isLagWaitShort?: boolean
+  /** Set while cases with their own databases run concurrently on the subject. */
+  readonly catalogLock?: CatalogLock
+  /** Observers for the execution of a plan, one for each side. */
+  readonly watches?: {
+    readonly reference: ExecutionObserver
+    readonly subject: ExecutionObserver
+    readonly isLockstep?: boolean
+  }
+}

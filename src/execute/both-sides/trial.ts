@@ -1,0 +1,244 @@
+import { findNondeterministicResults } from '../../compare/unrepeated.js'
+import type { Evidence, History } from '../../core/history.js'
+import type { Plan } from '../../core/plan.js'
+import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../../core/verdict.js'
+import { isAbsent } from '../../targets/absent.js'
+import { pinToNode } from '../turn.js'
+import { buildConcurrentEvidence } from './concurrent-evidence.js'
+import { followFaults } from './follow-faults.js'
+import {
+  type DecidedCommit,
+  type ResolvedEvidence,
+  resolveLostCommits,
+} from './indeterminate-commits.js'
+import {
+  collectOracleChecks,
+  executeOnTarget,
+  type OneSide,
+  runOnCrashScreen,
+  selectOraclesForPlan,
+} from './one-side.js'
+import { executeWithRejections, listPermittedRejections } from './permitted-rejections.js'
+import { hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
+import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
+import type { Sides, TrialSettings } from './trial-settings.js'
+
+/** One plan that was executed on both sides, with the verdicts of all oracles in their order. */
+export interface Trial {
+  readonly evidence: Evidence
+  readonly verdicts: readonly { readonly oracle: Oracle; readonly verdict: Verdict }[]
+  /** The oracles that did not apply. */
+  readonly notJudgedBy?: readonly Oracle[]
+  /** The commits whose response was lost, and whether they were applied. */
+  readonly commits?: readonly DecidedCommit[]
+  /** Why the serial replay on the reference needed more than one attempt. */
+  readonly lost?: readonly string[]
+  /** For a repeated case, the number of runs including this one. */
+  readonly runs?: number
+}
+
+/**
+ * Runs one plan on both sides, in a new scope, and judges it. A plan with clients runs on the subject
+ * first, and then on the reference in the serial order of that run.
+ */
+export async function tryPlan(
+  given: Plan,
+  sides: Sides,
+  oracles: readonly Oracle[],
+  settings: TrialSettings,
+): Promise<Trial> {
+  const plan = pinToNode(given, sides.subject)
+  const scope = settings.nextScope()
+  const { watches } = settings
+  const common = { scope, settings, oracles, isAlone: isAbsent(sides.reference.facts) }
+  const asReference = {
+    ...common,
+    profile: sides.profile,
+    watch: watches?.reference,
+    isOnlyCompared: true,
+  }
+  const asSubject = { ...common, profile: undefined, watch: watches?.subject }
+  if (plan.clients) {
+    const ran = await executeOnTarget(plan, sides.subject, asSubject)
+    const on = { target: sides.reference, asReference }
+    const { evidence, lost } = await buildConcurrentEvidence(plan, ran, on)
+    const trial = judgeWithOracles(evidence, sides, oracles)
+    return lost.length > 0 ? { ...trial, lost } : trial
+  }
+  const [reference, subject] = await executeOnBoth(plan, sides, { asReference, asSubject })
+  if (hasCrashed(reference)) return judgeWithOracles({ plan, reference, subject }, sides, oracles)
+  const { evidence, commits } = await followSubject({ plan, reference, subject }, sides, {
+    settings,
+    oracles,
+  })
+  const repeated = await markNondeterministicResults(evidence, sides, { settings, oracles })
+  const trial = await judgeWithDeferredChecks(repeated, {
+    sides,
+    oracles,
+    askReference: () =>
+      executeWithRejections(evidence, (accepted) =>
+        executeOnTarget(accepted, sides.reference, {
+          ...asReference,
+          scope: undefined,
+          watch: undefined,
+        }),
+      ),
+  })
+  return commits.length > 0 ? { ...trial, commits } : trial
+}
+
+/** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan or to supply follow-up checks. */
+async function executeOnBoth(
+  plan: Plan,
+  { reference, subject }: Sides,
+  { asReference, asSubject }: Readonly<Record<'asReference' | 'asSubject', OneSide>>,
+): Promise<[History, History]> {
+  // Sides that advance in lockstep wait for each other, so their screening needs a separate run.
+  const waits =
+    subject.crashScreen ||
+    collectOracleChecks(plan, subject, asSubject).some((one) => one.followUps)
+  if (waits && !asSubject.settings.watches?.isLockstep) {
+    const deferredChecks = subject.crashScreen ? 'fixed' : 'all'
+    const screened = await executeOnTarget(plan, reference, { ...asReference, deferredChecks })
+    return [screened, await executeOnTarget(plan, subject, { ...asSubject, screened })]
+  }
+  const screened = await runOnCrashScreen(plan, subject, asSubject)
+  return awaitBoth(
+    executeOnTarget(plan, reference, { ...asReference, deferredChecks: 'all' }),
+    executeOnTarget(plan, subject, { ...asSubject, screened }),
+  )
+}
+
+/**
+ * Judges the evidence. If an oracle that checks the subject first finds a mismatch, runs its checks
+ * on the reference too and judges again.
+ */
+async function judgeWithDeferredChecks(
+  evidence: Evidence,
+  { sides, oracles, askReference }: DeferredCheckContext,
+): Promise<Trial> {
+  const trial = judgeWithOracles(evidence, sides, oracles)
+  const asked = new Set(evidence.subject.checks?.map(({ check }) => check.oracle))
+  for (const { check } of evidence.reference.checks ?? []) asked.delete(check.oracle)
+  // A check that fails on the reference alone can show that another oracle's mismatch is an upstream bug.
+  const hasMismatch = findFirstMismatch(trial) !== undefined
+  const needsReference = trial.verdicts.some(
+    ({ oracle, verdict }) =>
+      oracle.asksSubjectFirst &&
+      asked.has(oracle.name) &&
+      (verdict.kind === 'mismatch' ||
+        (hasMismatch && oracle.reportsUpstream) ||
+        oracle.needsReferenceChecks?.(evidence)),
+  )
+  if (!needsReference || isAbsent(sides.reference.facts)) return trial
+  const { checks } = await askReference()
+  return judgeWithOracles(
+    { ...evidence, reference: { ...evidence.reference, checks } },
+    sides,
+    oracles,
+  )
+}
+
+interface DeferredCheckContext {
+  readonly sides: Sides
+  readonly oracles: readonly Oracle[]
+  readonly askReference: () => Promise<History>
+}
+
+/**
+ * If `repeatsReference` is set, reruns the reference and adds its nondeterministic results to the
+ * evidence.
+ */
+export async function markNondeterministicResults(
+  evidence: Evidence,
+  { reference, profile }: Sides,
+  { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
+): Promise<Evidence> {
+  if (!settings.repeatsReference) return evidence
+  const { plan } = evidence
+  const again = await executeWithRejections(evidence, (accepted) =>
+    executeOnTarget(accepted, reference, { settings, oracles, profile }),
+  )
+  const unrepeated = findNondeterministicResults(
+    plan,
+    { first: evidence.reference, again },
+    profile,
+  )
+  return { ...evidence, unrepeated }
+}
+
+/**
+ * Makes the reference follow the subject wherever more than one outcome is correct: in the sessions
+ * that faults took away, in permitted rejections, and (unless `keepsLostCommits` is set) in commits whose response was lost.
+ */
+export async function followSubject(
+  executed: Evidence,
+  { reference, profile }: Sides,
+  { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
+): Promise<ResolvedEvidence> {
+  const runReference = (plan: Plan) =>
+    executeOnTarget(plan, reference, { settings, oracles, profile })
+  const asRun = await followFaults(executed, profile, runReference)
+  const found = listPermittedRejections(asRun)
+  const rejected = found.length > 0 ? found : undefined
+  const execute = (plan: Plan) => executeWithRejections({ plan, rejected }, runReference)
+  const evidence = rejected ? { ...asRun, rejected, reference: await execute(asRun.plan) } : asRun
+  return settings.keepsLostCommits
+    ? { evidence, commits: [] }
+    : resolveLostCommits(evidence, profile, execute)
+}
+
+/** Judges evidence with every oracle that applies to it. */
+export function judgeWithOracles(
+  asRun: Evidence,
+  { profile }: Sides,
+  oracles: readonly Oracle[],
+): Trial {
+  const evidence = markUpstreamBug(asRun, oracles, profile)
+  const isCrashed = !evidence.concurrent && hasCrashed(evidence.reference)
+  const able = selectOraclesForPlan(evidence.plan, oracles).filter(
+    (oracle) => oracle.appliesTo?.(evidence, profile) ?? true,
+  )
+  const judge = (oracle: Oracle): Verdict =>
+    isCrashed
+      ? { kind: 'inconclusive', because: REFERENCE_CRASHED, ignored: [] }
+      : judgeSubject(oracle, evidence, profile)
+  return {
+    evidence,
+    verdicts: able.map((oracle) => ({ oracle, verdict: judge(oracle) })),
+    notJudgedBy: oracles.filter((oracle) => !able.includes(oracle)),
+  }
+}
+
+/** Like Promise.all, but waits for both promises to settle before throwing. */
+async function awaitBoth<T>(left: Promise<T>, right: Promise<T>): Promise<[T, T]> {
+  await Promise.allSettled([left, right])
+  return [await left, await right]
+}
+
+/** Merges two trials of one case: the later verdicts, except where the earlier trial found a mismatch. */
+export function keepEarlierMismatches(earlier: Trial, later: Trial): Trial {
+  const verdicts = later.verdicts.map((one) => {
+    const before = earlier.verdicts.find(({ oracle }) => oracle === one.oracle)
+    return before?.verdict.kind === 'mismatch' ? before : one
+  })
+  return { ...later, verdicts }
+}
+
+/** A mismatch of a trial, and the oracle that found it. */
+export interface JudgedMismatch {
+  readonly oracle: Oracle
+  readonly mismatch: Mismatch
+}
+
+/** The first mismatch of a trial. */
+export function findFirstMismatch(trial: Trial): JudgedMismatch | undefined {
+  return listFirstOracleMismatches(trial)[0]
+}
+
+/** All mismatches of the first oracle that found any. Those of later oracles may follow from them. */
+export function listFirstOracleMismatches({ verdicts }: Trial): readonly JudgedMismatch[] {
+  const first = verdicts.find(({ verdict }) => verdict.kind === 'mismatch')
+  if (!first) return []
+  return mismatchesIn(first.verdict).map((mismatch) => ({ oracle: first.oracle, mismatch }))
+}

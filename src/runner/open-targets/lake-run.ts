@@ -1,0 +1,90 @@
+import { loadConfig } from '../../config/config.js'
+import { getConfigPathFromEnv } from '../../config/find-config.js'
+import { parseDuckLakeVersion, type SearchFlags } from '../../config/search-settings.js'
+import { findBaselineRun, resolveSetting, type TargetFlags } from '../../config/settings.js'
+import type { SideSpecs } from '../../config/side-specs.js'
+import { extractLakeCatalogTarget, type TargetSpec } from '../../config/target-spec.js'
+import type { Workload } from '../../core/workload.js'
+import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
+import { findPostgres } from '../../targets/postgres-server/binaries.js'
+import { selectLakeClient } from './lake-client.js'
+import type { TargetIncident } from './opened-side.js'
+import { openSides, type SidesCallbacks } from './sides.js'
+
+/** Whether all these workloads need the real DuckLake client. If so, both sides must use it. */
+export function allNeedLakeClient(workloads: readonly Workload[]): boolean {
+  return workloads.every(({ requires }) => requires.includes('ducklake-client'))
+}
+
+/** The same flags with the DuckLake client in front of both sides: `--subject lab` becomes `--subject ducklake:lab`. */
+export function addLakeClients<T extends TargetFlags>(flags: T): T {
+  const config = loadConfig(flags.config ?? getConfigPathFromEnv())
+  const baseline = findBaselineRun(flags) ? undefined : resolveSetting(flags.baseline, 'baseline')
+  return {
+    ...flags,
+    ...(baseline && { baseline: prefixWithLakeClient(baseline) }),
+    reference: prefixWithLakeClient(
+      resolveSetting(flags.reference, 'reference', config.reference) ?? 'duckdb',
+    ),
+    subject: prefixWithLakeClient(
+      resolveSetting(flags.subject, 'subject', config.subject) ?? 'lab',
+    ),
+  }
+}
+
+/**
+ * Like `addLakeClients`, but a catalog server is compared with real PostgreSQL by default, if that is installed. The client has separate
+ * code for PostgreSQL catalogs, and only such a reference shows that a bug in this code is not the server's.
+ */
+export function addLakeClientsForRun<T extends TargetFlags & SearchFlags>(flags: T): T {
+  const config = loadConfig(flags.config ?? getConfigPathFromEnv())
+  const version = parseDuckLakeVersion(flags.ducklakeVersion)
+  const given = resolveSetting(flags.extensionDir, 'extension-dir', config.extensionDir)
+  const client = version && { extensionDir: selectLakeClient(version, given) }
+  const wrapped = { ...addLakeClients(flags), ...client }
+  const isNamed = resolveSetting(flags.reference, 'reference', config.reference) !== undefined
+  if (isNamed || !extractLakeCatalogTarget(wrapped.subject ?? '')) return wrapped
+  const directory = resolveSetting(flags.postgresDir, 'postgres-dir')
+  const { kind } = findPostgres({ directory, path: process.env.PATH })
+  return kind === 'found' ? { ...wrapped, reference: 'ducklake:postgres' } : wrapped
+}
+
+function prefixWithLakeClient(target: string): string {
+  if (target === 'none' || extractLakeCatalogTarget(target) !== undefined) return target
+  return target === 'duckdb' ? 'ducklake' : `ducklake:${target}`
+}
+
+export type LakeRunSides = Awaited<ReturnType<typeof openSidesForRun>>
+
+/**
+ * Opens the sides. If the DuckLake client is unavailable, opens the catalog databases instead, so
+ * that the run can report why.
+ */
+export async function openSidesForRun(
+  specs: SideSpecs,
+  onIncident: (incident: TargetIncident) => void,
+  care?: SidesCallbacks,
+) {
+  try {
+    return { opened: await openSides(specs, onIncident, care), withoutClient: undefined }
+  } catch (error) {
+    if (!(error instanceof LakeUnavailable)) throw error
+    const opened = await openSides(removeLakeClients(specs), onIncident, care)
+    return { opened, withoutClient: `${error.message}; ${error.hint}` }
+  }
+}
+
+/** The same sides with each DuckLake client replaced by its catalog database. */
+export function removeLakeClients(specs: SideSpecs): SideSpecs {
+  return {
+    ...specs,
+    reference: getCatalogTarget(specs.reference),
+    subject: getCatalogTarget(specs.subject),
+    baseline: specs.baseline && getCatalogTarget(specs.baseline),
+  }
+}
+
+function getCatalogTarget(spec: TargetSpec): TargetSpec {
+  if (spec.kind !== 'ducklake') return spec
+  return spec.catalog ?? { kind: 'duckdb', name: 'duckdb', threads: 1 }
+}

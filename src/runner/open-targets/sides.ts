@@ -1,0 +1,388 @@
+import type { Logger } from 'pino'
+import { hasSecondLogin } from '../../config/second-login.js'
+import { lookUpSecret } from '../../config/secret.js'
+import type { SideSpecs } from '../../config/side-specs.js'
+import { clock, nextScope } from '../../config/surroundings.js'
+import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
+import type { Profile } from '../../core/profile.js'
+import type { ServerLog } from '../../core/server-report.js'
+import { IN_PROCESS, type Target } from '../../core/target.js'
+import { wrapWithOverrides } from '../../core/wrap.js'
+import {
+  describeSettingDifferences,
+  mergeFunctions,
+  readEndpointSettings,
+} from '../../execute/both-sides/endpoint-settings.js'
+import { isStandalone } from '../../execute/both-sides/reference-crash.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { printStderrLine } from '../../report/terminal/lines.js'
+import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
+import type { ContainmentRules } from '../../targets/containment/rules.js'
+import type { EndpointHooks } from '../../targets/postgres-protocol/endpoint-hooks.js'
+import { createManagedFolder } from '../../targets/processes/managed-folder.js'
+import type { RetryPolicy } from '../../targets/retry-until-back.js'
+import type { ReferenceVariant } from '../../triage/investigate/investigation.js'
+import { buildContainmentRules } from './containment-rules.js'
+import { logTarget } from './logged-target.js'
+import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
+import { PendingOperations } from './pending-operations.js'
+import { Restarter } from './restarter.js'
+
+export interface OpenedSides {
+  readonly sides: Sides
+  /** The same reference with the baseline in place of the subject. */
+  readonly baseline?: Sides
+  readonly endpoints?: OpenedSide['endpoints']
+  /** Runs the `--restart` command if the subject needs it. */
+  readonly restart?: RetryPolicy['restart']
+  readonly perturbed: () => Promise<readonly ReferenceVariant[]>
+  readonly disturbances: () => number
+  readonly secrets: readonly string[]
+  /** Returns one pair of sides per worker. The first is `sides`; the others have their own connections. */
+  readonly lanes: (count: number) => Promise<readonly Sides[]>
+  close(): Promise<void>
+}
+
+type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
+
+type OnIncident = (incident: TargetIncident) => void
+
+/** `onUnanswered` is for the subject only. */
+export interface SidesCallbacks extends Partial<Pick<EndpointHooks, 'over' | 'onUnanswered'>> {
+  readonly onSecret?: (secret: string) => void
+  readonly untimed?: SideEnvironment['untimed']
+  /** Receives the connections, statements, retries and fault commands of every side. */
+  readonly logger?: Logger
+}
+
+/** Opens both sides. On failure, closes whatever was opened and throws UsageError or TargetLost. */
+export async function openSides(
+  specs: SideSpecs,
+  onIncident: OnIncident,
+  care: SidesCallbacks = {},
+): Promise<OpenedSides> {
+  if (specs.waitMs !== undefined) {
+    const { awaitEndpoints } = await import('./await-endpoints.js')
+    await awaitEndpoints(specs, care.over)
+  }
+  const opener = new Opener(specs, onIncident, care)
+  try {
+    const { left, right } = await opener.openBoth()
+    const [reference, subject] = [left.target, right.target]
+    const unstable = await opener.askBoth(reference, subject)
+    // Since DuckDB 2.0, every error aborts the transaction. If only one side is 2.0, that
+    // difference must be reported.
+    const isSince2 = [reference, subject].every(
+      ({ facts }) => Number.parseInt(facts.duckdb ?? '', 10) >= 2,
+    )
+    const aborts = isSince2 && { statusAfterError: 'postgres' as const }
+    const profile = { ...right.profile, capabilities: intersectCapabilities(left, right) }
+    const sides = opener.addCrashScreen({
+      reference,
+      subject,
+      profile: { ...profile, unstable, ...aborts },
+    })
+    const before = specs.baseline && (await opener.openLogged(specs.baseline, 'baseline'))
+    const lanes = [Promise.resolve<Sides>(sides)]
+    const { endpoints } = right
+    const { restarter } = opener
+    return {
+      sides,
+      baseline:
+        before &&
+        opener.addCrashScreen({
+          reference,
+          subject: before.target,
+          profile: {
+            ...before.profile,
+            capabilities: intersectCapabilities(left, before),
+            unstable,
+            ...aborts,
+          },
+        }),
+      endpoints,
+      restart: restarter && endpoints && ((trouble) => restarter.restart(endpoints, trouble)),
+      lanes: (count) => {
+        // Server log entries are attributed to the running case, so --server-log allows only one worker.
+        while (lanes.length < (subject.log ? 1 : count))
+          lanes.push(opener.openAgain({ left, right }, sides.profile, lanes.length + 1))
+        return Promise.all(lanes.slice(0, count))
+      },
+      perturbed: () => opener.perturbedReferences(),
+      disturbances: () => opener.disturbances,
+      secrets: opener.secrets,
+      close: () => opener.close(),
+    }
+  } catch (error) {
+    await opener.close()
+    throw error
+  }
+}
+
+interface BothOpened {
+  readonly left: OpenedSide
+  readonly right: OpenedSide
+}
+
+class Opener {
+  readonly secrets: string[] = []
+  readonly restarter: Restarter | undefined
+  disturbances = 0
+  private readonly closers: (() => Promise<void>)[] = []
+  /** A set, because every worker reports the same warning. */
+  private readonly warnings = new Set<string>()
+  private readonly referenceIncidents = new Set<TargetIncident['kind']>()
+  private readonly folder = createManagedFolder('goldeneye-')
+  private perturbed: readonly ReferenceVariant[] | undefined
+  /** Starts as the user's choice, and is replaced once the subject's DuckDB version is known. */
+  private reference: TargetSpec
+  private readonly containment: ContainmentRules
+  private both: BothOpened | undefined
+  private readonly pending = new PendingOperations(clock.nowMs)
+
+  constructor(
+    private readonly specs: SideSpecs,
+    private readonly report: OnIncident,
+    private readonly care: SidesCallbacks,
+  ) {
+    this.reference = specs.reference
+    this.containment = buildContainmentRules(specs)
+    // Report a restart without counting it as a disturbance: a statement caused it, so it does not
+    // invalidate a confirmation.
+    const say = (detail: string, kind: TargetIncident['kind'] = 'other') =>
+      report({ kind, target: specs.subject.name, detail })
+    this.restarter = specs.restart === undefined ? undefined : new Restarter(specs.restart, say)
+  }
+
+  /** Opens the subject first if the choice of reference depends on it. */
+  async openBoth(): Promise<BothOpened> {
+    const { reference, subject } = this.specs
+    const isDependent = reference.kind === 'duckdb' && isExternalServer(subject)
+    const first = isDependent ? undefined : await this.openLogged(reference, 'reference')
+    // Follow the log before anything is sent to the subject, because some sanitizers report a bug only once.
+    const log = await this.followedLog()
+    const right = await this.openLogged(subject, 'subject')
+    if (log) Object.assign(right.target, { log })
+    if (isDependent) this.reference = await this.referenceFor(reference, right)
+    this.both = { left: first ?? (await this.openLogged(this.reference, 'reference')), right }
+    return this.both
+  }
+
+  private async followedLog(): Promise<ServerLog | undefined> {
+    const { serverLog } = this.specs
+    if (serverLog === undefined) return undefined
+    const { openServerLog } = await import('../../targets/server-log/server-log.js')
+    const log = await openServerLog(serverLog)
+    this.closers.push(() => log.close())
+    return log
+  }
+
+  /**
+   * Matches the reference to the endpoint's DuckDB: the same version unless the user chose one, and
+   * file storage if the endpoint uses it.
+   */
+  private async referenceFor(named: DuckDBSpec, { duckdb }: OpenedSide): Promise<DuckDBSpec> {
+    if (!duckdb) return named
+    const { selectMatchingReference: referenceLike } = await import('./own-version.js')
+    const around = { ...this.around('reference'), isRecording: this.specs.isRecording }
+    const spec = this.specs.isReferenceOpen ? await referenceLike(duckdb, named, around) : named
+    return { ...spec, storage: duckdb.storage }
+  }
+
+  async openLogged(spec: TargetSpec, side: SideEnvironment['role']): Promise<OpenedSide> {
+    const opened = await this.open(spec, side)
+    const log = this.care.logger?.child({ side })
+    if (!log || opened === ABSENT) return opened
+    const { address, version } = opened.target.facts
+    log.info({ address, version }, 'target opened')
+    return {
+      ...opened,
+      target: logTarget(opened.target, log, this.pending),
+      again: async (worker) => ({
+        target: logTarget((await opened.again(worker)).target, log.child({ worker }), this.pending),
+      }),
+    }
+  }
+
+  /** Opens one target. The module for each kind of target is imported only when needed. */
+  private async open(spec: TargetSpec, role: SideEnvironment['role']): Promise<OpenedSide> {
+    const around = this.around(role)
+    if (role !== 'reference' && hasSecondLogin({ ...this.specs, subject: spec }))
+      return (await import('./tenant-side.js')).openTenantSide(spec, around)
+    switch (spec.kind) {
+      case 'none':
+        return ABSENT
+      case 'duckdb':
+        return (await import('./duckdb-side.js')).openDuckDBSide(spec, around)
+      case 'lab':
+        return (await import('./lab-side.js')).openLabSide(spec, around)
+      case 'pg':
+        return (await import('./pg-side.js')).openUrlSide(spec, around)
+      case 'postgres':
+        return (await import('./postgres-side.js')).openPostgresSide(spec, around)
+      case 'quack': {
+        const { openQuackSide } = await import('./quack-side.js')
+        return openQuackSide(spec, around)
+      }
+      case 'ducklake': {
+        const { openLakeSide } = await import('./lake-side.js')
+        return openLakeSide(spec, around, (catalog) => this.open(catalog, role))
+      }
+    }
+  }
+
+  private around(role: SideEnvironment['role']): SideEnvironment {
+    const { restarter } = this
+    const restart: EndpointHooks['restart'] =
+      restarter && ((endpoint, trouble) => restarter.restart([endpoint], trouble))
+    return {
+      role,
+      directory: this.folder.path,
+      secrets: lookUpSecret,
+      containment: this.containment,
+      unprotected: role === 'subject' ? this.specs.unprotected : undefined,
+      scratch:
+        role === 'own-version' || role === 'control' ? undefined : this.specs.scratch?.[role],
+      hooks: role === 'subject' || role === 'baseline' ? this.specs.hooks?.[role] : undefined,
+      skipsCancelProbe: this.specs.skipsCancelProbe,
+      onWarning: (warning) => this.warnings.add(warning),
+      passwords: this.specs.passwords,
+      faults: role === 'subject' ? this.specs.faults : undefined,
+      extensionDirectory: this.specs.extensionDirectory,
+      lakeStorage: role === 'subject' || role === 'baseline' ? this.specs.lakeStorage : undefined,
+      onOpened: (close) => this.closers.push(close),
+      untimed: this.care.untimed ?? ((work) => work()),
+      onIncident: this.onIncident,
+      care: {
+        ...(role === 'subject' ? { ...this.care, restart } : { over: this.care.over }),
+        awayMsMax: this.specs.waitMs,
+      },
+      onSecret: (secret) => {
+        this.secrets.push(secret)
+        this.care.onSecret?.(secret)
+      },
+    }
+  }
+
+  private readonly onIncident = (incident: TargetIncident): void => {
+    if (incident.kind === 'other') this.report(incident)
+    else if (this.reference.kind === 'duckdb' && incident.target.startsWith('reference')) {
+      // Reducing an upstream crash kills the reference many times without affecting the subject, so
+      // report it only once.
+      if (!this.referenceIncidents.has(incident.kind)) this.report(incident)
+      this.referenceIncidents.add(incident.kind)
+    } else {
+      this.disturbances += 1
+      this.report(incident)
+    }
+  }
+
+  async openAgain({ left, right }: BothOpened, profile: Profile, lane: number): Promise<Sides> {
+    const [reference, subject] = await Promise.all([
+      left.again(`reference-lane-${lane}`),
+      right.again(`subject-lane-${lane}`),
+    ])
+    return this.addCrashScreen({ reference: reference.target, subject: subject.target, profile })
+  }
+
+  /** Protects a server from the cases that crash standalone DuckDB. */
+  addCrashScreen(sides: Sides): Sides {
+    const { reference, subject, profile } = sides
+    const isScreened =
+      isStandalone({ target: reference.facts }) && subject.facts.address !== IN_PROCESS
+    if (!isScreened || this.specs.sendsCrashes) return sides
+    return {
+      ...sides,
+      subject: wrapWithOverrides(subject, { crashScreen: { reference, profile } }),
+    }
+  }
+
+  /**
+   * Reads the settings that affect results from both sides, and reports each one that differs.
+   * Returns the unstable functions.
+   */
+  async askBoth(reference: Target, subject: Target): Promise<Profile['unstable']> {
+    const present = [reference, subject].filter((side) => !isAbsent(side.facts))
+    const facts = await Promise.all(
+      present.map((side) =>
+        readEndpointSettings(
+          side,
+          nextScope(),
+          side === subject ? this.care.onUnanswered : undefined,
+        ),
+      ),
+    )
+    const [left, right] = facts
+    for (const detail of left && right ? describeSettingDifferences(left, right) : [])
+      this.report({ kind: 'other', target: subject.facts.name, detail })
+    return mergeFunctions(facts)
+  }
+
+  /** Only a DuckDB that goldeneye starts as the reference can be run with other settings. */
+  async perturbedReferences(): Promise<readonly ReferenceVariant[]> {
+    if (this.perturbed) return this.perturbed
+    const { reference } = this
+    const { createReferenceVariants: doubters } = await import('./duckdb-side.js')
+    this.perturbed ??=
+      reference.kind === 'duckdb'
+        ? [...doubters(reference, this.around('reference')), ...(await this.ownVersion())]
+        : this.listCatalogVariants()
+    return this.perturbed
+  }
+
+  /** If a user's catalog server is compared with a file catalog, the lab stands in for a healthy server. */
+  private listCatalogVariants(): readonly ReferenceVariant[] {
+    const { reference, subject } = this.specs
+    const isFile = reference.kind === 'ducklake' && !reference.catalog
+    if (!isFile || subject.kind !== 'ducklake' || subject.catalog?.kind !== 'pg') return []
+    const catalog = { kind: 'lab', name: 'lab:nodes=1', nodes: 1, mutant: undefined } as const
+    const spec = { kind: 'ducklake', name: `ducklake:${catalog.name}`, catalog } as const
+    let opened: Promise<OpenedSide> | undefined
+    const open = async () => {
+      opened ??= this.open(spec, 'control')
+      return (await opened).target
+    }
+    return [{ what: "with its catalog on goldeneye's own server", path: 'catalog', open }]
+  }
+
+  /**
+   * The `own-version` variant. Needed only if the user chose a reference version that differs from
+   * the endpoint's.
+   */
+  private async ownVersion(): Promise<readonly ReferenceVariant[]> {
+    const { left, right } = this.both ?? {}
+    if (!right?.duckdb || this.specs.isReferenceOpen) return []
+    if (left?.target.facts.duckdb === right.duckdb.version) return []
+    const { createSameVersionReference: ownVersion } = await import('./own-version.js')
+    return [ownVersion(right.duckdb, this.around('own-version'))]
+  }
+
+  /** Closes everything in reverse order of opening, then throws the first error, if any. */
+  async close(): Promise<void> {
+    const failures: unknown[] = []
+    for (const close of this.closers.splice(0).reverse())
+      await close().catch((error: unknown) => failures.push(error))
+    this.pending.close()
+    await this.folder.close()
+    for (const warning of this.warnings) printStderrLine(warning)
+    this.warnings.clear()
+    if (failures.length > 0) throw failures[0]
+  }
+}
+
+/** The subject's capabilities that the reference, if there is one, also has. */
+function intersectCapabilities(left: OpenedSide, right: OpenedSide): Profile['capabilities'] {
+  const { capabilities } = right.profile
+  if (left === ABSENT) return capabilities
+  return new Set(
+    [...capabilities].filter(
+      (one) => one === 'second-login' || one === 'replicas' || left.profile.capabilities.has(one),
+    ),
+  )
+}
+
+const ABSENT: OpenedSide = {
+  target: absentTarget,
+  profile: absentProfile,
+  again: async () => ({ target: absentTarget }),
+}

@@ -1,0 +1,80 @@
+import { TargetLost } from '../core/errors.js'
+import type { Row } from '../core/outcome.js'
+import { type OptionalSyntax, type SharedSql, SYNTAX_PROBES } from '../core/shared-sql.js'
+import { statement } from '../core/statement.js'
+import { IN_PROCESS, type Scope, type Target } from '../core/target.js'
+import { COLUMN_TYPES } from '../generate/columns/types.js'
+import { isAbsent } from '../targets/absent.js'
+import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
+
+const TIMEOUT_MS = 30_000
+
+/** Returns the rows of a query, or undefined if it fails. */
+type Query = (sql: string) => Promise<readonly Row[] | undefined>
+
+/**
+ * Probes which types, functions and newer syntax both sides support.
+ * Types are probed only on standalone DuckDB: a server that fails to return a type may
+ * have a bug, which the run must report. The runner learns what a server rejects cleanly.
+ */
+export async function probeSharedSql(
+  { reference, subject }: { readonly reference: Target; readonly subject: Target },
+  nextScope: () => Scope,
+): Promise<SharedSql> {
+  const missingTypes = new Set<string>()
+  let syntax = Object.keys(SYNTAX_PROBES) as readonly OptionalSyntax[]
+  let functions: ReadonlySet<string> | undefined
+  const sides = [reference, subject].filter(({ facts }) => !isAbsent(facts))
+  const bundled = readBundledDuckDBVersion().split('-')[0]
+  const isBundled = sides.every(({ facts }) => (facts.duckdb ?? bundled) === bundled)
+  // The generators are written for the bundled DuckDB.
+  if (isBundled) return { missingTypes, syntax: new Set() }
+  for (const side of sides) {
+    await withSession(side, nextScope(), async (query) => {
+      syntax = await filterAsync(syntax, async (name) => !!(await query(SYNTAX_PROBES[name])))
+      if (side.facts.address === IN_PROCESS)
+        for (const type of await findMissingTypes(query)) missingTypes.add(type)
+      const rows = await query('SELECT DISTINCT lower(function_name) FROM duckdb_functions()')
+      const names = rows?.map(([name]) => name ?? '')
+      if (names?.length) functions = new Set(names.filter((name) => functions?.has(name) ?? true))
+    })
+  }
+  return { missingTypes, syntax: new Set(syntax), functions }
+}
+
+function findMissingTypes(query: Query): Promise<readonly string[]> {
+  const names = COLUMN_TYPES.map(({ name }) => name)
+  return filterAsync(names, async (name) => !(await query(`SELECT NULL::${name} AS x`)))
+}
+
+async function filterAsync<T>(
+  items: readonly T[],
+  keeps: (item: T) => Promise<boolean>,
+): Promise<readonly T[]> {
+  const kept: T[] = []
+  for (const item of items) if (await keeps(item)) kept.push(item)
+  return kept
+}
+
+/** Ignores the loss of the target, which the first case reports. */
+async function withSession(
+  target: Target,
+  scope: Scope,
+  probe: (query: Query) => Promise<void>,
+): Promise<void> {
+  try {
+    await target.reset(scope)
+    const session = await target.open('any', scope)
+    try {
+      await probe(async (sql) => {
+        const [outcome] = (await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })).outcomes
+        return outcome?.kind === 'rows' ? outcome.rows : undefined
+      })
+    } finally {
+      await session.close()
+      await target.clean(scope)
+    }
+  } catch (error) {
+    if (!(error instanceof TargetLost)) throw error
+  }
+}

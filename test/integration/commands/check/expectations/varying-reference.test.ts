@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { differential } from '../../../../../oracles/differential/differential.js'
+import { state } from '../../../../../oracles/state/state.js'
+import { parseCase } from '../../../../../src/cases/case-file.js'
+import {
+  judgeCase,
+  runOnSubject,
+} from '../../../../../src/commands/check/expectations/check-case.js'
+import { Instability } from '../../../../../src/commands/check/expectations/instability.js'
+import { CaseRecorder } from '../../../../../src/commands/check/expectations/record-case.js'
+import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
+import { mistakenTarget } from '../../../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
+
+const two = twoDuckDBs('varying')
+const { plan } = parseCase('CREATE TABLE t AS SELECT 700 AS i; SELECT i FROM t;', 'case')
+
+/** The reference stores 800 in one of its runs. The server always stores `stored`. */
+function createContext(corruptRun: number, stored: string) {
+  let runs = 0
+  const reference = mistakenTarget(two.reference, (sql) =>
+    sql.replace('700', () => (++runs === corruptRun ? '800' : '700')),
+  )
+  const subject = mistakenTarget(two.honest, (sql) => sql.replace('700', stored))
+  return {
+    sides: { reference, subject, profile: duckdb },
+    settings: two.settings,
+    oracles: [differential, state],
+    signal: new AbortController().signal,
+    perturbed: async () => [],
+    nowMs: () => 0,
+    reduceBudgetMs: 0,
+  }
+}
+
+test.each([
+  ['that the reference also produces at times is skipped', '800', []],
+  ['that the reference never produces is a regression', '900', ['regression', 'regression']],
+])('corrupt data %s', async (_, stored, kinds) => {
+  const expectations = await new CaseRecorder(plan, createContext(2, '700')).finish(3)
+  const expected = { plan, expectations, instability: Instability.of(expectations) }
+  const context = createContext(9, stored)
+  const { changes } = await judgeCase(await runOnSubject(expected, context), expected, context)
+  expect(changes.map(({ kind }) => kind)).toEqual(kinds)
+})

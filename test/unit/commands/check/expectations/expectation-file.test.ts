@@ -1,0 +1,84 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import {
+  escapeWord,
+  formatCheckId,
+} from '../../../../../src/commands/check/expectations/check-result.js'
+import { recordExpectations } from '../../../../../src/commands/check/expectations/expectation.js'
+import {
+  parseExpectations,
+  printExpectations,
+} from '../../../../../src/commands/check/expectations/suite/expectation-file.js'
+import { UsageError } from '../../../../../src/core/errors.js'
+import { planOfStatements } from '../../../../../src/core/plan.js'
+import { statement } from '../../../../../src/core/statement.js'
+import { checkStatement, table } from './results.js'
+
+const { results, trial } = checkStatement(table([[1, 2]]), table([[1, 3]]))
+const TEXT = printExpectations(recordExpectations([results]), trial.evidence.plan)
+
+test('the format is stable', () => {
+  expect(TEXT).toMatchInlineSnapshot(`
+    "goldeneye expectations 2
+    [step 1] # FROM t
+    pass columns format:1-2 name:1-2 no-crash no-hang outcome protocol row-count rows:except-2 status succeeds tag type:1-2 value:1
+    fail value:2 at=1 got=26a6ce94 as=wrong-value/another-number # Wrong INTEGER value: expected 2, got 3
+    end
+    "
+  `)
+})
+
+test('parsing a printed file gives the same expectations', () => {
+  const anyText = fc.string({ unit: 'binary' })
+  const location = fc.record({
+    section: fc.constantFrom('step 1', 'step 1.2', 'step 10', 'state', 'oracle wire'),
+    name: fc.oneof(
+      anyText.map((key) => escapeWord(`object:${key}`)),
+      fc.integer({ min: 1, max: 12 }).map((at) => `value:${at}`),
+    ),
+  })
+  const result = fc.oneof(
+    fc.record({ status: fc.constantFrom('pass', 'optional') }),
+    fc.record(
+      {
+        status: fc.constantFrom('fail', 'unstable'),
+        positions: fc.subarray([1, 2, 3, 9, 10], { minLength: 1 }),
+        digest: fc.constant('00ff00ff'),
+      },
+      { requiredKeys: ['status'] },
+    ),
+  )
+  fc.assert(
+    fc.property(fc.array(fc.tuple(location, result)), anyText, (checks, sql) => {
+      const expectations = new Map(
+        checks.map(([where, what]) => [formatCheckId(where), { ...where, ...what }]),
+      )
+      const text = printExpectations(expectations, planOfStatements([statement(sql)]))
+      expect(parseExpectations(text, 'f')).toEqual(expectations)
+      expect(parseExpectations(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'f')).toEqual(expectations)
+    }),
+  )
+})
+
+test.each([
+  [TEXT.replace('end\n', ''), 'f:4: the file is truncated'],
+  [TEXT.replace('fail', '<<<<<<< HEAD\nfail'), 'f:4: expected a [section]'],
+  [TEXT.replace('at=1', 'at=1-99999999999'), 'is not a valid range'],
+  [TEXT.replace('fail value:2', 'fail tag'), 'listed twice'],
+  ['', 'f:1: expected "goldeneye expectations 2"'],
+])('a damaged file is rejected (%#)', (text, message) => {
+  expect(() => parseExpectations(text, 'f')).toThrow(message)
+})
+
+test('an edited file is parsed or rejected with a usage error', () => {
+  fc.assert(
+    fc.property(fc.nat(TEXT.length), fc.nat(9), fc.string(), (at, length, inserted) => {
+      try {
+        parseExpectations(TEXT.slice(0, at) + inserted + TEXT.slice(at + length), 'f')
+      } catch (error) {
+        expect(error).toBeInstanceOf(UsageError)
+      }
+    }),
+    { numRuns: 1000 },
+  )
+})

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest'
+import { isOrdinaryWord, maskEchoedSecret } from '../../../src/core/secret.js'
+
+test.each(['x', 'postgres', 'Passwort', 'lake_reader', '2024', 'a+b'])(
+  '%s could be an ordinary word',
+  (word) => {
+    expect(isOrdinaryWord(word)).toBe(true)
+  },
+)
+
+test.each(['s3cret', 'hunter2', 'correct-horse-battery', 'Xk9!', 'a b c', '1234567890123456'])(
+  '%s is never treated as an ordinary word',
+  (secret) => {
+    expect(isOrdinaryWord(secret)).toBe(false)
+  },
+)
+
+test.each([
+  ['SASL: server exceeds scramMaxIterations', 'x', [], undefined],
+  ['wrong is staple', 'staple', [], 'wrong is ***'],
+  ['role "postgres" is not permitted to log in', 'postgres', ['postgres'], undefined],
+  ['table orders does not exist', 'orders', ['SELECT * FROM orders'], undefined],
+  ['cannot log in with s3cret', 's3cret', ["SELECT 's3cret'"], 'cannot log in with ***'],
+])('masks "%s" correctly if the password is %s', (message, secret, said, expected = message) => {
+  expect(maskEchoedSecret(message, secret, said)).toBe(expected)
+})

@@ -1,0 +1,313 @@
+import {
+  type Capability,
+  type Plan,
+  planOfSessions,
+  planOfStatements,
+  type Statement,
+  statement,
+  VALID_TESTS,
+} from '../../src/building-blocks.js'
+import { CHANGES } from './examples/changes.js'
+import { CLAUSES } from './examples/clauses.js'
+import { DEFINITIONS } from './examples/definitions.js'
+import type { FeatureExample, FeatureExamples } from './examples/feature.js'
+import { SESSIONS } from './examples/sessions.js'
+import { FUNCTION_CALLS } from './function-checks.js'
+import { formatTypedLiteral } from './values/literal.js'
+import { PROBED_TYPES } from './values/types.js'
+
+/** The maximum number of smoke checks per plan. They are reads, so they are independent. */
+const CHECKS_PER_PLAN_MAX = 60
+
+/** How many values of each type are checked first: the ordinary one and the first boundary values. */
+const VALUES_OF_TYPE = 3
+
+/**
+ * Builds the smoke checks as plans, most important first. They reveal most server bugs. Some writes
+ * are meant to fail and only a reference knows which, so without a reference only the reads run.
+ */
+export function buildSmokeChecks(
+  has: (capability: Capability) => boolean,
+  hasReference = true,
+): readonly Plan[] {
+  if (!has('duckdb-types')) return []
+  const reads = [
+    planOfStatements(ERRORS),
+    planOfStatements([DESCRIBED]),
+    ...batchIntoPlans(buildTypeChecks()),
+    ...batchIntoPlans(listComparableExamples(CLAUSES).map(({ sql }) => statement(sql))),
+  ]
+  const last = [
+    ...batchIntoPlans(buildBoundaryChecks()),
+    ...PREPARATIONS.map(planReuse),
+    planOfStatements(COMMENTS),
+    ...batchIntoPlans(FUNCTION_CALLS.map((call) => statement(`SELECT ${call} AS v`))),
+    planOfStatements(
+      VALID_TESTS.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
+    ),
+    planOfStatements(TEXT_PARAMETERS),
+  ]
+  if (!has('schemas') || !hasReference)
+    return [planOfStatements(PROTOCOL_CHECKS), ...reads, ...last]
+  return [
+    planOfStatements(PROTOCOL_CHECKS),
+    ...TRANSACTIONS.map((texts) => planOfStatements(texts.map((sql) => statement(sql)))),
+    ...(has('multi-session') && has('transactions') ? TWO_SESSIONS : []),
+    ...(has('multi-session') && has('transactions') && has('optimistic-writes') ? RACES : []),
+    planOfStatements(COPY_IN),
+    planOfStatements(PREPARED),
+    ...reads,
+    planOfStatements(COUNTER),
+    ...[SESSIONS, CHANGES, DEFINITIONS].flatMap(listComparableExamples).map(planOfExample),
+    ...last,
+  ]
+}
+
+const BINARY = { results: 'binary' } as const
+
+/** pgx checks a connection with a query that has only a comment, and tracing libraries add comments to every statement. */
+const COMMENTS: readonly Statement[] = [
+  statement('-- ping'),
+  statement('/* ping */', { delivery: 'extended' }),
+  statement('-- first\nSELECT 7 AS i'),
+  statement('SELECT 8 AS i; -- last'),
+  statement("SELECT 9 AS i /* route='a;b' */", { delivery: 'extended' }),
+]
+
+/** Strings that change their meaning if a server pastes parameters into the SQL text. */
+const TEXT_PARAMETERS: readonly Statement[] = ['NULL', '007', 'true', "it's", '$1', 'a\\b'].map(
+  (text) =>
+    statement('SELECT $1::VARCHAR AS v', {
+      delivery: 'extended',
+      params: [{ type: 'VARCHAR', text }],
+    }),
+)
+
+const PROTOCOL_CHECKS: readonly Statement[] = [
+  statement("SELECT 42 AS i, 'duck' AS v"),
+  statement('SELECT 1; SELECT 2'),
+  statement('/* by a person */ SELECT 3'),
+  ...(['extended', 'prepared', 'copy'] as const).map((delivery) =>
+    statement("SELECT 42 AS i, 'duck' AS v, 1.5::DOUBLE AS d", { delivery }),
+  ),
+  statement('SELECT 42 AS i', { delivery: 'extended', wire: BINARY }),
+  statement('SELECT $1 + 1 AS i', {
+    delivery: 'extended',
+    params: [{ type: 'INTEGER', text: '41' }],
+  }),
+  statement('SELECT $1::VARCHAR IS NULL AS b', {
+    delivery: 'extended',
+    params: [{ type: 'VARCHAR', text: null }],
+  }),
+  statement('SELECT i FROM range(5) AS r(i)', { delivery: 'extended', wire: { fetchRows: 2 } }),
+  // With one row per group, any_value has only one correct result.
+  statement('SELECT i, any_value(i) AS v FROM range(2) AS r(i) GROUP BY i'),
+  // A server that searches the SQL for `update ` mistakes this for a statement without rows.
+  statement('SELECT 1 AS last_update FROM range(1)'),
+  // PostgreSQL truncates names at 63 bytes, and a buffer may truncate a value at 1 MiB.
+  statement(`SELECT 1 AS ${'long_name_'.repeat(7)}`),
+  statement("SELECT repeat('a', 1100000) AS v"),
+  statement('SELECT * FROM no_such_table', { delivery: 'extended' }),
+  statement('SELECT 1; SELECT 2; SELECT 3', { delivery: 'pipeline' }),
+  statement('SELECT 1; SELECT * FROM no_such_table; SELECT 2', { delivery: 'pipeline' }),
+  // Drivers and pools send an empty query to see whether a connection is alive.
+  statement(';'),
+  statement(';', { delivery: 'extended' }),
+  // A server that delays errors until Sync hangs here, as it would on any statement that it wrongly rejects.
+  statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
+  statement('SELECT 4'),
+]
+
+/**
+ * asyncpg's message sequence. It gets its own plan, because a server that rejects the Flush may
+ * send the rest of its response late.
+ */
+const DESCRIBED = statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } })
+
+/** The message sequences with which the recorded drivers first send a named statement. */
+const PREPARATIONS = ['PBDE', 'PDSBE', 'PDHBE', 'PSBDE'] as const
+
+/** A driver that has cached the columns then sends only Bind and Execute, and expects no RowDescription. */
+function planReuse(preparation: string): Plan {
+  return planOfStatements(
+    [preparation, 'BE'].map((messages) =>
+      statement('SELECT 6 AS i', { delivery: 'prepared', wire: { messages } }),
+    ),
+  )
+}
+
+/**
+ * These get their own plan, so that no other mismatch masks a server that uses one SQLSTATE for all
+ * errors.
+ */
+const ERRORS: readonly Statement[] = [
+  statement('SELECT * FROM no_such_table'),
+  statement("SELECT CAST('duck' AS INTEGER)"),
+  statement('SELEC 1'),
+]
+
+const TABLE = 'CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR)'
+const ROWS = 'SELECT i, v FROM t'
+const NO_UPSERT =
+  "INSERT INTO t VALUES (1, 'b') ON CONFLICT (i) DO UPDATE SET v = 'c' WHERE t.v = 'z'"
+const NOW = 'INSERT INTO t VALUES (now())'
+
+const TRANSACTIONS: readonly (readonly string[])[] = [
+  [TABLE, "INSERT INTO t VALUES (1, 'a'), (2, NULL)", ROWS, 'DELETE FROM t WHERE i = 1', ROWS],
+  [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'ROLLBACK', ROWS],
+  [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'COMMIT', ROWS],
+  [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'SELECT * FROM no_such_table', 'COMMIT', ROWS],
+  [TABLE, 'INSERT INTO t (i) VALUES (1), (1)', ROWS, "UPDATE t SET v = 'b' WHERE i = 7", ROWS],
+  [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (2)', 'INSERT INTO t (i) VALUES (2)', 'COMMIT', ROWS],
+  [
+    TABLE,
+    'BEGIN',
+    'INSERT INTO t (i) VALUES (2)',
+    'INSERT INTO t (i) VALUES (2)',
+    'ROLLBACK',
+    ROWS,
+  ],
+  [TABLE, 'START TRANSACTION', "INSERT INTO t VALUES (3, 'c')", 'ROLLBACK', ROWS],
+  [TABLE, 'EXPLAIN INSERT INTO t (i) VALUES (1)', ROWS],
+  [TABLE, "INSERT INTO t VALUES (1, 'a')", NO_UPSERT, ROWS],
+  [
+    'CREATE TABLE t (c TIMESTAMPTZ)',
+    'BEGIN',
+    NOW,
+    NOW,
+    'SELECT count(DISTINCT c) FROM t',
+    'ROLLBACK',
+  ],
+]
+
+/** Isolation checks: one session's changes must not reach another too early, or in some cases at all. */
+const TWO_SESSIONS: readonly Plan[] = [
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'BEGIN'],
+    ['b', 'INSERT INTO t (i) VALUES (1)'],
+    ['a', ROWS],
+    ['a', 'ROLLBACK'],
+    ['b', ROWS],
+  ]),
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'BEGIN'],
+    ['a', 'INSERT INTO t (i) VALUES (1)'],
+    ['b', ROWS],
+    ['a', 'COMMIT'],
+    ['b', ROWS],
+  ]),
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'BEGIN'],
+    ['a', ROWS],
+    ['b', 'INSERT INTO t (i) VALUES (1)'],
+    ['a', ROWS],
+    ['a', 'COMMIT'],
+    ['a', ROWS],
+  ]),
+  // The reader opens first, or its own search path would hide a leaked one. It reads repeatedly, as
+  // a pool may switch connections.
+  planOfSessions([
+    ['b', 'CREATE SCHEMA sales'],
+    ['a', 'USE sales'],
+    ...Array.from({ length: 4 }, () => ['b', 'SELECT current_schema() AS v'] as const),
+  ]),
+]
+
+/** A transaction that loses a conflict must fail and leave none of its rows. */
+const RACES: readonly Plan[] = [
+  planOfSessions([
+    ['a', 'CREATE TABLE t AS SELECT 0 AS i'],
+    ['a', 'BEGIN'],
+    ['a', 'INSERT INTO t VALUES (1)'],
+    ['b', 'UPDATE t SET i = 2'],
+    ['a', 'UPDATE t SET i = 3'],
+    ['a', 'ROLLBACK'],
+    ['a', 'SELECT i FROM t'],
+  ]),
+  planOfSessions([
+    ['a', TABLE],
+    ['a', 'CREATE TABLE u (i INTEGER)'],
+    ['a', 'BEGIN'],
+    ['a', 'INSERT INTO u VALUES (1)'],
+    ['a', 'INSERT INTO t (i) VALUES (1)'],
+    ['b', 'INSERT INTO t (i) VALUES (1)'],
+    ['a', 'COMMIT'],
+    ['a', 'SELECT i FROM u'],
+  ]),
+]
+
+const COPY_IN: readonly Statement[] = [
+  statement(TABLE),
+  statement('COPY t FROM STDIN', { copyData: { text: '7\tx\n8\t\\N\n' } }),
+  statement(ROWS),
+  statement('COPY t FROM STDIN', { copyData: { text: '9\ty\n7\tz\n' } }),
+  statement(ROWS),
+]
+
+const ALL_COLUMNS = statement('SELECT * FROM t', { delivery: 'prepared' })
+
+const PREPARED: readonly Statement[] = [
+  statement(TABLE),
+  statement('INSERT INTO t (i) VALUES (1) RETURNING i', { delivery: 'prepared' }),
+  ALL_COLUMNS,
+  statement('ALTER TABLE t ADD COLUMN d DATE'),
+  ALL_COLUMNS,
+]
+
+/** If one result in fifty is wrong, 150 reads catch it with 95% probability. */
+const COUNTER_ROUNDS = 150
+
+/** Detects a stale cache by repeating a query after its result has changed, which workloads rarely do. */
+const COUNTER: readonly Statement[] = [
+  statement('CREATE TABLE t AS SELECT 0 AS i'),
+  ...Array.from({ length: COUNTER_ROUNDS }, () => [
+    statement('UPDATE t SET i = i + 1'),
+    statement('SELECT i FROM t'),
+  ]).flat(),
+]
+
+function buildTypeChecks(): readonly Statement[] {
+  return PROBED_TYPES.flatMap(({ type, edges }) => {
+    const texts = edges
+      .slice(0, VALUES_OF_TYPE)
+      .map((value) => formatTypedLiteral(value, type, 'duckdb'))
+    const [first = `SELECT NULL::${type.name} AS v`, ...others] = texts.map(
+      (text) => `SELECT ${text} AS v`,
+    )
+    return [
+      statement(first),
+      statement(first, { delivery: 'extended', wire: BINARY }),
+      ...others.map((sql) => statement(sql)),
+    ]
+  })
+}
+
+/** Checks the remaining boundary values. Lists are skipped, because their remaining values are large. */
+function buildBoundaryChecks(): readonly Statement[] {
+  return PROBED_TYPES.filter(({ type }) => type.id !== 'LIST').flatMap(({ type, edges }) =>
+    edges
+      .slice(VALUES_OF_TYPE)
+      .map((value) => statement(`SELECT ${formatTypedLiteral(value, type, 'duckdb')} AS v`)),
+  )
+}
+
+function listComparableExamples(examples: FeatureExamples): readonly FeatureExample[] {
+  return Object.values(examples).flatMap((one) =>
+    'notAsked' in one || one.looseBecause !== undefined ? [] : [one],
+  )
+}
+
+function planOfExample({ setup = [], sql, tries, shows, undo = [] }: FeatureExample): Plan {
+  const texts = [...setup, sql, tries, shows, ...undo].filter((text) => text !== undefined)
+  return planOfStatements(texts.map((text) => statement(text)))
+}
+
+function batchIntoPlans(all: readonly Statement[]): readonly Plan[] {
+  const plans: Plan[] = []
+  for (let at = 0; at < all.length; at += CHECKS_PER_PLAN_MAX)
+    plans.push(planOfStatements(all.slice(at, at + CHECKS_PER_PLAN_MAX)))
+  return plans
+}
