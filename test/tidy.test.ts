@@ -94,6 +94,23 @@ test('no module imports from a higher layer', () => {
   expect(upwards.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
 })
 
+test('no import cycle joins files, except in the recursive grammar of queries', () => {
+  const toNode = (path: string) =>
+    path.replace(/\.[jt]s$/, '').replace(/^(src\/generate\/queries)\/.*/, '$1')
+  const edges = new Map<string, string[]>()
+  for (const { file, to } of all)
+    edges.set(toNode(file), [...(edges.get(toNode(file)) ?? []), toNode(to)])
+  const visited = new Set<string>()
+  const findCycles = (node: string, path: string[]): string[] => {
+    if (node === path.at(-1)) return []
+    if (path.includes(node)) return [[...path.slice(path.indexOf(node)), node].join(' > ')]
+    if (visited.has(node)) return []
+    visited.add(node)
+    return (edges.get(node) ?? []).flatMap((next) => findCycles(next, [...path, node]))
+  }
+  expect([...edges.keys()].flatMap((node) => findCycles(node, []))).toEqual([])
+})
+
 test('every folder of src/ has its layer', () => {
   const folders = readdirSync(join(root, 'src'), { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
@@ -229,7 +246,7 @@ test('docs/README.md links to every guide and reference page', () => {
 })
 
 test('pages for users need no checkout: only pages for contributors name sources and scripts', () => {
-  const pages = PAGES.filter((page) => !/architecture|benchmarks|CONTRIBUTING/.test(page))
+  const pages = PAGES.filter((page) => !/architecture|code-map|benchmarks|CONTRIBUTING/.test(page))
   expect(pages.filter((page) => /npm run|\b(?:src|bench|test)\/\w/.test(textOf(page)))).toEqual([])
 })
 
