@@ -31,6 +31,8 @@ export class AffectedObjects {
   isEverything = false
   /** Maps each object name to the step that caused its difference. */
   private readonly causes = new Map<string, number>()
+  /** The cause of a difference inside a transaction, which may block a checkpoint on one side only. */
+  private transactionCause: number | undefined
 
   constructor(
     private readonly plan: Plan,
@@ -39,6 +41,8 @@ export class AffectedObjects {
 
   /** Returns the earlier step that may cause this one to differ, if any. */
   causeOf(stepIndex: number): number | undefined {
+    if (this.transactionCause !== undefined && isCheckpoint(this.plan, stepIndex))
+      return this.transactionCause
     if (this.causes.size === 0) return undefined
     const step = this.plan.steps[stepIndex]
     const known = step && listStepIdentifiers(step).find((name) => this.causes.has(name))
@@ -61,6 +65,8 @@ export class AffectedObjects {
       return
     }
     if (outcomes.every(({ kind }) => kind === 'error')) return
+    if (left.status === 'T') this.transactionCause ??= cause
+    if (isCheckpoint(this.plan, stepIndex)) return
     for (const text of texts) {
       const kind = statementKind(text)
       // Later statements may read a file through any glob, so its name does not say which are
@@ -74,6 +80,10 @@ export class AffectedObjects {
           if (!this.causes.has(name)) this.causes.set(name, cause)
     }
   }
+}
+
+function isCheckpoint(plan: Plan, stepIndex: number): boolean {
+  return listSqlTextsAt(plan, stepIndex).map(statementKind).join() === 'CHECKPOINT'
 }
 
 /** Returns the kind of the last statement that changes an object, or an empty string. */
