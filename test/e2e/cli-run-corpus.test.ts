@@ -166,3 +166,30 @@ test('most generated writes succeed on a realistic schema, which a file of queri
     })
   expect(results.filter(Boolean).length / results.length).toBeGreaterThan(0.6)
 })
+
+test.each([
+  ['lab:nodes=1', []],
+  ['lab:nodes=1,mutant=empty-text-as-null', ['value']],
+])(
+  'a checkpoint that only the reference blocks gives these mismatches on %s: %j',
+  async (subject, kinds) => {
+    // The lab cannot replicate a write that reads a file, so its transaction writes nothing.
+    const sql = `-- @session a
+ATTACH '\${dir:files}/store.duckdb' AS \${db:store};
+CREATE TABLE \${db:store}.t AS FROM read_csv('sql/rows.csv');
+BEGIN;
+DROP TABLE \${db:store}.t;
+-- @session b
+CHECKPOINT \${db:store};
+SELECT '';`
+    const place = createProject({ 'a.case.sql': sql, 'rows.csv': 'n\n1\n' })
+    const { stdout } = await goldeneye(
+      place,
+      `replay sql/a.case.sql --subject ${subject} --reduce-budget 0`.split(' '),
+    )
+    expect(
+      [...stdout.matchAll(/GE-\w+ +(\w+) mismatch/g)].map(([, kind]) => kind),
+      stdout,
+    ).toEqual(kinds)
+  },
+)

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { decideExitCode } from '../../../src/report/conclusion.js'
+import { summarizeRun } from '../../../src/report/summary.js'
+import { finishedCase, numbered, started } from './synthetic-run.js'
+
+test.each([
+  ['corpus', 'agree', 0],
+  ['corpus', 'inconclusive', 3],
+  ['ducklake-metadata', 'agree', 3],
+] as const)(
+  '%s with a catalog that is broken on both sides, and the differential verdict %s, exits %i',
+  (workload, verdict, code) => {
+    const verdicts = [
+      { oracle: 'differential', verdict },
+      {
+        oracle: 'catalog-invariants',
+        verdict: 'inconclusive' as const,
+        because: 'both sides violate S1',
+      },
+    ]
+    const events = numbered([
+      { ...started, workloads: [workload] },
+      finishedCase(1, { workload, verdicts }),
+      { type: 'canary', workload, index: 1, caught: true },
+    ])
+    expect(decideExitCode(summarizeRun(events), { kind: 'budget' }).exitCode).toBe(code)
+  },
+)
