@@ -50,11 +50,13 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
   const ignored: Ignored[] = []
   const mismatches: Mismatch[] = []
   const affected = new AffectedObjects(evidence.plan, profile)
+  const unaffected = new Set<number>()
   let undecided: Inconclusive | undefined
   for (const [stepIndex, { verdict }] of compareSteps(evidence, profile).entries()) {
     // The run reports such a query as not executed. Its assertion fails, so `check` sees a regression.
     if (findCatalogRejection(evidence, stepIndex)) continue
     const cause = affected.causeOf(stepIndex)
+    if (cause === undefined) unaffected.add(stepIndex)
     ignored.push(...verdict.ignored)
     if (verdict.kind !== 'agree') {
       if (cause !== undefined) ignored.push(ignoreFollowOnDifference(stepIndex, cause))
@@ -66,7 +68,7 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
       affected.add(evidence, stepIndex, cause ?? stepIndex)
     if (affected.isEverything) break
   }
-  const sharedSqlstate = oneSqlstate(evidence)
+  const sharedSqlstate = oneSqlstate(evidence, unaffected)
   if (sharedSqlstate) mismatches.push(addPostgresRule(sharedSqlstate, evidence, profile))
   const told = distinctIgnored(ignored)
   return mismatches.length === 0 && undecided

@@ -25,10 +25,14 @@ interface Failed {
   readonly subject: Failure
 }
 
-/** Detects one SQLSTATE being used for errors from different groups, which no single error can reveal. */
-export function oneSqlstate(evidence: Evidence): Mismatch | undefined {
+/**
+ * Detects one SQLSTATE being used for errors from different groups, which no single error can reveal.
+ * `steps` selects the steps at which both sides had the same reason to fail. Default: all.
+ */
+export function oneSqlstate(evidence: Evidence, steps?: ReadonlySet<number>): Mismatch | undefined {
   const first = new Map<string, Failed>()
   for (const failed of listSharedFailures(evidence)) {
+    if (steps?.has(failed.stepIndex) === false) continue
     const { sqlstate = '' } = failed.subject
     if (sqlstate === '' || SESSION_SQLSTATE.test(sqlstate)) continue
     const before = first.get(sqlstate)
