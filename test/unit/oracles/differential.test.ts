@@ -216,3 +216,21 @@ test('a file that only the reference could write may be missing for any later st
   expect(after("/* nightly */ COPY t TO 't.csv'").steps).toEqual([0])
   expect(after("COPY t FROM 't.csv'").steps).toEqual([0, 1])
 })
+
+test.each([
+  ['t', [0]],
+  ['u', [0, 2]],
+])(
+  'after the subject fails to create t, one SQLSTATE for errors on %s gives mismatches at %j',
+  (table, steps) => {
+    const wrong = (errorClass: 'catalog' | 'constraint') =>
+      ({ kind: 'error', errorClass, message: 'no' }) as const
+    expect(
+      judgeTable(
+        ['CREATE TABLE t (i INT NOT NULL)', DONE, failed('0A000')],
+        [`SELECT f(i) FROM ${table}`, wrong('catalog'), failed('P0001')],
+        [`INSERT INTO ${table} VALUES (NULL)`, wrong('constraint'), failed('P0001')],
+      ).steps,
+    ).toEqual(steps)
+  },
+)
