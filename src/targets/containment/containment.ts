@@ -156,11 +156,10 @@ export class Containment {
       sent.push({ name, text: mapped.text })
       if (!keepsBare) continue
       const keepsUnqualified = this.mayStayUnqualified(name, tokens, changes)
-      replaceNameTokens(
-        bareEdits,
-        name,
-        mapObjectName(name, tokens, { ...place, keepsUnqualified }).text,
-      )
+      const bare = mapObjectName(name, tokens, { ...place, keepsUnqualified }).text
+      replaceNameTokens(bareEdits, name, bare)
+      if (session.at.database !== undefined && isForeignKeyTarget(name, tokens))
+        replaceNameTokens(edits, name, bare)
     }
     if (traits?.has('duckdb-file')) {
       const because = this.wal.check(
@@ -190,8 +189,7 @@ export class Containment {
   ): boolean {
     if (this.rules.isOwnServer || this.rules.isDisposable) return true
     if (name.kind !== 'table' || name.use === 'creates') return false
-    // DuckDB rejects a database name here, and never lets a foreign key leave the database of its table.
-    if (wordOf(tokens[name.start - 1]) === 'REFERENCES') return true
+    if (isForeignKeyTarget(name, tokens)) return true
     return !isWrite || toNamePart(tokens[name.start] as Token).isOwn
   }
 
@@ -252,6 +250,11 @@ interface StatementEdits {
   readonly bareEdits: TokenEdits
   readonly changes: boolean
   readonly after: SessionNamespace
+}
+
+/** DuckDB rejects a database name here, and never lets a foreign key leave the database of its table. */
+function isForeignKeyTarget({ start }: ObjectName, tokens: readonly Token[]): boolean {
+  return wordOf(tokens[start - 1]) === 'REFERENCES'
 }
 
 function buildRejection(because: string): ContainmentRefusal {
