@@ -1,14 +1,16 @@
+import { clip } from '../../core/clip.js'
 import { decodeMismatch } from '../../core/compat/mismatches.js'
 import { decodeViolation } from '../../core/compat/outcomes.js'
 import { FAULTS } from '../../core/compat/symptoms.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { joinText, renderMismatch } from './describe-mismatch.js'
+import { HEADLINE_LENGTH_MAX, joinText, renderMismatch } from './describe-mismatch.js'
 import type { HeadlineInput } from './headline-input.js'
 import {
   formatAfterStep,
   formatAtStatement,
   getMismatchSql,
   getMismatchStep,
+  STATEMENT_LENGTH_MAX,
 } from './statement-format.js'
 
 /** The headline of a protocol mismatch; undefined if its summary says enough. */
@@ -45,7 +47,10 @@ function describeViolation(
   const isNext = unexpected === '1' || unexpected === '2'
   if (!unanswered && isNext && getMismatchStep(finding)?.delivery?.startsWith('pipeline'))
     return `missing response to Execute: got the next statement's response instead, at ${asked}`
-  return joinText(renderMismatch(finding.mismatch), ` at ${asked}`)
+  // The violation comes last, so a long statement must not push it out of the headline.
+  const text = renderMismatch(finding.mismatch)
+  const room = Math.max(STATEMENT_LENGTH_MAX, HEADLINE_LENGTH_MAX - joinText(text, ' at ').length)
+  return joinText(text, ` at ${clip(asked, room)}`)
 }
 
 /** A server may support only some of the formats. */
