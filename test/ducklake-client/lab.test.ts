@@ -34,8 +34,8 @@ const PLANS = Array.from({ length: 600 }, (_, index) =>
   planOf(ducklakeClient, CONTEXT, caseSeed(SEED, ducklakeClient.name, index)),
 ).sort((a, b) => a.steps.length - b.steps.length)
 
-const WRITES_FILE = /INSERT .* FROM range/
-const READS_CATALOG = /INSERT .*c1.* FROM range[\s\S]*ducklake_snapshot_changes/
+const WRITES_FILE = /INSERT .* FROM generate_series/
+const READS_CATALOG = /INSERT .*c1.* FROM generate_series[\s\S]*ducklake_snapshot_changes/
 const PASSES_TEN_SNAPSHOTS = /^(?!.*BEGIN)(?:.*?INSERT){10}/s
 const RACES = /a BEGIN\na INSERT .*\nb INSERT .*\na COMMIT/
 
