@@ -1,4 +1,6 @@
 import type { CaseId } from '../core/plan.js'
+import type { Profile } from '../core/profile.js'
+import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { RunEvent } from '../report/events.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { KnownOccurrence } from './accepted/known-events.js'
@@ -6,6 +8,11 @@ import type { CaseDifference } from './case-difference.js'
 import type { Finding } from './investigate/finding.js'
 import type { Investigation } from './investigate/investigation.js'
 import type { WaitingDifference } from './queue.js'
+
+/** Both sides, with a subject profile that is updated as the run learns about the subject. */
+export interface LearningSides extends Sides {
+  profile: Profile
+}
 
 export interface FindingsOptions extends Investigation {
   readonly known: KnownDifferences

@@ -1,45 +1,29 @@
 import { reportsTransactions } from '../compare/unreported-transactions.js'
 import type { CaseId, Step } from '../core/plan.js'
-import type { Profile } from '../core/profile.js'
-import { formatValueSymptom } from '../core/value-format.js'
 import type { CutShort } from '../execute/both-sides/cut-short.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
-import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
+import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../execute/both-sides/until-reached.js'
 import type { LostConnection } from '../execute/execute.js'
 import { isSmokeCheck } from '../report/case-tables.js'
-import { getFindingGroup } from '../report/display-group.js'
-import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../report/findings.js'
 import { isAbsent } from '../targets/absent.js'
-import type { KnownOccurrence } from './accepted/known-events.js'
 import { judgeDeterministicResults, type Repetition } from './attribution/reference-stability.js'
 import { findClientBugs, findOptimizerBug } from './attribution/variant-bugs.js'
 import type { CaseDifference } from './case-difference.js'
+import { Conclusions } from './conclusions.js'
 import { locateDelayedCrash } from './delayed-crash.js'
 import { type CaseDifferences, listCaseDifferences } from './differences.js'
-import type { FindingsOptions, FindingsRecord, SeenDifference } from './findings-options.js'
-import { computeResultsId } from './identity/answers-id.js'
-import { type DifferenceKey, isSystematicMismatch } from './identity/difference-key.js'
-import { getCulpritSql } from './identity/signature.js'
-import { buildFinding, buildFindingDifferenceKey, type Finding } from './investigate/finding.js'
-import type { Investigation, InvestigationResult } from './investigate/investigation.js'
+import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
+import { isSystematicMismatch } from './identity/difference-key.js'
+import type { Investigation } from './investigate/investigation.js'
 import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
-import { confirmLaggingResponses, findFirstLagging } from './lagging-responses.js'
-import { isInternalStatement, Losses } from './losses.js'
-import { getWaitingGroup, Queue, type WaitingDifference } from './queue.js'
-import { buildSymptomKey, Repeats } from './repeats.js'
+import { Losses } from './losses.js'
+import type { Queue, WaitingDifference } from './queue.js'
+import type { Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
-import { describeStepsForReport } from './steps-shown.js'
-import { mayFollowWrite } from './symptoms.js'
 import { TriageClock } from './triage-clock.js'
 import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
-import { buildUnreduced } from './unreduced.js'
 import { UpstreamFindings } from './upstream.js'
-
-/** Both sides, with a subject profile that is updated as the run learns about the subject. */
-export interface LearningSides extends Sides {
-  profile: Profile
-}
 
 /** Each waiting mismatch keeps its trial in memory. Beyond this number, the less severe half is reported unreduced. */
 const WAITING_MAX = 2_000
@@ -54,22 +38,15 @@ const TRIAGE_PER_REDUCTION = 2
 export class Findings {
   /** Settings for every trial of the run. Their hooks log a lost connection immediately. */
   readonly settings: TrialSettings
-  private readonly queue = new Queue()
-  private readonly repeats = new Repeats()
-  /** Maps each symptom to the id of the finding that was reported for it without triage. */
-  private readonly untriaged = new Map<string, string>()
+  private readonly conclusions: Conclusions
+  private readonly queue: Queue
+  private readonly repeats: Repeats
   private readonly stale: InvestigatorContext['stale'] = new Map()
   /** The steps after whose response the server exited. */
   private readonly crashingSteps = new Set<Step | undefined>()
-  /** The display groups of the findings that fail the run. */
-  private readonly groups: Set<string>
-  private readonly byResultsId: ReadonlyMap<string, string>
   private readonly losses: Losses
   readonly upstream: UpstreamFindings
   readonly clock: TriageClock
-  private lateId: string | undefined
-  /** Whether the subject has ever reported an open transaction. */
-  private hasReportedTransaction = false
 
   constructor(
     private readonly sides: LearningSides,
@@ -82,20 +59,13 @@ export class Findings {
     this.upstream = new UpstreamFindings(sides, options, record)
     const onStep = this.losses.answered.bind(this.losses)
     this.settings = { ...options.settings, onStep, onLost: (lost) => this.lost(lost) }
-    const { before = [] } = options
-    const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
-    this.repeats.addLogged(before)
-    this.groups = new Set(closed.filter(isCounted).map((one) => getFindingGroup(one)))
-    this.byResultsId = new Map(
-      before.flatMap((event) => {
-        const isSeen = event.type === 'finding-closed' || event.type === 'finding-seen'
-        return isSeen && event.answers ? [[event.answers, event.id]] : []
-      }),
-    )
+    this.conclusions = new Conclusions(sides, options, record, this.losses)
+    this.queue = this.conclusions.queue
+    this.repeats = this.conclusions.repeats
   }
 
   get count(): number {
-    return this.groups.size
+    return this.conclusions.count
   }
 
   get triagedMs(): number {
@@ -136,7 +106,7 @@ export class Findings {
    * would list a mismatch seen after the end of its case as untriaged.
    */
   async consider(asRun: Trial, from: CaseId, isFurther = false): Promise<JudgedPart> {
-    this.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
+    this.conclusions.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     this.upstream.consider(asRun, from)
     // Smoke checks are written to be deterministic.
@@ -147,47 +117,17 @@ export class Findings {
         : await this.clock.charge(() => this.excludeNondeterministic(asRun, from))
     const { all, blockedAt } = this.differencesIn(trial)
     const own = await this.clock.charge(() => this.withoutClientBugs(all, from))
-    const lateFrom = await this.clock.charge(() => this.lateFrom(own, trial, from))
+    const lateFrom = await this.clock.charge(() =>
+      this.conclusions.reportLag(own, { trial, from }, this.settings),
+    )
     const isRight = ({ mismatch: { stepIndex } }: CaseDifference) =>
       lateFrom === undefined || (stepIndex !== undefined && stepIndex < lateFrom)
     for (const difference of own.filter(isRight))
       this.add({ difference, others: all, trial, from }, isFurther)
     for (const lost of await this.losses.beyond(all, this.settings)) this.add(lost)
-    if (this.queue.size > WAITING_MAX) this.reportUntriaged(this.queue.all.slice(WAITING_MAX / 2))
+    if (this.queue.size > WAITING_MAX)
+      this.conclusions.reportUntriaged(this.queue.all.slice(WAITING_MAX / 2))
     return { trial, blockedAt: lateFrom === undefined ? blockedAt : undefined }
-  }
-
-  /**
-   * Reports an endpoint whose responses lag behind the requests as one finding, instead of one per
-   * wrong result. Returns the step at which the lag starts.
-   */
-  private async lateFrom(
-    all: readonly CaseDifference[],
-    trial: Trial,
-    from: CaseId,
-  ): Promise<number | undefined> {
-    const isNew = (one: CaseDifference) => this.repeats.find(one) === undefined
-    const late = findFirstLagging(all.filter(isNew), trial, this.sides)
-    const step = late?.mismatch.stepIndex
-    if (!late || step === undefined) return undefined
-    if (this.lateId !== undefined) {
-      this.record.again(this.lateId, { difference: late, trial, from })
-      return step
-    }
-    const mismatch = await confirmLaggingResponses(trial, step, {
-      sides: this.sides,
-      settings: this.settings,
-    })
-    if (!mismatch) return undefined
-    const difference = { ...late, mismatch }
-    this.record.seen(difference, getDifferenceSql(difference), from)
-    const found = { trial, oracle: late.oracle, mismatch }
-    const runs = { seen: 1, of: 1, instead: [] }
-    const finding = buildFinding(found, { from: this.originOf(from), sides: this.sides, runs })
-    this.lateId = finding.id
-    this.groups.add(getGroup(finding))
-    this.record.finding(finding, { difference, others: all, trial, from })
-    return step
   }
 
   /**
@@ -258,17 +198,7 @@ export class Findings {
 
   /** Queues one difference. */
   add(waiting: WaitingDifference, isFurther = false): void {
-    const { difference, from } = waiting
-    const { known, key, oracle, mismatch } = difference
-    if (known) {
-      this.record.accepted(buildKnownOccurrence(known, key, false), from)
-      return
-    }
-    const answers = computeResultsId(waiting.trial.evidence, mismatch) ?? ''
-    const cause = this.repeats.find(difference) ?? this.byResultsId.get(answers)
-    if (cause !== undefined) this.record.again(cause, waiting)
-    else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
-      this.record.seen({ oracle, mismatch }, getDifferenceSql(difference), from)
+    this.conclusions.add(waiting, isFurther)
   }
 
   /** Triages the most severe mismatch; returns false if none waits. `limitMs` caps its reduction. Throws TargetLost and Interrupted. */
@@ -281,7 +211,7 @@ export class Findings {
         const id = this.repeats.find(one.difference)
         if (id === undefined) continue
         this.queue.takeLike(one.difference)
-        this.again(id, one)
+        this.conclusions.again(id, one)
       }
     })
     return true
@@ -311,66 +241,18 @@ export class Findings {
     for (const { waiting, observed } of left) {
       this.queue.takeLike(waiting.difference)
       const id = this.repeats.find(waiting.difference)
-      if (id === undefined) this.reportUnrepeatable(waiting, observed)
+      if (id === undefined) this.conclusions.reportUnrepeatable(waiting, observed)
       else this.record.again(id, waiting)
     }
-    this.reportUntriaged(this.queue.all, countMax)
+    this.conclusions.reportUntriaged(this.queue.all, countMax)
     this.upstream.end()
-  }
-
-  /** Reports one finding for each symptom of each group, with the smallest case. The other mismatches are logged as its occurrences. */
-  private reportUntriaged(all: readonly WaitingDifference[], countMax = Infinity): void {
-    const listed = new Set<string>()
-    for (const waiting of all) {
-      const { difference, from, alike = [] } = waiting
-      const symptom =
-        difference.regressionGroup ??
-        `${getWaitingGroup(waiting)} ${buildSymptomKey(difference.key)}`
-      const id = this.repeats.find(difference) ?? this.untriaged.get(symptom)
-      this.queue.takeLike(difference)
-      if (id !== undefined) this.again(id, waiting)
-      else if (difference.oracle.needsRepetition && !difference.regressionGroup)
-        this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
-      // A connection lost during one of goldeneye's internal statements may only mean that someone
-      // restarted the server.
-      else if (isInternalStatement(waiting) || this.count >= countMax) {
-        if (!listed.has(symptom)) this.record.seen(difference, getDifferenceSql(difference), from)
-        listed.add(symptom)
-      } else {
-        const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
-        this.untriaged.set(symptom, reported)
-        for (const one of alike) this.record.again(reported, one)
-      }
-    }
-  }
-
-  private again(
-    cause: Cause,
-    waiting: Omit<WaitingDifference, 'others'>,
-    isConsequence = false,
-  ): void {
-    for (const one of [waiting, ...(waiting.alike ?? [])])
-      if (typeof cause === 'string') this.record.again(cause, { ...one, isConsequence })
-      else this.record.accepted(buildKnownOccurrence(cause, one.difference.key, true), one.from)
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {
     const { all } = this.differencesIn(trial)
     const unexplained = all.filter((one) => !one.known && !this.repeats.find(one))
     for (const difference of unexplained.length > 0 ? unexplained : all.slice(0, 1))
-      this.reportUnrepeatable({ difference, others: all, trial, from }, observed)
-  }
-
-  private reportUnrepeatable(waiting: WaitingDifference, observed: string): void {
-    this.repeats.addSymptom(this.reportUnreduced(waiting, observed), waiting.difference.key)
-  }
-
-  private reportUnreduced(waiting: WaitingDifference, observed: string): string {
-    const from = this.originOf(waiting.from)
-    const finding = buildUnreduced(waiting, { from, sides: this.sides, observed })
-    this.groups.add(getGroup(finding))
-    this.record.finding(finding, waiting)
-    return finding.id
+      this.conclusions.reportUnrepeatable({ difference, others: all, trial, from }, observed)
   }
 
   /**
@@ -404,7 +286,7 @@ export class Findings {
       ).run()
     this.crashingSteps.add(ended.trial.evidence.plan.steps.at(-2))
     const cause = ended.difference.known ?? this.repeats.find(ended.difference)
-    if (cause) this.again(cause, ended)
+    if (cause) this.conclusions.again(cause, ended)
     return (
       cause ??
       new Investigator(ended, this.buildInvestigatorContext(ended, limitMs), investigation).run()
@@ -442,116 +324,17 @@ export class Findings {
       sides,
       known: options.known,
       stale,
-      origin: this.originOf(from),
+      origin: this.conclusions.originOf(from),
       consider: (trial) => this.consider(trial, from, true),
       explaining: (one) => one.known ?? this.repeats.find(one),
       lookInto: async (one) => {
         const like = this.queue.takeLike(one)
         return like && this.triage(like, limitMs)
       },
-      again: (cause) => this.again(cause, waiting, true),
-      follows: (cause, trial, fromStep) => this.follows(cause, { trial, from }, fromStep),
-      conclude: (result) => this.conclude(waiting, result),
+      again: (cause) => this.conclusions.again(cause, waiting, true),
+      follows: (cause, trial, fromStep) =>
+        this.conclusions.follows(cause, { trial, from }, fromStep),
+      conclude: (result) => this.conclusions.conclude(waiting, result),
     }
   }
-
-  /** Logs the wrong rows after an accepted write, and the wrong end state, under that known difference. */
-  private follows(
-    cause: KnownOccurrence['known'],
-    seen: Pick<SeenDifference, 'trial' | 'from'>,
-    fromStep: number,
-  ): void {
-    const { trial } = seen
-    // The other differences mask mismatches that have no step. Those would surface once the others
-    // are accepted.
-    const hidden = trial.verdicts
-      .filter(({ verdict }) => verdict.kind === 'mismatch' && verdict.stepIndex === undefined)
-      .map((one) => ({ ...trial, verdicts: [one] }))
-    const all = [trial, ...hidden].flatMap((one) => this.differencesIn(one).all)
-    for (const difference of all) {
-      const { known, key, mismatch } = difference
-      if (known || !mayFollowWrite(key) || (mismatch.stepIndex ?? fromStep) < fromStep) continue
-      this.again(cause, { ...seen, difference }, true)
-    }
-    this.queue.forget(seen, fromStep)
-  }
-
-  private conclude(waiting: WaitingDifference, conclusion: InvestigationResult): Cause | undefined {
-    const { difference, from } = waiting
-    if (difference.regressionGroup) return this.concludeRegression(waiting, conclusion)
-    if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
-    const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
-    if (often) return void this.reportUnrepeatable(waiting, often)
-    const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
-    const known = this.options.known.ofFinding(conclusion, reducedKey)
-    this.options.known.learn(difference.key, known)
-    if (known) {
-      this.record.accepted(buildKnownOccurrence(known, reducedKey, true), from)
-      return known
-    }
-    // An unconfirmed finding says nothing about similar mismatches, so they are not counted as its repeats.
-    if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined)
-      return void this.record.finding(conclusion, waiting)
-    const { id, attribution, reduction, case: reduced } = conclusion
-    const elsewhere = describeExternalBlame({ blame: attribution?.blame })
-    const isMinimal = reduction?.minimal === true
-    const member = { id, key: reducedKey, plan: reduced.plan, isMinimal, elsewhere }
-    this.repeats.addMismatch(id, difference)
-    this.repeats.addReduced(member)
-    if (elsewhere === undefined) this.groups.add(getGroup(conclusion))
-    this.record.finding(conclusion, waiting)
-    this.learn(difference, id)
-    return id
-  }
-
-  /** A regression is a finding even if triage could not reproduce it. */
-  private concludeRegression(waiting: WaitingDifference, result: InvestigationResult): Cause {
-    const isReproduced =
-      result.kind === 'finding' && isCounted({ ...result, blame: result.attribution?.blame })
-    if (isReproduced) this.record.finding(result, waiting)
-    const id = isReproduced
-      ? result.id
-      : this.reportUnreduced(waiting, 'the check failed, but not again during triage')
-    this.repeats.addMismatch(id, waiting.difference)
-    return id
-  }
-
-  private originOf(from: CaseId): CaseId | undefined {
-    return this.options.isFile ? undefined : from
-  }
-
-  /**
-   * Stops comparing the transaction status if the server never reports a transaction. A server that
-   * does report them may have further status bugs, so its status is still compared.
-   */
-  private learn({ key }: CaseDifference, id: string): void {
-    if (key.kind !== 'status' || this.hasReportedTransaction) return
-    // Queued status mismatches could not be reproduced once the status is no longer compared.
-    for (const { difference } of this.queue.all)
-      if (difference.key.kind === 'status') this.repeats.addMismatch(id, difference)
-    this.sides.profile = { ...this.sides.profile, status: 'untold' }
-  }
-}
-
-function buildKnownOccurrence(
-  known: KnownOccurrence['known'],
-  { oracle, kind, shows }: DifferenceKey,
-  isReduced: boolean,
-): KnownOccurrence {
-  // One cause or wrong write has many symptoms. Report them as one, so that `known check` does not
-  // call the known difference too broad.
-  const { cause, after, format } = known.known.match
-  const plain = known.known.also?.includes(formatValueSymptom({ shows, format }))
-    ? 'other types'
-    : `${kind}: ${shows}`
-  const way = cause ?? (after === undefined ? plain : 'wrong rows')
-  return { known, oracle, kind, shows: way, isReduced }
-}
-
-function getGroup({ mismatch, write, trial }: Finding): string {
-  return getFindingGroup({ mismatch, write, steps: describeStepsForReport(trial.evidence) })
-}
-
-function getDifferenceSql({ mismatch, evidence }: CaseDifference): string {
-  return getCulpritSql(mismatch, evidence.plan)
 }

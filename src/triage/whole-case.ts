@@ -1,8 +1,8 @@
 import type { CaseId } from '../core/plan.js'
 import { isCutShort } from '../execute/both-sides/cut-short.js'
 import { type Trial, tryPlan } from '../execute/both-sides/trial.js'
-import { Findings, type LearningSides } from './findings.js'
-import type { FindingsOptions, FindingsRecord } from './findings-options.js'
+import { Findings } from './findings.js'
+import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
 import { type CaseInParts, runCaseInParts } from './rest-of-case.js'
 
 /** The maximum number of reruns of a case. Each rerun skips one difference that masks later steps. */
