@@ -14,7 +14,7 @@ interface ParameterSupport {
 
 const NO = ['0', 'false', 'off', 'no']
 
-/** The parameters of libpq 18. docs/guides/connecting.md says what each of them does here. */
+/** The parameters of libpq 18. docs/guides/connecting.md lists which of them are supported. */
 const KNOWN = {
   host: { variable: 'PGHOST' },
   hostaddr: { variable: 'PGHOSTADDR' },
