@@ -1,7 +1,7 @@
 import { clipLine } from '../core/clip.js'
 import type { Evidence } from '../core/history.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
-import { ROWS_KEY, type TableRows } from '../core/state.js'
+import { hasSameRowCount, ROWS_KEY, type TableRows } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
@@ -26,8 +26,10 @@ export function compareWithReference({
 }: Evidence): StateDifference | undefined {
   const [[left], [right]] = [reference.state, subject.state]
   if (left?.kind !== 'state' || right?.kind !== 'state') return undefined
-  const keys = listDifferingObjects([left, right]).filter(
-    (key) => !unrepeated?.objects.includes(key),
+  const keys = listDifferingObjects([left, right]).filter((key) =>
+    unrepeated?.stableCounts?.includes(key)
+      ? !hasSameRowCount(key, left, right)
+      : !unrepeated?.objects.includes(key),
   )
   return { kind: 'state', left, right, keys }
 }

@@ -2,6 +2,7 @@ import type { Evidence, History, Unrepeated, UnrepeatedAnswer } from '../core/hi
 import type { Outcome, Rows } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
+import { hasSameRowCount } from '../core/state.js'
 import type { ColumnRule } from '../core/statement.js'
 import type { Ignored } from '../core/verdict.js'
 import { splitStatements } from '../sql/split.js'
@@ -127,7 +128,7 @@ export function findNondeterministicResults(
   })
   return {
     answers: answers.map(({ answers: _, ...one }) => one),
-    objects: findChangedObjects(runs),
+    ...findChangedObjects(runs),
   }
 }
 
@@ -177,13 +178,13 @@ function findChangedObjects({
 }: {
   first: History
   again: History
-}): readonly string[] {
-  const [left, right] = [first, again].map(({ state }) =>
-    state.flatMap((report) => (report.kind === 'state' ? [report.objects] : [])).at(0),
-  )
-  if (!left || !right) return []
-  const names = new Set([...left.keys(), ...right.keys()])
-  return [...names].filter((name) => left.get(name) !== right.get(name))
+}): Omit<Unrepeated, 'answers'> {
+  const [left, right] = [first, again].map(({ state }) => state.find((one) => one.kind === 'state'))
+  if (!left || !right) return { objects: [] }
+  const keys = new Set([...left.objects.keys(), ...right.objects.keys()])
+  const objects = [...keys].filter((key) => left.objects.get(key) !== right.objects.get(key))
+  const stableCounts = objects.filter((key) => hasSameRowCount(key, left, right))
+  return { objects, ...(stableCounts.length > 0 && { stableCounts }) }
 }
 
 export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
@@ -198,9 +199,14 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
       beyond: pickWiderNondeterminism(before?.beyond, one.beyond),
     })
   }
+  const objects = [...new Set(all.flatMap((one) => one.objects))]
+  const stableCounts = objects.filter((key) =>
+    all.every((one) => !one.objects.includes(key) || one.stableCounts?.includes(key)),
+  )
   return {
     answers: [...answers.values()],
-    objects: [...new Set(all.flatMap(({ objects }) => objects))],
+    objects,
+    ...(stableCounts.length > 0 && { stableCounts }),
   }
 }
 

@@ -88,6 +88,8 @@ export interface Unrepeated {
   readonly answers: readonly UnrepeatedAnswer[]
   /** The objects in the final state that changed, as `kind:name`. */
   readonly objects: readonly string[]
+  /** The tables among `objects` whose number of rows did not change, so it is still compared. */
+  readonly stableCounts?: readonly string[]
 }
 
 /** A reference result that is partly nondeterministic. The stable part is still compared. */
@@ -119,9 +121,25 @@ export function statusBefore(
   stepIndex: number,
 ): NonNullable<StepRecord['status']> {
   const { session = '' } = records[stepIndex] ?? {}
-  const isOwn = (one: StepRecord): boolean =>
-    one.effect ? one.effect.lost.includes(session) : one.session === session
-  return records.slice(0, stepIndex).findLast(isOwn)?.status ?? 'I'
+  return records.slice(0, stepIndex).findLast((one) => concernsSession(one, session))?.status ?? 'I'
+}
+
+/** Lists the steps of the explicit transaction that a step belongs to, including those that begin and end it. */
+export function findTransactionSteps({ records }: History, stepIndex: number): readonly number[] {
+  const { session = '' } = records[stepIndex] ?? {}
+  let steps: number[] = []
+  for (const [at, record] of records.entries()) {
+    if (!concernsSession(record, session)) continue
+    steps.push(at)
+    if ((record.status ?? 'I') !== 'I') continue
+    if (at >= stepIndex) return steps.length > 1 ? steps : []
+    steps = []
+  }
+  return steps
+}
+
+function concernsSession(record: StepRecord, session: string): boolean {
+  return record.effect ? record.effect.lost.includes(session) : record.session === session
 }
 
 /** False if the run has no reference, or if the reference's client library cannot read the result. */

@@ -55,3 +55,9 @@ export interface StateOptions {
   readonly servers?: { readonly addresses: readonly string[]; readonly mayLag: boolean }
   readonly signal?: AbortSignal
 }
+
+/** Whether the key stands for the contents of a table that has equally many rows in both states. */
+export function hasSameRowCount(key: string, left: StateContents, right: StateContents): boolean {
+  const count = ({ objects }: StateContents): number => Number.parseInt(objects.get(key) ?? '', 10)
+  return key.startsWith(ROWS_KEY) && count(left) === count(right)
+}

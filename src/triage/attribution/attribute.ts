@@ -1,3 +1,4 @@
+import { discountVariantFailures } from '../../compare/variant-failures.js'
 import { TargetLost } from '../../core/errors.js'
 import type { History } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
@@ -155,6 +156,11 @@ async function executeAttributionRun(
       : { reference, subject: answer }
     const verdict = oracle.judge({ plan, ...histories, unrepeated }, sides.profile)
     if (verdict.kind === 'agree') return { voter, about, says: 'agrees', detail: '' }
+    if (about === 'engine' || about === 'optimizer') {
+      const subject = discountVariantFailures(answer, trial.evidence, sides.profile)
+      if (oracle.judge({ plan, reference, subject, unrepeated }, sides.profile).kind === 'agree')
+        return { voter, about, says: 'unclear', detail: 'a statement failed only in this run' }
+    }
     return verdict.kind === 'mismatch'
       ? { voter, about, says: 'differs', detail: verdict.summary }
       : { voter, about, says: 'unclear', detail: verdict.because }

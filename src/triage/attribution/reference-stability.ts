@@ -1,8 +1,10 @@
+import { hasConsequences } from '../../compare/consequences.js'
 import { findNondeterministicResults, mergeNondeterministic } from '../../compare/unrepeated.js'
+import { discountVariantFailures } from '../../compare/variant-failures.js'
 import type { Evidence, History, Unrepeated } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
 import type { Target } from '../../core/target.js'
-import { comparesServers, mismatchesIn, type Oracle } from '../../core/verdict.js'
+import { comparesServers, type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
 import { executeWithRejections } from '../../execute/both-sides/permitted-rejections.js'
 import { judgeSubject } from '../../execute/both-sides/shared-mismatches.js'
@@ -96,8 +98,10 @@ export async function checkReferenceStability(
   // An oracle may ignore the list of nondeterministic results, so it must also accept the
   // reference's own reruns.
   const doubtful = same ? unrepeated : undefined
-  for (const { what, history } of again) {
-    const [differs] = judge(history, doubtful)
+  for (const { what, path, history } of again) {
+    const differs = judge(history, doubtful).find(
+      (one) => !same || !path || mayExplain(one, same, { ...evidence, subject: history }),
+    )
     if (differs)
       return { doubt: `the reference does not agree with itself ${what}: ${differs.summary}` }
   }
@@ -106,6 +110,12 @@ export async function checkReferenceStability(
   return {
     found: { trial: { ...trial, evidence: { ...evidence, unrepeated } }, oracle, mismatch: same },
   }
+}
+
+/** Whether a variant's mismatch is at the same place as the subject's, or may have affected that place. */
+function mayExplain(own: Mismatch, ofSubject: Mismatch, evidence: Evidence): boolean {
+  const [at = Infinity, subjectAt = Infinity] = [own.stepIndex, ofSubject.stepIndex]
+  return at === subjectAt || (at < subjectAt && hasConsequences(own, evidence))
 }
 
 export function collectNondeterministic(
@@ -135,9 +145,11 @@ async function rerunOnReferences(
   const others = perturbed.filter(({ path }) => path === 'engine' || path === 'optimizer')
   const runs = [again, ...others].map(async ({ what, path, open }) => {
     const target = await open()
-    const history = await executeWithRejections(evidence, (plan) =>
+    const whole = await executeWithRejections(evidence, (plan) =>
       executeOnTarget(plan, target, { settings, oracles, profile }),
     )
+    // The plain rerun counts in full: if it fails, the SQL depends on chance.
+    const history = path ? discountVariantFailures(whole, evidence, profile) : whole
     return { what, path, target, history }
   })
   await Promise.allSettled(runs) // Let every run finish before the first failure is thrown.
