@@ -1,4 +1,4 @@
-import type { Evidence } from '../core/history.js'
+import { type Evidence, findTransactionSteps, type History } from '../core/history.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { normalizeIdentifier } from '../sql/identifiers.js'
@@ -31,8 +31,8 @@ export class AffectedObjects {
   isEverything = false
   /** Maps each object name to the step that caused its difference. */
   private readonly causes = new Map<string, number>()
-  /** The cause of a difference inside a transaction, which may block a checkpoint on one side only. */
-  private transactionCause: number | undefined
+  /** A transaction with a difference may block a checkpoint on one side only, until step `end`. */
+  private readonly transactions: { readonly cause: number; readonly end: number }[] = []
 
   constructor(
     private readonly plan: Plan,
@@ -41,8 +41,8 @@ export class AffectedObjects {
 
   /** Returns the earlier step that may cause this one to differ, if any. */
   causeOf(stepIndex: number): number | undefined {
-    if (this.transactionCause !== undefined && isCheckpoint(this.plan, stepIndex))
-      return this.transactionCause
+    const open = this.transactions.find(({ cause, end }) => cause <= stepIndex && stepIndex < end)
+    if (open && isCheckpoint(this.plan, stepIndex)) return open.cause
     if (this.causes.size === 0) return undefined
     const step = this.plan.steps[stepIndex]
     const known = step && listStepIdentifiers(step).find((name) => this.causes.has(name))
@@ -65,8 +65,9 @@ export class AffectedObjects {
       return
     }
     if (outcomes.every(({ kind }) => kind === 'error')) return
-    if (left.status === 'T') this.transactionCause ??= cause
     if (isCheckpoint(this.plan, stepIndex)) return
+    if (left.status === 'T')
+      this.transactions.push({ cause, end: findTransactionEnd(reference, stepIndex) })
     for (const text of texts) {
       const kind = statementKind(text)
       // Later statements may read a file through any glob, so its name does not say which are
@@ -80,6 +81,12 @@ export class AffectedObjects {
           if (!this.causes.has(name)) this.causes.set(name, cause)
     }
   }
+}
+
+/** Infinity if the transaction stays open. */
+function findTransactionEnd(history: History, stepIndex: number): number {
+  const isIdle = (at: number): boolean => (history.records[at]?.status ?? 'I') === 'I'
+  return findTransactionSteps(history, stepIndex).find(isIdle) ?? Infinity
 }
 
 function isCheckpoint(plan: Plan, stepIndex: number): boolean {

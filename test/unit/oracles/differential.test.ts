@@ -234,3 +234,24 @@ test.each([
     ).toEqual(steps)
   },
 )
+
+test('a difference in a transaction excuses checkpoints only until that transaction ends', () => {
+  const steps = [
+    ['a', 'BEGIN', 'T', DONE],
+    ['a', 'DELETE FROM t', 'T', failed('42P01')],
+    ['b', 'SELECT 1', 'I', DONE],
+    ['b', 'CHECKPOINT', 'I', failed('25000')],
+    ['a', 'COMMIT', 'I', DONE],
+    ['b', 'CHECKPOINT', 'I', failed('25000')],
+    ['a', 'BEGIN', 'T', DONE],
+    ['b', 'CHECKPOINT', 'I', failed('25000')],
+    ['a', 'DELETE FROM u', 'T', failed('42P01')],
+    ['b', 'CHECKPOINT', 'I', failed('25000')],
+  ] as const
+  const verdict = judge(
+    { answers: steps.map(([session, , status]) => ({ session, status, outcomes: [DONE] })) },
+    { answers: steps.map(([session, , status, one]) => ({ session, status, outcomes: [one] })) },
+    steps.map(([, sql]) => statement(sql)),
+  )
+  expect(mismatchesIn(verdict).map(({ stepIndex }) => stepIndex)).toEqual([1, 5, 7, 8])
+})

@@ -5,7 +5,11 @@ import { type Statement, statement } from '../../../src/core/statement.js'
 
 /** One side's results, one entry per step, and the final state of its nodes. */
 export interface Side {
-  readonly answers: readonly { readonly outcomes: readonly Outcome[]; status?: TransactionStatus }[]
+  readonly answers: readonly {
+    readonly outcomes: readonly Outcome[]
+    status?: TransactionStatus
+    session?: string
+  }[]
   readonly state?: readonly (StateReport | StateUnavailable)[]
 }
 
@@ -33,7 +37,12 @@ export function evidenceOf(
   statements: readonly Statement[] = reference.answers.map(() => statement('FROM t')),
 ): Evidence {
   const steps = statements.map(
-    (one) => ({ kind: 'statement', session: 'a', statement: one }) as const,
+    (one, at) =>
+      ({
+        kind: 'statement',
+        session: reference.answers[at]?.session ?? 'a',
+        statement: one,
+      }) as const,
   )
   const plan = { sessions: [{ name: 'a', node: 'any' }], steps, features: [] } as const
   return {
@@ -46,9 +55,9 @@ export function evidenceOf(
 function historyOf(name: string, { answers, state = [] }: Side): History {
   return {
     target: { name, version: '1', profile: 'duckdb', address: '', nodes: [name] },
-    records: answers.map(({ outcomes, status = 'I' }, stepIndex) => {
+    records: answers.map(({ outcomes, status = 'I', session = 'a' }, stepIndex) => {
       const at = BigInt(stepIndex)
-      return { stepIndex, session: 'a', invokedNs: at, completedNs: at, outcomes, status }
+      return { stepIndex, session, invokedNs: at, completedNs: at, outcomes, status }
     }),
     state,
   }
