@@ -314,6 +314,8 @@ class Campaign {
       const trial = await this.caseJudge.run(id, plan)
       return this.recordCoverage(id, trial)
     }
+    const disturbed = this.workerCases.findDisturbedAttempt(id)
+    if (disturbed) await this.findings.consider(disturbed, id)
     const startedMs = this.options.nowMs()
     const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
     const part = ran?.part ?? (await trials.run(plan))

@@ -1,5 +1,6 @@
 import type { TargetLost } from '../core/errors.js'
-import type { Plan } from '../core/plan.js'
+import type { StepRecord } from '../core/history.js'
+import type { CaseId, Plan } from '../core/plan.js'
 import { IN_PROCESS } from '../core/target.js'
 import { ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
@@ -12,15 +13,18 @@ import { isAbsent } from '../targets/absent.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import { mustRunAlone } from './exclusive-access.js'
 import type { PlannedCase } from './generated-cases.js'
+import { judgeUndisturbedSteps, listBlockedSteps } from './interference.js'
 import {
   type RerunBudget,
   type SupportedTrial,
   SupportedTrials,
 } from './refusals/supported-trials.js'
 
-/** DuckDB's errors when another transaction has a snapshot of the database. */
-const BLOCKED_BY_SNAPSHOT =
-  /index with outstanding updates|Cannot CHECKPOINT: there are other|Unique file handle conflict/
+/** The steps of an attempt that other cases may have disturbed. */
+interface Interference {
+  readonly what: string
+  readonly steps: readonly StepRecord[]
+}
 
 type WorkerSettings = CampaignSettings & {
   readonly stop: AbortSignal
@@ -31,6 +35,7 @@ type WorkerSettings = CampaignSettings & {
 export class WorkerCases {
   /** The subject of each worker's latest case, which knows how long it has been silent. */
   private readonly subjects = new Map<Sides, ReconnectingTarget>()
+  private readonly disturbed = new WeakMap<CaseId, Trial>()
   private readonly catalogLock: CatalogLock | undefined
   private readonly hasPrivateDatabases: boolean
 
@@ -85,19 +90,30 @@ export class WorkerCases {
     const part = await ignoreLossOrInterrupt(() => trials.run(plan))
     const trouble = part && this.findInterference(plan, part.trial)
     if (!trouble) return part
-    const detail = `${id.workload} #${id.index} ${trouble} while other cases ran, so that attempt was not checked`
+    const detail = `${id.workload} #${id.index} ${trouble.what} while other cases ran, so it runs again alone`
     this.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+    const rest = await ignoreLossOrInterrupt(() =>
+      judgeUndisturbedSteps(part.trial, trouble.steps, { sides, settings, oracles }),
+    )
+    if (rest && findFirstMismatch(rest)) this.disturbed.set(id, rest)
     return undefined
   }
 
-  private findInterference(plan: Plan, trial: Trial): string | undefined {
+  /** Returns a case's disturbed attempt if it has other mismatches, which may not recur when it runs alone. */
+  findDisturbedAttempt(id: CaseId): Trial | undefined {
+    return this.disturbed.get(id)
+  }
+
+  private findInterference(plan: Plan, trial: Trial): Interference | undefined {
     // Workers that the user did not ask for must not turn the server's connection limit into a finding.
-    if (this.options.workers?.isAutomatic && hasFailedLogin(trial)) return 'could not log in'
-    const at = findFirstMismatch(trial)?.mismatch.stepIndex ?? -1
-    const outcome = trial.evidence.subject.records[at]?.outcomes.at(-1)
-    const isBlocked = outcome?.kind === 'error' && BLOCKED_BY_SNAPSHOT.test(outcome.message)
-    return isBlocked && this.catalogLock && mustRunAlone(plan)
-      ? 'found its database in use'
-      : undefined
+    if (this.options.workers?.isAutomatic && hasFailedLogin(trial))
+      return {
+        what: 'could not log in',
+        steps: trial.evidence.subject.records.filter(({ outcomes }) =>
+          outcomes.some(({ kind }) => kind === 'unknown'),
+        ),
+      }
+    const steps = this.catalogLock && mustRunAlone(plan) ? listBlockedSteps(trial) : []
+    return steps.length > 0 ? { what: 'found its database in use', steps } : undefined
   }
 }

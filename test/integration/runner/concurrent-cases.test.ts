@@ -18,6 +18,9 @@ import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
 const two = twoDuckDBs('together')
 
+/** A second statement for which the subject returns a wrong value. */
+const UNRELATED = 'SELECT 7 AS k'
+
 const numbers: Workload = {
   name: 'numbers',
   summary: '',
@@ -99,7 +102,9 @@ async function runWithWorkers(
   const lying = lyingTarget(two.honest, (sql, outcome) =>
     outcome.kind === 'rows' && sql.startsWith('SELECT i') && outcome.rows[0]?.[0] === '2'
       ? (wrong ?? { ...outcome, rows: [['3']] })
-      : undefined,
+      : outcome.kind === 'rows' && sql === UNRELATED
+        ? { ...outcome, rows: [['8']] }
+        : undefined,
   )
   const asServer = (target: Target) =>
     isServer
@@ -272,3 +277,33 @@ test.each([
     expect(findings.size > 0).toBe(isFinding)
   },
 )
+
+const DISTURBED = 'SELECT i FROM (VALUES (2)) AS t(i)'
+const IN_USE: RunOptions = {
+  isServer: true,
+  outcome: { kind: 'error', errorClass: 'transaction', message: 'Unique file handle conflict' },
+}
+const NO_LOGIN: RunOptions = {
+  isAutomatic: true,
+  outcome: {
+    kind: 'unknown',
+    reason: 'connection-lost',
+    detail: '',
+    isSent: false,
+    isOpened: false,
+  },
+}
+
+test.each([
+  ['after a blocked step', `${DISTURBED}; ${UNRELATED};`, IN_USE],
+  ['before a blocked step', `${UNRELATED}; ${DISTURBED};`, IN_USE],
+  ['before a failed login', `${UNRELATED};\n-- @session b\n${DISTURBED};`, NO_LOGIN],
+])('a wrong value %s is the only finding', async (_, sql, options) => {
+  const kinds = new Set<string>()
+  await runWithWorkers([withPrivateDatabase(sql)], 3, {
+    ...options,
+    isRightAlone: true,
+    onEvent: (event) => event.type === 'finding-closed' && kinds.add(event.mismatch.mismatch),
+  })
+  expect([...kinds]).toEqual(['value'])
+})
