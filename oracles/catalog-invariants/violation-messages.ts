@@ -87,7 +87,7 @@ export function buildSharedViolationVerdict(
 ): Inconclusive {
   const where = describePosition(plan, first)
   const because = `the case itself makes the catalog inconsistent: both sides violate ${first.invariant} ${where}: ${formatViolationDetail(first)}`
-  return { kind: 'inconclusive', because, ignored }
+  return { kind: 'inconclusive', because, isOutOfScope: true, ignored }
 }
 
 function formatViolationDetail({ snapshot, detail }: InvariantViolation): string {

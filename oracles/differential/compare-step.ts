@@ -7,8 +7,8 @@ import {
   describeOutcome,
   type Evidence,
   findUnreportedBegin,
+  hasOneSidedEffect,
   type Ignored,
-  isOneSidedAbort,
   isSuccess,
   listPrimaryFailures,
   type Mismatch,
@@ -82,7 +82,10 @@ function combineAnswers(
     const isSameEnd = pair.every(isSuccess) || pair.every((one) => one?.kind === 'error')
     if (found.length > 0 && !isSameEnd) return verdictOf(mismatches, ignored)
   }
-  if (mismatches.length === 0 && isOneSidedAbort(evidence, stepIndex)) {
+  const isAborted = [evidence.reference, evidence.subject].some(
+    ({ records }) => records[stepIndex]?.status === 'E',
+  )
+  if (mismatches.length === 0 && isAborted && hasOneSidedEffect(evidence, stepIndex)) {
     const because = 'a statement was sent to only one side, where it aborted the transaction'
     return { kind: 'inconclusive', because, stepIndex, ignored }
   }

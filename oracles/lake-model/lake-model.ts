@@ -66,6 +66,7 @@ function judgeAgainstLakeModel(evidence: Evidence, profile: Profile): Verdict {
       return {
         kind: 'inconclusive',
         because: `the model does not know the snapshots: ${final.because}`,
+        isOutOfScope: true,
         ignored,
       }
     const wrong = judgeAudit(evidence.subject, final.outcomes, profile)
@@ -73,7 +74,7 @@ function judgeAgainstLakeModel(evidence: Evidence, profile: Profile): Verdict {
   }
   if (skipped.length * 2 <= predictions.length) return agree(ignored)
   const because = `the model skipped most statements: ${skipped.at(-1)?.because}`
-  return { kind: 'inconclusive', because, ignored }
+  return { kind: 'inconclusive', because, isOutOfScope: true, ignored }
 }
 
 /** Returns the first step at which the subject differs from a reference lake, or Infinity. */

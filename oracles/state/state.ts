@@ -7,8 +7,7 @@ import {
   findCatalogRejection,
   type History,
   hasAttempts,
-  isNotSent,
-  isOneSidedAbort,
+  hasOneSidedEffect,
   type StepRecord,
   type Verdict,
   verdictOf,
@@ -57,11 +56,7 @@ function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
     return buildInconclusiveVerdict(`the subject does not support step ${refused.stepIndex + 1}`)
   const kept = evidence.reference.records
     .filter(mayWrite)
-    .find(
-      (record) =>
-        isWithheldFromOneSide(record, evidence.subject) ||
-        isOneSidedAbort(evidence, record.stepIndex),
-    )
+    .find((record) => hasOneSidedEffect(evidence, record.stepIndex))
   if (kept) return buildInconclusiveVerdict(`step ${kept.stepIndex + 1} was sent to only one side`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]
@@ -86,12 +81,6 @@ function isRefused({ stepIndex, outcomes }: StepRecord, reference: History): boo
   const last = outcomes.at(-1)
   if (last?.kind !== 'error' || last.sqlstate !== FEATURE_NOT_SUPPORTED) return false
   return reference.records[stepIndex]?.outcomes.at(-1)?.kind !== 'error'
-}
-
-/** Whether a statement was withheld from one side and succeeded on the other. */
-function isWithheldFromOneSide({ stepIndex, outcomes }: StepRecord, subject: History): boolean {
-  const answers = [outcomes.at(-1), subject.records[stepIndex]?.outcomes.at(-1)]
-  return answers.some(isNotSent) && answers.some((one) => one && one.kind !== 'error')
 }
 
 function buildInconclusiveVerdict(because: string): Verdict {

@@ -73,6 +73,8 @@ export interface Inconclusive {
   readonly stepIndex?: number
   /** The oracle checked a part of the case, and found no mismatch there. */
   readonly isPartial?: boolean
+  /** The case's SQL is beyond what the oracle can judge. */
+  readonly isOutOfScope?: boolean
   readonly ignored: readonly Ignored[]
 }
 

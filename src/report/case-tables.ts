@@ -118,6 +118,7 @@ function countVerdicts(cases: readonly CaseFinished[]) {
       agree: count('agree'),
       mismatch: count('mismatch'),
       inconclusive: count('inconclusive'),
+      ...(group.length > 0 && group.every((one) => one.isOutOfScope) && { isOutOfScope: true }),
       /** Cases that contained nothing for this oracle to judge. */
       notJudged: idle.filter((name) => name === oracle).length,
       because: mergeReasons(group.flatMap((verdict) => extractInconclusiveReason(verdict))),

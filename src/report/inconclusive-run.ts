@@ -1,5 +1,4 @@
 import { clip } from '../core/clip.js'
-import { LAKE_ORACLE } from '../core/lake-audit.js'
 import { type CaseTables, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { ConclusionFacts } from './conclusion-facts.js'
@@ -145,14 +144,12 @@ function explainNothingJudged(evidence: ConclusionFacts) {
   const explained = findMissingEvidence(evidence.claims.filter(({ next }) => next !== undefined))
   if (explained) return explained
   const isMutated = only?.workload === 'corpus' && others.length === 0
-  // The lake model follows only a part of SQL. For a user's script, the reference lake is the evidence.
+  // A user's SQL is not written for any oracle. If it is out of one's scope, the reference is the evidence.
   const isCompared =
     (evidence.input?.compared || isMutated) &&
     oracles.some(({ oracle, agree }) => oracle === 'differential' && agree > 0)
   const silent = oracles
-    .filter(({ oracle }) => !isCompared || oracle !== LAKE_ORACLE)
-    // Mutated metadata SQL breaks a catalog's invariants on both sides.
-    .filter(({ oracle }) => !(isCompared && isMutated && oracle === 'catalog-invariants'))
+    .filter(({ isOutOfScope }) => !(isCompared && isOutOfScope))
     .find((one) => one.inconclusive > 0 && one.agree + one.mismatch === 0)
   return (
     silent && {

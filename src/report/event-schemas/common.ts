@@ -22,6 +22,8 @@ export const verdictSchema = z.object({
   oracle: z.string(),
   verdict: z.enum(['agree', 'mismatch', 'inconclusive']),
   because: z.string().optional(),
+  /** The verdict is inconclusive because the case's SQL is beyond what the oracle can judge. */
+  isOutOfScope: z.boolean().optional(),
 })
 
 /** One step of a finding's minimal case, with a short form of each side's result (`ok`, `2 rows`). */

@@ -125,7 +125,12 @@ export function buildCaseFinishedEvent(
     index: id.index,
     verdicts: trial.verdicts.map(({ oracle, verdict }) => {
       if (verdict.kind === 'inconclusive')
-        return { oracle: oracle.name, verdict: 'inconclusive', because: verdict.because }
+        return {
+          oracle: oracle.name,
+          verdict: 'inconclusive',
+          because: verdict.because,
+          ...(verdict.isOutOfScope && { isOutOfScope: true }),
+        }
       if (verdict.kind === 'mismatch' && more.because !== undefined)
         return { oracle: oracle.name, verdict: 'inconclusive', because: more.because }
       return { oracle: oracle.name, verdict: verdict.kind }

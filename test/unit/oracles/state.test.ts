@@ -96,3 +96,14 @@ test.each([
   })
   expect(judge(withDefault(right), withDefault(left)).kind).toBe(kind)
 })
+
+test.each([
+  ['succeeds', 'inconclusive', DONE, 'T'],
+  ['aborts the transaction', 'inconclusive', failed('58030'), 'E'],
+  ['fails without an effect', 'mismatch', failed('42P01'), 'T'],
+] as const)('wrong rows after a one-sided statement that %s: %s', (_, kind, outcome, status) => {
+  const unsent = { kind: 'error', errorClass: 'not-sent', message: '' } as const
+  const withheld: Side = { ...reference, answers: [{ outcomes: [unsent], status: 'T' }] }
+  const sent: Side = { answers: [{ outcomes: [outcome], status }], state: [stateOf('n1', {})] }
+  expect([judge(sent, withheld).kind, judge(withheld, sent).kind]).toEqual([kind, kind])
+})
