@@ -150,6 +150,7 @@ export {
   type Described,
   describeOutcome,
   describeRow,
+  describeSides,
   rowFacts,
   typeName,
 } from './compare/describe.js'

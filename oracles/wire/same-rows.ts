@@ -2,6 +2,7 @@ import {
   type Column,
   type ColumnRule,
   type Comparison,
+  describeSides,
   diffRows,
   type Ignored,
   type Row,
@@ -72,7 +73,7 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   )
   const at = one.findIndex((cell, index) => cell !== another[index])
   const cell = { expected: one[at] ?? null, actual: another[at] ?? null }
-  const facts = { ...rowFacts([one, another]), cell }
+  const facts = { ...found.firstDifference.facts, ...rowFacts([one, another]), cell }
   return { firstDifference: { ...found.firstDifference, facts }, ignored }
 }
 
@@ -119,10 +120,14 @@ function buildRowDifference(
   sides: readonly (readonly Row[])[],
   ignored: readonly Ignored[],
 ): Required<AnswerComparison> {
-  const [first = '', other = ''] = sides.map((rows) => {
+  const {
+    reference: first,
+    subject: other,
+    facts,
+  } = describeSides(sides, (rows) => {
     const rest = rows.length - ROWS_SHOWN_MAX
     const shown = rows.slice(0, ROWS_SHOWN_MAX).map(formatRow)
     return [...shown, ...(rest > 0 ? [`and ${rest} more rows`] : [])].join('\n') || 'no row'
   })
-  return { firstDifference: { mismatch, summary, first, other }, ignored }
+  return { firstDifference: { mismatch, summary, first, other, facts }, ignored }
 }

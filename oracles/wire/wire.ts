@@ -107,11 +107,12 @@ function buildWireMismatch(
   first: DeliveredStatement,
   { other, ignored }: { readonly other: DeliveredStatement; readonly ignored: readonly Ignored[] },
 ): Mismatch {
+  const sides = facts?.sides?.map((rows, side) => `${(side === 0 ? first : other).label}\n${rows}`)
   return {
     kind: 'mismatch',
     mismatch: kind,
     code: CODES[kind],
-    facts: { ...facts, modes: [first.form, other.form] },
+    facts: { ...facts, ...(sides && { sides }), modes: [first.form, other.form] },
     stepIndex: other.stepIndex,
     summary: `sent in two ways, ${summary}`,
     reference: `${first.label}\n${one}`,

@@ -5,6 +5,7 @@ import type { Anomaly, MismatchFacts } from '../core/mismatch-code.js'
 import { LOCATION, type MismatchLocation } from '../core/mismatch-location.js'
 import type { Column, DeclaredType, Outcome, Row } from '../core/outcome.js'
 import type { MismatchKind } from '../core/verdict.js'
+import { quoteString } from '../sql/identifiers.js'
 
 const ROWS_SHOWN_MAX = 20
 
@@ -23,6 +24,30 @@ export function describeRows(columns: readonly Column[], rows: readonly Row[]): 
 
 export function describeRow(row: Row): string {
   return row.map((cell) => (cell === null ? 'NULL' : cell)).join(' | ')
+}
+
+/** Quotes the strings that would print like SQL NULL, or like the result of this quoting. */
+export function quoteNullStrings(row: Row): Row {
+  return row.map((cell) => (cell !== null && /^'*NULL'*$/.test(cell) ? quoteString(cell) : cell))
+}
+
+/**
+ * Prints the expected and the actual rows. Ids and recorded suites depend on the unquoted texts, so
+ * the texts for reports are a separate fact.
+ */
+export function describeSides(
+  both: readonly (readonly Row[])[],
+  print: (rows: readonly Row[], side: number) => string,
+  facts?: MismatchFacts,
+): Pick<Difference, 'reference' | 'subject' | 'facts'> {
+  const [reference = '', subject = ''] = both.map(print)
+  const sides = both.map((rows, side) => print(rows.map(quoteNullStrings), side))
+  const isAmbiguous = sides[0] !== reference || sides[1] !== subject
+  return {
+    reference,
+    subject,
+    ...(isAmbiguous ? { facts: { ...facts, sides } } : facts && { facts }),
+  }
 }
 
 /** The combined length up to which two rows are shown in full. */

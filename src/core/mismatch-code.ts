@@ -163,6 +163,8 @@ export interface MismatchFacts {
   /** The printed cells of one wrong row. Absent if the row is too long for a headline. */
   readonly expectedRow?: readonly string[]
   readonly actualRow?: readonly string[]
+  /** The texts to show for `reference` and `subject`, if those print the string 'NULL' like SQL NULL. */
+  readonly sides?: readonly string[]
   /** The kinds of operation that preceded the mismatch. They distinguish bugs with the same symptom. */
   readonly operations?: readonly string[]
   /** Row counts that contradict each other. */

@@ -15,6 +15,7 @@ const factsSchema = z
     previous: z.string(),
     expectedRow: texts,
     actualRow: texts,
+    sides: texts,
     counts: texts,
     operations: texts,
     nodes: texts,

@@ -8,6 +8,7 @@ import {
   describeChange,
   describeRow,
   describeRows,
+  describeSides,
   rowFacts,
 } from '../describe.js'
 import type { Determined } from '../determined/determined.js'
@@ -85,13 +86,16 @@ function describeDisallowedRow(
   if (!found) return undefined
   const { row, part } = found
   const count = part.rows.length
+  const heading = `${part.to - part.from} of these rows:\n`
   const wrong = count === 1 ? 'is not the only row' : `is none of the ${count} rows`
   return {
     mismatch: 'value',
     code: 'wrong-value',
     summary: `(${describeRow(row)}) ${wrong} that can appear at this position`,
-    reference: `${part.to - part.from} of these rows:\n${describeRows(columns, part.rows)}`,
-    subject: describeRows(columns, [row]),
+    ...describeSides(
+      [part.rows, [row]],
+      (rows, side) => (side === 0 ? heading : '') + describeRows(columns, rows),
+    ),
   }
 }
 
@@ -127,10 +131,12 @@ function describeUnlistedValue(
   return {
     mismatch: 'value',
     code: 'wrong-value',
-    facts: rowFacts(pair),
     summary: describeChange(columns, pair),
-    reference: describeRows(columns, shown),
-    subject: describeRows(columns, diff.onlySubject),
+    ...describeSides(
+      [shown, diff.onlySubject],
+      (rows) => describeRows(columns, rows),
+      rowFacts(pair),
+    ),
   }
 }
 

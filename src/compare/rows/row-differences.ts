@@ -3,12 +3,15 @@ import { excerptFirstDifference } from '../../core/clip.js'
 import type { MismatchFacts } from '../../core/mismatch-code.js'
 import { type DifferingCell, LOCATION } from '../../core/mismatch-location.js'
 import type { Column, Row } from '../../core/outcome.js'
+import type { MismatchKind } from '../../core/verdict.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import {
   buildDifference,
+  type Described,
   type Difference,
   describeChange,
   describeRows,
+  describeSides,
   rowFacts,
   typeName,
 } from '../describe.js'
@@ -25,13 +28,26 @@ export function buildWrongRowCount(
 ): Difference {
   const facts = { expected: `${expected}`, actual: `${actual}` }
   const summary = `the reference has ${expected} row${expected === 1 ? '' : 's'}, the subject ${actual}`
-  const sides =
-    results?.diff.kind === 'content'
-      ? [results.diff.onlyReference, results.diff.onlySubject].map((rows) =>
-          describeRows(results.columns, rows),
-        )
-      : [facts.expected, facts.actual]
-  return buildDifference('row-count', { code: 'wrong-row-count', facts, summary }, sides)
+  const described = { code: 'wrong-row-count', facts, summary } as const
+  if (results?.diff.kind !== 'content')
+    return buildDifference('row-count', described, [facts.expected, facts.actual])
+  const { columns, diff } = results
+  return buildRowDifference('row-count', described, {
+    columns,
+    sides: [diff.onlyReference, diff.onlySubject],
+  })
+}
+
+function buildRowDifference(
+  mismatch: MismatchKind,
+  described: Described,
+  {
+    columns,
+    sides,
+  }: { readonly columns: readonly Column[]; readonly sides: readonly (readonly Row[])[] },
+): Difference {
+  const print = (rows: readonly Row[]): string => describeRows(columns, rows)
+  return { mismatch, ...described, ...describeSides(sides, print, described.facts) }
 }
 
 export function buildWrongOrder({
@@ -42,10 +58,10 @@ export function buildWrongOrder({
 }: MatchedResults): Difference | undefined {
   if (diff.kind !== 'order') return undefined
   const summary = `the rows are the same, but row ${diff.rowIndex + 1} is in the wrong position`
-  return buildDifference(
+  return buildRowDifference(
     'order',
     { code: 'wrong-order', summary },
-    [left, right].map((rows) => describeRows(columns, rows)),
+    { columns, sides: [left, right] },
   )
 }
 
@@ -58,13 +74,11 @@ export function buildWrongValue(results: MatchedResults, { at, pair }: WrongCell
     subject: canonical.subject[right.indexOf(pair[1])]?.[at] ?? null,
   }
   const differing = diff.kind === 'content' ? [diff.onlyReference, diff.onlySubject] : []
-  const sides = pair.map((row, side) =>
-    describeRows(columns, moveFirst(differing[side] ?? [row], row)),
-  )
+  const sides = pair.map((row, side) => moveFirst(differing[side] ?? [row], row))
   const facts = { ...rowFacts(pair), ...buildCellFacts(cell) }
   const summary = describeChange(columns, pair, at)
   return {
-    ...buildDifference('value', { code: 'wrong-value', facts, summary }, sides),
+    ...buildRowDifference('value', { code: 'wrong-value', facts, summary }, { columns, sides }),
     [LOCATION]: { cell },
   }
 }
@@ -79,11 +93,10 @@ export function buildMissingValue(column: Column, { expected, actual }: MissingV
     summary: describeChange([column], pair, 0),
   } as const
   return {
-    ...buildDifference(
-      'value',
-      described,
-      pair.map((row) => describeRows([column], [row])),
-    ),
+    ...buildRowDifference('value', described, {
+      columns: [column],
+      sides: pair.map((row) => [row]),
+    }),
     [LOCATION]: { cell },
   }
 }

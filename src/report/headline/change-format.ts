@@ -73,6 +73,8 @@ export function formatSides({
   subject = '',
   facts,
 }: AnyMismatch): readonly [string, string] {
+  const [expected, actual] = facts?.sides ?? []
+  if (expected !== undefined && actual !== undefined) return [expected, actual]
   return reference === subject && facts?.cell
     ? [formatCell(facts.cell.expected), formatCell(facts.cell.actual)]
     : [reference, subject]

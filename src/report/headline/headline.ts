@@ -19,6 +19,7 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { collapseToOneLine, escapeInvisible } from '../visible.js'
 import {
   formatExpected,
+  formatSides,
   resolvePgTypeName,
   shortenObjectName,
   simplifyPlaceholders,
@@ -270,8 +271,9 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
  * otherwise.
  */
 function describeMovedNulls(finding: HeadlineInput): string | undefined {
-  const { reference, subject } = finding.mismatch
-  const [ours = [], theirs = []] = [reference, subject].map((rows) => rows.split('\n').slice(1))
+  const [ours = [], theirs = []] = formatSides(finding.mismatch).map((rows) =>
+    rows.split('\n').slice(1),
+  )
   const values = (rows: readonly string[]) => rows.filter((one) => one !== 'NULL').join('\n')
   const [right, said] = [ours, theirs].map((rows) =>
     rows[0] === 'NULL' ? 'first' : rows.at(-1) === 'NULL' && 'last',

@@ -1,4 +1,4 @@
-import { describeOutcome, describeRows } from '../../../compare/describe.js'
+import { describeOutcome, describeRows, quoteNullStrings } from '../../../compare/describe.js'
 import type { StepRecord } from '../../../core/history.js'
 import type { Outcome } from '../../../core/outcome.js'
 import type { Step } from '../../../core/plan.js'
@@ -69,7 +69,7 @@ const STATUS = { I: 'idle', T: 'in a transaction', E: 'in a failed transaction' 
 
 function formatResultRows(outcome: Outcome): readonly string[] {
   if (outcome.kind !== 'rows') return []
-  const lines = describeRows(outcome.columns, outcome.rows).split('\n')
+  const lines = describeRows(outcome.columns, outcome.rows.map(quoteNullStrings)).split('\n')
   return lines.map((line) => `${INDENT}${INDENT}${escapeInvisible(line)}`)
 }
 
