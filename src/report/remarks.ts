@@ -199,16 +199,11 @@ function describeIdleWorkloads(summary: RunSummary): string | undefined {
  * agreement then proves little.
  */
 function describeMostlyFailing(summary: RunSummary): readonly string[] {
-  // A generated case creates its own tables, so its failures come from statements skipped after a finding.
-  const isCut = summary.findings.length > 0 && !summary.started.config.files
-  const needed = isCut
-    ? 'a statement that was skipped because of a finding'
-    : 'tables that the input does not create'
   const advice = isUnreadable(summary)
     ? 'is the input DuckDB SQL?'
     : summary.failures.length === 0
       ? 'see "not executed" for the reasons'
-      : `do they need ${needed}?`
+      : `do they need ${guessMissingPrerequisite(summary)}?`
   // Without unexpected failures or skips, the statements were meant to fail.
   if (summary.failures.length + summary.skipped.length === 0) return []
   const { input, workloads } = summary
@@ -221,6 +216,16 @@ function describeMostlyFailing(summary: RunSummary): readonly string[] {
       const count = formatFailedStatements(failedOnBoth, statements)
       return `${formatWorkloadName(workload)}: ${count}${formatOnBothSuffix(summary, ' on both sides')}; ${advice}`
     })
+}
+
+function guessMissingPrerequisite({ skipped, findings, started }: RunSummary): string {
+  const unsent = 'a statement under "not executed"'
+  const tables = 'tables that the input does not create'
+  if (started.config.files || started.config.corpusFlags)
+    return skipped.length > 0 ? `${tables}, or ${unsent}` : tables
+  // A generated case creates its own tables, so its failures come from skipped statements.
+  if (skipped.length > 0) return unsent
+  return findings.length > 0 ? 'a statement that was skipped because of a finding' : tables
 }
 
 function formatCoverageLines({ coverage }: RunSummary, namesMax: number): readonly string[] {

@@ -193,3 +193,9 @@ SELECT '';`
     ).toEqual(kinds)
   },
 )
+
+test('an unusable --save-corpus is rejected before a run starts', async () => {
+  const place = createProject({ 'a.sql': SCRIPT })
+  await expectExit(place, `${RUN} --save-corpus sql/a.sql/found`, 2)
+  expect(readdirSync(place.folder)).not.toContain('reports')
+})

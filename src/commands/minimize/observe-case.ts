@@ -8,7 +8,7 @@ import { statementsOf } from '../../core/plan.js'
 import type { Target } from '../../core/target.js'
 import { roundToTenths } from '../../report/numbers.js'
 import { type ObserveSettings, observePlan } from '../../runner/observe.js'
-import { findGaps } from './coverage/gaps.js'
+import { explainGap, findGaps } from './coverage/gaps.js'
 
 export interface CaseEnvironment extends ObserveSettings {
   readonly functions: FunctionNames
@@ -53,6 +53,7 @@ export async function observeCase(
     features: needsLake(loaded) ? features.map((feature) => `lake ${feature}`) : features,
     ...(gaps[0] && {
       gapLine: gaps[0].line,
+      gapReason: explainGap(gaps[0]),
       missing: [...new Set(gaps.flatMap(({ name }) => name ?? []))],
     }),
     ...(isLate && { timedOutMs: environment.timeoutMs }),

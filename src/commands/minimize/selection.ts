@@ -1,6 +1,6 @@
 import type { Candidate } from './coverage/candidate.js'
 import { type CorpusSelection, chooseCases } from './coverage/choose.js'
-import { findSkippedLine } from './coverage/gaps.js'
+import { findSkippedStatement } from './coverage/gaps.js'
 import { computeCaseWeights } from './coverage/weight.js'
 import { pinDependencies } from './dependencies.js'
 import type { MinimizedFile } from './minimize-files.js'
@@ -27,8 +27,10 @@ export function pinIncomplete(
   observed: ObservedCorpus,
 ): readonly MinimizedFile[] {
   return files.map((one) => {
-    const line = observed.get(one)?.gapLine ?? (one.loaded && findSkippedLine(one.loaded))
-    return one.pinned || line === undefined ? one : { ...one, pinned: `line ${line} could not run` }
+    const seen = observed.get(one)
+    const gap = seen?.gapLine === undefined ? one.loaded && findSkippedStatement(one.loaded) : seen
+    if (one.pinned || !gap) return one
+    return { ...one, pinned: `line ${gap.gapLine} could not run: ${gap.gapReason}` }
   })
 }
 

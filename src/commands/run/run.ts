@@ -39,7 +39,7 @@ import { type KnownFolder, readKnownFolder, startKnown } from '../known/known-fo
 import type { SearchOptions } from '../shared/options.js'
 import { resolveOutput } from '../shared/output.js'
 import { applyBaselineRules, createBaselineJudge } from './baseline.js'
-import { openCaseSaver } from './corpus/save-cases.js'
+import { openCaseSaver, prepareSaveFolder } from './corpus/save-cases.js'
 import { dropEmptyCorpus, selectSources } from './corpus/select-sources.js'
 import { removeLeftovers, repairFaults } from './recover.js'
 import { buildResumeRequest, isRunComplete, printResumeNote, runToResume } from './resume.js'
@@ -96,6 +96,7 @@ export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
   const named = findBaselineRun(flags)
   // Resolve the path now, because `latest` is about to point to this run.
   const earlier = named && formatDisplayPath(realpathSync(named))
+  if (flags.saveCorpus !== undefined) prepareSaveFolder(flags.saveCorpus)
   const { cases, durationMs, maxFindings } = search
   const hasKnown = (known?.all.length ?? 0) > 0 || specs.baseline !== undefined
   const description = {

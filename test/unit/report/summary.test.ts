@@ -356,3 +356,16 @@ test('warns about different DuckDB versions if there are findings', () => {
   expect(text('v1.5.6', 'PostgreSQL 15.0')).toBeUndefined()
   expect(text('v1.5.6', 'v1.5.5', [])).toBeUndefined()
 })
+
+test('failures after a statement that the guard skipped are not blamed on a finding', () => {
+  const finished = finishedCase(1, {
+    failedOnBoth: 30,
+    failures: manyFailures,
+    skipped: [{ what: 'statement', because: 'CREATE TYPE can break WAL replay', count: 1 }],
+  })
+  const ofCorpus = { ...started, config: { corpusFlags: { corpus: ['sql'] } } }
+  const summary = summarizeRun(numbered([ofCorpus, finished, ...finding({ id: 'GE-00000001' })]))
+  const text = formatFinalSummary(summary, { color: false, folder: 'reports/a' }).join('\n')
+  expect(text).toContain('or a statement under "not executed"?')
+  expect(text).toMatch(/not executed: .*CREATE TYPE/)
+})

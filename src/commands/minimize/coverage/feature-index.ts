@@ -20,6 +20,7 @@ const observedLine = z.object({
   timedOutMs: z.number().optional(),
   /** The line of the first statement that could not run. */
   gapLine: z.number().optional(),
+  gapReason: z.string().optional(),
   /** The names of the objects that the case uses but does not create. */
   missing: z.array(z.string()).readonly().optional(),
   duckdb: z.string(),
@@ -134,7 +135,9 @@ export class FeatureIndex {
     const isCurrent = observed.duckdb === duckdb && observed.version === version
     // An execution that timed out may show more features with this run's longer timeout.
     const isWhole = (observed.timedOutMs ?? timeoutMs) >= timeoutMs
-    if (isCurrent && isWhole) this.cases.set(observed.key, observed)
+    // Older indexes lack the reason for a gap.
+    const isExplained = observed.gapLine === undefined || observed.gapReason !== undefined
+    if (isCurrent && isWhole && isExplained) this.cases.set(observed.key, observed)
   }
 }
 

@@ -1,17 +1,22 @@
 import type { Observation } from '../../../cases/features/reading.js'
 import type { LoadedCase } from '../../../cases/import/loaded-case.js'
 import { INERT } from '../../../cases/import/skips.js'
+import { describeOutcome } from '../../../compare/describe.js'
+import { clip, firstLine } from '../../../core/clip.js'
 import { isNotSent, type Outcome } from '../../../core/outcome.js'
 import { type Plan, statementsOf } from '../../../core/plan.js'
+import { createMasker } from '../../../report/mask.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { readPaths } from '../../../sql/read-paths.js'
+import type { ObservedCase } from './feature-index.js'
 
 /** A statement that did not do what it was written for, so its features are unknown. */
 export interface Gap {
   readonly stepIndex: number
   readonly line: number
   readonly kind: 'not-run' | 'missing-file' | 'missing-object'
+  readonly outcome: Outcome | undefined
   /** The lowercase name of the missing object. */
   readonly name?: string
 }
@@ -25,8 +30,8 @@ export function findGaps(
     const source = sources?.[stepIndex]
     if (step.kind !== 'statement' || (sources && !source)) return []
     const { sql, expect = 'ok' } = step.statement
-    const place = { stepIndex, line: lines?.[stepIndex] ?? stepIndex + 1 }
     const outcome = records[stepIndex]?.outcomes.at(-1)
+    const place = { stepIndex, outcome, line: lines?.[stepIndex] ?? stepIndex + 1 }
     if (outcome?.kind === 'error' && expect === 'ok' && !source?.mayFail) {
       const { errorClass, message } = outcome
       if ((errorClass === 'io' || errorClass === 'not-sent') && readPaths(sql).length > 0)
@@ -39,17 +44,27 @@ export function findGaps(
   })
 }
 
+const REASON_LENGTH_MAX = 160
+
+/** Says why the statement could not run. An error may quote a secret, and this text is stored in the index. */
+export function explainGap({ outcome }: Gap): string {
+  const reason = outcome?.kind === 'error' ? outcome.message : describeOutcome(outcome)
+  return clip(firstLine(createMasker([])(reason)), REASON_LENGTH_MAX)
+}
+
 /** A crash is a feature like any other. */
 function hasRun(outcome: Outcome | undefined): boolean {
   if (outcome?.kind === 'unknown') return outcome.reason === 'crash'
   return outcome !== undefined && !isNotSent(outcome)
 }
 
-/** The line of a statement that the reader skipped and that may have features. */
-export function findSkippedLine({ skipped }: LoadedCase): number | undefined {
+/** Finds a statement that the reader skipped and that may have features. */
+export function findSkippedStatement({
+  skipped,
+}: LoadedCase): Pick<ObservedCase, 'gapLine' | 'gapReason'> | undefined {
   const inert: readonly string[] = Object.values(INERT)
   const first = skipped.find(({ unit, reason }) => unit === 'statement' && !inert.includes(reason))
-  return first && (first.places[0]?.line ?? 1)
+  return first && { gapLine: first.places[0]?.line ?? 1, gapReason: first.reason }
 }
 
 /** A superset of the names that a plan defines: the words of each CREATE before its columns or query. */

@@ -20,6 +20,13 @@ interface SaveOptions {
 }
 
 /** Prepares the folder of `--save-corpus`. Throws UsageError if it is not writable. */
+export function prepareSaveFolder(folder: string): void {
+  writeOrThrowUsageError(folder, HINT, () => {
+    mkdirSync(folder, { recursive: true })
+    accessSync(folder, constants.W_OK)
+  })
+}
+
 export async function openCaseSaver(
   folder: string,
   {
@@ -29,10 +36,6 @@ export async function openCaseSaver(
     learned = new Learned(NO_GUIDANCE),
   }: SaveOptions,
 ): Promise<CaseSaver> {
-  writeOrThrowUsageError(folder, HINT, () => {
-    mkdirSync(folder, { recursive: true })
-    accessSync(folder, constants.W_OK)
-  })
   // The hash keeps a repeated run from adding copies, and a different case from taking the same name.
   const write = (name: string, text: string): void => {
     const file = join(folder, `${name}-${shortHash(text, 6)}.case.sql`)

@@ -410,3 +410,9 @@ test('--merge does not mix two migration histories', async () => {
     'db/V1__other.sql',
   ])
 })
+
+test('a case that ran only in part is pinned with its error, also from the index', async () => {
+  const folder = newFolder(inCorpus({ 'seeds/a.case.sql': 'FROM absent;\nSELECT 1;\n' }))
+  for (const { stdout } of [await minimize(folder), await minimize(folder)])
+    expect(stdout).toContain('line 1 could not run: Catalog Error: Table with name absent')
+})
