@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { environment, newPlace } from './e2e/cli.js'
+import { environment, goldeneye, newPlace } from './e2e/cli.js'
 
 const ROOT = join(import.meta.dirname, '..')
 
@@ -62,4 +62,18 @@ test('no documented fault command is one that is known to have no effect', () =>
   expect(pages.join('\n')).not.toMatch(
     /"kill": .*delete pod|"isolate": .*(?:label pod|--dport 22)|`postgresql` for/,
   )
+})
+
+test('only one source file names npx', () => {
+  const hasNpx = (file: string) => readFileSync(join(ROOT, file), 'utf8').includes('npx --')
+  expect(['src', 'oracles', 'workloads'].flatMap(listFiles).filter(hasNpx)).toEqual([
+    'src/core/launcher.ts',
+  ])
+})
+
+test.each(['--help', 'run --zzzzz'])('in a pnpm project, %s prints pnpm commands', async (args) => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'pnpm-lock.yaml'), '')
+  const { stdout, stderr } = await goldeneye(place, args.split(' '))
+  expect(stdout + stderr).toContain('pnpm exec goldeneye run')
 })

@@ -2,6 +2,7 @@ import { Command, CommanderError } from 'commander'
 import { readPackageVersion } from '../config/surroundings.js'
 import { UsageError } from '../core/errors.js'
 import { EXIT } from '../core/exit-codes.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { escapeStreamWrites } from '../report/terminal/guard.js'
 import { addSubcommands } from './definitions/commands.js'
 import { expandAnonymiseFlag } from './definitions/flags.js'
@@ -9,15 +10,15 @@ import { reportCommandError } from './exit.js'
 
 const EXAMPLES = `
 Examples:
-  npx --no-install goldeneye init --subject URL     set up a project for your server
-  npx --no-install goldeneye run                    search for bugs for one minute
-  npx --no-install goldeneye check --update         record the server's current behavior
-  npx --no-install goldeneye check                  fail only if something got worse
-  npx --no-install goldeneye replay session.sql     compare the results of your own SQL
-  npx --no-install goldeneye reduce session.sql     reduce a mismatch to a minimal case
+  ${LAUNCHER} init --subject URL     set up a project for your server
+  ${LAUNCHER} run                    search for bugs for one minute
+  ${LAUNCHER} check --update         record the server's current behavior
+  ${LAUNCHER} check                  fail only if something got worse
+  ${LAUNCHER} replay session.sql     compare the results of your own SQL
+  ${LAUNCHER} reduce session.sql     reduce a mismatch to a minimal case
 
   To see a finding without a server, test a local cluster that has a deliberate bug:
-  npx --no-install goldeneye run --subject lab:mutant=blob-as-raw-text
+  ${LAUNCHER} run --subject lab:mutant=blob-as-raw-text
 
 Exit codes:
   0 passed · 1 findings · 2 usage error · 3 inconclusive · 4 bug in goldeneye · 130/143 interrupted
@@ -127,9 +128,9 @@ export async function suggestRunCommand(
   if (/^postgres(?:ql)?:\/\//.test(word))
     return new UsageError(
       'expected a command, got a URL',
-      'to test that server, use npx --no-install goldeneye run --subject URL',
+      `to test that server, use ${LAUNCHER} run --subject URL`,
     )
   const { WORKLOADS } = await import('../runner/registry.js')
   const isWorkload = WORKLOADS.some(({ name }) => name === word)
-  return isWorkload ? new UsageError(message, `npx --no-install goldeneye run ${word}`) : error
+  return isWorkload ? new UsageError(message, `${LAUNCHER} run ${word}`) : error
 }

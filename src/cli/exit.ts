@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os'
 import { CommanderError } from 'commander'
 import { TargetLost, UsageError } from '../core/errors.js'
 import { EXIT, StoppedBySignal } from '../core/exit-codes.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { isOutOfSpace } from '../core/write-errors.js'
 import { createMasker } from '../report/mask.js'
 
@@ -68,7 +69,7 @@ function toUsageError({ message, code }: CommanderError, command: string): Usage
   if (code === 'commander.help')
     return new UsageError(
       'this command requires a subcommand',
-      `use one of the subcommands above; npx --no-install ${command} --help lists them, too`,
+      `use one of the subcommands above; ${command.replace('goldeneye', LAUNCHER)} --help lists them, too`,
     )
   const close = SUGGESTION.exec(message)?.[1]
   const sentence = message.replace(SUGGESTION, '').replace(/^error: /, '')
@@ -77,5 +78,8 @@ function toUsageError({ message, code }: CommanderError, command: string): Usage
     return new UsageError(sentence.replace(/ Allowed choices.*$/, ''), `use one of ${known}`)
   if (close !== undefined) return new UsageError(sentence, `did you mean ${close}?`)
   const listed = code === 'commander.unknownCommand' ? 'commands' : 'flags'
-  return new UsageError(sentence, `npx --no-install ${command} --help lists the ${listed}`)
+  return new UsageError(
+    sentence,
+    `${command.replace('goldeneye', LAUNCHER)} --help lists the ${listed}`,
+  )
 }

@@ -1,4 +1,5 @@
 import { UsageError } from '../core/errors.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { isForAnyServer, isProxyMutant } from '../mutants/mutants.js'
 import { type MutantStack, parseMutants } from '../mutants/stack.js'
 
@@ -19,5 +20,5 @@ export function parseUrlMutants(text: string): MutantStack {
 }
 
 function suggestTarget(target: string): string {
-  return `use --subject ${target}, or choose a different mutant from npx --no-install goldeneye list mutants`
+  return `use --subject ${target}, or choose a different mutant from ${LAUNCHER} list mutants`
 }

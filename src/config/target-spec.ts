@@ -1,4 +1,5 @@
 import { UsageError } from '../core/errors.js'
+import { LAUNCHER } from '../core/launcher.js'
 import type { ServerFacts } from '../core/server-facts.js'
 import type { ClusterSettings } from '../core/topology.js'
 import {
@@ -112,7 +113,7 @@ const DUCKDB: TargetSettings = {
 const LAB: TargetSettings = {
   target: 'lab',
   settings: {
-    mutant: { takes: 'NAME (npx --no-install goldeneye list mutants)' },
+    mutant: { takes: `NAME (${LAUNCHER} list mutants)` },
     nodes: { takes: `1..${LAB_NODES_MAX}`, usual: '3' },
     tenants: { takes: '1..2', usual: '1' },
     duckdb: { takes: 'VERSION' },
@@ -125,7 +126,7 @@ const POSTGRES: TargetSettings = {
     replication: { takes: REPLICATIONS.join('|'), usual: 'async' },
     reads: { takes: POSTGRES_READS.join('|'), usual: 'linearizable' },
     standbys: { takes: `1..${LAB_NODES_MAX - 1}`, usual: '2' },
-    mutant: { takes: 'NAME (npx --no-install goldeneye list mutants)' },
+    mutant: { takes: `NAME (${LAUNCHER} list mutants)` },
   },
   short: { sync: 'replication=sync', async: 'replication=async' },
 }

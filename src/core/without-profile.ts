@@ -1,3 +1,4 @@
+import { LAUNCHER } from './launcher.js'
 import type { Ignored } from './verdict.js'
 
 /**
@@ -6,6 +7,5 @@ import type { Ignored } from './verdict.js'
  */
 export const WITHOUT_PROFILE: Ignored = {
   what: 'which OIDs stand for types that only DuckDB has',
-  because:
-    'no profile declares them for this endpoint; npx --no-install goldeneye probe profile --output FILE writes one for --profile',
+  because: `no profile declares them for this endpoint; ${LAUNCHER} probe profile --output FILE writes one for --profile`,
 }

@@ -2,6 +2,7 @@ import { fork } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { UsageError } from '../core/errors.js'
+import { LAUNCHER } from '../core/launcher.js'
 import type { MutantName } from '../mutants/mutants.js'
 import { resolveCompiledProgram } from '../targets/processes/package-folder.js'
 import type { LabEndpoint, NodeReport } from './lab.js'
@@ -62,7 +63,7 @@ export async function startBackgroundLab(options: LabUpOptions = {}): Promise<La
   if (await isUp(directory)) {
     throw new UsageError(
       `a lab is already running in ${directory}`,
-      'npx --no-install goldeneye lab status, or lab down first',
+      `${LAUNCHER} lab status, or lab down first`,
     )
   }
   makeFolder(directory)
@@ -114,7 +115,7 @@ export function sendLabAction(
 }
 
 function buildLabError(what: string, why: string): UsageError {
-  return new UsageError(`${what}: ${why}`, 'npx --no-install goldeneye lab status shows the nodes')
+  return new UsageError(`${what}: ${why}`, '${LAUNCHER} lab status shows the nodes')
 }
 
 export function labFilePath(directory: string | undefined): string {
@@ -138,7 +139,7 @@ async function callSupervisor(
   const noLab = (what: string) =>
     new UsageError(
       `no lab is running (${what} is missing or does not respond)`,
-      'npx --no-install goldeneye lab up',
+      `${LAUNCHER} lab up`,
     )
   if (!existsSync(path)) throw noLab(path)
   const { pid, port, token } = JSON.parse(readFileSync(path, 'utf8')) as LabFile

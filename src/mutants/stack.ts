@@ -1,4 +1,5 @@
 import { UsageError } from '../core/errors.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { unknownNameError } from '../core/nearest.js'
 import { getCentralFault, MUTANTS, type MutantName } from './mutants.js'
 
@@ -29,10 +30,5 @@ export function findMutant(name: string): MutantName {
   const names = MUTANTS.map((mutant) => mutant.name)
   const found = names.find((known) => known === name)
   if (found) return found
-  throw unknownNameError(
-    'there is no mutant',
-    name,
-    names,
-    'npx --no-install goldeneye list mutants',
-  )
+  throw unknownNameError('there is no mutant', name, names, `${LAUNCHER} list mutants`)
 }

@@ -1,4 +1,5 @@
 import { UsageError } from '../core/errors.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { countSmokeChecks } from './case-tables.js'
 import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
 import { hasFailed } from './checks/check-summary.js'
@@ -100,7 +101,7 @@ function suggestKnownAddCommand(findings: readonly FindingSummary[]): string | u
   const ids = all.map(({ id }) => id)
   if (ids.length === 0) return undefined
   const what = ids.length === 1 ? 'it' : 'them'
-  const command = `npx --no-install goldeneye known add ${ids.join(' ')} --issue URL --reason "..."`
+  const command = `${LAUNCHER} known add ${ids.join(' ')} --issue URL --reason "..."`
   return `fix ${what}, or mark ${what} as known: ${command}`
 }
 

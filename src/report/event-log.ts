@@ -11,6 +11,7 @@ import {
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { assert, UsageError } from '../core/errors.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { describeWriteError, writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENT_VERSION, type EventBody, eventSchema, type RunEvent } from './events.js'
 import { type Masker, maskDeep } from './mask.js'
@@ -90,7 +91,7 @@ export class EventLog {
   }
 
   #write(line: string, shouldSync: boolean): void {
-    const next = `free up disk space; to see the findings so far: npx --no-install goldeneye report ${this.folder}`
+    const next = `free up disk space; to see the findings so far: ${LAUNCHER} report ${this.folder}`
     writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
       appendFileSync(this.descriptor, line)
       if (shouldSync) fsyncSync(this.descriptor)

@@ -8,6 +8,7 @@ import {
   translateVersionChange,
 } from '../core/compat/wording.js'
 import { groupBy } from '../core/group-by.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { quoteShellWord } from '../core/shell-word.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { createLookupTable } from '../core/word-table.js'
@@ -276,10 +277,7 @@ export function replayLines(
   // A replay of a regression would keep failing after its fix, because of the server's old bugs.
   if (finding.recheck && command === 'replay')
     return [
-      [
-        'npx --no-install goldeneye check',
-        ...[...finding.recheck, ...targetFlags].map(quoteShellWord),
-      ].join(' '),
+      [`${LAUNCHER} check`, ...[...finding.recheck, ...targetFlags].map(quoteShellWord)].join(' '),
     ]
   // Encodes the case as it is in the log, so that masked secrets stay masked here.
   const blob = encodeText(finding.case)
@@ -290,9 +288,7 @@ export function replayLines(
   ]
   const isElsewhere = words.length === 0
   const lines = (isElsewhere ? ['case.sql'] : words).map((word) =>
-    ['npx --no-install goldeneye', command, ...[word, ...targetFlags].map(quoteShellWord)].join(
-      ' ',
-    ),
+    [LAUNCHER, command, ...[word, ...targetFlags].map(quoteShellWord)].join(' '),
   )
   return isElsewhere ? ['# with the case below in case.sql', ...lines] : lines
 }

@@ -1,4 +1,5 @@
 import { clip } from '../core/clip.js'
+import { LAUNCHER } from '../core/launcher.js'
 import { type CaseTables, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { ConclusionFacts } from './conclusion-facts.js'
@@ -31,8 +32,7 @@ export function explainInconclusiveRun(evidence: ConclusionFacts): MissingEviden
       const next = 'see the report for why the others failed, or raise --timeout'
       return { reason, next }
     }
-    const next =
-      'enable more oracles (npx --no-install goldeneye list oracles); if all are enabled, report this as a goldeneye bug'
+    const next = `enable more oracles (${LAUNCHER} list oracles); if all are enabled, report this as a goldeneye bug`
     return { reason: 'the canary was not caught, so the oracles prove nothing', next }
   }
   const open = evidence.open.length + evidence.unfollowed.length
@@ -62,9 +62,9 @@ function suggestMissingTablesFix(files: readonly string[]): string {
     ? files.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))
     : files
   if (files.length > 1 && files.every((file) => file.endsWith('.sql')))
-    return `each file runs in isolation; to run them as one case: cat ${inOrder.join(' ')} | npx --no-install goldeneye replay -`
+    return `each file runs in isolation; to run them as one case: cat ${inOrder.join(' ')} | ${LAUNCHER} replay -`
   if (files.length === 1 && /\.(?:csv|jsonl?|log)$/.test(first))
-    return `create the missing tables first: (cat schema.sql; npx --no-install goldeneye export ${first}) | npx --no-install goldeneye replay -`
+    return `create the missing tables first: (cat schema.sql; ${LAUNCHER} export ${first}) | ${LAUNCHER} replay -`
   return 'create the missing objects in the file, or put -- @expect catalog above each statement that should fail'
 }
 

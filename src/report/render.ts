@@ -1,5 +1,6 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
+import { LAUNCHER } from '../core/launcher.js'
 import { writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENTS_FILE } from './event-log.js'
 import { type FindingSummary, isCounted } from './findings.js'
@@ -95,7 +96,7 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
 }
 
 function formatFreeSpaceHint(folder: string): string {
-  return `free up disk space, then run: npx --no-install goldeneye report ${folder}`
+  return `free up disk space, then run: ${LAUNCHER} report ${folder}`
 }
 
 function runJson({ started, elapsedMs, finished, exitCode, reason, ...summary }: RunSummary) {

@@ -1,4 +1,5 @@
 import { UsageError } from '../core/errors.js'
+import { LAUNCHER } from '../core/launcher.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { summarizeRun } from '../report/summary.js'
 import { buildCaseKey, type Shard } from './schedule.js'
@@ -68,7 +69,7 @@ function requireSameRun(first: EventOf<'run-started'>, other: EventOf<'run-start
     if (one === two) continue
     throw new UsageError(
       `${first.run} and ${other.run} are not shards of the same run: the ${what} differs (${one ?? 'not set'} and ${two ?? 'not set'})`,
-      'name only the shards of one run; npx --no-install goldeneye report history compares runs',
+      `name only the shards of one run; ${LAUNCHER} report history compares runs`,
     )
   }
 }

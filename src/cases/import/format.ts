@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import { UsageError } from '../../core/errors.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { hasCaseTitle } from './plain-sql.js'
 import type { Origin } from './postgres/origin.js'
 import { isTranscript, startsWithSql } from './psql/transcript.js'
@@ -75,7 +76,7 @@ export const READERS: readonly Reader[] = [
     matches: (head) => /^\s*\{.*"kind"\s*:\s*"(?:sql|simple|txn|client|error)"/.test(head),
     open: async ({ path }) => new TraceReader(path),
     isPostgres: () => false,
-    howToLog: 'Record a trace with: npx --no-install goldeneye record',
+    howToLog: `Record a trace with: ${LAUNCHER} record`,
   },
   {
     ...SERVER_LOG,

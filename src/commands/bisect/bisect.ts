@@ -5,6 +5,7 @@ import { parseTargetSpec, type TargetSpec, toDuckDBTargetName } from '../../conf
 import { translateVersionChange } from '../../core/compat/wording.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import { mismatchesIn } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
@@ -85,7 +86,7 @@ export async function bisectVersions(word: string, flags: BisectFlags): Promise<
       ['changes', changes.map(({ because }) => translateVersionChange(because))],
       ['final state', listFinalStateMismatches(trial).map(({ summary }) => summary)],
     ],
-    next: `npx --no-install goldeneye replay ${quoteShellWord(name)} --reference ${before.name} --subject ${first.name}`,
+    next: `${LAUNCHER} replay ${quoteShellWord(name)} --reference ${before.name} --subject ${first.name}`,
   }
 }
 

@@ -14,6 +14,7 @@ import { clock } from '../../config/surroundings.js'
 import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import type { Outcome } from '../../core/outcome.js'
 import { disruptsNode } from '../../report/faults.js'
 import { createMasker } from '../../report/mask.js'
@@ -191,8 +192,7 @@ function resolveEndpointToClean(flags: TargetFlags): {
     ...flags,
     reference: 'none',
   })
-  const next =
-    'pass the server: npx --no-install goldeneye clean --subject postgres://user@host:5432/db'
+  const next = `pass the server: ${LAUNCHER} clean --subject postgres://user@host:5432/db`
   if (resolveSetting(flags.subject, 'subject', config.subject) === undefined)
     throw new UsageError('no server to clean was given', next)
   const spec = subject.kind === 'ducklake' ? (subject.catalog ?? subject) : subject

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import { findArchive, isFolder } from '../../core/files/file-tree.js'
 import { findUnusedPath } from '../../core/files/new-files.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import { slugify } from '../../triage/identity/case-name.js'
 import { looksLikeFolder } from '../shared/inputs/case-files.js'
@@ -36,7 +37,7 @@ function missingPathError(name: string): UsageError {
   return new UsageError(
     `there is no ${looksLikeFolder(name) ? 'folder' : 'file'} ${name}`,
     name === CORPUS
-      ? 'name a folder of cases, or create one: npx --no-install goldeneye corpus add GE-...'
+      ? `name a folder of cases, or create one: ${LAUNCHER} corpus add GE-...`
       : 'name a folder of cases, or a case file',
   )
 }

@@ -13,6 +13,7 @@ import type { Case } from '../../core/case.js'
 import { UsageError, unreachable } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { refuseToOverwrite, writeNewFile } from '../../core/files/new-files.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
 import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
@@ -74,7 +75,7 @@ async function resolveExportRequest(word: string, asked: ExportFlags) {
   if ((plan.clients || usesSecondLogin(plan)) && !LOSSLESS_FORMATS.has(format))
     throw new UsageError(
       `${file} has ${plan.clients ? 'concurrent clients' : 'two logins'}, which the ${format} format cannot express`,
-      'export it as case or blob; npx --no-install goldeneye replay runs it',
+      `export it as case or blob; ${LAUNCHER} replay runs it`,
     )
   const flags = { ...one.flags, anonymise }
   return { ...one, flags, format, name: deriveExportName(file, loaded.case), case: loaded.case }

@@ -1,4 +1,5 @@
 import { UsageError } from '../../core/errors.js'
+import { LAUNCHER } from '../../core/launcher.js'
 
 /** goldeneye's subcommands by name. A flag's key includes its argument, as in `--seed <number>`. */
 export type SubcommandTable = Readonly<
@@ -29,7 +30,7 @@ export function resolveGoldeneyeCommand(
   if (!run || FORBIDDEN.includes(subcommand))
     throw new UsageError(
       `the group ${group} contains "${words.join(' ')}", which is not a command that a gate can run`,
-      'write a goldeneye command without the npx --no-install goldeneye prefix, as in "run types --cases 40", or your own as { "shell": "make test" }',
+      `write a goldeneye command without the ${LAUNCHER} prefix, as in "run types --cases 40", or your own as { "shell": "make test" }`,
     )
   const supportedFlags = new Set(Object.keys(flags).map((flag) => flag.replace(/ .*/, '')))
   return { kind: 'goldeneye', words, subcommand, supportedFlags }

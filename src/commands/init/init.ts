@@ -3,6 +3,7 @@ import { resolveSetting } from '../../config/settings.js'
 import { parseTargetSpec, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import { printLine } from '../../report/terminal/lines.js'
 import { awaitEndpoints } from '../../runner/open-targets/await-endpoints.js'
@@ -10,18 +11,15 @@ import { resolveEndpoints } from '../../runner/open-targets/pg-side.js'
 import { formatAddress } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import type { ConnectionParameter } from '../../targets/postgres-protocol/settings/parameters.js'
 import type { RunOptions } from '../shared/options.js'
-import { createConfig, createWorkflow, detectPackageManager } from './project-files.js'
+import { createConfig, createWorkflow } from './project-files.js'
 import { toStorableUrl } from './storable-url.js'
-import { formatLauncher } from './workflow.js'
 
 const REVIEW_CLUSTER =
   'Review "cluster" in the config file. It declares what the nodes guarantee: see docs/guides/clusters.md.'
 
 /** `goldeneye init`: tests the connection, then creates the project files that are missing. Throws UsageError. */
 export async function runInitCommand(flags: RunOptions): Promise<number> {
-  const manager = detectPackageManager()
-  const launcher = formatLauncher(manager)
-  const subject = resolveSubject(flags, launcher)
+  const subject = resolveSubject(flags)
   const waitMs = parseDuration(resolveSetting(flags.wait, 'wait') ?? '0', '--wait')
   const passwords = new Map<TargetSpec, string>()
   const endpoints = resolveEndpoints(subject, { passwords, onSecret: () => undefined })
@@ -34,15 +32,15 @@ export async function runInitCommand(flags: RunOptions): Promise<number> {
 
   const needsPassword = endpoints.some(({ password }) => password)
   const isConfigNew = createConfig(url, endpoints.length > 1)
-  const workflow = createWorkflow(manager, needsPassword)
+  const workflow = createWorkflow(needsPassword)
 
   // An existing config file may name a different subject, or none.
   const target = isConfigNew ? '' : ` --subject ${quoteShellWord(url)}`
   const steps = [
     ...omitted.map(describeOmitted),
     ...(isConfigNew && endpoints.length > 1 ? [REVIEW_CLUSTER] : []),
-    `Search for bugs for one minute:\n${launcher} run${target}`,
-    `Record the server's current behavior in corpus/expected/:\n${launcher} check${target} --update`,
+    `Search for bugs for one minute:\n${LAUNCHER} run${target}`,
+    `Record the server's current behavior in corpus/expected/:\n${LAUNCHER} check${target} --update`,
     ...(workflow ? listWorkflowSteps(workflow, { needsPassword, isConfigNew }) : []),
     'Commit the new files and corpus/expected/, and add reports/ and .goldeneye/ to .gitignore.',
   ]
@@ -52,9 +50,9 @@ export async function runInitCommand(flags: RunOptions): Promise<number> {
   return EXIT.agree
 }
 
-function resolveSubject(flags: RunOptions, launcher: string): Extract<TargetSpec, { kind: 'pg' }> {
+function resolveSubject(flags: RunOptions): Extract<TargetSpec, { kind: 'pg' }> {
   const text = resolveSetting(flags.subject, 'subject')?.trim()
-  const hint = `${launcher} init --subject postgres://user@host:5432/db`
+  const hint = `${LAUNCHER} init --subject postgres://user@host:5432/db`
   if (!text) throw new UsageError('init needs the URL of the server to test', hint)
   const spec = /^postgres(?:ql)?:\/\//i.test(text) ? parseTargetSpec(text, '--subject') : undefined
   if (spec?.kind === 'pg') return spec

@@ -2,10 +2,11 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { buildConfigJsonSchema } from '../../config/config.js'
 import { findNearestConfigFile } from '../../config/find-config.js'
+import { PACKAGE_MANAGER } from '../../core/launcher.js'
 import { DEFAULT_MAX_LAG_MS } from '../../core/topology.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import { printLine } from '../../report/terminal/lines.js'
-import { isPlainFolder, type PackageManager, renderWorkflow } from './workflow.js'
+import { isPlainFolder, renderWorkflow } from './workflow.js'
 
 const CONFIG_FILE = 'goldeneye.config.json'
 const SCHEMA_FILE = 'goldeneye.schema.json'
@@ -38,25 +39,16 @@ export function createConfig(url: string, isCluster: boolean): boolean {
 }
 
 /** Creates the workflow in the repository root, where GitHub looks for it. Returns its path if it is new. */
-export function createWorkflow(
-  manager: PackageManager,
-  needsPassword: boolean,
-): string | undefined {
+export function createWorkflow(needsPassword: boolean): string | undefined {
   const root = findRepositoryRoot(resolve('.')) ?? '.'
   const path = relative('.', join(root, WORKFLOW_FILE))
   const folder = relative(root, '.').replaceAll(sep, '/')
   if (isPlainFolder(folder))
-    return createFile(path, renderWorkflow({ manager, folder, needsPassword })) ? path : undefined
+    return createFile(path, renderWorkflow({ manager: PACKAGE_MANAGER, folder, needsPassword }))
+      ? path
+      : undefined
   reportSkipped(path, "this folder's path has characters that GitHub could interpret")
   return undefined
-}
-
-/** Decides by the nearest lockfile in the repository, because a workspace has one only in its root. */
-export function detectPackageManager(folder = resolve('.')): PackageManager {
-  const has = (name: string) => existsSync(join(folder, name))
-  if (has('pnpm-lock.yaml')) return 'pnpm'
-  if (has('package-lock.json') || has('.git') || dirname(folder) === folder) return 'npm'
-  return detectPackageManager(dirname(folder))
 }
 
 function findRepositoryRoot(folder: string): string | undefined {

@@ -1,17 +1,8 @@
-const PACKAGE_MANAGERS = {
-  npm: { install: 'npm ci --allow-git=root', exec: 'npx --no-install' },
-  // npx refuses to run in a project whose `devEngines` names pnpm, which `pnpm init` writes.
-  pnpm: {
-    install: 'npm install --global pnpm && pnpm install --frozen-lockfile',
-    exec: 'pnpm exec',
-  },
-} as const
+import { LAUNCHERS, type PackageManager } from '../../core/launcher.js'
 
-export type PackageManager = keyof typeof PACKAGE_MANAGERS
-
-/** Returns the command that starts the project's own installation of goldeneye. */
-export function formatLauncher(manager: PackageManager): string {
-  return `${PACKAGE_MANAGERS[manager].exec} goldeneye`
+const INSTALL_COMMANDS: Readonly<Record<PackageManager, string>> = {
+  npm: 'npm ci --allow-git=root',
+  pnpm: 'npm install --global pnpm && pnpm install --frozen-lockfile',
 }
 
 export interface WorkflowOptions {
@@ -47,10 +38,10 @@ ${folder && defaults}    steps:
         with:
           node-version: 24
       # goldeneye must be a dependency in package.json, from a packed file or from git.
-      - run: ${PACKAGE_MANAGERS[manager].install}
+      - run: ${INSTALL_COMMANDS[manager]}
       # Start your server here, unless the runner can already reach it:
       # - run: ./start-server.sh
-      - run: ${formatLauncher(manager)} check
+      - run: ${LAUNCHERS[manager]} check
         env:
           GOLDENEYE_WAIT: 60s
 ${needsPassword ? password : ''}      - uses: actions/upload-artifact@v7

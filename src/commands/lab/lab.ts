@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import { parseCount } from '../../config/duration.js'
 import { LAB_NODES_MAX, parseTargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { unknownNameError } from '../../core/nearest.js'
 import {
   fetchLabStatus,
@@ -87,10 +88,7 @@ function parseLabAction(name: string): LabAction {
 
 function requireNodeArgument(action: string, node: string | undefined): string {
   if (node !== undefined) return node
-  throw new UsageError(
-    `lab ${action} needs a node`,
-    `for example npx --no-install goldeneye lab ${action} n2`,
-  )
+  throw new UsageError(`lab ${action} needs a node`, `for example ${LAUNCHER} lab ${action} n2`)
 }
 
 function printLabState(state: LabState, { json }: LabFlags): void {
@@ -114,6 +112,6 @@ function formatLabState({
       const applied = appliedIndex === undefined ? '' : `  applied ${appliedIndex}`
       return `${name}  ${state.padEnd(7)} ${endpoint?.host}:${endpoint?.port}${applied}${version > 1 ? `  version ${version}, DuckDB ${duckdb}` : ''}${reason ? `  ${reason}` : ''}`
     }),
-    `npx --no-install goldeneye run --profile lab --subject 'postgres://goldeneye@${hosts}/lab'`,
+    `${LAUNCHER} run --profile lab --subject 'postgres://goldeneye@${hosts}/lab'`,
   ]
 }

@@ -1,3 +1,4 @@
+import { LAUNCHER } from '../../core/launcher.js'
 import { unknownNameError } from '../../core/nearest.js'
 
 interface Entry {
@@ -10,7 +11,7 @@ interface Entry {
 const LISTS: readonly Entry[] = [
   {
     name: 'workloads',
-    summary: 'generators of test cases, for npx --no-install goldeneye run <workload>',
+    summary: `generators of test cases, for ${LAUNCHER} run <workload>`,
   },
   { name: 'oracles', summary: 'checks that decide whether results are correct, for --oracle' },
   {
@@ -21,7 +22,7 @@ const LISTS: readonly Entry[] = [
   { name: 'profiles', summary: 'server profiles, for --profile' },
   {
     name: 'types',
-    summary: 'data types that npx --no-install goldeneye probe types tests, for --type',
+    summary: `data types that ${LAUNCHER} probe types tests, for --type`,
   },
   { name: 'features', summary: 'scenarios that generated cases can cover' },
   { name: 'invariants', summary: 'rules that a valid DuckLake catalog satisfies' },

@@ -1,4 +1,5 @@
 import { EXIT } from '../../core/exit-codes.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import type { CommandResult } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
 import type { Candidate } from './coverage/candidate.js'
@@ -121,7 +122,7 @@ interface Merged {
 
 export function summarizeMerge(merged: Merged, into: string): CommandResult {
   const { taken, incoming, refused, featuresBefore, featuresAfter } = merged
-  const known = `${pluralize(refused, 'known difference')}; npx --no-install goldeneye known add accepts one`
+  const known = `${pluralize(refused, 'known difference')}; ${LAUNCHER} known add accepts one`
   return {
     exitCode: EXIT.agree,
     conclusion: `merged ${taken.length} of ${pluralize(incoming, 'new case')} into ${into}`,

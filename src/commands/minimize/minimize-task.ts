@@ -6,6 +6,7 @@ import { getConfigPathFromEnv } from '../../config/find-config.js'
 import { resolveReportsFolder, resolveSetting } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
 import { isBelow, isFolder } from '../../core/files/file-tree.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { createPrinter } from '../../report/terminal/printer.js'
 import { CORPUS } from '../corpus/corpus-folder.js'
 import type { RunOptions } from '../shared/options.js'
@@ -79,6 +80,6 @@ function requireSingleMergeFolder([into = '', ...others]: readonly string[]): vo
   if (others.length === 0 && (!existsSync(into) || isFolder(into))) return
   throw new UsageError(
     '--merge requires exactly one destination folder',
-    'pass the destination first: npx --no-install goldeneye corpus minimize corpus --merge other',
+    `pass the destination first: ${LAUNCHER} corpus minimize corpus --merge other`,
   )
 }

@@ -2,6 +2,7 @@ import { clock } from '../../config/surroundings.js'
 import { stripUrlPassword } from '../../config/target-spec.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { findUnusedPath, refuseToOverwrite } from '../../core/files/new-files.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import { describeWriteError, writeOrThrowUsageError } from '../../core/write-errors.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
@@ -103,6 +104,6 @@ function summarizeRecording({ counts }: TraceLog, file: TraceFile, to: string): 
       : `${what} in ${file.path}`,
     rows: [['not recorded', [...new Set(unfollowed)], 'info']],
     claims: [claim],
-    next: `npx --no-install goldeneye replay ${quoteShellWord(file.path)} --subject ${quoteShellWord(stripUrlPassword(to))}`,
+    next: `${LAUNCHER} replay ${quoteShellWord(file.path)} --subject ${quoteShellWord(stripUrlPassword(to))}`,
   }
 }

@@ -1,6 +1,7 @@
 import { listTargetFlags, toCommandLineArgs } from '../../config/settings.js'
 import type { Case } from '../../core/case.js'
 import { findUnusedPath } from '../../core/files/new-files.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import type { CommandResult } from '../../report/command-result.js'
@@ -81,7 +82,7 @@ export function formatCaseCommand(
   more = {},
 ): string {
   const words = [name, ...listTargetFlags(flags), ...toCommandLineArgs(more)].map(quoteShellWord)
-  return ['npx --no-install goldeneye', verb, ...words].join(' ')
+  return [LAUNCHER, verb, ...words].join(' ')
 }
 
 export function measurePlanSize(plan: Plan) {

@@ -1,6 +1,7 @@
 import { join, relative } from 'node:path'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import { type PastRun, toPastRun } from '../../report/history/past-run.js'
 import { formatHistorySummary, renderHistoryPage } from '../../report/html/history-page.js'
@@ -20,7 +21,7 @@ export async function reportHistory(named: string | undefined, flags: RunOptions
   if (runs.length === 0)
     throw new UsageError(
       `there are no runs in ${folder}`,
-      'pass the reports folder; shards must be merged first: npx --no-install goldeneye report merge',
+      `pass the reports folder; shards must be merged first: ${LAUNCHER} report merge`,
     )
   const file = join(folder, 'history.html')
   writeFileAtomically(file, renderHistoryPage(runs))

@@ -10,6 +10,7 @@ import {
 import { nextScope } from '../../config/surroundings.js'
 import { clip } from '../../core/clip.js'
 import { EXIT } from '../../core/exit-codes.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { type CaseId, type Plan, statementsOf } from '../../core/plan.js'
 import { quoteShellWord } from '../../core/shell-word.js'
@@ -126,7 +127,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   ]
   const names = flags.workload ?? []
   printLine(
-    `-- nothing was sent; to run these cases: npx --no-install goldeneye run ${[...names, ...again].map(quoteShellWord).join(' ')}`,
+    `-- nothing was sent; to run these cases: ${LAUNCHER} run ${[...names, ...again].map(quoteShellWord).join(' ')}`,
   )
   return EXIT.agree
 }

@@ -1,6 +1,7 @@
 import { mergeRepairCommands } from '../../config/lake-storage.js'
 import { getLoginTarget } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import type { FaultState } from '../../core/node-control.js'
 import { EVENT_VERSION, type RunEvent } from '../../report/events.js'
 import { createMasker } from '../../report/mask.js'
@@ -59,9 +60,7 @@ export async function removeLeftovers({ flags, specs, resumed }: RunRequest): Pr
     await removeLeftoversOf(owners, flags)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    printStderrLine(
-      'could not remove what the killed run left; use npx --no-install goldeneye clean',
-    )
+    printStderrLine(`could not remove what the killed run left; use ${LAUNCHER} clean`)
   }
 }
 

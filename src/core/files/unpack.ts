@@ -2,6 +2,7 @@ import { gunzipSync } from 'node:zlib'
 import AdmZip from 'adm-zip'
 import { Decompress } from 'fzstd'
 import { UsageError } from '../errors.js'
+import { LAUNCHER } from '../launcher.js'
 import { formatLimit, TEXT_LENGTH_MAX } from '../limits.js'
 
 const SIGNATURES = [
@@ -51,7 +52,7 @@ export function rejectPacked(bytes: Uint8Array, name: string): void {
     packing === 'tar'
       ? 'Extract it with tar -xf, and name the folder. For pg_dump -Ft, use pg_restore -f dump.sql.'
       : ['bzip2', 'xz', 'lz4'].includes(packing)
-        ? `Unpack it: ${packing} -dc FILE | npx --no-install goldeneye replay -`
+        ? `Unpack it: ${packing} -dc FILE | ${LAUNCHER} replay -`
         : 'It is compressed twice. Unpack it once, and name the result.'
   throw new UsageError(`${name}: cannot unpack this ${packing} file.`, hint)
 }
@@ -131,7 +132,7 @@ function unzipOnlyFile(bytes: Uint8Array, name: string): Uint8Array {
   if (others.length === 0) return only
   throw new UsageError(
     `${name}: this ZIP archive has ${others.length + 1} files, but one is expected here.`,
-    'Pass the archive by name: npx --no-install goldeneye replay FILE.zip',
+    `Pass the archive by name: ${LAUNCHER} replay FILE.zip`,
   )
 }
 

@@ -1,3 +1,4 @@
+import { LAUNCHER } from '../../core/launcher.js'
 import { formatAcceptedFailures } from '../checks/check-format.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import {
@@ -72,7 +73,7 @@ function formatGroups(
     ...listed.map((one) => formatFindingLine(one, paint) + formatMemberCount(one, summary)),
     hidden > 0 && `and ${pluralize(hidden, 'more finding')} in the report`,
     waiting > 0 &&
-      `${pluralize(waiting, 'finding')} not reduced yet; reduce one with: npx --no-install goldeneye reduce ID`,
+      `${pluralize(waiting, 'finding')} not reduced yet; reduce one with: ${LAUNCHER} reduce ID`,
   ]
   return [...blocks, ...joinSections([list.filter((line) => line !== false)])]
 }

@@ -3,6 +3,7 @@ import { isAboutSkipping } from '../../core/compat/findings.js'
 import { UsageError } from '../../core/errors.js'
 import { decodeText } from '../../core/files/decode-text.js'
 import { describeReadError, readBytes } from '../../core/files/read-bytes.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { shortHash } from '../../core/short-hash.js'
 import { sumBy } from '../case-tables.js'
 import { EVENTS_FILE } from '../event-log.js'
@@ -125,7 +126,7 @@ export function readGate(file: string): GateRecord {
     const isRead = error instanceof SyntaxError || error instanceof z.ZodError
     throw new UsageError(
       `${file} is not a gate record${isRead ? '' : `: ${describeReadError(error)}`}`,
-      'pass the gate.json from an earlier run of npx --no-install goldeneye gate',
+      `pass the gate.json from an earlier run of ${LAUNCHER} gate`,
     )
   }
 }

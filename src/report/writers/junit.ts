@@ -1,5 +1,5 @@
 import junitModule, { type Builder, type TestSuite } from 'junit-report-builder'
-import type { OracleSummary, WorkloadSummary } from '../case-tables.js'
+import { formatWorkloadName, type OracleSummary, type WorkloadSummary } from '../case-tables.js'
 import { formatChange } from '../checks/check-format.js'
 import { countFailing } from '../checks/check-summary.js'
 import { explainUncountedFinding, type FindingSummary, isCounted } from '../findings.js'
@@ -30,7 +30,7 @@ export function formatJunitXml(summary: RunSummary, folder: string): string {
   runSuite(builder.testSuite().name(RUN_SUITE), summary)
   const placed = repeatPerFile(summary)
   for (const workload of summary.workloads) {
-    const suite = builder.testSuite().name(sanitizeForXml(workload.workload))
+    const suite = builder.testSuite().name(formatSuiteName(workload.workload))
     suite.timestamp(summary.started.startedAt).time(workload.elapsedMs / 1000)
     for (const oracle of workload.oracles) addOracleTestCase(suite, workload, oracle)
     for (const finding of placed.filter((one) => one.workload === workload.workload))
@@ -82,7 +82,7 @@ function runSuite(suite: TestSuite, summary: RunSummary): void {
 }
 
 function addNotRunTestCase(suite: TestSuite, event: RunSummary['notRun'][number]): void {
-  const name = sanitizeForXml(event.workload)
+  const name = formatSuiteName(event.workload)
   const test = suite.name(name).testCase().className(name).name('it can be run')
   const text = sanitizeForXml(formatCaseNotRun(event))
   if (event.isLeftOut) test.skipped().standardOutput(text)
@@ -96,7 +96,7 @@ function addOracleTestCase(
 ): void {
   const test = suite
     .testCase()
-    .className(sanitizeForXml(workload))
+    .className(formatSuiteName(workload))
     .name(sanitizeForXml(oracle.oracle))
   const reasons = oracle.because.map(({ because, count }) => `${count} × ${because}`)
   const counts = `${oracle.agree} agree, ${oracle.mismatch} mismatch`
@@ -111,7 +111,7 @@ function addFindingTestCase(
   finding: FindingSummary,
   { summary, folder }: { readonly summary: RunSummary; readonly folder: string },
 ): void {
-  const test = suite.testCase().className(sanitizeForXml(finding.workload)).name(finding.id)
+  const test = suite.testCase().className(formatSuiteName(finding.workload)).name(finding.id)
   const duplicates = describeSevereDuplicates(summary.findings, [finding])
   const replay = replayLines(summary.started, finding, folder).map((line) => `replay  ${line}`)
   const text = [...formatFindingText(finding, summary), ...duplicates, ...replay].join('\n')
@@ -123,6 +123,10 @@ function addFindingTestCase(
     .failure(sanitizeForXml(formatFindingTitle(finding)), formatMismatchKind(finding.mismatch))
     .stacktrace(sanitizeForXml(text))
   test.standardOutput(`seen in ${pluralize(finding.seen.length, 'case')}`)
+}
+
+function formatSuiteName(workload: string): string {
+  return sanitizeForXml(formatWorkloadName(workload))
 }
 
 /** The library ends a CDATA section at the second `]]>` in the text, so the text may not contain any. */

@@ -6,12 +6,13 @@ import {
   printByLine,
   readGoldeneyeJson,
 } from '../../core/files/goldeneye-json.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { findNearestWord } from '../../core/nearest.js'
 
 const GUIDANCE: GoldeneyeFile = {
   kind: 'guidance',
   format: 1,
-  writtenBy: 'npx --no-install goldeneye run --guidance none',
+  writtenBy: `${LAUNCHER} run --guidance none`,
 }
 
 const count = z.number().int().nonnegative()

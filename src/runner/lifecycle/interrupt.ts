@@ -2,6 +2,7 @@ import { once, setMaxListeners } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../core/errors.js'
 import { EXIT, StoppedBySignal } from '../../core/exit-codes.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import type { CommandResult } from '../../report/command-result.js'
 import type { StopReason } from '../../report/conclusion.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
@@ -70,7 +71,7 @@ export class Interrupt {
   private handleSignal(exitCode: number): void {
     if (this.exitCode !== undefined) process.exit(exitCode)
     this.exitCode = exitCode
-    const after = 'npx --no-install goldeneye clean then removes leftovers from the server'
+    const after = `${LAUNCHER} clean then removes leftovers from the server`
     printStderrLine(`${this.how}; press Ctrl-C again to exit immediately (${after})`)
     this.controller.abort()
   }

@@ -5,6 +5,7 @@ import {
 } from '../../config/lake-storage.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { UsageError } from '../../core/errors.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import type { NodeControl } from '../../core/node-control.js'
 import { LakeStorage } from '../../targets/ducklake/s3/lake-storage.js'
 import { S3Client } from '../../targets/ducklake/s3/s3-client.js'
@@ -36,7 +37,7 @@ export async function openLakeStorage(
   around.onOpened(async () => {
     const left = await storage.finish()
     for (const url of left)
-      around.onWarning(`warning: could not remove ${url}; run npx --no-install goldeneye clean`)
+      around.onWarning(`warning: could not remove ${url}; run ${LAUNCHER} clean`)
     end({ isClean: left.length === 0 })
   })
   const reason = await storage.probe(nextScope().schema)

@@ -7,6 +7,7 @@ import {
   readGoldeneyeJson,
   unusableFileError,
 } from '../../core/files/goldeneye-json.js'
+import { LAUNCHER } from '../../core/launcher.js'
 import { CAPABILITIES, PROJECTIONS, type Profile, type TypeSpelling } from '../../core/profile.js'
 import { getBaseTypeName, parseDuckType } from '../../values/types/duck-type.js'
 
@@ -20,7 +21,7 @@ const FORMAT_WITHOUT_REFUSALS = 1
 const PROFILE: GoldeneyeFile = {
   kind: 'profile',
   format: FORMAT,
-  writtenBy: 'npx --no-install goldeneye probe profile --output <file>',
+  writtenBy: `${LAUNCHER} probe profile --output <file>`,
 }
 
 const typeSchema = z.union([

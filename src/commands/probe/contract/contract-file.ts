@@ -7,6 +7,7 @@ import {
   readGoldeneyeJson,
   unusableFileError,
 } from '../../../core/files/goldeneye-json.js'
+import { LAUNCHER } from '../../../core/launcher.js'
 import { BEHAVIOURS, type ContractReport, type FeatureResult } from './report.js'
 
 const FORMAT = 1
@@ -14,7 +15,7 @@ const FORMAT = 1
 const CONTRACT: GoldeneyeFile = {
   kind: 'contract',
   format: FORMAT,
-  writtenBy: 'npx --no-install goldeneye probe sql --output <file>',
+  writtenBy: `${LAUNCHER} probe sql --output <file>`,
 }
 
 const entrySchema = z.strictObject({

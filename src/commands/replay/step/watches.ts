@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { SideSpecs } from '../../../config/side-specs.js'
 import { UsageError } from '../../../core/errors.js'
+import { LAUNCHER } from '../../../core/launcher.js'
 import type { Kept } from '../../../core/target.js'
 import type { ExecutionObserver } from '../../../execute/execute.js'
 import { Dialogue } from '../../../report/terminal/dialogue.js'
@@ -108,7 +109,7 @@ export function validateInspectionFlags(
   if (place.cases.length > 1)
     throw new UsageError(
       `${flag} requires a single case, got ${place.cases.length}`,
-      `name one file: npx --no-install goldeneye replay ${place.cases[0]?.name} ${flag}`,
+      `name one file: ${LAUNCHER} replay ${place.cases[0]?.name} ${flag}`,
     )
   const [one] = place.cases
   if (one?.loaded.case.plan.clients)
@@ -124,6 +125,6 @@ export function validateInspectionFlags(
   if (keep && hasOwnLab(place.specs) && !place.isTerminal)
     throw new UsageError(
       'the temporary lab is removed when this command exits, so there is nothing to keep',
-      'start a persistent lab with npx --no-install goldeneye lab up, and pass its URL with --subject',
+      `start a persistent lab with ${LAUNCHER} lab up, and pass its URL with --subject`,
     )
 }

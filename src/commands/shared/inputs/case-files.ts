@@ -6,6 +6,7 @@ import { isStandardInput } from '../../../cases/import/format.js'
 import { UsageError } from '../../../core/errors.js'
 import { isFolder, isZip, listFiles, resolveRealPath } from '../../../core/files/file-tree.js'
 import { describeReadError } from '../../../core/files/read-bytes.js'
+import { LAUNCHER } from '../../../core/launcher.js'
 
 const FINDING_ID = /^GE-[0-9a-f]{8}$/
 
@@ -74,7 +75,7 @@ function buildNoCasesError(folder: string, skipped: readonly FolderEntry[]): Usa
   return new UsageError(
     `${folder} contains no cases (.case.sql, .sql, .jsonl, .test)`,
     isAlembic
-      ? 'write the migrations as SQL: alembic upgrade head --sql | npx --no-install goldeneye replay -'
+      ? `write the migrations as SQL: alembic upgrade head --sql | ${LAUNCHER} replay -`
       : 'pass a case file, or a folder that contains cases',
   )
 }

@@ -9,6 +9,7 @@ import { resolveSearch } from '../../../config/search-settings.js'
 import { lookUpSecret } from '../../../config/secret.js'
 import { resolveReportsFolder, resolveSides, type TargetFlags } from '../../../config/settings.js'
 import { UsageError } from '../../../core/errors.js'
+import { LAUNCHER } from '../../../core/launcher.js'
 import type { Step } from '../../../core/plan.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import { readRun } from '../../../report/render.js'
@@ -51,7 +52,7 @@ export function readConfirmedMismatch(file: string): z.output<typeof mismatchFil
   if (record.status !== 'unconfirmed') return record
   throw new UsageError(
     `${basename(dirname(file))}: this mismatch occurred once and did not reproduce`,
-    `run it again first, with the --subject of its run: npx --no-install goldeneye replay ${file}`,
+    `run it again first, with the --subject of its run: ${LAUNCHER} replay ${file}`,
   )
 }
 
@@ -61,7 +62,7 @@ function readMismatch(file: string): z.output<typeof mismatchFile> {
   } catch {
     throw new UsageError(
       `${file} is damaged or was not written by goldeneye`,
-      'copy it again, or regenerate it from its run: npx --no-install goldeneye report reports/<run>',
+      `copy it again, or regenerate it from its run: ${LAUNCHER} report reports/<run>`,
     )
   }
 }
@@ -99,7 +100,7 @@ function readRunTargetFlags(file: string): TargetFlags | undefined {
   } catch {
     throw new UsageError(
       `${run} is damaged, so the targets of this finding are unknown`,
-      `name them with --subject, or regenerate the file: npx --no-install goldeneye report ${dirname(run)}`,
+      `name them with --subject, or regenerate the file: ${LAUNCHER} report ${dirname(run)}`,
     )
   }
 }

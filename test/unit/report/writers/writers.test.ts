@@ -323,3 +323,15 @@ test('a failed write leaves no temporary file behind', () => {
   expect(readdirSync(out)).toEqual(['taken'])
   expect(existsSync(join(out, 'taken'))).toBe(true)
 })
+
+test('JUnit calls the smoke checks by their displayed name', () => {
+  const workload = 'questions'
+  const events = numbered([
+    started,
+    finishedCase(1, { workload }),
+    { type: 'case-not-run', workload, index: 2, because: 'no time', isLeftOut: true },
+  ])
+  const xml = formatJunitXml(summarizeRun(events), 'reports/a')
+  expect(xml).toContain('classname="smoke checks"')
+  expect(xml).not.toContain(workload)
+})

@@ -6,13 +6,14 @@ import {
   readGoldeneyeJson,
   unusableFileError,
 } from '../../../../core/files/goldeneye-json.js'
+import { LAUNCHER } from '../../../../core/launcher.js'
 import { type Capability, PROJECTIONS, type Profile } from '../../../../core/profile.js'
 import { recordedClusterSchema } from './recorded-cluster.js'
 
 export const SUITE_FILE: GoldeneyeFile = {
   kind: 'suite',
   format: 1,
-  writtenBy: 'npx --no-install goldeneye check --update --regenerate',
+  writtenBy: `${LAUNCHER} check --update --regenerate`,
 }
 
 const typeSchema = z.object({
