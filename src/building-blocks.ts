@@ -222,6 +222,7 @@ export { chooseNodes, listNeededActions } from './core/fault-step.js'
 export { hasAnswer } from './core/history.js'
 export { defineDecimalType } from './generate/columns/numbers.js'
 export { STEP_SCENARIOS } from './generate/faults/scenarios.js'
+export { readAttach } from './sql/attach.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
 export type { Alteration } from './sql/ddl/alteration.js'
 export type { ColumnDefinition, ConstraintDefinition } from './sql/ddl/definitions.js'
@@ -232,7 +233,7 @@ export {
   quoteIdentifier,
   quoteString,
 } from './sql/identifiers.js'
-export { significantTokens, type Token, wordOf } from './sql/lexer.js'
+export { getTokenEnd, isIdentifier, significantTokens, type Token, wordOf } from './sql/lexer.js'
 export { formatTextLiteral } from './sql/parameters.js'
 export type { Grammar } from './sql/peg/grammar.js'
 export { parseText, type SyntaxNode, type SyntaxTree } from './sql/peg/parse.js'
@@ -246,7 +247,13 @@ export {
   isDml,
   mayChangeRows,
 } from './sql/statement-classes.js'
-export { endsTransaction, statementKind } from './sql/statement-kind.js'
+export {
+  endsTransaction,
+  isCommitOrRollback,
+  listStatementKinds,
+  statementKind,
+} from './sql/statement-kind.js'
+export { readTarget } from './sql/statement-target.js'
 export { copiedRows } from './targets/duckdb/copy-in/read-rows.js'
 export { duckdbGrammar } from './targets/duckdb/grammar.js'
 export { withMirrorDatabase } from './targets/ducklake/mirror-database.js'

@@ -184,6 +184,8 @@ const SQL_READING: readonly (readonly [
     /function normalizeIdentifier|(?:identifierName\((?:[^()]|\([^()]*\))*\)|replaceAll\('"+', '"?'\))\s*\.toLowerCase/,
     [],
   ],
+  ['list the synonyms of ROLLBACK', /\brollback\|abort\b|\['ABORT'/i, []],
+  ['list the scopes of SET', /(?:(?:GLOBAL|SESSION|LOCAL)(?:\||', ')){2}/, []],
   ['define a token reader', /this\.tokens = (?:significantTokens|tokenize)/, []],
 ]
 

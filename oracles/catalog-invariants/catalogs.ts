@@ -1,4 +1,5 @@
 import type { DuckLakeVersion, Plan, Statement, Step } from '../../src/building-blocks.js'
+import { isCommitOrRollback } from '../../src/building-blocks.js'
 import {
   type MetadataStatement,
   parseMetadataStatements,
@@ -108,7 +109,7 @@ class Walk {
     }
     if (!one.target && isExpectedToSucceed(sent)) this.noteSpec(one)
     if (one.kind === 'BEGIN') open.isTransaction = true
-    else if (one.kind === 'COMMIT' || one.kind === 'ROLLBACK') {
+    else if (isCommitOrRollback(one.kind)) {
       this.finish(open, true, one.kind === 'COMMIT' && isExpectedToSucceed(sent))
       open.isTransaction = false
     } else if (one.target) {

@@ -4,6 +4,7 @@ import {
   endsTransaction,
   groupBy,
   listDdl,
+  listStatementKinds,
   type Plan,
   SqlText,
   type Step,
@@ -109,7 +110,7 @@ function listIdlePoints({ steps }: Plan): readonly Checkpoint[] {
 }
 
 export function listKinds(step: Step): readonly string[] {
-  return splitStatements(getSql(step)).map(({ text }) => statementKind(text))
+  return listStatementKinds(getSql(step))
 }
 
 function getSql(step: Step): string {

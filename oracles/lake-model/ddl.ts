@@ -2,7 +2,9 @@ import {
   type Alteration,
   type Ddl,
   type Failure,
+  isIdentifier,
   normalizeIdentifier,
+  readTarget,
   SqlText,
 } from '../../src/building-blocks.js'
 import { isLakeLimit, isPromotion } from './limits.js'
@@ -16,7 +18,6 @@ import {
   Unmodelled,
 } from './mirror.js'
 import { type LakeView, requireTable, resolveName, rewriteForMirrorTables } from './translate.js'
-import { findTarget } from './writes.js'
 
 /** A DDL statement, the object that it names, and the text after that name. */
 export interface LakeDdl {
@@ -29,7 +30,7 @@ export interface LakeDdl {
 export function resolveDdl(sql: SqlText, ddl: Ddl, view: LakeView): LakeDdl {
   const name = resolveName(new SqlText(ddl.table).readPath(0).parts, view)
   if (!name || ddl.isTemporary) throw new Unmodelled(`this form of ${ddl.kind} is not modelled`)
-  return { sql, ddl, name, body: sql.part(sql.readPath(findTarget(sql)).end) }
+  return { sql, ddl, name, body: sql.part(readTarget(sql.text)?.end ?? 0) }
 }
 
 /** Returns the tables after the statement. Throws Rejected if it has to fail, or Unmodelled. */
@@ -130,7 +131,7 @@ async function setLayout(table: TableVersion, { action, value = '' }: Alteration
   // Plain DuckDB has no `bucket`, and a key's column must exist whatever its type.
   const columns = keys.readList(0).items.map((key) => key.readList(1).items.at(-1) ?? key)
   for (const { tokens } of columns)
-    if (tokens.every(({ kind }) => kind === 'word' || kind === 'quoted-identifier'))
+    if (tokens.every(isIdentifier))
       await mirror.define(`SELECT ${tokens[0]?.text} FROM ${table.mirror} LIMIT 0`)
   return { ...table, layout: { ...table.layout, [action]: keys.listNames() } }
 }

@@ -1,5 +1,6 @@
 import {
   changesRows,
+  isCommitOrRollback,
   type Outcome,
   type Plan,
   type SqlText,
@@ -57,7 +58,7 @@ export function listOperations(plan: Plan, stepIndex: number): readonly string[]
     const kind = step.kind === 'statement' ? statementKind(step.statement.sql) : ''
     if ([...open].some((session) => session !== step.session)) operations.add('concurrency')
     if (kind === 'BEGIN') open.add(step.session)
-    if (kind === 'COMMIT' || kind === 'ROLLBACK') open.delete(step.session)
+    if (isCommitOrRollback(kind)) open.delete(step.session)
   }
   if (open.has(steps.at(-1)?.session ?? '')) operations.add('open transaction')
   return [...operations].sort()

@@ -1,4 +1,5 @@
 import type { SqlText } from '../../src/building-blocks.js'
+import { readAttach } from '../../src/building-blocks.js'
 
 /** The functions that a statement calls, without the prefix `ducklake_`. */
 export function listLakeCalls(sql: SqlText): readonly string[] {
@@ -12,10 +13,8 @@ export interface Attachment {
 
 /** Reads `ATTACH 'ducklake:...' AS alias`. */
 export function readAttachment(sql: SqlText): Attachment | undefined {
-  if (sql.word(0) !== 'ATTACH') return undefined
-  const at = sql.find('AS')
-  const path = sql.name(at - 1)
-  return path.startsWith('ducklake:') ? { path, alias: sql.name(at + 1) } : undefined
+  const { path = '', alias } = readAttach(sql.text) ?? {}
+  return alias && /^ducklake:/i.test(path) ? { path: path.toLowerCase(), alias } : undefined
 }
 
 /** Operations that can remove snapshots or files that an open transaction still needs. */

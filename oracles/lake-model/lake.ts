@@ -1,10 +1,12 @@
 import {
   changesSchema,
   type Failure,
+  isCommitOrRollback,
   isSuccess,
   normalizeIdentifier,
   type Outcome,
   readDdl,
+  readTarget,
   type SqlText,
   type StepRecord,
   statementKind,
@@ -22,7 +24,7 @@ import {
 import { findTable, type Mirror, Rejected, type Tables, Unmodelled } from './mirror.js'
 import { Snapshots } from './snapshots.js'
 import { type LakeView, resolveName, rewriteForMirrorTables } from './translate.js'
-import { applyWrite, findTarget } from './writes.js'
+import { applyWrite } from './writes.js'
 
 /** A transaction takes its snapshot when it first uses the lake, not at BEGIN. */
 interface Transaction {
@@ -115,7 +117,7 @@ export class Lake {
   private async dispatch(sql: SqlText, session: Session, actual: Outcome) {
     const kind = statementKind(sql.text)
     if (actual.kind === 'error' && /^(?:not-sent|parser)$/.test(actual.errorClass)) return undefined
-    if (kind === 'COMMIT' || kind === 'ROLLBACK') return this.finish(session, kind, actual)
+    if (isCommitOrRollback(kind)) return this.finish(session, kind, actual)
     if (session.status === 'failed') return undefined
     if (/^(?:BEGIN|ATTACH|DETACH|USE|SET|RESET)$/.test(kind)) {
       if (isSuccess(actual)) await this.configure(sql, session)
@@ -143,7 +145,7 @@ export class Lake {
   /** Only the names of views are modelled. */
   private followView(sql: SqlText, view: LakeView, actual: Outcome): void {
     const { isConditional, isTemporary, alteration } = readDdl(sql.text) ?? {}
-    const { parts } = sql.readPath(findTarget(sql))
+    const { parts } = sql.readPath(readTarget(sql.text)?.start ?? 0)
     const name = resolveName(parts, view)
     if (name && findTable(view.tables, name) && !isConditional && !isTemporary && !alteration)
       throw new Rejected('catalog', 'a table has that name')

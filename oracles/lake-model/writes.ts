@@ -1,4 +1,10 @@
-import { type Outcome, quoteIdentifier, SqlText, statementKind } from '../../src/building-blocks.js'
+import {
+  type Outcome,
+  quoteIdentifier,
+  readTarget,
+  SqlText,
+  statementKind,
+} from '../../src/building-blocks.js'
 import { expandMergeShorthand } from './merge-shorthand.js'
 import {
   NEXT_ID,
@@ -43,13 +49,6 @@ const APPLY: ReadonlyMap<string, Apply> = new Map([
   ['MERGE', modifyRows],
 ])
 
-const BEFORE_NAME = /^(?:INTO|FROM|OR|REPLACE|TABLE|VIEW|SCHEMA|IF|NOT|EXISTS)$/
-
-/** The position of the name of the object that a statement changes. */
-export function findTarget(sql: SqlText): number {
-  return sql.tokens.findIndex((_, at) => at > 0 && !BEFORE_NAME.test(sql.word(at)))
-}
-
 /** Applies DML to the mirror. Throws Rejected or Unmodelled. */
 export async function applyWrite(whole: SqlText, view: LakeView): Promise<WriteResult> {
   const verbAt =
@@ -58,7 +57,7 @@ export async function applyWrite(whole: SqlText, view: LakeView): Promise<WriteR
       : 0
   const sql = verbAt > 0 ? new SqlText(whole.slice(verbAt)) : whole
   const kind = statementKind(sql.text)
-  const start = findTarget(sql)
+  const start = readTarget(sql.text)?.start ?? 0
   const { parts, end } = sql.readPath(start)
   const name = resolveName(parts, view)
   const apply = APPLY.get(kind)

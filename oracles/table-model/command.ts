@@ -1,4 +1,6 @@
 import {
+  getTokenEnd,
+  isIdentifier,
   lastName,
   nodesOf,
   normalizeIdentifier,
@@ -50,10 +52,6 @@ export function printNodeSql({ tree, params, types }: Command, { start, end }: S
     .join('')
 }
 
-function getTokenEnd(token: SyntaxTree['tokens'][number] | undefined): number {
-  return token ? token.start + token.text.length : 0
-}
-
 function inlineParameter(place: string, params: readonly Parameter[]): string {
   const given = params[Number(place.slice(1)) - 1]
   if (!given) throw new NotPredicted('it has named parameters')
@@ -71,9 +69,7 @@ export function collectIdentifiers(
   { tree }: Command,
   { start, end }: SyntaxNode,
 ): ReadonlySet<string> {
-  const names = tree.tokens
-    .slice(start, end)
-    .filter(({ kind }) => kind === 'word' || kind === 'quoted-identifier')
+  const names = tree.tokens.slice(start, end).filter(isIdentifier)
   return new Set(names.map(({ text }) => normalizeIdentifier(text)))
 }
 

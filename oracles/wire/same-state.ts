@@ -1,6 +1,7 @@
 import {
   type Evidence,
   hasAnswer,
+  isCommitOrRollback,
   isSuccess,
   listResetSessions,
   splitStatements,
@@ -45,7 +46,7 @@ function listWritesBefore(
       const kind = statementKind(text)
       const pending = open.get(step.session)
       if (kind === 'COMMIT') committed.push(...(pending ?? []))
-      if (kind === 'COMMIT' || kind === 'ROLLBACK') open.delete(step.session)
+      if (isCommitOrRollback(kind)) open.delete(step.session)
       else if (kind === 'BEGIN') open.set(step.session, pending ?? [])
       else if (isDone && kind !== 'SELECT') (pending ?? committed).push(step.statement.same ?? text)
     }

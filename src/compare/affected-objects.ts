@@ -1,26 +1,18 @@
 import { type Evidence, findTransactionSteps, type History } from '../core/history.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
-import { normalizeIdentifier } from '../sql/identifiers.js'
-import { significantTokens } from '../sql/lexer.js'
+import { listIdentifiers, normalizeIdentifier } from '../sql/identifiers.js'
+import { isIdentifier, significantTokens } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { changesSchema, mayChangeRows } from '../sql/statement-classes.js'
-import { statementKind } from '../sql/statement-kind.js'
+import { isReadKind, statementKind } from '../sql/statement-kind.js'
+import { readTarget } from '../sql/statement-target.js'
 import { hasDivergedStatus } from './consequences.js'
-
-const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE', 'EXPLAIN'])
 
 /** Statements that change one object, which is the first name in the statement. */
 function changesOneObject(kind: string): boolean {
   return mayChangeRows(kind) || changesSchema(kind)
 }
-
-/** Keywords that may come between a statement's first word and the name of the object that it changes. */
-const BEFORE_NAME = new Set([
-  ...['or', 'replace', 'temp', 'temporary', 'unique', 'recursive', 'table', 'view', 'schema'],
-  ...['index', 'sequence', 'type', 'macro', 'function', 'into', 'from', 'only', 'if', 'not'],
-  ...['exists', 'concurrently'],
-])
 
 /**
  * Tracks the objects that may differ between the sides after a mismatch. A later difference in a
@@ -74,7 +66,7 @@ export class AffectedObjects {
       // affected. COPY FROM DATABASE names none of its tables.
       const isUnnamed = kind === 'COPY' && /\bTO\s+'|\bFROM\s+DATABASE\b/i.test(text)
       const target = changesOneObject(kind) && !isUnnamed ? findChangedObjectName(text) : undefined
-      if (READS.has(kind)) continue
+      if (isReadKind(kind) || kind === 'EXPLAIN') continue
       if (target === undefined) this.isEverything = true
       else
         for (const name of getCachedRelatedObjects(this.plan).get(target) ?? [target])
@@ -115,6 +107,7 @@ function getCachedRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<st
   return related
 }
 
+/** A column or keyword that shares an object's name only makes the oracle more cautious. */
 export function listStepIdentifiers(step: Step): readonly string[] {
   const names = NAMES.get(step) ?? listStepSqlTexts(step).flatMap(listIdentifiers)
   NAMES.set(step, names)
@@ -134,25 +127,10 @@ function listStepSqlTexts(step: Step): readonly string[] {
 
 /** Returns the unqualified name of the object that a statement changes, or undefined if it is unclear. */
 function findChangedObjectName(sql: string): string | undefined {
-  const tokens = significantTokens(sql).slice(1)
-  let at = tokens.findIndex(({ text }) => !BEFORE_NAME.has(text.toLowerCase()))
-  while (tokens[at + 1]?.text === '.') at += 2
-  const token = tokens[at]
-  return token && isName(token.kind) ? normalizeIdentifier(token.text) : undefined
-}
-
-/**
- * Lists every word of a statement. A column or keyword that shares an object's name only makes the
- * oracle more cautious.
- */
-function listIdentifiers(sql: string): readonly string[] {
-  return significantTokens(sql)
-    .filter(({ kind }) => isName(kind))
-    .map(({ text }) => normalizeIdentifier(text))
-}
-
-function isName(kind: string): boolean {
-  return kind === 'word' || kind === 'quoted-identifier'
+  // A secret need not have a name, so all secrets count as one object.
+  if (statementKind(sql).endsWith(' SECRET')) return 'secret'
+  const target = readTarget(sql)
+  return target && isIdentifier(significantTokens(sql)[target.end - 1]) ? target.name : undefined
 }
 
 /** Maps each object that a plan creates to the objects that are created from it or with it. */

@@ -4,7 +4,7 @@ import { type Statement, statement } from '../core/statement.js'
 import type { BatchConditions, Limits, Session } from '../core/target.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
-import { statementKind } from '../sql/statement-kind.js'
+import { controlsTransaction, isCommitOrRollback, statementKind } from '../sql/statement-kind.js'
 
 /**
  * How the reference emulates the subject's intentional differences, so that both continue from the
@@ -147,8 +147,6 @@ async function parseError(batch: Statement, send: StatementSender): Promise<Repl
   return isUnparsed ? { outcomes: [first], status: reply.status } : undefined
 }
 
-const ENDS = new Set(['COMMIT', 'ROLLBACK'])
-
 class Batch {
   private readonly outcomes: Outcome[] = []
   private status: TransactionStatus | undefined = 'I'
@@ -172,12 +170,12 @@ class Batch {
       this.outcomes.push({ kind: 'done', affected: undefined, tag: 'BEGIN' })
       return
     }
-    if (this.block === 'none' && kind !== 'BEGIN' && !ENDS.has(kind)) await this.open()
+    if (this.block === 'none' && !controlsTransaction(kind)) await this.open()
     const reply = await this.send(one)
     this.outcomes.push(...reply.outcomes)
     this.status = reply.status
     if (kind === 'BEGIN') this.block = 'explicit'
-    if (ENDS.has(kind)) this.block = 'none'
+    if (isCommitOrRollback(kind)) this.block = 'none'
   }
 
   /** Ends the implicit transaction. If its COMMIT fails, that error replaces the last statement's result. */

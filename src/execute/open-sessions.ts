@@ -5,7 +5,7 @@ import { type Statement, statement } from '../core/statement.js'
 import type { Limits, Scope, Session, Target } from '../core/target.js'
 import { leavesSessionState } from '../sql/session-state.js'
 import { splitStatements } from '../sql/split.js'
-import { statementKind } from '../sql/statement-kind.js'
+import { changesSetting, isCommitOrRollback, statementKind } from '../sql/statement-kind.js'
 import { DialectSession } from './dialect-session.js'
 import { countWrites } from './write-counts.js'
 
@@ -153,7 +153,6 @@ export class OpenSessions {
   }
 }
 
-const SETTINGS = /^(?:SET|RESET|USE)$/
 /** Settings that end with the transaction. */
 const LOCAL = /^set\s+(?:local|transaction|constraints)\b/i
 
@@ -183,10 +182,10 @@ export class SessionState {
     const texts = splitStatements(statement.sql).map(({ text }) => text)
     for (const text of texts) {
       const kind = statementKind(text)
-      if (SETTINGS.test(kind)) this.set(text, statement, reply)
+      if (changesSetting(kind)) this.set(text, statement, reply)
       else if (kind === 'BEGIN') this.isOpen = true
       else if (leavesSessionState(text)) this.hasUnrestorableState = true
-      if (kind === 'COMMIT' || kind === 'ROLLBACK') this.isOpen = false
+      if (isCommitOrRollback(kind)) this.isOpen = false
     }
   }
 

@@ -2,9 +2,7 @@ import { FAULT_SESSION } from '../core/fault-step.js'
 import type { StepRecord } from '../core/history.js'
 import { isSuccess, type Reply } from '../core/outcome.js'
 import { type Plan, SCRATCH_DATABASE, statementAt } from '../core/plan.js'
-
-const ADDS_INDEX =
-  /^(?:CREATE (?:UNIQUE )?INDEX|ALTER TABLE .*\bADD\b.*\b(?:PRIMARY KEY|UNIQUE))\b/is
+import { mayBuildIndex } from '../sql/ddl/read-ddl.js'
 
 /**
  * DuckDB can abort if an index is built over rows that another client's transaction still sees. So a
@@ -17,7 +15,7 @@ export function withholdOutsideScratch(
   records: readonly StepRecord[],
 ): Reply | undefined {
   const getSql = (at: number) => statementAt(plan, at)?.sql ?? ''
-  if (!plan.features.includes(SCRATCH_DATABASE) || !ADDS_INDEX.test(getSql(stepIndex)))
+  if (!plan.features.includes(SCRATCH_DATABASE) || !mayBuildIndex(getSql(stepIndex)))
     return undefined
   // This session indexes only a table that it has just created, and that has no rows yet.
   if (plan.steps[stepIndex]?.session === FAULT_SESSION) return undefined

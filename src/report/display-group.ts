@@ -4,8 +4,7 @@ import { type UpgradedMismatch, upgradeMismatch } from '../core/compat/older-fac
 import { identifierName } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
 import { significantTokens, wordOf } from '../sql/lexer.js'
-import { splitStatements } from '../sql/split.js'
-import { statementKind } from '../sql/statement-kind.js'
+import { listStatementKinds, statementKind } from '../sql/statement-kind.js'
 import { parseMarked } from '../values/postgres/column-reader.js'
 import { anyDuckType, getBaseTypeName, isList } from '../values/types/duck-type.js'
 
@@ -28,7 +27,7 @@ export function getDisplayGroup(
   )
   const { code = mismatch.mismatch, facts } = upgraded
   const symptom = describeSymptom(upgraded, sql)
-  const kinds = [...new Set(splitStatements(sql).map(({ text }) => statementKind(text)))]
+  const kinds = [...new Set(listStatementKinds(sql))]
   const kind = isRegression ? kinds.join('; ') : symptom === undefined && classifyBatch(kinds)
   return [code, facts.variant, symptom, kind].filter(Boolean).join(' | ')
 }

@@ -1,5 +1,6 @@
 import type { Plan, Step } from '../core/plan.js'
 import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
+import { readSetting } from '../sql/setting.js'
 import { namesCaseDatabase, readsSharedCatalog } from '../sql/shared-state.js'
 import { splitStatements } from '../sql/split.js'
 
@@ -84,9 +85,7 @@ function findExclusiveReasonInTokens(tokens: readonly Token[]): string | undefin
 const SHARED = 'it reads state that all cases share'
 
 function changesSharedSettings(tokens: readonly Token[]): boolean {
-  const [verb = '', scope = '', name = ''] = tokens.map(wordOf)
-  if (verb !== 'SET' && verb !== 'RESET') return false
-  if (scope === 'GLOBAL') return true
-  const isScoped = scope === 'SESSION' || scope === 'LOCAL'
-  return !OWN_SETTINGS.has(isScoped ? name : scope)
+  if (!/^(?:RE)?SET$/.test(wordOf(tokens[0]))) return false
+  const { scope, name } = readSetting(tokens)
+  return scope === 'GLOBAL' || !OWN_SETTINGS.has(wordOf(name))
 }

@@ -5,6 +5,7 @@ import type { Plan } from '../core/plan.js'
 import { type Statement, statement } from '../core/statement.js'
 import type { Limits, Scope, Session, Target } from '../core/target.js'
 import { executePlan } from '../execute/execute.js'
+import { readDdl } from '../sql/ddl/read-ddl.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
 import { splitStatements } from '../sql/split.js'
 import { isSelectOrDml } from '../sql/statement-classes.js'
@@ -83,8 +84,6 @@ export async function queryFunctionNames(
     await target.clean(scope)
   }
 }
-
-const CREATES_FROM_QUERY = /^CREATE\b[^(]*\bTABLE\b[^(]*\bAS\b/i
 
 class Explainer {
   readonly explained: string[] = []
@@ -170,5 +169,8 @@ function isBatch({ sql }: Statement): boolean {
 function listExplainableTexts({ sql, wire }: Statement): readonly string[] {
   if (wire?.describeOnly) return []
   const texts = splitStatements(sql).map(({ text }) => text)
-  return texts.filter((text) => isSelectOrDml(statementKind(text)) || CREATES_FROM_QUERY.test(text))
+  return texts.filter((text) => {
+    const kind = statementKind(text)
+    return isSelectOrDml(kind) || (kind === 'CREATE TABLE' && readDdl(text)?.query !== undefined)
+  })
 }

@@ -1,6 +1,7 @@
 import type { Plan, Step } from '../core/plan.js'
 import type { Capability, Profile } from '../core/profile.js'
 import type { Statement } from '../core/statement.js'
+import { readAttach } from '../sql/attach.js'
 import { significantTokens } from '../sql/lexer.js'
 import { findPlaceholders } from '../sql/placeholders.js'
 import { isDml } from '../sql/statement-classes.js'
@@ -59,16 +60,12 @@ function listStatementCapabilities({
 }
 
 function isAttachOfMemory(sql: string): boolean {
-  if (statementKind(sql) !== 'ATTACH') return false
-  return significantTokens(sql).some(({ kind, text }) => kind === 'string' && text === "':memory:'")
+  return readAttach(sql)?.path === ':memory:'
 }
 
 /** `ATTACH 'ducklake:...'` works only on a side that is itself a DuckLake client. */
 function isAttachOfLake(sql: string): boolean {
-  if (statementKind(sql) !== 'ATTACH') return false
-  return significantTokens(sql).some(
-    ({ kind, text }) => kind === 'string' && text.startsWith("'ducklake:"),
-  )
+  return readAttach(sql)?.path.startsWith('ducklake:') ?? false
 }
 
 function listWriteCapabilities(sql: string): readonly (readonly [Capability, boolean])[] {

@@ -1,3 +1,5 @@
+import { isIdentifier, significantTokens } from './lexer.js'
+
 /** A name as a quoted identifier: `we"ird` becomes `"we""ird"`. */
 export function quoteIdentifier(name: string): string {
   return `"${name.replaceAll('"', '""')}"`
@@ -26,4 +28,11 @@ export function foldPostgresIdentifier(text: string): string {
 /** A key for a qualified name such as `s."T"`. Names that differ only in quotes or case share it. */
 export function normalizeQualifiedName(text: string): string {
   return text.replaceAll('"', '').toLowerCase()
+}
+
+/** Every word and quoted identifier of a text, in lower case: a superset of the tables that it names. */
+export function listIdentifiers(sql: string): readonly string[] {
+  return significantTokens(sql)
+    .filter(isIdentifier)
+    .map(({ text }) => normalizeIdentifier(text))
 }

@@ -66,6 +66,16 @@ export function wordOf(token: Token | undefined): string {
   return token?.kind === 'word' ? token.text.toUpperCase() : ''
 }
 
+/** A word or a quoted identifier. A word may also be a keyword. */
+export function isIdentifier(token: Token | undefined): boolean {
+  return token?.kind === 'word' || token?.kind === 'quoted-identifier'
+}
+
+/** The offset after a token, or 0 without one. */
+export function getTokenEnd(token: Token | undefined): number {
+  return token ? token.start + token.text.length : 0
+}
+
 export function isSignificant(token: Token): boolean {
   return token.kind !== 'whitespace' && token.kind !== 'comment'
 }

@@ -1,6 +1,12 @@
 import { getBracketDepthChange } from './brackets.js'
 import { memoizeByText } from './cached-by-text.js'
-import { scanSignificantTokens, significantTokens, type Token, wordOf } from './lexer.js'
+import {
+  readLeadingWords,
+  scanSignificantTokens,
+  significantTokens,
+  type Token,
+  wordOf,
+} from './lexer.js'
 import { splitStatements } from './split.js'
 import { isDml } from './statement-classes.js'
 
@@ -14,15 +20,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   ABORT: 'ROLLBACK',
   DESC: 'DESCRIBE',
 }
-const RETURN_ROWS = new Set([
-  'SELECT',
-  'SHOW',
-  'DESCRIBE',
-  'SUMMARIZE',
-  'EXPLAIN',
-  'CALL',
-  'PRAGMA',
-])
+const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE'])
+const RETURN_ROWS = new Set([...READS, 'EXPLAIN', 'CALL', 'PRAGMA'])
 
 /**
  * Returns the statement's kind in uppercase, such as `CREATE TABLE` or `SELECT` (also for FROM,
@@ -81,15 +80,39 @@ function uppercaseWordOrOperator(token: Token | undefined): string {
   return token.kind === 'word' || token.kind === 'operator' ? token.text.toUpperCase() : ''
 }
 
-const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE'])
+export function listStatementKinds(sql: string): readonly string[] {
+  return splitStatements(sql).map(({ text }) => statementKind(text))
+}
+
+/** Excludes EXPLAIN, CALL and PRAGMA, which return rows but may also write. */
+export function isReadKind(kind: string): boolean {
+  return READS.has(kind)
+}
 
 export function isRead(sql: string): boolean {
-  const all = splitStatements(sql)
-  return all.length > 0 && all.every(({ text }) => READS.has(statementKind(text)))
+  const kinds = listStatementKinds(sql)
+  return kinds.length > 0 && kinds.every(isReadKind)
+}
+
+export function changesSetting(kind: string): boolean {
+  return kind === 'SET' || kind === 'RESET' || kind === 'USE'
+}
+
+export function isCommitOrRollback(kind: string): boolean {
+  return kind === 'COMMIT' || kind === 'ROLLBACK'
+}
+
+/** Excludes SAVEPOINT and RELEASE, which DuckDB lacks. */
+export function controlsTransaction(kind: string): kind is 'BEGIN' | 'COMMIT' | 'ROLLBACK' {
+  return kind === 'BEGIN' || isCommitOrRollback(kind)
+}
+
+/** A text search, which also matches in comments, literals and CASE ... END. */
+export function hasTransactionKeyword(text: string): boolean {
+  return /\b(?:begin|start|commit|end|rollback|abort)\b/i.test(text)
 }
 
 /** Whether a statement ends the transaction, which ROLLBACK TO a savepoint does not. */
 export function endsTransaction(sql: string, kind = statementKind(sql)): boolean {
-  const isToSavepoint = /^rollback\s+(?:work\s+|transaction\s+)?to\b/i.test(sql)
-  return kind === 'COMMIT' || (kind === 'ROLLBACK' && !isToSavepoint)
+  return kind === 'COMMIT' || (kind === 'ROLLBACK' && !readLeadingWords(sql, 3).includes('TO'))
 }

@@ -1,5 +1,5 @@
 import { isSuccess, type Reply } from '../core/outcome.js'
-import { statementKind } from './statement-kind.js'
+import { isCommitOrRollback, statementKind } from './statement-kind.js'
 
 /**
  * Whether, after this statement and reply, the session is in a transaction that its endpoint does
@@ -12,6 +12,6 @@ export function isInUnreportedTransaction(
   { outcomes, status }: Reply,
 ): boolean {
   const kind = statementKind(sql)
-  if (status !== 'I' || kind === 'COMMIT' || kind === 'ROLLBACK') return false
+  if (status !== 'I' || isCommitOrRollback(kind)) return false
   return wasUnreported || (kind === 'BEGIN' && outcomes.length === 1 && outcomes.every(isSuccess))
 }

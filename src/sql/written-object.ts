@@ -1,5 +1,6 @@
 import { normalizeIdentifier } from './identifiers.js'
-import { scanSignificantTokens } from './lexer.js'
+import { wordOf } from './lexer.js'
+import { readHeadTokens, readTarget } from './statement-target.js'
 
 /** The table, view or other object that a statement defines or fills. */
 export interface WrittenObject {
@@ -11,24 +12,21 @@ export interface WrittenObject {
   readonly renamed?: WrittenObject
 }
 
-const PART = String.raw`(?:(?:"[^"]*")+|[\p{L}\p{N}_$][^\s]*)`
-const WRITE = new RegExp(
-  String.raw`^(?:(?:CREATE|ALTER|DROP) (?:\w+ ){0,3}?(?:TABLE|VIEW|MACRO|FUNCTION|TYPE|SEQUENCE)(?: IF(?: NOT)? EXISTS)?|(?:INSERT(?: OR \w+)?|MERGE) INTO|COPY(?! FROM )) ((?:${PART} \. )*)(${PART})(?: RENAME TO (${PART}))?`,
-  'iu',
-)
-const HEAD_TOKENS = 20
+const DEFINES_OR_FILLS =
+  /^(?:(?:CREATE|ALTER|DROP) .*\b(?:TABLE|VIEW|MACRO|FUNCTION|TYPE|SEQUENCE)\b|INSERT|MERGE|COPY)/
 
-/** Reads only the first tokens, so it also works for statements that are cut off or do not parse. */
 export function findWrittenObject(sql: string): WrittenObject | undefined {
-  const head: string[] = []
-  for (const { text } of scanSignificantTokens(sql)) if (head.push(text) === HEAD_TOKENS) break
-  if (/^copy$/i.test(head[0] ?? '') && head.some((word) => /^to$/i.test(word))) return undefined
-  const [, qualifier = '', last, renamed] = WRITE.exec(head.join(' ')) ?? []
-  const toObject = (part: string): WrittenObject => ({
-    text: qualifier.replaceAll(/("[^"]*")| /g, '$1') + part,
-    name: normalizeIdentifier(part),
-  })
-  return last === undefined
-    ? undefined
-    : { ...toObject(last), renamed: renamed === undefined ? undefined : toObject(renamed) }
+  const target = readTarget(sql)
+  if (!target || !DEFINES_OR_FILLS.test(target.head) || target.last.startsWith("'"))
+    return undefined
+  const { head, text, last, name, end } = target
+  const rest = readHeadTokens(sql).slice(end)
+  const words = rest.map(wordOf)
+  if (head === 'COPY' && words.includes('TO')) return undefined
+  const next = words[0] === 'RENAME' && words[1] === 'TO' ? rest[2] : undefined
+  const renamed = next && {
+    text: text.slice(0, -last.length) + next.text,
+    name: normalizeIdentifier(next.text),
+  }
+  return { text, name, renamed }
 }

@@ -6,11 +6,10 @@ import { isFile } from '../core/files/file-tree.js'
 import { homeDirectory } from '../core/files/home-directory.js'
 import type { Outcome } from '../core/outcome.js'
 import { describeWriteError } from '../core/write-errors.js'
+import { readAttach } from '../sql/attach.js'
 import { quoteIdentifier, quoteString } from '../sql/identifiers.js'
 import { significantTokens } from '../sql/lexer.js'
 import { isReadOnly, matchesGlob, type ReadPath } from '../sql/read-paths.js'
-import { statementKind } from '../sql/statement-kind.js'
-import { parseStringLiteral } from '../sql/string-value.js'
 
 /** The folder for copies of the user's files, inside a run's directory. */
 export function resolveCopiesFolder(directory: string): string {
@@ -127,7 +126,6 @@ export function excuseMissingFile(outcome: Outcome): Outcome {
 
 /** Whether an ATTACH would open an existing file for writing. A case gets a new, empty one instead. */
 export function attachesExistingFile(sql: string): boolean {
-  const tokens = statementKind(sql) === 'ATTACH' ? significantTokens(sql) : []
-  const token = tokens.find(({ kind }) => kind === 'string')
-  return token !== undefined && !isReadOnly(tokens) && isFile(parseStringLiteral(token.text))
+  const path = readAttach(sql)?.path
+  return path !== undefined && !isReadOnly(significantTokens(sql)) && isFile(path)
 }

@@ -4,6 +4,7 @@ import type { Plan } from '../../core/plan.js'
 import { identifierName, normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
+import { controlsTransaction } from '../../sql/statement-kind.js'
 import { listAssignmentFeatures } from './assignment-features.js'
 import { listProtocolFeatures, listSessionFeatures } from './delivery-features.js'
 import {
@@ -129,8 +130,6 @@ function isName({ kind, text }: Token): boolean {
   return kind === 'word' && !isKeyword(text)
 }
 
-const TRANSACTION_KIND = /^(?:BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE)$/
-
 const STATUS_WORDS: Readonly<Record<TransactionStatus, string>> = {
   I: 'idle',
   T: 'open',
@@ -140,7 +139,7 @@ const STATUS_WORDS: Readonly<Record<TransactionStatus, string>> = {
 /** `transaction:COMMIT when open: ok`, `transaction:INSERT fails it` */
 function* listTransactionFeatures(read: ParsedPlanStatement): Generator<string> {
   const { kind, before, after, outcome } = read
-  if (TRANSACTION_KIND.test(kind)) {
+  if (controlsTransaction(kind) || kind === 'SAVEPOINT' || kind === 'RELEASE') {
     yield `transaction:${kind} when ${STATUS_WORDS[before]}: ${formatOutcomeLabel(outcome)}`
   } else if (before !== 'I') {
     yield `transaction:${kind} when ${STATUS_WORDS[before]}`

@@ -5,6 +5,7 @@ import type { Statement } from '../../core/statement.js'
 import { normalizeStatementKind } from '../../sql/known-kinds.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
+import { isCommitOrRollback } from '../../sql/statement-kind.js'
 
 /** The result of running a case once on the reference. A case's features come from this and from its SQL. */
 export interface Observation {
@@ -73,7 +74,7 @@ function deriveTransactionStatus(
 ) {
   if (formatOutcomeLabel(outcome) !== 'ok') return before
   if (kind === 'BEGIN') return 'T'
-  return kind === 'COMMIT' || kind === 'ROLLBACK' ? 'I' : before
+  return isCommitOrRollback(kind) ? 'I' : before
 }
 
 /** Summarizes an outcome in one word: `ok`, `timeout`, or the error class. */

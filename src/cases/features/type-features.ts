@@ -1,12 +1,13 @@
 import type { Parameter } from '../../core/statement.js'
 import { findClosingBracket, iterateTopLevelIndexes } from '../../sql/brackets.js'
+import { readDdl } from '../../sql/ddl/read-ddl.js'
 import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 import type { ParsedPlanStatement } from './reading.js'
 import { listTypeEdges, type ParsedType, readType } from './type-names.js'
 
 /** `result:LIST of DATE`, `parameter:DATE 2`, `parameter:DATE null`, `column:DATE`, `cast:DATE` */
 export function* listTypeFeatures(read: ParsedPlanStatement): Generator<string> {
-  const { outcome, sent, tokens, kind } = read
+  const { outcome, sent, tokens, text } = read
   if (outcome?.kind === 'rows') {
     for (const { type } of outcome.columns) {
       if (type.kind === 'duckdb') yield* listPrefixedTypeEdges('result', parseTypeName(type.name))
@@ -14,9 +15,9 @@ export function* listTypeFeatures(read: ParsedPlanStatement): Generator<string> 
   }
   for (const [at, parameter] of sent.params.entries())
     yield* listParameterFeatures(parameter, at + 1)
-  if (kind === 'CREATE TABLE')
-    for (const type of listDeclaredColumnTypes(tokens)) yield* listPrefixedTypeEdges('column', type)
-  if (kind === 'ALTER TABLE') yield* listPrefixedTypeEdges('column', findAlteredColumnType(tokens))
+  const { columns = [], alteration } = readDdl(text) ?? {}
+  const declared = alteration?.action === 'TYPE' ? [{ type: alteration.value }] : columns
+  for (const { type = '' } of declared) yield* listPrefixedTypeEdges('column', parseTypeName(type))
   for (const type of listCastTypes(tokens)) yield* listPrefixedTypeEdges('cast', type)
 }
 
@@ -36,39 +37,6 @@ function* listPrefixedTypeEdges(kind: string, type: ParsedType | undefined): Gen
 
 export function parseTypeName(name: string): ParsedType | undefined {
   return readType(significantTokens(name), 0)
-}
-
-const CONSTRAINTS = /^(?:PRIMARY|FOREIGN|UNIQUE|CHECK|CONSTRAINT|EXCLUDE|LIKE)$/
-const NO_TYPE = /^(?:PRIMARY|UNIQUE|CHECK|DEFAULT|NOT|NULL|REFERENCES|GENERATED|AS|COLLATE)$/
-
-function* listDeclaredColumnTypes(tokens: readonly Token[]): Generator<ParsedType> {
-  const open = tokens.findIndex(({ text }) => text === '(')
-  const asAt = tokens.findIndex((token) => wordOf(token) === 'AS')
-  if (open < 0 || (asAt >= 0 && asAt < open)) return
-  const end = findClosingBracket(tokens, open)
-  for (let at = open + 1; at < end; at = findNextListItem(tokens, at, end)) {
-    if (CONSTRAINTS.test(wordOf(tokens[at])) || NO_TYPE.test(wordOf(tokens[at + 1]))) continue
-    const type = readType(tokens, at + 1)
-    if (type) yield type
-  }
-}
-
-function findNextListItem(tokens: readonly Token[], from: number, end: number): number {
-  for (const at of iterateTopLevelIndexes(tokens, from, end))
-    if (tokens[at]?.text === ',') return at + 1
-  return end
-}
-
-/** The type in `ADD COLUMN [IF NOT EXISTS] c DATE` or `ALTER c [SET DATA] TYPE DATE`. */
-function findAlteredColumnType(tokens: readonly Token[]): ParsedType | undefined {
-  const words = tokens.map(wordOf)
-  const typeAt = words.lastIndexOf('TYPE')
-  if (typeAt > 0) return readType(tokens, typeAt + 1)
-  const addAt = words.indexOf('ADD')
-  if (addAt < 0 || CONSTRAINTS.test(words[addAt + 1] ?? '')) return undefined
-  let at = addAt + 1
-  while (/^(?:COLUMN|IF|NOT|EXISTS)$/.test(words[at] ?? '')) at += 1
-  return readType(tokens, at + 1)
 }
 
 /** The types in `x::DATE`, `CAST(x AS DATE)` and `TRY_CAST(x AS DATE)`. */

@@ -1,7 +1,7 @@
 import { clipLine } from '../../core/clip.js'
 import type { SourcePlace } from '../../core/input.js'
+import { readAttach } from '../../sql/attach.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
-import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { redactSecrets } from '../../sql/secrets.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject } from '../../sql/written-object.js'
@@ -49,8 +49,6 @@ function findProvided(sql: string): Pick<SkippedSetup, 'kind' | 'name'> | undefi
 }
 
 function findAlias(sql: string): string {
-  const tokens = significantTokens(sql)
-  const alias = tokens.find((_, at) => wordOf(tokens[at - 1]) === 'AS')?.text
-  const path = tokens.find(({ kind }) => kind === 'string')?.text ?? ''
-  return normalizeIdentifier(alias ?? /([^/:.']*)[^/:']*'$/.exec(path)?.[1])
+  const { path = '', alias } = readAttach(sql) ?? {}
+  return alias ?? normalizeIdentifier(/([^/:.]*)[^/:]*$/.exec(path)?.[1])
 }

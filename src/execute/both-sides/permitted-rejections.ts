@@ -3,7 +3,7 @@ import type { ErrorClass } from '../../core/error-class.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 
 /** These errors say that the statement ran into a missing object or wrong data, not that it is unsupported. */
 const NOT_REJECTIONS: ReadonlySet<ErrorClass> = new Set([
@@ -61,5 +61,5 @@ export async function executeWithRejections(
 
 function chooseStandIn(sql: string, status: StepRecord['status']): string {
   if (status === 'E') return "SELECT error('rejected')"
-  return /^(?:COMMIT|ROLLBACK)$/.test(statementKind(sql)) ? 'ROLLBACK' : 'SELECT 1'
+  return isCommitOrRollback(statementKind(sql)) ? 'ROLLBACK' : 'SELECT 1'
 }

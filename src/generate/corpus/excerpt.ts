@@ -1,5 +1,6 @@
 import type { Step } from '../../core/plan.js'
 import { mayChangeRows } from '../../sql/statement-classes.js'
+import { isCommitOrRollback } from '../../sql/statement-kind.js'
 import { findWrittenObject } from '../../sql/written-object.js'
 import type { Dice } from '../dice.js'
 import {
@@ -56,7 +57,7 @@ function keepWithTransactions(steps: Steps, isSelected: (step: Step) => boolean)
     const begin = begins.get(step.session)
     if (isSelected(step)) kept.add(step).add(begin ?? step)
     if (step.kind !== 'statement') kept.add(step)
-    if (step.kind !== 'close' && !hasKind(step, /^(?:COMMIT|ROLLBACK)$/)) continue
+    if (step.kind !== 'close' && !hasKind(step, isCommitOrRollback)) continue
     if (begin && kept.has(begin)) kept.add(step)
     begins.delete(step.session)
   }

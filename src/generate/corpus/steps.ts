@@ -1,7 +1,6 @@
 import type { Step } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
-import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { listStatementKinds } from '../../sql/statement-kind.js'
 import { PlanTracker } from '../storage/plan-tracker.js'
 
 export type Steps = readonly Step[]
@@ -27,7 +26,7 @@ export function getSql(step: Step): string {
 
 /** A step can hold several statements. */
 export function listKinds(step: Step): readonly string[] {
-  return splitStatements(getSql(step)).map(({ text }) => statementKind(text))
+  return listStatementKinds(getSql(step))
 }
 
 export function hasKind(step: Step, kinds: Kinds): boolean {

@@ -3,7 +3,7 @@ import { memoizeByText } from '../../sql/cached-by-text.js'
 import { readTableElement } from '../../sql/ddl/definitions.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
-import { significantTokens, type Token, wordOf } from '../../sql/lexer.js'
+import { isIdentifier, significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { SqlText } from '../../sql/sql-text.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -87,7 +87,7 @@ const readColumns = memoizeByText((sql): readonly DeclaredColumn[] => {
 function readColumnList(sql: string, open: number): readonly DeclaredColumn[] {
   const { items } = new SqlText(sql).readList(open)
   return items
-    .flatMap((item) => (isName(item.tokens[0]) ? readTableElement(item).columns : []))
+    .flatMap((item) => (isIdentifier(item.tokens[0]) ? readTableElement(item).columns : []))
     .map(({ name, type }) => ({ text: name, family: classifyType(significantTokens(type)) }))
 }
 
@@ -97,16 +97,13 @@ function guessQueryColumns(sql: string, as: number): readonly DeclaredColumn[] {
   const from = tokenizeWithDepth(sql).findIndex(({ word, depth }) => word === 'FROM' && depth === 0)
   const named = splitAtCommas(tokens.slice(as + 1, from < 0 ? undefined : from)).flatMap((item) => {
     const last = item.at(-1)
-    if (!isName(last) || isKeyword(last.text) || item.at(-2)?.text === '::') return []
+    if (!last || !isIdentifier(last) || isKeyword(last.text) || item.at(-2)?.text === '::')
+      return []
     const family = item.some(({ kind }) => kind === 'string') ? 'text' : 'number'
     return [{ text: last.text, family }]
   })
   const alias = tokens.findLastIndex(({ text }) => text === '(')
   return named.length > 0 || alias < 0 ? named : readColumnList(sql, alias)
-}
-
-function isName(token: Token | undefined): token is Token {
-  return token?.kind === 'word' || token?.kind === 'quoted-identifier'
 }
 
 function classifyType(type: readonly Token[]): string {

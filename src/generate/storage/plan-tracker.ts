@@ -1,7 +1,7 @@
 import type { Step } from '../../core/plan.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 
 export const NAME = String.raw`(\w+|"(?:[^"]|"")+")(?![\w."])`
 const CREATED = new RegExp(`^CREATE (?:OR REPLACE )?TABLE (?:IF NOT EXISTS )?${NAME}`, 'i')
@@ -21,7 +21,7 @@ export class PlanTracker {
     for (const { text } of splitStatements(step.statement.sql)) {
       const kind = statementKind(text)
       if (kind === 'BEGIN') this.busy.add(step.session)
-      if (kind === 'COMMIT' || kind === 'ROLLBACK') this.busy.delete(step.session)
+      if (isCommitOrRollback(kind)) this.busy.delete(step.session)
       const [, removed = DROPPED.exec(text)?.[1], added = CREATED.exec(text)?.[1]] =
         RENAMED.exec(text) ?? []
       if (removed) this.tables.delete(identifierName(removed))

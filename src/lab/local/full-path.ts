@@ -1,16 +1,14 @@
 import { resolve } from 'node:path'
+import { readAttach } from '../../sql/attach.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { significantTokens } from '../../sql/lexer.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
 import { tokenizeWithDepth } from '../../sql/token-depth.js'
 
 /** For an ATTACH of a file, returns its absolute path and the token that names it. */
 export function findAttachedFile(sql: string) {
-  if (!/^\s*attach\b/i.test(sql)) return undefined
-  const token = significantTokens(sql).find(({ kind }) => kind === 'string')
-  const name = token && parseStringLiteral(token.text)
-  return !name || /^\w+:|^:/.test(name) ? undefined : { token, path: resolve(name) }
+  const { token, path } = readAttach(sql) ?? {}
+  return !token || !path || /^\w*:/.test(path) ? undefined : { token, path: resolve(path) }
 }
 
 /**

@@ -7,10 +7,10 @@ import { AssertionFailure, assert } from '../../core/errors.js'
 import type { TransactionStatus } from '../../core/outcome.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { splitStatements } from '../../sql/split.js'
+import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { type Description, describeStatement } from '../../targets/duckdb/describe.js'
 import { NOT_PREPARED, prepareStatement } from '../../targets/duckdb/prepare.js'
 import { extractDuckDBMessage, Transaction } from '../../targets/duckdb/transaction.js'
-import { parseTransactionVerb } from '../../targets/duckdb/transaction-state.js'
 import {
   EngineError,
   type EngineParameter,
@@ -41,7 +41,8 @@ export class LocalSession implements EngineSession {
   }
 
   describe(sql: string, declared: readonly (string | undefined)[]): Promise<Description> {
-    if (parseTransactionVerb(sql)) return Promise.resolve({ parameters: [], columns: undefined })
+    if (controlsTransaction(statementKind(sql)))
+      return Promise.resolve({ parameters: [], columns: undefined })
     return this.runTracked(sql, () => describeStatement(this.connection, sql, declared))
   }
 
@@ -113,7 +114,7 @@ export class LocalSession implements EngineSession {
   private afterSuccess(sql: string, result: EngineResult): EngineResult {
     const wasFailed = this.transaction.status === 'E'
     this.transaction.succeeded(sql)
-    const isRollback = wasFailed && parseTransactionVerb(sql) === 'COMMIT'
+    const isRollback = wasFailed && statementKind(sql) === 'COMMIT'
     return isRollback ? { ...result, verb: 'ROLLBACK' } : result
   }
 

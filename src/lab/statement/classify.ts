@@ -1,4 +1,5 @@
-import { statementKind } from '../../sql/statement-kind.js'
+import { readDdl } from '../../sql/ddl/read-ddl.js'
+import { changesSetting, isReadKind, statementKind } from '../../sql/statement-kind.js'
 import { type TokenWithDepth, tokenizeWithDepth } from '../../sql/token-depth.js'
 import { findLogFileSetting } from '../../targets/duckdb/confine.js'
 import { findReplicationObstacle } from './refuse.js'
@@ -11,9 +12,6 @@ export type Handling =
   | { readonly kind: 'read' | 'setting' | 'temporary' | 'logged' }
   | { readonly kind: 'refuse'; readonly because: string }
 
-const READS = new Set(['SELECT', 'SHOW', 'DESCRIBE', 'SUMMARIZE'])
-const SETTINGS = new Set(['SET', 'RESET', 'USE'])
-const TEMPORARY = new Set(['TEMP', 'TEMPORARY'])
 const BY_NAME = new Set(['PREPARE', 'EXECUTE', 'DEALLOCATE'])
 
 /** Classifies a statement from its tokens alone. */
@@ -22,21 +20,20 @@ export function classifyHandling(sql: string): Handling {
   const kind = statementKind(sql)
   const because = findReplicationObstacle(kind, tokens) ?? findLogFileSetting(sql)
   if (because !== undefined) return { kind: 'refuse', because }
-  if (SETTINGS.has(kind)) return { kind: 'setting' }
+  if (changesSetting(kind)) return { kind: 'setting' }
   if (isRead(kind, tokens)) return { kind: 'read' }
-  const isHeld = BY_NAME.has(kind) || (kind.startsWith('CREATE') && isTemporary(tokens))
+  const isHeld = BY_NAME.has(kind) || (kind.startsWith('CREATE') && isTemporary(sql, tokens))
   return { kind: isHeld ? 'temporary' : 'logged' }
 }
 
 function isRead(kind: string, tokens: readonly TokenWithDepth[]): boolean {
-  if (READS.has(kind)) return !tokens.some(({ word }) => word === 'NEXTVAL')
+  if (isReadKind(kind)) return !tokens.some(({ word }) => word === 'NEXTVAL')
   if (kind === 'PRAGMA') return !tokens.some(({ word }) => word === '=')
   if (kind !== 'EXPLAIN') return false
   return !tokens.slice(0, 6).some(({ word }) => word === 'ANALYZE')
 }
 
-function isTemporary(tokens: readonly TokenWithDepth[]): boolean {
-  const [first, second] = tokens.slice(1).filter(({ word }) => word !== 'OR' && word !== 'REPLACE')
-  if (TEMPORARY.has(first?.word ?? '') || TEMPORARY.has(second?.word ?? '')) return true
+function isTemporary(sql: string, tokens: readonly TokenWithDepth[]): boolean {
+  if (readDdl(sql)?.isTemporary) return true
   return tokens.some(({ word }, at) => word === 'TEMP' && tokens[at + 1]?.word === '.')
 }

@@ -1,4 +1,6 @@
 import { identifierName } from '../../sql/identifiers.js'
+import { readSetting } from '../../sql/setting.js'
+import { isReadKind } from '../../sql/statement-kind.js'
 import type { TokenWithDepth } from '../../sql/token-depth.js'
 
 const READS_FILES =
@@ -31,14 +33,8 @@ export function findReplicationObstacle(
     case 'RESET':
     case 'PRAGMA':
       return explainRejectedSetting(tokens)
-    case 'SELECT':
-    case 'SHOW':
-    case 'DESCRIBE':
-    case 'SUMMARIZE':
-    case 'USE':
-      return undefined
     default:
-      return writeRefusal(kind, tokens)
+      return isReadKind(kind) || kind === 'USE' ? undefined : writeRefusal(kind, tokens)
   }
 }
 
@@ -89,8 +85,7 @@ function explainRejectedAttach(tokens: readonly TokenWithDepth[]): string | unde
 }
 
 function explainRejectedSetting(tokens: readonly TokenWithDepth[]): string | undefined {
-  const scoped = ['GLOBAL', 'SESSION', 'LOCAL', 'PERSISTENT'].includes(tokens[1]?.word ?? '')
-  const name = identifierName(tokens[scoped ? 2 : 1]?.token.text ?? '')
+  const name = identifierName(readSetting(tokens.map(({ token }) => token)).name?.text ?? '')
   if (tokens[1]?.word === 'VARIABLE')
     return explainRejectedVolatile('SET VARIABLE', tokens) ?? writeRefusal('SET VARIABLE', tokens)
   if (/^import_database$/i.test(name)) return 'IMPORT changes one node and not the cluster'

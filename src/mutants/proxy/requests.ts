@@ -1,6 +1,6 @@
 import type { TransactionStatus } from '../../core/outcome.js'
 import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import type { WireMessage } from '../../wire/server/frame-reader.js'
 import { readFrontendMessage } from '../../wire/server/frontend-message.js'
 import type { DescribedColumn } from '../../wire/server/messages.js'
@@ -85,7 +85,7 @@ export function getTransactionCommand(
   request: ClientRequest,
 ): 'BEGIN' | 'COMMIT' | 'ROLLBACK' | undefined {
   const kind = statementKind(getSingleStatement(request) ?? '')
-  return kind === 'BEGIN' || kind === 'COMMIT' || kind === 'ROLLBACK' ? kind : undefined
+  return controlsTransaction(kind) ? kind : undefined
 }
 
 /** A client's connection to the server, as a fault sees it. */

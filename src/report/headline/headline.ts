@@ -15,7 +15,7 @@ import { isProtocolTestCode } from '../../core/protocol-test.js'
 import { OUTAGE_ORACLE } from '../../core/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 import { collapseToOneLine, escapeInvisible } from '../visible.js'
 import {
   formatExpected,
@@ -180,7 +180,7 @@ function describeWrongWrite({ write, steps = [], mismatch }: HeadlineInput): str
   const step = steps[write.stepIndex]
   const before = steps.slice(0, write.stepIndex).findLast((one) => one.session === step?.session)
   const isAborted =
-    /^(?:COMMIT|ROLLBACK)$/.test(statementKind(step?.text ?? '')) && hasError(before?.reference)
+    isCommitOrRollback(statementKind(step?.text ?? '')) && hasError(before?.reference)
   const text = `${isAborted ? 'an error and ' : ''}${trimToFirstWrite(table, step?.text ?? '')}`
   const after = formatAfterStep(step && { ...step, text })
   const presence = parseTablePresence(write.summary)

@@ -18,11 +18,12 @@ import type {
   InputGap,
   InputGroup,
 } from '../../report/input/input-event.js'
+import { splitStatements } from '../../sql/split.js'
+import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { MissingSetup } from './missing-setup.js'
 import { NOT_REACHED, type StepResult, type StepResults } from './step-results.js'
 
 const GROUPS_MAX = 1_000
-const TRANSACTION_CONTROL = /^\s*(?:begin|start|commit|end|rollback|abort)\b[\w\s,]*;?$/i
 
 /** Gives each statement of one input exactly one result. Its memory is bounded, whatever the size of the input. */
 export class InputLedger {
@@ -55,7 +56,8 @@ export class InputLedger {
     if (isMeantToRun) this.followCauses(sql, source, result)
     if (this.open?.source !== source) this.closeStatement()
     this.open ??= { source, result, isControl: true }
-    this.open.isControl &&= TRANSACTION_CONTROL.test(sql)
+    this.open.isControl &&=
+      controlsTransaction(statementKind(sql)) && splitStatements(sql).length === 1
     const rank = ({ status }: StepResult) => INPUT_STATUSES.indexOf(status)
     if (rank(result) > rank(this.open.result)) this.open.result = result
   }

@@ -5,12 +5,12 @@ import type { Step } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { normalizeQualifiedName } from '../../sql/identifiers.js'
+import { changesSearchPath } from '../../sql/setting.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
 
 const SAMPLE_ROWS = 1_000
 const TABLES_MAX = 1_000
-const CHANGES_NAMES = /^\s*(?:use|detach|(?:re)?set\s+(?:\w+\s+)?(?:search_path|schema))\b/i
 
 type Steps = Pick<StepsPart, 'steps' | 'lines' | 'sources'>
 
@@ -85,7 +85,9 @@ class TableSampler {
     const all = steps.flatMap((step, at): readonly PlacedStep[] => {
       const line = lines[at] ?? 1
       const isDue =
-        step.kind === 'statement' ? CHANGES_NAMES.test(step.statement.sql) : step.kind === 'close'
+        step.kind === 'statement'
+          ? changesSearchPath(step.statement.sql) || statementKind(step.statement.sql) === 'DETACH'
+          : step.kind === 'close'
       if (step.kind === 'statement')
         this.follow(step.statement.sql, { session: step.session, line })
       return [...(isDue ? this.takeSamples(step.session) : []), { step, line, source: sources[at] }]

@@ -8,7 +8,7 @@ import type { ErrorClass } from '../../core/error-class.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
 import { type Failure, isSuccess, type Outcome } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
-import { isRead } from '../../sql/statement-kind.js'
+import { hasTransactionKeyword, isRead } from '../../sql/statement-kind.js'
 
 /** Whether the reference executed a whole step and the subject did not. */
 export function isRefusedAt(evidence: Evidence, stepIndex: number): boolean {
@@ -28,12 +28,10 @@ export function isMisreadAt({ plan, reference, subject }: Evidence, stepIndex: n
   if (theirs.length < ours.length) return true
   const step = plan.steps[stepIndex]
   const isTransactionControl =
-    step?.kind !== 'statement' || TRANSACTION_KEYWORD.test(step.statement.sql)
+    step?.kind !== 'statement' || hasTransactionKeyword(step.statement.sql)
   const tags = theirs.flatMap((outcome) => ('tag' in outcome ? [outcome.tag ?? ''] : []))
-  return !isTransactionControl && tags.some((tag) => TRANSACTION_KEYWORD.test(tag))
+  return !isTransactionControl && tags.some((tag) => hasTransactionKeyword(tag))
 }
-
-const TRANSACTION_KEYWORD = /\b(?:begin|start|commit|end|rollback|abort)\b/i
 
 /** The subject's error, if only the subject fails at a step and the error reports an unsupported feature. */
 export function findRejection(evidence: Evidence, stepIndex: number): Failure | undefined {

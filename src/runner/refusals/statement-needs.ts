@@ -7,6 +7,8 @@ import type { Evidence, StepRecord } from '../../core/history.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens, wordOf } from '../../sql/lexer.js'
+import { readSetting } from '../../sql/setting.js'
+import { statementKind } from '../../sql/statement-kind.js'
 
 /**
  * Treats every called name as a function, including the case's own macros, but not keywords as in
@@ -55,10 +57,9 @@ export function needsOfSteps(
 
 /** A server may lock one setting and accept others, so a successful SET proves only its own. */
 function listSettings(step: Step): readonly string[] {
-  if (step.kind !== 'statement') return []
-  const [verb, ...rest] = significantTokens(step.statement.sql).slice(0, 3).map(wordOf)
-  if (verb !== 'SET' && verb !== 'RESET') return []
-  const name = rest.find((word) => !/^(?:LOCAL|SESSION|GLOBAL)$/.test(word ?? ''))
+  if (step.kind !== 'statement' || !/^(?:RE)?SET$/.test(statementKind(step.statement.sql)))
+    return []
+  const name = wordOf(readSetting(significantTokens(step.statement.sql)).name)
   return name ? [`setting:${name}`] : []
 }
 

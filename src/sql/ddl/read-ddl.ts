@@ -1,7 +1,8 @@
 import { splitStatements } from '../split.js'
 import { SqlText } from '../sql-text.js'
 import { changesSchema } from '../statement-classes.js'
-import { statementKind } from '../statement-kind.js'
+import { listStatementKinds, statementKind } from '../statement-kind.js'
+import { readTarget } from '../statement-target.js'
 import { type Alteration, readAlteration } from './alteration.js'
 import { type Definitions, mergeDefinitions, readIndex, readTableElement } from './definitions.js'
 
@@ -30,8 +31,7 @@ export function readDdl(text: string): Ddl | undefined {
   const [only, ...others] = changesSchema(kind) ? splitStatements(text) : []
   if (!only || others.length > 0) return undefined
   const sql = new SqlText(only.text)
-  const afterKind = sql.find(kind.split(' ')[1] ?? '') + 1
-  const start = sql.skip(afterKind, 'IF EXISTS', 'IF NOT EXISTS')
+  const start = readTarget(sql.text)?.start ?? sql.tokens.length
   const tableAt = kind === 'CREATE INDEX' ? sql.skip(sql.find('ON'), 'ON', 'ONLY') : start
   const { end } = sql.readPath(tableAt)
   const head = sql.part(0, start)
@@ -44,13 +44,22 @@ export function readDdl(text: string): Ddl | undefined {
     table: sql.slice(tableAt, end),
     isTemporary: head.has('TEMP') || head.has('TEMPORARY'),
     isReplacing: head.has('OR REPLACE'),
-    isConditional: start > afterKind,
+    isConditional: head.has('EXISTS'),
   }
 }
 
 /** Reads the DDL statements of a text, and skips the others. */
 export function listDdl(text: string): readonly Ddl[] {
   return splitStatements(text).flatMap((one) => readDdl(one.text) ?? [])
+}
+
+/** Errs towards true: it also covers a list of ALTER actions, which `readDdl` does not read. */
+export function mayBuildIndex(sql: string): boolean {
+  const kinds = listStatementKinds(sql)
+  return (
+    kinds.includes('CREATE INDEX') ||
+    (kinds.includes('ALTER TABLE') && /\bADD\b.*\b(?:PRIMARY|UNIQUE)\b/is.test(sql))
+  )
 }
 
 function readBody(kind: string, head: SqlText, body: SqlText): Partial<Ddl> {

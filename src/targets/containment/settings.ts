@@ -1,5 +1,7 @@
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import type { Token } from '../../sql/lexer.js'
+import { wordOf } from '../../sql/lexer.js'
+import { readSetting } from '../../sql/setting.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
 
 /** DuckDB settings that SET changes only for the session. */
@@ -62,13 +64,10 @@ const SAFE_LEXER_VALUES: Readonly<Record<string, RegExp>> = {
  * the session.
  */
 export function checkSettingStatement(statement: readonly Token[]): string | undefined {
-  const [, ...following] = statement.map(({ text }) => text)
-  const scope = following[0]?.toUpperCase() ?? ''
-  if (scope === 'VARIABLE' || /^zone$/i.test(following[1] ?? '')) return undefined
-  const isScoped =
-    /^(?:GLOBAL|SESSION|LOCAL)$/.test(scope) && !/^(?:=|to)$/i.test(following[1] ?? '=')
-  const name = normalizeIdentifier(following[isScoped ? 1 : 0])
-  const isSessionOnly = SESSION_SETTINGS.has(name) || (isScoped && NEEDS_SESSION_SCOPE.has(name))
+  if (wordOf(statement[1]) === 'VARIABLE' || wordOf(statement[2]) === 'ZONE') return undefined
+  const { scope, name: token } = readSetting(statement)
+  const name = normalizeIdentifier(token?.text)
+  const isSessionOnly = SESSION_SETTINGS.has(name) || (scope && NEEDS_SESSION_SCOPE.has(name))
   if (scope === 'GLOBAL' || !isSessionOnly) return `it sets ${name} for all sessions`
   const value = statement.at(-1)
   const written = value?.kind === 'string' ? parseStringLiteral(value.text) : (value?.text ?? '')

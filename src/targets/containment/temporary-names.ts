@@ -1,5 +1,6 @@
 import { type Token, wordOf } from '../../sql/lexer.js'
 import { getUnqualifiedName, type ObjectName } from '../../sql/names/object-names.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import { buildObjectKey, toNamePart } from './case-names.js'
 import type { SessionNamespace } from './session-namespace.js'
 
@@ -15,10 +16,10 @@ export function followTemporaryNames(
   tokens: readonly Token[],
   session: SessionNamespace,
 ): SessionNamespace {
-  const verb = wordOf(tokens[0])
-  if (verb === 'BEGIN' || verb === 'START') return { ...session, committed: session.temporary }
-  if (/^(?:COMMIT|END)$/.test(verb)) return { ...session, committed: undefined }
-  if (/^(?:ROLLBACK|ABORT)$/.test(verb) && tokens.length <= 2)
+  const verb = statementKind(wordOf(tokens[0]))
+  if (verb === 'BEGIN') return { ...session, committed: session.temporary }
+  if (verb === 'COMMIT') return { ...session, committed: undefined }
+  if (verb === 'ROLLBACK' && tokens.length <= 2)
     return { at: session.at, temporary: session.committed ?? session.temporary }
   if (names.every(({ use }) => use === 'reads')) return session
   const temporary = new Set(session.temporary)

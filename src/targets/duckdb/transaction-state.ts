@@ -1,21 +1,5 @@
 import type { TransactionStatus } from '../../core/outcome.js'
-import { readLeadingWords } from '../../sql/lexer.js'
-
-/** What a statement does to the transaction. */
-export type TransactionVerb = 'BEGIN' | 'COMMIT' | 'ROLLBACK'
-
-const VERBS: ReadonlyMap<string | undefined, TransactionVerb> = new Map([
-  ['BEGIN', 'BEGIN'],
-  ['START', 'BEGIN'],
-  ['COMMIT', 'COMMIT'],
-  ['END', 'COMMIT'],
-  ['ROLLBACK', 'ROLLBACK'],
-  ['ABORT', 'ROLLBACK'],
-])
-
-export function parseTransactionVerb(sql: string): TransactionVerb | undefined {
-  return VERBS.get(readLeadingWords(sql, 1)[0])
-}
+import { controlsTransaction, isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 
 /**
  * Tracks a session's transaction status, which DuckDB does not expose. `isAlive` checks whether a
@@ -32,8 +16,8 @@ export class TransactionState {
 
   /** To be called after each statement that was executed. */
   succeeded(sql: string): void {
-    const verb = parseTransactionVerb(sql)
-    if (verb !== undefined) this.current = verb === 'BEGIN' ? 'T' : 'I'
+    const kind = statementKind(sql)
+    if (controlsTransaction(kind)) this.current = kind === 'BEGIN' ? 'T' : 'I'
   }
 
   /**
@@ -42,8 +26,7 @@ export class TransactionState {
    */
   async failed(sql: string, { isExecuted } = { isExecuted: true }): Promise<void> {
     if (this.current !== 'T') return
-    const verb = isExecuted ? parseTransactionVerb(sql) : undefined
-    const isOver = verb === 'COMMIT' || verb === 'ROLLBACK'
+    const isOver = isExecuted && isCommitOrRollback(statementKind(sql))
     // An aborted transaction rejects every statement.
     this.current = isOver ? 'I' : (await this.isAlive()) ? 'T' : 'E'
   }

@@ -1,6 +1,5 @@
 import { isSuccess, type Outcome, type Reply } from '../../core/outcome.js'
-import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { listStatementKinds } from '../../sql/statement-kind.js'
 import { describeFailureReason } from './pg-node.js'
 import { pollUntil } from './poll.js'
 
@@ -23,7 +22,7 @@ export class Checkpoints {
 
   /** Call after each statement. Runs a pending checkpoint as soon as the session has no open transaction. */
   async after(sql: string, { outcomes, status }: Reply): Promise<void> {
-    const kinds = splitStatements(sql).map(({ text }) => statementKind(text))
+    const kinds = listStatementKinds(sql)
     const isNew =
       kinds.some((kind) => RISKY.has(kind)) && outcomes.some(({ kind }) => kind !== 'error')
     if (isNew) this.isRisky = true

@@ -1,9 +1,11 @@
 import { isSuccess } from '../../core/outcome.js'
 import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import {
+  hasTransactionKeyword,
+  isCommitOrRollback,
+  statementKind,
+} from '../../sql/statement-kind.js'
 import type { WireReply } from './connection/message-batch.js'
-
-const TRANSACTION_KEYWORD = /\b(?:BEGIN|START|COMMIT|END|ROLLBACK|ABORT)\b/i
 
 /** Tracks a connection's statements, to know what state it may leave behind when it closes. */
 export class TransactionWatch {
@@ -22,7 +24,7 @@ export class TransactionWatch {
       this.isOpen = true
       this.isReported = true
     } else if (status === 'I' && this.isReported) this.isOpen = false
-    else if (TRANSACTION_KEYWORD.test(text)) this.follow(text, outcomes)
+    else if (hasTransactionKeyword(text)) this.follow(text, outcomes)
   }
 
   /** Infers the state from the SQL. Statements without an outcome may have been executed. */
@@ -31,8 +33,7 @@ export class TransactionWatch {
       const outcome = outcomes[at]
       const kind = statementKind(one)
       if (kind === 'BEGIN' && outcome?.kind !== 'error') this.isOpen = true
-      if ((kind === 'COMMIT' || kind === 'ROLLBACK') && outcome && isSuccess(outcome))
-        this.isOpen = false
+      if (isCommitOrRollback(kind) && outcome && isSuccess(outcome)) this.isOpen = false
     }
   }
 }

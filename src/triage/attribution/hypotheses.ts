@@ -13,6 +13,7 @@ import type { Limits } from '../../core/target.js'
 import type { Mismatch } from '../../core/verdict.js'
 import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import type { ExecutionObserver } from '../../execute/execute.js'
+import { changesSearchPath } from '../../sql/setting.js'
 import { isDml, isSelectOrDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -111,14 +112,12 @@ export function simulateSharedSearchPath(
   const { stepIndex = 0 } = mismatch
   const { session = '' } = plan.steps[stepIndex] ?? {}
   const steps = plan.steps.slice(0, stepIndex).filter((one) => one.session !== session)
-  const moves = statementsOf({ ...plan, steps }).findLast(({ sql }) =>
-    CHANGES_SEARCH_PATH.test(sql),
+  const moves = statementsOf({ ...plan, steps }).findLast(
+    ({ sql }) => changesSearchPath(sql) && statementKind(sql) !== 'RESET',
   )
   const watch = moves && sendBeforeStep(stepIndex, { session, statement: moves }, limits)
   return watch ? [{ diagnosis: DIAGNOSES.searchPath, plan, watch }] : []
 }
-
-const CHANGES_SEARCH_PATH = /^\s*(?:USE|SET\s+(?:search_path|schema))\b/i
 
 function sendBeforeStep(
   stepIndex: number,

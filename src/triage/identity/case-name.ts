@@ -2,6 +2,7 @@ import type { Case } from '../../core/case.js'
 import { findBlamedStatement } from '../../core/liveness-check.js'
 import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
+import { listDdl } from '../../sql/ddl/read-ddl.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
@@ -70,19 +71,10 @@ function listTopicWords(about: Statement, plan: Plan): readonly string[] {
   return bare.length === 1 ? [...named, ...bare] : named
 }
 
-const TABLE = /^\s*CREATE\b[^(]*\bTABLE\b[^(]*\((.*)\)\s*;?\s*$/is
-
-/**
- * Lists the column types of the case's tables. The pattern is simple, because a missed type only
- * affects the name.
- */
+/** Lists the first word of each column type in the case's tables. */
 function listDeclaredColumnTypes(plan: Plan): readonly string[] {
-  return statementsOf(plan).flatMap(({ sql }) => {
-    const columns = TABLE.exec(sql)?.[1]
-    if (columns === undefined) return []
-    return columns
-      .replaceAll(/\([^()]*\)/g, '')
-      .split(',')
-      .flatMap((column) => /^\s*(?:"[^"]*"|\w+)\s+([A-Za-z]\w*)/.exec(column)?.[1] ?? [])
-  })
+  return statementsOf(plan)
+    .flatMap(({ sql }) => listDdl(sql))
+    .flatMap(({ kind, columns }) => (kind === 'CREATE TABLE' ? columns : []))
+    .flatMap(({ type }) => /^[a-z]\w*/i.exec(type) ?? [])
 }

@@ -5,8 +5,7 @@ import { statementAt, statementsOf } from '../../core/plan.js'
 import { shortHash } from '../../core/short-hash.js'
 import type { Mismatch, MismatchKind } from '../../core/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
-import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { listStatementKinds, statementKind } from '../../sql/statement-kind.js'
 import { type DifferencePattern, describeOutcomeKind } from './difference-pattern.js'
 import { listPreconditions, listProtocolModes } from './preconditions.js'
 
@@ -86,7 +85,7 @@ function describeStatementShape(facts: FindingFacts): string {
     return ['the end state', ...listVolatileCauses(facts)].join(', ')
   if (!ABOUT_STATEMENTS.has(mismatch.mismatch)) return skeleton(culprit) || 'an empty text'
   if (hasSameErrorClassOnBoth(facts)) return 'a statement that fails'
-  const kinds = splitStatements(culprit).map(({ text }) => statementKind(text))
+  const kinds = listStatementKinds(culprit)
   return [...new Set(kinds)].join('; ') || 'an empty text'
 }
 

@@ -6,8 +6,7 @@ import { type Plan, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
 import { listFirstOracleMismatches, type Trial } from '../../execute/both-sides/trial.js'
-import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { listStatementKinds, statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import {
   buildDifferencePattern,
@@ -170,7 +169,7 @@ export function getMismatchStatementKinds(mismatch: Mismatch, plan: Plan): Reado
 }
 
 function collectStatementKinds(sql: string): ReadonlySet<string> {
-  return new Set(splitStatements(sql).map(({ text }) => statementKind(text)))
+  return new Set(listStatementKinds(sql))
 }
 
 function isKindSubset(some: ReadonlySet<string>, all: ReadonlySet<string>): boolean {

@@ -1,6 +1,5 @@
 import type { Plan, Step } from '../../core/plan.js'
-import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { listStatementKinds } from '../../sql/statement-kind.js'
 import {
   collectCaseFeatures,
   listDistinctiveFeatures,
@@ -76,5 +75,5 @@ export class WriteKind {
 
 function listStepStatementKinds(step: Step | undefined): readonly string[] {
   if (step?.kind !== 'statement') return []
-  return splitStatements(step.statement.sql).map(({ text }) => statementKind(text))
+  return listStatementKinds(step.statement.sql)
 }

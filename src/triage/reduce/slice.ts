@@ -5,7 +5,8 @@ import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { controlsTransaction, isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
+import { readTarget } from '../../sql/statement-target.js'
 import { replaceSqlAndPruneParams } from './with-text.js'
 
 /** What the lexer finds in a step. No parser is needed, so this works for any SQL dialect. */
@@ -16,7 +17,7 @@ interface StepInfo {
   readonly defines: string | undefined
 }
 
-const TRANSACTION_KINDS = new Set(['BEGIN', 'COMMIT', 'ROLLBACK', 'SAVEPOINT'])
+const CREATES_IN_SCHEMA = /^CREATE (?:TABLE|VIEW|MACRO|SEQUENCE|TYPE|INDEX|FUNCTION)$/
 const SURROUNDING_KINDS = new Set(['ATTACH', 'USE', 'SET', 'CREATE SCHEMA', 'fault'])
 
 /**
@@ -123,7 +124,7 @@ function dropEmptyTransactions(readings: readonly StepInfo[]): readonly StepInfo
   const previous = new Map<string, StepInfo>()
   for (const one of readings) {
     const before = previous.get(one.step.session)
-    if (before?.kind === 'BEGIN' && ['COMMIT', 'ROLLBACK'].includes(one.kind))
+    if (before?.kind === 'BEGIN' && isCommitOrRollback(one.kind))
       for (const end of [before, one]) kept.delete(end)
     previous.set(one.step.session, one)
   }
@@ -165,7 +166,11 @@ function isSameStatement(one: Step, other: Step): boolean {
 
 /** Steps that open or close a session count too, because they end a transaction. */
 function isTransaction({ kind, step }: StepInfo): boolean {
-  return (step.kind !== 'statement' && step.kind !== 'fault') || TRANSACTION_KINDS.has(kind)
+  return (
+    (step.kind !== 'statement' && step.kind !== 'fault') ||
+    controlsTransaction(kind) ||
+    kind === 'SAVEPOINT'
+  )
 }
 
 /**
@@ -209,27 +214,6 @@ function analyzeStep(step: Step): StepInfo {
   )
   const names = named.map(({ text }) => normalizeIdentifier(text))
   const kind = statementKind(step.statement.sql)
-  return {
-    step,
-    kind,
-    names: new Set(names),
-    defines: parseCreatedName(
-      kind,
-      tokens.map((t) => t.text),
-    ),
-  }
-}
-
-/**
- * Returns the name that a CREATE statement defines: `t` for `${db:x}.main."T"`. Schemas and
- * databases do not count.
- */
-function parseCreatedName(kind: string, words: readonly string[]): string | undefined {
-  const object = /^CREATE (TABLE|VIEW|MACRO|SEQUENCE|TYPE|INDEX|FUNCTION)$/.exec(kind)?.[1]
-  if (object === undefined) return undefined
-  let at = words.findIndex((word) => word.toUpperCase() === object) + 1
-  while (/^(if|not|exists)$/i.test(words[at] ?? '')) at += 1
-  while (words[at + 1] === '.') at += 2
-  const name = words[at]
-  return name === undefined ? undefined : normalizeIdentifier(name)
+  const defines = CREATES_IN_SCHEMA.test(kind) ? readTarget(step.statement.sql)?.name : undefined
+  return { step, kind, names: new Set(names), defines }
 }

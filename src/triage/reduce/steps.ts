@@ -1,6 +1,6 @@
 import { FAULT_SESSION, hasFaultSteps } from '../../core/fault-step.js'
 import type { Plan, Step } from '../../core/plan.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { extractPlans, listSessionMerges } from './removals.js'
 import type { ReduceOptions, Search } from './search.js'
 import { findSmallestSlice, generateDependencySlices, generateStatementSlices } from './slice.js'
@@ -125,7 +125,7 @@ function findTransactionEnd(steps: readonly Step[], begin: number): number | und
     (step, at) =>
       at > begin &&
       step.session === first.session &&
-      ['COMMIT', 'ROLLBACK', 'BEGIN'].includes(getStepStatementKind(step)),
+      controlsTransaction(getStepStatementKind(step)),
   )
   const last = steps[end]
   return last && getStepStatementKind(last) !== 'BEGIN' ? end : undefined

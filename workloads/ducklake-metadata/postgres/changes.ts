@@ -1,4 +1,10 @@
-import { identifierName, significantTokens, splitStatements } from '../../../src/building-blocks.js'
+import {
+  identifierName,
+  listDdl,
+  readDdl,
+  SqlText,
+  splitStatements,
+} from '../../../src/building-blocks.js'
 import { formatMetadataLiteral, quoteIdentifierIfNeeded } from '../catalog/value.js'
 
 /** The tables that clients have created, with the DuckDB type of each column. */
@@ -30,51 +36,25 @@ export function mapToPostgresType(type: string): string {
   return POSTGRES_TYPES[type.toUpperCase()] ?? (SAME.test(type) ? type : 'VARCHAR')
 }
 
-const TABLE = String.raw`TABLE (?:IF (?:NOT )?EXISTS )?"\$\{schema:lake\}"\."?(\w+)"?`
-const CREATE = new RegExp(String.raw`^\s*CREATE ${TABLE}\s*\((.*)\)\s*;?\s*$`, 's')
-const DROP = new RegExp(`^\\s*DROP ${TABLE}`)
-const ALTER = new RegExp(`^\\s*ALTER ${TABLE} (ADD|DROP|RENAME) COLUMN (\\w+)(?: TO)? ?(\\w*)`)
+const LAKE_TABLE = /^"\$\{schema:lake\}"\."?(\w+)"?$/
 
 export function trackTableDefinitions(before: CreatedTables, sql: string): CreatedTables {
   if (!/\bTABLE\b/.test(sql)) return before
   const tables = new Map(before)
-  for (const { text } of splitStatements(sql)) {
-    const [, created, columns = ''] = CREATE.exec(text) ?? []
-    if (created !== undefined) tables.set(created, new Map(parseColumnDefinitions(columns)))
-    tables.delete(DROP.exec(text)?.[1] ?? '')
-    const [, altered = '', verb, column = '', more = ''] = ALTER.exec(text) ?? []
-    const known = [...(tables.get(altered) ?? [])]
-    if (verb === 'ADD') tables.set(altered, new Map([...known, [column, more]]))
-    if (verb === 'DROP') tables.set(altered, new Map(known.filter(([name]) => name !== column)))
-    if (verb === 'RENAME') {
-      const renamed = known.map(([name, type]) => [name === column ? more : name, type] as const)
-      tables.set(altered, new Map(renamed))
-    }
+  for (const { kind, table: path, columns, alteration } of listDdl(sql)) {
+    const table = LAKE_TABLE.exec(path)?.[1]
+    if (table === undefined) continue
+    const added = columns.map(({ name, type }) => [identifierName(name), type] as const)
+    if (kind === 'CREATE TABLE') tables.set(table, new Map(added))
+    if (kind === 'DROP TABLE') tables.delete(table)
+    if (!alteration) continue
+    const { action, column, value = '' } = alteration
+    const kept = [...(tables.get(table) ?? [])]
+      .filter(([name]) => action !== 'DROP' || name !== column)
+      .map(([name, type]) => [action === 'RENAME' && name === column ? value : name, type] as const)
+    tables.set(table, new Map([...kept, ...added]))
   }
   return tables
-}
-
-function parseColumnDefinitions(
-  definition: string,
-): readonly (readonly [name: string, type: string])[] {
-  return splitAtTopLevelCommas(definition).map((item) => {
-    const name = significantTokens(item)[0]?.text ?? ''
-    return [identifierName(name), item.slice(name.length).trim()]
-  })
-}
-
-/** Splits a list at the commas outside of parentheses. */
-function splitAtTopLevelCommas(list: string): readonly string[] {
-  const items: string[] = []
-  let [depth, start] = [0, 0]
-  for (const token of significantTokens(list)) {
-    if ('([{'.includes(token.text)) depth += 1
-    if (')]}'.includes(token.text)) depth -= 1
-    if (token.text !== ',' || depth > 0) continue
-    items.push(list.slice(start, token.start).trim())
-    start = token.start + 1
-  }
-  return [...items, list.slice(start).trim()]
 }
 
 const INSERT =
@@ -100,10 +80,12 @@ export function translateWriteForPostgres(
 }
 
 function translateCreateTable(text: string): string | undefined {
-  const [, table = '', columns = ''] = CREATE.exec(text) ?? []
-  if (!isInlinedDataTable(table)) return undefined
-  const list = parseColumnDefinitions(columns).map(
-    ([name, type]) => `${quoteIdentifierIfNeeded(name)} ${mapToPostgresType(type)}`,
+  const { kind, table = '', columns = [] } = readDdl(text) ?? {}
+  if (kind !== 'CREATE TABLE' || !isInlinedDataTable(LAKE_TABLE.exec(table)?.[1] ?? ''))
+    return undefined
+  const list = columns.map(
+    ({ name, type }) =>
+      `${quoteIdentifierIfNeeded(identifierName(name))} ${mapToPostgresType(type)}`,
   )
   return text.replace(/\(.*\)/s, () => `(${list.join(', ')})`)
 }
@@ -117,10 +99,10 @@ function translateInsert(text: string, tables: CreatedTables): string | undefine
   const [, head = '', table = '', rows = ''] = INSERT.exec(text) ?? []
   const types = [...(tables.get(table)?.values() ?? [])]
   if (types.length === 0) return undefined
-  const mapped = splitAtTopLevelCommas(rows).map((row) => {
-    const values = splitAtTopLevelCommas(row.slice(1, -1)).map((value, i) =>
-      translateLiteral(value, types[i] ?? ''),
-    )
+  const mapped = new SqlText(rows).split().map((row) => {
+    const values = row
+      .readList(0)
+      .items.map((value, i) => translateLiteral(value.text, types[i] ?? ''))
     return `(${values.join(', ')})`
   })
   return head + mapped.join(', ')

@@ -1,6 +1,6 @@
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
-import { isRead, statementKind } from '../../../sql/statement-kind.js'
+import { endsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
 import type { Translation } from './source.js'
 
 const ROLLED_BACK =
@@ -89,8 +89,7 @@ export class SessionState {
     const tokens = CONTROL.test(kind) ? significantTokens(sql) : []
     const words = tokens.map(({ text }) => text).filter((text) => text !== ';')
     const code = words.join(' ')
-    const isPartial = kind === 'ROLLBACK' && / to /i.test(code)
-    if (open && (kind === 'COMMIT' || kind === 'ROLLBACK') && !isPartial) {
+    if (open && endsTransaction(sql, kind)) {
       const ended = this.end(
         open,
         open.isAbandoned ? 'ROLLBACK' : / chain$/i.test(code) ? kind : sql,
@@ -101,7 +100,7 @@ export class SessionState {
     if (kind === 'BEGIN') this.begin(sql)
     if (kind === 'DEALLOCATE') return this.deallocate(sql, words.at(-1) ?? '')
     if (kind === 'PREPARE') return this.prepare(sql, words[1] ?? '')
-    if (open && (isPartial || kind === 'SAVEPOINT' || kind === 'RELEASE'))
+    if (open && (kind === 'ROLLBACK' || kind === 'SAVEPOINT' || kind === 'RELEASE'))
       return (
         this.followSavepoint(open, kind, normalizeIdentifier(words.at(-1) ?? '')) ??
         this.translateOne(sql)

@@ -1,6 +1,6 @@
 import { loadModule, type Node, parseSync } from 'libpg-query'
 import { findClosingBracket, iterateTopLevelIndexes } from '../../../sql/brackets.js'
-import { significantTokens, type Token } from '../../../sql/lexer.js'
+import { getTokenEnd, significantTokens, type Token } from '../../../sql/lexer.js'
 import { applyTextEdits, type TextEdit } from '../../../sql/text-edits.js'
 
 // Loading the parser is slow, so import this file only when there is a statement to parse.
@@ -182,10 +182,6 @@ export function findNodes<T extends Tag>(tag: T, tree: unknown): readonly NodeOf
     return false
   })
   return found
-}
-
-function getTokenEnd({ start, text }: Token): number {
-  return start + text.length
 }
 
 /** Whether any property in the tree, at any depth, satisfies the predicate. */

@@ -2,6 +2,8 @@ import type { TransactionStmt, VariableSetStmt } from 'libpg-query'
 import { memoizeByText } from '../../../sql/cached-by-text.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
+import { statementKind } from '../../../sql/statement-kind.js'
+import { readTarget } from '../../../sql/statement-target.js'
 import { isPostgresOnlySetting } from '../../../targets/containment/settings.js'
 import { translateAlterTable } from './alter.js'
 import { Context } from './context.js'
@@ -39,7 +41,6 @@ const SHARED_STATEMENTS: ReadonlySet<string> = new Set([
 
 /** Statements whose rule omits only the clause with an unsupported expression. */
 const DEFINITIONS = /^(?:Create|AlterTable|Index|CreateDomain|CreateFunction)Stmt$/
-const MACRO = /\bCREATE\s+(?:\w+\s+){0,3}(?:MACRO|FUNCTION)\s+(?:IF NOT EXISTS\s+)?(?:\w+\.)?(\w+)/i
 
 /** Translates PostgreSQL's SQL into statements that mean the same on both sides, and skips what has no equivalent. */
 export class Translator {
@@ -127,8 +128,8 @@ export class Translator {
     const { tables, types } = this.context
     if (!source) {
       tables.forgetChangedBy(sql)
-      const macro = MACRO.exec(sql)?.[1]
-      if (macro) this.context.functions.set(macro.toLowerCase(), 'macro')
+      const macro = /^CREATE (?:MACRO|FUNCTION)$/.test(statementKind(sql)) && readTarget(sql)
+      if (macro) this.context.functions.set(macro.name, 'macro')
       return [{ sql }]
     }
     const [[tag = '', node] = []] = Object.entries(source.tree)

@@ -4,7 +4,9 @@ import type { Plan, Step } from '../../../core/plan.js'
 import { type Comparison, statement } from '../../../core/statement.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { significantTokens, tokenize } from '../../../sql/lexer.js'
+import { readSetting } from '../../../sql/setting.js'
 import { splitStatements } from '../../../sql/split.js'
+import { statementKind } from '../../../sql/statement-kind.js'
 import { tokenizeWithDepth } from '../../../sql/token-depth.js'
 import { IncludedFiles } from '../psql/included-files.js'
 import { INERT, SkipCount } from '../skips.js'
@@ -14,7 +16,6 @@ import { BUILD_DIRECTORY, TEST_DIRECTORY, UNKNOWN_REPOSITORY } from './substitut
 import { TestFile } from './test-file.js'
 import { TestRun, type UnrolledStep } from './test-run.js'
 
-const SCOPES = new Set(['GLOBAL', 'SESSION', 'LOCAL'])
 /** Settings that belong to a connection and end with it. */
 const SESSION_SETTINGS = new Set(['VARIABLE', 'SCHEMA', 'SEARCH_PATH', 'TRANSACTION'])
 
@@ -36,12 +37,9 @@ function buildResetStatements(statements: readonly string[]): readonly string[] 
 }
 
 function findChangedSetting(sql: string): string | undefined {
-  const words = significantTokens(sql).map(({ text }) => text)
-  const verb = words.shift()?.toUpperCase()
-  if (verb === 'SET' && SCOPES.has(words[0]?.toUpperCase() ?? '')) words.shift()
-  const [name = '', operator = ''] = words
-  const isChange =
-    verb === 'SET' ? /^(?:=|to)$/i.test(operator) : verb === 'PRAGMA' && operator === '='
+  const { name: token, isAssigned } = readSetting(significantTokens(sql))
+  const name = token?.text ?? ''
+  const isChange = isAssigned && /^(?:SET|PRAGMA)$/.test(statementKind(sql))
   if (!isChange || SESSION_SETTINGS.has(name.toUpperCase()) || !/^\w+$/.test(name)) return undefined
   return name.toLowerCase()
 }

@@ -1,6 +1,6 @@
 import { findClosingBracket, splitAtCommas } from '../../../sql/brackets.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
-import { significantTokens, type Token } from '../../../sql/lexer.js'
+import { getTokenEnd, significantTokens, type Token } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
 import { parseStringLiteral } from '../../../sql/string-value.js'
 import { applyTextEdits, type TextEdit } from '../../../sql/text-edits.js'
@@ -126,8 +126,4 @@ function findHazard(tokens: readonly Token[]): string | undefined {
       return 'adds files from outside the test folder to a lake, which may delete them'
   }
   return undefined
-}
-
-function getTokenEnd(token: Token | undefined): number {
-  return token ? token.start + token.text.length : 0
 }

@@ -1,6 +1,7 @@
 import { type Statement, statement } from '../../../core/statement.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
-import { significantTokens } from '../../../sql/lexer.js'
+import { SqlText } from '../../../sql/sql-text.js'
+import { readTarget } from '../../../sql/statement-target.js'
 
 /** A temporary table with ON COMMIT DELETE ROWS or ON COMMIT DROP. */
 interface OnCommit {
@@ -12,8 +13,6 @@ interface OnCommit {
   isNamed: boolean
 }
 
-const HEAD = /^\s*create\s+(?:(?:local|global)\s+)?temp(?:orary)?\s+table\b/i
-
 /** Emulates ON COMMIT for temporary tables, which DuckDB lacks, with a statement after each transaction. */
 export class OnCommitActions {
   private readonly byConnection = new Map<string, OnCommit[]>()
@@ -21,16 +20,14 @@ export class OnCommitActions {
   withoutClause(connection: string, sql: string): string {
     for (const one of this.byConnection.get(connection) ?? [])
       one.isNamed ||= sql.toLowerCase().includes(normalizeIdentifier(one.table))
-    if (!HEAD.test(sql) || !/\bon\s+commit\b/i.test(sql)) return sql
-    const tokens = significantTokens(sql)
-    const words = tokens.map(({ text }) => text.toUpperCase())
-    const at = words.findIndex((word, index) => word === 'ON' && words[index + 1] === 'COMMIT')
-    const verb = words[at + 2]
-    const [first, last] = [tokens[at], tokens[verb === 'DROP' ? at + 2 : at + 3]]
+    const target = /\bon\s+commit\b/i.test(sql) ? readTarget(sql) : undefined
+    if (!target || !/ TEMP\w* TABLE/.test(target.head)) return sql
+    const text = new SqlText(sql)
+    const at = text.find('ON COMMIT')
+    const verb = text.word(at + 2)
+    const [first, last] = [text.tokens[at], text.tokens[verb === 'DROP' ? at + 2 : at + 3]]
     if (!first || !last) return sql
-    let name = words.indexOf('TABLE') + (words.includes('EXISTS') ? 4 : 1)
-    while (words[name + 1] === '.') name += 2
-    const table = tokens[name]?.text ?? ''
+    const table = target.last
     const action = verb === 'DROP' ? 'drop' : 'delete'
     if (verb !== 'PRESERVE') this.of(connection).push({ table, action, isNew: true, isNamed: true })
     return `${sql.slice(0, first.start).trimEnd()}${sql.slice(last.start + last.text.length)}`

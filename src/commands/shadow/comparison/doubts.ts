@@ -1,4 +1,5 @@
-import { listNames, tablesChanged } from './written-tables.js'
+import { listIdentifiers } from '../../../sql/identifiers.js'
+import { tablesChanged } from '../../../sql/written-tables.js'
 
 /**
  * Records why a table may legitimately differ between production and the candidate. A difference in
@@ -24,7 +25,7 @@ export class Doubts {
   }
 
   about(sql: string): string | undefined {
-    return this.aboutTables(listNames(sql))
+    return this.aboutTables(listIdentifiers(sql))
   }
 
   /** `names` is undefined for all tables. */

@@ -1,9 +1,9 @@
 import type { TransactionStatus } from '../../../core/outcome.js'
 import { leavesSessionState } from '../../../sql/session-state.js'
 import { isRead } from '../../../sql/statement-kind.js'
+import { tablesChanged } from '../../../sql/written-tables.js'
 import { readFrontendMessage } from '../../../wire/server/frontend-message.js'
 import { ProtocolError } from '../../../wire/server/protocol-error.js'
-import { tablesChanged } from './written-tables.js'
 
 /**
  * One round trip: what an application sent between two idle points of its connection, and

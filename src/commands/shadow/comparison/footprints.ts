@@ -1,11 +1,12 @@
 import { memoizeByText } from '../../../sql/cached-by-text.js'
+import { listIdentifiers } from '../../../sql/identifiers.js'
 import { placedTokens } from '../../../sql/query-tokens.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
+import { tablesChanged } from '../../../sql/written-tables.js'
 import { isUnstable } from './generated-columns.js'
 import { type KeyedStatement, parseKeyed } from './keyed-statement.js'
 import { type Ask, IN_USER_SCHEMAS } from './user-tables.js'
-import { listNames, tablesChanged } from './written-tables.js'
 
 /** The tables that one statement may read and write, also through views, functions, triggers and foreign keys. */
 export interface Footprint {
@@ -69,10 +70,10 @@ export class Footprints {
     const keyed = parseKeyed(sql)
     const direct = KEEPS_ROWS.test(kind) ? [] : tablesChanged(sql)
     const hidden = this.expand(sql, kind !== 'INSERT' && keyed?.verb !== 'UPDATE')
-    const hiddenNames = hidden.flatMap(listNames)
+    const hiddenNames = hidden.flatMap(listIdentifiers)
     const isOpaque = direct === undefined || hiddenNames.includes('execute')
     const indirectWrites = hidden.flatMap((text) => tablesChanged(text) ?? [])
-    const reads = new Set([...listNames(sql), ...hiddenNames])
+    const reads = new Set([...listIdentifiers(sql), ...hiddenNames])
     const isLocal = !isOpaque && indirectWrites.length === 0 && !hiddenNames.includes('from')
     const isExact = hidden.length === 0 && !this.effects.has(`float ${keyed?.table}`)
     const readsRows = ['select', 'conflict', 'or', 'update'].some((word) => reads.has(word))
@@ -99,7 +100,7 @@ export class Footprints {
         for (const text of this.effects.get(`${event} ${name}`) ?? []) texts.add(text)
     }
     for (const text of texts) {
-      add('use', listNames(text))
+      add('use', listIdentifiers(text))
       add('write', tablesChanged(text))
       if (cascades || text !== sql) add('cascade', tablesChanged(text))
     }

@@ -3,16 +3,17 @@ import type { Outcome, Row, Rows } from '../../../core/outcome.js'
 import { normalizeIdentifier, quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { placedTokens } from '../../../sql/query-tokens.js'
 import { splitStatements } from '../../../sql/split.js'
+import { changesSchema } from '../../../sql/statement-classes.js'
+import { statementKind } from '../../../sql/statement-kind.js'
+import { tablesChanged } from '../../../sql/written-tables.js'
 import type { Doubts } from './doubts.js'
 import { findGeneratedColumns, isUnstable, type TableColumn } from './generated-columns.js'
 import { FIRST_USER_OID } from './same-response.js'
 import { type Ask, IN_USER_SCHEMAS } from './user-tables.js'
-import { tablesChanged } from './written-tables.js'
 
 export const GENERATED_VALUES_DIFFER =
   'each server generated its own timestamps, random values or ids'
 const RETURNING = /^\s*(?:insert\s+into|update)\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\s\S]*\breturning\b/i
-const DEFINES = /^\s*(?:create|alter|drop)\b/i
 const FILLS = /\btable\b.*\b(?:add|select)\b/is
 const ASK_AGAIN_MS = 1_000
 /** Integer and UUID types, which are likely to be indexed keys. */
@@ -55,7 +56,7 @@ export class GeneratedValues {
   async note(text: string, returned?: Returned): Promise<void> {
     const all = splitStatements(text)
     for (const { text: sql } of all) {
-      if (DEFINES.test(sql)) {
+      if (changesSchema(statementKind(sql))) {
         this.columns.clear()
         this.views = undefined
         if (FILLS.test(sql) && isUnstable(placedTokens(sql)))

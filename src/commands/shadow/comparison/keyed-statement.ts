@@ -1,4 +1,5 @@
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
+import { isIdentifier } from '../../../sql/lexer.js'
 import { type PlacedToken, placedTokens, splitAtCommas } from '../../../sql/query-tokens.js'
 
 /** A SELECT, UPDATE or DELETE of one table that only touches rows with `column = value`. */
@@ -34,16 +35,18 @@ export function parseKeyed(sql: string): KeyedStatement | undefined {
     return undefined
   if (tokens.slice(1).some(({ word, text }) => WIDENING.has(word || text))) return undefined
   const source = isUpdate ? tokens.slice(1, find('SET')) : tokens.slice(from + 1, where)
-  if (!source.every(isName) || source[0]?.word === 'ONLY') return undefined
+  if (!source.every(isIdentifier) || source[0]?.word === 'ONLY') return undefined
   const [key, equals, value, next] = tokens
     .slice(where + 1)
     .filter(({ text }) => !'()'.includes(text))
-  if (!isName(key) || equals?.text !== '=' || !value || !isConstant(value)) return undefined
+  if (!isIdentifier(key) || equals?.text !== '=' || !value || !isConstant(value)) return undefined
   if (next && !AFTER_KEY.has(next.word)) return undefined
   const column = normalizeIdentifier(key?.text)
   const assignments = isUpdate ? splitAtCommas(tokens.slice(find('SET') + 1, where)) : []
   if (
-    assignments.some(([target]) => !isName(target) || normalizeIdentifier(target?.text) === column)
+    assignments.some(
+      ([target]) => !isIdentifier(target) || normalizeIdentifier(target?.text) === column,
+    )
   )
     return undefined
   const isIncrement = isUpdate && next?.word !== 'AND' && assignments.every(isConstantIncrement)
@@ -54,10 +57,6 @@ export function parseKeyed(sql: string): KeyedStatement | undefined {
     value: value.text,
     isIncrement,
   }
-}
-
-function isName(token: PlacedToken | undefined): boolean {
-  return token?.kind === 'word' || token?.kind === 'quoted-identifier'
 }
 
 function isConstant({ kind }: PlacedToken): boolean {

@@ -1,5 +1,6 @@
 import type { Outcome, TransactionStatus } from '../../../core/outcome.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
+import { statementKind } from '../../../sql/statement-kind.js'
 import type { TrafficEvent, TrafficSpool } from '../stream/format.js'
 import { readTraffic } from '../stream/reader.js'
 import { Candidate, type CandidateOptions, LOST } from './candidate.js'
@@ -380,7 +381,7 @@ export class Shadow {
     // The referenced row may be one that the candidate has missed.
     if (answers.some(hasForeignKeyViolation)) return doubts.any
     // A COMMIT names no table, so check the statements of its transaction.
-    if (!exchange.texts.some((sql) => /^\s*(?:commit|end)\b/i.test(sql))) return undefined
+    if (!exchange.texts.some((sql) => statementKind(sql) === 'COMMIT')) return undefined
     return session.transaction
       .flatMap(({ texts }) => texts.map((sql) => doubts.about(sql)))
       .find(Boolean)

@@ -14,7 +14,9 @@ import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
 import { type Trial, tryPlan } from '../../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../../execute/both-sides/trial-settings.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
-import { readWriteHead } from '../../../sql/write-head.js'
+import { mayChangeRows } from '../../../sql/statement-classes.js'
+import { statementKind } from '../../../sql/statement-kind.js'
+import { readTarget } from '../../../sql/statement-target.js'
 import { describeChangeCause } from '../../../triage/accepted/cause-match.js'
 import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import type { KnownOccurrence } from '../../../triage/accepted/known-events.js'
@@ -283,9 +285,11 @@ const ROWS_KEPT_MAX = 100
  */
 export function findWriteTarget(step: Step) {
   if (step.kind !== 'statement') return undefined
-  const { verb = '', name } = readWriteHead(step.statement.sql) ?? {}
-  if (name === undefined) return undefined
-  const create = /^CREATE/i.test(verb) ? verb : 'CREATE OR REPLACE TABLE'
+  const { head = '', text: name } = readTarget(step.statement.sql) ?? {}
+  const kind = statementKind(step.statement.sql)
+  const isCreated = kind === 'CREATE TABLE' || kind === 'CREATE VIEW'
+  if (name === undefined || !(isCreated || mayChangeRows(kind))) return undefined
+  const create = isCreated ? head : 'CREATE OR REPLACE TABLE'
   return {
     query: `SELECT * FROM ${name} LIMIT ${ROWS_KEPT_MAX}`,
     write: (content: Rows) => `${create} ${name} AS ${buildLiteralRowsQuery(content)}`,

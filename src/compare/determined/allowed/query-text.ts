@@ -1,5 +1,6 @@
 import type { Rows } from '../../../core/outcome.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
+import { getTokenEnd } from '../../../sql/lexer.js'
 import type { QueryShape } from '../../../sql/query-shape.js'
 import { findClosingBracket, type PlacedToken } from '../../../sql/query-tokens.js'
 import { resolveResultColumn, stripSortDirection } from '../order-keys.js'
@@ -11,10 +12,6 @@ type Tokens = readonly PlacedToken[]
 export function sliceTokenText(sql: string, tokens: Tokens): string {
   const [first, last] = [tokens[0], tokens.at(-1)]
   return first && last ? sql.slice(first.start, getTokenEnd(last)) : ''
-}
-
-function getTokenEnd({ start, text }: PlacedToken): number {
-  return start + text.length
 }
 
 /** A query rewritten as a subquery, and how the outer query refers to its terms. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Footprints } from '../../../../src/commands/shadow/comparison/footprints.js'
 import { Overlaps } from '../../../../src/commands/shadow/comparison/overlaps.js'
 import { Races } from '../../../../src/commands/shadow/comparison/races.js'
-import { tablesChanged } from '../../../../src/commands/shadow/comparison/written-tables.js'
+import { tablesChanged } from '../../../../src/sql/written-tables.js'
 
 /** `sql` runs with $1 = 1, and another session commits `committed` with $1 = 2. */
 function race(sql: string, committed: string, timing = 'concurrent'): Races {

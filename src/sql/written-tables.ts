@@ -1,8 +1,8 @@
-import { memoizeByText } from '../../../sql/cached-by-text.js'
-import { normalizeIdentifier } from '../../../sql/identifiers.js'
-import { significantTokens } from '../../../sql/lexer.js'
-import { splitStatements } from '../../../sql/split.js'
-import { isRead } from '../../../sql/statement-kind.js'
+import { memoizeByText } from './cached-by-text.js'
+import { normalizeIdentifier } from './identifiers.js'
+import { significantTokens } from './lexer.js'
+import { splitStatements } from './split.js'
+import { isRead } from './statement-kind.js'
 
 const PART = String.raw`(?:"(?:[^"]|"")+"|[\p{L}\w$]+)`
 const NAME = String.raw`${PART}(?:\s*\.\s*${PART})*`
@@ -31,10 +31,3 @@ export const tablesChanged = memoizeByText((sql): readonly string[] | undefined 
   const isHarmless = splitStatements(code).every(({ text }) => HARMLESS.test(text) || isRead(text))
   return isHarmless ? [] : undefined
 })
-
-/** Every word and quoted identifier of a text, in lower case: a superset of the tables that it names. */
-export function listNames(sql: string): readonly string[] {
-  return significantTokens(sql)
-    .filter(({ kind }) => kind === 'word' || kind === 'quoted-identifier')
-    .map(({ text }) => normalizeIdentifier(text))
-}

@@ -1,0 +1,28 @@
+import { normalizeIdentifier } from './identifiers.js'
+import type { Token } from './lexer.js'
+import { significantTokens, wordOf } from './lexer.js'
+import { changesSetting, statementKind } from './statement-kind.js'
+
+export interface Setting {
+  /** GLOBAL, SESSION or LOCAL. */
+  readonly scope: string | undefined
+  readonly name: Token | undefined
+  /** Whether `=` or TO follows the name. */
+  readonly isAssigned: boolean
+}
+
+/** Reads the start of a SET, RESET or PRAGMA statement. */
+export function readSetting(tokens: readonly Token[]): Setting {
+  const assigns = (at: number) => /^(?:=|to)$/i.test(tokens[at]?.text ?? '')
+  const word = wordOf(tokens[1])
+  const isScoped = /^(?:GLOBAL|SESSION|LOCAL)$/.test(word) && tokens.length > 2 && !assigns(2)
+  const at = isScoped ? 2 : 1
+  return { scope: isScoped ? word : undefined, name: tokens[at], isAssigned: assigns(at + 1) }
+}
+
+export function changesSearchPath(sql: string): boolean {
+  const kind = statementKind(sql)
+  if (!changesSetting(kind)) return false
+  const { name } = readSetting(significantTokens(sql))
+  return kind === 'USE' || /^(?:search_path|schema)$/.test(normalizeIdentifier(name?.text))
+}
