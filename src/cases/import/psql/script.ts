@@ -1,23 +1,13 @@
-import { dirname, join, relative } from 'node:path'
+import { dirname } from 'node:path'
 import { recordTooLongError } from '../../../core/files/stream-text.js'
-import type { SourcePlace } from '../../../core/input.js'
 import { TEXT_LENGTH_MAX } from '../../../core/limits.js'
-import type { CopyData } from '../../../core/statement.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { isCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { quoteString } from '../../../sql/identifiers.js'
-import { isSignificant, scanTokenAt, type Token } from '../../../sql/lexer.js'
+import { isSignificant, type Token } from '../../../sql/lexer.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
-import {
-  findLastRowEnd,
-  hasLinesAfter,
-  hasOneRowPerLine,
-  quoteEndMarkers,
-  readCopyLines,
-  unterminatedCopyError,
-} from '../../copy-data.js'
+import { hasLinesAfter } from '../../copy-data.js'
 import { readDirective } from '../../directives.js'
-import { LineCounter } from '../../line-counter.js'
 import {
   type Place,
   type PlanBuilder,
@@ -25,60 +15,26 @@ import {
   type StatementOptions,
 } from '../../plan-builder.js'
 import { isExportScript, listImportedScripts } from '../duckdb/exports.js'
-import { MigrationSections } from '../migrations/sections.js'
-import { INERT, type SkipCount } from '../skips.js'
+import type { SkipCount } from '../skips.js'
 import { readArguments, resolveWords } from './arguments.js'
-import { Conditions } from './conditions.js'
-import { readCopyCommand } from './copy-command.js'
-import {
-  decodeIfUtf8,
-  FILE_MISSING,
-  IncludedFiles,
-  type IncludeSearchPath,
-} from './included-files.js'
+import { decodeIfUtf8, FILE_MISSING } from './included-files.js'
 import { isPgbenchScript, Pgbench } from './pgbench.js'
+import {
+  createScriptSource,
+  readRestOfLine,
+  type ScriptFile,
+  type Source,
+} from './script-source.js'
+import { ScriptWriter } from './script-writer.js'
 import { SemicolonRule } from './semicolons.js'
 import { Transcript } from './transcript.js'
 import { type Substitute, Variables } from './variables.js'
-
-export interface ScriptFile {
-  readonly path: string
-  /** The start of its text. */
-  readonly head: string
-  /** The migration folder, if the file is only a part of its case. */
-  readonly caseName?: string
-  readonly isDownMigration?: boolean
-}
-
-interface Source {
-  readonly name: string
-  readonly text: string
-  readonly lines: LineCounter
-  /** Whether the file ends where the text ends. */
-  readonly isWhole: boolean
-  /** The line of the main script that includes the file; undefined for the main script. */
-  readonly mainLine?: number
-  at: number
-  /** Text before this offset is already in the query buffer, or is not part of any statement. */
-  taken: number
-}
 
 interface QueryBuffer {
   sql: string
   place: Place | undefined
   semicolons: SemicolonRule
   because: string | undefined
-}
-
-/** A COPY whose data follows inline. */
-interface OpenCopy {
-  readonly sql: string
-  readonly place: Place
-  /** Undefined if the statement is skipped. */
-  readonly manner: StatementOptions | undefined
-  readonly isBegun: boolean
-  /** Whether the file may end without any data, which `\copy` does not allow. */
-  readonly mayLack: boolean
 }
 
 const SEND_COMMANDS = createLookupTable<StatementOptions>({
@@ -104,21 +60,16 @@ export class ScriptReader {
   /** The unconsumed tail of the main script, and its position. */
   private rest = { text: '', line: 1, at: 0 }
   private readonly variables = new Variables()
-  private readonly conditions = new Conditions()
-  readonly includes: IncludedFiles
+  readonly writer: ScriptWriter
   private readonly including: string[]
   private hasStarted = false
   private buffer = createQueryBuffer()
   /** The previous query, which `\g` resends if the buffer is empty. */
   private last: QueryBuffer | undefined
   private bound: readonly string[] | undefined
-  private copying: OpenCopy | undefined
-  /** The current database. It is assumed to be `postgres` until a `\connect`. */
-  private database = 'postgres'
 
   private readonly mainFile: string
   private readonly transcript: Transcript
-  private readonly sections: MigrationSections
   private readonly pgbench: Pgbench | undefined
 
   constructor(
@@ -126,12 +77,11 @@ export class ScriptReader {
     private readonly plan: PlanBuilder,
     private readonly skips: SkipCount,
   ) {
-    const { path, head, isDownMigration = false } = file
+    const { path, head } = file
     this.mainFile = path
     this.including = [path]
-    this.includes = new IncludedFiles(path)
+    this.writer = new ScriptWriter(file, plan, skips)
     this.transcript = new Transcript(head)
-    this.sections = new MigrationSections(isDownMigration)
     this.pgbench = isPgbenchScript(head) ? new Pgbench(this.variables) : undefined
   }
 
@@ -141,22 +91,11 @@ export class ScriptReader {
       : []
   }
 
-  /** The position to report. An included file is named by the same kind of path as the script. */
-  locate({ file, line }: Place): SourcePlace {
-    const folder = dirname(this.mainFile)
-    const isCase = file === (this.file.caseName ?? this.mainFile)
-    return { line, file: isCase ? undefined : join(folder, relative(folder, file)) }
-  }
-
-  private explainSkip(): string | undefined {
-    return this.sections.isDown ? INERT.downMigration : this.conditions.leftOut()
-  }
-
   /** Reads the next chunk of complete lines. A long COPY is split into one statement per chunk. */
   read(text: string, isLast: boolean): void {
     const { rest, mainFile } = this
     if (!this.hasStarted && isExportScript(mainFile))
-      this.includeFile('schema.sql', this.placeAt(createScriptSource(mainFile, ''), 0))
+      this.includeFile('schema.sql', this.writer.placeAt(createScriptSource(mainFile, ''), 0))
     this.hasStarted = true
     const source = { ...createScriptSource(mainFile, rest.text + text, rest.line), isWhole: isLast }
     source.at = rest.at
@@ -169,7 +108,9 @@ export class ScriptReader {
 
   private source(source: Source): void {
     while (source.at < source.text.length) {
-      const isRead = this.copying ? this.readCopyData(source, this.copying) : this.token(source)
+      const isRead = this.writer.copying
+        ? this.writer.readCopyData(source, this.writer.copying)
+        : this.token(source)
       if (!isRead) return
     }
     if (source.isWhole) this.endStatement(source)
@@ -189,7 +130,7 @@ export class ScriptReader {
     else this.endStatement(source)
     if (found.kind === 'output')
       this.skips.add('is output or prose, not SQL', '', {
-        ...this.locate(this.placeAt(source, at)),
+        ...this.writer.locate(this.writer.placeAt(source, at)),
         unit: 'line',
       })
     source.at += found.length
@@ -201,9 +142,9 @@ export class ScriptReader {
   private token(source: Source): boolean {
     if (this.skipDecoration(source)) return true
     const token = this.transcript.readToken(source.text, source.at)
-    if (token.kind === 'comment' && this.sections.isMarker(token.text)) {
+    if (token.kind === 'comment' && this.writer.sections.isMarker(token.text)) {
       this.endStatement(source)
-      this.sections.follow(token.text)
+      this.writer.sections.follow(token.text)
     }
     const end = token.start + token.text.length
     if (token.kind === 'unterminated' && !source.isWhole) return false
@@ -239,7 +180,7 @@ export class ScriptReader {
   }
 
   private begin(source: Source, at: number): void {
-    this.buffer.place ??= this.placeAt(source, at)
+    this.buffer.place ??= this.writer.placeAt(source, at)
   }
 
   /** Skips whitespace or a comment. Between statements, a comment may be a directive. */
@@ -253,8 +194,8 @@ export class ScriptReader {
       source.at = token.start
       return false
     }
-    const isLeftOut = token.kind !== 'comment' || this.explainSkip() !== undefined
-    const placeAt = (offset: number) => this.placeAt(source, offset)
+    const isLeftOut = token.kind !== 'comment' || this.writer.explainSkip() !== undefined
+    const placeAt = (offset: number) => this.writer.placeAt(source, offset)
     const end = isLeftOut ? batch?.end : this.plan.directive(text, token, placeAt)
     source.at = end ?? source.at
     // `/* app:shop */ BEGIN`: a comment on the line of its statement is sent with it.
@@ -274,7 +215,7 @@ export class ScriptReader {
 
   private variable(source: Source): boolean {
     const found = this.variables.at(source.text, source.at)
-    if (!found || this.explainSkip() !== undefined) return false
+    if (!found || this.writer.explainSkip() !== undefined) return false
     this.begin(source, source.at)
     this.take(source, source.at)
     if ('because' in found) this.buffer.because ??= found.because
@@ -308,25 +249,26 @@ export class ScriptReader {
       const { expression, end } = this.pgbench.readLine(text, name.lastIndex)
       source.at = end
       source.taken = end
-      if (CONDITIONS.has(word)) this.conditions.follow(word, this.pgbench.test(expression))
-      else if (this.explainSkip() === undefined) this.pgbench.assign(word, expression)
+      if (CONDITIONS.has(word)) this.writer.conditions.follow(word, this.pgbench.test(expression))
+      else if (this.writer.explainSkip() === undefined) this.pgbench.assign(word, expression)
       return
     }
     if (WHOLE_LINE.has(word)) {
-      const line = this.restOfLine(source)
-      const reason = this.explainSkip()
-      if (reason !== undefined) this.skip(reason, line, this.placeAt(source, at))
-      else if (word === 'copy') this.copy(line.slice(word.length + 1), this.placeAt(source, at))
-      else this.skipCommand(line, this.placeAt(source, at))
+      const line = readRestOfLine(source)
+      const reason = this.writer.explainSkip()
+      if (reason !== undefined) this.writer.skip(reason, line, this.writer.placeAt(source, at))
+      else if (word === 'copy')
+        this.writer.copy(line.slice(word.length + 1), this.writer.placeAt(source, at))
+      else this.writer.skipCommand(line, this.writer.placeAt(source, at))
       return
     }
     const { words, end } = readArguments(text, at + 1 + word.length, this.variables)
     source.at = end
     source.taken = end
-    if (CONDITIONS.has(word)) this.conditions.follow(word, words[0])
-    else if (this.explainSkip() === undefined)
+    if (CONDITIONS.has(word)) this.writer.conditions.follow(word, words[0])
+    else if (this.writer.explainSkip() === undefined)
       this.runCommand(
-        { word, words, written: text.slice(at, end), place: this.placeAt(source, at) },
+        { word, words, written: text.slice(at, end), place: this.writer.placeAt(source, at) },
         source,
       )
   }
@@ -336,7 +278,7 @@ export class ScriptReader {
     if (SEND_COMMANDS[word]) this.runSendCommand(word, words, source)
     else if (INCLUDES.has(word)) this.include(command)
     else if (word === 'c' || word === 'connect') this.connect(words)
-    else if (!this.applyStateCommand(word, words)) this.skipCommand(written, command.place)
+    else if (!this.applyStateCommand(word, words)) this.writer.skipCommand(written, command.place)
   }
 
   /**
@@ -346,7 +288,7 @@ export class ScriptReader {
   private connect([first]: Command['words']): void {
     const text = first && 'text' in first ? first.text : '-'
     const name = /\bdbname=(\S+)/.exec(text)?.[1] ?? /^\w+:\/\/[^/]*\/([^?]+)/.exec(text)?.[1]
-    if (text !== '-') this.database = name ?? text
+    if (text !== '-') this.writer.database = name ?? text
   }
 
   /** Runs a command that changes a variable or the query buffer. Returns false for any other command. */
@@ -368,11 +310,11 @@ export class ScriptReader {
 
   /** Handles a dot command of the DuckDB shell. `.read 'parts/a.sql'` works like `\i`; others are skipped. */
   private dotCommand(source: Source): void {
-    const place = this.placeAt(source, source.at)
-    const written = this.restOfLine(source)
+    const place = this.writer.placeAt(source, source.at)
+    const written = readRestOfLine(source)
     const [, name] = /^\.read\s+(['"]?.*?['"]?)\s*;?\s*$/i.exec(written) ?? []
-    const isRead = name !== undefined && this.explainSkip() === undefined
-    if (!isRead) this.skipCommand(written, place)
+    const isRead = name !== undefined && this.writer.explainSkip() === undefined
+    if (!isRead) this.writer.skipCommand(written, place)
     else
       this.include({
         word: 'i',
@@ -393,7 +335,9 @@ export class ScriptReader {
       word.startsWith('ir') || word.endsWith('relative') ? place.file : this.mainFile,
     )
     const found =
-      'because' in known ? known : this.includes.read(known[0] ?? '', this.searchPathFrom(folder))
+      'because' in known
+        ? known
+        : this.writer.includes.read(known[0] ?? '', this.writer.searchPathFrom(folder))
     // Fail here: otherwise later statements would fail on missing tables, with no hint at the cause.
     if ('because' in found && found.because === FILE_MISSING)
       this.plan.fail(
@@ -401,12 +345,13 @@ export class ScriptReader {
         `${written.trim()} ${FILE_MISSING}`,
         'Add the file, or remove the line.',
       )
-    if ('because' in found) this.skip(found.because, written, place)
-    else if (this.including.includes(found.path)) this.skip('includes itself', written, place)
+    if ('because' in found) this.writer.skip(found.because, written, place)
+    else if (this.including.includes(found.path))
+      this.writer.skip('includes itself', written, place)
     else {
       const text = decodeIfUtf8(found.bytes)
       if (text === undefined) {
-        this.skip('names a file that is not UTF-8', written, place)
+        this.writer.skip('names a file that is not UTF-8', written, place)
         return
       }
       this.including.push(found.path)
@@ -419,28 +364,6 @@ export class ScriptReader {
     }
   }
 
-  /** Converts `\copy t from 'file'` to the COPY that psql sends, with the file's contents as data. */
-  private copy(line: string, place: Place): void {
-    const command = readCopyCommand(line)
-    if ('because' in command) this.skip(command.because, `\\copy${line}`, place)
-    else if (command.file === undefined)
-      this.copying = { sql: command.sql, place, manner: {}, isBegun: false, mayLack: false }
-    else {
-      const folder = dirname(this.mainFile)
-      const file = this.includes.read(command.file, this.searchPathFrom(folder))
-      if ('because' in file) this.skip(file.because, `\\copy${line}`, place)
-      else {
-        const copyData = quoteEndMarkers(command.sql, toCopyData(file.bytes))
-        this.plan.push(command.sql, place, { copyData })
-      }
-    }
-  }
-
-  /** psql resolves relative paths against its working directory, which is often the script's folder. */
-  private searchPathFrom(folder: string): IncludeSearchPath {
-    return { folders: [folder, '.'], root: dirname(this.mainFile) }
-  }
-
   private runSendCommand(word: string, words: Command['words'], source: Source): void {
     if (!this.isBegun() && this.last) this.buffer = this.last
     const { sql, place, because } = this.buffer
@@ -450,27 +373,28 @@ export class ScriptReader {
       const [prefix] = words
       this.variables.setByQuery(sql, prefix && 'text' in prefix ? prefix.text : '')
     }
-    if (word === 'gexec') this.skip('generates statements with \\gexec at run time', sql, place)
+    if (word === 'gexec')
+      this.writer.skip('generates statements with \\gexec at run time', sql, place)
   }
 
   /** Adds the buffered statement to the plan, or starts reading its inline COPY data. */
   private send(source: Source, how: StatementOptions = {}): void {
     const { bound, buffer } = this
-    const { place = this.placeAt(source, source.at), because, semicolons } = buffer
+    const { place = this.writer.placeAt(source, source.at), because, semicolons } = buffer
     const sql = bound ? inlineBindValues(buffer.sql, bound) : buffer.sql
-    this.sections.followStatement(sql)
-    const reason = this.explainSkip() ?? this.transcript.explainSkip(sql) ?? because
+    this.writer.sections.followStatement(sql)
+    const reason = this.writer.explainSkip() ?? this.transcript.explainSkip(sql) ?? because
     const manner: StatementOptions = bound ? { ...how, delivery: 'extended' } : how
     this.buffer = createQueryBuffer()
     this.bound = undefined
     if (reason === undefined) this.last = buffer
-    else this.skip(reason, sql, place)
+    else this.writer.skip(reason, sql, place)
     const imported = reason === undefined ? listImportedScripts(sql, this.file) : []
     for (const name of imported) this.includeFile(name, place)
     if (imported.length > 0) return
     const readsLines = !this.plan.hasData && isCopyFromStdin(sql)
     if (readsLines && hasLinesAfter(source.text, source.at))
-      this.copying = {
+      this.writer.copying = {
         sql,
         place,
         manner: reason === undefined ? manner : undefined,
@@ -479,73 +403,7 @@ export class ScriptReader {
       }
     else if (reason !== undefined) return
     else if (semicolons.isBatch) this.plan.push(sql, place, manner)
-    else this.write(sql, place, manner)
-  }
-
-  private write(sql: string, place: Place, manner: StatementOptions): void {
-    const lines = new LineCounter(sql, place.line)
-    const placeAt = (offset: number) => ({ ...place, line: lines.lineAt(offset) })
-    let start = 0
-    for (let at = 0; at < sql.length; ) {
-      const token = scanTokenAt(sql, at)
-      if (isSignificant(token) && token.text !== ';') {
-        const statement = this.plan.statement(sql, at, placeAt)
-        this.plan.push(sql.slice(start, at) + statement.sql, place, manner)
-        at = statement.end
-        // Only the first statement keeps its leading comments.
-        start = sql.length
-      } else at += token.text.length
-    }
-  }
-
-  /**
-   * Adds a COPY with its inline data up to `\.`, or with the rows read so far. Returns false if it
-   * needs more input.
-   */
-  private readCopyData(source: Source, copy: OpenCopy): boolean {
-    const { text, at } = source
-    const { sql, place, manner, isBegun, mayLack } = copy
-    const lines = readCopyLines(text, at)
-    const lineEnd = text.indexOf('\n', at)
-    const isMissing = mayLack && text.slice(lineEnd).trim() === ''
-    if (!lines && source.isWhole && !isMissing)
-      throw unterminatedCopyError(`${place.file}:${place.line}`)
-    const isCut = !lines && !source.isWhole
-    if (isCut && (isMissing || !hasOneRowPerLine(sql))) return false
-    const end = lines?.end ?? (isCut ? findLastRowEnd(text) : at)
-    if (isCut && end <= lineEnd) return false
-    const rows = lines?.text ?? (isCut ? text.slice(lineEnd + 1, end + 1) : undefined)
-    const copyData = rows === undefined ? {} : { copyData: { text: rows } }
-    if (manner && !(isBegun && rows === '')) this.write(sql, place, { ...manner, ...copyData })
-    source.at = end
-    source.taken = end
-    const next = { ...copy, place: this.placeAt(source, end + 1), isBegun: true, mayLack: false }
-    this.copying = isCut ? next : undefined
-    return !isCut
-  }
-
-  private skipCommand(text: string, place: Place): void {
-    this.skip('is a shell command', text, place)
-  }
-
-  private skip(because: string, text: string, place: Place): void {
-    this.skips.add(because, text, {
-      ...this.locate(place),
-      isNeeded: this.explainSkip() === undefined,
-    })
-  }
-
-  private restOfLine(source: Source): string {
-    const { text, at } = source
-    const end = text.indexOf('\n', at)
-    source.at = end < 0 ? text.length : end
-    source.taken = source.at
-    return text.slice(at, source.at)
-  }
-
-  private placeAt({ lines, name, mainLine }: Source, at: number): Place {
-    const line = lines.lineAt(at)
-    return { file: name, line, mainLine: mainLine ?? line, database: this.database }
+    else this.writer.write(sql, place, manner)
   }
 }
 
@@ -569,14 +427,4 @@ function createQueryBuffer(): QueryBuffer {
 function inlineBindValues(sql: string, values: readonly string[]): string {
   const literals = values.map(quoteString)
   return replaceNumbered(sql, (number) => literals[number - 1])
-}
-
-function createScriptSource(name: string, text: string, firstLine = 1): Source {
-  const lines = new LineCounter(text, firstLine)
-  return { name, text, lines, isWhole: false, at: 0, taken: 0 }
-}
-
-function toCopyData(bytes: Buffer): CopyData {
-  const text = decodeIfUtf8(bytes)
-  return text === undefined ? { hex: bytes.toString('hex') } : { text }
 }

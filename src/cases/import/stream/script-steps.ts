@@ -4,7 +4,8 @@ import { type Place, PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
 import { detectOrigin } from '../postgres/origin.js'
 import { Translator } from '../postgres/translator.js'
-import { type ScriptFile, ScriptReader } from '../psql/script.js'
+import { ScriptReader } from '../psql/script.js'
+import type { ScriptFile } from '../psql/script-source.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
 
 interface ScriptOptions {
@@ -63,7 +64,7 @@ export class ScriptSteps {
     const read = plan.steps.map((step, index) => {
       const place = plan.places[index] as Place
       const sql = step.kind === 'statement' ? step.statement.sql : ''
-      return { ...place, ...this.script.locate(place), step, sql }
+      return { ...place, ...this.script.writer.locate(place), step, sql }
     })
     plan.steps = []
     plan.places = []
@@ -92,7 +93,7 @@ export class ScriptSteps {
   }
 
   get includes(): readonly string[] {
-    return this.script.includes.paths
+    return this.script.writer.includes.paths
   }
 
   skipped(): readonly SkippedInput[] {
