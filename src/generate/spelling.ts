@@ -6,8 +6,10 @@ import { isKeyword } from '../sql/keywords.js'
 import { significantTokens } from '../sql/lexer.js'
 import { respellSql } from '../sql/spelling.js'
 import { splitStatements } from '../sql/split.js'
+import { SqlText } from '../sql/sql-text.js'
 import { changesRows } from '../sql/statement-classes.js'
 import { isQuery, statementKind } from '../sql/statement-kind.js'
+import { readTarget } from '../sql/statement-target.js'
 import type { Dice } from './dice.js'
 
 const STYLES: readonly Spelling[] = [
@@ -67,16 +69,8 @@ function canChangeCase(sql: string, supports: WorkloadContext['supports']): bool
 function listDeclaredNames(sql: string): readonly string[] {
   const creates = splitStatements(sql).filter(({ text }) => statementKind(text) === 'CREATE TABLE')
   return creates.flatMap(({ text }) => {
-    const words = significantTokens(text).map((token) => token.text)
-    const names: string[] = []
-    let depth = 0
-    for (const [at, word] of words.entries()) {
-      if (depth === 0 && /^(?:\(|as)$/i.test(word)) names.push(words[at - 1] ?? '')
-      if (word === '(') depth += 1
-      if (word === ')') depth -= 1
-      if (depth === 1 && (word === '(' || word === ',')) names.push(words[at + 1] ?? '')
-      if (depth === 0 && names.length > 0) break
-    }
+    const { last = '', end = 0 } = readTarget(text) ?? {}
+    const names = [last, ...new SqlText(text).readList(end).items.map((item) => item.slice(0, 1))]
     return names.map(identifierName).filter(isPlainName)
   })
 }

@@ -59,7 +59,7 @@ function classifyRowCount(count: number): string {
 }
 
 /** Increment this whenever the features of an existing case would change. */
-export const FEATURE_VERSION = 3
+export const FEATURE_VERSION = 4
 
 /**
  * Lists a case's features. Their names come from SQL keywords and the reference, never from the

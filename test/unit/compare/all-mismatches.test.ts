@@ -1,10 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
-import type { Row, Rows } from '../../../src/core/outcome.js'
+import type { Outcome, Row, Rows } from '../../../src/core/outcome.js'
+import { statement } from '../../../src/core/statement.js'
 import { mismatchesIn } from '../../../src/core/verdict.js'
 import { generic } from '../../../src/targets/profile/generic.js'
 import { checkStatement, table } from '../commands/check/expectations/results.js'
+import { evidenceOf } from '../oracles/evidence.js'
 
 const result = (types: string[], ...rows: Row[]): Rows => ({ ...table([], types), rows })
 
@@ -88,3 +90,22 @@ test('run and check both fail exactly if the rows differ', () => {
   })
   fc.assert(property, { numRuns: 2_000 })
 })
+
+test.each(['INSERT OR IGNORE INTO t VALUES (1)', 'WITH u AS (SELECT 1) INSERT INTO t FROM u'])(
+  'a failed %s explains wrong rows only in its own table',
+  (write) => {
+    const side = (written: Outcome, value: number) => ({
+      answers: [written, table([[value, 0]]), table([[value, 0]])].map((one) => ({
+        outcomes: [one],
+      })),
+    })
+    const evidence = evidenceOf(
+      side({ kind: 'done', affected: 1 }, 1),
+      side({ kind: 'error', errorClass: 'constraint', message: 'duplicate key' }, 2),
+      [write, 'FROM t', 'FROM u'].map((sql) => statement(sql)),
+    )
+    expect(
+      mismatchesIn(differential.judge(evidence, generic)).map(({ stepIndex }) => stepIndex),
+    ).toEqual([0, 2])
+  },
+)

@@ -13,6 +13,7 @@ test.each([
     'CREATE TABLE t (a DATE, b BLOB); SELECT count(a), max(b) FROM t;',
     'value-select-count-max',
   ],
+  ['value', 1, 'CREATE TABLE t (a DATE, PRIMARY KEY (a)); FROM t;', 'value-select-date'],
   ['affected-rows', 0, 'INSERT INTO t VALUES (1);', 'affected-rows-insert'],
   ['state', undefined, 'ALTER TABLE t ADD COLUMN c INTEGER; SELECT 1;', 'state-after-alter-table'],
   ['error-class', 1, 'SELECT 1; DROP VIEW v;', 'error-class-drop-view'],
