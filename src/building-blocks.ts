@@ -5,17 +5,8 @@
 
 export { defineOracle } from './compare/define.js'
 export { comparableRows } from './compare/rows/cells.js'
-export { TargetLost, UsageError } from './core/errors.js'
-export type { Evidence } from './core/history.js'
-export type { Outcome } from './core/outcome.js'
-export type { Plan } from './core/plan.js'
-export { statement } from './core/statement.js'
-export { agree, type Mismatch, type Oracle, type Verdict } from './core/verdict.js'
-export type { Workload, WorkloadContext } from './core/workload.js'
 export { defineWorkload } from './generate/define.js'
 export type { Dice } from './generate/dice.js'
-export { story } from './generate/plan-generator.js'
-export { newScript, planFrom, type Script, send } from './generate/script.js'
 export { wireCanonical } from './values/postgres/wire-canonical.js'
 
 /** @internal Plan generation, for the built-in workloads and for backward compatibility. */
@@ -34,9 +25,8 @@ export * from './generate/kysely.js'
 export * from './generate/plan-generator.js'
 export * from './generate/plan-state.js'
 export * from './generate/script.js'
-export { caseSeed, deriveSeed, parseSeed } from './generate/seed.js'
 export { drawStorageSteps, STORAGE_SESSION } from './generate/storage/storage-steps.js'
-export { addStorage, withStorage } from './generate/storage/with-storage.js'
+export { addStorage } from './generate/storage/with-storage.js'
 export * from './generate/table.js'
 export * from './generate/writer.js'
 
@@ -64,11 +54,6 @@ export {
 export { type Form, listFunctionNames } from './generate/queries/functions/forms.js'
 export { QUERY_TYPES, type QueryType } from './generate/queries/functions/types.js'
 export {
-  createQueryGenerator,
-  type GivenTable as GivenQueryTable,
-  type QueryGenerator,
-} from './generate/queries/given-tables.js'
-export {
   drawParameterizedQuery,
   type ParameterizedQuery,
 } from './generate/queries/statements/prepared.js'
@@ -95,17 +80,12 @@ export {
 /** @internal The shared generator of tables and writes. */
 
 export { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from './generate/comparisons.js'
-export { drawEnabled, pickAny, pickSome, pickWeighted, shuffle } from './generate/swarm.js'
+export { drawEnabled, pickAny, pickSome, shuffle } from './generate/swarm.js'
 export { ROW_WRITES, SCHEMA_CHANGES } from './generate/writes/actions.js'
 export { drawBlueprint } from './generate/writes/blueprints.js'
 export { printQuery, type Query as WriteQuery } from './generate/writes/compile.js'
 export { drawCall, drawCondition } from './generate/writes/expressions.js'
-export {
-  createWriteGenerator,
-  type GivenColumn,
-  type GivenTable,
-  type WriteGenerator,
-} from './generate/writes/given-tables.js'
+export { createWriteGenerator } from './generate/writes/given-tables.js'
 export { drawRows, fillTable } from './generate/writes/inserts.js'
 export { chooseSqlDialect, DUCKDB_DIALECT, type Language } from './generate/writes/language.js'
 export { drawMigration } from './generate/writes/migrations.js'
@@ -155,9 +135,8 @@ export {
   typeName,
 } from './compare/describe.js'
 export { determinedBy } from './compare/determined/determine.js'
-export type { Determined, Ties } from './compare/determined/determined.js'
+export type { Determined } from './compare/determined/determined.js'
 export { hasOneRow } from './compare/determined/one-row.js'
-export { isTotallyOrdered } from './compare/determined/tie-groups.js'
 export { hasSideEffects, volatileCall } from './compare/determined/volatile.js'
 export { findLostTransactions, listWrites } from './compare/lost-transactions.js'
 export { mayLeaderBeOld } from './compare/old-leader.js'
@@ -173,7 +152,7 @@ export { oneSqlstate } from './compare/sqlstates.js'
 export { assertNodes, assertState } from './compare/state-assertions.js'
 export { buildStateMismatch, compareNodes, compareWithReference } from './compare/state-mismatch.js'
 export { type StatementOf, type Transaction, transactionsIn } from './compare/transactions.js'
-export { type AnswerPlace, comparisonAt } from './compare/unrepeated.js'
+export { comparisonAt } from './compare/unrepeated.js'
 export { findUnreportedBegin } from './compare/unreported-transactions.js'
 export { type ClientWait, latestOf, percentile, waitsForAnother, waitsOf } from './compare/waits.js'
 export { type Assertion, listPrimaryFailures } from './core/assertion.js'
@@ -182,7 +161,6 @@ export { LOCATION } from './core/mismatch-location.js'
 /** @internal The model: plans, results and targets. */
 
 export { listLakeFaultFailures } from './compare/lake-fault-failures.js'
-export type { AllowedPart, AllowedRows, AllowedValues } from './core/allowed-rows.js'
 export * from './core/case.js'
 export * from './core/catalog-query.js'
 export * from './core/check.js'
@@ -194,11 +172,10 @@ export * from './core/error-class.js'
 export * from './core/errors.js'
 export { listResetSessions } from './core/fault-step.js'
 export { groupBy } from './core/group-by.js'
-export type { FaultRecord } from './core/history.js'
 export * from './core/history.js'
 export * from './core/known.js'
 export * from './core/lake-audit.js'
-export type { Anomaly, MismatchCode, MismatchFacts } from './core/mismatch-code.js'
+export type { MismatchCode, MismatchFacts } from './core/mismatch-code.js'
 export { describeMissingCapabilities } from './core/missing-capabilities.js'
 export * from './core/node-control.js'
 export * from './core/outcome.js'
@@ -219,7 +196,6 @@ export * from './core/workload.js'
 
 export { type Fault, NODE_FAULTS } from './core/fault-kinds.js'
 export { chooseNodes, listNeededActions } from './core/fault-step.js'
-export { hasAnswer } from './core/history.js'
 export { defineDecimalType } from './generate/columns/numbers.js'
 export { STEP_SCENARIOS } from './generate/faults/scenarios.js'
 export { readAttach } from './sql/attach.js'
@@ -233,11 +209,11 @@ export {
   quoteIdentifier,
   quoteString,
 } from './sql/identifiers.js'
-export { getTokenEnd, isIdentifier, significantTokens, type Token, wordOf } from './sql/lexer.js'
+export { getTokenEnd, isIdentifier, significantTokens, type Token } from './sql/lexer.js'
 export { formatTextLiteral } from './sql/parameters.js'
 export type { Grammar } from './sql/peg/grammar.js'
 export { parseText, type SyntaxNode, type SyntaxTree } from './sql/peg/parse.js'
-export { lastName, listIn, nodeOf, nodesOf, textOf } from './sql/peg/tree.js'
+export { lastName, listIn, nodeOf, nodesOf } from './sql/peg/tree.js'
 export { isStar, mayBeNondeterministic, type QueryParts, splitQuery } from './sql/query-parts.js'
 export { splitStatements } from './sql/split.js'
 export { SqlText } from './sql/sql-text.js'
@@ -261,7 +237,6 @@ export { listDifferingObjects } from './values/compare/states.js'
 export { duckdbTextOf } from './values/duckdb/canonical-to-duckdb.js'
 export { sentText } from './values/postgres/cell-encoding.js'
 export { columnReader } from './values/postgres/column-reader.js'
-export { duckTypeOfOid } from './values/postgres/wire-canonical.js'
 export { type DuckType, getBaseTypeName, parseDuckType } from './values/types/duck-type.js'
 export { lostOnWire } from './values/types/loss-on-wire.js'
 export { getPgKindOfSharedType } from './values/types/sql-types.js'

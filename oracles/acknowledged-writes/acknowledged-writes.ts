@@ -2,6 +2,7 @@ import {
   type AnsweredWrite,
   type AskedStatement,
   askedIn,
+  buildInconclusive,
   type ClientEvent,
   type Concurrent,
   defineOracle,
@@ -33,15 +34,15 @@ export const acknowledgedWrites = defineOracle({
     const writes = writesIn(events)
     const asked = askedIn(events).filter(({ outcomes }) => outcomes.at(-1)?.kind === 'rows')
     if (!writes.some(({ end }) => end === 'done'))
-      return buildInconclusiveVerdict('the server acknowledged no write')
+      return buildInconclusive('the server acknowledged no write')
     if (!asked.some(({ about }) => about === 'all rows'))
-      return buildInconclusiveVerdict('no session could read the rows afterward')
+      return buildInconclusive('no session could read the rows afterward')
     const mayBeStale = concurrent !== undefined && mayLeaderBeOld(concurrent, profile)
     const found = listAnomalies(writes, asked, buildConsistencyRules(concurrent, profile)).filter(
       ({ mismatch }) => !(mayBeStale && mismatch === 'stale-read'),
     )
     if (found.length === 0 && wholeReads(asked).length === 0)
-      return buildInconclusiveVerdict('the server sent fewer rows than it counted')
+      return buildInconclusive('the server sent fewer rows than it counted')
     return verdictOf(found, noteUnansweredWrites(writes))
   },
 })
@@ -79,10 +80,6 @@ function listAnomalies(
       .flatMap((read) => checkReadYourWrites(read) ?? []),
     ...checkConcurrentReads(reads('sums by session'), writes.filter(isIntact), rules),
   ])
-}
-
-function buildInconclusiveVerdict(because: string) {
-  return { kind: 'inconclusive', because, ignored: [] } as const
 }
 
 function hasWrites(events: readonly ClientEvent[]): boolean {

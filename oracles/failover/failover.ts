@@ -1,5 +1,6 @@
 import {
   agree,
+  buildInconclusive,
   defineOracle,
   describeOutcome,
   distinctAnomalies,
@@ -79,7 +80,7 @@ function judgeFaultSteps(faults: readonly FaultRecord[], losses: readonly Mismat
       unverified !== undefined && faults[at + 1]?.stepIndex !== stepIndex,
   )
   return failed && found.length === 0
-    ? buildInconclusiveVerdict(`${describe(failed)}: ${failed.unverified}`)
+    ? buildInconclusive(`${describe(failed)}: ${failed.unverified}`)
     : verdictOf(distinctAnomalies(found))
 }
 
@@ -87,7 +88,7 @@ function judgeFailedCommand(fault: FaultEvent): Verdict {
   const outcome = describeFaultOutcome(fault.outcome)
   return fault.action === 'repair'
     ? buildFailoverMismatch('no-recovery', describeFault(fault), outcome)
-    : buildInconclusiveVerdict(`${describeFault(fault)}: ${outcome}`)
+    : buildInconclusive(`${describeFault(fault)}: ${outcome}`)
 }
 
 function judgeEpisode(episode: readonly FaultEvent[], writes: readonly Write[]): Verdict {
@@ -95,11 +96,10 @@ function judgeEpisode(episode: readonly FaultEvent[], writes: readonly Write[]):
   const awake = episode.find((fault) =>
     hasWritesDuringPause(fault, findEndOfFault(fault, episode) ?? last, writes),
   )
-  if (awake)
-    return buildInconclusiveVerdict(`${describeFault(awake)}: the node kept acknowledging writes`)
+  if (awake) return buildInconclusive(`${describeFault(awake)}: the node kept acknowledging writes`)
   const idle = episode.map((fault) => explainIdleClients(fault, writes))
   const [because] = idle
-  if (because !== undefined && !idle.includes(undefined)) return buildInconclusiveVerdict(because)
+  if (because !== undefined && !idle.includes(undefined)) return buildInconclusive(because)
   const found: Mismatch[] = []
   const silent = findFaultWithoutTakeover(episode, writes)
   if (silent)
@@ -194,8 +194,4 @@ function buildFailoverMismatch(
     ...sides,
     ignored: [],
   }
-}
-
-function buildInconclusiveVerdict(because: string) {
-  return { kind: 'inconclusive', because, ignored: [] } as const
 }

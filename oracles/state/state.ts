@@ -1,5 +1,6 @@
 import {
   assertState,
+  buildInconclusive,
   buildStateMismatch,
   compareWithReference,
   defineOracle,
@@ -29,7 +30,7 @@ function judgeStates(evidence: Evidence): Verdict {
   const decided = findInconclusiveVerdict(evidence)
   if (decided) return decided
   const difference = compareWithReference(evidence)
-  if (!difference) return buildInconclusiveVerdict('the final state was not read')
+  if (!difference) return buildInconclusive('the final state was not read')
   const { plan, unrepeated } = evidence
   return verdictOf(difference.keys.length > 0 ? [buildStateMismatch(difference)] : [], [
     ...(unrepeated?.objects ?? []).map((what) => ({ what, because: NOT_REPEATED })),
@@ -53,11 +54,11 @@ function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
     .filter(mayWrite)
     .find((record) => isRefused(record, evidence.reference))
   if (refused)
-    return buildInconclusiveVerdict(`the subject does not support step ${refused.stepIndex + 1}`)
+    return buildInconclusive(`the subject does not support step ${refused.stepIndex + 1}`)
   const kept = evidence.reference.records
     .filter(mayWrite)
     .find((record) => hasOneSidedEffect(evidence, record.stepIndex))
-  if (kept) return buildInconclusiveVerdict(`step ${kept.stepIndex + 1} was sent to only one side`)
+  if (kept) return buildInconclusive(`step ${kept.stepIndex + 1} was sent to only one side`)
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]
     const lost = history.records.find(
@@ -65,12 +66,12 @@ function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
         !record.isReopened && record.outcomes.some((outcome) => outcome.kind === 'unknown'),
     )
     if (lost)
-      return buildInconclusiveVerdict(
+      return buildInconclusive(
         `the outcome of step ${lost.stepIndex + 1} on the ${side} is unknown`,
       )
     const [report] = history.state
     if (report?.kind === 'unavailable')
-      return buildInconclusiveVerdict(`${side} ${report.node}: ${report.reason}`)
+      return buildInconclusive(`${side} ${report.node}: ${report.reason}`)
   }
   return undefined
 }
@@ -81,8 +82,4 @@ function isRefused({ stepIndex, outcomes }: StepRecord, reference: History): boo
   const last = outcomes.at(-1)
   if (last?.kind !== 'error' || last.sqlstate !== FEATURE_NOT_SUPPORTED) return false
   return reference.records[stepIndex]?.outcomes.at(-1)?.kind !== 'error'
-}
-
-function buildInconclusiveVerdict(because: string): Verdict {
-  return { kind: 'inconclusive', because, ignored: [] }
 }

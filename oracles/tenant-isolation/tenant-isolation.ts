@@ -1,4 +1,5 @@
 import {
+  buildInconclusive,
   clip,
   defineOracle,
   describeMissingCapabilities,
@@ -11,7 +12,6 @@ import {
   type TenantFacts,
   type TenantFeature,
   usesSecondLogin,
-  type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
 import {
@@ -149,8 +149,4 @@ function explainUnread({ owner, written }: OwnedMarker, steps: readonly TenantSt
     return `a statement of tenant ${owner} was rejected: ${clip(line, MESSAGE_LENGTH_MAX)}`
   }
   return `tenant ${owner} did not read its own marker back`
-}
-
-function buildInconclusive(because: string, ignored: readonly Ignored[] = []): Verdict {
-  return { kind: 'inconclusive', because, ignored }
 }

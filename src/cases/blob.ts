@@ -4,7 +4,7 @@ import type { Case } from '../core/case.js'
 import { UsageError } from '../core/errors.js'
 import { parseCase, printCase } from './case-file.js'
 
-export const BLOB_PREFIX = 'ge1:'
+const BLOB_PREFIX = 'ge1:'
 
 /** The longest blob that a report prints, so that the command line can still be selected and pasted. */
 export const BLOB_SHOWN_MAX = 1_500

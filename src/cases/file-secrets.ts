@@ -41,7 +41,7 @@ export function redactFileSecrets(
 }
 
 /** Replaces the secrets of all files in a non-SQL text, except those that look like ordinary words. */
-export function redactSecretValues(text: string): string {
+function redactSecretValues(text: string): string {
   return [...fileSecrets]
     .filter(([, value]) => !isOrdinaryWord(value))
     .reduce((left, [name, value]) => left.replaceAll(value, formatSecretPlaceholder(name)), text)

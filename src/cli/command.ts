@@ -119,10 +119,7 @@ function createProgram(): Command {
  * If the unknown command is a workload name or a URL, returns an error that suggests the matching
  * `run` command.
  */
-export async function suggestRunCommand(
-  error: unknown,
-  [word = '']: readonly string[],
-): Promise<unknown> {
+async function suggestRunCommand(error: unknown, [word = '']: readonly string[]): Promise<unknown> {
   if (!(error instanceof CommanderError) || error.code !== 'commander.unknownCommand') return error
   const message = error.message.replace(/^error: /, '').replace(/\s*\(Did you mean.*$/s, '')
   if (/^postgres(?:ql)?:\/\//.test(word))

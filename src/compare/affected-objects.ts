@@ -1,4 +1,5 @@
 import { type Evidence, findTransactionSteps, type History } from '../core/history.js'
+import { isNoAnswer } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { listIdentifiers, normalizeIdentifier } from '../sql/identifiers.js'
@@ -49,7 +50,7 @@ export class AffectedObjects {
     const { reference, subject } = evidence
     const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
     const outcomes = [...(left?.outcomes ?? []), ...(right?.outcomes ?? [])]
-    const isLost = outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
+    const isLost = outcomes.some(isNoAnswer)
     const isOtherStatus = hasDivergedStatus(evidence, stepIndex, this.profile)
     const texts = listSqlTextsAt(this.plan, stepIndex)
     if (!left || !right || isLost || isOtherStatus || texts.length === 0) {

@@ -75,7 +75,7 @@ export function isCodeConfig(file: string): boolean {
   return /^\.[mc]?[jt]s$/.test(extname(file))
 }
 
-export async function importConfig(file: string): Promise<void> {
+async function importConfig(file: string): Promise<void> {
   const path = resolve(file)
   if (imported.has(path)) return
   const config = await importDefaultExport(path)
@@ -171,7 +171,7 @@ function wrapCustomOracle(oracle: Oracle): Oracle {
 }
 
 /** Formats a module's load error with its location: `Unexpected token (lib/money.ts, line 5)`. */
-export function loadError(error: unknown, path: string): string {
+function loadError(error: unknown, path: string): string {
   const message = error instanceof Error ? error.message : String(error)
   const [said = ''] = message.replace(/^ParseError: /, '').split('\n')
   const place = findStackLocation(error instanceof Error ? `${error.stack}` : '')

@@ -5,7 +5,7 @@ import type { Fault, SessionEffect } from './fault-kinds.js'
 import type { LakeRead } from './lake-audit.js'
 import type { Damage, VersionChange } from './node-control.js'
 import type { Reply } from './outcome.js'
-import { isDiskFull, isNotSent } from './outcome.js'
+import { isDiskFull, isNoAnswer, isNotSent } from './outcome.js'
 import type { Plan } from './plan.js'
 import type { Prediction } from './prediction.js'
 import type { ProtocolTestResult } from './protocol-test.js'
@@ -157,7 +157,7 @@ export function isUsableReference({ outcomes }: StepRecord): boolean {
 }
 
 export function endsSession({ outcomes, isReopened }: StepRecord): boolean {
-  return !isReopened && outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
+  return !isReopened && outcomes.some(isNoAnswer)
 }
 
 /** One fault on the subject, from its injection to the recovery. */

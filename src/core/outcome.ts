@@ -167,6 +167,11 @@ export function isSuccess(outcome: Outcome | undefined): outcome is Rows | Done 
   return outcome?.kind === 'rows' || outcome?.kind === 'done'
 }
 
+/** Whether no valid response arrived. */
+export function isNoAnswer({ kind }: Outcome): boolean {
+  return kind === 'unknown' || kind === 'violation'
+}
+
 export function isOversized(outcome: Outcome | undefined): boolean {
   return outcome?.kind === 'unknown' && outcome.isTooLarge === true
 }

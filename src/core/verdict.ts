@@ -191,3 +191,7 @@ export const GUARANTEES_ORACLE = 'cluster-guarantees'
 export function comparesServers({ name }: Oracle, { subject }: Evidence): boolean {
   return name === NODE_ORACLE || (name === GUARANTEES_ORACLE && subject.faults !== undefined)
 }
+
+export function buildInconclusive(because: string, ignored: readonly Ignored[] = []): Inconclusive {
+  return { kind: 'inconclusive', because, ignored }
+}

@@ -8,7 +8,7 @@ import { resolveCompiledProgram } from '../targets/processes/package-folder.js'
 import type { LabEndpoint, NodeReport } from './lab.js'
 
 /** The default data folder for `lab up`, relative to the working directory. */
-export const LAB_DIRECTORY = join('.goldeneye', 'lab')
+const LAB_DIRECTORY = join('.goldeneye', 'lab')
 const DESCRIPTION = 'lab.json'
 const ANSWER_TIMEOUT_MS = 60_000
 

@@ -1,3 +1,5 @@
+// The entry point of a node process.
+
 import { setDuckDBLibrary } from '../targets/duckdb/library-functions.js'
 import { readNullVectors } from '../targets/duckdb/node-api-fixes.js'
 import { Channel } from '../targets/processes/channel.js'
@@ -6,7 +8,6 @@ import type { LabCalls, NodeDuties, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
 import { type CurrentDuties, type StartingNode, startNode } from './node.js'
 
-// The entry point of a node process.
 delayOptimizingCompiler()
 const duties: CurrentDuties = { leads: false, readsEarly: false, mutants: new Set() }
 let node: Promise<StartingNode>

@@ -4,7 +4,7 @@ import { EngineError, type EngineResult } from './engine.js'
 /** `local` reads see what this node has applied, `linearizable` ones every acknowledged write. */
 export type ReadLevel = 'local' | 'linearizable'
 
-export const READ_LEVEL_SETTING = 'goldeneye_lab.reads'
+const READ_LEVEL_SETTING = 'goldeneye_lab.reads'
 
 /**
  * Handles SET, RESET and SHOW of the read level. Returns undefined for other statements, and throws
@@ -26,7 +26,7 @@ export function readLevelStatement(
 }
 
 /** Throws EngineError if the text is not a read level. */
-export function toReadLevel(text: string): ReadLevel {
+function toReadLevel(text: string): ReadLevel {
   const level = text.replaceAll("'", '').toLowerCase()
   if (level === 'local' || level === 'linearizable') return level
   throw new EngineError(

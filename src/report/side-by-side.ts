@@ -1,4 +1,4 @@
-export const LINES_SHOWN_MAX = 20
+const LINES_SHOWN_MAX = 20
 
 /** The maximum number of matching lines shown for a long value. */
 const SAME_SHOWN_MAX = 5

@@ -42,7 +42,7 @@ function listStatementCapabilities({
   const kinds = new Set(findPlaceholders(sql).map(({ kind }) => kind))
   const asked: readonly (readonly [Capability, boolean])[] = [
     ['attach-file', kinds.has('dir')],
-    ['attach-memory', isAttachOfMemory(sql)],
+    ['attach-memory', readAttach(sql)?.path === ':memory:'],
     ['ducklake-client', isAttachOfLake(sql)],
     ['schemas', kinds.has('schema') || statementKind(sql) === 'CREATE SCHEMA'],
     ['transactions', statementKind(sql) === 'BEGIN'],
@@ -57,10 +57,6 @@ function listStatementCapabilities({
     ...listWriteCapabilities(sql),
   ]
   return asked.flatMap(([capability, isAsked]) => (isAsked ? [capability] : []))
-}
-
-function isAttachOfMemory(sql: string): boolean {
-  return readAttach(sql)?.path === ':memory:'
 }
 
 /** `ATTACH 'ducklake:...'` works only on a side that is itself a DuckLake client. */

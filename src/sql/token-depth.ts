@@ -17,7 +17,3 @@ export function tokenizeWithDepth(sql: string): readonly TokenWithDepth[] {
     return placed
   })
 }
-
-export function hasWord(tokens: readonly TokenWithDepth[], words: ReadonlySet<string>): boolean {
-  return tokens.some(({ token, word }) => token.kind === 'word' && words.has(word))
-}

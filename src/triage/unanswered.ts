@@ -2,7 +2,7 @@ import { compareOutcomes } from '../compare/compare-outcomes.js'
 import { defineOracle } from '../compare/define.js'
 import { waitsForAnother } from '../compare/waits.js'
 import type { Evidence, StepRecord } from '../core/history.js'
-import type { Outcome } from '../core/outcome.js'
+import { isNoAnswer } from '../core/outcome.js'
 import type { Profile } from '../core/profile.js'
 import { type Mismatch, type Verdict, verdictOf } from '../core/verdict.js'
 import { endsConnection } from '../execute/ends-connection.js'
@@ -66,8 +66,4 @@ function findUnansweredMismatch(
       : difference.mismatch === 'protocol' ||
         endsConnection(evidence.plan, records.slice(0, at + 1))
   return isMeant ? { kind: 'mismatch', ...difference, stepIndex, ignored: [] } : undefined
-}
-
-function isNoAnswer({ kind }: Outcome): boolean {
-  return kind === 'unknown' || kind === 'violation'
 }

@@ -10,6 +10,7 @@ import {
   type SessionSpec,
   type Statement,
   send,
+  shuffle,
   TENANT_FEATURES,
   TENANT_WORKLOAD,
   type Tenant,
@@ -34,12 +35,12 @@ export const tenants = defineWorkload({
 /** Every case tests every feature. The seed decides their order, the protocol mode and the order of reconnects. */
 function buildPlan(probes: readonly Probe[], dice: Dice): Plan {
   const script = newScript(SESSIONS)
-  for (const probe of shuffle(probes, dice)) addProbe(script, probe, dice)
+  for (const probe of shuffle(dice, probes)) addProbe(script, probe, dice)
   return planFrom(script)
 }
 
 function addProbe(script: Script, probe: Probe, dice: Dice): void {
-  const drawOrder = () => shuffle<Tenant>([1, 2], dice)
+  const drawOrder = () => shuffle<Tenant>(dice, [1, 2])
   const [first, second] = drawOrder() as [Tenant, Tenant]
   const delivery = dice.pick(['simple', 'extended'] as const)
   const sendAll = (tenant: Tenant, all: readonly Statement[], more: Partial<Statement> = {}) => {
@@ -66,9 +67,4 @@ function addProbe(script: Script, probe: Probe, dice: Dice): void {
     for (const tenant of drawOrder()) script.steps.push({ kind, session: `tenant${tenant}` })
   for (const tenant of drawOrder()) read(tenant)
   if (probe.undo) for (const tenant of [first, second]) sendAll(tenant, [probe.undo])
-}
-
-function shuffle<T>(items: readonly T[], dice: Dice): readonly T[] {
-  const left = [...items]
-  return items.flatMap(() => left.splice(dice.below(left.length), 1))
 }

@@ -5,7 +5,7 @@ import {
   defineProgram,
   diceOf,
   type ExpectedWrite,
-  type Outcome,
+  isNoAnswer,
   type Reply,
   readArguments,
   type Statement,
@@ -210,15 +210,11 @@ function* sendWriteBurst(writing: Writing): ClientRoutine<void> {
     const { outcomes } = reply
     writing.left -= drawn.length
     for (const [at, { expected }] of drawn.entries()) rows.answered(expected, outcomes[at], reply)
-    if (outcomes.length < drawn.length || outcomes.some(isLost)) return
+    if (outcomes.length < drawn.length || outcomes.some(isNoAnswer)) return
     if (!dice.chance(1, READS_EVERY)) continue
     const { row, except } = rows.sums
     yield* sendCheckedQuery('own rows', buildSessionSumsSql(table, args.number, except), row)
   }
-}
-
-function isLost({ kind }: Outcome): boolean {
-  return kind === 'unknown' || kind === 'violation'
 }
 
 interface DrawnRequest {

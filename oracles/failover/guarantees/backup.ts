@@ -1,17 +1,13 @@
 import {
   agree,
+  buildInconclusive,
   isSuccess,
   RESTORED_NODE,
   type Verdict,
   verdictOf,
   writesIn,
 } from '../../../src/building-blocks.js'
-import {
-  buildInconclusive,
-  buildViolation,
-  explainUntested,
-  type FaultHistory,
-} from './fault-history.js'
+import { buildViolation, explainUntested, type FaultHistory } from './fault-history.js'
 import { describeRead, listNodeReads } from './node-reads.js'
 import { findShownWrites, findWrongRows } from './served-rows.js'
 

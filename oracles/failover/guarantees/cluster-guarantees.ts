@@ -1,4 +1,5 @@
 import {
+  buildInconclusive,
   defineOracle,
   GUARANTEES_ORACLE,
   isSuccess,
@@ -9,7 +10,7 @@ import { listFaultEvents, listNotes } from '../history.js'
 import { judgeBackup } from './backup.js'
 import { judgeCopiedStates, listCopyFaults } from './copied-state.js'
 import { judgeDamagedStorage } from './damaged-storage.js'
-import { buildInconclusive, explainUntested, type FaultHistory } from './fault-history.js'
+import { explainUntested, type FaultHistory } from './fault-history.js'
 import { judgeQuorum } from './quorum.js'
 import { judgeReadiness } from './readiness.js'
 

@@ -1,4 +1,5 @@
 import {
+  buildInconclusive,
   buildStateMismatch,
   distinctAnomalies,
   type FaultRecord,
@@ -10,7 +11,6 @@ import {
   type Verdict,
   verdictOf,
 } from '../../../src/building-blocks.js'
-import { buildInconclusive } from './fault-history.js'
 
 /** The fault steps that read a damaged node or a restored server. */
 export function listCopyFaults(faults: readonly FaultRecord[] = []): readonly FaultRecord[] {

@@ -7,6 +7,7 @@ import type {
   Profile,
   Verdict,
 } from '../../../src/building-blocks.js'
+import { buildInconclusive } from '../../../src/building-blocks.js'
 
 /** The recorded events of a case with faults, and what the cluster promises. */
 export interface FaultHistory {
@@ -34,10 +35,6 @@ export function buildViolation({ variant, mismatch = 'invariant', ...rest }: Vio
     ...rest,
     ignored: [],
   }
-}
-
-export function buildInconclusive(because: string): Verdict {
-  return { kind: 'inconclusive', because, ignored: [] }
 }
 
 /** The verdict for a case that did not get as far as its check. A failed command is the most useful reason. */

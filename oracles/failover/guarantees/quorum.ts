@@ -1,11 +1,12 @@
-import { agree, type FaultEvent, isSuccess, type Verdict } from '../../../src/building-blocks.js'
-import { collectWrites, findEndOfFault, formatSeconds } from '../history.js'
 import {
+  agree,
   buildInconclusive,
-  buildViolation,
-  explainUntested,
-  type FaultHistory,
-} from './fault-history.js'
+  type FaultEvent,
+  isSuccess,
+  type Verdict,
+} from '../../../src/building-blocks.js'
+import { collectWrites, findEndOfFault, formatSeconds } from '../history.js'
+import { buildViolation, explainUntested, type FaultHistory } from './fault-history.js'
 import { isRejectedLogin } from './node-reads.js'
 
 /** A period in which some nodes had no majority. It starts once the faults were verified. */

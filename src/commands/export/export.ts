@@ -166,7 +166,7 @@ const ATTEMPTS_MAX = 5
  * Retries anonymization until the case reproduces the same mismatch. Some mismatches depend on the
  * order or the sum of the values.
  */
-export function anonymiseAndVerify(
+function anonymiseAndVerify(
   whole: Case,
   flag: string | undefined,
   { specs, timeoutMs }: { readonly specs: SideSpecs; readonly timeoutMs: number },
@@ -207,7 +207,7 @@ export interface IssueSource {
 }
 
 /** Builds the issue text from the run's record. If there is no record, first runs the case on both sides. */
-export async function buildIssueText(
+async function buildIssueText(
   source: IssueSource,
 ): Promise<{ readonly text: string | undefined; readonly because: string }> {
   const record = source.file === undefined ? undefined : readFindingRecord(source.file)

@@ -65,7 +65,7 @@ export async function probeSql(flags: ProbeFlags): Promise<CommandResult> {
 const COLUMNS = ['x', 'y', 'z', 'w']
 const ROWS = [0, 1, 2]
 
-export function buildFunctionCallQueries(name: string): readonly string[] {
+function buildFunctionCallQueries(name: string): readonly string[] {
   const { scalars, collations, aggregates, windows } = getSharedVocabulary()
   const queries = (all: Forms, over = '') =>
     all.flatMap((forms) =>

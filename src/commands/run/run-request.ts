@@ -213,11 +213,7 @@ export function listSmokeChecks(
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
 
-export function resolveGuidance({
-  guidance,
-}: {
-  readonly guidance?: string
-}): Guidance | undefined {
+function resolveGuidance({ guidance }: { readonly guidance?: string }): Guidance | undefined {
   if (guidance === undefined) return undefined
   return guidance === 'none' ? NO_GUIDANCE : readGuidance(guidance)
 }

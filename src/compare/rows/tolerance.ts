@@ -38,7 +38,7 @@ function parseFiniteNumber(cell: string): number | undefined {
 }
 
 /** The distance between two doubles in units in the last place (ULP): 0 if equal, 1 if adjacent. */
-export function ulpsBetween(one: number, other: number): bigint {
+function ulpsBetween(one: number, other: number): bigint {
   const distance = getDoubleOrdinal(one) - getDoubleOrdinal(other)
   return distance < 0n ? -distance : distance
 }

@@ -2,6 +2,7 @@ import type { ClientEvent, ClientStatement } from '../../core/client.js'
 import { isToldToRetry, RACE_SQLSTATES } from '../../core/error-class.js'
 import type { History, StepRecord } from '../../core/history.js'
 import type { Outcome, Reply } from '../../core/outcome.js'
+import { isNoAnswer } from '../../core/outcome.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -125,7 +126,7 @@ function decideReplayExtent(attempt: Attempt, hasWon: boolean): ReplayExtent {
 }
 
 function isUnanswered({ outcomes }: ClientStatement): boolean {
-  return outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
+  return outcomes.some(isNoAnswer)
 }
 
 function hasLostConflict({ statements }: Attempt): boolean {

@@ -21,7 +21,7 @@ import {
 } from './unpack.js'
 
 /** The approximate number of characters per piece. */
-export const PIECE_LENGTH = 4 * 1024 * 1024
+const PIECE_LENGTH = 4 * 1024 * 1024
 
 const CHUNK_BYTES = 256 * 1024
 

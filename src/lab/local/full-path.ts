@@ -6,7 +6,7 @@ import { parseStringLiteral } from '../../sql/string-value.js'
 import { tokenizeWithDepth } from '../../sql/token-depth.js'
 
 /** For an ATTACH of a file, returns its absolute path and the token that names it. */
-export function findAttachedFile(sql: string) {
+function findAttachedFile(sql: string) {
   const { token, path } = readAttach(sql) ?? {}
   return !token || !path || /^\w*:/.test(path) ? undefined : { token, path: resolve(path) }
 }

@@ -1,6 +1,6 @@
+import { SqlText } from '../../sql/sql-text.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { hasWord, tokenizeWithDepth } from '../../sql/token-depth.js'
 
 /**
  * Whether a statement in a transaction can be interrupted. Its partial effects must roll back,
@@ -11,12 +11,11 @@ export type Interruption = 'always' | 'without-sequences' | 'never'
 
 const READS = new Set(['SELECT', 'SUMMARIZE'])
 const UNSEEN = new Set(['EXECUTE', 'EXPLAIN'])
-const NEXTVAL = new Set(['NEXTVAL'])
 
 /** Quick statements, and those that ROLLBACK does not undo (DETACH, SET), are `never`. */
 export function classifyInterruptibility(sql: string): Interruption {
   const kind = statementKind(sql)
-  if (hasWord(tokenizeWithDepth(sql), NEXTVAL)) return 'never'
+  if (new SqlText(sql).has('NEXTVAL')) return 'never'
   if (READS.has(kind)) return 'always'
   return isDml(kind) || kind === 'CREATE TABLE' || UNSEEN.has(kind) ? 'without-sequences' : 'never'
 }

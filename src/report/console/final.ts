@@ -126,7 +126,7 @@ function formatRemarkGroup({ lines, mark, tone }: Remarks, linesMax: number, pai
     .map((line) => (tone ? paint(tone, line) : line))
 }
 
-export function formatFindingBlock(
+function formatFindingBlock(
   finding: FindingSummary,
   summary: RunSummary,
   { color, folder }: FinalOptions,

@@ -179,7 +179,7 @@ const NEVER_EXECUTED: ReadonlySet<ErrorClass> = new Set([
  * Counts the statements that were expected to run but that neither side executed, grouped by error
  * message with names and numbers masked.
  */
-export function countSharedFailures(
+function countSharedFailures(
   { plan, reference, subject, rejected }: Evidence,
   steps?: ReadonlySet<number>,
 ): readonly CountedReason[] {

@@ -42,7 +42,7 @@ export const PERTURBATIONS: Readonly<Record<Perturbation, Settings>> = {
   all: Object.assign({}, ...Object.values(SINGLE)),
 }
 
-export function formatPerturbation(perturbation: Perturbation): string {
+function formatPerturbation(perturbation: Perturbation): string {
   return Object.entries(PERTURBATIONS[perturbation])
     .map(([name, value]) => `${name}=${value}`)
     .join(', ')

@@ -50,7 +50,7 @@ const POLL_INTERVAL_MS = 300
 const RESTARTS_MAX = 3
 
 /** Monitors a run's lab, and reports and restarts nodes that die. The caller must close it. */
-export class LabKeeper {
+class LabKeeper {
   private readonly restarts = new Map<string, number>()
   private readonly timer: NodeJS.Timeout
   private busy: Promise<void> | undefined

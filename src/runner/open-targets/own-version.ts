@@ -35,7 +35,7 @@ export type OwnVersion =
  * Finds or installs the DuckDB version that an endpoint runs. If it is unavailable, returns the
  * reason, because the run can continue without it.
  */
-export async function findMatchingDuckDB(
+async function findMatchingDuckDB(
   { version }: EmbeddedDuckDB,
   around: Environment,
 ): Promise<OwnVersion> {

@@ -6,7 +6,7 @@ import {
 import { firstLine } from '../../core/clip.js'
 import type { ErrorClass } from '../../core/error-class.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
-import { type Failure, isSuccess, type Outcome } from '../../core/outcome.js'
+import { type Failure, isNoAnswer, isSuccess, type Outcome } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
 import { hasTransactionKeyword, isRead } from '../../sql/statement-kind.js'
 
@@ -41,7 +41,7 @@ export function findRejection(evidence: Evidence, stepIndex: number): Failure | 
 
 /** Whether the step got no valid response, so that its connection was closed. */
 export function isLost({ outcomes }: StepRecord): boolean {
-  return outcomes.some(({ kind }) => kind === 'unknown' || kind === 'violation')
+  return outcomes.some(isNoAnswer)
 }
 
 /**

@@ -69,7 +69,7 @@ export function readByLibrary<T>(read: () => T): T {
 }
 
 /** Loads an internal module of node-api. Returns an empty object if this version lacks it. */
-export function loadNodeApiModule(path: string): object {
+function loadNodeApiModule(path: string): object {
   try {
     // Resolve through `require`, which may be redirected to a different DuckDB package.
     const place = createRequire(import.meta.url).resolve('@duckdb/node-api')

@@ -12,7 +12,7 @@ export async function findFreePorts(count: number): Promise<readonly number[]> {
   return ports
 }
 
-export async function listenOnFreePort(accept?: (socket: Socket) => void): Promise<Server> {
+async function listenOnFreePort(accept?: (socket: Socket) => void): Promise<Server> {
   const server = createServer(accept).listen(0, '127.0.0.1')
   await once(server, 'listening')
   return server

@@ -41,7 +41,7 @@ export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promi
 }
 
 /** Kills a command from `startCommand` and its children. Does nothing if they have already ended. */
-export function killProcessTree(pid: number): void {
+function killProcessTree(pid: number): void {
   // Windows has no process groups.
   if (process.platform === 'win32') {
     spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' })

@@ -16,7 +16,7 @@ const EDGES: readonly (readonly [name: string, pattern: RegExp])[] = [
 ]
 
 /** Returns the edge class of a canonical value, or undefined for an ordinary value. */
-export function classifyValue(cell: Cell): string | undefined {
+function classifyValue(cell: Cell): string | undefined {
   return cell === null ? 'NULL' : EDGES.find(([, pattern]) => pattern.test(cell))?.[0]
 }
 

@@ -10,7 +10,7 @@ import { splitStatements } from '../../sql/split.js'
 import { usesOf } from './uses.js'
 
 /** Whether the server must split the text into statements. In a pipeline, the client splits it. */
-export function isMultiStatement({ sql, delivery }: Statement): boolean {
+function isMultiStatement({ sql, delivery }: Statement): boolean {
   return delivery !== 'pipeline' && splitStatements(sql).length > 1
 }
 

@@ -10,7 +10,7 @@ import { type DifferencePattern, describeOutcomeKind } from './difference-patter
 import { listPreconditions, listProtocolModes } from './preconditions.js'
 
 /** Increment this whenever a change would give an existing finding a different id. */
-export const FINGERPRINT_VERSION = 2
+const FINGERPRINT_VERSION = 2
 
 const DIGITS = 8
 

@@ -21,7 +21,7 @@ import {
 import { buildOracleQueryFilter } from './embed-oracle-query.js'
 import type { ConfirmedReduction, ShrinkOptions } from './investigation.js'
 
-export const REDUCE_EXECUTIONS_MAX = 2_000
+const REDUCE_EXECUTIONS_MAX = 2_000
 
 export interface ShrinkTask {
   readonly original: Case

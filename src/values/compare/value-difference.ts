@@ -246,7 +246,7 @@ const INTERVAL = /^(?<months>-?\d+) months (?<days>-?\d+) days (?<microseconds>-
  * Names the parts of a date, time or interval that differ. It omits which fractional digits differ,
  * because that depends on the value.
  */
-export function describeTemporalDifference(left: string, right: string): string {
+function describeTemporalDifference(left: string, right: string): string {
   const [one, other] = [parseTemporalParts(left), parseTemporalParts(right)]
   if (!one || !other) return `${classifyTemporalValue(left)} became ${classifyTemporalValue(right)}`
   const names = [...new Set([...Object.keys(one), ...Object.keys(other)])]

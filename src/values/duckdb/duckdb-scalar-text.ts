@@ -113,7 +113,7 @@ export function formatFixedOrScientific(shortest: string, exponentMax: number): 
 }
 
 /** Splits the text of a JavaScript number into its significant digits and the power of ten of the first digit. */
-export function splitDigitsAndExponent(text: string): {
+function splitDigitsAndExponent(text: string): {
   readonly sign: string
   readonly digits: string
   readonly exponent: number

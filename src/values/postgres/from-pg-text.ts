@@ -155,7 +155,7 @@ export function createJsonReader(type: DuckType): TextReader {
 }
 
 /** Converts DuckDB's nested text to canonical text, and scalars with `readScalar`; undefined for other texts. */
-export function decodeNestedText(
+function decodeNestedText(
   text: string,
   type: DuckType,
   readScalar: (text: string, type: DuckType) => string | undefined,

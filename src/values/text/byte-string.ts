@@ -28,7 +28,7 @@ export function readInt64At(cell: string, at: number): number | bigint {
   return Number.isSafeInteger(near) ? near : readBigInt64At(cell, at)
 }
 
-export function readBigInt64At(cell: string, at: number): bigint {
+function readBigInt64At(cell: string, at: number): bigint {
   return (BigInt(readInt32At(cell, at)) << 32n) | BigInt(readUint32At(cell, at + 4))
 }
 

@@ -32,7 +32,7 @@ const DAYS_IN_YEARS = 146_097
 const DAY_MS = 86_400_000
 
 /** The date that is `days` after 1970-01-01. */
-export function convertDaysToCivilDate(days: number): CivilDate {
+function convertDaysToCivilDate(days: number): CivilDate {
   const times = Math.floor(days / DAYS_IN_YEARS)
   const date = new Date((days - times * DAYS_IN_YEARS) * DAY_MS)
   return {

@@ -23,7 +23,7 @@ export function formatFloat32(value: number): string {
  * Returns the number with the fewest decimal digits that rounds to the same 32-bit float as
  * `value`. If several do, it returns the nearest.
  */
-export function findShortestFloat32(value: number): number {
+function findShortestFloat32(value: number): number {
   const single = Math.fround(value)
   if (!Number.isFinite(single) || Number.isInteger(single)) return single
   const isNormal = Math.abs(single) >= SMALLEST_NORMAL_FLOAT

@@ -1,7 +1,7 @@
 import type { Violation } from '../../core/outcome.js'
 
 /** The maximum number of bytes of an invalid message that a report shows. */
-export const VIOLATION_BYTES_MAX = 256
+const VIOLATION_BYTES_MAX = 256
 
 /** The endpoint violated the protocol. `what` is one sentence that contains no data from the message. */
 export class WireViolation extends Error {

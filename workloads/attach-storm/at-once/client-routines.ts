@@ -15,7 +15,7 @@ export function* waitMilliseconds(ms: number): ClientRoutine<void> {
 }
 
 /** Makes one connection attempt, which is recorded. Returns false if it fails. */
-export function* openConnection(): ClientRoutine<boolean> {
+function* openConnection(): ClientRoutine<boolean> {
   return isDone(yield { kind: 'open' })
 }
 

@@ -129,7 +129,7 @@ export interface CatalogFunction {
 const ANY_VALUES = ['1', "'[1, 2]'", '[1, 2]', "TIMESTAMP '2024-02-29 12:34:56'", 'NULL'] as const
 
 /** Statements that may call the function. DuckDB decides which of them are valid. */
-export function listCandidateCalls(
+function listCandidateCalls(
   { kind, name, forms, examples }: CatalogFunction,
   known: readonly string[],
 ): readonly string[] {
@@ -159,7 +159,7 @@ export interface CatalogType {
 }
 
 /** Each name is a feature of its own: an endpoint may support `int8` but not `bigint`. */
-export function buildTypeExample({ name, logical }: CatalogType): Feature['example'] {
+function buildTypeExample({ name, logical }: CatalogType): Feature['example'] {
   const key = name.toLowerCase()
   if (key === 'row') return { sql: "SELECT CAST(ROW(1, 'x') AS ROW(a INTEGER, b VARCHAR)) AS v" }
   const wanted = key === 'json' ? 'JSON' : logical

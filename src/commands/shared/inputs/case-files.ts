@@ -102,7 +102,7 @@ function buildMissingFolderError(name: string): UsageError {
 }
 
 /** The finding's case file from each run that has it, newest first. Run folder names sort by time. */
-export function listFindingCaseFiles(id: string, reports: string): readonly string[] {
+function listFindingCaseFiles(id: string, reports: string): readonly string[] {
   const runs = isFolder(reports) ? readdirSync(reports).sort().reverse() : []
   return runs.map((run) => join(reports, run, 'findings', id, 'case.sql')).filter(existsSync)
 }

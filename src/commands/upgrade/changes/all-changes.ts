@@ -217,7 +217,7 @@ export interface MappedRun {
  * last run. Each selected step is dropped, or replaced by a statement that writes the reference's
  * rows as literals, so that later steps see the same state on both sides.
  */
-export async function rerunPastMismatches(
+async function rerunPastMismatches(
   first: Trial,
   how: RerunContext,
   see: (run: MappedRun) => readonly Mismatch[],
@@ -235,7 +235,7 @@ export async function rerunPastMismatches(
   }
 }
 
-export function runAgain(plan: Plan, { sides, oracles, settings }: RerunContext): Promise<Trial> {
+function runAgain(plan: Plan, { sides, oracles, settings }: RerunContext): Promise<Trial> {
   return tryPlan(plan, sides, oracles, { ...settings, repeatsReference: true })
 }
 
@@ -283,7 +283,7 @@ const ROWS_KEPT_MAX = 100
  * For a step that writes a table or view, returns a query for its rows and a function that
  * recreates it from them. Undefined if no such target is recognized.
  */
-export function findWriteTarget(step: Step) {
+function findWriteTarget(step: Step) {
   if (step.kind !== 'statement') return undefined
   const { head = '', text: name } = readTarget(step.statement.sql) ?? {}
   const kind = statementKind(step.statement.sql)
@@ -297,11 +297,11 @@ export function findWriteTarget(step: Step) {
 }
 
 /** Builds a step that sends `sql` as a simple query in the session of `step`. */
-export function toSimpleStep(step: Step, sql: string): Step {
+function toSimpleStep(step: Step, sql: string): Step {
   return { kind: 'statement', session: step.session, statement: statement(sql) satisfies Statement }
 }
 
-export function isDuckDbRows(outcome: Outcome | undefined): outcome is Rows {
+function isDuckDbRows(outcome: Outcome | undefined): outcome is Rows {
   return outcome?.kind === 'rows' && outcome.columns.every(({ type }) => type.kind === 'duckdb')
 }
 

@@ -101,7 +101,7 @@ function takeEntriesBefore(list: readonly string[], text: string): readonly stri
  * Returns a literal's type from `DATE '...'`, `'...'::DATE` or `CAST('...' AS DATE)`. Without a
  * cast, returns the previous word or an empty string.
  */
-export function inferLiteralType(tokens: readonly Token[], at: number): string {
+function inferLiteralType(tokens: readonly Token[], at: number): string {
   const near = tokens.slice(Math.max(0, at - NEAR), at + NEAR).filter(isSignificant)
   const here = near.findIndex(({ start }) => start === tokens[at]?.start)
   const [previous, next, afterNext] = [near[here - 1], near[here + 1], near[here + 2]]

@@ -102,7 +102,7 @@ function isRemovable(parent: SyntaxNode, { kind, children }: SyntaxNode): boolea
   return kind === 'optional' && !children.some(({ rule }) => NEEDED.has(rule))
 }
 
-export function listChainOperands(chain: SyntaxNode): readonly SyntaxNode[] {
+function listChainOperands(chain: SyntaxNode): readonly SyntaxNode[] {
   return chain.children.flatMap((child) =>
     child.kind === 'repeat' ? child.children.flatMap((item) => item.children.slice(-1)) : [child],
   )

@@ -10,7 +10,7 @@ import { LAUNCHER } from '../../../../core/launcher.js'
 import { type Capability, PROJECTIONS, type Profile } from '../../../../core/profile.js'
 import { recordedClusterSchema } from './recorded-cluster.js'
 
-export const SUITE_FILE: GoldeneyeFile = {
+const SUITE_FILE: GoldeneyeFile = {
   kind: 'suite',
   format: 1,
   writtenBy: `${LAUNCHER} check --update --regenerate`,
