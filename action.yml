@@ -1,11 +1,11 @@
 name: goldeneye
-description: Runs generated SQL on a server and on DuckDB, and fails for answers that differ
+description: Runs generated SQL on a server and on DuckDB, and fails if the results differ
 inputs:
   subject:
     description: The server to test, such as postgres://me@127.0.0.1:5432/db. Required unless GOLDENEYE_SUBJECT, the command or the config file names one
     default: ""
   baseline:
-    description: The last release as a target, or the reports of an earlier run. What they show, too, does not fail the job. Not for check
+    description: The last release as a target, or the reports of an earlier run. Findings that the baseline also has do not fail the job. The check command does not accept it
     default: ""
   command:
     description: The command and its flags. Use check to fail only on regressions. Quotes keep words together, and nothing is expanded

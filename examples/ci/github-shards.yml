@@ -22,7 +22,7 @@ jobs:
         with:
           node-version: 24
       - run: npm ci --allow-git=root
-      # The other job says what all shards have found.
+      # The next job reports the findings of all shards.
       - run: npx --no-install goldeneye run --shard ${{ matrix.shard }}/8
         continue-on-error: true
       - uses: actions/upload-artifact@v7

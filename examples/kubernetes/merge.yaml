@@ -1,4 +1,4 @@
-# Makes one run of what search.yaml has written: kubectl logs job/goldeneye-merge prints its result. It fails if there are findings.
+# Merges the shards of search.yaml into one run: kubectl logs job/goldeneye-merge prints its result. It fails if there are findings.
 apiVersion: batch/v1
 kind: Job
 metadata:

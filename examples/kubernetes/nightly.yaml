@@ -8,7 +8,7 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
-      # A pod whose machine was lost is started again and goes on. Findings are a result, and no reason to start again.
+      # A pod whose machine was lost restarts and resumes its run. Findings do not restart it.
       backoffLimit: 5
       podFailurePolicy:
         rules:

@@ -1,5 +1,5 @@
 # One run on eight machines. Set the URL, then: kubectl create -f search.yaml; when all pods have ended: kubectl create -f merge.yaml
-# A search that is over only repeats its result: for the next one, change /reports/search in both files.
+# A finished search only repeats its result. To start a new one, change /reports/search in both files.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -8,7 +8,7 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
-  # A pod whose machine was lost is started again and goes on. Findings are a result, and no reason to start again.
+  # A pod whose machine was lost restarts and resumes its run. Findings do not restart it.
   backoffLimitPerIndex: 5
   podFailurePolicy:
     rules:
@@ -51,6 +51,6 @@ kind: PersistentVolumeClaim
 metadata:
   name: goldeneye-reports
 spec:
-  # All pods write there, on whichever machine they are.
+  # Pods on all machines write to this volume.
   accessModes: [ReadWriteMany]
   resources: { requests: { storage: 10Gi } }
