@@ -1,19 +1,31 @@
 import { readFileSync } from 'node:fs'
 
 let library: string | undefined
-const known = new Map<string, boolean>()
+let names: ReadonlySet<string> | undefined
 
 /** Records that this process uses a different DuckDB library than the one bundled with node-api. */
 export function setDuckDBLibrary(file: string | undefined): void {
+  if (file !== library) names = undefined
   library = file
-  known.clear()
 }
 
 /** Whether this DuckDB has a C API function. Calling a missing one would crash the process. */
 export function hasFunction(name: string): boolean {
   if (library === undefined) return true
-  // The library contains the name of each function as a NUL-terminated string.
-  const has = known.get(name) ?? readFileSync(library).includes(`${name}\0`)
-  known.set(name, has)
-  return has
+  names ??= readFunctionNames(library)
+  return names.has(name)
+}
+
+const PREFIX = 'duckdb_'
+const NAME_LENGTH_MAX = 80
+
+/** The library contains the name of each function as a NUL-terminated string. */
+function readFunctionNames(file: string): ReadonlySet<string> {
+  const bytes = readFileSync(file)
+  const found = new Set<string>()
+  for (let at = bytes.indexOf(PREFIX); at >= 0; at = bytes.indexOf(PREFIX, at + 1)) {
+    const length = bytes.subarray(at, at + NAME_LENGTH_MAX).indexOf(0)
+    if (length > 0) found.add(bytes.toString('latin1', at, at + length))
+  }
+  return found
 }
