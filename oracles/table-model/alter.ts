@@ -194,7 +194,9 @@ async function alterColumn(
     case 'DropDefault':
       return updateModelColumn(table, at, { fallback: undefined })
     case 'ChangeNullability': {
-      const isRequired = /^set/i.test(printNodeSql(command, change))
+      // DuckDB accepts DROP NOT NULL on a column of the primary key, which still forbids NULL.
+      const isRequired =
+        /^set/i.test(printNodeSql(command, change)) || table.columns[at]?.isInPrimaryKey
       const after = updateModelColumn(table, at, { isRequired })
       return applyRowChanges({ ...after, rows: new Map() }, table.rows, moment)
     }

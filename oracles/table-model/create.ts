@@ -121,7 +121,9 @@ export function requireKey(
   key: readonly string[],
 ): readonly ModelColumn[] {
   return columns.map((column) =>
-    key.includes(column.name.toLowerCase()) ? { ...column, isRequired: true } : column,
+    key.includes(column.name.toLowerCase())
+      ? { ...column, isRequired: true, isInPrimaryKey: true }
+      : column,
   )
 }
 

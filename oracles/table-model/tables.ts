@@ -9,6 +9,7 @@ export interface ModelColumn {
   readonly fallback?: string
   readonly generated?: string
   readonly isRequired?: boolean
+  readonly isInPrimaryKey?: boolean
   /** Whether DuckDB may have dropped the sign of a negative zero in this column. */
   readonly hasLooseZeros?: boolean
 }
