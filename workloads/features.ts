@@ -41,10 +41,10 @@ ducklake-client add-column alter-default alter-not-null alter-struct-field alter
   conflict count create-macro create-schema create-table create-table-as create-view default-value
   delete delete-using drop-column drop-table duplicate-rows expire expression filter flush
   generated-query history-in-transaction insert insert-by-name insert-select invalid-ddl invalid-row
-  literal merge merge-adjacent merge-by-source merge-shorthand order-by partition quoted-names read
-  read-as-text rename-column rename-table rewrite rollback set-option snapshots sort subquery
-  table-changes table-replaced target-alias time-travel time-travel-by-time truncate update
-  update-from update-tuple upkeep-rolled-back write-dozens write-many write-with-cte
+  literal merge merge-adjacent merge-by-source merge-shorthand modelled-reads order-by partition
+  quoted-names read read-as-text rename-column rename-table rewrite rollback set-option snapshots
+  sort subquery table-changes table-replaced target-alias time-travel time-travel-by-time truncate
+  update update-from update-tuple upkeep-rolled-back write-dozens write-many write-with-cte
 attach-storm alias-collision attach attach-commit attach-file attach-file-again
   attach-file-still-held attach-if-not-exists attach-options attach-or-replace attach-read-only
   attach-rollback attach-unusual-name attach-wrong-option checkpoint commit-after-detach

@@ -8,6 +8,7 @@ import {
   hasSideEffects,
   type Ignored,
   type Mismatch,
+  MODELLED_READS,
   type Oracle,
   type Outcome,
   type Plan,
@@ -26,6 +27,8 @@ import type { AskedQuery, Contradiction, Rule } from './rule.js'
 
 /** Without a reference, at most this many evenly spaced queries of a case are checked. */
 const CHECKED_QUERIES_MAX = 200
+/** The limit if a model already predicts every result. Checking each read of a lake again would double the cost of a case. */
+const MODELLED_QUERIES_MAX = 2
 
 export interface ContradictionOracle {
   readonly name: string
@@ -70,13 +73,14 @@ export function defineContradictionOracle(options: ContradictionOracle): Oracle 
 function buildContradictionChecks(
   oracle: string,
   rules: readonly Rule[],
-  { steps }: Plan,
+  { steps, features }: Plan,
 ): readonly Check[] {
+  const most = features.includes(MODELLED_READS) ? MODELLED_QUERIES_MAX : CHECKED_QUERIES_MAX
   const asked = steps.flatMap((step, after) => {
     const asked = extractCheckableQuery(step)
     return asked ? [{ after, ...asked }] : []
   })
-  return sampleEvenly(asked, CHECKED_QUERIES_MAX).flatMap(({ after, session, query }) =>
+  return sampleEvenly(asked, most).flatMap(({ after, session, query }) =>
     rules.flatMap((rule) => {
       const question = rule.question(query)
       return question ? [checkOf({ oracle, rule, query, after, session, question })] : []

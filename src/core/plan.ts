@@ -150,3 +150,6 @@ export function aloneIn({ sessions }: Plan, session: string, statement: Statemen
     features: [],
   }
 }
+
+/** The feature of generated plans whose query results a model predicts, even without a reference. */
+export const MODELLED_READS = 'modelled-reads'

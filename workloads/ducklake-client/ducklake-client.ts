@@ -9,6 +9,8 @@ import {
   drawWriteStyle,
   fillTable,
   listTables,
+  MODELLED_READS,
+  needsRows,
   type Plan,
   planFrom,
   printTable,
@@ -22,7 +24,7 @@ import { listWorkloadFeatures } from '../features.js'
 import { createPlanState } from '../plan-state.js'
 import { emitLakeAttach } from './attach.js'
 import { CATALOG_READS } from './catalog-reads.js'
-import { CHANGES, drawChange, drawFeatures, listEnabled } from './families.js'
+import { CHANGES, drawChange, drawFeatures, listEnabled, ROW_CHANGES } from './families.js'
 import { LAKE_LANGUAGE } from './language.js'
 import { LAYOUTS } from './layouts.js'
 import { addBookmark, READS, readBookmark } from './reads.js'
@@ -99,7 +101,9 @@ function addChange(world: LakeState, dice: Dice): void {
   )
     beginTransaction(author)
   const change = drawChange(world, dice)
-  runAction(CHANGES, change, takeTurn(author))
+  const turn = takeTurn(author)
+  if (change in ROW_CHANGES && needsRows(turn)) fillTable(turn)
+  runAction(CHANGES, change, turn)
   const endsOneIn = enabled.has('conflict') ? 3 : 4
   for (const session of [...transactions.keys()])
     if (dice.chance(1, endsOneIn)) endTransaction({ ...author, session })
@@ -120,6 +124,7 @@ function finishCase(world: LakeState, dice: Dice): Plan {
   const hasRoom = world.script.steps.length + CATALOG_READS.length <= world.context.maxSteps
   if (hasRoom && shouldUseFeature(turn, 'snapshots'))
     for (const read of CATALOG_READS) send(world.script, 'a', read)
+  reach(world, MODELLED_READS)
   return planFrom(world.script)
 }
 

@@ -34,6 +34,7 @@ function inherit(fits: (action: Action) => boolean): Actions {
 const INSERTS = inherit(({ kind }) => kind === 'insert')
 const PLAIN_CHANGES = inherit(({ name }) => name === 'update' || name === 'delete')
 const OTHER_CHANGES = inherit(({ kind, name }) => kind === 'change' && !(name in PLAIN_CHANGES))
+export const ROW_CHANGES: Actions = { ...PLAIN_CHANGES, ...OTHER_CHANGES }
 const COLUMN_DDL = inherit(({ name }) => /^alter-|-column$/.test(name))
 const TABLE_DDL = inherit(({ name }) => name.includes('table'))
 const OTHER_DDL = inherit(

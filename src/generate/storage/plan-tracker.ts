@@ -12,16 +12,26 @@ const RENAMED = new RegExp(`^ALTER TABLE (?:IF EXISTS )?${NAME} RENAME TO ${NAME
 export class PlanTracker {
   /** Maps each table's unquoted name to the name as written in SQL. */
   readonly tables = new Map<string, string>()
-  /** The sessions with an open transaction. */
-  readonly busy = new Set<string>()
+  /** The sessions with an open transaction, and their uncommitted statements. */
+  readonly busy = new Map<string, string[]>()
 
   follow(step: Step): void {
-    if (step.kind === 'close') this.busy.delete(step.session)
+    const { session } = step
+    if (step.kind === 'close') this.busy.delete(session)
     if (step.kind !== 'statement') return
     for (const { text } of splitStatements(step.statement.sql)) {
       const kind = statementKind(text)
-      if (kind === 'BEGIN') this.busy.add(step.session)
-      if (isCommitOrRollback(kind)) this.busy.delete(step.session)
+      const pending = this.busy.get(session)
+      if (kind === 'COMMIT') this.commit(pending ?? [])
+      if (isCommitOrRollback(kind)) this.busy.delete(session)
+      else if (pending) pending.push(text)
+      else if (kind === 'BEGIN') this.busy.set(session, [])
+      else this.commit([text])
+    }
+  }
+
+  private commit(texts: readonly string[]): void {
+    for (const text of texts) {
       const [, removed = DROPPED.exec(text)?.[1], added = CREATED.exec(text)?.[1]] =
         RENAMED.exec(text) ?? []
       if (removed) this.tables.delete(identifierName(removed))

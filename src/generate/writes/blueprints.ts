@@ -21,7 +21,9 @@ export function drawBlueprint(language: Language, style: WriteStyle, dice: Dice)
   return {
     columns: others.toSpliced(dice.pick([0, 1, 1, 2, 2]), 0, small({ type: 'INTEGER' })),
     primaryKey: hasPrimaryKey ? dice.pick([[0], [0], key()]) : [],
-    uniqueKeys: style.traits.has('unique') ? Array.from({ length: dice.below(3) }, key) : [],
+    uniqueKeys: style.traits.has('unique')
+      ? Array.from({ length: dice.pick([0, 1, 1, 1, 2]) }, key)
+      : [],
   }
 }
 

@@ -4,7 +4,7 @@ import { pickSome } from '../swarm.js'
 import { joinClauses, ref } from './compile.js'
 import { hasBulkRows } from './expressions.js'
 import { buildTypedLiteral, DOMAIN_SIZE, drawCell, isInteger } from './values.js'
-import { type Column, isInKey, type Turn } from './world.js'
+import { type Column, isInKey, type NumberRange, type Turn } from './world.js'
 
 /** Row counts around DuckDB's vector size, which is also the row group size of most scratch databases. */
 const MANY_ROWS = [300, 2047, 2048, 2049, 4100]
@@ -56,6 +56,11 @@ export function selectBulkRows(
   reach(world, isMany ? 'write-many' : 'write-dozens')
   world.rowEstimate += count
   const number = isLake && isMany ? `(i % ${LAKE_VALUES_MAX})` : 'i'
+  const range = number === 'i' ? { first, count } : { first: 0, count: LAKE_VALUES_MAX }
+  if (!unique) {
+    world.bulkRanges.set(table.id, [...(world.bulkRanges.get(table.id) ?? []), range])
+    world.fullness.delete(table.id)
+  }
   const drawItem = (column: Column) => {
     if (distinct.includes(column)) return drawSequence(turn, column, number)
     // Range filters use the first integer column.
@@ -85,9 +90,7 @@ function drawSequence(
   )
 }
 
-interface Series {
-  readonly first: number
-  readonly count: number
+interface Series extends NumberRange {
   readonly sequence: Expression<unknown> | undefined
 }
 

@@ -14,7 +14,15 @@ import {
   type Scope,
 } from './scope.js'
 import { buildTypedLiteral, drawCell, drawNonNull, isInteger } from './values.js'
-import { type Actor, type Column, listTables, type Table, type Turn, usesTrait } from './world.js'
+import {
+  type Actor,
+  type Column,
+  listTables,
+  type NumberRange,
+  type Table,
+  type Turn,
+  usesTrait,
+} from './world.js'
 
 export const eb = expressionBuilder<AnySchema, string>()
 
@@ -28,7 +36,7 @@ export function drawCondition(turn: Turn, scope: Scope): Condition {
     drawSubqueryTest(turn, scope) ?? drawComparison(turn, listPaths(scope), isCompound)
   if (!isCompound) return draw()
   const parts = [draw(), draw()]
-  return dice.pick([eb.or(parts), eb.and(parts), eb.not(eb.and(parts))])
+  return dice.pick([eb.or(parts), eb.or(parts), eb.and(parts), eb.not(eb.and(parts))])
 }
 
 /** A WHERE condition on the turn's table, which may read any table in a subquery. */
@@ -44,7 +52,8 @@ function drawComparison(turn: Turn, scope: Scope, isPart: boolean): Condition {
   const { world, dice } = turn
   if (dice.chance(1, 40)) return sql.raw(dice.pick(['true', 'false', 'NULL::BOOLEAN', '1 = 0']))
   const counter = scope.find(isInteger)
-  if (counter && hasBulkRows(turn) && dice.chance(1, 2)) return drawRange(turn, counter)
+  const range = pickAny(dice, world.bulkRanges.get(turn.table.id) ?? [])
+  if (counter && range && dice.chance(3, 5)) return drawRange(turn, counter, range)
   const isAnyType = !world.language.isShared && dice.chance(1, 2)
   const column = pickAny(
     dice,
@@ -63,8 +72,11 @@ function drawComparison(turn: Turn, scope: Scope, isPart: boolean): Condition {
   const equal = () => eb(left, '=', value())
   // DuckDB 1.5.6 loses NULL in `k IS DISTINCT FROM 0 OR k = 2`, so it is no reference for other systems there.
   const needsColumn = isPart && (world.language.isShared || world.language.isLake)
+  const peers = listAlike(scope, column).filter((one) => one !== column)
   const other = () =>
-    !needsColumn && dice.chance(1, 2) ? value() : ref(dice.pick(listAlike(scope, column)).name)
+    !needsColumn && dice.chance(peers.length > 0 ? 4 : 7, 8)
+      ? value()
+      : ref((pickAny(dice, peers) ?? column).name)
   return dice.pick<() => Condition>([
     ...[order, order, order, equal, equal],
     () => eb(left, dice.pick(['in', 'in', 'not in'] as const), [value(), value()]),
@@ -81,11 +93,10 @@ export function hasBulkRows({ world }: Actor): boolean {
 }
 
 /** Selects one row, scattered rows, or whole vectors, row groups and files of a bulk insert. */
-function drawRange({ world, dice }: Turn, { name }: Column): Condition {
-  const isLarge = world.style.traits.has('write-many') && !world.language.isLake
-  const bound = isLarge
-    ? dice.pick([100, 1024, 2047, 2048, 2148, 4096])
-    : dice.below(dice.pick([6, 40]))
+function drawRange({ dice }: Turn, { name }: Column, { first, count }: NumberRange): Condition {
+  const isLarge = count >= 2047
+  const bound =
+    first + (isLarge ? dice.pick([1, 100, 1024, 2047, 2048, count - 1]) : dice.below(count))
   const divisor = 2 + dice.below(3)
   const test = dice.pick([
     `= ${bound}`,
@@ -101,7 +112,7 @@ function drawSubqueryTest(turn: Turn, scope: Scope): Condition | undefined {
   const column = pickAny(dice, scope.filter(isComparable))
   const inner = column && drawSubquery(turn, column, scope)
   if (!inner) return undefined
-  const outer = ref(column.name)
+  const outer = refOuter(turn, column)
   const query = inner.from.select(inner.name)
   const operator = hasBulkRows(turn) ? '=' : dice.pick(['=', '<'] as const)
   const exists = eb.exists(query.where(ref(inner.name), operator, outer))
@@ -126,9 +137,17 @@ function drawSubquery(turn: Turn, column: Column, outer: Scope) {
   const link = dice.pick(scope.filter(isComparable))
   const linked = dice.chance(1, 3) && pickAny(dice, listAlike(outer, link))
   const condition = linked
-    ? eb(ref(link.name), '=', ref(linked.name))
+    ? eb(ref(link.name), '=', refOuter(turn, linked))
     : drawCondition({ ...turn, allowsSubquery: false }, scope)
   return { from: from.where(condition), name: found.name }
+}
+
+/** Qualifies a column of the turn's table. In a subquery on the same table, its plain name would mean the inner row. */
+function refOuter(turn: Turn, column: Column): Expression<unknown> {
+  const [qualified = column] = turn.table.columns.includes(column)
+    ? qualifyTarget(turn, [column])
+    : []
+  return ref(qualified.name)
 }
 
 export function selectFrom(table: Table, alias?: string) {

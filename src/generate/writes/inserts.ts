@@ -29,9 +29,14 @@ const ROWS_MAX = 4
 /** A table is copied into itself only while it is this small. */
 const DOUBLED_ROWS_MAX = 200
 
-/** Gives a new table its first rows. */
+/** Decides whether to fill a table again, because updates and deletes would probably find no rows in it. */
+export function needsRows({ world, table, dice }: Turn): boolean {
+  return !world.style.isSparse && (world.fullness.get(table.id) ?? 1) < 0.4 && dice.chance(3, 4)
+}
+
+/** Gives a new or emptied table its rows. */
 export function fillTable(turn: Turn): void {
-  const { table, dice } = turn
+  const { world, table, dice } = turn
   const columns = listStored(table)
   const into = `INSERT INTO ${printTable(table)}`
   const bulk = dice.chance(2, 3) && selectBulkRows(turn, columns)
@@ -39,6 +44,7 @@ export function fillTable(turn: Turn): void {
   const rows = Array.from({ length: isOnlyBulk ? 0 : drawFirstRowCount(turn) }, () =>
     drawNewRow(turn, columns),
   )
+  world.fullness.set(table.id, bulk ? 1 : rows.length / DOMAIN_SIZE)
   const tuples = rows.map((row) => sql`(${sql.join(row)})`)
   if (rows.length > 0)
     sendQuery(

@@ -1,6 +1,7 @@
 import type { Dice } from '../dice.js'
 import { anySession, reach } from '../plan-state.js'
 import { pickAny, pickWeighted } from '../swarm.js'
+import { fillTable, needsRows } from './inserts.js'
 import { readByIndex, readFiltered, readTable, sendGeneratedQuery } from './reads.js'
 import { beginTransaction, canRun, finishTransaction, recordWrite } from './transactions.js'
 import { readViews } from './views.js'
@@ -15,6 +16,7 @@ import {
 } from './world.js'
 
 const FINISH_PERCENT = 30
+const REFILL: Action = { name: 'insert', kind: 'insert', weight: 1, run: fillTable }
 
 /** One action, with its session and the transaction boundaries around it. */
 export interface Move {
@@ -59,7 +61,8 @@ export function applyMove(actor: Actor, { action, begins, finishes, finishesWith
   else if (finishes) finishTransaction(actor, finishesWith)
 }
 
-function runAction(turn: Turn, action: Action): void {
+function runAction(turn: Turn, drawn: Action): void {
+  const action = drawn.kind === 'change' && needsRows(turn) ? REFILL : drawn
   if (action.kind !== 'read' && isLockedByDdl(turn, turn.table.id)) {
     if (turn.dice.chance(3, 4)) return
     expectFailure(turn)

@@ -86,6 +86,7 @@ export function createEmptyTable(actor: Actor, blueprint: Blueprint, replaced?: 
   )
   setTable(actor, id, turn.table)
   world.nextKeys.delete(id)
+  world.bulkRanges.delete(id)
   return turn
 }
 

@@ -60,6 +60,7 @@ function moveKey(turn: Turn): void {
 function addDeleteStatement(turn: Turn): void {
   const isAll = turn.dice.chance(1, 10)
   sendWrite(turn, ['DELETE FROM', printTarget(turn), !isAll && sql`WHERE ${drawFilter(turn)}`])
+  recordDelete(turn, isAll)
   // Later inserts then reuse deleted keys.
   if (isAll || turn.dice.chance(1, 6)) resetKeyCounter(turn)
 }
@@ -67,8 +68,9 @@ function addDeleteStatement(turn: Turn): void {
 function removeUsing(turn: Turn): void {
   const allowsDuplicates = !turn.world.style.traits.has('write-many') && turn.dice.chance(1, 2)
   const join = drawJoin(turn, { allowsDuplicates })
-  if (join)
-    sendWrite(turn, ['DELETE FROM', printTarget(turn), 'USING', drawJoinClauses(turn, join)])
+  if (!join) return
+  sendWrite(turn, ['DELETE FROM', printTarget(turn), 'USING', drawJoinClauses(turn, join)])
+  recordDelete(turn, false)
 }
 
 function addTruncateStatement(turn: Turn): void {
@@ -76,7 +78,14 @@ function addTruncateStatement(turn: Turn): void {
   // In PostgreSQL, TRUNCATE waits for readers and ignores their snapshots.
   if (world.language.isShared && (world.open.size > 0 || isParent(turn))) return
   sendDdl(turn, joinClauses('TRUNCATE', turn.dice.chance(1, 3) && 'TABLE', printTable(table)))
+  recordDelete(turn, true)
   resetKeyCounter(turn)
+}
+
+/** A filter deletes about a third of the rows. */
+function recordDelete({ world, table }: Turn, isAll: boolean): void {
+  world.fullness.set(table.id, isAll ? 0 : ((world.fullness.get(table.id) ?? 1) * 2) / 3)
+  if (isAll) world.bulkRanges.delete(table.id)
 }
 
 function resetKeyCounter({ world, table }: Turn): void {

@@ -6,8 +6,17 @@ import { drawColumns, drawSelectBody, drawValuesBody, insertValues } from './ins
 import { printTarget } from './names.js'
 import { readTable } from './reads.js'
 import { qualifyColumns, qualifyTarget, type Scope } from './scope.js'
-import { drawCell, drawPositions, drawRow } from './values.js'
-import { type Action, listKeys, listNames, listStored, type Table, type Turn } from './world.js'
+import { DOMAIN_SIZE, drawCell, drawPositions, drawRow, getValue } from './values.js'
+import {
+  type Action,
+  type Column,
+  isInKey,
+  listKeys,
+  listNames,
+  listStored,
+  type Table,
+  type Turn,
+} from './world.js'
 import { drawSet, sendWrite } from './write-clauses.js'
 export const UPSERTS: readonly Action[] = [
   {
@@ -83,13 +92,20 @@ function sendUpsert(
 function drawColliding(turn: Turn, chosen: Scope, isFree: boolean): Clause {
   const { world, dice } = turn
   if (isFree && dice.chance(1, 16)) return 'DEFAULT VALUES'
-  const selected = isFree && dice.chance(1, 2) && drawSelectBody(turn, chosen)
+  const selected = isFree && dice.chance(2, 5) && drawSelectBody(turn, chosen)
   if (selected) return selected
   // The table model needs a full read after such rows, which a large table does not get.
   const collides = isFree && !world.style.traits.has('write-many')
   const columns = collides && dice.chance(1, 8) ? pickSome(dice, listStored(turn.table)) : chosen
+  // Rows that all conflict with the table never get to conflict with each other.
+  const isFresh = collides && dice.chance(1, 2)
+  const firstFresh = DOMAIN_SIZE + 3 * dice.below(30)
+  const drawValue = (column: Column) =>
+    isFresh && isInKey(turn.table, column)
+      ? getValue(turn, column, firstFresh + dice.below(3))
+      : drawCell(turn, column)
   const rows = drawPositions(dice, ROWS_MAX).map((position) =>
-    collides ? columns.map((column) => drawCell(turn, column)) : drawRow(turn, columns, position),
+    collides ? columns.map(drawValue) : drawRow(turn, columns, position),
   )
   if (!world.language.isShared) return drawValuesBody(turn, columns, rows)
   return sql`(${joinNames(listNames(columns))}) VALUES ${sql.join(rows.map((row) => sql`(${sql.join(row)})`))}`

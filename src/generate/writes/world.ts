@@ -83,6 +83,11 @@ export interface WorldSettings {
   readonly onQuery?: (query: Query) => void
 }
 
+export interface NumberRange {
+  readonly first: number
+  readonly count: number
+}
+
 /** The state of the generator while it writes one case. */
 export interface World extends WorldSettings {
   nextNumber: number
@@ -98,6 +103,10 @@ export interface World extends WorldSettings {
   readonly nextKeys: Map<number, number>
   /** The tables in which a statement may have deleted or replaced rows. */
   readonly deletedFrom: Set<number>
+  /** For each table, a guess at the share of its rows that deletes have left. Missing means all. */
+  readonly fullness: Map<number, number>
+  /** For each table, the numbers from which its bulk rows were computed. */
+  readonly bulkRanges: Map<number, readonly NumberRange[]>
   /** The names of the columns whose definition is uncertain, because of ALTER TYPE or because the name is reused. */
   readonly retyped: Set<string>
 }
@@ -112,6 +121,8 @@ export function createWriteWorld(settings: WorldSettings): World {
     open: new Map(),
     nextKeys: new Map(),
     deletedFrom: new Set(),
+    fullness: new Map(),
+    bulkRanges: new Map(),
     retyped: new Set(),
   }
 }

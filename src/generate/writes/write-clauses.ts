@@ -57,7 +57,9 @@ function drawAssigned(turn: Turn, column: Column, source: Scope): Expression<unk
     return sql`${joinNames(listNames(qualify([column])))} + ${sql.lit(1 + dice.below(2))}`
   if (dice.chance(1, world.language.isLake ? 30 : 5)) return sql`DEFAULT`
   if (dice.chance(2, 3)) return sql.val(drawCell(turn, column))
-  return drawScalar(turn, column, qualify(table.columns))
+  // Assigning a column to itself cannot reveal a lost update.
+  const inputs = table.columns.filter((one) => one !== column || dice.chance(1, 4))
+  return drawScalar(turn, column, qualify(inputs))
 }
 
 /**

@@ -150,3 +150,12 @@ test.each(['SELECT k FROM t', 'SELECT k FROM T'])(
     ])
   },
 )
+
+test.each([
+  ['COMMIT', 'u'],
+  ['ROLLBACK', 't'],
+])('after a rename and %s, storage steps read the table %s', (end, name) => {
+  const texts = ['CREATE TABLE t (k INTEGER)', 'BEGIN', 'ALTER TABLE t RENAME TO u', end]
+  const plan = addStorage(planOfSessions(texts.map((sql) => ['a', sql])), context, diceOf(1))
+  expect(statementsOf(plan).at(-1)?.sql).toMatch(new RegExp(`^SELECT .*\\.${name}$`))
+})

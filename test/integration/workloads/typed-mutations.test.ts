@@ -63,3 +63,21 @@ test('at least 5% of the cases have several transactions that run DDL after thei
   })
   expect(repeating.length).toBeGreaterThanOrEqual(PLANS.length / 20)
 })
+
+test('a correlated subquery qualifies its outer column, which the inner table may also have', () => {
+  const texts = PLANS.flatMap(statementsOf).map(({ sql }) => sql)
+  const links = texts.flatMap((sql) => sql.match(/\bq\.c\d+ [=<] (?:\w+\.)?c\d+/g) ?? [])
+  expect(links.length).toBeGreaterThan(20)
+  expect(links.filter((link) => / c\d+$/.test(link))).toEqual([])
+})
+
+test('an emptied table mostly gets new rows before the next update or delete', () => {
+  const next = PLANS.flatMap((plan) => {
+    const writes = statementsOf(plan).filter(({ sql }) =>
+      /^(?:INSERT INTO|UPDATE|DELETE FROM|TRUNCATE(?: TABLE)?) t0\b/.test(sql),
+    )
+    return writes.filter((_, at) => /^(?:TRUNCATE|DELETE FROM t0$)/.test(writes[at - 1]?.sql ?? ''))
+  })
+  const inserts = next.filter(({ sql }) => sql.startsWith('INSERT'))
+  expect(inserts.length / next.length).toBeGreaterThan(0.6)
+})

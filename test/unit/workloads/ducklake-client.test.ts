@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { statementsOf } from '../../../src/core/plan.js'
+import { settings } from '../../../oracles/settings/settings.js'
+import { type Plan, statementsOf } from '../../../src/core/plan.js'
 import { planOf } from '../../../src/generate/sample.js'
 import { caseSeed } from '../../../src/generate/seed.js'
 import { splitStatements } from '../../../src/sql/split.js'
@@ -32,6 +33,19 @@ describe('plans for the real DuckLake client', () => {
   test('plans attach the lake by its secret, and contain no path or password', () => {
     for (const [first] of texts) expect(first).toMatch(/^ATTACH 'ducklake:\$\{db:lake\}' AS \$/)
     expect(JSON.stringify(texts)).not.toMatch(/\$\{dir:|\$\{secret:|postgres:|password/i)
+  })
+
+  test('oracles repeat two reads of a generated case, every read of other SQL, and no maintenance', () => {
+    const some = plans.slice(0, 40)
+    const listChecks = (plan: Plan) => settings.checks?.(plan, 1, true) ?? []
+    const countReads = (plan: Plan) => new Set(listChecks(plan).map(({ after }) => after)).size
+    const replayed = some.map((plan) => ({ ...plan, features: [] }))
+    expect(Math.max(...some.map(countReads))).toBe(2)
+    expect(Math.max(...replayed.map(countReads))).toBeGreaterThan(10)
+    const maintains = ({ sql }: { sql: string }) =>
+      /ducklake_(?:flush|merge|rewrite|expire|cleanup|delete_orphaned)_/.test(sql)
+    expect(some.flatMap(statementsOf).some(maintains)).toBe(true)
+    expect(replayed.flatMap(listChecks).filter(({ statement }) => maintains(statement))).toEqual([])
   })
 
   test('each step is one statement', () => {
