@@ -15,6 +15,12 @@ import {
   requireKnownTable,
 } from './tables.js'
 
+export class DuplicateKey extends Refused {
+  constructor() {
+    super('constraint')
+  }
+}
+
 /**
  * Returns the table with the new and changed rows applied. Throws Refused if a row violates
  * a constraint.
@@ -101,7 +107,7 @@ async function checkComputedKey(
   )
   const present = terms.map((term) => `(${term}) IS NOT NULL`).join(' AND ')
   const query = `WITH ${buildTableCte(table, needed)} SELECT 1 FROM ${quoteIdentifier(table.name)} WHERE ${present} GROUP BY ${terms.join()} HAVING count(*) > 1`
-  if ((await runModelQuery(evaluate, query)).rows.length > 0) throw new Refused('constraint')
+  if ((await runModelQuery(evaluate, query)).rows.length > 0) throw new DuplicateKey()
 }
 
 function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: readonly string[]) {
@@ -109,7 +115,7 @@ function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: read
   for (const row of table.rows.values()) {
     const value = serializeRowKey(table, key, row)
     if (value === undefined) continue
-    if (seen.has(value)) throw new Refused('constraint')
+    if (seen.has(value)) throw new DuplicateKey()
     seen.add(value)
   }
 }

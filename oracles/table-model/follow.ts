@@ -20,6 +20,7 @@ import {
   volatileCall,
 } from '../../src/building-blocks.js'
 import { type Command, findChildByRule, listReferencedTables, NotPredicted } from './command.js'
+import { DuplicateKey } from './constraints.js'
 import { DefaultSchemas } from './default-schemas.js'
 import { applyDdl, listRedefinedTables } from './definitions.js'
 import type { ModelContext, Sequences } from './model-context.js'
@@ -173,8 +174,10 @@ class HistoryPredictor {
     apply: (moment: ModelContext) => Promise<Written>,
     { session, outcome }: Answer,
   ): Promise<StatementPrediction> {
+    // DuckDB casts constants while it binds a statement, before it notices the aborted transaction.
+    const isUncastable = outcome.kind === 'error' && outcome.errorClass === 'conversion'
     if (this.tables.isAborted(session))
-      return isRejectedBeforeExecution(outcome)
+      return isRejectedBeforeExecution(outcome) || isUncastable
         ? { because: NOT_RUN }
         : { outcome: buildPredictedError('transaction') }
     const isContended = this.tables.isContended(session, name)
@@ -188,7 +191,9 @@ class HistoryPredictor {
         ? this.due(due, session)
         : { because: 'DuckDB is known to return a wrong result for it' }
     } catch (error) {
-      said = predictFromError(error)
+      // Keys are checked against the committed rows, so a key in an old snapshot may be free by now.
+      const mayBeFree = error instanceof DuplicateKey && this.tables.isOutdated(session, name)
+      said = mayBeFree ? { because: IN_OTHER_ORDER } : predictFromError(error)
       if (isSuccess(outcome)) this.tables.forget(session, [name])
     }
     if (isSuccess(outcome)) return said

@@ -13,7 +13,7 @@ import {
   printNodeSql,
   readTableName,
 } from './command.js'
-import { applyRowChanges, checkChildren } from './constraints.js'
+import { applyRowChanges, checkChildren, serializeRowKey } from './constraints.js'
 import { type Branch, parseMergeBranches } from './merge-branches.js'
 import type { Change, ModelContext } from './model-context.js'
 import { findNeededColumns } from './needed-columns.js'
@@ -150,6 +150,10 @@ async function applyMergeBranches(
   const left = { ...table, rows: new Map([...table.rows].filter(([number]) => !gone.has(number))) }
   const after = await applyRowChanges(left, changed, moment)
   checkChildren(table, after, moment)
+  if (takesFreedKey(table, changed))
+    throw new NotPredicted(
+      'it needs a key that it also frees, so the order of its branches matters',
+    )
   const shown = [...changed.keys()].map((number) => after.rows.get(number) as Row)
   const actions = [...changed.keys(), ...gone.keys()].map((number) =>
     gone.has(number) ? 'DELETE' : table.rows.has(number) ? 'UPDATE' : 'INSERT',
@@ -160,6 +164,18 @@ async function applyMergeBranches(
     shown: [...shown, ...gone.values()],
     actions,
   }
+}
+
+function takesFreedKey(before: Change['table'], changed: ReadonlyMap<number, Row>): boolean {
+  return before.keys.some((key) => {
+    const owners = new Map(
+      [...before.rows].map(([number, row]) => [serializeRowKey(before, key, row), number]),
+    )
+    owners.delete(undefined)
+    return [...changed].some(
+      ([number, row]) => (owners.get(serializeRowKey(before, key, row)) ?? number) !== number,
+    )
+  })
 }
 
 /** The row that a branch updates or inserts. Columns that an INSERT does not name have their default. */

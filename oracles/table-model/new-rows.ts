@@ -162,13 +162,18 @@ export async function buildDefaultProviders(
   )
   const values =
     fixed.length === 0
-      ? []
-      : (await runModelQuery(evaluate, `SELECT ${fixed.map(({ sql }) => sql).join(', ')}`)).rows[0]
+      ? undefined
+      : await evaluate(`SELECT ${fixed.map(({ sql }) => sql).join(', ')}`)
   return columns.map(({ fallback = '' }, at) => {
     const sequence = NEXT.exec(fallback)?.[1]
     if (sequence !== undefined) return () => advanceSequence(sequences, sequence.toLowerCase())
     const place = fixed.findIndex((one) => one.at === at)
-    return () => values?.[place] ?? null
+    return () => {
+      if (place < 0) return null
+      // ALTER TYPE can leave a default that no longer fits. It only matters to a write that uses it.
+      if (values?.kind !== 'rows') throw new NotPredicted('a default cannot be evaluated')
+      return values.rows[0]?.[place] ?? null
+    }
   })
 }
 

@@ -91,12 +91,17 @@ export class SessionTables {
    * cannot predict its error.
    */
   isContended(session: string, name: string): boolean {
-    const mine = this.open.get(session)
-    if (mine?.snapshot && mine.snapshot.get(name) !== this.committed.get(name)) return true
+    if (this.isOutdated(session, name)) return true
     return [...this.open].some(([other, { snapshot, seen, failedOn }]) => {
       if (other !== session && failedOn === name) return true
       return other !== session && snapshot !== undefined && snapshot.get(name) !== seen.get(name)
     })
+  }
+
+  /** Whether another session has committed a change of the table since this session's snapshot. */
+  isOutdated(session: string, name: string): boolean {
+    const snapshot = this.open.get(session)?.snapshot
+    return snapshot !== undefined && snapshot.get(name) !== this.committed.get(name)
   }
 
   /** Marks all rows as unknown after an event with an unknown effect, such as a lost connection. */
@@ -122,14 +127,19 @@ export class SessionTables {
     if (!transaction?.snapshot || transaction.isAborted || transaction.isUnclear) return
     const { snapshot, seen } = transaction
     const committed = new Map(this.committed)
+    let mayBeRenamed = false
     for (const name of new Set([...snapshot.keys(), ...seen.keys()])) {
       const [before, after, now] = [snapshot.get(name), seen.get(name), committed.get(name)]
       if (before === after) continue
       const result = before === now ? after : mergeTableVersions(before, after, now)
+      mayBeRenamed ||= before !== now && after?.numbering !== now?.numbering
       if (result) committed.set(name, result)
       else committed.delete(name)
     }
     this.committed = committed
+    // If one transaction renamed the table, the other's writes are now under a name that is new since the snapshot.
+    const isNew = (name: string) => committed.get(name)?.numbering !== snapshot.get(name)?.numbering
+    if (mayBeRenamed) this.forget(session, [...committed.keys()].filter(isNew))
   }
 
   /** Marks the rows of the named tables as unknown, or of all tables if `names` is omitted. */

@@ -282,3 +282,40 @@ test.each([
   )
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual([kind])
 })
+
+const OLD_SNAPSHOT = 'BEGIN;\nSELECT k FROM t;\n-- @session b\n'
+
+test.each([
+  [
+    'a key that another session has freed',
+    `${OLD_SNAPSHOT}DELETE FROM t;\n-- @session a\nINSERT INTO t (k) VALUES (1);`,
+    'INSERT INTO t (k, q) VALUES (9, 1000)',
+  ],
+  [
+    'a write to a table that another session renames',
+    `${OLD_SNAPSHOT}ALTER TABLE s RENAME TO r;\n-- @session a\nINSERT INTO s VALUES (9, 9);\nCOMMIT;\nSELECT k FROM r;`,
+    'INSERT INTO t (k) VALUES (2)',
+  ],
+  [
+    'a MERGE that frees the key that it needs',
+    `MERGE INTO t USING (VALUES (1)) AS n(k) ON t.k = n.k WHEN MATCHED THEN UPDATE SET k = 2
+     WHEN NOT MATCHED BY SOURCE THEN DELETE;`,
+    'MERGE INTO t USING (VALUES (1)) AS n(k) ON t.k = n.k WHEN MATCHED THEN UPDATE SET k = 3',
+  ],
+  [
+    'an unused default of the wrong type',
+    'ALTER TABLE t ALTER v TYPE DATE USING NULL;\nINSERT INTO t VALUES (9, NULL, 1);',
+    'INSERT INTO t VALUES (9, NULL, 2)',
+  ],
+  [
+    'a constant of the wrong type in an aborted transaction',
+    'CREATE TABLE n (c STRUCT(f INTEGER));\nBEGIN;\nINSERT INTO n VALUES (0);\nINSERT INTO n VALUES (0);',
+    'INSERT INTO t (k) VALUES (9)',
+  ],
+])('the model accepts %s, but not an invalid write beside it', async (_, steps, invalid) => {
+  // A full read lets the model learn rows that it could not predict.
+  const text = `${TABLES}${steps}\nSELECT k, v, q FROM t;\n${invalid};`
+  expect((await ofText(text)).mismatch).toBeUndefined()
+  const lie: Lie = (sql) => (sql === invalid ? { kind: 'done', affected: 1 } : undefined)
+  expect((await ofText(text, lie)).mismatch?.code).toBe('missing-error')
+})
