@@ -240,7 +240,11 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
     emit({ type: 'workers-chosen', count: workers.mostUsed })
   saveLearnedProfile(record.folder, specs.subject, { sides, refusals })
   if (saver) {
-    const detail = `saved ${pluralize(saver.count, 'case')} with new features in ${saveCorpus}`
+    const hint =
+      saver.count === 0
+        ? '; only passing cases are saved, so try more cases or --subject duckdb'
+        : ''
+    const detail = `saved ${pluralize(saver.count, 'case')} with new features in ${saveCorpus}${hint}`
     emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
   }
   if (learned) saveGuidance(learned, able, record)
