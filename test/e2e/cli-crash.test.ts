@@ -8,11 +8,11 @@ import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
 /** Matches a workload statement, but none of the initial probes. */
 /** Matches only the first INSERT of the case, so that reduction cannot switch to another. */
-const INSERT = /INSERT INTO \S*\bt0 [^']*'0\.5'::DOUBLE, 4,/
+const INSERT = /INSERT INTO \S*\bt0 .*VALUES \(0, 4\), \(1, 3\)/
 
 /** With this seed, the first INSERT into t0 comes early and has a qualified name. */
 const SEARCH = [
-  ...['run', 'typed-mutations', '--seed', '48', '--cases', '1'],
+  ...['run', 'typed-mutations', '--seed', '128', '--cases', '1'],
   ...['--reduce-budget', '2s', '--wait', '1s'],
 ]
 

@@ -10,7 +10,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { buildConfigJsonSchema } from '../../src/config/config.js'
-import { expectUsageError, goldeneye, newPlace, type Place } from './cli.js'
+import { expectUsageError, goldeneye, newPlace, type Place, start } from './cli.js'
 import { serverWithPoolOfOne, sharedServer } from './shared-server.js'
 
 const CONFIG = 'goldeneye.config.json'
@@ -144,7 +144,9 @@ test('in a subfolder, the workflow goes to the repository root and runs in that 
 test('in a pnpm workspace, the workflow and the next steps use pnpm', async () => {
   const [{ root, project }, { url }] = [createRepository('db'), await startServer()]
   writeFileSync(join(root.folder, 'pnpm-lock.yaml'), '')
-  expect((await init(project, url)).stdout).toContain('pnpm exec goldeneye check --update\n')
+  // The package manager is detected at startup, so this needs its own process.
+  const { stdout } = await start(project, ['init', '--subject', url]).ended
+  expect(stdout).toContain('pnpm exec goldeneye check --update\n')
   expect(read(root, WORKFLOW).match(/(?<=^ +- run: ).*/gm)).toEqual([
     'npm install --global pnpm && pnpm install --frozen-lockfile',
     'pnpm exec goldeneye check',
