@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { environment, goldeneye, newPlace } from './e2e/cli.js'
+import { environment, newPlace, start } from './e2e/cli.js'
 
 const ROOT = join(import.meta.dirname, '..')
 
@@ -74,6 +74,6 @@ test('only one source file names npx', () => {
 test.each(['--help', 'run --zzzzz'])('in a pnpm project, %s prints pnpm commands', async (args) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'pnpm-lock.yaml'), '')
-  const { stdout, stderr } = await goldeneye(place, args.split(' '))
+  const { stdout, stderr } = await start(place, args.split(' ')).ended
   expect(stdout + stderr).toContain('pnpm exec goldeneye run')
 })
