@@ -10,7 +10,7 @@ import type { OpenedSides } from '../../src/runner/open-targets/sides.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import { onPostgres, type Server, subjectByUrl } from './server-by-url.js'
 
-const SEED = 1n
+const SEED = 2n
 /** Most cases enable only a few kinds of statement. */
 const CASES = 40
 
