@@ -62,7 +62,8 @@ async function compareIdentities(
   const [left, right] = await Promise.all([production, candidate].map(readIdentity))
   if (!left || !right) return undefined
   if (left.database !== right.database) return { kind: 'distinct' }
-  if (left.started === right.started) return { kind: 'same' }
+  // A primary and its standby can start in the same millisecond.
+  if (left.started === right.started && left.isStandby === right.isStandby) return { kind: 'same' }
   // A physical copy keeps the system identifier, and is independent only once it has been promoted.
   if (right.isStandby ? isReadOnly : !left.isStandby) return { kind: 'distinct' }
   return { kind: 'unproven', because: 'one of the servers may be a standby of the other' }
