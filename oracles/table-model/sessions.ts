@@ -99,9 +99,17 @@ export class SessionTables {
   }
 
   /** Whether another session has committed a change of the table since this session's snapshot. */
-  isOutdated(session: string, name: string): boolean {
+  private isOutdated(session: string, name: string): boolean {
     const snapshot = this.open.get(session)?.snapshot
     return snapshot !== undefined && snapshot.get(name) !== this.committed.get(name)
+  }
+
+  /** Whether another session may have deleted or updated a row that this session's snapshot still has. */
+  mayHaveStaleRows(session: string, name: string): boolean {
+    if (!this.isOutdated(session, name)) return false
+    const before = this.open.get(session)?.snapshot?.get(name)?.rows
+    const now = this.committed.get(name)?.rows
+    return !before || [...before].some(([number, row]) => now?.get(number) !== row)
   }
 
   /** Marks all rows as unknown after an event with an unknown effect, such as a lost connection. */

@@ -292,6 +292,11 @@ test.each([
     'INSERT INTO t (k, q) VALUES (9, 1000)',
   ],
   [
+    'an insert by another session, which frees no key',
+    `${OLD_SNAPSHOT}INSERT INTO t (k) VALUES (8);\n-- @session a`,
+    'INSERT INTO t (k) VALUES (1)',
+  ],
+  [
     'a write to a table that another session renames',
     `${OLD_SNAPSHOT}ALTER TABLE s RENAME TO r;\n-- @session a\nINSERT INTO s VALUES (9, 9);\nCOMMIT;\nSELECT k FROM r;`,
     'INSERT INTO t (k) VALUES (2)',
