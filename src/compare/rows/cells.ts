@@ -12,6 +12,7 @@ import { columnReader } from '../../values/postgres/column-reader.js'
 import { type DuckType, parseDuckType } from '../../values/types/duck-type.js'
 import { lostOnWire } from '../../values/types/loss-on-wire.js'
 import { OID } from '../../values/types/sql-types.js'
+import { createChangesSorter } from './snapshot-changes.js'
 
 /** Both sides' rows as canonical text, and a list of the details that were removed from them. */
 export interface ComparableRows {
@@ -30,7 +31,7 @@ export function comparableRows(
   types: Profile['types'] = new Map(),
 ): ComparableRows {
   const losses = reference.columns.map((column, at) =>
-    findColumnLosses(column, subject.columns[at], types),
+    ignoreCreationOrder(reference, at, findColumnLosses(column, subject.columns[at], types)),
   )
   return {
     reference: applyLosses(reference.rows, losses),
@@ -88,6 +89,21 @@ function findColumnLosses(
       ...(onWire === undefined ? [] : [{ what, because: onWire }]),
       ...declared.map(({ of, because }) => ({ what: `part of ${of}`, because })),
     ],
+  }
+}
+
+/** Adds the order of the objects that a DuckLake snapshot created to a column's other losses. */
+function ignoreCreationOrder(
+  { columns, rows }: Rows,
+  index: number,
+  losses: ColumnLosses | undefined,
+): ColumnLosses | undefined {
+  const sort = createChangesSorter(columns[index] as Column, rows, index)
+  if (!sort) return losses
+  const what = 'the order of the objects that a snapshot created'
+  return {
+    reduce: (cell) => (losses ? losses.reduce(sort(cell)) : sort(cell)),
+    ignored: [...(losses?.ignored ?? []), { what, because: 'DuckLake lists them in any order' }],
   }
 }
 
