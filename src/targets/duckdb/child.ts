@@ -64,7 +64,7 @@ async function executeRequest(request: DuckDBProcessRequest): Promise<Reply> {
       assert(sessions.size === 0, 'an instance is renewed while sessions are open')
       idle.wait()
       instance = await requireInstance().renewed(request.isForced)
-      memory.collectIfGrown()
+      memory.collectIfDue()
       return DONE
   }
 }

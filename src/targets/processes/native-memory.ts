@@ -1,26 +1,31 @@
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 
-const GROWTH_BYTES_MIN = 16 << 20
-/** The threshold grows with the process, so that a large live database causes few collections. */
-const GROWTH_SHARE = 0.1
+/** The share of the elapsed time that collections may take. */
+const TIME_SHARE = 0.02
 
 /**
  * Frees dead DuckDB results. node-api cannot free a result and does not tell V8 its size, so the
  * results would otherwise wait for one of V8's rare full collections.
  */
 export class NativeMemory {
-  private collectedAtBytes = process.memoryUsage.rss()
+  private dueAtMs = 0
   private collect: (() => void) | undefined
 
-  /** Collects garbage if the process has grown enough since the last collection. */
-  collectIfGrown(): void {
-    const bytes = process.memoryUsage.rss()
-    this.collectedAtBytes = Math.min(this.collectedAtBytes, bytes)
-    if (bytes - this.collectedAtBytes < Math.max(GROWTH_BYTES_MIN, GROWTH_SHARE * bytes)) return
-    this.collectedAtBytes = bytes
+  constructor(private readonly nowMs: () => number = () => performance.now()) {}
+
+  /**
+   * Collects garbage if the time budget allows, and returns whether it did. The resident size would
+   * be a poor trigger: the allocator keeps freed memory, so each collection would need a larger
+   * process than the last.
+   */
+  collectIfDue(): boolean {
+    const startedMs = this.nowMs()
+    if (startedMs < this.dueAtMs) return false
     this.collect ??= exposeCollector()
     this.collect()
+    this.dueAtMs = startedMs + (this.nowMs() - startedMs) / TIME_SHARE
+    return true
   }
 }
 
