@@ -16,7 +16,8 @@ import {
 } from './tables.js'
 
 export class DuplicateKey extends Refused {
-  constructor() {
+  /** `rowNumbers` are two rows that have the same key. They are unknown for an index on expressions. */
+  constructor(readonly rowNumbers?: readonly number[]) {
     super('constraint')
   }
 }
@@ -111,12 +112,13 @@ async function checkComputedKey(
 }
 
 function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: readonly string[]) {
-  const seen = new Set<string>()
-  for (const row of table.rows.values()) {
+  const seen = new Map<string, number>()
+  for (const [number, row] of table.rows) {
     const value = serializeRowKey(table, key, row)
     if (value === undefined) continue
-    if (seen.has(value)) throw new DuplicateKey()
-    seen.add(value)
+    const earlier = seen.get(value)
+    if (earlier !== undefined) throw new DuplicateKey([earlier, number])
+    seen.set(value, number)
   }
 }
 

@@ -192,7 +192,9 @@ class HistoryPredictor {
         : { because: 'DuckDB is known to return a wrong result for it' }
     } catch (error) {
       // Keys are checked against the committed rows, so a key in an old snapshot may be free by now.
-      const mayBeFree = error instanceof DuplicateKey && this.tables.mayHaveStaleRows(session, name)
+      const mayBeFree =
+        error instanceof DuplicateKey &&
+        this.tables.mayHaveStaleRows(session, name, error.rowNumbers)
       said = mayBeFree ? { because: IN_OTHER_ORDER } : predictFromError(error)
       if (isSuccess(outcome)) this.tables.forget(session, [name])
     }

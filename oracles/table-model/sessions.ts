@@ -104,12 +104,18 @@ export class SessionTables {
     return snapshot !== undefined && snapshot.get(name) !== this.committed.get(name)
   }
 
-  /** Whether another session may have deleted or updated a row that this session's snapshot still has. */
-  mayHaveStaleRows(session: string, name: string): boolean {
+  /**
+   * Whether another session may have deleted or updated a row that this session's snapshot still has.
+   * With `numbers`, only those rows count.
+   */
+  mayHaveStaleRows(session: string, name: string, numbers?: readonly number[]): boolean {
     if (!this.isOutdated(session, name)) return false
     const before = this.open.get(session)?.snapshot?.get(name)?.rows
     const now = this.committed.get(name)?.rows
-    return !before || [...before].some(([number, row]) => now?.get(number) !== row)
+    if (!before) return true
+    const isStale = (number: number): boolean =>
+      before.has(number) && now?.get(number) !== before.get(number)
+    return (numbers ?? [...before.keys()]).some(isStale)
   }
 
   /** Marks all rows as unknown after an event with an unknown effect, such as a lost connection. */
