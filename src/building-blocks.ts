@@ -137,7 +137,7 @@ export {
 export { determinedBy } from './compare/determined/determine.js'
 export type { Determined } from './compare/determined/determined.js'
 export { hasOneRow } from './compare/determined/one-row.js'
-export { hasSideEffects, volatileCall } from './compare/determined/volatile.js'
+export { volatileCall } from './compare/determined/volatile.js'
 export { findLostTransactions, listWrites } from './compare/lost-transactions.js'
 export { mayLeaderBeOld } from './compare/old-leader.js'
 export { hasOneSidedEffect } from './compare/one-sided-effect.js'
@@ -157,6 +157,12 @@ export { findUnreportedBegin } from './compare/unreported-transactions.js'
 export { type ClientWait, latestOf, percentile, waitsForAnother, waitsOf } from './compare/waits.js'
 export { type Assertion, listPrimaryFailures } from './core/assertion.js'
 export { LOCATION } from './core/mismatch-location.js'
+export {
+  findMaintenance,
+  hasSideEffects,
+  isDestructiveMaintenance,
+  listLakeCalls,
+} from './sql/side-effects.js'
 
 /** @internal The model: plans, results and targets. */
 

@@ -1,13 +1,14 @@
 import {
   changesRows,
+  findMaintenance,
   isCommitOrRollback,
+  listLakeCalls,
   type Outcome,
   type Plan,
   type SqlText,
   statementKind,
   statementsOf,
 } from '../../src/building-blocks.js'
-import { findMaintenance, listLakeCalls } from './lake-sql.js'
 import { parseStep } from './predict.js'
 
 /** Classifies the statement with the wrong result. Finding ids depend on these names. */

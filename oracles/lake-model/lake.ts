@@ -1,8 +1,11 @@
 import {
   changesSchema,
   type Failure,
+  findMaintenance,
   isCommitOrRollback,
+  isDestructiveMaintenance,
   isSuccess,
+  listLakeCalls,
   normalizeIdentifier,
   type Outcome,
   readDdl,
@@ -14,13 +17,7 @@ import {
 } from '../../src/building-blocks.js'
 import { mergeCommit } from './commit.js'
 import { applyDdl, type LakeDdl, mayRejectDdl, resolveDdl } from './ddl.js'
-import {
-  type Attachment,
-  DESTRUCTIVE,
-  findMaintenance,
-  listLakeCalls,
-  readAttachment,
-} from './lake-sql.js'
+import { type Attachment, readAttachment } from './lake-sql.js'
 import { findTable, type Mirror, Rejected, type Tables, Unmodelled } from './mirror.js'
 import { Snapshots } from './snapshots.js'
 import { type LakeView, resolveName, rewriteForMirrorTables } from './translate.js'
@@ -198,7 +195,7 @@ export class Lake {
   }
 
   private maintain(operation: string, session: Session, actual: Outcome): Outcome | undefined {
-    if (DESTRUCTIVE.includes(operation) && this.hasTransactions())
+    if (isDestructiveMaintenance(operation) && this.hasTransactions())
       this.abandon('snapshots or files were removed during a transaction')
     const isConflict = actual.kind === 'error' && /conflict/i.test(actual.message)
     if (isConflict && this.hasConcurrentWork(session)) return undefined

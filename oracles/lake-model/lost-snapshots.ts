@@ -1,10 +1,10 @@
 import {
   type Evidence,
+  findMaintenance,
   LAKE_ORACLE,
   type Mismatch,
   statementsOf,
 } from '../../src/building-blocks.js'
-import { findMaintenance } from './lake-sql.js'
 import { parseStep } from './predict.js'
 
 /**

@@ -14,18 +14,6 @@ export function volatileCall(sql: string, functions?: UnstableFunctions): string
   return findUnstableCall(placedTokens(sql), unstable)?.text
 }
 
-const WRITING_NAME = /\b(?:nextval|setval|store_rejects|rejects_table|rejects_scan)\b/i
-const MAINTENANCE_CALL =
-  /\b(?:ducklake_|force_)?(?:checkpoint|flush_inlined_data|expire_snapshots|set_option|set_commit_message|(?:merge_adjacent|rewrite_data|add_data|cleanup_old|delete_orphaned)_files)\s*\(/i
-
-/**
- * Whether a query advances a sequence, stores rejected CSV rows, or maintains a database or a lake.
- * Repeating it on one side would change later results.
- */
-export function hasSideEffects(sql: string): boolean {
-  return WRITING_NAME.test(sql) || MAINTENANCE_CALL.test(sql)
-}
-
 /** Returns the first volatile call, or else the first call that is constant only within a statement. */
 export function findUnstableCall(
   tokens: readonly PlacedToken[],
