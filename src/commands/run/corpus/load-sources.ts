@@ -18,6 +18,7 @@ import { isSavedBySeed } from '../../../runner/guidance/case-saver.js'
 import { describeBrokenFile } from '../../shared/inputs/case-files.js'
 import { loadInputs } from '../../shared/inputs/load-inputs.js'
 import { requireSecrets } from '../../shared/inputs/one-case.js'
+import { isSelfContained } from '../../shared/inputs/schema-file.js'
 import type { SearchOptions } from '../../shared/options.js'
 import type { LoadedSource } from './loaded-source.js'
 import { addSchemas } from './schemas.js'
@@ -83,7 +84,7 @@ export async function loadRunCorpus(
 const DIGEST_LENGTH = 12
 
 function toSource(file: string, loaded: LoadedCase): LoadedSource {
-  const { plan, header } = loaded.case
+  const { plan } = loaded.case
   const name = formatDisplayPath(getCaseDisplayName(file))
   requireSecrets(name, plan.steps, loaded.lines)
   const isTimed = plan.clients !== undefined || !plan.steps.every(isMutable)
@@ -91,8 +92,7 @@ function toSource(file: string, loaded: LoadedCase): LoadedSource {
     name,
     plan: prepareForMutation(plan),
     needs: { extensions: [], files: false, ...loaded.needs, lake: needsLakeClient(plan) },
-    isSelfContained:
-      loaded.isTest === true || header.finding !== undefined || header.from !== undefined,
+    isSelfContained: isSelfContained(loaded),
     notes: [
       ...loaded.skipped
         .filter(({ reason }) => reason !== INERT.verification)

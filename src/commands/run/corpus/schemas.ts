@@ -1,10 +1,10 @@
 import { collectTableNames } from '../../../cases/features/case-features.js'
 import type { Step } from '../../../core/plan.js'
 import type { CorpusSchema } from '../../../generate/corpus/source.js'
-import { getSql, hasKind, type Kinds } from '../../../generate/corpus/steps.js'
+import { getSql, hasKind } from '../../../generate/corpus/steps.js'
 import { significantTokens } from '../../../sql/lexer.js'
-import { mayChangeRows } from '../../../sql/statement-classes.js'
 import { findWrittenObject } from '../../../sql/written-object.js'
+import { definesSchema, isTableQuery } from '../../shared/inputs/schema-file.js'
 import { readCatalogTables } from './catalog-tables.js'
 import type { LoadedSource } from './loaded-source.js'
 
@@ -22,15 +22,11 @@ export async function addSchemas(
   )
 }
 
-/** A file defines a schema if it creates tables, but does not both write and query them. Migrations often insert a few rows. */
 async function splitOffSchema(source: LoadedSource): Promise<LoadedSource> {
   const { plan, needs, isSelfContained } = source
-  const has = (kinds: Kinds): boolean => plan.steps.some((step) => hasKind(step, kinds))
-  if (isSelfContained || needs.lake || !has(/^CREATE TABLE$/)) return source
-  const isQuery = (step: Step): boolean =>
-    hasKind(step, /^SELECT$/) && /\bFROM\b/i.test(getSql(step))
-  if (has(mayChangeRows) && plan.steps.some(isQuery)) return source
-  const end = plan.steps.findLastIndex((step) => step.kind === 'statement' && !isQuery(step)) + 1
+  if (isSelfContained || needs.lake || !definesSchema(plan)) return source
+  const end =
+    plan.steps.findLastIndex((step) => step.kind === 'statement' && !isTableQuery(step)) + 1
   const steps = plan.steps.slice(0, end)
   const tables = await readCatalogTables(steps)
   if (tables.length === 0)

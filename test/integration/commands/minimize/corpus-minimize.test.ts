@@ -304,6 +304,25 @@ test.each<[string, Record<string, string>, readonly string[]]>([
     ['spare.sql'],
   ],
   [
+    'keeps the schema of the queries in another folder',
+    {
+      ...EVERYTHING,
+      'schema.sql': WRITES,
+      'q/1.sql': UPDATE,
+      'u.sql': 'CREATE TABLE u (k INTEGER);',
+    },
+    ['u.sql'],
+  ],
+  [
+    'does not keep a generated case as the setup of its neighbor',
+    {
+      ...EVERYTHING,
+      'a.case.sql': `-- goldeneye case 1\n-- from: corpus seed=1 index=0\n${WRITES}`,
+      'b.sql': UPDATE,
+    },
+    ['a.case.sql'],
+  ],
+  [
     'keeps a test whose rest is skipped',
     {
       ...EVERYTHING,
