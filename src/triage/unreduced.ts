@@ -1,7 +1,7 @@
 import type { Case } from '../core/case.js'
 import type { Evidence, History } from '../core/history.js'
 import { type CaseId, statementAt, statementsOf } from '../core/plan.js'
-import type { Trial } from '../execute/both-sides/trial.js'
+import { judgeWithOracles, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { isRead } from '../sql/statement-kind.js'
 import { listCaseDifferences } from './differences.js'
@@ -11,6 +11,7 @@ import { extractConcurrentExcerpt } from './investigate/concurrent-excerpt.js'
 import { buildFinding, type Finding } from './investigate/finding.js'
 import { truncateAtMismatch } from './investigate/up-to-mismatch.js'
 import type { WaitingDifference } from './queue.js'
+import { unanswered } from './unanswered.js'
 
 interface Origin {
   readonly sides: Sides
@@ -63,11 +64,23 @@ function extractQuery({ trial, oracle, mismatch }: FoundMismatch): FoundMismatch
 
 /** Finds the mismatch that a finding's case was saved for. An unreduced case may have other mismatches before it. */
 export function findRecordedMismatch(
+  saved: Case,
+  trial: Trial,
+  sides: Sides,
+): Omit<WaitingDifference, 'from'> | undefined {
+  if (saved.header.finding === undefined) return undefined
+  // A run reports a crash or a hang even if an earlier mismatch hides the other results after it.
+  return (
+    findMismatchOfKind(saved, trial, sides) ??
+    findMismatchOfKind(saved, judgeWithOracles(trial.evidence, sides, [unanswered]), sides)
+  )
+}
+
+function findMismatchOfKind(
   { header }: Case,
   trial: Trial,
   sides: Sides,
 ): Omit<WaitingDifference, 'from'> | undefined {
-  if (header.finding === undefined) return undefined
   const { all } = listCaseDifferences(trial, sides.profile)
   const ofKind = all.filter(({ key }) => key.kind === header.kind)
   const origin = { sides, from: header.from }

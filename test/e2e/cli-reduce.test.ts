@@ -44,3 +44,24 @@ test('reduce names the previous finding id, and counts the statements of a batch
   expect(stderr).toContain('1 → 1 step, 3 → 1 statement')
   expect(stderr).toContain('the input file has the id GE-00c0ffee')
 })
+
+const REJECTED_WRITE = `-- goldeneye case 1
+-- finding: GE-00c0ffee   oracle: differential   kind: crash
+CREATE MACRO depth() AS if(current_setting('debug_verify_vector') ILIKE 'none', 1, 100000);
+CREATE TABLE t (k TINYINT);
+INSERT INTO t VALUES (depth());
+`
+/** Overflows the subject's stack, because DuckDB parses nested JSON recursively. */
+const CRASH = "SELECT json_structure(repeat('[', depth()) || repeat(']', depth()));"
+
+test.each([
+  ['selects a crash that follows a rejected write', CRASH, 'crash', 'the input file has the id'],
+  ['says that the crash of a finding is gone', '', 'outcome', '(crash) did not reproduce'],
+])('reduce %s', async (_, last, kind, note) => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.case.sql'), REJECTED_WRITE + last)
+  const words = ['reduce', 'a.case.sql', ...ON_VECTORS, '--max-executions', '1']
+  const { stdout, stderr } = await start(place, words).ended
+  expect(stdout).toContain(`kind: ${kind}`)
+  expect(stderr).toContain(note)
+})

@@ -31,8 +31,11 @@ export function summarizeReduction(
   const end = minimal ? 'the case is minimal' : 'not minimal, the reduction stopped early'
   const shown = mattered.slice(0, MATTERED_SHOWN_MAX)
   const more = mattered.length - shown.length
-  const { finding: former = id } = original.header
-  const renamed = `the input file has the id ${former}; ids are computed from the minimal case`
+  const { finding: former = id, kind } = original.header
+  const isSameKind = kind === undefined || kind === finding.case.header.kind
+  const renamed = isSameKind
+    ? `the input file has the id ${former}; ids are computed from the minimal case`
+    : `${former} (${kind}) did not reproduce, so another mismatch of its case was reduced`
   const tried = shown.map(({ what, instead }) => `${what}: ${instead}`)
   return {
     conclusion: `${id}: ${sizes.join(', ')}; ${end}`,

@@ -144,7 +144,8 @@ async function selectMismatch(
   { opened: { sides }, investigation }: BothSides,
 ): Promise<IsolatedMismatch> {
   const recorded = findRecordedMismatch(saved, first.trial, sides)
-  if (!recorded || recorded.others.length === 1) return { ...first, oracles: investigation.oracles }
+  const isOnlyMismatch = recorded?.trial === first.trial && recorded.others.length === 1
+  if (!recorded || isOnlyMismatch) return { ...first, oracles: investigation.oracles }
   return isolateDifference(recorded, { sides, known: new KnownDifferences([]), investigation })
 }
 
