@@ -86,6 +86,7 @@ test('shards add up, a gate can run check, and a damaged suite is a usage error'
 test.each([
   [['--update'], 'check needs a subject', '--subject'],
   [[], 'there is no recorded suite', '--update'],
+  [['smoke/012', '--update'], 'there is no recorded suite', 'without case names'],
   [['--update', '--expected', 'corpus'], 'is not a recorded suite', '--expected'],
   [['--update', '--reference', 'none'], 'needs a reference', 'remove'],
 ])('check %j is a usage error', async (flags, says, next) => {

@@ -116,7 +116,8 @@ function withRecordedCluster(
   return { ...specs, subject, passwords }
 }
 
-function readPreviousManifest({ expected, update, regenerate }: CheckFlags): Manifest | undefined {
+function readPreviousManifest(flags: CheckFlags): Manifest | undefined {
+  const { expected, update, regenerate } = flags
   if (expected.trim() === '')
     throw new UsageError('--expected is empty', 'name the folder of the suite')
   if (update) assertSuiteFolder(expected)
@@ -129,7 +130,9 @@ function readPreviousManifest({ expected, update, regenerate }: CheckFlags): Man
   }
   throw new UsageError(
     `there is no recorded suite in ${expected}`,
-    'record one with check --update, and commit the folder',
+    isPartial(flags)
+      ? 'record the whole suite first: run check --update without case names or --last-failed'
+      : 'record one with check --update, and commit the folder',
   )
 }
 
