@@ -63,7 +63,7 @@ export function findNondeterministicColumns(
     ),
     ...findIndirectFloatHazards(shape, reference.columns, isProven),
     ...findDistinctOnHazards(shape, reference),
-    ...findLakeFileHazards(shape, reference),
+    ...findLakeHazards(shape, reference),
   ]
   const unsure = columns.find(({ index, rule }) => index < 0 || !isFloatRule(rule))
   const byIndex = new Map(columns.map((hazard) => [hazard.index, hazard]))
@@ -74,19 +74,31 @@ export function findNondeterministicColumns(
   return { columns: [...byIndex.values()] }
 }
 
-const LISTS_LAKE_FILES = /^(?:DUCKLAKE_LIST_FILES|(?:DUCKLAKE_)?TABLE_INFO)$/
-/** A delete file contains the path of its data file, so its size depends on the lake's folder. */
-const LAKE_PATH_COLUMN = /^(?:data_file|delete_file(?:_size_bytes|_footer_size)?)$/
+/** The columns of DuckLake's functions that say where a lake is stored, which differs between the sides. */
+const LAKE_LOCATIONS = [
+  {
+    call: /^(?:DUCKLAKE_LIST_FILES|(?:DUCKLAKE_)?TABLE_INFO)$/,
+    // A delete file contains the path of its data file, so its size depends on the lake's folder.
+    column: /^(?:data_file|delete_file(?:_size_bytes|_footer_size)?)$/,
+    because: "it depends on the path of the lake's files",
+  },
+  {
+    call: /^(?:DUCKLAKE_)?SETTINGS$/,
+    column: /^catalog_type$/,
+    because: "it depends on where the lake's catalog is stored",
+  },
+]
 
-function findLakeFileHazards(
+function findLakeHazards(
   { tokens }: QueryShape,
   { columns }: Rows,
 ): readonly NondeterministicColumn[] {
-  if (!tokens.some(({ word }) => LISTS_LAKE_FILES.test(word))) return []
-  const because = "it depends on the path of the lake's files"
-  return columns.flatMap(({ name }, index) =>
-    LAKE_PATH_COLUMN.test(name) ? { index, rule: 'presence' as const, because } : [],
-  )
+  const isCalled = (call: RegExp): boolean =>
+    tokens.some(({ word }, at) => call.test(word) && tokens[at + 1]?.text === '(')
+  return columns.flatMap(({ name }, index) => {
+    const found = LAKE_LOCATIONS.find(({ call, column }) => column.test(name) && isCalled(call))
+    return found ? { index, rule: 'presence' as const, because: found.because } : []
+  })
 }
 
 function isFloatRule(rule: CellRule): boolean {
