@@ -312,7 +312,9 @@ export class Lab implements LabOfNodes {
   }
 
   /** Truncates the log up to a snapshot, unless a node is still loading the previous one. */
-  keep(snapshot: Snapshot): void {
+  keep(snapshot: Snapshot, from: NodeProcess): void {
+    // The snapshot of a leader that is being killed may contain writes that no other node receives.
+    if (this.stoppedOnPurpose.has(from)) return
     if (this.nodes.some(({ isUp, processId }) => processId !== undefined && !isUp)) return
     // These mutants alter log entries. A recent snapshot would hide their effect.
     if (this.fault?.kind === 'trusts-storage' || this.fault?.kind === 'backs-up') return

@@ -23,7 +23,7 @@ export interface LabOfNodes {
   log(entry: Entry, from: NodeProcess): void
   /** Whether a majority is up. Resolves only after all acknowledged entries were sent to the node. */
   confirm(from: NodeProcess): Promise<boolean>
-  keep(snapshot: Snapshot): void
+  keep(snapshot: Snapshot, from: NodeProcess): void
   ended(node: NodeProcess): void
 }
 
@@ -97,7 +97,7 @@ export class NodeProcess {
     this.channel = new Channel<NodeCalls>(child, {
       log: (entry: Entry) => this.lab.log(entry, this),
       confirm: () => this.lab.confirm(this),
-      keep: (snapshot: Snapshot) => this.lab.keep(snapshot),
+      keep: (snapshot: Snapshot) => this.lab.keep(snapshot, this),
     })
     const answer = await this.channel.ask('start', { ...start, releases: [...this.releases] })
     this.duckdb = answer?.duckdb

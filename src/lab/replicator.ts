@@ -8,9 +8,11 @@ import { markEntrySkipped } from './wrong-entries.js'
 
 /**
  * With the writes-lost-with-leader mutant: how long the leader acknowledges unreplicated writes
- * before it is killed.
+ * before it is killed. On a busy machine, the period repeats until there are enough entries to lose.
  */
 const ISOLATED_MS = 500
+const ISOLATED_PERIODS_MAX = 6
+const ENOUGH_LOST_ENTRIES = 30
 
 interface ReplicatorContext {
   readonly nodes: readonly NodeProcess[]
@@ -59,13 +61,19 @@ export class Replicator {
     const wrong = fault()
     if (wrong?.kind !== 'ends' || wrong.writes !== 'lost') return
     const { lastIndex } = log
-    this.isolated = { node, until: pause(ISOLATED_MS) }
+    this.isolated = { node, until: this.waitForIndex(lastIndex + ENOUGH_LOST_ENTRIES) }
     await this.isolated.until
     this.isolated = undefined
     const count = log.lastIndex - lastIndex
     const lost = log.entries.slice(log.entries.length - count).map(markEntrySkipped)
     log.entries.splice(log.entries.length - count, count, ...lost)
     for (const other of nodes) if (other !== node) other.replicate(lost)
+  }
+
+  private async waitForIndex(index: number): Promise<void> {
+    const { log } = this.context
+    for (let left = ISOLATED_PERIODS_MAX; left > 0 && log.lastIndex < index; left -= 1)
+      await pause(ISOLATED_MS)
   }
 
   private wrong(entry: Entry): Entry {

@@ -71,3 +71,33 @@ test('many databases that stay attached do not prevent snapshots', async () => {
   await write(220)
   expect(await readSnapshotIndex()).toBeGreaterThan(0)
 })
+
+test('the writes that are lost with the leader do not return through its snapshot', async () => {
+  const mutations = new Set(['writes-lost-with-leader'] as const)
+  const lab = await startLab({ snapshotEvery: 2, mutations })
+  onTestFinished(() => lab.close())
+  const connect = async (node: number) => {
+    const client = new pg.Client({ ...lab.endpoints[node], user: 'u', database: 'd' })
+    client.on('error', () => undefined) // The leader is killed.
+    await client.connect()
+    onTestFinished(() => client.end())
+    return client
+  }
+  const countRows = async (node: number) => {
+    const client = await connect(node)
+    // A read in a transaction goes through the log, so it follows all earlier entries.
+    await client.query('BEGIN')
+    return (await client.query('SELECT count(*) FROM t')).rows
+  }
+  const leader = await connect(0)
+  await leader.query('CREATE TABLE t (i INTEGER)')
+
+  const killed = lab.kill('n1')
+  await expect(async () => {
+    for (;;) await leader.query('INSERT INTO t VALUES (1)')
+  }).rejects.toThrow()
+  await killed
+  await lab.restart('n1')
+
+  expect(await countRows(0)).toEqual(await countRows(1))
+})
