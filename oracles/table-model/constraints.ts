@@ -15,12 +15,7 @@ import {
   requireKnownTable,
 } from './tables.js'
 
-export class DuplicateKey extends Refused {
-  /** `rowNumbers` are two rows that have the same key. They are unknown for an index on expressions. */
-  constructor(readonly rowNumbers?: readonly number[]) {
-    super('constraint')
-  }
-}
+export const IN_OTHER_ORDER = 'another transaction also changed the table'
 
 /**
  * Returns the table with the new and changed rows applied. Throws Refused if a row violates
@@ -38,10 +33,12 @@ export async function applyRowChanges(
     if (isRequired && [...computed.values()].some((row) => row[at] === null))
       throw new Refused('constraint')
   }
-  for (const key of before.keys) checkKey(after, key)
+  const staleDuplicates = before.keys.map((key) => checkKey(after, key, moment))
   for (const terms of before.computedKeys?.values() ?? [])
-    await checkComputedKey(after, terms, moment)
+    staleDuplicates.push(await checkComputedKey(after, terms, moment))
   checkParents(after, computed, moment)
+  // Keys are checked against the committed rows, so a key in an old snapshot may be free by now.
+  if (staleDuplicates.includes(true)) throw new NotPredicted(IN_OTHER_ORDER)
   return after
 }
 
@@ -98,28 +95,38 @@ async function computeGeneratedColumns(
   )
 }
 
+/** Like `checkKey`, but the duplicate rows are unknown, so any stale row may be one of them. */
 async function checkComputedKey(
   table: ModelTable & { readonly rows: RowsByNumber },
   terms: readonly string[],
-  { evaluate }: ModelContext,
-): Promise<void> {
+  { evaluate, mayBeStale }: ModelContext,
+): Promise<boolean> {
   const needed = new Set(
     significantTokens(terms.join()).map(({ text }) => normalizeIdentifier(text)),
   )
   const present = terms.map((term) => `(${term}) IS NOT NULL`).join(' AND ')
   const query = `WITH ${buildTableCte(table, needed)} SELECT 1 FROM ${quoteIdentifier(table.name)} WHERE ${present} GROUP BY ${terms.join()} HAVING count(*) > 1`
-  if ((await runModelQuery(evaluate, query)).rows.length > 0) throw new DuplicateKey()
+  const hasDuplicate = (await runModelQuery(evaluate, query)).rows.length > 0
+  if (hasDuplicate && !mayBeStale?.()) throw new Refused('constraint')
+  return hasDuplicate
 }
 
-function checkKey(table: ModelTable & { readonly rows: RowsByNumber }, key: readonly string[]) {
-  const seen = new Map<string, number>()
+/** Throws Refused if two current rows have the same key. Returns whether a stale row has a duplicate. */
+function checkKey(
+  table: ModelTable & { readonly rows: RowsByNumber },
+  key: readonly string[],
+  { mayBeStale }: ModelContext,
+): boolean {
+  const current = new Set<string>()
+  const stale: string[] = []
   for (const [number, row] of table.rows) {
     const value = serializeRowKey(table, key, row)
     if (value === undefined) continue
-    const earlier = seen.get(value)
-    if (earlier !== undefined) throw new DuplicateKey([earlier, number])
-    seen.set(value, number)
+    if (mayBeStale?.(number)) stale.push(value)
+    else if (current.has(value)) throw new Refused('constraint')
+    else current.add(value)
   }
+  return new Set(stale).size < stale.length || stale.some((value) => current.has(value))
 }
 
 /** Types whose equal values have one canonical text, so that the model can compare them without DuckDB. */

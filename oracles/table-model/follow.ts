@@ -20,7 +20,7 @@ import {
   volatileCall,
 } from '../../src/building-blocks.js'
 import { type Command, findChildByRule, listReferencedTables, NotPredicted } from './command.js'
-import { DuplicateKey } from './constraints.js'
+import { IN_OTHER_ORDER } from './constraints.js'
 import { DefaultSchemas } from './default-schemas.js'
 import { applyDdl, listRedefinedTables } from './definitions.js'
 import type { ModelContext, Sequences } from './model-context.js'
@@ -68,7 +68,6 @@ const TARGETS = ['InsertTarget', 'UpdateTarget', 'TargetOptAlias']
 const NOT_RUN = 'the server rejected it before execution'
 const FOREIGN_KEY_LIMITS =
   'DuckDB rejects some valid changes of a table that a foreign key references'
-const IN_OTHER_ORDER = 'another transaction also changed the table'
 
 class HistoryPredictor {
   readonly tables = new SessionTables()
@@ -185,17 +184,14 @@ class HistoryPredictor {
     const before = new Map(this.sequences)
     let said: StatementPrediction
     try {
-      const { change, due } = await apply(this.getModelContext(session))
+      const mayBeStale = (row?: number): boolean => this.tables.mayBeStale(session, name, row)
+      const { change, due } = await apply({ ...this.getModelContext(session), mayBeStale })
       if (isSuccess(outcome)) this.tables.put(session, name, change.table)
       said = due
         ? this.due(due, session)
         : { because: 'DuckDB is known to return a wrong result for it' }
     } catch (error) {
-      // Keys are checked against the committed rows, so a key in an old snapshot may be free by now.
-      const mayBeFree =
-        error instanceof DuplicateKey &&
-        this.tables.mayHaveStaleRows(session, name, error.rowNumbers)
-      said = mayBeFree ? { because: IN_OTHER_ORDER } : predictFromError(error)
+      said = predictFromError(error)
       if (isSuccess(outcome)) this.tables.forget(session, [name])
     }
     if (isSuccess(outcome)) return said

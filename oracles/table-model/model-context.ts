@@ -8,6 +8,11 @@ export interface ModelContext {
   readonly sequences: Sequences
   readonly evaluate: Evaluate
   readonly nextRow: () => number
+  /**
+   * For a write: whether another session may have deleted or updated this row of the written table
+   * since the snapshot. Without a number, any row counts.
+   */
+  readonly mayBeStale?: (rowNumber?: number) => boolean
 }
 
 /** The next value of each sequence, or undefined if it is unknown. A rollback does not restore sequences. */

@@ -106,16 +106,16 @@ export class SessionTables {
 
   /**
    * Whether another session may have deleted or updated a row that this session's snapshot still has.
-   * With `numbers`, only those rows count.
+   * With `rowNumber`, only that row counts.
    */
-  mayHaveStaleRows(session: string, name: string, numbers?: readonly number[]): boolean {
+  mayBeStale(session: string, name: string, rowNumber?: number): boolean {
     if (!this.isOutdated(session, name)) return false
     const before = this.open.get(session)?.snapshot?.get(name)?.rows
     const now = this.committed.get(name)?.rows
     if (!before) return true
     const isStale = (number: number): boolean =>
       before.has(number) && now?.get(number) !== before.get(number)
-    return (numbers ?? [...before.keys()]).some(isStale)
+    return rowNumber === undefined ? [...before.keys()].some(isStale) : isStale(rowNumber)
   }
 
   /** Marks all rows as unknown after an event with an unknown effect, such as a lost connection. */

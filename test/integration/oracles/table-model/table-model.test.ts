@@ -302,6 +302,16 @@ test.each([
     'INSERT INTO t (k) VALUES (1)',
   ],
   [
+    'a delete by another session, which frees only the first of two keys',
+    `${OLD_SNAPSHOT}DELETE FROM t WHERE k = 2;\n-- @session a`,
+    'INSERT INTO t (k) VALUES (2), (1)',
+  ],
+  [
+    'a delete by another session, which frees a key only once',
+    `${OLD_SNAPSHOT}DELETE FROM t WHERE k = 2;\n-- @session a`,
+    'INSERT INTO t (k) VALUES (2), (2)',
+  ],
+  [
     'a write to a table that another session renames',
     `${OLD_SNAPSHOT}ALTER TABLE s RENAME TO r;\n-- @session a\nINSERT INTO s VALUES (9, 9);\nCOMMIT;\nSELECT k FROM r;`,
     'INSERT INTO t (k) VALUES (2)',
