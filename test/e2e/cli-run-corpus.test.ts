@@ -199,3 +199,18 @@ test('an unusable --save-corpus is rejected before a run starts', async () => {
   await expectExit(place, `${RUN} --save-corpus sql/a.sql/found`, 2)
   expect(readdirSync(place.folder)).not.toContain('reports')
 })
+
+test('names the tables that a file uses but nothing creates', async () => {
+  const place = createProject({
+    'schema.sql': 'CREATE TABLE old (n INT); ALTER TABLE old RENAME TO t; CREATE VIEW v AS FROM t;',
+    'complete.sql': `DROP TABLE IF EXISTS gone; WITH c AS (FROM V) FROM c, t, range(2);
+      SELECT extract(year FROM d) FROM (SELECT DATE '2000-01-01' AS d);
+      FROM information_schema.tables LIMIT 0; FROM pg_class LIMIT 0;`,
+    'incomplete.sql': 'FROM t, pg_class, orders; DELETE FROM items;',
+  })
+  const corpus = await loadRunCorpus({ corpus: [join(place.folder, 'sql')] }, 1n)
+  const note = 'no CREATE statement for orders, items runs before this file'
+  expect(corpus?.sources.flatMap(({ notes }) => notes)).toEqual([expect.stringContaining(note)])
+  const { stdout } = await expectExit(place, `${RUN} --cases 3`, 0)
+  expect(stdout).toContain(`sql/incomplete.sql: ${note}`)
+})

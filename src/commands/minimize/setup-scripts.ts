@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path'
 import { definesSchema, isSelfContained } from '../shared/inputs/schema-file.js'
-import { listCreatedNames } from './coverage/gaps.js'
+import { listWordsOfDefinitions } from './coverage/gaps.js'
 import type { MinimizedFile } from './minimize-files.js'
 
 interface Script {
@@ -39,7 +39,7 @@ function indexByCreatedName(
     if (!source.loaded || isSelfContained(source.loaded)) continue
     const { plan } = source.loaded.case
     const script = { source, folder: resolve(dirname(source.file)), isSchema: definesSchema(plan) }
-    for (const name of new Set(listCreatedNames(plan))) {
+    for (const name of new Set(listWordsOfDefinitions(plan))) {
       const scripts = index.get(name) ?? []
       scripts.push(script)
       index.set(name, scripts)

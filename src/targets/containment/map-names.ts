@@ -33,9 +33,9 @@ export interface NameMappingContext {
 }
 
 /** System views that resolve without a schema. */
-const SYSTEM_VIEW = /^(?:pg_|duckdb_|pragma_|sqlite_(?:temp_)?(?:master|schema)$)/
+export const SYSTEM_VIEW = /^(?:pg_|duckdb_|pragma_|sqlite_(?:temp_)?(?:master|schema)$)/
 /** Table names that DuckDB reads as files. */
-const FILE = /[/\\]|\.(?:csv|tsv|json|ndjson|jsonl|parquet|db|duckdb)(?:\.\w+)?$/i
+export const FILE_AS_TABLE = /[/\\]|\.(?:csv|tsv|json|ndjson|jsonl|parquet|db|duckdb)(?:\.\w+)?$/i
 
 /** Qualifies a name with the case's schema or database, replacing any qualifier from the input. */
 export function mapObjectName(
@@ -185,7 +185,7 @@ function mapUnqualified(name: Naming, token: Token, context: NameMappingContext)
     return isHarmless ? text : `${temporarySchema}.${text}`
   }
   if (name.kind === 'table' && name.use === 'reads' && !names.places.has(bare)) {
-    if (name.maybeSetting || SYSTEM_VIEW.test(bare) || FILE.test(bare)) return text
+    if (name.maybeSetting || SYSTEM_VIEW.test(bare) || FILE_AS_TABLE.test(bare)) return text
   }
   return keepsUnqualified ? text : `${findSchema(bare, name, context)}.${text}`
 }

@@ -68,7 +68,7 @@ export function findSkippedStatement({
 }
 
 /** A superset of the names that a plan defines: the words of each CREATE before its columns or query. */
-export function listCreatedNames(plan: Plan): readonly string[] {
+export function listWordsOfDefinitions(plan: Plan): readonly string[] {
   return statementsOf(plan).flatMap(({ sql }) => {
     const words = significantTokens(sql).map(({ text }) => normalizeIdentifier(text))
     const end = words.findIndex((word) => word === '(' || word === 'as')

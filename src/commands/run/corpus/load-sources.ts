@@ -21,6 +21,7 @@ import { requireSecrets } from '../../shared/inputs/one-case.js'
 import { isSelfContained } from '../../shared/inputs/schema-file.js'
 import type { SearchOptions } from '../../shared/options.js'
 import type { LoadedSource } from './loaded-source.js'
+import { noteMissingTables } from './missing-tables.js'
 import { addSchemas } from './schemas.js'
 
 export interface SkippedFile {
@@ -75,7 +76,7 @@ export async function loadRunCorpus(
     shortHash(JSON.stringify(plan).replaceAll(`${process.cwd()}/`, '/'), DIGEST_LENGTH),
   )
   return {
-    sources: await addSchemas(sources),
+    sources: await noteMissingTables(await addSchemas(sources)),
     skipped,
     digest: shortHash(hashes.join(), DIGEST_LENGTH),
   }
