@@ -1,6 +1,7 @@
 import { existsSync, rmSync } from 'node:fs'
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
+import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 import { startServer } from '../unit/targets/lab-server.js'
 
 /** How the server misbehaves once it receives the trigger text. */
@@ -54,9 +55,11 @@ export interface UnrulyOptions {
 
 /** Starts a misbehaving proxy in front of a DuckDB server. It stops when the test ends. */
 export async function unrulyServer(options: UnrulyOptions): Promise<UnrulyServer> {
-  const port = options.upstream ?? (await startServer()).port
-  const server = new UnrulyServer(port, options)
-  await server.listen(0)
+  const upstream = options.upstream ?? (await startServer()).port
+  const server = new UnrulyServer(upstream, options)
+  // The server listens on the same port again after a crash.
+  const [port] = (await findFreePorts(1)) as [number]
+  await server.listen(port)
   onTestFinished(() => server.stop())
   return server
 }
