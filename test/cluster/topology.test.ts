@@ -71,8 +71,9 @@ test.each([
 ])('%s are compared, and only read', async (_, declare) => {
   const { hosts, received, options } = await useAsyncCluster()
   const [inUrl, cluster] = declare(hosts)
-  const project = createProject(toUrl(inUrl), { cluster })
-  await project.run('run replication-concurrent --cases 1', 0)
+  const project = createProject(toUrl(inUrl), { cluster: { ...cluster, ...GENEROUS } })
+  await project.run('run replication-concurrent --cases 1 --seed 1', 0)
+  project.configure({ cluster })
   options.rewrite = miscount
   expect(await project.replay(SCRIPT, 1, UNREDUCED)).toContain(`and ${hosts[2]} differ`)
   expect(

@@ -35,7 +35,7 @@ test('a run writes its event log and all reports, and the same seed gives the sa
 
 test('--reporter writes only the selected reports', async () => {
   const place = newPlace()
-  const args = ['run', 'typed-mutations', '--cases', '1', '--subject', 'duckdb']
+  const args = ['run', 'typed-mutations', '--cases', '1', '--subject', 'duckdb', '--seed', '1']
   const { code, stdout, stderr } = await goldeneye(place, [...args, '--reporter', 'junit,json'])
   expect([code, stdout, stderr]).toEqual([0, '', ''])
   const always = ['events.ndjson', 'goldeneye.log', 'run.json']

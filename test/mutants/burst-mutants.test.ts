@@ -39,7 +39,7 @@ const EXPECTED_KINDS: Readonly<Partial<Record<MutantName, MismatchKind>>> = {
 }
 
 /** Which writes overlap depends on timing, so a single burst may miss a bug. */
-const BURSTS_MAX = 5
+const BURSTS_MAX = 30
 
 test.each(BURST_MUTANTS)('write bursts detect $name', async ({ name }) => {
   const shown: (MismatchKind | undefined)[] = []

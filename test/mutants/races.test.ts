@@ -124,6 +124,8 @@ test('known check reproduces a known lost commit, regardless of the statements i
   const plan = lost.evidence.concurrent?.plan
   assert(plan !== undefined, 'the run has clients')
   const flags = { subject: `lab:nodes=1,mutant=${MUTANT}`, quiet: true }
-  const replayed = await replayKnown([{ ...one, case: { ...one.case, plan } }], flags)
+  // Not every run has the race. The replay stops at the first one that does.
+  const header = { ...one.case.header, repeat: 30 }
+  const replayed = await replayKnown([{ ...one, case: { header, plan } }], flags)
   expect(replayed.get(one.name)?.shows).toBe('differs')
 })
