@@ -6,7 +6,6 @@ import { startServer } from '../unit/targets/lab-server.js'
 import { type Event, eventsOf, goldeneye, newPlace, type Place, start, until } from './cli.js'
 import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
-/** Matches a workload statement, but none of the initial probes. */
 /** Matches only the first INSERT of the case, so that reduction cannot switch to another. */
 const INSERT = /INSERT INTO \S*\bt0 .*VALUES \(0, 4\), \(1, 3\)/
 
@@ -100,11 +99,14 @@ test('confirms and reduces a crash if the server comes back', {
 }, async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at: INSERT, backAfterMs: 100 })
-  const { code } = await goldeneye(place, [...SEARCH, ...LONG_WAIT, '--subject', server.url])
+  // The reduction must finish, or the case would depend on the speed of the machine.
+  const args = [...SEARCH, ...LONG_WAIT, '--reduce-budget', '10m', '--subject', server.url]
+  const { code } = await goldeneye(place, args)
   expect(code).toBe(1)
   const [closed] = ofType(place, 'finding-closed')
   expect(closed).toMatchObject({ status: 'confirmed', mismatch: { mismatch: 'crash' } })
-  expect(closed?.case).toContain('INSERT INTO ${db:store}.main.t0')
+  expect(ofType(place, 'finding-reduced')).toMatchObject([{ minimal: true, stepsAfter: 4 }])
+  expect(closed?.case).toContain('INSERT INTO ${db:store}.t0 VALUES (0, 4), (1, 3);')
 })
 
 /** The last statement of a smoke check, so that only goldeneye's own statements follow it. */
