@@ -214,3 +214,16 @@ test('names the tables that a file uses but nothing creates', async () => {
   const { stdout } = await expectExit(place, `${RUN} --cases 3`, 0)
   expect(stdout).toContain(`sql/incomplete.sql: ${note}`)
 })
+
+test.each([
+  'WITH t AS (SELECT 1) SELECT * FROM t, orders',
+  'PIVOT orders ON id IN (1, 2) USING count(*)',
+  'SUMMARIZE orders',
+  'DROP TABLE orders',
+  'CREATE TABLE summary AS SELECT * FROM orders',
+])('a file gets its schema without a warning: %s', async (sql) => {
+  const place = createProject({ 'a.sql': `${sql};`, 'schema.sql': 'CREATE TABLE orders (id INT);' })
+  const corpus = await loadRunCorpus({ corpus: [join(place.folder, 'sql')] }, 1n)
+  const expected = { notes: [], schema: { tables: [{ bareName: 'orders' }] } }
+  expect(corpus?.sources).toMatchObject([expected, expected])
+})

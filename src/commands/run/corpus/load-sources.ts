@@ -21,7 +21,6 @@ import { requireSecrets } from '../../shared/inputs/one-case.js'
 import { isSelfContained } from '../../shared/inputs/schema-file.js'
 import type { SearchOptions } from '../../shared/options.js'
 import type { LoadedSource } from './loaded-source.js'
-import { noteMissingTables } from './missing-tables.js'
 import { addSchemas } from './schemas.js'
 
 export interface SkippedFile {
@@ -76,7 +75,7 @@ export async function loadRunCorpus(
     shortHash(JSON.stringify(plan).replaceAll(`${process.cwd()}/`, '/'), DIGEST_LENGTH),
   )
   return {
-    sources: await noteMissingTables(await addSchemas(sources)),
+    sources: await addSchemas(sources),
     skipped,
     digest: shortHash(hashes.join(), DIGEST_LENGTH),
   }
