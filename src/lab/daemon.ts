@@ -115,7 +115,7 @@ export function sendLabAction(
 }
 
 function buildLabError(what: string, why: string): UsageError {
-  return new UsageError(`${what}: ${why}`, '${LAUNCHER} lab status shows the nodes')
+  return new UsageError(`${what}: ${why}`, `${LAUNCHER} lab status shows the nodes`)
 }
 
 export function labFilePath(directory: string | undefined): string {

@@ -34,7 +34,10 @@ test('a lab in the background: up, status, kill, pause, down', async () => {
   await expect(sendLabAction('pause', up.leader ?? '', directory)).rejects.toThrow('is down')
   await sendLabAction('pause', killed.leader ?? '', directory)
   await expect(sendLabAction('wipe', killed.leader ?? '', directory)).rejects.toThrow('is paused')
-  await expect(sendLabAction('stop', 'n9', directory)).rejects.toThrow('there is no node n9')
+  await expect(sendLabAction('stop', 'n9', directory)).rejects.toMatchObject({
+    message: expect.stringContaining('there is no node n9'),
+    hint: expect.stringContaining('goldeneye lab status'),
+  })
   expect((await fetchLabStatus(directory)).endpoints).toEqual(up.endpoints)
   await stopBackgroundLab(directory)
   await expect(fetchLabStatus(directory)).rejects.toThrow(UsageError)

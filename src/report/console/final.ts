@@ -118,9 +118,7 @@ function formatRemarkLines(summary: RunSummary, paint: Paint): readonly string[]
 function formatRemarkGroup({ lines, mark, tone }: Remarks, linesMax: number, paint: Paint) {
   const rest = lines.length - linesMax
   const all =
-    rest > 1
-      ? [...lines.slice(0, linesMax), `and ${formatCount(rest)} more of this kind in the report`]
-      : lines
+    rest > 1 ? [...lines.slice(0, linesMax), `and ${formatCount(rest)} more in the report`] : lines
   return all
     .map((line) => escapeInvisible(mark + line))
     .map((line) => (tone ? paint(tone, line) : line))
