@@ -284,6 +284,7 @@ const exported = (folder: string, header = ''): Record<string, string> => ({
   [`${folder}/load.sql`]: `${header}COPY t FROM 'out/t.csv' (FORMAT 'csv', header 1);\n`,
   [`${folder}/t.csv`]: 'k\n1\n',
 })
+const RENAMES = 'CREATE TABLE t (k INTEGER);\nALTER TABLE t RENAME TO renamed;'
 const EVERYTHING = { 'all.sql': `-- pin\n${WRITES}${UPDATE}` }
 
 test.each<[string, Record<string, string>, readonly string[]]>([
@@ -309,6 +310,16 @@ test.each<[string, Record<string, string>, readonly string[]]>([
       ...EVERYTHING,
       'schema.sql': WRITES,
       'q/1.sql': UPDATE,
+      'u.sql': 'CREATE TABLE u (k INTEGER);',
+    },
+    ['u.sql'],
+  ],
+  [
+    'keeps the schema that gives a table its name by renaming it',
+    {
+      'all.case.sql': `-- goldeneye case 1\n-- from: corpus seed=1 index=0\n${RENAMES}\nFROM renamed;`,
+      'schema.sql': RENAMES,
+      'q/1.sql': 'FROM renamed;',
       'u.sql': 'CREATE TABLE u (k INTEGER);',
     },
     ['u.sql'],
