@@ -220,6 +220,7 @@ test.each([
   'PIVOT orders ON id IN (1, 2) USING count(*)',
   'SUMMARIZE orders',
   'DROP TABLE orders',
+  'CREATE TABLE rebuilt AS FROM orders; DROP TABLE orders; ALTER TABLE rebuilt RENAME TO orders',
   'CREATE TABLE summary AS SELECT * FROM orders',
 ])('a file gets its schema without a warning: %s', async (sql) => {
   const place = createProject({ 'a.sql': `${sql};`, 'schema.sql': 'CREATE TABLE orders (id INT);' })

@@ -4,6 +4,7 @@ import { type Token, wordOf } from '../../../sql/lexer.js'
 import { getUnqualifiedName, type ObjectName } from '../../../sql/names/object-names.js'
 import type { StatementReader } from '../../../sql/names/statement-facts.js'
 import { splitStatements } from '../../../sql/split.js'
+import { findWrittenObject } from '../../../sql/written-object.js'
 import { toNamePart } from '../../../targets/containment/case-names.js'
 import { FILE_AS_TABLE, SYSTEM_VIEW } from '../../../targets/containment/map-names.js'
 
@@ -26,8 +27,9 @@ export function readTableNames(steps: readonly Step[], reader: StatementReader):
       names.add(name)
       if (isRequired(table, tokens)) required.add(name)
     }
-    if (wordOf(tokens.at(-3)) === 'RENAME')
-      created.add(getUnqualifiedName({ end: tokens.length }, tokens))
+    // A migration that drops a table and gives its name to a copy still needs the original.
+    const newName = findWrittenObject(text)?.renamed?.name
+    if (newName !== undefined && !used.has(newName)) created.add(newName)
   }
   return { created, used, required }
 }
