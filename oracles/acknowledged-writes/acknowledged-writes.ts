@@ -8,7 +8,7 @@ import {
   defineOracle,
   describeRow,
   distinctAnomalies,
-  type Ignored,
+  type Gap,
   type Mismatch,
   mayLeaderBeOld,
   type Profile,
@@ -112,10 +112,12 @@ function buildConsistencyRules(concurrent: Concurrent | undefined, { reads, foll
   }
 }
 
-function noteUnansweredWrites(writes: readonly AnsweredWrite[]): readonly Ignored[] {
+function noteUnansweredWrites(writes: readonly AnsweredWrite[]): readonly Gap[] {
   return writes.some(({ end }) => end === 'unknown')
     ? [
         {
+          reason: 'masked',
+          extent: 'statement',
           what: 'whether writes without a response were applied',
           because: 'both outcomes are valid',
         },

@@ -5,7 +5,7 @@ import {
   distinctBy,
   distinctIgnored,
   type Evidence,
-  type Ignored,
+  type Gap,
   type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
@@ -93,9 +93,9 @@ function findKnownClientCause({ invariant }: InvariantViolation): string | undef
   return BY_ID.get(invariant)?.clientBreaks
 }
 
-function ignoreClientViolation(one: InvariantViolation): Ignored {
+function ignoreClientViolation(one: InvariantViolation): Gap {
   const because = `the DuckLake client causes this violation: ${findKnownClientCause(one)}`
-  return { what: `a violation of ${one.invariant}`, because }
+  return { reason: 'known', extent: 'cell', what: `a violation of ${one.invariant}`, because }
 }
 
 /** Lists the first violation of each invariant, then a table that only the subject lacks. */
@@ -190,7 +190,7 @@ function hasFailed(outcomes: Evidence['subject']['records'][number]['outcomes'])
  * Lists the checks that were skipped or unanswered, and the violations that are reported without
  * being findings.
  */
-function listIgnoredChecks({ plan, subject }: Evidence, judged: CheckResults): readonly Ignored[] {
+function listIgnoredChecks({ plan, subject }: Evidence, judged: CheckResults): readonly Gap[] {
   if (hasEmbeddedCheck(plan)) return [BY_ITSELF]
   const { between, atEnd } = findCatalogCheckpoints(plan)
   const sent = (subject.checks ?? []).filter(({ check }) => check.oracle === ORACLE)
@@ -199,31 +199,48 @@ function listIgnoredChecks({ plan, subject }: Evidence, judged: CheckResults): r
   return [
     ...(skipped ? [SKIPPED] : []),
     ...(atEnd.some(({ hasExpired }) => hasExpired) ? [EXPIRED] : []),
-    ...judged.unanswered.map(({ record, because }) => ({
-      what: `the catalog check "${record.check.label}"`,
-      because,
-    })),
+    ...judged.unanswered.map(
+      ({ record, because }): Gap => ({
+        reason: 'unsupported',
+        extent: 'statement',
+        what: `the catalog check "${record.check.label}"`,
+        because,
+      }),
+    ),
     ...listSoftViolations(judged),
   ]
 }
 
-const BY_ITSELF: Ignored = {
+const BY_ITSELF: Gap = {
+  reason: 'not-sent',
+  extent: 'statement',
   what: 'the other catalog invariants',
   because: 'the case checks one invariant itself',
 }
-const SKIPPED: Ignored = {
+const SKIPPED: Gap = {
+  reason: 'not-sent',
+  extent: 'statement',
   what: 'the catalog after some commits',
   because: 'the catalog is checked at a few points of each case and at its end',
 }
-const EXPIRED: Ignored = {
+const EXPIRED: Gap = {
+  reason: 'tolerated',
+  extent: 'cell',
   what: 'S2, consecutive snapshot ids',
   because: 'snapshots may have expired',
 }
 
-function listSoftViolations({ violations }: CheckResults): readonly Ignored[] {
+function listSoftViolations({ violations }: CheckResults): readonly Gap[] {
   return violations.flatMap(({ invariant }) => {
     const known = BY_ID.get(invariant)
     if (known?.severity !== 'soft') return []
-    return [{ what: `a violation of ${invariant}`, because: known.why }]
+    return [
+      {
+        reason: 'tolerated',
+        extent: 'cell',
+        what: `a violation of ${invariant}`,
+        because: known.why,
+      },
+    ]
   })
 }

@@ -2,13 +2,14 @@ import {
   type Attempt,
   agree,
   attemptsOf,
+  buildGap,
   type Concurrent,
   defineOracle,
   distinctAnomalies,
   type Evidence,
   faultsOf,
+  type Gap,
   hasAttempts,
-  type Ignored,
   isWrong,
   type Mismatch,
   mayLeaderBeOld,
@@ -70,8 +71,10 @@ function judgeRun(run: Run, profile: Profile): Verdict {
   return verdictOf(distinctAnomalies([...wrong, ...mismatchesIn(replay)]), ignored)
 }
 
-function listSkippedAsIgnored({ leftOut }: Concurrent): readonly Ignored[] {
-  return leftOut.map(({ because }) => ({ what: because, because: 'they provide no evidence' }))
+function listSkippedAsIgnored({ leftOut }: Concurrent): readonly Gap[] {
+  return leftOut.map(({ because }) =>
+    buildGap('masked', 'statement', because, 'they provide no evidence'),
+  )
 }
 
 /** Describes only the most severe violation of each snapshot, because the others follow from it. */
@@ -118,7 +121,9 @@ function findStaleRead(
   return found[0] ? [buildStaleReadMismatch(found[0], found.length)] : []
 }
 
-const NOT_REPLAYED: Ignored = {
+const NOT_REPLAYED: Gap = {
+  reason: 'not-sent',
+  extent: 'case',
   what: 'whether a serial replay gives the same results',
   because: 'there is no reference',
 }

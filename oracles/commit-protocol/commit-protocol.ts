@@ -5,6 +5,7 @@ import {
   distinctAnomalies,
   distinctIgnored,
   type Evidence,
+  type Gap,
   type History,
   type Mismatch,
   type Plan,
@@ -64,10 +65,14 @@ function agreeIfChecked({ attempts, skippedCount }: CommitProtocolTrace): Verdic
 
 /** A warning that a commit may be lost is not yet a violation, so it is reported as ignored. */
 function addCommitLossWarnings(verdict: Verdict, { atRisk }: CommitProtocolTrace): Verdict {
-  const told = atRisk.map(({ warning }) => ({
-    what: `a COMMIT that was acknowledged with a warning (${warning.sqlstate}: ${warning.message})`,
-    because: 'the commit may be lost, and a DuckLake client ignores warnings',
-  }))
+  const told = atRisk.map(
+    ({ warning }): Gap => ({
+      reason: 'tolerated',
+      extent: 'cell',
+      what: `a COMMIT that was acknowledged with a warning (${warning.sqlstate}: ${warning.message})`,
+      because: 'the commit may be lost, and a DuckLake client ignores warnings',
+    }),
+  )
   return { ...verdict, ignored: distinctIgnored([...verdict.ignored, ...told]) }
 }
 

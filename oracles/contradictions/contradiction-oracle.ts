@@ -4,9 +4,9 @@ import {
   defineOracle,
   describeOutcome,
   type Evidence,
+  type Gap,
   type History,
   hasSideEffects,
-  type Ignored,
   type Mismatch,
   MODELLED_READS,
   type Oracle,
@@ -206,8 +206,10 @@ function buildContradictionMismatch(
 }
 
 /** The reference contradicts itself in the same way, so the subject is not at fault. */
-function ignoreSharedContradiction({ check }: Wrong): Ignored {
+function ignoreSharedContradiction({ check }: Wrong): Gap {
   return {
+    reason: 'known',
+    extent: 'statement',
     what: `the inconsistent row counts of ${check.about}`,
     because: 'the reference returns the same counts; use --reference none to report them',
   }

@@ -1,4 +1,6 @@
 import {
+  buildStepGap,
+  buildUndecidedStep,
   describeOutcome,
   type Evidence,
   hasOneRow,
@@ -57,7 +59,7 @@ export function findCancelRace(
   const nsMax = BigInt(afterMs + CANCEL_ARRIVES_MS) * 1_000_000n
   if (ended.completedNs - ended.invokedNs > nsMax) return undefined
   const because = 'one side finished before its cancel request arrived'
-  return { kind: 'inconclusive', because, stepIndex, ignored: [] }
+  return buildUndecidedStep(buildStepGap('nondeterministic', stepIndex, because))
 }
 
 function isInterrupted({ outcomes }: StepRecord): boolean {

@@ -2,11 +2,13 @@ import {
   type Assertion,
   addPostgresRule,
   assertOutcomes,
+  buildGap,
+  buildStepGap,
   type compareOutcomes,
   comparisonAt,
   type Determined,
   type Evidence,
-  type Ignored,
+  type Gap,
   isNotSent,
   isTimeout,
   LOCATION,
@@ -22,9 +24,9 @@ export type CaseRules = Omit<Parameters<typeof compareOutcomes>[2], 'comparison'
 /** The comparison of one statement of a step. */
 export interface ComparedAnswer {
   readonly assertions: readonly Assertion<Mismatch>[]
-  readonly ignored: readonly Ignored[]
+  readonly ignored: readonly Gap[]
   /** Why neither this statement nor a later one of the step can be judged. */
-  readonly undecided?: string
+  readonly undecided?: Gap
   /** The statement succeeds in only some of the reference's runs, so any outcome is correct. */
   readonly isUndetermined?: boolean
 }
@@ -43,7 +45,11 @@ export function compareAnswers(
     // A side that could not read a result did not run the remaining statements of the text.
     const last = left && right ? undefined : (left ? actual : expected).at(-1)
     if (isNotSent(last) && last.isUnread)
-      return { assertions: [], ignored: [], undecided: last.message }
+      return {
+        assertions: [],
+        ignored: [],
+        undecided: buildStepGap('tolerated', stepIndex, last.message),
+      }
     const comparison = comparisonAt(evidence, { stepIndex, answer, answers }, rules.profile)
     // A client waits for ReadyForQuery even if the preceding result is complete.
     const due = left ?? (right && isTimeout(right) ? expected.at(-1) : undefined)
@@ -60,8 +66,10 @@ export function compareAnswers(
         )
       }),
     }))
-    if (isUndetermined(evidence, stepIndex, answer))
-      return { assertions, ignored: [ignoreNondeterministic(comparison)], isUndetermined: true }
+    if (isUndetermined(evidence, stepIndex, answer)) {
+      const gap = buildStepGap('nondeterministic', stepIndex, comparison.because)
+      return { assertions, ignored: [gap], isUndetermined: true }
+    }
     const place = { evidence, stepIndex, answer, profile: rules.profile }
     return applyContext(
       { assertions, ignored: listIgnoredParts(comparison, left) },
@@ -84,27 +92,28 @@ function applyContext(
   verdict: OutcomeVerdict,
   { evidence, stepIndex, answer, profile }: AnswerPlace,
 ): ComparedAnswer {
-  if (verdict.kind === 'undecided') return { ...compared, undecided: verdict.because }
+  if (verdict.kind === 'undecided')
+    return { ...compared, undecided: buildStepGap(verdict.reason, stepIndex, verdict.because) }
   const { assertions } = compared
   const ignored = [
     ...compared.ignored,
-    ...(verdict.kind === 'ignored' ? [verdict] : (verdict.ignored ?? [])),
+    ...(verdict.kind === 'ignored' ? [verdict.gap] : (verdict.ignored ?? [])),
   ]
   const kind = verdict.kind === 'different' && verdict.difference.mismatch
   const holder = kind === 'hang' ? waitsForAnother(evidence, stepIndex, profile) : undefined
-  if (holder !== undefined)
-    return {
-      assertions,
-      ignored,
-      undecided: `a statement got no response while session ${holder} had an open transaction`,
-    }
+  if (holder !== undefined) {
+    const because = `a statement got no response while session ${holder} had an open transaction`
+    return { assertions, ignored, undecided: buildStepGap('tolerated', stepIndex, because) }
+  }
   if (kind !== 'error-class' || !isAbortedFirst(evidence, stepIndex, answer))
     return { assertions, ignored }
   return {
     assertions: assertions.map((one) => ({ ...one, failures: [] })),
-    ignored: [...ignored, { what: 'error class', because: 'the transaction was already aborted' }],
+    ignored: [...ignored, ABORTED],
   }
 }
+
+const ABORTED = buildGap('tolerated', 'cell', 'error class', 'the transaction was already aborted')
 
 /**
  * In an aborted transaction, DuckDB may report a statement's own error while PostgreSQL reports the
@@ -132,20 +141,19 @@ function isUndetermined({ unrepeated }: Evidence, stepIndex: number, answer: num
   )
 }
 
-function ignoreNondeterministic({ because }: Determined): Ignored {
-  return { what: 'the result of a statement', because }
-}
-
-function listIgnoredParts(
-  comparison: Determined,
-  outcome: Outcome | undefined,
-): readonly Ignored[] {
+function listIgnoredParts(comparison: Determined, outcome: Outcome | undefined): readonly Gap[] {
+  const { rows, because } = comparison
+  if (outcome?.kind === 'done' && rows === 'columns')
+    return [buildGap('nondeterministic', 'cell', 'the number of affected rows', because)]
   if (outcome?.kind !== 'rows') return []
   const ignored = comparison.ignored ?? []
-  const what = IGNORED_PARTS[comparison.rows]
+  const what = IGNORED_PARTS[rows]
   if (what === undefined) return ignored
-  if (comparison.rows === 'bag' && outcome.rows.length < 2) return ignored
-  return [{ what, because: comparison.because }, ...ignored]
+  if (rows === 'bag' && outcome.rows.length < 2) return ignored
+  return [
+    buildGap('nondeterministic', rows === 'bag' ? 'cell' : 'statement', what, because),
+    ...ignored,
+  ]
 }
 
 const IGNORED_PARTS: Readonly<Record<Determined['rows'], string | undefined>> = {

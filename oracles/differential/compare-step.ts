@@ -2,13 +2,15 @@ import {
   type Assertion,
   addPostgresRule,
   agree,
+  buildStepGap,
+  buildUndecidedStep,
   compareOutcomes,
   type Determined,
   describeOutcome,
   type Evidence,
   findUnreportedBegin,
+  type Gap,
   hasOneSidedEffect,
-  type Ignored,
   isSuccess,
   listPrimaryFailures,
   type Mismatch,
@@ -42,7 +44,7 @@ export function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRu
   ]
   if (!reference || !subject) {
     const because = 'the history ends before this step'
-    return { verdict: { kind: 'inconclusive', because, stepIndex, ignored: [] }, answers: [] }
+    return { verdict: buildUndecidedStep(buildStepGap('masked', stepIndex, because)), answers: [] }
   }
   const parts = {
     answers: compareAnswers(evidence, stepIndex, rules),
@@ -67,12 +69,13 @@ function combineAnswers(
   evidence: Evidence,
   stepIndex: number,
 ): Verdict {
-  const ignored: Ignored[] = []
+  const ignored: Gap[] = []
   const mismatches: Mismatch[] = []
   for (const [at, { undecided, ...answer }] of answers.entries()) {
-    ignored.push(...answer.ignored)
+    ignored.push(...answer.ignored.map((gap) => ({ ...gap, stepIndex })))
     if (undecided !== undefined && mismatches.length === 0)
-      return { kind: 'inconclusive', because: undecided, stepIndex, ignored }
+      return buildUndecidedStep(undecided, ignored)
+    if (undecided) ignored.push(undecided)
     if (undecided !== undefined || answer.isUndetermined) return verdictOf(mismatches, ignored)
     const found = listPrimaryFailures(answer.assertions)
     mismatches.push(...found)
@@ -87,7 +90,7 @@ function combineAnswers(
   )
   if (mismatches.length === 0 && isAborted && hasOneSidedEffect(evidence, stepIndex)) {
     const because = 'a statement was sent to only one side, where it aborted the transaction'
-    return { kind: 'inconclusive', because, stepIndex, ignored }
+    return buildUndecidedStep(buildStepGap('not-sent', stepIndex, because), ignored)
   }
   return verdictOf([...mismatches, ...listPrimaryFailures(status ? [status] : [])], ignored)
 }
@@ -127,11 +130,12 @@ function findMissingResults({ outcomes: right }: StepRecord, subject: StepRecord
 }
 
 /** Leaves another oracle's check query to that oracle, so that the same difference is not reported twice. */
-function ignoreOracleQuery({ plan }: Evidence, stepIndex: number): Ignored | undefined {
+function ignoreOracleQuery({ plan }: Evidence, stepIndex: number): Gap | undefined {
   const question = questionIn(statementAt(plan, stepIndex)?.sql ?? '')
   if (!question) return undefined
   const because = `the oracle ${question.oracle} checks it`
-  return { what: `the result of the oracle query ${question.rule}`, because }
+  const what = `the result of the oracle query ${question.rule}`
+  return { ...buildStepGap('tolerated', stepIndex, because), what }
 }
 
 const STATUS = { I: 'idle', T: 'open', E: 'failed' } as const

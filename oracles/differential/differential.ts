@@ -1,13 +1,14 @@
 import {
   AffectedObjects,
   addPostgresRule,
+  buildStepGap,
   defineOracle,
-  distinctIgnored,
   type Evidence,
   findCatalogRejection,
+  type Gap,
   hasConsequences,
-  type Ignored,
   type Inconclusive,
+  listGaps,
   type Mismatch,
   mismatchesIn,
   oneSqlstate,
@@ -47,33 +48,40 @@ function compareSteps(evidence: Evidence, profile: Profile): readonly ComparedSt
  * the verdict inconclusive.
  */
 function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
-  const ignored: Ignored[] = []
+  const ignored: Gap[] = []
   const mismatches: Mismatch[] = []
   const affected = new AffectedObjects(evidence.plan, profile)
   const unaffected = new Set<number>()
   let undecided: Inconclusive | undefined
+  /** The step after which any later one may differ. */
+  let causeOfAll: number | undefined
   for (const [stepIndex, { verdict }] of compareSteps(evidence, profile).entries()) {
     // The run reports such a query as not executed. Its assertion fails, so `check` sees a regression.
-    if (findCatalogRejection(evidence, stepIndex)) continue
-    const cause = affected.causeOf(stepIndex)
-    if (cause === undefined) unaffected.add(stepIndex)
-    ignored.push(...verdict.ignored)
-    if (verdict.kind !== 'agree') {
-      if (cause !== undefined) ignored.push(ignoreFollowOnDifference(stepIndex, cause))
-      else if (verdict.kind === 'mismatch') mismatches.push(...mismatchesIn(verdict))
-      else undecided ??= verdict
+    if (findCatalogRejection(evidence, stepIndex)) {
+      ignored.push(buildStepGap('unsupported', stepIndex, 'the subject rejects this catalog query'))
+      continue
     }
+    const cause = causeOfAll ?? affected.causeOf(stepIndex)
+    if (cause === undefined) unaffected.add(stepIndex)
+    if (cause !== undefined && verdict.kind !== 'agree') {
+      const because = `it may follow from the difference at step ${cause + 1}`
+      ignored.push(buildStepGap('masked', stepIndex, because))
+    } else {
+      ignored.push(...listGaps(verdict))
+      mismatches.push(...mismatchesIn(verdict))
+      if (verdict.kind === 'inconclusive') undecided ??= verdict
+    }
+    if (affected.isEverything) continue
     // Whatever a statement writes from affected objects is affected too, even if its own result matches.
     if (cause !== undefined || hasEffects(verdict, evidence, profile))
       affected.add(evidence, stepIndex, cause ?? stepIndex)
-    if (affected.isEverything) break
+    if (affected.isEverything) causeOfAll = cause ?? stepIndex
   }
   const sharedSqlstate = oneSqlstate(evidence, unaffected)
   if (sharedSqlstate) mismatches.push(addPostgresRule(sharedSqlstate, evidence, profile))
-  const told = distinctIgnored(ignored)
   return mismatches.length === 0 && undecided
-    ? { ...undecided, ignored: told }
-    : verdictOf(mismatches, told)
+    ? { ...undecided, ignored }
+    : verdictOf(mismatches, ignored)
 }
 
 /** Many servers report wrong counts for correct writes, so only later reads show whether rows are wrong too. */
@@ -82,9 +90,4 @@ function hasEffects(verdict: Verdict, evidence: Evidence, profile: Profile): boo
   return mismatchesIn(verdict).some(
     (one) => one.mismatch !== 'affected-rows' && hasConsequences(one, evidence, profile),
   )
-}
-
-function ignoreFollowOnDifference(stepIndex: number, cause: number): Ignored {
-  const because = `it may follow from the difference at step ${cause + 1}`
-  return { what: `the difference at step ${stepIndex + 1}`, because }
 }

@@ -1,4 +1,5 @@
 import {
+  buildGap,
   defineOracle,
   distinctBy,
   type Evidence,
@@ -33,7 +34,12 @@ export const constraints = defineOracle({
   judge,
 })
 
-const VOLATILE = { what: 'a CHECK constraint', because: 'it calls a volatile function' }
+const VOLATILE = buildGap(
+  'nondeterministic',
+  'cell',
+  'a CHECK constraint',
+  'it calls a volatile function',
+)
 
 /** A user's own SQL has no features. */
 function isWanted(plan: Plan): boolean {

@@ -1,11 +1,8 @@
-import {
-  type Ignored,
-  listWrites,
-  type Transaction,
-  warningOfLoss,
-} from '../../src/building-blocks.js'
+import { type Gap, listWrites, type Transaction, warningOfLoss } from '../../src/building-blocks.js'
 
-export const READS_OF_CANCELED: Ignored = {
+export const READS_OF_CANCELED: Gap = {
+  reason: 'tolerated',
+  extent: 'statement',
   what: 'reads of a commit that goldeneye cancelled',
   because:
     'cancelling the wait for a standby makes a commit visible without acknowledging it, so a failover may discard it',

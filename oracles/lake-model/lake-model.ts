@@ -1,5 +1,6 @@
 import {
   agree,
+  buildGap,
   compareOutcomes,
   type Determined,
   defineOracle,
@@ -44,7 +45,9 @@ function judgeAgainstLakeModel(evidence: Evidence, profile: Profile): Verdict {
   const predictions = listPredictions(evidence.subject)
   const skipped = predictions.filter((one) => one.kind === 'unpredicted')
   const ignored = distinctIgnored(
-    skipped.map(({ because }) => ({ what: 'a statement on a lake', because })),
+    skipped.map(({ because }) =>
+      buildGap('tolerated', 'statement', 'a statement on a lake', because),
+    ),
   )
   const byStep = new Map(predictions.map((one) => [one.stepIndex, one]))
   const found = listIndependentMismatches(evidence, (stepIndex) => {

@@ -4,7 +4,7 @@ import {
   describeProtocolResponse,
   distinctIgnored,
   type Evidence,
-  type Ignored,
+  type Gap,
   type InvalidTest,
   type InvalidTestResult,
   type Mismatch,
@@ -31,7 +31,7 @@ const UNSUPPORTED = 'the server does not handle the valid form of the request ei
 
 function judgeInvalidMessages({ plan, subject }: Evidence): Verdict {
   const mismatches: Mismatch[] = []
-  const ignored: Ignored[] = []
+  const ignored: Gap[] = []
   let judgedCount = 0
   for (const { stepIndex, protocolTest: result } of subject.records) {
     const test = statementAt(plan, stepIndex)?.protocolTest
@@ -42,7 +42,8 @@ function judgeInvalidMessages({ plan, subject }: Evidence): Verdict {
     else {
       const skipped = result?.kind === 'skipped' ? result.because : NOT_SENT
       const because = result?.kind === 'invalid' ? UNSUPPORTED : skipped
-      ignored.push({ what: 'the response to an invalid message', because })
+      const what = 'the response to an invalid message'
+      ignored.push({ reason: 'unsupported', extent: 'statement', what, because, stepIndex })
     }
   }
   if (judgedCount > 0) return verdictOf(mismatches, distinctIgnored(ignored))

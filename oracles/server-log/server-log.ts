@@ -1,7 +1,8 @@
 import {
+  buildGap,
   defineOracle,
   type Evidence,
-  type Ignored,
+  type Gap,
   isSuccess,
   type Mismatch,
   type ServerReport,
@@ -27,12 +28,12 @@ export const serverLog = defineOracle({
 
 function judgeServerLog({ plan, subject }: Evidence): Verdict {
   const texts = statementsOf(plan).map(({ sql }) => sql)
-  const ignored: Ignored[] = []
+  const ignored: Gap[] = []
   const mismatches = subject.records.flatMap((record) =>
     (record.reports ?? []).flatMap((report): readonly Mismatch[] => {
       const because = explainIgnoredReport(report, record, texts)
       if (because === undefined) return [buildServerLogMismatch(report, record)]
-      ignored.push({ what: `a line of the server's log`, because })
+      ignored.push(buildGap('tolerated', 'cell', `a line of the server's log`, because))
       return []
     }),
   )

@@ -1,5 +1,6 @@
 import {
   assertState,
+  buildGap,
   buildInconclusive,
   buildStateMismatch,
   compareWithReference,
@@ -33,11 +34,12 @@ function judgeStates(evidence: Evidence): Verdict {
   if (!difference) return buildInconclusive('the final state was not read')
   const { plan, unrepeated } = evidence
   return verdictOf(difference.keys.length > 0 ? [buildStateMismatch(difference)] : [], [
-    ...(unrepeated?.objects ?? []).map((what) => ({ what, because: NOT_REPEATED })),
-    ...(plan.volatileColumns ?? []).map((name) => ({
-      what: `final values of column ${name}`,
-      because: VOLATILE,
-    })),
+    ...(unrepeated?.objects ?? []).map((what) =>
+      buildGap('nondeterministic', 'column', what, NOT_REPEATED),
+    ),
+    ...(plan.volatileColumns ?? []).map((name) =>
+      buildGap('nondeterministic', 'column', `final values of column ${name}`, VOLATILE),
+    ),
   ])
 }
 

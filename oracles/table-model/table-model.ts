@@ -1,10 +1,11 @@
 import {
+  buildStepGap,
   type Comparison,
   defineOracle,
   duckdbGrammar,
   type Evidence,
+  type Gap,
   type History,
-  type Ignored,
   mismatchesIn,
   type Outcome,
   type Prediction,
@@ -47,7 +48,7 @@ function judgeAgainstTableModel(evidence: Evidence, profile: Profile): Verdict {
   const records: StepRecord[] = [...subject.records]
   const steps = [...plan.steps]
   const isRespelled = statementsOf(plan).some(({ spelling }) => spelling !== undefined)
-  const unchecked: Ignored[] = []
+  const unchecked: Gap[] = []
   for (const prediction of getModelPredictions(subject)) {
     const { stepIndex } = prediction
     const record = records[stepIndex]
@@ -58,7 +59,11 @@ function judgeAgainstTableModel(evidence: Evidence, profile: Profile): Verdict {
       )
       records[stepIndex] = { ...record, outcomes }
       steps[stepIndex] = setStepComparison(plan.steps[stepIndex] as Step, prediction.compare)
-    } else if (prediction.isWrite) unchecked.push({ what: 'a write', because: prediction.because })
+    } else if (prediction.isWrite)
+      unchecked.push({
+        ...buildStepGap('tolerated', stepIndex, prediction.because),
+        what: 'a write',
+      })
   }
   const reference = { ...subject, records }
   const verdict = differential.judge({ plan: { ...plan, steps }, reference, subject }, profile)

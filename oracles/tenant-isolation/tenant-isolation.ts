@@ -1,9 +1,10 @@
 import {
+  buildGap,
   buildInconclusive,
   clip,
   defineOracle,
   describeMissingCapabilities,
-  type Ignored,
+  type Gap,
   isSuccess,
   type Mismatch,
   nameUntestedFeature,
@@ -46,13 +47,17 @@ export const tenantIsolation = defineOracle({
     const markers = listOwnedMarkers(steps)
     const features = [...new Set(markers.map(({ feature }) => feature))]
     const leaks: Mismatch[] = []
-    const untested = new Map<TenantFeature, Ignored>()
+    const untested = new Map<TenantFeature, Gap>()
     for (const feature of features) {
       const probed = { steps, tenants, markers: markers.filter((one) => one.feature === feature) }
       const leak = findLeak(probed)
       const because = leak ? undefined : explainUntested(probed)
       if (leak) leaks.push(leak)
-      if (because) untested.set(feature, { what: nameUntestedFeature(feature), because })
+      if (because)
+        untested.set(
+          feature,
+          buildGap('unsupported', 'statement', nameUntestedFeature(feature), because),
+        )
     }
     const ignored = [...untested.values()]
     leaks.sort((one, other) => (one.stepIndex ?? 0) - (other.stepIndex ?? 0))

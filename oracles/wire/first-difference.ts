@@ -1,4 +1,4 @@
-import type { Ignored, MismatchCode, MismatchFacts } from '../../src/building-blocks.js'
+import type { Gap, MismatchCode, MismatchFacts } from '../../src/building-blocks.js'
 
 /** The code for each kind of difference between two protocol modes. */
 export const CODES = {
@@ -26,7 +26,7 @@ export interface FirstDifference {
 
 export interface AnswerComparison {
   readonly firstDifference?: FirstDifference
-  readonly ignored: readonly Ignored[]
+  readonly ignored: readonly Gap[]
 }
 
 export const ALIKE: AnswerComparison = { ignored: [] }

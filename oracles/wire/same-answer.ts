@@ -1,8 +1,9 @@
 import {
+  buildGap,
   describeOutcome,
   determinedBy,
   type Failure,
-  type Ignored,
+  type Gap,
   type Outcome,
   type Rows,
   splitStatements,
@@ -29,8 +30,8 @@ export function compareSent(
 ): AnswerComparison {
   const [left, right] = [first.record.outcomes, other.record.outcomes]
   const reason = explainInconclusive(first, other)
-  if (reason) return { ignored: [{ what: 'an answer', because: reason }] }
-  const ignored: Ignored[] = []
+  if (reason) return { ignored: [buildGap('tolerated', 'statement', 'an answer', reason)] }
+  const ignored: Gap[] = []
   for (let index = 0; index < Math.max(left.length, right.length); index += 1) {
     const compared = compareOne(left[index], right[index], { first, other, answer: index })
     ignored.push(...compared.ignored)

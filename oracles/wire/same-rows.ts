@@ -4,7 +4,7 @@ import {
   type Comparison,
   describeSides,
   diffRows,
-  type Ignored,
+  type Gap,
   type Row,
   type Rows,
   rowFacts,
@@ -80,19 +80,20 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
 const SKIPPED: CellReader = () => '(not compared)'
 
 const INEXACT: CellReaders = [SKIPPED, SKIPPED]
-const INEXACT_COLUMNS: Ignored = {
+const INEXACT_COLUMNS: Gap = {
+  reason: 'nondeterministic',
+  extent: 'column',
   what: 'columns that are not compared exactly',
   because: 'their values are nondeterministic',
 }
 
-function listSkippedColumns(
-  columns: readonly Column[],
-  readers: readonly CellReaders[],
-): Ignored[] {
-  return columns.flatMap(({ type }, at): Ignored[] =>
+function listSkippedColumns(columns: readonly Column[], readers: readonly CellReaders[]): Gap[] {
+  return columns.flatMap(({ type }, at): Gap[] =>
     readers[at] === undefined
       ? [
           {
+            reason: 'tolerated',
+            extent: 'column',
             what: `text versus binary values of ${formatDeclaredType(type)}`,
             because: 'the binary form of this type is not known',
           },
@@ -118,7 +119,7 @@ function buildRowDifference(
   mismatch: 'row-count' | 'order' | 'value',
   summary: string,
   sides: readonly (readonly Row[])[],
-  ignored: readonly Ignored[],
+  ignored: readonly Gap[],
 ): Required<AnswerComparison> {
   const {
     reference: first,

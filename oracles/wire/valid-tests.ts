@@ -1,8 +1,9 @@
 import {
+  buildGap,
   clip,
   describeProtocolResponse,
   type Evidence,
-  type Ignored,
+  type Gap,
   type Mismatch,
   statementAt,
   type ValidTestName,
@@ -16,14 +17,16 @@ type Anomaly = Pick<Mismatch, 'code' | 'summary' | 'reference' | 'subject'> & {
 /** Judges the valid protocol tests of a case: Close, the severity of an error, and BackendKeyData. */
 export function judgeValidTests({ plan, subject }: Evidence) {
   const mismatches: Mismatch[] = []
-  const ignored: Ignored[] = []
+  const ignored: Gap[] = []
   for (const { stepIndex, protocolTest: result } of subject.records) {
     const test = statementAt(plan, stepIndex)?.protocolTest
     if (test?.kind !== 'valid' || !result || result.kind === 'invalid') continue
     const found = result.kind === 'skipped' ? result : CHECKS[test.name](result)
     if (!found) continue
     if ('because' in found)
-      ignored.push({ what: `the protocol test ${test.name}`, because: found.because })
+      ignored.push(
+        buildGap('unsupported', 'statement', `the protocol test ${test.name}`, found.because),
+      )
     else {
       const { variant, ...anomaly } = found
       const facts = { variant, operations: [], postgresRule: 'message-flow' } as const
@@ -34,7 +37,7 @@ export function judgeValidTests({ plan, subject }: Evidence) {
   return { mismatches, ignored }
 }
 
-type Check = (result: ValidTestResult) => Anomaly | Pick<Ignored, 'because'> | undefined
+type Check = (result: ValidTestResult) => Anomaly | Pick<Gap, 'because'> | undefined
 
 const CHECKS: Readonly<Record<ValidTestName, Check>> = {
   'close-statement': (result) => checkClose(result, 'statement'),

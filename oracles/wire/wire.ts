@@ -1,10 +1,11 @@
 import {
   agree,
+  buildGap,
   defineOracle,
-  distinctIgnored,
   type Evidence,
-  type Ignored,
+  type Gap,
   isNotSent,
+  listGaps,
   type Mismatch,
   type Profile,
   type Verdict,
@@ -44,12 +45,12 @@ function judgeWire(evidence: Evidence, profile: Profile): Verdict {
       if (unreliable.has(group.first.stepIndex) || unreliable.has(other.stepIndex)) continue
       const left = explainSkippedPair(group, other, profile)
       const verdict = left ? agree([left]) : judgePair(evidence, group, other)
-      ignored.push(...verdict.ignored)
+      ignored.push(...listGaps(verdict).map((gap) => ({ ...gap, stepIndex: other.stepIndex })))
       if (verdict.kind === 'mismatch') mismatches.push(verdict)
     }
   }
   const inOrder = mismatches.sort((a, b) => (a.stepIndex ?? 0) - (b.stepIndex ?? 0))
-  return verdictOf([...violations, ...inOrder], distinctIgnored(ignored))
+  return verdictOf([...violations, ...inOrder], ignored)
 }
 
 /** Explains why the results of two protocol modes are not compared. Returns undefined if they are. */
@@ -57,18 +58,18 @@ function explainSkippedPair(
   { first, others }: DeliveryGroup,
   other: DeliveredStatement,
   { reads }: Profile,
-): Ignored | undefined {
+): Gap | undefined {
   if (reads === 'local' && first.node !== other.node) {
     const because = 'reads are local, so another node may lag'
-    return { what: 'results from another node', because }
+    return buildGap('tolerated', 'statement', 'results from another node', because)
   }
   if ([first, other].some(({ record }) => record.outcomes.some(isNotSent)))
-    return { what: 'a protocol mode', because: 'the statement was not sent' }
+    return buildGap('not-sent', 'statement', 'a protocol mode', 'the statement was not sent')
   const refused = [first, other].filter(isRefused)
   const [one] = refused
   if (!one || refused.length === 2 || hasAccepted([first, ...others], one)) return undefined
-  const { delivery } = one.statement
-  return { what: 'a protocol mode', because: `the server does not support ${delivery} here` }
+  const because = `the server does not support ${one.statement.delivery} here`
+  return buildGap('unsupported', 'statement', 'a protocol mode', because)
 }
 
 /**
@@ -96,8 +97,8 @@ function judgePair(
   if (!firstDifference) return agree(ignored)
   const because = explainAllowedDifference(evidence, [first, other])
   if (because) {
-    const pair = `steps ${first.stepIndex + 1} and ${other.stepIndex + 1}`
-    return agree([...ignored, { what: `${pair}, declared to be the same statement`, because }])
+    const what = `steps ${first.stepIndex + 1} and ${other.stepIndex + 1}, declared to be the same statement`
+    return agree([...ignored, buildGap('tolerated', 'statement', what, because)])
   }
   return buildWireMismatch(firstDifference, first, { other, ignored })
 }
@@ -105,7 +106,7 @@ function judgePair(
 function buildWireMismatch(
   { mismatch: kind, summary, facts, first: one, other: another }: FirstDifference,
   first: DeliveredStatement,
-  { other, ignored }: { readonly other: DeliveredStatement; readonly ignored: readonly Ignored[] },
+  { other, ignored }: { readonly other: DeliveredStatement; readonly ignored: readonly Gap[] },
 ): Mismatch {
   const sides = facts?.sides?.map((rows, side) => `${(side === 0 ? first : other).label}\n${rows}`)
   return {

@@ -1,5 +1,5 @@
+import { buildGap, type Gap, type GapReason } from '../core/gap.js'
 import { type Failure, isDiskFull, isNotSent, isOversized, type Outcome } from '../core/outcome.js'
-import type { Ignored } from '../core/verdict.js'
 import { extractErrorPrefix } from '../sql/duckdb-error.js'
 import { buildDifference, type Described, type Difference, describeOutcome } from './describe.js'
 import {
@@ -11,15 +11,15 @@ import {
 } from './error-class.js'
 
 export type OutcomeVerdict =
-  | { readonly kind: 'same'; readonly ignored?: readonly Ignored[] }
-  | { readonly kind: 'ignored'; readonly what: string; readonly because: string }
+  | { readonly kind: 'same'; readonly ignored?: readonly Gap[] }
+  | { readonly kind: 'ignored'; readonly gap: Gap }
   | {
       readonly kind: 'different'
       readonly difference: Difference
-      readonly ignored?: readonly Ignored[]
+      readonly ignored?: readonly Gap[]
     }
   /** The comparison cannot continue: neither this step nor any later one can be judged. */
-  | { readonly kind: 'undecided'; readonly because: string }
+  | { readonly kind: 'undecided'; readonly reason: GapReason; readonly because: string }
 
 const SAME: OutcomeVerdict = { kind: 'same' }
 
@@ -46,29 +46,26 @@ export function compareOutcomeKinds(
   if (kept) return compareUnsent(kept, { reference, subject })
   if (isInternal(reference) && !isInternal(subject)) {
     const because = `the reference fails with an internal error: ${describeOutcome(reference)}`
-    return { kind: 'undecided', because }
+    return buildUndecided('reference-failed', because)
   }
   for (const [side, outcome] of Object.entries({ reference, subject })) {
     if (!isDiskFull(outcome)) continue
     const because = `the disk of the ${side} is full; free some space: ${describeOutcome(outcome)}`
-    return { kind: 'undecided', because }
+    return buildUndecided('masked', because)
   }
   if (reference?.kind === 'error' && subject?.kind === 'error')
     return compareErrors(reference, subject)
   if (subject?.kind === 'error' && isUnsupportedValidSql(subject)) {
-    return {
-      kind: 'undecided',
-      because: `the subject does not support it: ${describeOutcome(subject)}`,
-    }
+    return buildUndecided(
+      'unsupported',
+      `the subject does not support it: ${describeOutcome(subject)}`,
+    )
   }
   if (reference?.kind === subject?.kind) return SAME
   if (reference?.kind === 'error' && ONLY_WARNS.test(reference.message)) {
     const because = 'PostgreSQL only warns in this case, and clients rely on that'
-    return {
-      kind: 'ignored',
-      what: 'a nested BEGIN, or COMMIT or ROLLBACK outside a transaction',
-      because,
-    }
+    const what = 'a nested BEGIN, or COMMIT or ROLLBACK outside a transaction'
+    return { kind: 'ignored', gap: buildGap('tolerated', 'cell', what, because) }
   }
   return { kind: 'different', difference: buildWrongOutcome(reference, subject) }
 }
@@ -124,14 +121,14 @@ function compareUnknownOutcomes(
   subject: Outcome | undefined,
 ): OutcomeVerdict {
   if (reference?.kind === 'unknown' && reference.reason === 'crash' && reference.isSent === false)
-    return { kind: 'undecided', because: `no further response arrived: ${reference.detail}` }
+    return buildUndecided('reference-failed', `no further response arrived: ${reference.detail}`)
   if (subject?.kind === 'unknown' && subject.isInvalidated && subject.isSent === false)
-    return { kind: 'undecided', because: `no further response arrived: ${subject.detail}` }
+    return buildUndecided('masked', `no further response arrived: ${subject.detail}`)
   const sides = [reference, subject].flatMap((one) => (one?.kind === 'unknown' ? [one] : []))
   const isLate = sides.every(({ reason, isTooLarge }) => reason === 'timeout' || isTooLarge)
   const isLarge = subject?.kind === 'unknown' && subject.isTooLarge === true
   if ((isLarge && isAlsoLarge(reference)) || (isLate && isOversized(reference))) {
-    return { kind: 'undecided', because: 'the result is too large to be compared' }
+    return buildUndecided('reference-failed', 'the result is too large to be compared')
   }
   if (isLate && reference && reference.kind !== 'unknown') {
     const summary = isLarge
@@ -141,7 +138,7 @@ function compareUnknownOutcomes(
     return buildDifferentVerdict('hang', { code, summary }, reference, subject)
   }
   if (isLate) {
-    return { kind: 'undecided', because: 'a statement timed out, so its outcome is unknown' }
+    return buildUndecided('reference-failed', 'a statement timed out, so its outcome is unknown')
   }
   return buildDifferentVerdict('crash', describeCrash(reference, subject), reference, subject)
 }
@@ -185,11 +182,9 @@ function compareUnsent(
   { reference, subject }: Readonly<Record<'reference' | 'subject', Outcome | undefined>>,
 ): OutcomeVerdict {
   if (reference?.kind === 'error' && subject?.kind === 'error') return SAME
-  if (kept.isUnread) return { kind: 'ignored', what: 'an answer', because: kept.message }
-  return {
-    kind: 'undecided',
-    because: `a statement was sent to only one side: ${kept.message}`,
-  }
+  if (kept.isUnread)
+    return { kind: 'ignored', gap: buildGap('tolerated', 'statement', 'an answer', kept.message) }
+  return buildUndecided('not-sent', `a statement was sent to only one side: ${kept.message}`)
 }
 
 function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
@@ -224,14 +219,11 @@ function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
     )
   }
   if (same === undefined) {
-    return {
-      kind: 'ignored',
-      what: 'error class',
-      because: `the endpoint's SQLSTATE ${subject.sqlstate ?? '(none)'} has no DuckDB class`,
-    }
+    const because = `the endpoint's SQLSTATE ${subject.sqlstate ?? '(none)'} has no DuckDB class`
+    return { kind: 'ignored', gap: buildGap('tolerated', 'cell', 'error class', because) }
   }
   if (isUnsupportedError(subject)) {
-    return { kind: 'undecided', because: `the subject does not support it: ${subject.message}` }
+    return buildUndecided('unsupported', `the subject does not support it: ${subject.message}`)
   }
   if (hasUnsupportedSqlstate(subject)) {
     const summary = `SQLSTATE 0A000 marks a ${reference.errorClass} error as an unsupported feature`
@@ -280,6 +272,10 @@ function isNamedAlike(reference: Failure, subject: Failure): boolean {
 /** Whether the SQLSTATE claims an internal error although the message shows a different kind. */
 function hasFalseInternalSqlstate(failure: Failure): boolean {
   return failure.sqlstate?.startsWith('XX') === true && !isInternal(failure)
+}
+
+function buildUndecided(reason: GapReason, because: string): OutcomeVerdict {
+  return { kind: 'undecided', reason, because }
 }
 
 function buildDifferentVerdict(

@@ -1,10 +1,10 @@
+import { buildGap, type Gap } from '../core/gap.js'
 import type { Evidence, History, Unrepeated, UnrepeatedAnswer } from '../core/history.js'
 import type { Outcome, Rows } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { hasSameRowCount } from '../core/state.js'
 import type { ColumnRule } from '../core/statement.js'
-import type { Ignored } from '../core/verdict.js'
 import { splitStatements } from '../sql/split.js'
 import { compareOutcomes } from './compare-outcomes.js'
 import { AS_BAG, determinedBy } from './determined/determine.js'
@@ -57,8 +57,9 @@ function relaxComparison(
   outcome: Outcome | undefined,
 ): Determined {
   const names = outcome?.kind === 'rows' ? outcome.columns.map(({ name }) => name) : []
-  const spared = columns.map((index): Ignored => {
-    return { what: `values of column ${names[index] ?? index + 1}`, because: NOT_REPEATED }
+  const spared = columns.map((index): Gap => {
+    const what = `values of column ${names[index] ?? index + 1}`
+    return buildGap('nondeterministic', 'column', what, NOT_REPEATED)
   })
   const rules: readonly ColumnRule[] = [
     ...(determined.columns ?? []).filter(({ index }) => !columns.includes(index)),

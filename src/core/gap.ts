@@ -38,3 +38,12 @@ export interface Gap {
   /** The step that the gap belongs to. Undefined for the final state and for a whole case. */
   readonly stepIndex?: number
 }
+
+export function buildGap(reason: GapReason, extent: GapExtent, what: string, because: string): Gap {
+  return { reason, extent, what, because }
+}
+
+/** The gap for a step whose result is not compared at all. */
+export function buildStepGap(reason: GapReason, stepIndex: number, because: string): Gap {
+  return { reason, extent: 'statement', what: 'the result of a statement', because, stepIndex }
+}

@@ -1,5 +1,6 @@
 import type { Assertion } from './assertion.js'
 import type { Check } from './check.js'
+import type { Gap } from './gap.js'
 import type { Evidence, History } from './history.js'
 import type { MismatchCode, MismatchFacts } from './mismatch-code.js'
 import { LOCATION, type MismatchLocation } from './mismatch-location.js'
@@ -37,11 +38,8 @@ export const MISMATCH_KINDS = [
 
 export type MismatchKind = (typeof MISMATCH_KINDS)[number]
 
-/** A difference or a check that an oracle ignored, and why. */
-export interface Ignored {
-  readonly what: string
-  readonly because: string
-}
+/** A gap as an oracle reports it. A custom oracle may omit the reason and the extent. */
+export type Ignored = Pick<Gap, 'what' | 'because'> & Partial<Gap>
 
 export interface Mismatch {
   readonly kind: 'mismatch'
@@ -155,6 +153,15 @@ export function agree(ignored: readonly Ignored[] = []): Agree {
   return { kind: 'agree', ignored }
 }
 
+/** Lists what an oracle did not compare. An entry without an extent counts for its step, or else for the case. */
+export function listGaps({ ignored }: Verdict): readonly Gap[] {
+  return ignored.map((one) => ({
+    ...one,
+    reason: one.reason ?? 'other',
+    extent: one.extent ?? (one.stepIndex === undefined ? 'case' : 'statement'),
+  }))
+}
+
 export function mismatchesIn(verdict: Verdict): readonly Mismatch[] {
   if (verdict.kind !== 'mismatch') return []
   const { others = [], ...first } = verdict
@@ -194,4 +201,9 @@ export function comparesServers({ name }: Oracle, { subject }: Evidence): boolea
 
 export function buildInconclusive(because: string, ignored: readonly Ignored[] = []): Inconclusive {
   return { kind: 'inconclusive', because, ignored }
+}
+
+/** The verdict for a step that cannot be judged. `others` are its narrower gaps. */
+export function buildUndecidedStep(gap: Gap, others: readonly Gap[] = []): Inconclusive {
+  return { ...buildInconclusive(gap.because, [...others, gap]), stepIndex: gap.stepIndex }
 }

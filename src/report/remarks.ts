@@ -275,7 +275,13 @@ export function buildFindingRemarks(
     ['Occurrences', listOccurrences(finding)],
     [
       'Ignored by the oracle',
-      finding.mismatch.ignored.map(({ what, because }) => `${what}: ${translateReason(because)}`),
+      [
+        ...new Set(
+          finding.mismatch.ignored.map(
+            ({ what, because }) => `${what}: ${translateReason(because)}`,
+          ),
+        ),
+      ],
     ],
     [
       'How it was found',

@@ -1,8 +1,8 @@
 import type { AllowedRows } from '../../core/allowed-rows.js'
+import { buildGap, type Gap } from '../../core/gap.js'
 import type { Column, Outcome, Rows } from '../../core/outcome.js'
 import type { UnstableFunctions } from '../../core/profile.js'
 import type { CellRule, Statement } from '../../core/statement.js'
-import type { Ignored } from '../../core/verdict.js'
 import { type QueryShape, queryShape } from '../../sql/query-shape.js'
 import { placedTokens } from '../../sql/query-tokens.js'
 import type { Determined, Ties } from './determined.js'
@@ -107,13 +107,14 @@ function determineTies(ties: Ties, reference: Rows): Determined {
   const groups = findTieGroups(reference, ties.keys)
   const hasTies = groups.some(({ from, to }) => to - from > 1)
   const isAllKeys = ties.keys.length === reference.columns.length
-  const ignored: Ignored[] = []
+  const ignored: Gap[] = []
   if (hasTies) {
-    ignored.push({ what: 'row order among ties', because: 'ORDER BY does not order them' })
+    const because = 'ORDER BY does not order them'
+    ignored.push(buildGap('nondeterministic', 'cell', 'row order among ties', because))
   }
   if ((ties.cut.first || ties.cut.last) && reference.rows.length > 0 && !isAllKeys) {
     const because = 'LIMIT or OFFSET may split a group of ties, and any of those rows is valid'
-    ignored.push({ what: AT_CUT, because })
+    ignored.push(buildGap('nondeterministic', 'cell', AT_CUT, because))
   }
   return { rows: 'ties', because: 'ORDER BY', ties, ignored }
 }
@@ -121,8 +122,10 @@ function determineTies(ties: Ties, reference: Rows): Determined {
 function describeIgnoredColumn(
   { index, rule, because }: Nondeterminism['columns'][number],
   columns: readonly Column[],
-): Ignored {
-  return { what: `${describeIgnoredPart(rule)} ${columns[index]?.name ?? index + 1}`, because }
+): Gap {
+  const what = `${describeIgnoredPart(rule)} ${columns[index]?.name ?? index + 1}`
+  const isWhole = rule === 'any' || rule === 'presence'
+  return buildGap('nondeterministic', isWhole ? 'column' : 'cell', what, because)
 }
 
 function describeIgnoredPart(rule: CellRule): string {

@@ -1,6 +1,6 @@
 import type { AllowedRows } from '../../core/allowed-rows.js'
+import type { Gap } from '../../core/gap.js'
 import type { ColumnRule, Comparison } from '../../core/statement.js'
-import type { Ignored } from '../../core/verdict.js'
 
 /** The sort keys must match position by position, while rows with equal keys may come in any order. */
 export interface Ties {
@@ -22,7 +22,7 @@ export interface Determined {
   readonly because: string
   readonly ties?: Ties
   readonly columns?: readonly ColumnRule[]
-  readonly ignored?: readonly Ignored[]
+  readonly ignored?: readonly Gap[]
   /**
    * The other rows or values that the result may contain. With them, the nondeterministic parts can
    * be checked too.

@@ -1,7 +1,7 @@
+import { buildGap, type Gap } from '../../core/gap.js'
 import type { History } from '../../core/history.js'
 import type { Cell, Column, Row, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
-import type { Ignored } from '../../core/verdict.js'
 import {
   applyLossProjection,
   applyProjection,
@@ -18,7 +18,7 @@ import { createChangesSorter } from './snapshot-changes.js'
 export interface ComparableRows {
   readonly reference: readonly Row[]
   readonly subject: readonly Row[]
-  readonly ignored: readonly Ignored[]
+  readonly ignored: readonly Gap[]
 }
 
 /**
@@ -68,7 +68,7 @@ function createCellReader(
 
 interface ColumnLosses {
   readonly reduce: (cell: Cell) => Cell
-  readonly ignored: readonly Ignored[]
+  readonly ignored: readonly Gap[]
 }
 
 /** Returns undefined if nothing is lost, which is true of most columns and of any in-process subject. */
@@ -86,8 +86,8 @@ function findColumnLosses(
   return {
     reduce: (cell) => applyCellLosses(cell, type, declared),
     ignored: [
-      ...(onWire === undefined ? [] : [{ what, because: onWire }]),
-      ...declared.map(({ of, because }) => ({ what: `part of ${of}`, because })),
+      ...(onWire === undefined ? [] : [buildGap('tolerated', 'cell', what, onWire)]),
+      ...declared.map(({ of, because }) => buildGap('tolerated', 'cell', `part of ${of}`, because)),
     ],
   }
 }
@@ -101,9 +101,10 @@ function ignoreCreationOrder(
   const sort = createChangesSorter(columns[index] as Column, rows, index)
   if (!sort) return losses
   const what = 'the order of the objects that a snapshot created'
+  const gap = buildGap('nondeterministic', 'cell', what, 'DuckLake lists them in any order')
   return {
     reduce: (cell) => (losses ? losses.reduce(sort(cell)) : sort(cell)),
-    ignored: [...(losses?.ignored ?? []), { what, because: 'DuckLake lists them in any order' }],
+    ignored: [...(losses?.ignored ?? []), gap],
   }
 }
 

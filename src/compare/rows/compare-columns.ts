@@ -1,7 +1,7 @@
 import type { Assertion } from '../../core/assertion.js'
+import { buildGap, type Gap } from '../../core/gap.js'
 import type { Column, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
-import type { Ignored } from '../../core/verdict.js'
 import { WITHOUT_PROFILE } from '../../core/without-profile.js'
 import { getBaseTypeName, parseDuckType } from '../../values/types/duck-type.js'
 import { isFittingOid } from '../../values/types/fitting-oid.js'
@@ -103,7 +103,7 @@ export function listUncheckedTypes(
   { columns: left }: Rows,
   { columns: right }: Rows,
   profile: Profile,
-): Ignored[] {
+): Gap[] {
   return [...noteUnknownTypeOids(right), ...noteUndeclaredTypes(left, right, profile)]
 }
 
@@ -115,7 +115,7 @@ function noteUndeclaredTypes(
   reference: readonly Column[],
   subject: readonly Column[],
   { types }: Profile,
-): readonly Ignored[] {
+): readonly Gap[] {
   const isUndeclared = reference.some(({ type }, at) => {
     if (type.kind !== 'duckdb' || subject[at]?.type.kind !== 'pg') return false
     const key = getBaseTypeName(parseDuckType(type.name))
@@ -128,11 +128,12 @@ function noteUndeclaredTypes(
  * Notes columns with an unknown type OID that the profile allows. Their text is parsed as the
  * reference's type.
  */
-function noteUnknownTypeOids(columns: readonly Column[]): readonly Ignored[] {
+function noteUnknownTypeOids(columns: readonly Column[]): readonly Gap[] {
   return columns.flatMap(({ name, type }) => {
     const isKnown = type.kind !== 'pg' || type.oid === 0 || findPgTypeByOid(type.oid) !== undefined
     if (isKnown) return []
-    return [{ what: `the type of column ${name}`, because: `type oid ${type.oid} is not known` }]
+    const because = `type oid ${type.oid} is not known`
+    return [buildGap('tolerated', 'cell', `the type of column ${name}`, because)]
   })
 }
 

@@ -1,6 +1,6 @@
 import type { Assertion } from '../../core/assertion.js'
+import type { Gap } from '../../core/gap.js'
 import type { Column, Rows } from '../../core/outcome.js'
-import type { Ignored } from '../../core/verdict.js'
 import { buildAssertion, type Difference } from '../describe.js'
 import { compareAllowed } from './allowed-rows.js'
 import {
@@ -19,7 +19,7 @@ import { inferSentFormats } from './sent-formats.js'
 
 export interface RowComparison {
   readonly assertions: readonly Assertion<Difference>[]
-  readonly ignored: readonly Ignored[]
+  readonly ignored: readonly Gap[]
 }
 
 /** Compares two result sets. No assertion is skipped because a different column or aspect failed. */

@@ -1,3 +1,4 @@
+import { buildGap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
 import {
@@ -63,6 +64,16 @@ export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profil
   const all = mismatchesIn(verdict)
   const own = all.filter((one) => (one.stepIndex ?? Infinity) < upstreamFrom || !isExcusable(one))
   if (own.length === all.length) return verdict
-  const ignored = { what: `a mismatch of ${oracle.name}`, because: 'the case hits an upstream bug' }
-  return verdictOf(own, [...verdict.ignored, ignored])
+  const gaps = all
+    .filter((one) => !own.includes(one))
+    .map(({ stepIndex }) => ({
+      ...buildGap(
+        'known',
+        'statement',
+        `a mismatch of ${oracle.name}`,
+        'the case hits an upstream bug',
+      ),
+      stepIndex,
+    }))
+  return verdictOf(own, [...verdict.ignored, ...gaps])
 }

@@ -1,3 +1,4 @@
+import { distinctIgnored } from '../../compare/define.js'
 import { listCatalogRejections } from '../../core/catalog-query.js'
 import type { ClientEvent } from '../../core/client.js'
 import type { ErrorClass } from '../../core/error-class.js'
@@ -115,7 +116,7 @@ export function buildCaseFinishedEvent(
     readonly hashed?: HashOptions
   },
 ): Extract<EventBody, { type: 'case-finished' }> {
-  const ignored = trial.verdicts.flatMap(({ verdict }) => verdict.ignored)
+  const ignored = trial.verdicts.flatMap(({ verdict }) => distinctIgnored(verdict.ignored))
   const { concurrent, subject } = trial.evidence
   const nodes = describeNodes(subject)
   const { failures, ...counts } = countParts({ trial, done: more.done ?? [] })
@@ -141,7 +142,7 @@ export function buildCaseFinishedEvent(
     elapsedMs: more.elapsedMs,
     ...(more.alone && { alone: true }),
     newFeatures: [...more.newFeatures],
-    ignored: ignored.map((entry) => ({ ...entry, count: 1 })),
+    ignored: ignored.map(({ what, because }) => ({ what, because, count: 1 })),
     skipped: [
       ...(more.skipped ?? []),
       ...listBlockedStatements(trial.evidence),

@@ -25,7 +25,15 @@ test('equal histories agree, and the verdict lists what was ignored', () => {
   }
   expect(judge(right, turned)).toEqual({
     kind: 'agree',
-    ignored: [{ what: 'row order', because: 'no total order is known' }],
+    ignored: [
+      {
+        reason: 'nondeterministic',
+        extent: 'cell',
+        stepIndex: 1,
+        what: 'row order',
+        because: 'no total order is known',
+      },
+    ],
   })
 })
 
@@ -122,7 +130,10 @@ test('every mismatch is reported, except those that may follow from an earlier o
   )
   expect(steps).toEqual([0, 1, 7])
   expect(verdict.ignored).toContainEqual({
-    what: 'the difference at step 7',
+    reason: 'masked',
+    extent: 'statement',
+    stepIndex: 6,
+    what: 'the result of a statement',
     because: 'it may follow from the difference at step 2',
   })
 })

@@ -120,6 +120,8 @@ test('reports a rejected feature as not tested', () => {
     kind: 'agree',
     ignored: [
       {
+        reason: 'unsupported',
+        extent: 'statement',
         what: 'tenant isolation of temporary tables',
         because: 'a statement of tenant 1 was rejected: unsupported',
       },

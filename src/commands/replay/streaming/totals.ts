@@ -1,3 +1,4 @@
+import { distinctIgnored } from '../../../compare/define.js'
 import type { Evidence } from '../../../core/history.js'
 import type { Ignored, Verdict } from '../../../core/verdict.js'
 import type { CountedReason, EventBody, EventOf } from '../../../report/events.js'
@@ -49,7 +50,7 @@ export class Totals {
     const known = this.verdicts.get(oracle)
     if (!known || RANK[verdict.kind] > RANK[known.kind])
       this.verdicts.set(oracle, { ...verdict, ignored: [] })
-    for (const one of verdict.ignored) {
+    for (const one of distinctIgnored(verdict.ignored)) {
       // Step numbers are relative to a window, so they mean nothing in the file.
       const what = maskStepNumbers(one.what)
       const because = maskStepNumbers(one.because)

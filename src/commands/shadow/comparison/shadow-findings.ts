@@ -1,4 +1,5 @@
 import { mayHaveDivergedRows } from '../../../compare/consequences.js'
+import { buildGap } from '../../../core/gap.js'
 import type { Evidence, StepRecord } from '../../../core/history.js'
 import { type CaseId, type Plan, planOfStatements } from '../../../core/plan.js'
 import { type Statement, statement as toStatement } from '../../../core/statement.js'
@@ -142,7 +143,12 @@ export class ShadowFindings {
     }
     if (found.mismatch.mismatch !== 'outcome' && isAboutServer(sql)) {
       const ignored = [
-        { what: 'a result', because: 'the statement reads server-specific information' },
+        buildGap(
+          'tolerated',
+          'statement',
+          'a result',
+          'the statement reads server-specific information',
+        ),
       ]
       totals.addVerdict(found.oracle.name, { kind: 'agree', ignored })
       if (!isRead(sql)) doubts.add('a write selected rows by server-specific ids', [sql])
@@ -245,7 +251,7 @@ export class ShadowFindings {
 
   private excuse(because: string): void {
     this.excused.set(because, (this.excused.get(because) ?? 0) + 1)
-    const ignored = [{ what: 'a difference', because }]
+    const ignored = [buildGap('nondeterministic', 'statement', 'a difference', because)]
     this.context.totals.addVerdict('differential', { kind: 'agree', ignored })
   }
 

@@ -239,6 +239,8 @@ describe('histories that break a DuckLake client', () => {
       kind: 'agree',
       ignored: [
         {
+          reason: 'tolerated',
+          extent: 'cell',
           what: 'a COMMIT that was acknowledged with a warning (01000: canceling wait)',
           because: expect.stringMatching(
             /the commit may be lost, and a DuckLake client ignores warnings$/,
