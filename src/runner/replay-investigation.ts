@@ -1,11 +1,9 @@
 import { clock } from '../config/surroundings.js'
 import type { Oracle } from '../core/verdict.js'
+import { CONFIRMATION_RUNS } from '../triage/confirmation-rule.js'
 import type { Investigation } from '../triage/investigate/investigation.js'
 import type { OpenedSides } from './open-targets/sides.js'
 import { buildTrialSettings } from './registry.js'
-
-/** How often a mismatch in one of the user's cases is rerun to confirm it. */
-export const CONFIRM = 2
 
 /** The settings for triaging existing cases, without reducing them. */
 export function buildReplayInvestigation(
@@ -23,7 +21,7 @@ export function buildReplayInvestigation(
     perturbed,
     disturbances,
     settings: buildTrialSettings(timeoutMs),
-    confirm: CONFIRM,
+    confirm: CONFIRMATION_RUNS,
     reduceBudgetMs: 0,
     nowMs: clock.nowMs,
   }

@@ -6,6 +6,7 @@ import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import { describeOutcomeOf } from '../../execute/both-sides/trial-outcome.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { rerunUntil } from '../confirmation-rule.js'
 import {
   type FoundMismatch,
   findReproducedMismatch,
@@ -45,13 +46,14 @@ export async function countRuns(
   const instead = new Set<string>()
   let [seen, of, hung] = [0, 0, 0]
   let last: ReproductionCounts['last']
-  // Stop after the first reproduced hang, because each one costs a full timeout.
-  const isEnough = () => signature.mismatch === 'hang' && seen > 0
-  for (; of < times && !isEnough() && (of < RUNS_MIN || !shouldStop()); of += 1) {
-    const run = () => tryPlan(plan, sides, oracles, settings)
+  let isCutShort = false
+  const run = (): Promise<Trial> => tryPlan(plan, sides, oracles, settings)
+  const count = async (): Promise<void> => {
     // If time runs out or the target is lost, the earlier runs still count.
     const trial = of === 0 ? await run() : await ignoreLossOrInterrupt(run)
-    if (!trial) break
+    isCutShort = !trial
+    if (!trial) return
+    of += 1
     const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) {
       seen += 1
@@ -59,6 +61,12 @@ export async function countRuns(
     } else instead.add(describeOutcomeOf(trial))
     if (!mismatch && hasOtherHang(trial, signature)) hung += 1
   }
+  await rerunUntil(count, {
+    runsMax: times,
+    // Stop after the first reproduced hang, because each one costs a full timeout.
+    isDecided: () =>
+      isCutShort || (signature.mismatch === 'hang' && seen > 0) || (of >= RUNS_MIN && shouldStop()),
+  })
   // Discount runs that hung: an occasional hang does not make the server's other bugs flaky.
   return { seen, of: seen > 0 ? of - hung : of, instead: [...instead], last }
 }

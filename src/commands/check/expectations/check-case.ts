@@ -1,7 +1,13 @@
 import { hasConsequences } from '../../../compare/consequences.js'
 import { isTimeout } from '../../../core/outcome.js'
 import { type Plan, statementsOf } from '../../../core/plan.js'
-import { type Doubt, findDoubt, isConfirmed } from '../../../triage/confirmation-rule.js'
+import {
+  CONFIRMATION_RUNS,
+  type Doubt,
+  findDoubt,
+  isConfirmed,
+  rerunUntil,
+} from '../../../triage/confirmation-rule.js'
 import { formatCheckId, isFatal } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type CaseVerdict, compareRun } from './compare-run.js'
@@ -11,9 +17,6 @@ import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { dropSharedVariants } from './varying-reference.js'
 import { markVaryingResults } from './varying-results.js'
-
-/** How often a case is run again to confirm a regression that chance or timing could explain. */
-const CONFIRMATION_RUNS = 2
 
 export interface ExpectedCase {
   readonly plan: Plan
@@ -65,16 +68,17 @@ export async function judgeCase(
   }
   const original = await judge(first)
   const attempts = [original]
-  while (original.suspects.length > 0) {
-    for (const attempt of attempts) {
-      const others = attempts.filter((other) => other !== attempt)
-      if (attempt.suspects.some((one) => isRecurring(one, others)))
-        return markFlaky(attempt, others)
-    }
-    if (attempts.length > CONFIRMATION_RUNS) break
-    attempts.push(await judge(await runOnSubject(expected, context)))
-  }
-  return markFlaky(original, attempts.slice(1))
+  const listOthers = (attempt: Attempt): Attempt[] => attempts.filter((one) => one !== attempt)
+  const findConfirmed = (): Attempt | undefined =>
+    attempts.find((attempt) =>
+      attempt.suspects.some((one) => isRecurring(one, listOthers(attempt))),
+    )
+  await rerunUntil(async () => attempts.push(await judge(await runOnSubject(expected, context))), {
+    runsMax: CONFIRMATION_RUNS,
+    isDecided: () => original.suspects.length === 0 || findConfirmed() !== undefined,
+  })
+  const decisive = findConfirmed() ?? original
+  return markFlaky(decisive, listOthers(decisive))
 }
 
 interface Attempt {
