@@ -16,13 +16,16 @@ export const where: Rule = {
     if (!query) return undefined
     const { ctes, from, condition } = query
     if (condition === undefined || mayBeNondeterministic(ctes, from, condition)) return undefined
-    const rows = (filter: string) => `(SELECT count(*) FROM ${from}${filter})`
+    // Instead of a cross product, only the rows that the join keeps are partitioned.
+    const whole = query.isJoinedByCondition ? `${from} WHERE (${condition})` : from
+    const rows = (filter: string) =>
+      `(SELECT count(*) FROM ${whole} ${whole === from ? 'WHERE' : 'AND'} ${filter})`
     const values = [
-      `${rows('')} AS every_row`,
-      `${rows(` WHERE ${condition}`)} AS true_rows`,
-      `${rows(` WHERE NOT (${condition})`)} AS false_rows`,
-      `${rows(` WHERE (${condition}) IS NULL`)} AS null_rows`,
-      `(SELECT count(CASE WHEN ${condition} THEN 1 END) FROM ${from}) AS found_true`,
+      `(SELECT count(*) FROM ${whole}) AS every_row`,
+      `${rows(whole === from ? condition : `(${condition})`)} AS true_rows`,
+      `${rows(`NOT (${condition})`)} AS false_rows`,
+      `${rows(`(${condition}) IS NULL`)} AS null_rows`,
+      `(SELECT count(CASE WHEN ${condition} THEN 1 END) FROM ${whole}) AS found_true`,
     ]
     const wrong = 'every_row <> true_rows + false_rows + null_rows OR true_rows <> found_true'
     return buildViolationQuery(ctes, values, wrong)
@@ -62,7 +65,7 @@ export const having: Rule = {
     'the groups that HAVING keeps and removes do not add up to all groups',
   ),
   question: ({ parts: query }) => {
-    if (!query) return undefined
+    if (!query || (query.isJoinedByCondition && !query.having)) return undefined
     const { ctes, from, condition, groupBy, having: own } = query
     if (groupBy === undefined || NO_KEYS.test(groupBy)) return undefined
     // If the query has no HAVING, derive one from its WHERE condition.
@@ -99,7 +102,7 @@ export const distinct: Rule = {
     'the distinct rows of a query differ from those of its partitions',
   ),
   question: ({ parts: query }) => {
-    if (!query) return undefined
+    if (!query || query.isJoinedByCondition) return undefined
     const { ctes, items, from, condition, groupBy } = query
     if (condition === undefined || groupBy !== undefined || items.some(isStar)) return undefined
     if (mayBeNondeterministic(ctes, from, condition, ...items)) return undefined
@@ -132,7 +135,7 @@ export const aggregate: Rule = {
     'those of all rows. This gives a row where they do not.',
   ],
   question: ({ parts: query }) => {
-    if (!query) return undefined
+    if (!query || query.isJoinedByCondition) return undefined
     const { ctes, items, from, condition } = query
     if (condition === undefined || mayBeNondeterministic(ctes, from, condition, ...items))
       return undefined

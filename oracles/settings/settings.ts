@@ -42,8 +42,13 @@ function defineSettingsRule(name: string, set: string, reset: string): Rule {
     afterError: reset,
     says: ['these settings must not change what a query returns.'],
     // With its optimizers off, DuckDB 1.5.6 crashes on an ASOF join none of whose columns are used.
-    question: ({ sql, isDetermined }) =>
-      isDetermined && !/\bASOF\b/i.test(sql) ? [sql, set, sql, reset].join(';\n') : undefined,
+    // Without them, it also runs a comma join as a cross product.
+    question: ({ sql, isDetermined, parts }) =>
+      isDetermined &&
+      !(name === 'optimizers' && parts?.isJoinedByCondition) &&
+      !/\bASOF\b/i.test(sql)
+        ? [sql, set, sql, reset].join(';\n')
+        : undefined,
     wrongIn: (answers, question) => {
       const texts = splitStatements(question).map(({ text }) => text)
       const [sql = ''] = texts

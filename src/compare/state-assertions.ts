@@ -1,6 +1,7 @@
 import type { Assertion } from '../core/assertion.js'
 import type { Evidence } from '../core/history.js'
 import { listReplicas } from '../core/replicas.js'
+import { parseKey, qualifyKey } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { buildStateMismatch, compareNodes, compareWithReference } from './state-mismatch.js'
 
@@ -10,11 +11,13 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
   if (!difference) return []
   const { left, right, keys } = difference
   const build = (key: string): Mismatch => buildStateMismatch({ ...difference, keys: [key] })
-  const compared = [...left.objects.keys()].filter(
-    (key) => !evidence.unrepeated?.objects.includes(key),
-  )
-  const extra = keys.filter((key) => !left.objects.has(key)).sort()
+  const isFinal = (key: string): boolean => parseKey(key).point === undefined
+  const compared = [
+    ...new Set([...left.objects.keys(), ...keys.filter((key) => !isFinal(key))]),
+  ].filter((key) => !evidence.unrepeated?.objects.includes(key))
+  const extra = keys.filter((key) => isFinal(key) && !left.objects.has(key)).sort()
   return [
+    ...assertPoints(evidence),
     ...compared.map((key) => ({
       name: `object:${key}`,
       failures: keys.includes(key) ? [build(key)] : [],
@@ -27,7 +30,7 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
 /** One failed assertion for each object on which two nodes differ. Which node is the leader does not affect `observed`. */
 export function assertNodes(evidence: Evidence): Assertion<Mismatch>[] {
   const replicas = listReplicas(evidence.subject.state)
-  return compareNodes(evidence).flatMap((difference) =>
+  const failed = compareNodes(evidence).flatMap((difference) =>
     difference.keys.map((key) => ({
       name: `nodes:${key}`,
       failures: [buildStateMismatch({ ...difference, keys: [key] })],
@@ -36,4 +39,13 @@ export function assertNodes(evidence: Evidence): Assertion<Mismatch>[] {
       ),
     })),
   )
+  return [...assertPoints(evidence), ...failed]
+}
+
+/** These always pass. They show that a recording covers the states within the case. */
+function assertPoints({ subject }: Evidence): Assertion<Mismatch>[] {
+  return (subject.statePoints ?? []).map((at) => ({
+    name: qualifyKey('read:state', at),
+    failures: [],
+  }))
 }

@@ -1,7 +1,15 @@
 import { clipLine } from '../core/clip.js'
-import type { Evidence } from '../core/history.js'
+import { groupBy } from '../core/group-by.js'
+import type { Evidence, History } from '../core/history.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
-import { hasSameRowCount, ROWS_KEY, type TableRows } from '../core/state.js'
+import {
+  hasSameRowCount,
+  keepPoints,
+  parseKey,
+  ROWS_KEY,
+  type StateReport,
+  type TableRows,
+} from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
@@ -18,14 +26,21 @@ export interface StateDifference {
   readonly keys: readonly string[]
 }
 
+/** Returns the first node's state of each history, with the points that both have. Empty if either was not read. */
+export function listComparableStates(one: History, other: History): readonly StateReport[] {
+  const [[left], [right]] = [one.state, other.state]
+  if (left?.kind !== 'state' || right?.kind !== 'state') return []
+  return [keepPoints(left, other.statePoints), keepPoints(right, one.statePoints)]
+}
+
 /** Compares the reference with the node that the case wrote through. Undefined if either could not be read. */
 export function compareWithReference({
   reference,
   subject,
   unrepeated,
 }: Evidence): StateDifference | undefined {
-  const [[left], [right]] = [reference.state, subject.state]
-  if (left?.kind !== 'state' || right?.kind !== 'state') return undefined
+  const [left, right] = listComparableStates(reference, subject)
+  if (!left || !right) return undefined
   const keys = listDifferingObjects([left, right]).filter((key) =>
     unrepeated?.stableCounts?.includes(key)
       ? !hasSameRowCount(key, left, right)
@@ -56,8 +71,8 @@ export function compareNodes({ subject }: Evidence): readonly StateDifference[] 
 
 /** Builds the mismatch, which shows the definitions and rows that differ. The first key names it. */
 export function buildStateMismatch({ kind, left, right, keys }: StateDifference): Mismatch {
-  const [first = ''] = keys
-  const [variant, name] = first.split(/:(.*)/s)
+  const [first = ''] = dropRepeatedKeys(keys)
+  const [variant, name] = parseKey(first).key.split(/:(.*)/s)
   const isUnreplicated = kind === 'nodes' && hasTables(left) !== hasTables(right)
   const detail = isUnreplicated ? (hasTables(left) ? right : left).node : undefined
   return {
@@ -74,6 +89,12 @@ export function buildStateMismatch({ kind, left, right, keys }: StateDifference)
   }
 }
 
+/** Keeps one key for each object. Those of the final state come first. */
+function dropRepeatedKeys(keys: readonly string[]): readonly string[] {
+  const all = new Set([...keys.filter((key) => parseKey(key).point === undefined), ...keys])
+  return [...groupBy([...all], (key) => parseKey(key).key).values()].flatMap(([key]) => key ?? [])
+}
+
 function hasTables({ objects }: Replica): boolean {
   return [...objects.keys()].some((key) => key.startsWith(ROWS_KEY))
 }
@@ -83,9 +104,12 @@ function formatSide(
   keys: readonly string[],
   describe: (key: string) => string,
 ): string {
-  return [node, ...keys.slice(0, OBJECTS_SHOWN_MAX).map((key) => `${key}: ${describe(key)}`)].join(
-    '\n',
-  )
+  return [
+    node,
+    ...dropRepeatedKeys(keys)
+      .slice(0, OBJECTS_SHOWN_MAX)
+      .map((key) => `${key}: ${describe(key)}`),
+  ].join('\n')
 }
 
 /** Returns the two sides of a mismatch with digests in place of rows, which is how known differences identify it. */

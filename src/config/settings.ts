@@ -34,6 +34,7 @@ export interface TargetFlags {
   readonly wait?: string
   readonly restart?: string
   readonly serverLog?: string
+  readonly faults?: string
   readonly config?: string
   /** A target, or the folder of an earlier run (see findBaselineRun). */
   readonly baseline?: string
@@ -158,6 +159,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     return target?.kind === 'pg' ? target.hooks : undefined
   }
   const crashes = readReferenceCrashes(flags)
+  const allowsCorruption = flags.faults?.split(',').some((one) => one.trim() === 'corrupt-follower')
   return {
     ...sides,
     ...crashes,
@@ -166,7 +168,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     waitMs,
     restart,
     serverLog,
-    faults,
+    faults: faults && { ...faults, allowsCorruption },
     lakeStorage: config.lakeStorage,
     hooks: { subject: hooksOf(subjectText), baseline: hooksOf(baselineText) },
     config,

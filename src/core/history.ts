@@ -2,6 +2,7 @@ import type { AllowedRows } from './allowed-rows.js'
 import type { CheckRecord } from './check.js'
 import type { ClientEvent, OwnLoad } from './client.js'
 import type { Fault, SessionEffect } from './fault-kinds.js'
+import type { Gap } from './gap.js'
 import type { LakeRead } from './lake-audit.js'
 import type { Damage, VersionChange } from './node-control.js'
 import type { Reply } from './outcome.js'
@@ -45,6 +46,10 @@ export interface History {
   readonly records: readonly StepRecord[]
   /** One report per node. Empty if the state was not read. */
   readonly state: readonly (StateReport | StateUnavailable)[]
+  /** The step counts at which the state was also read. `state` has those objects too (`qualifyKey`). */
+  readonly statePoints?: readonly number[]
+  /** What the target was not asked, by the oracle that needed it. */
+  readonly unasked?: readonly (Gap & { readonly oracle: string })[]
   readonly clients?: readonly (readonly ClientEvent[])[]
   /** goldeneye's own load while each group in `clients` ran. */
   readonly ownLoads?: readonly OwnLoad[]
@@ -167,6 +172,8 @@ export interface FaultRecord {
   readonly nodes: readonly { readonly name: string; readonly address: string | undefined }[]
   /** Why the fault proves nothing, such as a command that had no effect. */
   readonly unverified?: string
+  /** The number of steps that were executed before the fault ended. */
+  readonly recoveredAt?: number
   readonly versions?: VersionChange
   readonly damage?: Damage
   /** Set if a damaged node did not serve its state, which is a valid reaction. */

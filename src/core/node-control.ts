@@ -81,6 +81,8 @@ export interface NodeControl {
   readonly damages: readonly Damage[]
   /** Set if goldeneye started the nodes, so that they hold no user data. */
   readonly ownsNodes?: true
+  /** Whether the user has passed `--faults corrupt-follower`. */
+  readonly allowsCorruption?: boolean
   /** Returns the client address of a node, or of `RESTORED_NODE`. */
   readonly addressOf: (node: string) => string | undefined
   /** Returns the name of the node that clients reach at this address. */
@@ -126,6 +128,13 @@ export interface FaultState {
 /** Returns the action that repairs a fault, or undefined if `action` needs no repair. */
 export function findUndo(action: string): NodeAction | undefined {
   return Object.hasOwn(UNDONE_BY, action) ? UNDONE_BY[action as FaultAction] : undefined
+}
+
+/** A server that does not notice damaged files may replicate them, so a user's node needs an opt-in. */
+export function explainForbiddenAction(action: string, control: NodeControl): string | undefined {
+  return action === 'corrupt' && !control.ownsNodes && !control.allowsCorruption
+    ? 'damages the files of a node, so it runs only in run or replay with --faults corrupt-follower'
+    : undefined
 }
 
 /** Whether the action repairs a fault. */

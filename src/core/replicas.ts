@@ -2,7 +2,7 @@ import type { Plan } from './plan.js'
 import type { NodeState, StateContents } from './state.js'
 
 /** goldeneye creates this schema itself. A server may replicate it only once it holds a table. */
-const CASE_SCHEMA = 'schema:${schema}'
+export const CASE_SCHEMA = 'schema:${schema}'
 
 export interface Replica extends StateContents {
   readonly node: string

@@ -3,6 +3,26 @@ import type { Outcome } from './outcome.js'
 /** The prefix of the keys that stand for the contents of a table. */
 export const ROWS_KEY = 'rows:'
 
+/** Qualifies the key of an object that was read after `point` steps: `rows:before-step-5.${schema}.t`. */
+export function qualifyKey(key: string, point: number): string {
+  return key.replace(':', `:before-step-${point + 1}.`)
+}
+
+const POINT = /(?<=:)before-step-(\d+)\./
+
+/** Undoes `qualifyKey`. The point is undefined for an object of the final state. */
+export function parseKey(qualified: string): { readonly key: string; readonly point?: number } {
+  const number = POINT.exec(qualified)?.[1]
+  return { key: qualified.replace(POINT, ''), point: number ? Number(number) - 1 : undefined }
+}
+
+/** Drops the objects of the points at which the other side was not read. */
+export function keepPoints(state: StateReport, points: readonly number[] = []): StateReport {
+  const kept = [undefined, ...points]
+  const objects = [...state.objects].filter(([key]) => kept.includes(parseKey(key).point))
+  return { ...state, objects: new Map(objects) }
+}
+
 /** The rows of a table as text, so that a finding can show those that differ. */
 export interface TableRows {
   readonly columns: readonly string[]

@@ -18,6 +18,7 @@ import { sendWithCatalogLookup } from './catalog-queries.js'
 import { Checks } from './checks.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import type { PostgresEmulation } from './dialect-session.js'
+import { EarlierStates, findFinalDrops } from './earlier-states.js'
 import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
 import { FaultSteps } from './fault-steps/fault-steps.js'
 import { Lookahead } from './lookahead.js'
@@ -36,6 +37,10 @@ export interface Execution extends PostgresEmulation {
   readonly nowNs: () => bigint
   readonly readState: boolean
   readonly stateOptions?: StateOptions
+  /** Restricts the points within the plan at which the state is read. */
+  readonly statePoints?: readonly number[]
+  /** The steps that are not sent, because the reference could not finish them. */
+  readonly withheldSteps?: readonly number[]
   /** Opens the sessions one at a time, so that a race between logins cannot change the results. */
   readonly opensInOrder?: boolean
   /** Set for the subject only, so that a reference server never gets an invalid message. */
@@ -113,17 +118,23 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
   await target.reset(execution.scope)
   await target.log?.ready()
   try {
-    const done = await executeSteps(plan, target, execution)
-    const state = execution.readState
-      ? await target.state(execution.scope, execution.stateOptions)
-      : []
-    const lakeReads =
-      hasFaultSteps(plan) &&
-      (await target.lake?.audit(execution.scope, execution.limits, execution.stateOptions))
+    const { readState, stateOptions = {}, statePoints } = execution
+    // A lake's audit reads every snapshot afterward, when its storage is certain to be up.
+    const lake = hasFaultSteps(plan) ? target.lake : undefined
+    const readsEarlier = readState && !plan.clients && !lake
+    const earlier = new EarlierStates(stateOptions, readsEarlier ? statePoints : [])
+    const sessions = new OpenSessions(target, plan.sessions, execution.scope)
+    const done = await executeIn(sessions, plan, execution, earlier).finally(() =>
+      sessions.closeAll(),
+    )
+    const final = readState ? await target.state(execution.scope, stateOptions) : []
+    const state = final.map((one) => earlier.addTo(one))
+    const lakeReads = await lake?.audit(execution.scope, execution.limits, stateOptions)
     return {
       target: target.facts,
       ...done,
       ...(lakeReads && { lakeReads }),
+      ...(earlier.byPoint.size > 0 && { statePoints: [...earlier.byPoint.keys()] }),
       state: usesSecrets(plan) ? state.map(dropRows) : state,
     }
   } finally {
@@ -132,18 +143,14 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
   }
 }
 
-async function executeSteps(plan: Plan, target: Target, execution: Execution) {
-  const sessions = new OpenSessions(target, plan.sessions, execution.scope)
-  try {
-    return await executeIn(sessions, plan, execution)
-  } finally {
-    await sessions.closeAll()
-  }
-}
-
 /** Executes the steps of a plan in sessions that stay open afterwards. */
-export async function executeIn(sessions: OpenSessions, plan: Plan, execution: Execution) {
-  const faults = new FaultSteps(plan, { ...execution, sessions })
+export async function executeIn(
+  sessions: OpenSessions,
+  plan: Plan,
+  execution: Execution,
+  earlier?: EarlierStates,
+) {
+  const faults = new FaultSteps(plan, { ...execution, sessions, earlier })
   try {
     const done = await executeEachStep(sessions, plan, execution, faults)
     await faults.finish()
@@ -168,9 +175,13 @@ async function executeEachStep(
   )
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
-  const lookahead = new Lookahead(plan, { ...execution, sessions, checks })
+  const { withheldSteps = [] } = execution
+  const finalDrops = findFinalDrops(plan)
+  const stops = [finalDrops, ...withheldSteps]
+  const lookahead = new Lookahead(plan, { ...execution, sessions, checks, stops })
   const mayBatch = !target.writersWait && (!execution.watch || execution.watch.isPassive)
   const send = async (index: number) =>
+    (withheldSteps.includes(index) ? WITHHELD : undefined) ??
     // The absent reference answers nothing, so its USE never counts as a success.
     (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
     sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>
@@ -182,6 +193,7 @@ async function executeEachStep(
   for (const [stepIndex, step] of plan.steps.entries()) {
     await groups.run(stepIndex)
     await notifyBetweenSteps(records, sessions, execution)
+    if (stepIndex === finalDrops) await faults.readState(stepIndex)
     if (mayBatch) lookahead.announceAfter(records)
     if (target.writersWait) await ahead.start(listWaitersAfter(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)
@@ -280,6 +292,13 @@ function isCut({ outcomes }: Reply, { signal }: Limits): boolean {
 }
 
 const EMPTY_REPLY: Reply = { outcomes: [], status: undefined }
+
+const WITHHELD: Reply = {
+  outcomes: [
+    { kind: 'error', errorClass: 'not-sent', message: 'the reference could not finish it' },
+  ],
+  status: undefined,
+}
 
 /**
  * A reduced plan may use a session that it has closed. Both sides then get this reply without

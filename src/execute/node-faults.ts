@@ -3,6 +3,7 @@ import type { FaultEvent, Note } from '../core/client.js'
 import {
   DAMAGES,
   type Damage,
+  explainForbiddenAction,
   findUndo,
   type NodeAction,
   type NodeControl,
@@ -135,6 +136,8 @@ export class NodeFaults {
       )
     if (!control.actions.has(action))
       return buildErrorOutcome(`no "${action}" command is configured`)
+    const forbidden = explainForbiddenAction(action, control)
+    if (forbidden !== undefined) return buildErrorOutcome(`"${action}" ${forbidden}`)
     const unsafe = await control.whyUnsafe?.(action)
     if (unsafe !== undefined) return buildErrorOutcome(unsafe)
     this.hasAny = true

@@ -27,6 +27,10 @@ export class OpenSessions {
     return this.open_.get(name)
   }
 
+  get areIdle(): boolean {
+    return [...this.open_.values()].every(({ isIdle }) => isIdle)
+  }
+
   /** The name of the node that a session is connected to, or its address. */
   nodeOf(name: string): string | undefined {
     const address = this.get(name)?.session.node

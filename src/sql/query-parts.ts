@@ -8,6 +8,8 @@ export interface QueryParts {
   readonly items: readonly string[]
   readonly from: string
   readonly condition: string | undefined
+  /** Whether `from` lists tables that only `condition` joins. Without it, they are a cross product. */
+  readonly isJoinedByCondition: boolean
   readonly groupBy: string | undefined
   readonly having: string | undefined
 }
@@ -37,7 +39,10 @@ export function splitQuery(text: string): QueryParts | undefined {
     const end = outer.find((at) => at > start && ENDS.has(sql.word(at)))
     return sql.slice(sql.skip(start + 1, 'BY'), end)
   }
+  const where = find('WHERE', from) ?? from
+  const isProduct = (at: number) => [',', 'CROSS'].includes(sql.word(at))
   return {
+    isJoinedByCondition: outer.some((at) => at > from && at < where && isProduct(at)),
     ctes: text.slice(0, sql.tokens[select]?.start).trim(),
     items: sql.split(sql.skip(select + 1, 'ALL', 'DISTINCT'), from).map(removeAlias),
     from: clause('FROM') ?? '',

@@ -2,6 +2,7 @@ import { compareNodes } from '../compare/state-mismatch.js'
 import type { Evidence } from '../core/history.js'
 import type { Plan } from '../core/plan.js'
 import { listReplicas } from '../core/replicas.js'
+import { parseKey } from '../core/state.js'
 import type { Oracle } from '../core/verdict.js'
 import { normalizeIdentifier } from '../sql/identifiers.js'
 import { significantTokens } from '../sql/lexer.js'
@@ -18,7 +19,7 @@ function listOtherObjects({
   if (code !== 'nodes-diverge' || facts?.detail !== undefined || !evidence.plan.volatileColumns)
     return new Set()
   const keys = compareNodes(evidence).flatMap((difference) => difference.keys)
-  return new Set(keys.filter((key) => !key.endsWith(`:${facts?.name}`)))
+  return new Set(keys.filter((key) => !parseKey(key).key.endsWith(`:${facts?.name}`)))
 }
 
 /** Makes the oracle ignore the other diverged objects, so that reduction keeps the one that was reported. */

@@ -53,8 +53,8 @@ test('a kill without an effect proves nothing, and the running node is not wiped
   expect(await project.replay(MIGRATION, 3, '--faults rebuild-follower')).toContain(
     'could not verify that rows and objects survive "rebuild"',
   )
-  expect(await project.replay('-- @fault rebuild all\nSELECT 1;', 2)).toContain('would delete data')
-  expect(await project.replay('-- @fault kill n9\nSELECT 1;', 2)).toContain('names no node')
+  expect(await project.replay('-- @fault rebuild all\nSELECT 1;', 3)).toContain('would delete data')
+  expect(await project.replay('-- @fault kill n9\nSELECT 1;', 3)).toContain('names no node')
   expect(await project.replay(MIGRATION, 2, '--faults pause-leader')).toContain('needs "pause"')
   expect(await project.replay(MIGRATION, 2, '--faults kill-leadr')).toContain('choose from')
   for (const node of ['n1', 'n2', 'n3'])

@@ -4,6 +4,7 @@ import { listNeededActions } from '../../core/fault-step.js'
 import type { Plan } from '../../core/plan.js'
 import { listFaultActions, type Target } from '../../core/target.js'
 import { usesSecondLogin } from '../../core/tenants.js'
+import { findFinalDrops } from '../../execute/earlier-states.js'
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
 import { insertFaults } from '../../generate/faults/insert-faults.js'
 import { attachesLake, insertLakeFaults } from '../../generate/faults/lake-faults.js'
@@ -13,7 +14,7 @@ import type { NamedCase } from './files/replay-case.js'
 
 /**
  * Adds the scenarios of `--faults` to each case that has no fault steps of its own. Throws UsageError
- * if the subject cannot take one of a case's faults.
+ * if the subject cannot take one of them.
  */
 export function addFaultsToCases(
   cases: readonly NamedCase[],
@@ -24,14 +25,9 @@ export function addFaultsToCases(
   const faults = [...new Set(names?.split(',').map((name) => name.trim()))].flatMap((name) =>
     resolveScenario(name, nodes),
   )
-  const all = cases.map((one) => (faults.length > 0 ? addFaults(one, faults) : one))
-  for (const { name, loaded } of all)
-    for (const step of loaded.case.plan.steps) {
-      const reason = step.kind === 'fault' && explainImpossibleFault(step.fault, subject)
-      if (reason)
-        throw new UsageError(`${name}: the fault ${reason}.`, 'See docs/reference/faults.md.')
-    }
-  return all
+  const [reason] = faults.flatMap((fault) => explainImpossibleFault(fault, subject) ?? [])
+  if (reason) throw new UsageError(`The fault ${reason}.`, 'See docs/reference/faults.md.')
+  return cases.map((one) => (faults.length > 0 ? addFaults(one, faults) : one))
 }
 
 function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
@@ -39,9 +35,10 @@ function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
   const { plan: given, header } = loaded.case
   if (given.steps.length === 0) return one
   if (
+    given.clients?.some(({ program }) => program === 'faults') ||
     given.steps.some((step) => step.kind === 'fault' && listNeededActions(step.fault).length > 0)
   ) {
-    const remark = 'skipping --faults, because the file has its own @fault steps'
+    const remark = 'skipping --faults, because the file has its own faults'
     return { ...one, loaded: { ...loaded, remarks: [...(loaded.remarks ?? []), remark] } }
   }
   if (given.clients || usesSecondLogin(given))
@@ -71,11 +68,12 @@ function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
 
 /**
  * A recovery, a backup and the read of a damaged node test only what exists by then. So a restart in the
- * middle is repeated after the last statement, and the other two are postponed until then.
+ * middle is repeated after the last statement before the final DROPs, and the other two are postponed until then.
  */
 function insertIntoFile(plan: Plan, faults: readonly Fault[]): Plan {
-  const { starts, end } = spreadPositions(plan, faults.length)
-  const { length } = plan.steps
+  const length = findFinalDrops(plan) ?? plan.steps.length
+  const head = { ...plan, steps: plan.steps.slice(0, length) }
+  const { starts, end } = spreadPositions(head, faults.length)
   const first = insertFaults(plan, faults, {
     starts: starts.map((start, at) => (faults[at]?.action === 'backup' ? length : start)),
     end: faults.at(-1)?.action === 'corrupt' ? length : end,
@@ -83,7 +81,7 @@ function insertIntoFile(plan: Plan, faults: readonly Fault[]): Plan {
   const again = faults.filter(
     ({ action }, at) => RESTARTS.includes(action) && starts[at] !== length,
   )
-  const last = first.steps.length
+  const last = first.steps.length - (plan.steps.length - length)
   return again.length === 0
     ? first
     : insertFaults(first, again, { starts: again.map(() => last), end: last })

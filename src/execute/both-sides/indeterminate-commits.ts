@@ -1,6 +1,7 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { determinedBy } from '../../compare/determined/determine.js'
 import { findDifferingCells } from '../../compare/rows/differing-cells.js'
+import { listComparableStates } from '../../compare/state-mismatch.js'
 import type { Check, CheckRecord } from '../../core/check.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { isSuccess, type Outcome } from '../../core/outcome.js'
@@ -8,6 +9,7 @@ import { mapStatements, type Plan } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { Statement } from '../../core/statement.js'
 import { isAbsent } from '../../targets/absent.js'
+import { listDifferingObjects } from '../../values/compare/states.js'
 import { findLostOutcome, isLostCommit } from '../ends-connection.js'
 
 /** If a plan has more indeterminate commits than this, none of them is resolved. */
@@ -160,10 +162,8 @@ function measureOutcomeDistance(
     : DISTANCE.reporting
 }
 
-function hasStateDiverged({ state: [one] }: History, { state: [other] }: History): boolean {
-  if (one?.kind !== 'state' || other?.kind !== 'state') return false
-  const names = new Set([...one.objects.keys(), ...other.objects.keys()])
-  return [...names].some((name) => one.objects.get(name) !== other.objects.get(name))
+function hasStateDiverged(one: History, other: History): boolean {
+  return listDifferingObjects(listComparableStates(one, other)).length > 0
 }
 
 /**

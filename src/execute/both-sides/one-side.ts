@@ -17,6 +17,12 @@ import { followReference, listOracleChecks } from './oracle-checks.js'
 import { buildWithheldHistory, hasCrashed } from './reference-crash.js'
 import { selectOraclesForLogins, selectTargetForLogins } from './tenants.js'
 import type { TrialSettings } from './trial-settings.js'
+import {
+  hasUnfinishedState,
+  listUnasked,
+  listUnfinishedChecks,
+  listUnfinishedSteps,
+} from './withheld.js'
 
 /** Runs a plan on the target's crash screen. Concurrent clients cannot be screened: their statements depend on the target's results. */
 export async function runOnCrashScreen(
@@ -87,7 +93,9 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
       : side.watch
   const execute = () => executePlan(plan, target, { ...execution, watch })
   const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
-  const history = await (outlast ? outlast(execute) : execute())
+  const ran = await (outlast ? outlast(execute) : execute())
+  const unasked = listUnasked(plan, ran, screened)
+  const history = unasked.length > 0 ? { ...ran, unasked } : ran
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
     const settings = { ...side.settings, retriesHang: false }
     return executeOnTarget(plan, target, { ...side, settings, scope: undefined })
@@ -104,11 +112,12 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
 
 /** Builds the options for executing a plan on one target. */
 export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide): Execution {
-  const { settings, scope = settings.nextScope(), oracles, profile, watch } = side
+  const { settings, scope = settings.nextScope(), oracles, profile, watch, screened } = side
   const { programs } = settings
   // A reference with the same profile as the subject does not need to emulate it.
   const dialect = target.facts.profile === profile?.name ? undefined : profile
   const isRetried = settings.retriesHang && !profile && !plan.clients && !target.writersWait
+  const unfinished = new Set(listUnfinishedChecks(screened).map(({ statement }) => statement.sql))
   return {
     scope,
     limits: {
@@ -119,20 +128,24 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     },
     nowNs: settings.nowNs,
     opensInOrder: settings.opensInOrder,
-    readState: oracles.some(
-      ({ readsState, name }) =>
-        readsState && (name !== NODE_ORACLE || target.facts.nodes.length > 1),
-    ),
+    withheldSteps: listUnfinishedSteps(plan, screened),
+    statePoints: screened?.state[0]?.kind === 'state' ? (screened.statePoints ?? []) : undefined,
+    readState:
+      !hasUnfinishedState(screened) &&
+      oracles.some(
+        ({ readsState, name }) =>
+          readsState && (name !== NODE_ORACLE || target.facts.nodes.length > 1),
+      ),
     stateOptions: {
       volatileColumns: plan.volatileColumns,
       ...(hasFaultSteps(plan) && { isAfterFault: true }),
-      expected: side.isAlone ? [] : (side.screened?.state ?? 'unknown'),
+      expected: side.isAlone ? [] : (screened?.state ?? 'unknown'),
       isLagWaitShort: settings.isLagWaitShort,
       signal: settings.signal,
     },
-    checks: collectOracleChecks(plan, target, side).flatMap((one) =>
-      followReference(one, side.screened),
-    ),
+    checks: collectOracleChecks(plan, target, side)
+      .flatMap((one) => followReference(one, screened))
+      .filter(({ statement }) => !unfinished.has(statement.sql)),
     watch,
     programs,
     allowedRows:

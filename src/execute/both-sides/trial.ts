@@ -1,7 +1,13 @@
 import { findNondeterministicResults } from '../../compare/unrepeated.js'
 import type { Evidence, History } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
-import { type Mismatch, mismatchesIn, type Oracle, type Verdict } from '../../core/verdict.js'
+import {
+  buildInconclusive,
+  type Mismatch,
+  mismatchesIn,
+  type Oracle,
+  type Verdict,
+} from '../../core/verdict.js'
 import { isAbsent } from '../../targets/absent.js'
 import { pinToNode } from '../turn.js'
 import { buildConcurrentEvidence } from './concurrent-evidence.js'
@@ -196,18 +202,21 @@ export function judgeWithOracles(
 ): Trial {
   const evidence = markUpstreamBug(asRun, oracles, profile)
   const isCrashed = !evidence.concurrent && hasCrashed(evidence.reference)
-  const able = selectOraclesForPlan(evidence.plan, oracles).filter(
-    (oracle) => oracle.appliesTo?.(evidence, profile) ?? true,
-  )
-  const judge = (oracle: Oracle): Verdict =>
-    isCrashed
-      ? { kind: 'inconclusive', because: REFERENCE_CRASHED, ignored: [] }
-      : judgeSubject(oracle, evidence, profile)
-  return {
-    evidence,
-    verdicts: able.map((oracle) => ({ oracle, verdict: judge(oracle) })),
-    notJudgedBy: oracles.filter((oracle) => !able.includes(oracle)),
+  const judge = (oracle: Oracle): Verdict | undefined => {
+    const unasked = evidence.subject.unasked?.filter((one) => one.oracle === oracle.name) ?? []
+    const gaps = unasked.map(({ oracle: _, ...gap }) => gap)
+    if (oracle.appliesTo?.(evidence, profile) === false)
+      return gaps[0] && { ...buildInconclusive(gaps[0].because, gaps), isOutOfScope: true }
+    if (isCrashed) return buildInconclusive(REFERENCE_CRASHED)
+    const verdict = judgeSubject(oracle, evidence, profile)
+    return gaps.length > 0 ? { ...verdict, ignored: [...verdict.ignored, ...gaps] } : verdict
   }
+  const verdicts = selectOraclesForPlan(evidence.plan, oracles).flatMap((oracle) => {
+    const verdict = judge(oracle)
+    return verdict ? { oracle, verdict } : []
+  })
+  const notJudgedBy = oracles.filter((oracle) => !verdicts.some((one) => one.oracle === oracle))
+  return { evidence, verdicts, notJudgedBy }
 }
 
 /** Like Promise.all, but waits for both promises to settle before throwing. */

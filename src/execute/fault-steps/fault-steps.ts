@@ -5,6 +5,7 @@ import { STORAGE_NODE } from '../../core/node-control.js'
 import type { Plan } from '../../core/plan.js'
 import type { StateOptions } from '../../core/state.js'
 import type { Limits, Relocation } from '../../core/target.js'
+import type { EarlierStates } from '../earlier-states.js'
 import type { OpenSessions } from '../open-sessions.js'
 import { ActiveFault } from './active-fault.js'
 import { countNodes, explainImpossibleFault, getClusterFacts } from './choose-nodes.js'
@@ -20,6 +21,7 @@ interface FaultContext {
   readonly sessions: OpenSessions
   readonly limits: Limits
   readonly stateOptions?: StateOptions
+  readonly earlier?: EarlierStates
   /** Otherwise the target is a reference, and only repeats the step's `effect`. */
   readonly injectsFaults?: boolean
 }
@@ -48,12 +50,34 @@ export class FaultSteps {
     return this.all.map(({ record }) => record)
   }
 
+  /** Ends the active fault, and executes the step. The state is read after each recovery. */
   async execute(step: FaultStep, stepIndex: number): Promise<SessionEffect> {
-    const { fault, session } = step
     const lost = new LostSessions(this.context.sessions, this.context.limits)
-    const running = { stepIndex, fault, lost }
-    if (!this.context.injectsFaults) return this.repeatEffect(getEffect(step), running)
+    const running = { stepIndex, fault: step.fault, lost }
     await this.recover(lost)
+    if (listNeededActions(step.fault).length > 0) await this.readRecoveredState(stepIndex)
+    const effect = await (this.context.injectsFaults
+      ? this.perform(step, running)
+      : this.repeatEffect(getEffect(step), running))
+    await this.readRecoveredState(stepIndex + 1)
+    return effect
+  }
+
+  /** Reads the state on the nodes that no fault holds down. */
+  async readState(point: number): Promise<void> {
+    await this.context.earlier?.read(point, this.context.sessions, this.active?.addresses)
+  }
+
+  /** A reference cannot know when the subject recovers, so it reads around every fault step. */
+  private async readRecoveredState(point: number): Promise<void> {
+    const ended = this.all.filter((one) => one !== this.active && !('recoveredAt' in one.record))
+    for (const one of ended) one.record = { ...one.record, recoveredAt: point }
+    const isDue = this.context.injectsFaults ? ended.length > 0 && !this.active : true
+    if (isDue && point < this.plan.steps.length) await this.readState(point)
+  }
+
+  private async perform({ fault, session }: FaultStep, running: Running): Promise<SessionEffect> {
+    const { lost } = running
     if ('node' in fault) await this.inject(fault.node, running)
     if (fault.action === 'storage-outage')
       await this.begin([STORAGE_NODE], running)?.inject(listNeededActions(fault))

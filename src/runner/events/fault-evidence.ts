@@ -1,5 +1,7 @@
 import type { FaultRecord, History } from '../../core/history.js'
 import { LAKE_ORACLE } from '../../core/lake-audit.js'
+import { listObjectKeys, listReplicas } from '../../core/replicas.js'
+import { parseKey } from '../../core/state.js'
 import {
   FAILOVER_ORACLE,
   GUARANTEES_ORACLE,
@@ -20,7 +22,8 @@ export function explainUnverifiedFault(fault: FaultRecord, trial: Trial): string
     (fault.states && explainAbsent(trial, GUARANTEES_ORACLE, 'compare the servers')) ??
     explainUncomparedNodes(trial) ??
     explainUncheckedData(fault, trial) ??
-    explainUncheckedRecovery(trial)
+    explainUncheckedRecovery(trial) ??
+    explainNoObjects(fault, trial)
   )
 }
 
@@ -52,6 +55,17 @@ function explainUncheckedData(fault: FaultRecord, trial: Trial): string | undefi
   if (fault.action === 'backup' && fault.states) return undefined
   if (findVerdict(trial, NODE_ORACLE) && sparesNode(fault, subject)) return undefined
   return explainUndecided(trial, 'state', 'compare the final state with a reference')
+}
+
+/** The first state that was compared after the recovery must have an object: empty states always agree. */
+function explainNoObjects(fault: FaultRecord, { evidence }: Trial): string | undefined {
+  const { reference, subject } = evidence
+  if (fault.states || subject.lakeReads) return undefined
+  const point = subject.statePoints?.find((one) => one >= (fault.recoveredAt ?? Infinity))
+  const keys = listObjectKeys(listReplicas([...reference.state, ...subject.state]))
+  return keys.some((key) => parseKey(key).point === point)
+    ? undefined
+    : 'the case had no object that went through the fault and was then compared'
 }
 
 /** Nodes that all had the same fault may all have lost the same data, and still agree. */

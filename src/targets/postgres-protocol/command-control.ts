@@ -29,6 +29,8 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   /** For each fault, a command that succeeds once it is in effect. It replaces goldeneye's own check. */
   readonly verify?: Readonly<Partial<Record<VerifiedAction, string>>>
   readonly damages?: readonly Damage[]
+  /** Set by `--faults corrupt-follower`, never by the config file. */
+  readonly allowsCorruption?: boolean
   /** The address of the separate server that `restore` creates. */
   readonly restoreAddress?: string
   readonly quorum?: boolean
@@ -163,6 +165,7 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
       restart: commands.restartWithin,
     },
     damages: commands.damages ?? DAMAGES,
+    allowsCorruption: commands.allowsCorruption,
     nameAt,
     addressOf: (node) => addresses.get(node),
     leader: findLeader,

@@ -5,6 +5,7 @@ import type { Evidence, History } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import { type Plan, type Step, statementsOf } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
+import { parseKey } from '../../core/state.js'
 import { statement } from '../../core/statement.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import {
@@ -174,6 +175,7 @@ async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
   const states = [reference, subject].flatMap(listStateObjectsPerNode)
   return states
     .flatMap((objects) => [...objects.keys()])
+    .filter((name) => parseKey(name).point === undefined)
     .filter((name) => name.startsWith(ROWS) && !unrepeated?.objects.includes(name))
     .find((name) => new Set(states.map((objects) => objects.get(name))).size > 1)
     ?.slice(ROWS.length)

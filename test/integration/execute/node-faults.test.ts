@@ -31,6 +31,7 @@ async function setUp(overrides: Partial<NodeCommands> = {}) {
   const commands: NodeCommands = {
     ...{ nodes: { n1: address }, healed: 'true', verify: { kill: 'true', corrupt: 'true' } },
     ...{ kill: log('kill'), start: log('start'), corrupt: log('{damage}'), reseed: log('reseed') },
+    allowsCorruption: true,
     ...{ restore: log('restore'), 'discard-restore': log('discard'), ...overrides },
   }
   const endpoints = parsePgUrl(`postgres://me@${address}/db`, { environment: {} })
@@ -54,6 +55,15 @@ test('a corrupted node gets a supported damage, and the repair reseeds it withou
   expect(result).toMatchObject({ outcome: { kind: 'done' }, damage: 'stale-snapshot' })
   expect(await faults.repair()).toMatchObject({ kind: 'done' })
   expect(listCalls()).toEqual(['kill', 'stale-snapshot', 'reseed'])
+})
+
+test('the corrupt command never runs without its opt-in, whoever asks for it', async () => {
+  const { faults, listCalls } = await setUp({ allowsCorruption: undefined })
+  expect((await faults.perform('corrupt', 'n1', {})).outcome).toMatchObject({
+    message: expect.stringContaining('--faults corrupt-follower'),
+  })
+  await faults.repair()
+  expect(listCalls()).toEqual([])
 })
 
 test('a failed start is a refusal only after corruption', async () => {

@@ -66,18 +66,23 @@ export class BothSides {
       plan,
       buildExecutionOptions(plan, reference, { ...this.common, profile }),
     )
-    if (subject.crashScreen) {
-      const records = await onReference
-      const history = { target: reference.facts, records, state: [] }
-      // A readable state proves that the reference survived an internal error in the last step.
-      if (hasCrashed(history) && hasCrashed({ ...history, state: await this.reference.state() }))
-        throw new TargetLost(reference.facts.name, WITHHELD_REASON)
+    const screened = subject.crashScreen && {
+      target: reference.facts,
+      records: await onReference,
+      state: [],
     }
+    // A readable state proves that the reference survived an internal error in the last step.
+    if (
+      screened &&
+      hasCrashed(screened) &&
+      hasCrashed({ ...screened, state: await this.reference.state() })
+    )
+      throw new TargetLost(reference.facts.name, WITHHELD_REASON)
     const running = [
       onReference,
       this.subject.run(
         plan,
-        buildExecutionOptions(plan, subject, { ...this.common, profile: undefined }),
+        buildExecutionOptions(plan, subject, { ...this.common, profile: undefined, screened }),
       ),
     ] as const
     await Promise.allSettled(running) // Let both sides finish before throwing.
