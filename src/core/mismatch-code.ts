@@ -160,6 +160,8 @@ export interface MismatchFacts {
   readonly cell?: { readonly expected: string | null; readonly actual: string | null }
   /** For a regression, what the recorded server returned, such as `SQLSTATE 23505`. */
   readonly previous?: string
+  /** If several cases lost their connections at once: the name and the last statement of each. */
+  readonly inFlight?: readonly string[]
   /** The printed cells of one wrong row. Absent if the row is too long for a headline. */
   readonly expectedRow?: readonly string[]
   readonly actualRow?: readonly string[]

@@ -13,6 +13,7 @@ const factsSchema = z
     type: z.string(),
     cell: z.object({ expected: z.string().nullable(), actual: z.string().nullable() }),
     previous: z.string(),
+    inFlight: texts,
     expectedRow: texts,
     actualRow: texts,
     sides: texts,

@@ -272,9 +272,12 @@ class Campaign {
   private createConcurrency(): Concurrency<PlannedCase, CaseRun> | undefined {
     const { workers, refusals, tell } = this.options
     if (!workers || this.caseJudge) return undefined
-    // A workload's first case shows what an unknown server rejects, so it runs alone.
+    // A workload's first case shows what an unknown server rejects, so it runs alone. So does the
+    // case after a lost connection, because workers do not wait for the server to come back.
     const mayShare = ({ id, plan }: PlannedCase): boolean =>
-      (refusals === undefined || this.tried.has(id.workload)) && this.workerCases.mayShare(plan)
+      !this.sides.subject.isSuspect &&
+      (refusals === undefined || this.tried.has(id.workload)) &&
+      this.workerCases.mayShare(plan)
     return {
       workers,
       mayShare,
@@ -296,10 +299,8 @@ class Campaign {
     const startedMs = nowMs()
     this.current = id
     const part = await this.workerCases.run(planned, sides, {
-      ...settings,
-      timeoutMs: this.getTimeoutMs(id.workload),
-      onStep: this.findings.settings.onStep,
-      onLost: (lost) => this.findings.lost(lost, id),
+      settings: { ...settings, timeoutMs: this.getTimeoutMs(id.workload) },
+      watch: this.findings.watchWorker(id),
     })
     return part && { part, elapsedMs: nowMs() - startedMs }
   }
@@ -314,8 +315,8 @@ class Campaign {
       const trial = await this.caseJudge.run(id, plan)
       return this.recordCoverage(id, trial)
     }
-    const disturbed = this.workerCases.findDisturbedAttempt(id)
-    if (disturbed) await this.findings.consider(disturbed, id)
+    for (const [from, trial] of this.workerCases.takeDisturbedAttempts())
+      await this.findings.consider(trial, from)
     const startedMs = this.options.nowMs()
     const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
     const part = ran?.part ?? (await trials.run(plan))

@@ -10,6 +10,8 @@ import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.
 import { CatalogLock } from '../execute/sharing/catalog-lock.js'
 import type { EventBody } from '../report/events.js'
 import { isAbsent } from '../targets/absent.js'
+import { findEndStateLoss } from '../triage/delayed-crash.js'
+import type { WorkerWatch } from '../triage/losses.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import { mustRunAlone } from './exclusive-access.js'
 import type { PlannedCase } from './generated-cases.js'
@@ -35,7 +37,7 @@ type WorkerSettings = CampaignSettings & {
 export class WorkerCases {
   /** The subject of each worker's latest case, which knows how long it has been silent. */
   private readonly subjects = new Map<Sides, ReconnectingTarget>()
-  private readonly disturbed = new WeakMap<CaseId, Trial>()
+  private readonly disturbed = new Map<CaseId, Trial>()
   private readonly catalogLock: CatalogLock | undefined
   private readonly hasPrivateDatabases: boolean
 
@@ -67,7 +69,7 @@ export class WorkerCases {
   async run(
     { id, plan }: PlannedCase,
     sides: Sides,
-    settings: TrialSettings,
+    { settings, watch }: { readonly settings: TrialSettings; readonly watch: WorkerWatch },
   ): Promise<SupportedTrial | undefined> {
     const { nowMs, oracles, refusals, grammar, pause, stop, reruns } = this.options
     // A worker does not wait for a lost subject. Its case runs again alone, and waits then.
@@ -78,20 +80,26 @@ export class WorkerCases {
       awayMsMax: -1,
     })
     this.subjects.set(sides, subject)
+    const { onStep, onLost } = watch
     const trials = new SupportedTrials({
       sides: { ...sides, subject },
       oracles,
       refusals,
       grammar,
       reruns,
-      settings: { ...settings, catalogLock: this.catalogLock },
+      settings: { ...settings, onStep, onLost, catalogLock: this.catalogLock },
       untilReached: (act) => act(),
     })
     const part = await ignoreLossOrInterrupt(() => trials.run(plan))
-    const trouble = part && this.findInterference(plan, part.trial)
+    const isSuspect = watch.end(part !== undefined && isAnsweredAndCorrect(part.trial))
+    if (!part) return undefined
+    const trouble = isSuspect
+      ? { what: 'met a lost connection', steps: listUnansweredSteps(part.trial) }
+      : this.findInterference(plan, part.trial)
     if (!trouble) return part
     const detail = `${id.workload} #${id.index} ${trouble.what} while other cases ran, so it runs again alone`
     this.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+    if (trouble.steps.length === 0) return undefined
     const rest = await ignoreLossOrInterrupt(() =>
       judgeUndisturbedSteps(part.trial, trouble.steps, { sides, settings, oracles }),
     )
@@ -99,21 +107,30 @@ export class WorkerCases {
     return undefined
   }
 
-  /** Returns a case's disturbed attempt if it has other mismatches, which may not recur when it runs alone. */
-  findDisturbedAttempt(id: CaseId): Trial | undefined {
-    return this.disturbed.get(id)
+  /** Returns the disturbed attempts that have other mismatches, which may not recur when their cases run alone. */
+  takeDisturbedAttempts(): readonly (readonly [CaseId, Trial])[] {
+    const all = [...this.disturbed]
+    this.disturbed.clear()
+    return all
   }
 
   private findInterference(plan: Plan, trial: Trial): Interference | undefined {
     // Workers that the user did not ask for must not turn the server's connection limit into a finding.
     if (this.options.workers?.isAutomatic && hasFailedLogin(trial))
-      return {
-        what: 'could not log in',
-        steps: trial.evidence.subject.records.filter(({ outcomes }) =>
-          outcomes.some(({ kind }) => kind === 'unknown'),
-        ),
-      }
+      return { what: 'could not log in', steps: listUnansweredSteps(trial) }
     const steps = this.catalogLock && mustRunAlone(plan) ? listBlockedSteps(trial) : []
     return steps.length > 0 ? { what: 'found its database in use', steps } : undefined
   }
+}
+
+function listUnansweredSteps({ evidence }: Trial): readonly StepRecord[] {
+  return evidence.subject.records.filter(({ outcomes }) =>
+    outcomes.some(({ kind }) => kind === 'unknown'),
+  )
+}
+
+function isAnsweredAndCorrect(trial: Trial): boolean {
+  const isAnswered =
+    listUnansweredSteps(trial).length === 0 && !findEndStateLoss(trial.evidence.subject)
+  return isAnswered && !findFirstMismatch(trial)
 }

@@ -17,7 +17,7 @@ import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-
 import { isSystematicMismatch } from './identity/difference-key.js'
 import type { Investigation } from './investigate/investigation.js'
 import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
-import { Losses } from './losses.js'
+import { Losses, type WorkerWatch } from './losses.js'
 import type { Queue, WaitingDifference } from './queue.js'
 import type { Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
@@ -192,8 +192,15 @@ export class Findings {
   }
 
   /** Called for any statement that the subject never answered, including goldeneye's internal ones. */
-  lost(lost: LostConnection, from?: CaseId): void {
-    if (!this.options.settings.signal?.aborted) this.losses.add(lost, from)
+  lost(lost: LostConnection): void {
+    if (!this.options.settings.signal?.aborted) this.losses.add(lost)
+  }
+
+  /** Starts a case that runs concurrently with others. */
+  watchWorker(from: CaseId): WorkerWatch {
+    const watch = this.losses.watchWorker(from)
+    const { signal } = this.options.settings
+    return { ...watch, onLost: (lost) => (signal?.aborted ? undefined : watch.onLost(lost)) }
   }
 
   /** Queues one difference. */

@@ -1,5 +1,6 @@
 import { compareOutcomes } from '../compare/compare-outcomes.js'
 import { type Difference, describeOutcome } from '../compare/describe.js'
+import { clipLine } from '../core/clip.js'
 import { LOST_SINCE } from '../core/compat/findings.js'
 import { TargetLost } from '../core/errors.js'
 import type { Evidence, History, StepRecord } from '../core/history.js'
@@ -13,11 +14,12 @@ import { findFirstMismatch, judgeWithOracles } from '../execute/both-sides/trial
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import { type FoundMismatch, getCulpritSql } from './identity/signature.js'
+import type { JointLoss } from './joint-loss.js'
 import { unanswered } from './unanswered.js'
 
 /** Describes a lost connection as a mismatch, using the reference's result if it is available. */
 export function buildLossMismatch(
-  { records }: LostConnection,
+  { records, inFlight }: JointLoss,
   profile: Profile,
   reference?: StepRecord,
 ): Mismatch {
@@ -30,7 +32,9 @@ export function buildLossMismatch(
   const difference =
     compared.kind === 'different' ? compared.difference : describeNoResponse(last?.outcomes[index])
   const left = answer ? {} : { reference: 'not compared' }
-  return { kind: 'mismatch', ...difference, ...left, stepIndex: last?.stepIndex, ignored: [] }
+  const joint = inFlight && { facts: { ...difference.facts, inFlight } }
+  const place = { stepIndex: last?.stepIndex, ignored: [] }
+  return { kind: 'mismatch', ...difference, ...left, ...joint, ...place }
 }
 
 function describeNoResponse(outcome: Outcome | undefined): Difference {
@@ -86,6 +90,14 @@ export function describeObservation(
   return isLast
     ? `${summary}${LOST_SINCE}${lowercaseFirstLetter(because.reason)}`
     : `${summary}; the server kept running, but became unreachable before a rerun`
+}
+
+const IN_FLIGHT_SHOWN_MAX = 300
+
+/** Names the statements of the concurrent cases, any of which may have crashed the server. */
+export function listInFlight({ facts }: Pick<Mismatch, 'facts'>): string {
+  const all = facts?.inFlight?.map((one) => clipLine(one, IN_FLIGHT_SHOWN_MAX))
+  return all ? `; in flight were ${all.join(' and ')}` : ''
 }
 
 /**

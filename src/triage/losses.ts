@@ -14,9 +14,17 @@ import type { KnownDifferences } from './accepted/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
 import { hasReconnected, listCaseDifferences } from './differences.js'
 import { getCulpritSql } from './identity/signature.js'
-import { buildLossMismatch, describeObservation, getLostSql, judgeLostConnection } from './loss.js'
+import type { CaseLoss } from './joint-loss.js'
+import {
+  buildLossMismatch,
+  describeObservation,
+  getLostSql,
+  judgeLostConnection,
+  listInFlight,
+} from './loss.js'
 import { appendToPreviousPlan, isUnsentAlone } from './own-losses.js'
 import type { WaitingDifference } from './queue.js'
+import { Suspects } from './suspects.js'
 import { DeadlinePassed } from './trial-deadline.js'
 import { isConclusiveWithoutRerun, isUnanswered, unanswered } from './unanswered.js'
 
@@ -36,20 +44,21 @@ type LogLoss = (
   from: CaseId,
 ) => void
 
-interface Loss {
-  readonly lost: LostConnection
-  readonly from: CaseId
+/** Follows a case that runs concurrently with others. */
+export interface WorkerWatch extends Required<Pick<TrialSettings, 'onStep' | 'onLost'>> {
+  /** Returns whether the case has to run again alone, because a connection was lost meanwhile. */
+  end(hasPassed: boolean): boolean
 }
 
 /** Tracks the statements that the subject never answered, both from cases and goldeneye's internal ones. */
 export class Losses {
   private from: CaseId = { workload: '', seed: '', index: 0 }
-  private waiting: Loss[] = []
+  private waiting: CaseLoss[] = []
   /**
    * The latest loss assumed to have ended only a session, and how many losses the subject had
    * survived by then.
    */
-  private harmless: (Loss & { readonly survived: number }) | undefined
+  private harmless: (CaseLoss & { readonly survived: number }) | undefined
   /** How often each statement text went unanswered. */
   private readonly times = new Map<string, number>()
   /** Hangs are counted together, because a race in the server hits a different statement each time. */
@@ -62,6 +71,7 @@ export class Losses {
   private reachedNs = 0n
   /** The plan that ran last on the subject. It is blamed for at most one lost connection. */
   private last: PlanProgress | undefined
+  private readonly suspects = new Suspects()
 
   constructor(
     private readonly sides: Sides,
@@ -80,7 +90,33 @@ export class Losses {
 
   answered(progress: PlanProgress): void {
     this.last = progress
+    this.suspects.markRerun(this.from)
     this.reached(progress)
+  }
+
+  watchWorker(from: CaseId): WorkerWatch {
+    this.from = from
+    this.last = undefined
+    this.suspects.begin(from)
+    return {
+      onStep: (progress) => this.suspects.advance(from, progress),
+      onLost: (lost) => this.addConcurrent(lost, from),
+      end: (hasPassed) => this.suspects.end(from, hasPassed),
+    }
+  }
+
+  private addConcurrent(lost: LostConnection, id?: CaseId): void {
+    const { subject } = this.sides
+    if (subject instanceof ReconnectingTarget) subject.isSuspect = true
+    const loss = { lost, from: id ?? this.from }
+    if (this.suspects.lose(loss, id)) this.log(loss)
+  }
+
+  private log({ lost, from }: CaseLoss): void {
+    const text = getLostSql(lost)
+    const mismatch = buildLossMismatch(lost, this.sides.profile)
+    this.written.add(text)
+    this.logLoss({ oracle: unanswered, mismatch }, text, from)
   }
 
   reached({ records: [first] }: Pick<History, 'records'>): void {
@@ -97,8 +133,16 @@ export class Losses {
     return hasReconnected(waiting.difference) || (completedNs > 0n && completedNs < this.reachedNs)
   }
 
-  add(asLost: LostConnection, from = this.from): void {
-    const { subject, profile } = this.sides
+  add(asLost: LostConnection): void {
+    const { from, suspects } = this
+    const { subject } = this.sides
+    if (suspects.hasRunningCases) {
+      this.addConcurrent(asLost)
+      return
+    }
+    // Until a suspect has run again, a lost internal statement only shows that the server is still down.
+    if (suspects.hasLosses && !this.last) return
+    suspects.convict(from)
     const lost = appendToPreviousPlan(this.last, asLost) ?? asLost
     this.last = undefined
     if (isUnsentAlone(lost)) return
@@ -111,9 +155,8 @@ export class Losses {
       this.harmless = { lost, from, survived: subject.survived }
       return
     }
-    this.written.add(text)
     this.waiting.push({ lost, from })
-    this.logLoss({ oracle: unanswered, mismatch: buildLossMismatch(lost, profile) }, text, from)
+    this.log({ lost, from })
   }
 
   /** Whether a difference was already logged when its connection was lost. */
@@ -155,8 +198,9 @@ export class Losses {
     const texts = new Set(
       seen.map(({ mismatch, evidence }) => getCulpritSql(mismatch, evidence.plan)),
     )
-    const isOpen = ({ lost }: Loss) => !texts.has(getLostSql(lost))
+    const isOpen = ({ lost }: CaseLoss) => !texts.has(getLostSql(lost))
     if (this.harmless && !isOpen(this.harmless)) this.harmless = undefined
+    this.settleSuspects(false)
     const open = [...this.waiting.splice(0), ...this.takeFatalLoss()].filter(isOpen)
     if (seen.some(({ mismatch }) => isOutage(mismatch))) return []
     const found: WaitingDifference[] = []
@@ -176,6 +220,7 @@ export class Losses {
   ) {
     const interrupted = this.investigated ? [this.investigated] : []
     this.investigated = undefined
+    this.settleSuspects(true)
     const lost = await this.beyond([], settings)
     return [...interrupted, ...lost, ...queue]
       .filter(({ difference }) => isConclusiveWithoutRerun(difference.mismatch))
@@ -183,17 +228,27 @@ export class Losses {
       .map((waiting) => {
         const isLast = interrupted.includes(waiting) || !this.hasRespondedSince(waiting)
         const isFatal = isLast && because instanceof TargetLost
-        const observed = describeObservation(waiting.difference.mismatch, because, isLast)
+        const { mismatch } = waiting.difference
+        const observed = describeObservation(mismatch, because, isLast) + listInFlight(mismatch)
         return { waiting, observed, isFatal }
       })
       .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
+  }
+
+  /** Queues the losses of concurrent cases that did not recur, or that could not be rerun. */
+  private settleSuspects(isOver: boolean): void {
+    const joint = this.suspects.take(isOver)
+    if (!joint || isUnsentAlone(joint.lost)) return
+    const text = getLostSql(joint.lost)
+    this.times.set(text, (this.times.get(text) ?? 0) + 1)
+    this.waiting.push(joint)
   }
 
   /**
    * Returns the seemingly harmless loss if the subject has been unreachable ever since. If triage
    * sent the statement, no case reports it.
    */
-  private takeFatalLoss(): readonly Loss[] {
+  private takeFatalLoss(): readonly CaseLoss[] {
     const { harmless, sides } = this
     if (!(sides.subject instanceof ReconnectingTarget) || !sides.subject.hasBeenAway) return []
     this.harmless = undefined

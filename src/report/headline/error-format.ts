@@ -57,6 +57,8 @@ export function describeLostConnection(finding: HeadlineInput): string {
   // The database may have crashed while the connection stays open.
   if (isProcessCrash(subject)) return `${summary}: ${getMismatchSql(finding) || 'a statement'}`
   const closed = isServerLost(finding.observed) ? 'server went down' : 'connection closed'
+  const inFlight = finding.mismatch.facts?.inFlight
+  if (inFlight) return `${closed} with ${inFlight.length} statements in flight`
   const error = parseFatalError(getMismatchStep(finding)?.subject)
   if (error)
     return `${closed}${describeContext(finding)}, after the error: ${getServerMessage(error)}`

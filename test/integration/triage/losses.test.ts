@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { TargetLost } from '../../../src/core/errors.js'
-import { planOfStatements, statementsOf } from '../../../src/core/plan.js'
+import { type CaseId, planOfStatements, statementsOf } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
 import { ReconnectingTarget } from '../../../src/execute/both-sides/reconnecting-target.js'
 import { tryPlan } from '../../../src/execute/both-sides/trial.js'
@@ -67,4 +67,63 @@ test('a lost internal statement does not count if time runs out and the server h
     return (await losses.left([], two.settings, undefined)).length
   }
   expect([await counted(false), await counted(true)]).toEqual([1, 0])
+})
+
+const IDS = [0, 1, 2].map((index) => ({ workload: 'w', seed: '1', index }))
+const idOf = (index: number) => IDS[index] as CaseId
+
+/** Three workers, whose cases use the same table name, lose their connections at the same moment. */
+async function loseThreeWorkers() {
+  const subject = lyingTarget(two.honest, (sql) => (sql.includes('AS lost') ? CLOSED : undefined))
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const losses = new Losses(sides, [], new KnownDifferences([]), () => undefined)
+  const planOf = (index: number) =>
+    planOfStatements(
+      [
+        `CREATE TABLE t AS SELECT ${index} AS i`,
+        `SELECT i + ${index} AS lost FROM \${schema}.t`,
+      ].map((sql) => statement(sql)),
+    )
+  const watches = [0, 1, 2].map((index) => losses.watchWorker(idOf(index)))
+  for (const [index, { onStep, onLost }] of watches.entries())
+    await tryPlan(planOf(index), sides, [], { ...two.settings, onStep, onLost })
+  expect(watches.map((watch) => watch.end(false))).toEqual([true, true, true])
+  const rerun = async (index: number, isLostAgain: boolean) => {
+    losses.begin(idOf(index))
+    await tryPlan(planOf(index), { ...sides, subject: isLostAgain ? subject : two.honest }, [], {
+      ...two.settings,
+      onStep: (progress) => losses.answered(progress),
+      onLost: (lost) => losses.add(lost),
+    })
+    return losses.beyond([], two.settings)
+  }
+  return { losses, rerun }
+}
+
+test('if the server is gone, one report names every statement in flight, and its case runs them all', async () => {
+  const { losses } = await loseThreeWorkers()
+  const [only, ...more] = await losses.left([], two.settings, GONE)
+  expect(more).toEqual([])
+  for (const index of [0, 1, 2])
+    expect(only?.observed).toContain(`w #${index}: SELECT i + ${index} AS lost`)
+  const outcomes = only?.waiting.trial.evidence.reference.records.flatMap((one) => one.outcomes)
+  expect(outcomes?.filter(({ kind }) => kind === 'error')).toEqual([])
+  const results = outcomes?.flatMap((one) =>
+    one.kind === 'rows' && one.columns[0]?.name === 'lost' ? one.rows : [],
+  )
+  expect(results).toEqual([['2'], ['4'], ['0']])
+})
+
+test('a case that loses its connection again when it runs alone clears the others', async () => {
+  const { rerun } = await loseThreeWorkers()
+  const found = [await rerun(0, false), await rerun(1, true), await rerun(2, false)]
+  expect(found.flat().map(({ from }) => from.index)).toEqual([1])
+})
+
+test('a crash that no case repeats alone still goes to triage', async () => {
+  const { rerun } = await loseThreeWorkers()
+  const found = [await rerun(0, false), await rerun(1, false), await rerun(2, false)]
+  expect(found.flat().map(({ difference }) => difference.mismatch.facts?.inFlight?.length)).toEqual(
+    [3],
+  )
 })
