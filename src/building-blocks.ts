@@ -150,7 +150,12 @@ export * from './compare/serial/attempts.js'
 export * from './compare/serial/order.js'
 export { oneSqlstate } from './compare/sqlstates.js'
 export { assertNodes, assertState } from './compare/state-assertions.js'
-export { buildStateMismatch, compareNodes, compareWithReference } from './compare/state-mismatch.js'
+export {
+  buildStateMismatch,
+  compareNodes,
+  compareWithReference,
+  listVaryingState,
+} from './compare/state-mismatch.js'
 export { type StatementOf, type Transaction, transactionsIn } from './compare/transactions.js'
 export { comparisonAt } from './compare/unrepeated.js'
 export { findUnreportedBegin } from './compare/unreported-transactions.js'
@@ -192,6 +197,7 @@ export * from './core/profile.js'
 export * from './core/protocol-test.js'
 export { listReplicas } from './core/replicas.js'
 export * from './core/server-report.js'
+export { isFatalMismatch } from './core/severity.js'
 export type * from './core/state.js'
 export * from './core/statement.js'
 export * from './core/target.js'

@@ -9,6 +9,7 @@ import {
   type Determined,
   type Evidence,
   type Gap,
+  isInternalError,
   isNotSent,
   isTimeout,
   LOCATION,
@@ -128,7 +129,11 @@ function isAbortedFirst(
   const before = reference.records.slice(0, stepIndex).findLast((one) => one.session === session)
   const [left, right] = [reference, subject].map(({ records }) => {
     const outcome = records[stepIndex]?.outcomes[answer]
-    return outcome?.kind === 'error' && /transaction is aborted/i.test(outcome.message)
+    return (
+      outcome?.kind === 'error' &&
+      /transaction is aborted/i.test(outcome.message) &&
+      !isInternalError(outcome)
+    )
   })
   return answer === 0 && before?.status === 'E' && !left && right === true
 }

@@ -11,15 +11,20 @@ import {
   findUnreportedBegin,
   type Gap,
   hasOneSidedEffect,
+  isFatalMismatch,
+  isInternalError,
   isSuccess,
+  listGaps,
   listPrimaryFailures,
   type Mismatch,
+  mismatchesIn,
   type Profile,
   questionIn,
   type StepRecord,
   statementAt,
   type Verdict,
   verdictOf,
+  waitsForAnother,
 } from '../../src/building-blocks.js'
 import { findCancelRace, findTruncationByCancel } from './cancel-races.js'
 import { type CaseRules, type ComparedAnswer, compareAnswers } from './compare-answers.js'
@@ -32,6 +37,8 @@ export interface ComparedStep {
   readonly answers: readonly ComparedAnswer[]
   /** Any result is accepted, because another oracle checks it or the reference is nondeterministic. */
   readonly isExempt?: boolean
+  /** The subject's crash, hang or internal error, which no rule for this step excuses. */
+  readonly fatal?: Mismatch
   /** Undefined if the transaction status is not compared. */
   readonly status?: Assertion<Mismatch>
 }
@@ -60,7 +67,26 @@ export function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRu
     (broken && addPostgresRule({ ...broken, stepIndex, ignored: [] }, evidence, profile))
   const verdict = ofWhole ?? combineAnswers(parts, evidence, stepIndex)
   const isUndetermined = verdict.kind === 'agree' && parts.answers.some((one) => one.isUndetermined)
-  return { ...parts, verdict, isExempt: asked !== undefined || isUndetermined }
+  const step = { ...parts, verdict, isExempt: asked !== undefined || isUndetermined }
+  const found = mismatchesIn(verdict)
+  const fatal =
+    found.find(isFatalMismatch) ?? findFatal(parts.answers, { evidence, stepIndex, profile })
+  if (!fatal || found.includes(fatal)) return { ...step, fatal }
+  return { ...step, fatal, verdict: verdictOf([...found, fatal], listGaps(verdict)) }
+}
+
+function findFatal(
+  answers: readonly ComparedAnswer[],
+  { evidence, stepIndex, profile }: { evidence: Evidence; stepIndex: number; profile: Profile },
+): Mismatch | undefined {
+  const last = evidence.subject.records[stepIndex]?.outcomes.at(-1)
+  if (last?.kind !== 'unknown' && !isInternalError(last)) return undefined
+  const fatal = answers
+    .flatMap(({ assertions }) => listPrimaryFailures(assertions))
+    .find(isFatalMismatch)
+  return fatal?.mismatch === 'hang' && waitsForAnother(evidence, stepIndex, profile)
+    ? undefined
+    : fatal
 }
 
 /** Collects the mismatches up to the first statement that ended differently on the two sides. */

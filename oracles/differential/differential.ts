@@ -4,6 +4,7 @@ import {
   buildStepGap,
   defineOracle,
   type Evidence,
+  endsSession,
   findCatalogRejection,
   type Gap,
   hasConsequences,
@@ -44,7 +45,7 @@ function compareSteps(evidence: Evidence, profile: Profile): readonly ComparedSt
 }
 
 /**
- * Ignores a step that may differ only because of an earlier one. A step that cannot be judged makes
+ * Ignores a step that may differ only because of an earlier one, unless it is fatal. A step that cannot be judged makes
  * the verdict inconclusive.
  */
 function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
@@ -55,7 +56,9 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
   let undecided: Inconclusive | undefined
   /** The step after which any later one may differ. */
   let causeOfAll: number | undefined
-  for (const [stepIndex, { verdict }] of compareSteps(evidence, profile).entries()) {
+  // Once the subject has lost a session, further losses are only consequences.
+  const firstLoss = evidence.subject.records.find(endsSession)?.stepIndex ?? Infinity
+  for (const [stepIndex, { verdict, fatal }] of compareSteps(evidence, profile).entries()) {
     // The run reports such a query as not executed. Its assertion fails, so `check` sees a regression.
     if (findCatalogRejection(evidence, stepIndex)) {
       ignored.push(buildStepGap('unsupported', stepIndex, 'the subject rejects this catalog query'))
@@ -63,7 +66,12 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
     }
     const cause = causeOfAll ?? affected.causeOf(stepIndex)
     if (cause === undefined) unaffected.add(stepIndex)
-    if (cause !== undefined && verdict.kind !== 'agree') {
+    const isOwn =
+      stepIndex === firstLoss ||
+      evidence.subject.records[stepIndex]?.isReopened ||
+      fatal?.mismatch !== 'crash'
+    if (cause !== undefined && fatal && stepIndex <= firstLoss && isOwn) mismatches.push(fatal)
+    else if (cause !== undefined && verdict.kind !== 'agree') {
       const because = `it may follow from the difference at step ${cause + 1}`
       ignored.push(buildStepGap('masked', stepIndex, because))
     } else {

@@ -3,6 +3,8 @@ import {
   describeOutcome,
   type Evidence,
   endsSession,
+  isFatalMismatch,
+  isInternalError,
   isNotSent,
   isTimeout,
   isUsableReference,
@@ -15,8 +17,24 @@ import {
 } from '../../src/building-blocks.js'
 import type { ComparedStep } from './compare-step.js'
 
-/** Lists the assertions of a compared step. A statement that was not sent has none. */
+/** Lists the assertions of a compared step. One of them fails for its crash, hang or internal error. */
 export function listStepAssertions(
+  evidence: Evidence,
+  stepIndex: number,
+  step: ComparedStep,
+): Assertion<Mismatch>[] {
+  const subject = evidence.subject.records[stepIndex]
+  if (!subject || followsLostConnection(evidence, subject)) return []
+  const all = assertStep(evidence, stepIndex, step)
+  const { fatal } = step
+  const isOfSubject = subject.outcomes.some((one) => one.kind === 'unknown' || isInternalError(one))
+  if (!fatal || !isOfSubject || all.some(({ failures }) => failures.some(isFatalMismatch)))
+    return all
+  return [...all, { name: 'other:fatal', failures: [fatal], stepIndex }]
+}
+
+/** A statement that was not sent has no assertions. */
+function assertStep(
   evidence: Evidence,
   stepIndex: number,
   step: ComparedStep,
@@ -27,7 +45,7 @@ export function listStepAssertions(
   ]
   const statement = statementAt(evidence.plan, stepIndex)
   if (!statement || !reference || !subject || !isUsableReference(reference)) return []
-  if (subject.outcomes.some(isNotSent) || followsLostConnection(evidence, subject)) return []
+  if (subject.outcomes.some(isNotSent)) return []
   const mismatches = mismatchesIn(step.verdict)
   const all = assertConnection(reference, subject, mismatches)
   // A response with a status was read to its end, even if a part of it was invalid.

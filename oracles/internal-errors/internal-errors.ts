@@ -3,6 +3,7 @@ import {
   defineOracle,
   describeOutcome,
   type Evidence,
+  type Mismatch,
   type Outcome,
   type Verdict,
 } from '../../src/building-blocks.js'
@@ -26,21 +27,24 @@ function judgeInternalErrors({ subject }: Evidence): Verdict {
     const failure = outcomes.find(
       (one) => INTERNAL.test(getErrorMessage(one)) || FATAL.test(getErrorMessage(one)),
     )
-    if (!failure) continue
-    return {
-      kind: 'mismatch',
-      mismatch: failure.kind === 'unknown' ? 'crash' : 'invariant',
-      stepIndex,
-      code: 'internal-error',
-      // The message is part of the finding's id, so that each DuckDB bug gets its own id.
-      facts: { detail: extractErrorDetail(failure) },
-      summary: `an internal error, ${extractErrorDetail(failure)}`,
-      reference: 'any other answer',
-      subject: describeOutcome(failure),
-      ignored: [],
-    }
+    if (failure) return buildInternalError(failure, stepIndex)
   }
   return agree()
+}
+
+export function buildInternalError(failure: Outcome, stepIndex: number | undefined): Mismatch {
+  return {
+    kind: 'mismatch',
+    mismatch: failure.kind === 'unknown' ? 'crash' : 'invariant',
+    stepIndex,
+    code: 'internal-error',
+    // The message is part of the finding's id, so that each DuckDB bug gets its own id.
+    facts: { detail: extractErrorDetail(failure) },
+    summary: `an internal error, ${extractErrorDetail(failure)}`,
+    reference: 'any other answer',
+    subject: describeOutcome(failure),
+    ignored: [],
+  }
 }
 
 /**

@@ -10,10 +10,13 @@ import {
   type History,
   hasAttempts,
   hasOneSidedEffect,
+  isInternalError,
+  listVaryingState,
   type StepRecord,
   type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
+import { buildInternalError } from '../internal-errors/internal-errors.js'
 
 export const state = defineOracle({
   name: 'state',
@@ -28,23 +31,24 @@ export const state = defineOracle({
 })
 
 function judgeStates(evidence: Evidence): Verdict {
+  const [[expected], [actual]] = [evidence.reference.state, evidence.subject.state]
+  const failure = expected?.kind === 'state' && actual?.kind === 'unavailable' && actual.outcome
+  const isReported = evidence.subject.records.some(({ outcomes }) => outcomes.some(isInternalError))
+  if (failure && isInternalError(failure) && !isReported)
+    return buildInternalError(failure, undefined)
   const decided = findInconclusiveVerdict(evidence)
   if (decided) return decided
   const difference = compareWithReference(evidence)
   if (!difference) return buildInconclusive('the final state was not read')
-  const { plan, unrepeated } = evidence
   return verdictOf(difference.keys.length > 0 ? [buildStateMismatch(difference)] : [], [
-    ...(unrepeated?.objects ?? []).map((what) =>
-      buildGap('nondeterministic', 'column', what, NOT_REPEATED),
-    ),
-    ...(plan.volatileColumns ?? []).map((name) =>
+    ...listVaryingState(difference, evidence),
+    ...(evidence.plan.volatileColumns ?? []).map((name) =>
       buildGap('nondeterministic', 'column', `final values of column ${name}`, VOLATILE),
     ),
   ])
 }
 
 const VOLATILE = 'the column is volatile, so it is compared only between nodes'
-const NOT_REPEATED = 'the final state of the reference is nondeterministic'
 
 /**
  * Returns an inconclusive verdict if a statement got no response or ran on only one side, or if a

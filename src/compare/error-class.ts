@@ -1,5 +1,5 @@
 import type { ErrorClass } from '../core/error-class.js'
-import type { Failure } from '../core/outcome.js'
+import { type Failure, isInternalError } from '../core/outcome.js'
 import { classifyForwardedError } from '../sql/duckdb-error.js'
 
 /**
@@ -71,6 +71,23 @@ export function isUnsupportedValidSql(failure: Failure): boolean {
   return (
     isUnsupportedError(failure) ||
     (hasUnsupportedSqlstate(failure) && !isOther && NOT_ALLOWED.test(failure.message))
+  )
+}
+
+/** The classes of errors that deny a statement, rather than fail to execute it. */
+const DENIALS: readonly ErrorClass[] = ['not-implemented', 'permission']
+/** Servers use these classes if they have no specific SQLSTATE, so the message must give the reason. */
+const UNSPECIFIC: readonly ErrorClass[] = ['other', 'internal', 'invalid-input']
+const HARD_TO_REPLICATE = /determinis|volatile|replicat|not (?:allowed|permitted)/i
+
+/** Whether the server says that it declines a statement. Any other error, such as a syntax error, shows that it tried and failed. */
+export function isDeliberateRejection(failure: Failure): boolean {
+  const { errorClass, message } = failure
+  if (isInternalError(failure) || /syntax error/i.test(message)) return false
+  if (DENIALS.includes(errorClass)) return true
+  return (
+    UNSPECIFIC.includes(errorClass) &&
+    (UNSUPPORTED.test(message) || HARD_TO_REPLICATE.test(message))
   )
 }
 

@@ -1,5 +1,5 @@
 import type { History, StepRecord } from '../core/history.js'
-import type { Failure } from '../core/outcome.js'
+import { isInternalError } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 
 /** How httpfs reports a request that got an error or no response. */
@@ -37,13 +37,11 @@ export function listLakeFaultFailures(
     if (status === 'T' || status === 'E') transactions.set(session, isCut)
     else transactions.delete(session)
     const [outcome] = outcomes
-    if (step?.kind !== 'statement' || outcome?.kind !== 'error' || !isClean(outcome)) return false
+    if (step?.kind !== 'statement' || outcome?.kind !== 'error' || isInternalError(outcome))
+      return false
+    if (outcome.errorClass === 'internal') return false
     return STORAGE_ERROR.test(outcome.message)
       ? broken === 'storage' && !CATALOG_ONLY.test(step.statement.sql)
       : isCut && CATALOG_ERROR.test(outcome.message)
   })
-}
-
-function isClean({ errorClass, message }: Failure): boolean {
-  return errorClass !== 'internal' && !/\b(?:INTERNAL|FATAL) Error\b/.test(message)
 }

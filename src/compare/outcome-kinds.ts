@@ -1,5 +1,12 @@
 import { buildGap, type Gap, type GapReason } from '../core/gap.js'
-import { type Failure, isDiskFull, isNotSent, isOversized, type Outcome } from '../core/outcome.js'
+import {
+  type Failure,
+  isDiskFull,
+  isInternalError,
+  isNotSent,
+  isOversized,
+  type Outcome,
+} from '../core/outcome.js'
 import { extractErrorPrefix } from '../sql/duckdb-error.js'
 import { buildDifference, type Described, type Difference, describeOutcome } from './describe.js'
 import {
@@ -38,6 +45,16 @@ export function compareOutcomeKinds(
       reference,
       subject,
     )
+  }
+  const isUpstream =
+    isInternalError(reference) || (reference?.kind === 'unknown' && reference.reason === 'crash')
+  if (subject?.kind === 'error' && isInternalError(subject) && !isUpstream) {
+    if (reference?.kind !== 'error')
+      return { kind: 'different', difference: buildWrongOutcome(reference, subject) }
+    const verdict = compareErrors(reference, subject)
+    const isWrongClass =
+      verdict.kind === 'different' && verdict.difference.mismatch === 'error-class'
+    return isWrongClass ? verdict : buildUnexpectedInternalError(reference, subject)
   }
   if (reference?.kind === 'unknown' || subject?.kind === 'unknown') {
     return compareUnknownOutcomes(reference, subject)
@@ -208,16 +225,8 @@ function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
     )
   }
   if (same) return SAME
-  const facts = { expected: reference.errorClass }
-  if (same === undefined && isInternal(subject) && !isNamedAlike(reference, subject)) {
-    const summary = `${reference.errorClass} became an internal error of the endpoint`
-    return buildDifferentVerdict(
-      'error-class',
-      { code: 'unexpected-internal-error', facts, summary },
-      reference,
-      subject,
-    )
-  }
+  if (same === undefined && isInternal(subject) && !isNamedAlike(reference, subject))
+    return buildUnexpectedInternalError(reference, subject)
   if (same === undefined) {
     const because = `the endpoint's SQLSTATE ${subject.sqlstate ?? '(none)'} has no DuckDB class`
     return { kind: 'ignored', gap: buildGap('tolerated', 'cell', 'error class', because) }
@@ -235,6 +244,17 @@ function compareErrors(reference: Failure, subject: Failure): OutcomeVerdict {
     )
   }
   return { kind: 'different', difference: buildWrongErrorClass(reference, subject) }
+}
+
+function buildUnexpectedInternalError(reference: Failure, subject: Failure): OutcomeVerdict {
+  const facts = { expected: reference.errorClass }
+  const summary = `${reference.errorClass} became an internal error of the endpoint`
+  return buildDifferentVerdict(
+    'error-class',
+    { code: 'unexpected-internal-error', facts, summary },
+    reference,
+    subject,
+  )
 }
 
 export function buildWrongErrorClass(reference: Failure, subject: Failure): Difference {

@@ -4,25 +4,32 @@ import { listReplicas } from '../core/replicas.js'
 import { parseKey, qualifyKey } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { buildStateMismatch, compareNodes, compareWithReference } from './state-mismatch.js'
+import { compareColumns } from './table-columns.js'
 
-/** One assertion for each object of the reference's final state, and one for objects that only the subject has. */
+/**
+ * One assertion for each object of the reference's final state, and one for objects that only the subject has.
+ * A table with varying columns has a `stable` assertion for its other columns instead.
+ */
 export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
   const difference = compareWithReference(evidence)
   if (!difference) return []
-  const { left, right, keys } = difference
+  const { left, right, keys, excused } = difference
   const build = (key: string): Mismatch => buildStateMismatch({ ...difference, keys: [key] })
   const isFinal = (key: string): boolean => parseKey(key).point === undefined
   const compared = [
     ...new Set([...left.objects.keys(), ...keys.filter((key) => !isFinal(key))]),
-  ].filter((key) => !evidence.unrepeated?.objects.includes(key))
+  ].filter((key) => excused?.has(key) || !evidence.unrepeated?.objects.includes(key))
   const extra = keys.filter((key) => isFinal(key) && !left.objects.has(key)).sort()
   return [
     ...assertPoints(evidence),
-    ...compared.map((key) => ({
-      name: `object:${key}`,
-      failures: keys.includes(key) ? [build(key)] : [],
-      observed: right.objects.get(key) ?? 'no such object',
-    })),
+    ...compared.map((key) => {
+      const names = excused?.get(key)
+      const name = `${names ? 'stable' : 'object'}:${key}`
+      if (!keys.includes(key)) return { name, failures: [] }
+      const { parts } = compareColumns(key, [left, right], names) ?? {}
+      const observed = names && parts ? [...parts].join() : right.objects.get(key)
+      return { name, failures: [build(key)], observed: observed ?? 'no such object', parts }
+    }),
     { name: 'no-extra-objects', failures: extra.map(build), observed: extra.join(', ') },
   ]
 }

@@ -1,9 +1,9 @@
 import { clipLine } from '../core/clip.js'
+import { buildGap, type Gap } from '../core/gap.js'
 import { groupBy } from '../core/group-by.js'
-import type { Evidence, History } from '../core/history.js'
+import type { Evidence, History, Unrepeated } from '../core/history.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
 import {
-  hasSameRowCount,
   keepPoints,
   parseKey,
   ROWS_KEY,
@@ -13,6 +13,7 @@ import {
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
+import { compareColumns } from './table-columns.js'
 
 const OBJECTS_SHOWN_MAX = 20
 const ROWS_SHOWN_MAX = 5
@@ -24,6 +25,8 @@ export interface StateDifference {
   readonly left: Replica
   readonly right: Replica
   readonly keys: readonly string[]
+  /** The columns that are not compared, by table. */
+  readonly excused?: Unrepeated['columns']
 }
 
 /** Returns the first node's state of each history, with the points that both have. Empty if either was not read. */
@@ -41,12 +44,29 @@ export function compareWithReference({
 }: Evidence): StateDifference | undefined {
   const [left, right] = listComparableStates(reference, subject)
   if (!left || !right) return undefined
+  const excused = unrepeated?.columns
   const keys = listDifferingObjects([left, right]).filter((key) =>
-    unrepeated?.stableCounts?.includes(key)
-      ? !hasSameRowCount(key, left, right)
+    excused?.has(key)
+      ? compareColumns(key, [left, right], excused.get(key))?.parts.size !== 0
       : !unrepeated?.objects.includes(key),
   )
-  return { kind: 'state', left, right, keys }
+  return { kind: 'state', left, right, keys, excused }
+}
+
+/** Lists the parts of the final state that are not compared because they vary on the reference. */
+export function listVaryingState(
+  { left, right, excused }: StateDifference,
+  { unrepeated }: Evidence,
+): Gap[] {
+  const because = 'the final state of the reference is nondeterministic'
+  return (unrepeated?.objects ?? []).flatMap((key) => {
+    const names = excused?.get(key)
+    if (!names || !compareColumns(key, [left, right], names)?.columns)
+      return buildGap('nondeterministic', 'statement', key, because)
+    return names.map((name) =>
+      buildGap('nondeterministic', 'column', `column ${name} of ${key}`, because),
+    )
+  })
 }
 
 /** Compares the first node with each of the others, and returns the pairs that differ. */
@@ -70,7 +90,8 @@ export function compareNodes({ subject }: Evidence): readonly StateDifference[] 
 }
 
 /** Builds the mismatch, which shows the definitions and rows that differ. The first key names it. */
-export function buildStateMismatch({ kind, left, right, keys }: StateDifference): Mismatch {
+export function buildStateMismatch({ kind, keys, excused, ...states }: StateDifference): Mismatch {
+  const [left, right] = [hideColumns(states.left, excused), hideColumns(states.right, excused)]
   const [first = ''] = dropRepeatedKeys(keys)
   const [variant, name] = parseKey(first).key.split(/:(.*)/s)
   const isUnreplicated = kind === 'nodes' && hasTables(left) !== hasTables(right)
@@ -93,6 +114,19 @@ export function buildStateMismatch({ kind, left, right, keys }: StateDifference)
 function dropRepeatedKeys(keys: readonly string[]): readonly string[] {
   const all = new Set([...keys.filter((key) => parseKey(key).point === undefined), ...keys])
   return [...groupBy([...all], (key) => parseKey(key).key).values()].flatMap(([key]) => key ?? [])
+}
+
+/** Removes the excused columns from the rows, so that a finding shows only the rows that are wrong. */
+function hideColumns(state: Replica, excused: StateDifference['excused']): Replica {
+  const tables = new Map(state.tables)
+  for (const [key, { columns, rows }] of tables) {
+    const isShown = (_: unknown, at: number) => !excused?.get(key)?.includes(columns[at] ?? '')
+    tables.set(key, {
+      columns: columns.filter(isShown),
+      rows: rows.map((row) => row.filter(isShown)),
+    })
+  }
+  return { ...state, tables }
 }
 
 function hasTables({ objects }: Replica): boolean {

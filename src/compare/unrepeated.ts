@@ -3,12 +3,14 @@ import type { Evidence, History, Unrepeated, UnrepeatedAnswer } from '../core/hi
 import type { Outcome, Rows } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
-import { hasSameRowCount } from '../core/state.js'
+import { ALL_VOLATILE } from '../core/replicas.js'
 import type { ColumnRule } from '../core/statement.js'
 import { splitStatements } from '../sql/split.js'
 import { compareOutcomes } from './compare-outcomes.js'
 import { AS_BAG, determinedBy } from './determined/determine.js'
 import type { Determined } from './determined/determined.js'
+import { listComparableStates } from './state-mismatch.js'
+import { compareColumns, PAIRING, ROW_COUNT } from './table-columns.js'
 
 /**
  * Identifies one result of a step. `answers` is the step's number of results, since its text may
@@ -180,12 +182,20 @@ function findChangedObjects({
   first: History
   again: History
 }): Omit<Unrepeated, 'answers'> {
-  const [left, right] = [first, again].map(({ state }) => state.find((one) => one.kind === 'state'))
+  const [left, right] = listComparableStates(first, again)
   if (!left || !right) return { objects: [] }
   const keys = new Set([...left.objects.keys(), ...right.objects.keys()])
   const objects = [...keys].filter((key) => left.objects.get(key) !== right.objects.get(key))
-  const stableCounts = objects.filter((key) => hasSameRowCount(key, left, right))
-  return { objects, ...(stableCounts.length > 0 && { stableCounts }) }
+  const columns = new Map<string, readonly string[]>()
+  for (const key of objects) {
+    const table = compareColumns(key, [left, right])
+    if (!table || table.parts.has(ROW_COUNT)) continue
+    // If values moved between rows, it is unknown which of the columns moved.
+    const { parts, columns: names = [] } = table
+    const varying = parts.has(PAIRING) ? [] : names.filter((_, at) => parts.has(`${at + 1}`))
+    columns.set(key, varying.length > 0 ? varying : [ALL_VOLATILE])
+  }
+  return { objects, ...(columns.size > 0 && { columns }) }
 }
 
 export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
@@ -201,14 +211,13 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
     })
   }
   const objects = [...new Set(all.flatMap((one) => one.objects))]
-  const stableCounts = objects.filter((key) =>
-    all.every((one) => !one.objects.includes(key) || one.stableCounts?.includes(key)),
-  )
-  return {
-    answers: [...answers.values()],
-    objects,
-    ...(stableCounts.length > 0 && { stableCounts }),
+  const columns = new Map<string, readonly string[]>()
+  for (const key of objects) {
+    const lists = all.map((one) => (one.objects.includes(key) ? one.columns?.get(key) : []))
+    if (!lists.includes(undefined))
+      columns.set(key, [...new Set(lists.flatMap((one) => one ?? []))])
   }
+  return { answers: [...answers.values()], objects, ...(columns.size > 0 && { columns }) }
 }
 
 function pickWiderNondeterminism(

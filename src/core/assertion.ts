@@ -15,6 +15,8 @@ export interface Assertion<Failure> {
   readonly observed?: string
   /** For the values of a column: each reference value that the subject did not return. */
   readonly missing?: readonly MissingValue[]
+  /** For the rows of a table: a hash of the wrong data in each column or other part that differs. */
+  readonly parts?: ReadonlyMap<string, string>
   /** The subject's SQLSTATE, so that a later regression can name it. */
   readonly sqlstate?: string
   /** Undefined for the final state. */

@@ -1,6 +1,6 @@
 import { firstLine } from './clip.js'
 import type { Evidence } from './history.js'
-import type { Failure } from './outcome.js'
+import { type Failure, isInternalError } from './outcome.js'
 import { type Plan, statementAt } from './plan.js'
 import type { Statement } from './statement.js'
 
@@ -53,7 +53,8 @@ export function findCatalogRejection(
   stepIndex: number,
 ): Failure | undefined {
   const last = subject.records[stepIndex]?.outcomes.at(-1)
-  const isRejected = last?.kind === 'error' && last.errorClass !== 'internal'
+  const isRejected =
+    last?.kind === 'error' && last.errorClass !== 'internal' && !isInternalError(last)
   return isRejected && parseCatalogQuery(statementAt(plan, stepIndex)) ? last : undefined
 }
 

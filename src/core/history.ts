@@ -93,8 +93,11 @@ export interface Unrepeated {
   readonly answers: readonly UnrepeatedAnswer[]
   /** The objects in the final state that changed, as `kind:name`. */
   readonly objects: readonly string[]
-  /** The tables among `objects` whose number of rows did not change, so it is still compared. */
-  readonly stableCounts?: readonly string[]
+  /**
+   * The tables among `objects` whose number of rows did not change, with the names of the columns that
+   * did. The other columns are still compared. `ALL_VOLATILE` stands for every column.
+   */
+  readonly columns?: ReadonlyMap<string, readonly string[]>
 }
 
 /** A reference result that is partly nondeterministic. The stable part is still compared. */

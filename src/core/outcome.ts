@@ -189,3 +189,11 @@ export function isNotSent(outcome: Outcome | undefined): outcome is NotSent {
 }
 
 export type NotSent = Failure & { readonly errorClass: 'not-sent' }
+
+/** Not anchored, because a server may prefix DuckDB's message. The SQLSTATE says nothing, because some servers send XX000 for every error. */
+export const INTERNAL_ERROR = /\b(?:INTERNAL|FATAL) Error\b/
+
+/** Whether DuckDB reports a bug in itself. A full disk is fatal too, but is no bug. */
+export function isInternalError(outcome: Outcome | undefined): boolean {
+  return outcome?.kind === 'error' && INTERNAL_ERROR.test(outcome.message) && !isDiskFull(outcome)
+}

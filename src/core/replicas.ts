@@ -15,7 +15,7 @@ export function listReplicas(states: readonly NodeState[]): readonly Replica[] {
     if (!contents) return []
     const objects = new Map(contents.objects)
     if (objects.get(CASE_SCHEMA) === '') objects.delete(CASE_SCHEMA)
-    return [{ node: state.node, objects, tables: contents.tables }]
+    return [{ node: state.node, objects, tables: contents.tables, columnSums: contents.columnSums }]
   })
 }
 

@@ -1,4 +1,5 @@
-import type { MismatchKind } from './verdict.js'
+import { INTERNAL_ERROR } from './outcome.js'
+import type { Mismatch, MismatchKind } from './verdict.js'
 
 /**
  * Mismatch kinds by their impact on a client, most severe first: lost rows, wrong values, no
@@ -44,6 +45,20 @@ export function severityRankForOracle(oracle: string, kind: string): number {
 /** Whether the mismatch is about data: lost rows, or wrong values, row counts or order. */
 export function isDataMismatch(kind: string): boolean {
   return kind !== 'tenant-leak' && severityRank(kind) <= severityRank('value')
+}
+
+const FATAL_KINDS: readonly MismatchKind[] = ['crash', 'hang', 'server-report']
+
+/** Whether the subject crashed, hung or had an internal error of its own. Only a record of exactly that excuses it. */
+export function isFatalMismatch(found: Mismatch): boolean {
+  return FATAL_KINDS.includes(found.mismatch) || isNewInternalError(found)
+}
+
+/** Whether only the subject fails with DuckDB's internal error. */
+export function isNewInternalError({ mismatch, code, reference, subject }: Mismatch): boolean {
+  if (code === 'internal-error') return true
+  const isOfError = mismatch === 'outcome' || mismatch === 'error-class'
+  return isOfError && INTERNAL_ERROR.test(subject) && !INTERNAL_ERROR.test(reference)
 }
 
 /** Mismatches of this rank or a less severe one may still be waiting for triage when a run ends. */

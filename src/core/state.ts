@@ -35,8 +35,10 @@ export interface StateContents {
    * rows of a table.
    */
   readonly objects: ReadonlyMap<string, string>
-  /** The rows behind some of the digests, under the same keys. They never affect a verdict. */
+  /** The rows behind some of the digests, under the same keys. They show which columns differ. */
   readonly tables?: ReadonlyMap<string, TableRows>
+  /** For tables with too many or too long rows to read: one row that holds a checksum of each column. */
+  readonly columnSums?: ReadonlyMap<string, TableRows>
 }
 
 interface OfNode {
@@ -74,10 +76,4 @@ export interface StateOptions {
   /** Reads the servers at these addresses instead of the case's nodes. With `mayLag`, they get time to agree as far as the profile allows. */
   readonly servers?: { readonly addresses: readonly string[]; readonly mayLag: boolean }
   readonly signal?: AbortSignal
-}
-
-/** Whether the key stands for the contents of a table that has equally many rows in both states. */
-export function hasSameRowCount(key: string, left: StateContents, right: StateContents): boolean {
-  const count = ({ objects }: StateContents): number => Number.parseInt(objects.get(key) ?? '', 10)
-  return key.startsWith(ROWS_KEY) && count(left) === count(right)
 }

@@ -78,5 +78,6 @@ function merge(later: StateContents, earlier: StateContents, point: number): Sta
   return {
     objects: join(later.objects, earlier.objects),
     tables: join(later.tables, earlier.tables),
+    columnSums: join(later.columnSums, earlier.columnSums),
   }
 }

@@ -12,7 +12,7 @@ export interface StoredColumn {
  * rarely contains them.
  */
 const NULL = 'chr(30)'
-const BETWEEN_COLUMNS = 'chr(29)'
+export const BETWEEN_COLUMNS = 'chr(29)'
 const BETWEEN_PARTS = 'chr(31)'
 
 /**

@@ -16,8 +16,10 @@ import {
 } from './state/state-objects.js'
 import {
   decodeRowsAsText,
+  hasCutRow,
   type RunQuery,
   readChecksums,
+  readColumnSums,
   readRows,
   type StoredTable,
 } from './state/table-contents.js'
@@ -32,6 +34,9 @@ export interface StateScope extends Pick<StateOptions, 'volatileColumns' | 'isAf
 
 /** The reference's rows are read before any mismatch is known, so only those of small tables are. */
 export const SMALL_TABLE_ROWS_MAX = 1_000
+
+/** Limits the cost of the checksums of a table's columns. */
+const SUMMED_CELLS_MAX = 2_000_000
 
 /** Reads a scope's state on a single node, with the rows of its small tables. */
 export async function readState(
@@ -81,7 +86,7 @@ export async function readDigests(
     })
     const objects = mapObjects(schema, [...dropViewColumns(all, whole), ...contents])
     return wanted
-      ? { objects, tables: await readWantedRows(contents, { ...wanted, schema }, run) }
+      ? { objects, ...(await readWantedRows(contents, { ...wanted, schema }, run)) }
       : { objects }
   }
   const toState = async (wanted?: WantedRows): Promise<NodeState> => ({
@@ -97,13 +102,26 @@ async function readWantedRows(
   contents: readonly StoredTable[],
   { schema, keys, rowsMax }: WantedRows & { readonly schema: string },
   run: RunQuery,
-): Promise<StateContents['tables']> {
-  const wanted = contents.filter((table) => {
-    const count = Number.parseInt(table.definition, 10)
-    return count > 0 && count <= rowsMax && (keys?.has(buildObjectKey(schema, table)) ?? true)
+): Promise<Omit<StateContents, 'objects'>> {
+  const toKey = (table: StoredTable) => buildObjectKey(schema, table)
+  const count = (table: StoredTable) => Number.parseInt(table.definition, 10)
+  const wanted = contents.filter((table) => count(table) > 0 && (keys?.has(toKey(table)) ?? true))
+  const read = async (reader: typeof readRows, some: readonly StoredTable[]) =>
+    new Map(
+      (await reader(schema, some, run)).map((rows, at) => [toKey(some[at] as StoredTable), rows]),
+    )
+  const tables = await read(
+    readRows,
+    wanted.filter((table) => count(table) <= rowsMax),
+  )
+  const large = wanted.filter((table) => {
+    const rows = tables.get(toKey(table))
+    const isLarge = count(table) > SMALL_TABLE_ROWS_MAX || (rows && hasCutRow(rows))
+    return (
+      isLarge && table.columns.length > 0 && count(table) * table.columns.length <= SUMMED_CELLS_MAX
+    )
   })
-  const found = await readRows(schema, wanted, run)
-  return new Map(found.map((rows, at) => [buildObjectKey(schema, wanted[at] as StoredTable), rows]))
+  return { tables, ...(large.length > 0 && { columnSums: await read(readColumnSums, large) }) }
 }
 
 function listTables(all: readonly CatalogEntry[]): readonly StoredTable[] {

@@ -6,7 +6,7 @@ import type { Evidence } from '../core/history.js'
 import { statementAt } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { isProtocolTestCode } from '../core/protocol-test.js'
-import { severityRank } from '../core/severity.js'
+import { isFatalMismatch, severityRank } from '../core/severity.js'
 import { comparesServers, type Mismatch, mismatchesIn, type Verdict } from '../core/verdict.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import { KnownDifferences } from './accepted/known-differences.js'
@@ -120,6 +120,7 @@ function describeMismatches(
     // The anomalies of concurrent clients are not ordered by step.
     if (
       end !== undefined &&
+      !(oracle.judgeEachStep && isFatalMismatch(mismatch)) &&
       (stepIndex ?? Infinity) > end &&
       !(evidence.concurrent && oracle.judgesSubjectAlone)
     )

@@ -124,6 +124,8 @@ export class UpstreamFindings {
       oracles: [oracle],
       reduceBudgetMs: Math.min(reduceBudgetMs, limitMs),
       perturbed: async () => [],
+      // A crash that does not recur may have an outside cause, such as the out-of-memory killer.
+      disturbances: () => (mismatch.mismatch === 'crash' ? 1 : 0),
     })
     this.report(seen, result.kind === 'finding' ? result : undefined)
   }
@@ -139,10 +141,7 @@ export class UpstreamFindings {
     const finding =
       reduced ?? buildUnreduced(seen, { sides, from: this.getOrigin(seen), observed: NOT_TRIAGED })
     const attribution = { ...seen.attribution, blame: 'upstream', votes: [] } as const
-    // A crash that does not recur may have an outside cause, such as the out-of-memory killer. An
-    // internal error cannot.
-    const isDoubtful =
-      reduced?.status === 'unconfirmed' && finding.mismatch.code !== 'internal-error'
+    const isDoubtful = reduced?.status === 'unconfirmed'
     record.finding(isDoubtful ? finding : { ...finding, attribution }, seen)
     const symptom = formatSymptom(seen)
     for (const other of this.waiting.get(symptom)?.slice(1) ?? []) record.again(finding.id, other)

@@ -1,23 +1,9 @@
+import { isDeliberateRejection } from '../../compare/error-class.js'
 import { listLakeFaultFailures } from '../../compare/lake-fault-failures.js'
-import type { ErrorClass } from '../../core/error-class.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
-
-/** These errors say that the statement ran into a missing object or wrong data, not that it is unsupported. */
-const NOT_REJECTIONS: ReadonlySet<ErrorClass> = new Set([
-  'catalog',
-  'binder',
-  'constraint',
-  'conversion',
-  'transaction',
-  'interrupt',
-  'not-sent',
-])
-
-/** Servers also use the SQLSTATE of internal errors as a default, so only DuckDB's own wording counts. */
-const INTERNAL_ERROR = /\b(?:INTERNAL|FATAL) Error\b/
 
 /** Lists the steps that the subject rejected, and was allowed to (`Statement.mayReject`, or a fault behind a DuckLake client). */
 export function listPermittedRejections({
@@ -32,7 +18,7 @@ export function listPermittedRejections({
       return false
     const expected = reference.records[stepIndex]?.outcomes[0]
     if (expected?.kind === 'error' && expected.errorClass === outcome.errorClass) return false
-    return !NOT_REJECTIONS.has(outcome.errorClass) && !INTERNAL_ERROR.test(outcome.message)
+    return isDeliberateRejection(outcome)
   })
 }
 

@@ -1,6 +1,7 @@
 import { buildGap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
+import { isFatalMismatch } from '../../core/severity.js'
 import {
   type Mismatch,
   type MismatchKind,
@@ -62,7 +63,10 @@ export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profil
   const { upstreamFrom } = evidence
   if (upstreamFrom === undefined) return verdict
   const all = mismatchesIn(verdict)
-  const own = all.filter((one) => (one.stepIndex ?? Infinity) < upstreamFrom || !isExcusable(one))
+  const own = all.filter(
+    (one) =>
+      (one.stepIndex ?? Infinity) < upstreamFrom || !isExcusable(one) || isFatalMismatch(one),
+  )
   if (own.length === all.length) return verdict
   const gaps = all
     .filter((one) => !own.includes(one))

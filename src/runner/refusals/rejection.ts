@@ -6,8 +6,15 @@ import {
 import { firstLine } from '../../core/clip.js'
 import type { ErrorClass } from '../../core/error-class.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
-import { type Failure, isNoAnswer, isSuccess, type Outcome } from '../../core/outcome.js'
+import {
+  type Failure,
+  isInternalError,
+  isNoAnswer,
+  isSuccess,
+  type Outcome,
+} from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
+import { classifyForwardedError } from '../../sql/duckdb-error.js'
 import { hasTransactionKeyword, isRead } from '../../sql/statement-kind.js'
 
 /** Whether the reference executed a whole step and the subject did not. */
@@ -36,7 +43,10 @@ export function isMisreadAt({ plan, reference, subject }: Evidence, stepIndex: n
 /** The subject's error, if only the subject fails at a step and the error reports an unsupported feature. */
 export function findRejection(evidence: Evidence, stepIndex: number): Failure | undefined {
   const answer = findSubjectOnlyFailure(evidence, stepIndex)
-  return answer && isCleanRefusal(answer) ? answer : undefined
+  if (!answer || !isCleanRefusal(answer)) return undefined
+  // Servers rewrite the volatile calls in these statements. If DuckDB's parser then fails, the rewrite is wrong.
+  const isRewritten = statementAt(evidence.plan, stepIndex)?.mayReject
+  return isRewritten && classifyForwardedError(answer.message) === 'parser' ? undefined : answer
 }
 
 /** Whether the step got no valid response, so that its connection was closed. */
@@ -95,7 +105,7 @@ const FORBIDDEN = /\b(?:permission denied|configuration has been locked|in read-
 const MISSING_EXTENSION = /is not in the catalog, but it exists in the \w+ extension/
 
 function isCleanRefusal(answer: Outcome): answer is Failure {
-  if (answer.kind !== 'error') return false
+  if (answer.kind !== 'error' || isInternalError(answer)) return false
   if (FORBIDDEN.test(answer.message) || MISSING_EXTENSION.test(answer.message)) return true
   if (hasUnsupportedSqlstate(answer)) return isUnsupportedValidSql(answer)
   const classes = listPossibleErrorClasses(answer)

@@ -3,7 +3,7 @@ import type { TableRows } from '../../core/state.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { sentText } from '../../values/postgres/cell-encoding.js'
 import type { CatalogEntry } from '../catalog-query.js'
-import { buildRowTextSql, parseRowText, type StoredColumn } from '../row-text.js'
+import { BETWEEN_COLUMNS, buildRowTextSql, parseRowText, type StoredColumn } from '../row-text.js'
 
 /** Runs one of goldeneye's internal statements and returns its outcome. */
 export type RunQuery = (sql: string) => Promise<Outcome>
@@ -24,7 +24,21 @@ export function readChecksums(
 ): Promise<Outcome> {
   const select =
     "count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))"
-  return queryTables({ scope, select }, tables, run)
+  return queryTables({ scope, select: () => select }, tables, run)
+}
+
+/** Reads one row for each table, with a checksum of each column. Returns nothing if the query fails. */
+export async function readColumnSums(
+  scope: string,
+  tables: readonly StoredTable[],
+  run: RunQuery,
+): Promise<readonly TableRows[]> {
+  if (tables.length === 0) return []
+  const sum = (_: unknown, at: number) =>
+    `sum(md5_number_lower(split_part(text, ${BETWEEN_COLUMNS}, ${at + 1})))`
+  const select = ({ columns }: StoredTable) =>
+    `hex(concat_ws(${BETWEEN_COLUMNS}, ${columns.map(sum).join(', ')}))`
+  return parseRows(await queryTables({ scope, select }, tables, run), tables)
 }
 
 /** Reads the rows of each table, or nothing if the query fails. They travel as hex, which no encoding bug alters. */
@@ -35,7 +49,14 @@ export async function readRows(
 ): Promise<readonly TableRows[]> {
   if (tables.length === 0) return []
   const select = `hex(CASE WHEN length(text) > ${ROW_LENGTH_MAX} THEN concat(substr(text, 1, ${ROW_LENGTH_MAX}), '... md5 ', md5(text)) ELSE text END)`
-  const found = await queryTables({ scope, select }, tables, run)
+  return parseRows(await queryTables({ scope, select: () => select }, tables, run), tables)
+}
+
+export function hasCutRow({ rows }: TableRows): boolean {
+  return rows.some((row) => /\.\.\. md5 \w{32}$/.test(row.at(-1) ?? ''))
+}
+
+function parseRows(found: Outcome, tables: readonly StoredTable[]): readonly TableRows[] {
   if (found.kind !== 'rows') return []
   const all = tables.map(({ columns }) => ({
     columns: columns.map(({ name }) => name),
@@ -49,18 +70,18 @@ export async function readRows(
 interface RowTextQuery {
   readonly scope: string
   /** The expressions to select. `text` is a whole row. */
-  readonly select: string
+  readonly select: (table: StoredTable) => string
 }
 
 /** The scope's name is masked in rows, because it differs between runs. */
 function buildQuery({ scope, select }: RowTextQuery, tables: readonly StoredTable[]): string {
   return tables
-    .map(
-      ({ database, schema, name, columns }, i) =>
-        `SELECT '${i}', ${select}
+    .map((table, i) => {
+      const { database, schema, name, columns } = table
+      return `SELECT '${i}', ${select(table)}
 FROM (SELECT replace(${buildRowTextSql('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
-  FROM ${[database, schema, name].filter(Boolean).map(quoteIdentifier).join('.')} AS goldeneye_row)`,
-    )
+  FROM ${[database, schema, name].filter(Boolean).map(quoteIdentifier).join('.')} AS goldeneye_row)`
+    })
     .join('\nUNION ALL\n')
 }
 

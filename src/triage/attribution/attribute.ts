@@ -157,7 +157,12 @@ async function executeAttributionRun(
     const verdict = oracle.judge({ plan, ...histories, unrepeated }, sides.profile)
     if (verdict.kind === 'agree') return { voter, about, says: 'agrees', detail: '' }
     if (about === 'engine' || about === 'optimizer') {
-      const subject = discountVariantFailures(answer, trial.evidence, sides.profile)
+      // Compared with itself, the reference shares no error, so every error of this run is discounted.
+      const subject = discountVariantFailures(
+        answer,
+        { plan, reference, subject: reference },
+        sides.profile,
+      )
       if (oracle.judge({ plan, reference, subject, unrepeated }, sides.profile).kind === 'agree')
         return { voter, about, says: 'unclear', detail: 'a statement failed only in this run' }
     }

@@ -3,6 +3,7 @@ import { findNondeterministicResults, mergeNondeterministic } from '../../compar
 import { discountVariantFailures } from '../../compare/variant-failures.js'
 import type { Evidence, History, Unrepeated } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
+import { isFatalMismatch } from '../../core/severity.js'
 import type { Target } from '../../core/target.js'
 import { comparesServers, type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
@@ -98,7 +99,7 @@ export async function checkReferenceStability(
   // An oracle may ignore the list of nondeterministic results, so it must also accept the
   // reference's own reruns.
   const doubtful = same ? unrepeated : undefined
-  for (const { what, path, history } of again) {
+  for (const { what, path, history } of same && isFatalMismatch(same) ? [] : again) {
     const differs = judge(history, doubtful).find(
       (one) => !same || !path || mayExplain(one, same, { ...evidence, subject: history }),
     )
@@ -148,9 +149,7 @@ async function rerunOnReferences(
     const whole = await executeWithRejections(evidence, (plan) =>
       executeOnTarget(plan, target, { settings, oracles, profile }),
     )
-    // The plain rerun counts in full: if it fails, the SQL depends on chance.
-    const history = path ? discountVariantFailures(whole, evidence, profile) : whole
-    return { what, path, target, history }
+    return { what, path, target, history: discountVariantFailures(whole, evidence, profile) }
   })
   await Promise.allSettled(runs) // Let every run finish before the first failure is thrown.
   return Promise.all(runs)

@@ -1,6 +1,7 @@
 import type { Case } from '../../core/case.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
 import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../core/plan.js'
+import { isNewInternalError } from '../../core/severity.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { Oracle } from '../../core/verdict.js'
 import { comparesServers } from '../../core/verdict.js'
@@ -287,19 +288,23 @@ async function concludeInvestigation(
 
 /**
  * Counts the original run of a mismatch that did not reproduce. The reference returns the right
- * result every time, so one wrong result is a flaky bug. A lost connection is weaker evidence,
- * because someone may have stopped the server.
+ * result every time, so one wrong result, closed connection or internal error is a flaky bug. A busy
+ * machine can cause a single timeout, and a killed process of ours can cause anything but an internal error.
  */
 function countOriginalRun(
   counted: ReproductionCounts,
-  { oracle, mismatch: { mismatch } }: FoundMismatch,
+  { oracle, mismatch }: FoundMismatch,
   { reference }: Sides,
   { disturbances = () => 0 }: Investigation,
 ): ReproductionCounts {
-  const isLoss = mismatch === 'crash' || mismatch === 'hang'
-  const isDisturbed = disturbances() > 0 || isAbsent(reference.facts)
+  const kind = mismatch.mismatch
   // A sanitizer may report a bug only once per process.
-  const doubt = findDoubt(oracle, mismatch !== 'server-report' && (isLoss || isDisturbed))
+  const isCertain = kind === 'server-report' || isNewInternalError(mismatch)
+  const isUnchecked = kind !== 'crash' && isAbsent(reference.facts)
+  const doubt = findDoubt(
+    oracle,
+    !isCertain && (kind === 'hang' || isUnchecked || disturbances() > 0),
+  )
   if (!isUnconfirmed(counted) || !isConfirmed(doubt, counted)) return counted
   return { ...counted, seen: 1, of: counted.of + 1 }
 }

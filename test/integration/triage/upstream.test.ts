@@ -111,5 +111,5 @@ test('confirms an upstream bug in a scratch case that builds an index', async ()
 
 test('an internal error of the reference is upstream even if it does not recur', async () => {
   const { all } = await triage(failInternally(two.reference, 1), two.honest, unoptimized)
-  expect(all).toMatchObject([{ status: 'unconfirmed', attribution: { blame: 'upstream' } }])
+  expect(all).toMatchObject([{ status: 'flaky', attribution: { blame: 'upstream' } }])
 })

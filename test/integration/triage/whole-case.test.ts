@@ -125,7 +125,7 @@ SELECT seen, i FROM visits;`
   const { verdicts } = healthy.trial
   expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree'])
   expect(verdicts.flatMap(({ verdict }) => verdict.ignored.map(({ what }) => what))).toEqual(
-    expect.arrayContaining(['values of column seen', 'rows:${schema}.visits']),
+    expect.arrayContaining(['values of column seen', 'column seen of rows:${schema}.visits']),
   )
   const { shown } = await findingsOf(text, wrongInteger)
   expect(shown).toEqual([['value', 'SELECT seen, i FROM visits']])

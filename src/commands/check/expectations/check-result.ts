@@ -1,5 +1,6 @@
 import type { MissingValue } from '../../../core/assertion.js'
-import type { Mismatch, MismatchKind } from '../../../core/verdict.js'
+import { isFatalMismatch } from '../../../core/severity.js'
+import type { Mismatch } from '../../../core/verdict.js'
 
 export interface CheckFailure {
   /** The mismatch to show. */
@@ -12,6 +13,7 @@ export interface CheckFailure {
   readonly observed: string
   readonly isSecondary?: boolean
   readonly missing?: readonly MissingValue[]
+  readonly parts?: ReadonlyMap<string, string>
 }
 
 /** An assertion of an oracle, under the name that expectation files use for it. */
@@ -39,6 +41,9 @@ export function formatCheckId({ section, name }: CheckLocation): string {
 /** The check that passes if an oracle reached a verdict. Its other checks are anomalies. */
 export const JUDGED = 'judged'
 
+/** A further symptom of any error that DuckDB calls internal, so that no ordinary recorded error excuses it. */
+export const INTERNAL_SYMPTOM = 'INTERNAL'
+
 /** An anomaly is listed only if it occurs, so its absence is a pass. */
 export function isAnomaly({ section, name }: CheckLocation): boolean {
   return section.startsWith('oracle ') && name !== JUDGED
@@ -50,11 +55,11 @@ export function getAspect({ name }: Pick<CheckLocation, 'name'>): string {
 }
 
 /**
- * A dependent check covers what the step's other checks leave over, so it depends on their
+ * A dependent check covers what the other checks leave over, so it depends on their
  * results. Its absence is not a regression by itself.
  */
 export function isDependent(check: CheckLocation): boolean {
-  return ['rows', 'order', 'other'].includes(getAspect(check))
+  return ['rows', 'order', 'other', 'stable'].includes(getAspect(check))
 }
 
 export function parseStepIndex({ section }: Pick<CheckLocation, 'section'>): number | undefined {
@@ -62,16 +67,12 @@ export function parseStepIndex({ section }: Pick<CheckLocation, 'section'>): num
   return number === undefined ? undefined : Number(number) - 1
 }
 
-const FATAL_KINDS: ReadonlySet<MismatchKind> = new Set([
-  'crash',
-  'hang',
-  'lost-commit',
-  'server-report',
-])
-
-/** A new failure of these kinds fails the job even if it does not reproduce. */
+/** A new crash, hang, internal error or lost commit fails the job even if it does not reproduce. */
 export function isFatal(failure: CheckFailure | undefined): boolean {
-  return failure !== undefined && FATAL_KINDS.has(failure.mismatch.mismatch)
+  return (
+    failure !== undefined &&
+    (isFatalMismatch(failure.mismatch) || failure.mismatch.mismatch === 'lost-commit')
+  )
 }
 
 /** Escapes every character that could separate words in an expectation file. */

@@ -2,6 +2,7 @@ import type { Assertion } from '../../../core/assertion.js'
 import { getAnomalyName } from '../../../core/compat/mismatches.js'
 import type { Evidence } from '../../../core/history.js'
 import type { Profile } from '../../../core/profile.js'
+import { isNewInternalError } from '../../../core/severity.js'
 import { type Mismatch, mismatchesIn } from '../../../core/verdict.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import { buildDifferencePattern } from '../../../triage/identity/difference-pattern.js'
@@ -10,6 +11,7 @@ import {
   type CheckResults,
   escapeWord,
   formatCheckId,
+  INTERNAL_SYMPTOM,
   JUDGED,
 } from './check-result.js'
 
@@ -23,17 +25,19 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
   const results = new Map<string, CheckResult>()
   for (const judged of verdicts)
     for (const assertion of placeAssertions(judged, evidence, profile)) {
-      const { section, name, stepIndex, sqlstate, missing, failures: all } = assertion
+      const { section, name, stepIndex, sqlstate, missing, parts, failures: all } = assertion
       const [mismatch] = all
       const failure = mismatch && {
         mismatch,
         all,
         missing,
+        parts,
         isSecondary: assertion.isSecondary,
         observed: assertion.observed ?? mismatch.mismatch,
-        symptoms: all.map((one) =>
-          nameSymptom(one, judged.oracle.judgeEachStep && evidence, profile),
-        ),
+        symptoms: [
+          ...all.map((one) => nameSymptom(one, judged.oracle.judgeEachStep && evidence, profile)),
+          ...(all.some(isNewInternalError) ? [INTERNAL_SYMPTOM] : []),
+        ],
       }
       const id = formatCheckId(assertion)
       if (!results.has(id))

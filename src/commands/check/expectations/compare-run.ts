@@ -2,6 +2,7 @@ import { isUsableReference } from '../../../core/history.js'
 import { escapeWord, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { Expectations } from './expectation.js'
+import { markUnrecorded } from './older-formats.js'
 import { type CheckContext, type CheckedRun, dropNondeterministic } from './run-checks.js'
 
 export interface CaseVerdict {
@@ -28,7 +29,7 @@ export async function compareRun(
   const changes = verified.filter((change) => !isNondeterministic(change, run))
   return {
     run,
-    changes,
+    changes: markUnrecorded(changes, expectations, run),
     unverified: all.length - verified.length,
     nondeterministic: verified.length - changes.length,
   }

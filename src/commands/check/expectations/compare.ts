@@ -12,6 +12,7 @@ import {
   type CheckResult,
   type CheckResults,
   formatCheckId,
+  INTERNAL_SYMPTOM,
   isAnomaly,
   isDependent,
   isFatal,
@@ -76,7 +77,7 @@ const BLOCKING_CHECKS: ReadonlyMap<string, MismatchKind> = new Map([
 /** Whether a check executes for the first time because a more severe failure was fixed. */
 function isExposedByFix(result: CheckResult, fixes: readonly Change[]): boolean {
   const { failure, stepIndex } = result
-  if (!failure || stepIndex === undefined || isAnomaly(result)) return false
+  if (!failure || stepIndex === undefined || isAnomaly(result) || isFatal(failure)) return false
   return fixes.some((fix) => {
     const [kind = '', at = Infinity] = [BLOCKING_CHECKS.get(fix.name), parseStepIndex(fix)]
     const wasBlocked =
@@ -134,14 +135,28 @@ function classifyFailure(
   const isSameResult = digest === digestFailure(failure)
   // Which rows are paired, and so the symptom of the same wrong values, can depend on the row order.
   if (isSameResult && !isFatal(failure)) return undefined
-  const hasNewSymptom = symptoms && failure.symptoms.some((one) => !symptoms.includes(one))
+  const isRecorded = (one: string) =>
+    symptoms?.includes(one) || (expectation.isOlderFormat && one === INTERNAL_SYMPTOM)
+  const hasNewSymptom = symptoms && !failure.symptoms.every(isRecorded)
   if (failure.missing && failure.missing.length < positions.length)
     return (values ? listNewValues(expectation, failure).length > 0 : hasNewSymptom)
       ? 'regression'
       : 'fixed'
   if (hasNewSymptom) return 'regression'
-  if (isSameResult || digest === undefined) return undefined
-  return isDataMismatch(failure.mismatch.mismatch) ? 'regression' : 'changed'
+  if (digest === undefined) return classifyParts(expectation, failure)
+  if (isSameResult) return undefined
+  return isDataMismatch(failure.mismatch.mismatch) || isFatal(failure) ? 'regression' : 'changed'
+}
+
+/** A table's varying failure excuses only the columns that were wrong in the recording. */
+function classifyParts(
+  { parts, isOlderFormat }: Expectation,
+  failure: CheckFailure,
+): Change['kind'] | undefined {
+  if (!parts) return isOlderFormat && failure.parts ? 'unrecorded' : undefined
+  const isNew = ([name, hash]: [string, string]) =>
+    !parts.has(name) || (parts.get(name) ?? hash) !== hash
+  return [...(failure.parts ?? [])].some(isNew) ? 'regression' : undefined
 }
 
 function listNewValues({ values }: Expectation, { missing = [] }: CheckFailure): MissingValue[] {

@@ -23,6 +23,10 @@ export interface Expectation extends CheckLocation {
   readonly digest?: string
   /** Hashes of a column's wrong values, which tell a partial fix from new wrong data. */
   readonly values?: readonly string[]
+  /** For a table whose wrong rows vary: the columns that may be wrong, each with a hash if its values do not vary. */
+  readonly parts?: ReadonlyMap<string, string | undefined>
+  /** Set if the check was read from a file of format 1 or 2, whose release compared less. */
+  readonly isOlderFormat?: true
   /** The ways in which the check failed. Undefined in a file of format 1. */
   readonly symptoms?: readonly string[]
   /** For an error that passed: the subject's SQLSTATE. It never affects a verdict. */
@@ -79,9 +83,23 @@ function combineCheckResults(
     ...(positions.size > 0 && { positions: [...positions].sort((a, b) => a - b) }),
     ...(isRepeated && { digest: digestFailure(first) }),
     ...(values.length > 0 && values.length <= VALUES_MAX && { values: values.sort() }),
+    ...(!isRepeated && combineParts(failures)),
     symptoms: [...new Set(failures.flatMap(({ symptoms }) => symptoms))].sort(),
     note: describeFailure(first),
   }
+}
+
+function combineParts(failures: readonly CheckFailure[]): Pick<Expectation, 'parts'> {
+  const parts = new Map<string, string | undefined>()
+  for (const [name, hash] of failures.flatMap((one) => [...(one.parts ?? [])])) {
+    const isRepeated = failures.length > 1 && failures.every((one) => one.parts?.get(name) === hash)
+    parts.set(name, isRepeated ? hash : undefined)
+  }
+  return parts.size > 0 ? { parts } : {}
+}
+
+export function isOlderFormat(expectations: Expectations): boolean {
+  return expectations.values().next().value?.isOlderFormat === true
 }
 
 const DIGEST_LENGTH = 8

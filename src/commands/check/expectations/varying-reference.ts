@@ -1,3 +1,4 @@
+import { rerunUntil } from '../../../triage/confirmation-rule.js'
 import { formatCheckId, isFatal } from './check-result.js'
 import { compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -25,7 +26,7 @@ export async function dropSharedVariants(
     (one) => isRegression(one) && !isFatal(one.result?.failure),
   )
   let left = candidates
-  for (let count = 0; count < RERUNS_MAX && left.length > 0; count += 1) {
+  const run = async (): Promise<void> => {
     const { results } = await rerunReference(verdict.run, context)
     const ids = new Set(
       compareResults(expectations, results).filter(isRegression).map(formatCheckId),
@@ -37,6 +38,7 @@ export async function dropSharedVariants(
         (!one.section.startsWith('oracle') && !results.has(formatCheckId(one))),
     )
   }
+  await rerunUntil(run, { runsMax: RERUNS_MAX, isDecided: () => left.length === 0 })
   const shared = new Set(candidates.filter((one) => !left.includes(one)))
   return {
     ...verdict,

@@ -1,3 +1,4 @@
+import { rerunUntil } from '../../../triage/confirmation-rule.js'
 import { formatCheckId, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -6,6 +7,8 @@ import type { Instability } from './instability.js'
 
 /** One variant can be far more likely than the others, so two reruns would often agree by chance. */
 const RERUNS_MAX = 16
+/** Once a result is known to vary, the recorded one may be one of many. */
+const VARYING_RERUNS_MAX = 64
 
 interface Recording {
   readonly expectations: Expectations
@@ -15,7 +18,7 @@ interface Recording {
 /**
  * An old bug can give random wrong results, such as struct fields in hash order, and some of its checks
  * have the same result in every recorded run by chance. A different result of such a check is a
- * regression only if every rerun repeats it. If a rerun has a new crash or hang, its verdict is returned instead.
+ * regression unless the recorded result recurs in a rerun. If a rerun has a new crash or hang, its verdict is returned instead.
  */
 export async function markVaryingResults(
   verdict: CaseVerdict,
@@ -23,27 +26,44 @@ export async function markVaryingResults(
   rerun: () => Promise<CaseVerdict>,
 ): Promise<CaseVerdict> {
   const candidates = verdict.changes.filter((one) => mayBeVariant(one, recording))
-  const varying = new Set<Change>()
-  for (let count = 0; count < RERUNS_MAX && varying.size < candidates.length; count += 1) {
+  const [varying, recurred] = [new Set<Change>(), new Set<Change>()]
+  let fatal: CaseVerdict | undefined
+  const run = async (): Promise<void> => {
     const later = await rerun()
-    if (later.changes.some((one) => isRegression(one) && isFatal(one.result?.failure))) return later
-    const { results } = later.run
+    if (later.changes.some((one) => isRegression(one) && isFatal(one.result?.failure)))
+      fatal = later
+    const changed = new Set(later.changes.map(formatCheckId))
     for (const one of candidates) {
-      const [first, again] = [one.result?.failure, results.get(formatCheckId(one))?.failure]
+      const id = formatCheckId(one)
+      const [first, again] = [one.result?.failure, later.run.results.get(id)?.failure]
       if (first && again && digestFailure(first) !== digestFailure(again)) varying.add(one)
+      if (again && !changed.has(id)) recurred.add(one)
     }
   }
-  return {
-    ...verdict,
-    changes: verdict.changes.map((one) => (varying.has(one) ? { ...one, kind: 'flaky' } : one)),
-  }
+  const isOpen = (one: Change, runs: number) =>
+    !recurred.has(one) && (runs < RERUNS_MAX || varying.has(one))
+  await rerunUntil(run, {
+    runsMax: VARYING_RERUNS_MAX,
+    isDecided: (runs) => fatal !== undefined || !candidates.some((one) => isOpen(one, runs)),
+  })
+  const changes = verdict.changes.map(
+    (one): Change => (recurred.has(one) ? { ...one, kind: 'flaky' } : one),
+  )
+  return fatal ?? { ...verdict, changes }
 }
 
 /** Whether only the hash of the result differs, and results with this symptom varied elsewhere in the suite. */
 function mayBeVariant(change: Change, { expectations, instability }: Recording): boolean {
   const id = formatCheckId(change)
   const [recorded, { result }] = [expectations.get(id), change]
-  if (!isRegression(change) || !recorded || !result || !instability.varies(result)) return false
-  const withoutHashes = { ...recorded, digest: undefined, values: undefined }
+  if (
+    !isRegression(change) ||
+    !recorded ||
+    !result ||
+    isFatal(result.failure) ||
+    !instability.varies(result)
+  )
+    return false
+  const withoutHashes = { ...recorded, digest: undefined, values: undefined, parts: undefined }
   return !compareResults(new Map([[id, withoutHashes]]), new Map([[id, result]])).some(isRegression)
 }

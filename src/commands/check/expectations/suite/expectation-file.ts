@@ -6,9 +6,9 @@ import { escapeInvisible } from '../../../../report/visible.js'
 import { formatCheckId, parseStepIndex } from '../check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
-const HEADER = 'goldeneye expectations 2'
-/** Format 1 has no `as`, `values` or `sqlstate`. */
-const READABLE_HEADER = /^goldeneye expectations [12]$/
+const HEADER = 'goldeneye expectations 3'
+/** Format 1 has no `as`, `values` or `sqlstate`. Format 2 has no `in`. */
+const OLDER_HEADER = /^goldeneye expectations [12]$/
 /** The last line. Without it, a truncated file would silently drop checks. */
 const FOOTER = 'end'
 const SQL_LENGTH_MAX = 100
@@ -59,6 +59,7 @@ function printFailure({
   positions,
   digest,
   values,
+  parts,
   symptoms,
   note,
 }: Expectation): string {
@@ -68,6 +69,11 @@ function printFailure({
     positions && `at=${printRanges(positions)}`,
     digest && `got=${digest}`,
     values && `values=${values.join()}`,
+    parts &&
+      `in=${[...parts]
+        .map((part) => part.filter(Boolean).join(':'))
+        .sort(compareNames)
+        .join()}`,
     symptoms && `as=${symptoms.join()}`,
   ]
   return words.filter(Boolean).join(' ') + printComment(note)
@@ -97,7 +103,7 @@ function printRanges(sorted: readonly number[]): string {
 
 const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|oracle \S+)\]$/
 const FAILURE =
-  /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: as=(\S+))?$/
+  /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: in=([\w:,]+))?(?: as=(\S+))?$/
 
 /** Throws UsageError with the file and line. */
 export function parseExpectations(text: string, file: string): Expectations {
@@ -117,8 +123,9 @@ export function parseExpectations(text: string, file: string): Expectations {
         reject(`"${clip(range, 40)}" is not a valid range`)
       return Array.from({ length }, (_, at) => Number(from) + at)
     })
-  if (!READABLE_HEADER.test(lines[0]?.trim() ?? ''))
-    reject(`expected "${HEADER}" as the first line`)
+  const header = lines[0]?.trim() ?? ''
+  const format = OLDER_HEADER.test(header) ? ({ isOlderFormat: true } as const) : undefined
+  if (!format && header !== HEADER) reject(`expected "${HEADER}" as the first line`)
   for (const line of lines.slice(1, -1)) {
     lineNumber += 1
     const [code = '', ...comment] = line.split('#')
@@ -131,7 +138,7 @@ export function parseExpectations(text: string, file: string): Expectations {
       reject(`expected a [section] or its pass, fail or unstable line, got "${clip(words, 40)}"`)) {
       const id = formatCheckId({ section, ...check })
       if (expectations.has(id)) reject(`the check ${check.name} is listed twice in [${section}]`)
-      expectations.set(id, { section, ...check })
+      expectations.set(id, { section, ...check, ...format })
     }
   }
   lineNumber = lines.length
@@ -156,12 +163,20 @@ function parseChecks(
       return { name, status: first, ...(sqlstate && { sqlstate }) }
     })
   }
-  const [, status, name, ranges, digest, values, symptoms] = FAILURE.exec(line) ?? []
+  const [, status, name, ranges, digest, values, parts, symptoms] = FAILURE.exec(line) ?? []
   if (name === undefined) return undefined
   const details = {
     ...(ranges && { positions: parseRanges(ranges) }),
     ...(digest && { digest }),
     ...(values && { values: values.split(',') }),
+    ...(parts && {
+      parts: new Map(
+        parts
+          .split(',')
+          .map((one) => one.split(':') as [string, string?])
+          .map(([part, hash]) => [part, hash]),
+      ),
+    }),
     ...(symptoms && { symptoms: symptoms.split(',') }),
     ...(note && { note }),
   }

@@ -23,6 +23,7 @@ const judge = (one: ReturnType<typeof run>) => ({
 
 test.each([
   ['a result that varies', [57, 58], run(58), run(57), 'flaky'],
+  ['a result that varies, but never is the recorded one', [57, 58], run(58), run(59), 'regression'],
   ['a different result in every run', [57, 58], run(58), run(58), 'regression'],
   ['another wrong cell beside one that varies', [57, 58], run(58, 59), run(57), 'regression'],
   ['a result that never varied in the recording', [57, 57], run(58), run(57), 'regression'],

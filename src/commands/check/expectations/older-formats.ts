@@ -1,0 +1,39 @@
+import { statementAt } from '../../../core/plan.js'
+import { getAspect, isFatal, parseStepIndex } from './check-result.js'
+import { type Change, isRegression } from './compare.js'
+import { type Expectations, isOlderFormat } from './expectation.js'
+import type { CheckedRun } from './run-checks.js'
+
+/**
+ * The releases that wrote formats 1 and 2 excused more. A failure that they excused may be as old as the
+ * recording, so it is only `unrecorded` until the next update.
+ */
+export function markUnrecorded(
+  changes: readonly Change[],
+  expectations: Expectations,
+  { results, trial }: CheckedRun,
+): readonly Change[] {
+  if (!isOlderFormat(expectations)) return changes
+  const recorded = ({ section }: Change, name: string) => expectations.get(`${section} ${name}`)
+  // They permitted almost any error as a rejection, and then ran the reference without that write.
+  const rejection = changes.find(
+    (one) =>
+      one.name === 'succeeds' &&
+      statementAt(trial.evidence.plan, one.result?.stepIndex)?.mayReject &&
+      !recorded(one, 'succeeds'),
+  )
+  const wasExcused = (one: Change): boolean => {
+    if (getAspect(one) === 'stable' || one.name === 'other:fatal') return true
+    if (rejection && !isFatal(one.result?.failure))
+      return (parseStepIndex(one) ?? Infinity) >= (parseStepIndex(rejection) ?? 0)
+    // If a rerun with other settings failed a step, they recorded that it succeeds, but no result.
+    const isUncompared = results.has(`${one.section} columns`) && !recorded(one, 'columns')
+    return (
+      recorded(one, 'succeeds')?.status === 'pass' &&
+      (!recorded(one, 'outcome') || (recorded(one, 'outcome')?.status === 'pass' && isUncompared))
+    )
+  }
+  return changes.map((one) =>
+    isRegression(one) && wasExcused(one) ? { ...one, kind: 'unrecorded' } : one,
+  )
+}

@@ -1,0 +1,81 @@
+import { readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { startServer } from '../unit/targets/lab-server.js'
+import { expectExit, newProject, read } from './check-project.js'
+import { eventsOf, type Place } from './cli.js'
+import { startRewritingServer } from './rewriting-server.js'
+
+const QUICK = ['--reduce-budget', '0s']
+
+/** A project with one script, and a server that replaces the given texts in the SQL that it gets. */
+async function createProject(script: string) {
+  const place = newProject(script)
+  let bugs: Readonly<Record<string, string>> = {}
+  const url = await startRewritingServer((await startServer()).port, (sql) =>
+    Object.entries(bugs).reduce((text, [from, to]) => text.replace(from, to), sql),
+  )
+  const run = (args: readonly string[], code: number, now: typeof bugs = {}) => {
+    bugs = now
+    return expectExit(place, [...args, '--subject', url, ...QUICK], code)
+  }
+  return { place, run }
+}
+
+const REPLAY = ['replay', 'corpus/a.sql']
+const CHECK = ['check']
+const RECORD = ['check', '--update', '--workload', 'types', '--cases', '1', '--runs', '2']
+
+/** Turns the recording into what format 2 had, which knew neither `stable` checks nor columns. */
+function downgrade(place: Place): void {
+  const names = readdirSync(join(place.folder, 'corpus'), { recursive: true, encoding: 'utf8' })
+  for (const name of names.filter((one) => one.endsWith('.expected'))) {
+    const text = read(place, `corpus/${name}`)
+      .replace('expectations 3', 'expectations 2')
+      .replaceAll(' stable:', ' other:')
+      .replaceAll(/ in=\S+/g, '')
+    writeFileSync(join(place.folder, 'corpus', name), text)
+  }
+}
+
+const ORDERS = `CREATE TABLE o (id INT, amount INT, made TIMESTAMP);
+INSERT INTO o VALUES (1, 100, now());
+UPDATE o SET amount = amount + 5;
+SELECT id FROM o;`
+const WRONG_UPDATE = { 'amount + 5': '0' }
+
+test('replay finds a wrong column beside a clock', async () => {
+  const { run } = await createProject(ORDERS)
+  await run(REPLAY, 0)
+  await run(REPLAY, 1, WRONG_UPDATE)
+})
+
+test('check finds a wrong column beside a clock, and only warns under an older recording', async () => {
+  const { place, run } = await createProject(ORDERS)
+  await run(RECORD, 0)
+  await run(CHECK, 0)
+  await run(CHECK, 1, WRONG_UPDATE)
+  downgrade(place)
+  expect(await run(CHECK, 0, WRONG_UPDATE)).toContain('1 failed without a recorded result')
+})
+
+test('a recorded random column does not excuse the other columns of its table', async () => {
+  const { run } = await createProject(`CREATE TABLE t (a INT, b INT);
+INSERT INTO t VALUES (4242, 1), (2, 2);
+UPDATE t SET b = b + 5;
+SELECT count(*) FROM t;`)
+  const old = { 4242: '(random() * 1e9)::INT' }
+  await run(RECORD, 0, old)
+  await run(CHECK, 0, old)
+  await run(CHECK, 1, { ...old, 'b + 5': 'NULL' })
+})
+
+test('replay finds a lost row in a query that fails only without optimizers', async () => {
+  const { place, run } = await createProject(`CREATE TABLE r (id INT, raw TEXT);
+INSERT INTO r VALUES (1, '7'), (2, 'n/a');
+CREATE VIEW parsed AS SELECT id, CAST(raw AS INT) AS amount FROM r;
+SELECT id FROM parsed WHERE id > 0;`)
+  await run(REPLAY, 1, { 'id > 0': 'id > 1' })
+  const findings = eventsOf(place).filter(({ type }) => type === 'finding-closed')
+  expect(findings).toMatchObject([{ mismatch: { mismatch: 'row-count' } }])
+})
