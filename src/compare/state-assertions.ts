@@ -3,7 +3,12 @@ import type { Evidence } from '../core/history.js'
 import { listReplicas } from '../core/replicas.js'
 import { parseKey, qualifyKey } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
-import { buildStateMismatch, compareNodes, compareWithReference } from './state-mismatch.js'
+import {
+  buildStateMismatch,
+  compareNodes,
+  compareWithReference,
+  type StateDifference,
+} from './state-mismatch.js'
 import { compareColumns } from './table-columns.js'
 
 /**
@@ -41,12 +46,19 @@ export function assertNodes(evidence: Evidence): Assertion<Mismatch>[] {
     difference.keys.map((key) => ({
       name: `nodes:${key}`,
       failures: [buildStateMismatch({ ...difference, keys: [key] })],
+      parts: listDifferingParts(key, difference),
       observed: JSON.stringify(
         [...new Set(replicas.map(({ objects }) => objects.get(key)))].sort(),
       ),
     })),
   )
   return [...assertPoints(evidence), ...failed]
+}
+
+/** The parts have no hashes, because those would depend on the order of the nodes. */
+function listDifferingParts(key: string, { left, right }: StateDifference) {
+  const parts = compareColumns(key, [left, right])?.parts
+  return parts && new Map([...parts.keys()].map((part) => [part, '']))
 }
 
 /** These always pass. They show that a recording covers the states within the case. */

@@ -79,3 +79,18 @@ SELECT id FROM parsed WHERE id > 0;`)
   const findings = eventsOf(place).filter(({ type }) => type === 'finding-closed')
   expect(findings).toMatchObject([{ mismatch: { mismatch: 'row-count' } }])
 })
+
+test('a recorded random result does not excuse a result that was constant', async () => {
+  const { run } = await createProject('SELECT 4242 AS i; SELECT 1000 AS i;')
+  const random = '(random() * 1e9)::INT'
+  await run(RECORD, 0, { 'SELECT 4242': `SELECT ${random}`, 'SELECT 1000': 'SELECT 1001' })
+  const now = { 'SELECT 4242': `SELECT ${random}`, 'SELECT 1000': `SELECT ${random}` }
+  expect(await run(CHECK, 1, now)).toContain('expected 1000')
+})
+
+test('a syntax error after a rewrite of now() is not a permitted rejection', async () => {
+  const { run } = await createProject('SELECT 1;')
+  const args = ['run', 'ducklake-metadata', '--seed', '1', '--cases', '1', '--workers', '1']
+  const output = await run(args, 1, { ', NOW()': ', 2024-01-01 00:00:00' })
+  expect(output).toContain('syntax error')
+})

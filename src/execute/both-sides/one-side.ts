@@ -166,10 +166,10 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
 
 /**
  * A query may advance a sequence, even through a view or macro. In that case it must not be rerun
- * on the reference.
+ * on the reference. No query evaluates a column's default.
  */
 function isRepeatable(plan: Plan): boolean {
-  return !statementsOf(plan).some(({ sql }) => /nextval/i.test(sql))
+  return !statementsOf(plan).some(({ sql }) => /(?<!\bDEFAULT\s*\(?\s*)nextval/i.test(sql))
 }
 
 /** The checks for a plan. A target with a single node skips those that repeat a check on another node. */

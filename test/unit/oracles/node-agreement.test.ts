@@ -85,3 +85,14 @@ test.each([
   ])
   expect(compareResults(recorded, check(N1, WRONG))).toMatchObject([{ kind }])
 })
+
+test('nodes that differ at random in one column must still agree in the others', () => {
+  const node = (name: string, ...row: string[]) => ({
+    ...stateOf(name, { 'rows:t': `1 rows ${row}` }),
+    tables: new Map([['rows:t', { columns: ['a', 'b'], rows: [row] }]]),
+  })
+  const run = (...row: string[]) => check(node('n1', '0', '0'), node('n2', ...row))
+  const recorded = recordExpectations([run('1', '0'), run('2', '0')])
+  expect(compareResults(recorded, run('3', '0'))).toEqual([])
+  expect(compareResults(recorded, run('3', '9'))).toMatchObject([{ kind: 'regression' }])
+})

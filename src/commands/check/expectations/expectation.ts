@@ -93,7 +93,7 @@ function combineParts(failures: readonly CheckFailure[]): Pick<Expectation, 'par
   const parts = new Map<string, string | undefined>()
   for (const [name, hash] of failures.flatMap((one) => [...(one.parts ?? [])])) {
     const isRepeated = failures.length > 1 && failures.every((one) => one.parts?.get(name) === hash)
-    parts.set(name, isRepeated ? hash : undefined)
+    parts.set(name, (isRepeated && hash) || undefined)
   }
   return parts.size > 0 ? { parts } : {}
 }

@@ -1,4 +1,4 @@
-import { statementAt } from '../../../core/plan.js'
+import { statementAt, statementsOf } from '../../../core/plan.js'
 import { getAspect, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type Expectations, isOlderFormat } from './expectation.js'
@@ -22,8 +22,18 @@ export function markUnrecorded(
       statementAt(trial.evidence.plan, one.result?.stepIndex)?.mayReject &&
       !recorded(one, 'succeeds'),
   )
+  // In a case with a sequence, they did not look up the rows that a LIMIT allows.
+  const hasSequence = statementsOf(trial.evidence.plan).some(({ sql }) => /nextval/i.test(sql))
   const wasExcused = (one: Change): boolean => {
     if (getAspect(one) === 'stable' || one.name === 'other:fatal') return true
+    const isNewCheck = !recorded(one, one.name)
+    if (
+      hasSequence &&
+      isNewCheck &&
+      recorded(one, 'row-count') &&
+      /^(?:value|format|rows|order|other)/.test(one.name)
+    )
+      return true
     if (rejection && !isFatal(one.result?.failure))
       return (parseStepIndex(one) ?? Infinity) >= (parseStepIndex(rejection) ?? 0)
     // If a rerun with other settings failed a step, they recorded that it succeeds, but no result.
