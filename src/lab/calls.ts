@@ -57,4 +57,6 @@ export type LabCalls = {
    */
   readonly confirm: () => boolean
   readonly keep: (snapshot: Snapshot) => void
+  /** Reports that a mutant has acted. Without a name, it is the lab's central one. */
+  readonly acted: (name: MutantName | undefined) => void
 }

@@ -1,5 +1,10 @@
 import type { EngineParameter, Login } from './engine.js'
 
+/** Whether a mutant has changed how often the entry is executed. */
+export function isAltered(entry: Entry): boolean {
+  return 'times' in entry
+}
+
 /** A client action in the lab's replicated log. Every node executes the entries in order. */
 export type Entry =
   | Execute

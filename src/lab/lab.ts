@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Damage } from '../core/node-control.js'
 import type { ClusterFault, FaultyNode } from '../mutants/cluster-fault.js'
-import { getCentralFault, type Mutations, NO_MUTATIONS } from '../mutants/mutants.js'
+import { getCentralFault, type Mutations, NO_MUTATIONS, type OnActed } from '../mutants/mutants.js'
 import { findFreePorts } from '../targets/processes/free-ports.js'
 import { createManagedFolder, type ManagedFolder } from '../targets/processes/managed-folder.js'
-import type { Entry } from './entry.js'
+import { type Entry, isAltered } from './entry.js'
 import { Log } from './log.js'
 import { type LabOfNodes, NodeProcess } from './node-process.js'
 import { NodeStorage } from './node-storage.js'
@@ -29,6 +29,7 @@ export interface LabOptions {
   /** Where the lab keeps its data. Default: a new directory, which `close` deletes. */
   readonly directory?: string
   readonly mutations?: Mutations
+  readonly onActed?: OnActed
   /** The number of log entries between snapshots. */
   readonly snapshotEvery?: number
   /** The path of a DuckDB library for the nodes to use instead of the bundled one, until they are upgraded. */
@@ -239,16 +240,17 @@ export class Lab implements LabOfNodes {
   }
 
   isReady(name: string): boolean {
-    const [node, kind] = [this.node(name), this.fault?.kind]
-    if (kind === 'always-ready' || (kind === 'leader-stays-ready' && node.isIsolatedLeader))
-      return true
-    return node.isUp && this.hasMajority()
+    const node = this.node(name)
+    if (node.isUp && this.hasMajority()) return true
+    return this.acts('always-ready') || (node.isIsolatedLeader && this.acts('leader-stays-ready'))
   }
 
   /** Copies the snapshot and the log, replacing the previous backup. */
   async backUp(): Promise<void> {
     await this.discardRestored()
-    this.history.copyTo(this.backupFolder, applyBackupFault(this.fault, this.history.entries))
+    const entries = applyBackupFault(this.fault, this.history.entries)
+    if (entries.some(isAltered)) this.acted()
+    this.history.copyTo(this.backupFolder, entries)
   }
 
   /** Starts a separate one-node lab from the backup. */
@@ -325,10 +327,21 @@ export class Lab implements LabOfNodes {
   ended(node: NodeProcess): void {
     if (this.isClosing) return
     const { name } = node
-    for (const entry of listWritesToRepeat(this.fault, name, this.history.entries))
-      this.log(entry, node)
+    const repeated = listWritesToRepeat(this.fault, name, this.history.entries)
+    if (repeated.length > 0) this.acted()
+    for (const entry of repeated) this.log(entry, node)
     this.log({ kind: 'close', sessions: `${name}.` }, node)
     void this.assign()
+  }
+
+  acted(name = [...this.mutations].find(getCentralFault)): void {
+    if (name) this.options.onActed?.(name)
+  }
+
+  /** Call it where this kind of fault would change the outcome. Returns whether it is enabled. */
+  private acts(kind: ClusterFault['kind']): boolean {
+    if (this.fault?.kind === kind) this.acted()
+    return this.fault?.kind === kind
   }
 
   private get backupFolder(): string {
@@ -336,12 +349,12 @@ export class Lab implements LabOfNodes {
   }
 
   private acceptsWrites(node: NodeProcess): boolean {
-    const hasQuorum = this.hasMajority() || this.fault?.kind === 'ignores-quorum'
+    const hasQuorum = this.hasMajority() || this.acts('ignores-quorum')
     return hasQuorum && !node.isIsolated && performance.now() >= this.electedAtMs
   }
 
   private writesAlone(node: NodeProcess): boolean {
-    return node.isIsolated && this.fault?.kind === 'writes-alone'
+    return node.isIsolated && this.acts('writes-alone')
   }
 
   private findStorage({ name }: NodeProcess): NodeStorage {
@@ -379,6 +392,7 @@ export class Lab implements LabOfNodes {
       history.entries = applyStartupFault(fault, 'no-majority', history.entries)
     const directory = join(options.directory, node.name)
     const recovery = this.findStorage(node).recover(node, fault)
+    if (recovery.entries !== history.entries) this.acted()
     const entries = existsSync(directory)
       ? recovery.entries
       : applyStartupFault(fault, 'wiped', history.entries)
@@ -403,7 +417,7 @@ export class Lab implements LabOfNodes {
   private async assign(): Promise<void> {
     if (!this.leading?.isUp) {
       const { fault } = this
-      if (this.leading && fault?.kind === 'elects-slowly')
+      if (this.leading && fault?.kind === 'elects-slowly' && this.acts(fault.kind))
         this.electedAtMs = performance.now() + fault.ms
       this.leading = this.hasMajority() ? this.nodes.find(({ isUp }) => isUp) : undefined
       if (this.leading) this.term += 1

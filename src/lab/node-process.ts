@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { UsageError } from '../core/errors.js'
+import type { MutantName } from '../mutants/mutants.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { prepareLibraryEnvironment } from '../targets/duckdb/other-versions.js'
 import { Channel } from '../targets/processes/channel.js'
@@ -9,7 +10,7 @@ import {
   resolveCompiledProgram,
 } from '../targets/processes/package-folder.js'
 import type { NodeCalls, NodeStart } from './calls.js'
-import type { Entry } from './entry.js'
+import { type Entry, isAltered } from './entry.js'
 import type { Snapshot } from './snapshot.js'
 
 /**
@@ -25,6 +26,7 @@ export interface LabOfNodes {
   confirm(from: NodeProcess): Promise<boolean>
   keep(snapshot: Snapshot, from: NodeProcess): void
   ended(node: NodeProcess): void
+  acted(name?: MutantName): void
 }
 
 /** Whether this platform can suspend a process. */
@@ -79,6 +81,7 @@ export class NodeProcess {
   /** Resolves once the node serves clients. Throws with the reason if it fails to start. */
   async start(start: NodeStart): Promise<void> {
     this.failure = undefined
+    if (start.entries.some(isAltered)) this.lab.acted()
     let said = ''
     const child = forkNode(start)
     child.stderr?.on('data', (chunk) => {
@@ -98,6 +101,7 @@ export class NodeProcess {
       log: (entry: Entry) => this.lab.log(entry, this),
       confirm: () => this.lab.confirm(this),
       keep: (snapshot: Snapshot) => this.lab.keep(snapshot, this),
+      acted: (name?: MutantName) => this.lab.acted(name),
     })
     const answer = await this.channel.ask('start', { ...start, releases: [...this.releases] })
     this.duckdb = answer?.duckdb
@@ -116,6 +120,7 @@ export class NodeProcess {
 
   /** Sends log entries to the node, or keeps them until it is reconnected. */
   replicate(entries: readonly Entry[]): void {
+    if (entries.some(isAltered)) this.lab.acted()
     if (this.withheld) this.withheld.push(...entries)
     else this.tell('execute', entries)
   }

@@ -11,6 +11,7 @@ import { startPgServer } from './pgwire/server.js'
 import { ReadGate } from './read-gate.js'
 import { ClusterSession } from './session.js'
 import { chooseStorageVersion, type Snapshot, SnapshotTaker } from './snapshot.js'
+import { listVolatileWrites } from './statement/bind-volatile.js'
 
 /** A node's current role and mutants, which may change at any time. */
 export interface CurrentDuties {
@@ -74,11 +75,16 @@ export async function startNode(
       return new ClusterSession(id, session, {
         machine,
         gate,
-        logsVolatile: () =>
-          [...duties.mutants].some((mutant) => getClusterFault(mutant)?.kind === 'logs-volatile'),
+        logsVolatile: (sql) => {
+          const mutant = [...duties.mutants].find(
+            (one) => getClusterFault(one)?.kind === 'logs-volatile',
+          )
+          if (mutant && listVolatileWrites(sql).length > 0) lab.tell('acted', mutant)
+          return mutant !== undefined
+        },
         end: () => lab.tell('log', { kind: 'close', sessions: id }),
         catchUp: async () => {
-          if (duties.readsEarly) return
+          if (duties.readsEarly) return lab.tell('acted', undefined)
           if (!(await lab.ask('confirm'))) throw NO_MAJORITY
           await machine.done
         },
@@ -92,6 +98,7 @@ export async function startNode(
       port: start.port,
       engine,
       mutations: duties.mutants,
+      onActed: (mutant) => lab.tell('acted', mutant),
       follows: () => !duties.leads,
     })
   }

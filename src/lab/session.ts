@@ -26,7 +26,7 @@ export interface SessionHost {
   /** Resolves when the node has executed every acknowledged write. Throws if there is no majority. */
   readonly catchUp: () => Promise<void>
   /** Whether a mutant leaves volatile functions for each node to evaluate. */
-  readonly logsVolatile: () => boolean
+  readonly logsVolatile: (sql: string) => boolean
   /** Ends the session on all nodes. */
   readonly end: () => void
 }
@@ -121,7 +121,7 @@ export class ClusterSession implements EngineSession {
     const { login } = session
     const isOpen = this.status() === 'T'
     const bound =
-      this.status() === 'E' || this.host.logsVolatile()
+      this.status() === 'E' || this.host.logsVolatile(sql)
         ? sql
         : await bindVolatile(sql, (calls) => this.evaluate(calls))
     const entry = { kind: 'execute', session: id, login, sql: bound, parameters, leaves } as const

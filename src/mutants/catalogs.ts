@@ -63,7 +63,7 @@ export const CATALOGS = {
     // The row is found and counted, but each column is set to its old value.
     (sql) =>
       findUpdatedTable(sql) === 'ducklake_table_stats'
-        ? sql.replace(/\b(\w+)\s*=\s*\d+(?=\s*,|\s+where\b)/gi, '$1=$1')
+        ? sql.replace(/("\w+"|\b\w+)\s*=\s*\d+(?=\s*,|\s+where\b)/gi, '$1=$1')
         : sql,
   ),
   'values-update-first-row': rewriteMutant(

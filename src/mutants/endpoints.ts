@@ -84,7 +84,7 @@ export const ENDPOINTS = {
 export function stripPrimaryKeys(sql: string): string {
   return statementKind(sql) === 'CREATE TABLE'
     ? sql.replace(
-        /,\s*(?:constraint \w+ )?primary key\s*\([^()]*\)|(?: constraint \w+)? primary key\b/gi,
+        /,\s*(?:constraint \S+ )?primary key\s*\([^()]*\)|(?: constraint \S+)? primary key\b/gi,
         '',
       )
     : sql

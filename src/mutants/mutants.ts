@@ -118,6 +118,9 @@ export function isForAnyServer(name: MutantName): boolean {
   return isProxyMutant(name) && !FOR_OWN_SERVERS.has(name)
 }
 
+/** Called whenever a mutant makes the server behave differently. */
+export type OnActed = (name: MutantName) => void
+
 /** The enabled mutants. Empty for a healthy lab. */
 export type Mutations = ReadonlySet<MutantName>
 

@@ -35,21 +35,21 @@ export const SESSIONS = {
   ),
   'attach-polls-lock': defineRequestMutant(
     'an ATTACH or CREATE SCHEMA that overlaps with another one waits two seconds before retrying',
-    () => {
+    ({ onActed }) => {
       const running = new Running()
       return () => async (request, connection) => {
         if (!hasStatementKind(request, MAKES)) return pass(request, connection)
-        while (running.count > 0) await pause(LOCK_MS)
+        while (running.count > 0) await pause(LOCK_MS).then(onActed)
         return running.during(() => pass(request, connection))
       }
     },
   ),
   'handshake-waits': {
     summary: 'a client can log in only while no other session is running a statement',
-    fault: () => {
+    fault: ({ onActed }) => {
       const running = new Running()
       return async () => {
-        while (running.count > 0) await pause(POLL_MS)
+        while (running.count > 0) await pause(POLL_MS).then(onActed)
         return (request, connection) => running.during(() => pass(request, connection))
       }
     },
@@ -69,24 +69,34 @@ export const SESSIONS = {
   }),
   'session-stays': {
     summary: 'the server leaks a session for each disconnected client',
-    fault: () => () => (request, connection) => {
-      connection.outlivesClient = true
-      return pass(request, connection)
-    },
+    fault:
+      ({ onActed }) =>
+      () =>
+      (request, connection) => {
+        connection.outlivesClient = true
+        onActed()
+        return pass(request, connection)
+      },
   },
   'file-stays-open': {
     summary: 'the server leaks a file descriptor for each disconnected client',
-    fault: () => () => {
-      openSync(devNull, 'r')
-      return pass
-    },
+    fault:
+      ({ onActed }) =>
+      () => {
+        openSync(devNull, 'r')
+        onActed()
+        return pass
+      },
   },
   'memory-stays': {
     summary: 'the server leaks four megabytes of memory for each disconnected client',
-    fault: () => () => {
-      leaked.push(Buffer.alloc(MEMORY_BYTES, 1)) // Filled, because the OS allocates pages lazily.
-      return pass
-    },
+    fault:
+      ({ onActed }) =>
+      () => {
+        onActed()
+        leaked.push(Buffer.alloc(MEMORY_BYTES, 1)) // Filled, because the OS allocates pages lazily.
+        return pass
+      },
   },
 } satisfies Readonly<Record<string, ProxyMutant | ClusterMutant>>
 

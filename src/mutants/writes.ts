@@ -65,10 +65,7 @@ export const WRITES = {
   ),
   'update-default-keeps-value': rewriteMutant(
     'an UPDATE to DEFAULT leaves the value as it is',
-    restrictToStatementKind(
-      'UPDATE',
-      createSqlReplacement('(\\w+|"\\d+") = DEFAULT\\b', '$1 = $1'),
-    ),
+    restrictToStatementKind('UPDATE', createSqlReplacement('(\\w+) = DEFAULT\\b', '$1 = $1')),
   ),
   'update-sets-first-column': rewriteMutant(
     'an UPDATE of several columns changes only the first',
@@ -151,7 +148,7 @@ export const WRITES = {
     restrictToStatementKind(
       'INSERT',
       withMaskedLiterals((sql) => {
-        const [, table = ''] = /\bINTO\s+(?:[\w"]+\.)*([\w"]+)/i.exec(sql) ?? []
+        const [, table = ''] = /\bINTO\s+(?:\w+\.)*(\w+)/i.exec(sql) ?? []
         return sql.replace(/\bEXCLUDED(?=\.)/gi, table)
       }),
     ),

@@ -1,3 +1,4 @@
+import { LAUNCHER } from '../core/launcher.js'
 import { isUndo } from '../core/node-control.js'
 import { isSmokeCheck } from './case-tables.js'
 import { mergeClaims } from './claims.js'
@@ -16,7 +17,7 @@ interface RunEvidence {
 
 /** Lists the claims that a command has logged, and those that follow from its cases. */
 export function listClaims(evidence: RunEvidence): readonly Claim[] {
-  const stated = evidence.stated.map((event) => stripEventEnvelope<'claim'>(event))
+  const stated = readClaims(evidence.stated).filter(({ unit }) => unit !== MUTANT)
   const main = stated.length > 0 ? stated : buildCaseClaims(evidence)
   return mergeClaims([
     ...buildTenantClaims(evidence.finished),
@@ -26,6 +27,26 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
     ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
     ...evidence.faults.flatMap((one) => buildGuaranteeClaims(one, evidence.finished)),
   ])
+}
+
+function readClaims(events: RunEvidence['stated']): readonly Claim[] {
+  return events.map((event) => stripEventEnvelope<'claim'>(event))
+}
+
+const MUTANT = 'mutant'
+
+/** A mutant that never acted leaves a healthy server, whose pass says nothing about the mutant. */
+export function buildMutantClaims(names: readonly string[], acted: ReadonlySet<string>): Claim[] {
+  return names.map((name) => ({
+    ...{ what: `"${name}" is detected`, unit: MUTANT, asked: 1, verified: acted.has(name) ? 1 : 0 },
+    because: 'the mutant never acted',
+    next: `run SQL or faults that trigger it (see ${LAUNCHER} list mutants), or remove it`,
+  }))
+}
+
+/** Lists the claims of the mutants that acted in no shard or part of the run. */
+export function listIdleMutants(stated: RunEvidence['stated']): readonly Claim[] {
+  return mergeClaims(readClaims(stated)).filter((one) => one.unit === MUTANT && one.verified === 0)
 }
 
 function buildCaseClaims({ finished, notRun }: RunEvidence): readonly Claim[] {

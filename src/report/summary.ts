@@ -9,7 +9,7 @@ import { listCaseFaults } from './faults.js'
 import { groupFindings } from './findings.js'
 import { summarizeInput } from './input/input-summary.js'
 import { summarizeKnown } from './known.js'
-import { listClaims } from './run-claims.js'
+import { listClaims, listIdleMutants } from './run-claims.js'
 import { listUnrepaired } from './unrepaired.js'
 import { pickLargestGroupPerCase } from './waited.js'
 
@@ -38,6 +38,7 @@ export function summarizeRun(events: readonly RunEvent[]) {
         ? listCheckClaims(checks, tables.totals)
         : listClaims({ stated: eventsOfType(events, 'claim'), finished, notRun, faults })),
       ...buildClusterClaims(finished),
+      ...(finished.length > 0 ? listIdleMutants(eventsOfType(events, 'claim')) : []),
     ],
     ...tables,
     input: summarizeInput(eventsOfType(events, 'input-accounted')),

@@ -33,7 +33,9 @@ test('check passes with old bugs and fixes, and fails for a new bug in the same 
   const { findings } = JSON.parse(read(place, 'reports/latest/report.json'))
   expect(findings[0].reduced.minimal).toBe(true)
   // The reduced case shows the new bug and neither of the old ones.
-  await expectExit(place, ['replay', findings[0].id, ...lab(OLD)], 0)
+  expect(await expectExit(place, ['replay', findings[0].id, ...lab(OLD)], 3)).toMatch(
+    /never acted; 0 findings/,
+  )
   await expectExit(
     place,
     ['known', 'add', findings[0].id, '--issue', 'https://example.com/1', '--reason', 'accepted'],

@@ -33,7 +33,7 @@ async function expectExit(place: Place, command: string, code: number): Promise<
 test('finds a bug that replay misses, names the source, and reproduces it', async () => {
   const place = createProject({ 'a.sql': SCRIPT })
   const subject = '--subject lab:nodes=1,mutant=rollback-ignored'
-  await expectExit(place, `replay sql ${subject} --out replayed`, 0)
+  await expectExit(place, `replay sql ${subject} --out replayed`, 3)
   const { stdout } = await expectExit(
     place,
     `run --corpus sql ${subject} --seed 1 --cases 30 --max-findings 1 --reduce-budget 2s`,

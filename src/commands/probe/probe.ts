@@ -1,9 +1,10 @@
 import { resolveSides, type TargetFlags } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { UsageError } from '../../core/errors.js'
+import { EXIT } from '../../core/exit-codes.js'
 import { refuseToOverwrite, writeNewFile } from '../../core/files/new-files.js'
 import type { Profile } from '../../core/profile.js'
-import { type CommandResult, maskResult } from '../../report/command-result.js'
+import { type CommandResult, maskResult, requireEvidence } from '../../report/command-result.js'
 import { detectTerminal } from '../../report/console/terminal.js'
 import { createMasker } from '../../report/mask.js'
 import { writeOwn } from '../../report/terminal/guard.js'
@@ -84,7 +85,12 @@ async function runProbeOnSides(
         if (file) writeNewFile(file, mask(text()), isForced)
       },
     })
-    return maskResult({ ...result, subject: targets.subject.facts.name, report: flags.html }, mask)
+    const claims = opened.listMutantClaims().filter(({ verified }) => verified === 0)
+    const judged =
+      result.exitCode === EXIT.agree && claims.length > 0
+        ? requireEvidence({ ...result, claims })
+        : result
+    return maskResult({ ...judged, subject: targets.subject.facts.name, report: flags.html }, mask)
   } finally {
     try {
       for (const session of sessions) await session.close()

@@ -1,11 +1,12 @@
 import type { Socket } from 'node:net'
-import { getClusterFault, type Mutations } from '../../mutants/mutants.js'
+import { getClusterFault, type Mutations, type OnActed } from '../../mutants/mutants.js'
 import { FaultyConnections } from '../../mutants/proxy/faulty-connections.js'
 import { Loopback } from '../../mutants/proxy/loopback.js'
 import type { MutantStack } from '../../mutants/stack.js'
 
 export interface BehindProxyOptions {
   readonly mutations: Mutations
+  readonly onActed?: OnActed
   readonly isStandby: () => boolean
   /** Serves a connection as a healthy node does. */
   readonly accept: (socket: Socket) => void
@@ -19,7 +20,7 @@ export class ClientsBehindProxy {
   constructor(private readonly options: BehindProxyOptions) {}
 
   accept(client: Socket): void {
-    const { mutations, isStandby, accept } = this.options
+    const { mutations, isStandby, accept, onActed } = this.options
     const mutants = [...mutations].filter((name) => !getClusterFault(name))
     if (mutants.length === 0) {
       accept(client)
@@ -28,7 +29,7 @@ export class ClientsBehindProxy {
     const stack = mutants.join('+') as MutantStack
     const connections =
       this.faulty.get(stack) ??
-      new FaultyConnections(stack, { connect: () => this.connected(), isStandby })
+      new FaultyConnections(stack, { connect: () => this.connected(), isStandby }, onActed)
     this.faulty.set(stack, connections)
     connections.accept(client)
   }

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer, type Socket } from 'node:net'
-import type { Mutations } from '../../mutants/mutants.js'
+import type { Mutations, OnActed } from '../../mutants/mutants.js'
 import { buildErrorResponse } from '../../wire/server/messages.js'
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { type Engine, EngineError } from '../engine.js'
@@ -28,6 +28,7 @@ export interface PgServerOptions {
   readonly authenticate?: Authenticate
   /** This set may change. A connection keeps the mutants that were enabled when it opened. */
   readonly mutations: Mutations
+  readonly onActed?: OnActed
   /** Whether this node is a follower. Default: never. */
   readonly follows?: () => boolean
 }
@@ -44,7 +45,7 @@ export interface PgServer {
 export async function startPgServer(options: PgServerOptions): Promise<PgServer> {
   const clients = new Clients(options)
   const proxied = new ClientsBehindProxy({
-    mutations: options.mutations,
+    ...options,
     isStandby: options.follows ?? (() => false),
     accept: (socket) => clients.accept(socket),
   })

@@ -34,14 +34,20 @@ export type Evaluate = (expressions: readonly string[]) => Promise<readonly stri
  * would change the meaning.
  */
 export async function bindVolatile(sql: string, evaluate: Evaluate): Promise<string> {
-  if (!MAYBE.test(sql)) return sql
-  const kind = statementKind(sql)
-  const tokens = tokenizeWithDepth(sql)
-  if (!isDml(kind) && !STORES_VALUES.has(kind) && !DEFINITIONS.has(kind)) return sql
-  const found = findVolatileCalls(tokens).filter(({ at }) => !isAfterReturning(tokens, at))
+  const found = listVolatileWrites(sql)
   if (found.length === 0) return sql
-  for (const one of found) rejectUnbindableVolatile(kind, tokens, one)
+  const tokens = tokenizeWithDepth(sql)
+  for (const one of found) rejectUnbindableVolatile(statementKind(sql), tokens, one)
   return replaceAll(sql, tokens, found, evaluate)
+}
+
+/** Lists the volatile calls whose values a statement stores, now or later. */
+export function listVolatileWrites(sql: string): readonly Volatile[] {
+  if (!MAYBE.test(sql)) return []
+  const kind = statementKind(sql)
+  if (!isDml(kind) && !STORES_VALUES.has(kind) && !DEFINITIONS.has(kind)) return []
+  const tokens = tokenizeWithDepth(sql)
+  return findVolatileCalls(tokens).filter(({ at }) => !isAfterReturning(tokens, at))
 }
 
 const MAYBE = /now|current|today|transaction_timestamp|local|uuid|random|nextval/i

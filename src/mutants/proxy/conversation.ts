@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { isDeepStrictEqual } from 'node:util'
 import type { TransactionStatus } from '../../core/outcome.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { FrameReader, type WireMessage } from '../../wire/server/frame-reader.js'
@@ -41,6 +42,8 @@ export interface ConversationOptions {
   /** Opens a connection to the real server, ready for the client's startup message. */
   readonly connect: (isCancel: boolean) => Promise<Socket>
   readonly fault: ReturnType<Fault>
+  /** Called if the fault changes, adds or drops a message. */
+  readonly onActed: () => void
   /** Callbacks that record a cancel request, by the session's cancel key. */
   readonly cancelled: Map<string, () => void>
 }
@@ -59,6 +62,8 @@ export class Conversation implements ProxiedConnection {
   private readonly requests = new RequestReader()
   private intercept: Interceptor | undefined
   private held: WireMessage[] = []
+  /** The requests and responses that went to and from the server for the client's current request. */
+  private readonly exchanged: (readonly WireMessage[])[] = []
   private waiting: PendingRequest | undefined
   /** While the server waits for COPY data: that COPY and the statements after it. */
   private copying: readonly RequestedStatement[] | undefined
@@ -91,9 +96,11 @@ export class Conversation implements ProxiedConnection {
     const isFlushed = frames.at(-1)?.type === 'H'
     const owed = isFlushed ? frames.filter(({ type }) => 'PBDECcf'.includes(type)).length : Infinity
     return new Promise((resolve, reject) => {
+      const waiting = { frames: [], owed, resolve, reject }
+      this.exchanged.push(frames, waiting.frames)
       this.forward(frames)
       if (owed === 0 || (isFlushed && this.isSkipped)) resolve([])
-      else this.waiting = { frames: [], owed, resolve, reject }
+      else this.waiting = waiting
     })
   }
 
@@ -109,6 +116,7 @@ export class Conversation implements ProxiedConnection {
   }
 
   hangUp(): never {
+    this.options.onActed()
     this.end()
     throw new ConnectionClosed()
   }
@@ -179,6 +187,7 @@ export class Conversation implements ProxiedConnection {
     this.copying = undefined
     const before = this.status
     const answer = (await this.intercept?.(asked, this)) ?? []
+    if (!isDeepStrictEqual(this.exchanged.splice(0), [frames, answer])) this.options.onActed()
     const count = answer.filter(({ type }) => type === 'C').length
     const done = asked.statements.slice(0, count)
     if (answer.at(-1)?.type === 'G') this.copying = asked.statements.slice(count)
@@ -202,7 +211,9 @@ export class Conversation implements ProxiedConnection {
     }
     // An error while the server waits for data ends the COPY.
     if (unasked.some(({ type }) => type === 'E')) this.copying = undefined
-    this.sendToClient(unasked.filter((one) => this.intercept?.forwards?.(one) ?? true))
+    const kept = unasked.filter((one) => this.intercept?.forwards?.(one) ?? true)
+    if (kept.length < unasked.length) this.options.onActed()
+    this.sendToClient(kept)
   }
 
   private collectResponse(waiting: PendingRequest, frame: WireMessage): void {

@@ -11,6 +11,8 @@ export interface Interceptor {
 /** What a fault knows about its server. */
 export interface FaultyServer {
   readonly isStandby: () => boolean
+  /** Reports that the mutant has acted. The proxy does so itself if any message is changed. */
+  readonly onActed: () => void
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import { getProxyFault } from '../mutants.js'
+import { getProxyFault, type OnActed } from '../mutants.js'
 import { type MutantStack, parseMutants } from '../stack.js'
 import { Conversation, type ConversationOptions } from './conversation.js'
 import type { FaultyServer } from './fault.js'
@@ -16,10 +16,15 @@ export class FaultyConnections {
 
   constructor(
     stack: MutantStack,
-    { connect, ...server }: FaultyServer & Pick<ConversationOptions, 'connect'>,
+    { connect, isStandby }: Pick<FaultyServer & ConversationOptions, 'connect' | 'isStandby'>,
+    report?: OnActed,
   ) {
     this.outermost = parseMutants(stack)
-      .map((name) => ({ connect, fault: getProxyFault(name)(server), cancelled: new Map() }))
+      .map((name) => {
+        const onActed = () => report?.(name)
+        const fault = getProxyFault(name)({ isStandby, onActed })
+        return { connect, fault, onActed, cancelled: new Map() }
+      })
       .reduceRight((inner, outer) => {
         const link = new Loopback((socket) => this.serve(socket, inner))
         this.links.push(link)

@@ -9,30 +9,33 @@ import type { Interceptor, ProxyMutant } from './fault.js'
 export type SqlRewrite = (sql: string) => string
 
 /**
- * Masks strings, quoted names and comments as `'1'`, `"2"`, `/*3*\/` during a rewrite, so that
- * patterns match only SQL syntax.
+ * Masks strings, quoted names and comments as `'1'`, `_quoted2_`, `/*3*\/` during a rewrite, so that
+ * patterns match only SQL syntax. A quoted name thus matches like any other, and always gets the same mask.
  */
 export function withMaskedLiterals(change: SqlRewrite): SqlRewrite {
   return (sql) => {
     const texts: string[] = []
+    const numbers = new Map<string, number>()
     const hidden = tokenize(sql).map(({ kind, text }) => {
       const [begin, end = begin] = HIDDEN[kind] ?? []
       if (begin === undefined) return text
-      texts.push(text)
-      return `${begin}${texts.length - 1}${end}`
+      const number = numbers.get(text) ?? texts.push(text) - 1
+      numbers.set(text, number)
+      return `${begin}${number}${end}`
     })
     const shown = hidden.join('')
     const changed = change(shown)
     if (changed === shown) return sql
-    return changed.replace(/(['"])(\d+)\1|\/\*(\d+)\*\//g, (_, _quote, text, comment) => {
-      return texts[Number(text ?? comment)] ?? ''
-    })
+    return changed.replace(
+      /'\d+'|_quoted\d+_|\/\*\d+\*\//g,
+      (mask) => texts[Number(mask.replace(/\D/g, ''))] ?? '',
+    )
   }
 }
 
 const HIDDEN: Readonly<Record<string, readonly string[]>> = {
   string: ["'"],
-  'quoted-identifier': ['"'],
+  'quoted-identifier': ['_quoted', '_'],
   comment: ['/*', '*/'],
   unterminated: ['/*', '*/'],
 }
@@ -103,8 +106,9 @@ export function rewriteMessages(
   return frames.map((one) => {
     const message = readFrontendMessage(one)
     if (message.kind === 'query') {
-      const statements = splitStatements(message.sql).map(({ text }) => rewrite(text))
-      return statements.length === 0 ? one : buildQueryMessage(statements.join(';\n'))
+      const given = splitStatements(message.sql).map(({ text }) => text)
+      const sql = given.map((text) => rewrite(text)).join(';\n')
+      return sql === given.join(';\n') ? one : buildQueryMessage(sql)
     }
     if (message.kind !== 'parse') return one
     return buildWireMessage('P', (writer) => {

@@ -94,6 +94,7 @@ async function recordWork(
   try {
     const end = await work(run).catch((error: unknown) => toRunEnd(error, signal))
     await emitLateServerReports(opened.sides.subject, record.emit)
+    for (const claim of opened.listMutantClaims()) record.emit({ type: 'claim', ...claim })
     return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
   } catch (error) {
     record.finish(classifyStopError(error))

@@ -17,6 +17,7 @@ export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promi
   const lab = await startLabOrThrow(spec, {
     directory: join(around.directory, `lab-${around.role}`),
     copies,
+    onActed: around.onActed,
     library: await ensureDuckDBLibrary({ version: spec.duckdb }, around),
   })
   around.onOpened(() => lab.close())
@@ -35,7 +36,7 @@ export async function openLabSide(spec: LabSpec, around: SideEnvironment): Promi
 
 async function startLabOrThrow(
   { name, nodes, mutant }: LabSpec,
-  where: Pick<LabOptions, 'directory' | 'copies' | 'library'>,
+  where: Pick<LabOptions, 'directory' | 'copies' | 'library' | 'onActed'>,
 ): Promise<Lab> {
   const mutations = new Set(mutant === undefined ? [] : parseMutants(mutant))
   try {

@@ -2,6 +2,7 @@ import type { LakeStorageConfig } from '../../config/lake-storage.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import type { Profile } from '../../core/profile.js'
 import type { ProcessUsage, Target } from '../../core/target.js'
+import type { OnActed } from '../../mutants/mutants.js'
 import type { SecretSource } from '../../targets/binder.js'
 import type { ContainmentRules } from '../../targets/containment/rules.js'
 import type { NodeCommands } from '../../targets/postgres-protocol/command-control.js'
@@ -51,6 +52,7 @@ export interface SideEnvironment {
   readonly faults: NodeCommands | undefined
   /** Registers a close function. Call it as soon as a resource is open. */
   readonly onOpened: (close: () => Promise<void>) => void
+  readonly onActed?: OnActed
   readonly onIncident: (incident: TargetIncident) => void
   /** Reports something that the user must act on, even with --quiet. */
   readonly onWarning: (warning: string) => void

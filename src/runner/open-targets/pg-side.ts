@@ -122,7 +122,7 @@ async function openEndpointsWithMutant(
   const { startFaultProxies: withFault } = await import(
     '../../targets/postgres-protocol/faulty-endpoints.js'
   )
-  const faulty = await withFault(endpoints, parseUrlMutants(spec.mutant))
+  const faulty = await withFault(endpoints, parseUrlMutants(spec.mutant), undefined, around.onActed)
   around.onOpened(() => faulty.stop())
   return faulty.endpoints
 }

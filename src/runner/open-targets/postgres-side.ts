@@ -17,12 +17,13 @@ import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 export async function openPostgresSide(
   spec: PostgresSpec,
-  { secrets, containment, onOpened }: SideEnvironment,
+  { secrets, containment, onOpened, onActed }: SideEnvironment,
 ): Promise<OpenedSide> {
   const mutant = spec.mutant === undefined ? undefined : parsePostgresMutants(spec.mutant)
   const cluster = await startClusterOrThrow(spec)
   onOpened(() => cluster.stop())
-  const fault = mutant && (await startFaultProxies(cluster.endpoints, mutant, (at) => at > 0))
+  const fault =
+    mutant && (await startFaultProxies(cluster.endpoints, mutant, (at) => at > 0, onActed))
   if (fault) onOpened(() => fault.stop())
   const [primary = cluster.endpoints[0], ...standbys] = (fault ?? cluster).endpoints
   const endpoints = [primary, ...standbys] as const

@@ -1,6 +1,7 @@
 import type { Logger } from 'pino'
 import { hasSecondLogin } from '../../config/second-login.js'
 import { lookUpSecret } from '../../config/secret.js'
+import { getLoginTarget } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
@@ -15,6 +16,8 @@ import {
 } from '../../execute/both-sides/endpoint-settings.js'
 import { isStandalone } from '../../execute/both-sides/reference-crash.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import type { Claim } from '../../report/events.js'
+import { buildMutantClaims } from '../../report/run-claims.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/rules.js'
@@ -38,6 +41,8 @@ export interface OpenedSides {
   readonly perturbed: () => Promise<readonly ReferenceVariant[]>
   readonly disturbances: () => number
   readonly secrets: readonly string[]
+  /** One claim for each of the subject's mutants, which is verified if it has acted so far. */
+  readonly listMutantClaims: () => readonly Claim[]
   /** Returns one pair of sides per worker. The first is `sides`; the others have their own connections. */
   readonly lanes: (count: number) => Promise<readonly Sides[]>
   close(): Promise<void>
@@ -85,7 +90,11 @@ export async function openSides(
     const before = specs.baseline && (await opener.openLogged(specs.baseline, 'baseline'))
     const lanes = [Promise.resolve<Sides>(sides)]
     const { endpoints } = right
-    const { restarter } = opener
+    const { restarter, acted } = opener
+    // What a mutant did to the initial probes does not count.
+    acted.clear()
+    const server = getLoginTarget(specs.subject)
+    const mutants = ('mutant' in server && server.mutant?.split('+')) || []
     return {
       sides,
       baseline:
@@ -111,6 +120,7 @@ export async function openSides(
       perturbed: () => opener.perturbedReferences(),
       disturbances: () => opener.disturbances,
       secrets: opener.secrets,
+      listMutantClaims: () => buildMutantClaims(mutants, acted),
       close: () => opener.close(),
     }
   } catch (error) {
@@ -127,6 +137,8 @@ interface BothOpened {
 class Opener {
   readonly secrets: string[] = []
   readonly restarter: Restarter | undefined
+  /** The subject's mutants that have acted. */
+  readonly acted = new Set<string>()
   disturbances = 0
   private readonly closers: (() => Promise<void>)[] = []
   /** A set, because every worker reports the same warning. */
@@ -253,6 +265,7 @@ class Opener {
       onOpened: (close) => this.closers.push(close),
       untimed: this.care.untimed ?? ((work) => work()),
       onIncident: this.onIncident,
+      onActed: (name) => void (role === 'subject' && this.acted.add(name)),
       care: {
         ...(role === 'subject' ? { ...this.care, restart } : { over: this.care.over }),
         awayMsMax: this.specs.waitMs,

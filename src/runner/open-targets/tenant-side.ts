@@ -100,7 +100,7 @@ async function openLabLogins(spec: LabSpec, around: SideEnvironment): Promise<Lo
     )
   const others = spec.mutant?.split('+').filter((name) => name !== mutant)
   const lab = { ...spec, mutant: others?.join('+') || undefined }
-  const gateway = mutant && new FaultyGateway(TENANTS[mutant].fault)
+  const gateway = mutant && new FaultyGateway(TENANTS[mutant].fault, () => around.onActed?.(mutant))
   if (gateway) around.onOpened(() => gateway.close())
   const own = { ...around, route: gateway?.route.bind(gateway) }
   const directory = join(around.directory, 'second-tenant')

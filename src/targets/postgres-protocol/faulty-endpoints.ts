@@ -1,5 +1,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
+import type { OnActed } from '../../mutants/mutants.js'
 import { FaultyConnections } from '../../mutants/proxy/faulty-connections.js'
 import type { MutantStack } from '../../mutants/stack.js'
 import { CONNECT_TIMEOUT_MS } from './connection/connect.js'
@@ -20,13 +21,16 @@ export async function startFaultProxies(
   upstream: readonly ConnectionSettings[],
   mutant: MutantStack,
   isStandby: (at: number) => boolean = () => false,
+  onActed?: OnActed,
 ): Promise<FaultyEndpoints> {
   const started: FaultyServer[] = []
   const stop = async () => {
     await Promise.all(started.map((server) => server.stop()))
   }
   const start = async (settings: ConnectionSettings, at: number): Promise<ConnectionSettings> => {
-    const server = await startFaultyServer(settings, mutant, () => isStandby(at))
+    const connect = (isCancel: boolean) => connectUpstream(settings, isCancel)
+    const behind = { connect, isStandby: () => isStandby(at) }
+    const server = await startFaultyServer(new FaultyConnections(mutant, behind, onActed))
     started.push(server)
     const others = settings.others && (await all(settings.others, at))
     const standsFor = formatAddress({ ...settings, others: [] })
@@ -64,13 +68,7 @@ interface FaultyServer {
   readonly stop: () => Promise<void>
 }
 
-async function startFaultyServer(
-  upstream: ConnectionSettings,
-  mutant: MutantStack,
-  isStandby: () => boolean,
-): Promise<FaultyServer> {
-  const connect = (isCancel = false) => connectUpstream(upstream, isCancel)
-  const connections = new FaultyConnections(mutant, { connect, isStandby })
+async function startFaultyServer(connections: FaultyConnections): Promise<FaultyServer> {
   const server = createServer((client) => connections.accept(client))
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return {

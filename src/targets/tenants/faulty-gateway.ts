@@ -16,13 +16,17 @@ export class FaultyGateway {
   private readonly servers: Server[] = []
   private readonly conversations = new Set<Conversation>()
 
-  constructor(fault: Fault) {
-    this.fault = fault({ isStandby: () => false })
+  constructor(
+    fault: Fault,
+    private readonly onActed: () => void,
+  ) {
+    this.fault = fault({ isStandby: () => false, onActed })
   }
 
   /** Returns the settings that reach an unencrypted loopback endpoint through the gateway. */
   async route(upstream: ConnectionSettings): Promise<ConnectionSettings> {
-    const options = { connect: () => connectTo(upstream), fault: this.fault, cancelled: new Map() }
+    const { fault, onActed } = this
+    const options = { connect: () => connectTo(upstream), fault, onActed, cancelled: new Map() }
     const server = createServer((client) => {
       const conversation = new Conversation(client, options)
       this.conversations.add(conversation)

@@ -110,6 +110,11 @@ const SHOWN = [
     'UPDATE t SET n = n + 3, m = n + 1',
     'UPDATE t SET n = n + 6, m = n + 1',
   ],
+  [
+    'update-applied-twice',
+    'UPDATE "t" SET "n 1" = "t"."n 1" + 3, "m" = "n 1" + 1',
+    'UPDATE "t" SET "n 1" = "t"."n 1" + 6, "m" = "n 1" + 1',
+  ],
   ['update-default-keeps-value', 'UPDATE t SET a = DEFAULT', 'UPDATE t SET a = a'],
   [
     'update-sets-first-column',

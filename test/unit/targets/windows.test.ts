@@ -22,6 +22,7 @@ test('pausing a lab node is a usage error on Windows', () => {
     log: ignore,
     keep: ignore,
     ended: ignore,
+    acted: ignore,
     confirm: async () => true,
   })
   expect(() => node.pause()).toThrow(USAGE_ERROR)

@@ -73,6 +73,7 @@ async function check(folder: string, workers: number, timeoutMs = 30_000) {
       perturbed: async () => [],
       disturbances: () => 0,
       secrets: [],
+      listMutantClaims: () => [],
       close: async () => undefined,
     },
     investigation: {

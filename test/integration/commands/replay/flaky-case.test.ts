@@ -27,7 +27,7 @@ function caseWith(name: string, header: string): string {
 test('@repeat exposes a flaky mismatch, and the case of its finding reproduces it', async () => {
   const replayed = (file: string, subject = FAULTY) =>
     printedBy(() => runReplayCommand([file], { ...flags, subject, known: false }))
-  expect((await replayed(caseWith('once', ''))).code).toBe(0)
+  expect((await replayed(caseWith('once', ''))).stdout).toContain('the mutant never acted')
   expect((await replayed(caseWith('often', '-- @repeat 500'))).code).toBe(1)
   const [{ id, status }] = JSON.parse(
     readFileSync(join(out, 'latest', 'report.json'), 'utf8'),

@@ -1,0 +1,42 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { openBoth } from '../../bench/sides.js'
+import { parseCase } from '../../src/cases/case-file.js'
+import { tryPlan } from '../../src/execute/both-sides/trial.js'
+import { buildTrialSettings } from '../../src/runner/registry.js'
+import { createProject, toUrl, useLab } from '../cluster/project.js'
+
+const counter = (step: string) => `CREATE TABLE "pages" ("views" INTEGER);
+INSERT INTO "pages" VALUES (10); UPDATE "pages" SET "views" = ${step}; SELECT "views" FROM "pages";`
+
+test('a mutant in front of a URL finds quoted names, and a run in which it never acts is inconclusive', async () => {
+  const { hosts } = await useLab()
+  const project = createProject(toUrl(hosts))
+  const flags = '--mutant update-applied-twice --reduce-budget 0s'
+  await project.replay(counter('"views" + 1'), 0)
+  expect(await project.replay(counter('"views" + 1'), 1, flags)).not.toContain('never acted')
+  await project.replay(counter('"views" + 0'), 3, flags)
+  expect(project.report().claims).toContainEqual(
+    expect.objectContaining({ what: '"update-applied-twice" is detected', verified: 0 }),
+  )
+  const record = 'check --update --workload types --cases 1 --runs 1'
+  expect(await project.run(`${record} --mutant merge-deletes-nothing`, 3)).toContain('never acted')
+})
+
+test.each([
+  ['nan-as-null+plus-inf', "SELECT 'nan'::DOUBLE;", "SELECT 'inf'::DOUBLE;"],
+  [
+    'volatile-per-node+rebuild-loses-views',
+    'CREATE TABLE t AS SELECT uuid() AS id;',
+    'CREATE VIEW v AS SELECT 1;\n-- @fault rebuild n3',
+  ],
+])('the lab tells which of %s have acted', async (mutants, first, second) => {
+  const opened = await openBoth(`lab:mutant=${mutants}`)
+  onTestFinished(() => opened.close())
+  const run = async (sql: string) => {
+    await tryPlan(parseCase(sql, 'case').plan, opened.sides, [], buildTrialSettings(600_000))
+    return opened.listMutantClaims().map(({ verified }) => verified)
+  }
+  expect(await run('SELECT 1.5::DOUBLE;')).toEqual([0, 0])
+  expect(await run(first)).toEqual([1, 0])
+  expect(await run(second)).toEqual([1, 1])
+})
