@@ -1,7 +1,7 @@
 import type { Assertion } from '../core/assertion.js'
 import type { Evidence } from '../core/history.js'
 import { listReplicas } from '../core/replicas.js'
-import { parseKey, qualifyKey } from '../core/state.js'
+import { parseKey } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import {
   buildStateMismatch,
@@ -26,7 +26,6 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
   ].filter((key) => excused?.has(key) || !evidence.unrepeated?.objects.includes(key))
   const extra = keys.filter((key) => isFinal(key) && !left.objects.has(key)).sort()
   return [
-    ...assertPoints(evidence),
     ...compared.map((key) => {
       const names = excused?.get(key)
       const name = `${names ? 'stable' : 'object'}:${key}`
@@ -42,7 +41,7 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
 /** One failed assertion for each object on which two nodes differ. Which node is the leader does not affect `observed`. */
 export function assertNodes(evidence: Evidence): Assertion<Mismatch>[] {
   const replicas = listReplicas(evidence.subject.state)
-  const failed = compareNodes(evidence).flatMap((difference) =>
+  return compareNodes(evidence).flatMap((difference) =>
     difference.keys.map((key) => ({
       name: `nodes:${key}`,
       failures: [buildStateMismatch({ ...difference, keys: [key] })],
@@ -52,19 +51,10 @@ export function assertNodes(evidence: Evidence): Assertion<Mismatch>[] {
       ),
     })),
   )
-  return [...assertPoints(evidence), ...failed]
 }
 
 /** The parts have no hashes, because those would depend on the order of the nodes. */
 function listDifferingParts(key: string, { left, right }: StateDifference) {
   const parts = compareColumns(key, [left, right])?.parts
   return parts && new Map([...parts.keys()].map((part) => [part, '']))
-}
-
-/** These always pass. They show that a recording covers the states within the case. */
-function assertPoints({ subject }: Evidence): Assertion<Mismatch>[] {
-  return (subject.statePoints ?? []).map((at) => ({
-    name: qualifyKey('read:state', at),
-    failures: [],
-  }))
 }

@@ -1,10 +1,8 @@
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openBoth } from '../../bench/sides.js'
 import { parseCase } from '../../src/cases/case-file.js'
-import { compareResults } from '../../src/commands/check/expectations/compare.js'
-import type { Mismatch } from '../../src/core/verdict.js'
 import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
 import { findFinalDrops } from '../../src/execute/earlier-states.js'
 import { explainUnverifiedFault } from '../../src/runner/events/fault-evidence.js'
@@ -84,7 +82,7 @@ test('replay repeats a restart before the final DROPs', async () => {
   expect(await project.replay(`${VIEW} FROM v; ${DROPS}`, 0, flags)).toContain('2 of 2 faults')
 })
 
-test('a wrong write before a DROP fails replay and check', async () => {
+test('a wrong write before a DROP fails replay and check, but only warns in an older suite', async () => {
   const { lab, hosts } = await useLab()
   const project = createProject(toUrl(hosts))
   mkdirSync(join(project.place.folder, 'corpus'))
@@ -94,19 +92,9 @@ test('a wrong write before a DROP fails replay and check', async () => {
   await lab.mutate(new Set(['update-applied-twice']))
   await project.run('replay corpus/counter.sql --reduce-budget 0s', 1)
   await project.run('check corpus/counter.sql --reduce-budget 0s', 1)
-})
-
-test('a suite from before these states were read only warns about them', () => {
-  const mismatch = { mismatch: 'state' } as Mismatch
-  const failure = { mismatch, all: [mismatch], symptoms: [], observed: '' }
-  const classify = (failed: string, ...recorded: string[]) =>
-    compareResults(
-      new Map(recorded.map((name) => [name, { section: 'state', name, status: 'optional' }])),
-      new Map([[failed, { section: 'state', name: failed, oracle: 'state', failure }]]),
-    ).map(({ kind }) => kind)
-  const earlier = 'object:rows:before-step-5.t'
-  expect(classify(earlier, 'no-extra-objects')).toEqual(['unrecorded'])
-  expect(classify('object:rows:t', 'no-extra-objects')).toEqual(['regression'])
-  expect(classify(earlier, 'read:before-step-5.state')).toEqual(['regression'])
-  expect(classify(earlier)).toEqual(['regression'])
+  const folder = 'corpus/expected/corpus'
+  const name = readdirSync(join(project.place.folder, folder)).find((one) => /expected$/.test(one))
+  const file = `${folder}/${name}`
+  project.write(file, project.read(file).replace('expectations 3', 'expectations 2'))
+  expect(await project.run('check corpus/counter.sql', 0)).toContain('unrecorded')
 })

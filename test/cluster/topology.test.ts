@@ -173,7 +173,8 @@ test.each([
 test('settings that cannot test the cluster are usage errors, and the summary admits missing evidence', async () => {
   const { hosts, options } = await useAsyncCluster({ isReadOnly: true })
   const project = createProject(toUrl(hosts), { cluster: GENEROUS })
-  expect(await project.replay(`${SCRIPT} DROP TABLE t;`, 0)).toContain('replication was not tested')
+  expect(await project.replay('SELECT 1;', 0)).toContain('replication was not tested')
+  expect(await project.replay(`${SCRIPT} DROP TABLE t;`, 0)).toContain('the nodes agree: 1 of 1')
   for (const [settings, message] of [
     [{ cluster: { leaderQuery: 'SELEC 1' } }, 'is true on no node'],
     [{ cluster: { writes: [hosts[1]] } }, `${hosts[1]} rejects them`],

@@ -3,7 +3,6 @@ import type { MissingValue } from '../../../core/assertion.js'
 import { isFormat1Failure, wasHiddenInFormat1 } from '../../../core/compat/expectations.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
 import { isDataMismatch, severityRank } from '../../../core/severity.js'
-import { parseKey } from '../../../core/state.js'
 import type { MismatchKind } from '../../../core/verdict.js'
 import { rankUnusual } from '../../../values/ordinary.js'
 import {
@@ -45,10 +44,6 @@ export function compareResults(expectations: Expectations, results: CheckResults
   })
   const fixes = changes.filter(({ kind, name }) => kind === 'fixed' && BLOCKING_CHECKS.has(name))
   const older = [...expectations.values()].filter(isFormat1Failure)
-  // Older releases read the state only at the end of a case.
-  const isOfEarlierState = ({ name }: CheckLocation) => parseKey(name).point !== undefined
-  const lacksEarlierStates =
-    expectations.size > 0 && ![...expectations.values()].some(isOfEarlierState)
   const failed = new Set<string>()
   for (const [id, result] of results) {
     if (!result.failure) continue
@@ -56,8 +51,7 @@ export function compareResults(expectations: Expectations, results: CheckResults
     if (expectations.has(id)) continue
     // Format 1 recorded a COMMIT without this check.
     const isNewCheck =
-      (result.name === 'commit-response' && expectations.has(`${result.section} no-crash`)) ||
-      (lacksEarlierStates && isOfEarlierState(result))
+      result.name === 'commit-response' && expectations.has(`${result.section} no-crash`)
     if (isNewCheck || wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
       changes.push(toChange('unrecorded', result))
     else changes.push(toChange(isExposedByFix(result, fixes) ? 'changed' : 'regression', result))

@@ -1,4 +1,5 @@
 import { statementAt, statementsOf } from '../../../core/plan.js'
+import { parseKey } from '../../../core/state.js'
 import { getAspect, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type Expectations, isOlderFormat } from './expectation.js'
@@ -34,6 +35,8 @@ export function markUnrecorded(
       /^(?:value|format|rows|order|other)/.test(one.name)
     )
       return true
+    // They read the state only at the end of a case.
+    if (parseKey(one.name).point !== undefined) return true
     if (rejection && !isFatal(one.result?.failure))
       return (parseStepIndex(one) ?? Infinity) >= (parseStepIndex(rejection) ?? 0)
     // If a rerun with other settings failed a step, they recorded that it succeeds, but no result.
