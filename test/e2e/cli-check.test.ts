@@ -121,10 +121,10 @@ test('a new address changes nothing, and a new crash fails the job', async () =>
 
 test('an update lists unstable checks, and they do not fail the job', async () => {
   const place = newProject(
-    Array.from({ length: 37 }, (_, at) => `SELECT ${at + 100} AS n;\n`).join(''),
+    Array.from({ length: 97 }, (_, at) => `SELECT ${at + 100} AS n;\n`).join(''),
   )
   const subject = lab('value-wrong-at-times')
-  expect(await expectExit(place, ['check', ...subject, ...SMALL, '--runs', '6'], 0)).toMatch(
+  expect(await expectExit(place, ['check', ...subject, ...SMALL, '--runs', '3'], 0)).toMatch(
     /^unstable: .* value:1/m,
   )
   await expectExit(place, ['check', ...subject], 0)
