@@ -71,6 +71,8 @@ export interface Workload {
   /** The cases are slow, so a run with several workloads executes only one case of this one. */
   readonly isShownOnce?: true
   readonly plan: (context: WorkloadContext) => Arbitrary<Plan>
+  /** Smaller plans for case #0 of a run, so that a short run has time for this workload. Suites do not use them. */
+  readonly firstPlan?: (context: WorkloadContext) => Arbitrary<Plan>
   /** Fixed plans that a recorded suite includes along with the sampled ones, unless `--cases` is set. */
   readonly suitePlans?: (context: WorkloadContext) => readonly Plan[]
   /** The variant that runs instead, under the same name, if the user sets a number of concurrent sessions. */

@@ -8,6 +8,7 @@ import type { Workload, WorkloadContext } from '../core/workload.js'
 import { splitStatements } from '../sql/split.js'
 import { isQuery, statementKind } from '../sql/statement-kind.js'
 import { type Dice, diceOf } from './dice.js'
+import { caseSeed as deriveCaseSeed } from './seed.js'
 import { varySpelling } from './spelling.js'
 import { STORAGE_SESSION } from './storage/storage-steps.js'
 
@@ -40,6 +41,17 @@ export function planOf(workload: Workload, context: WorkloadContext, caseSeed: b
     context.supports(one) && (plan?.source === undefined || !one.startsWith('binary-'))
   const sent = isInProcess ? (plan as Plan) : varyProtocol(plan as Plan, supports, dice)
   return varySpelling(sent, context.supports, dice)
+}
+
+/** Generates a case of a run. Its plan depends only on the run's seed, the workload and the index. */
+export function planOfCase(
+  workload: Workload,
+  context: WorkloadContext,
+  { seed, index }: { readonly seed: bigint; readonly index: number },
+): Plan {
+  const { firstPlan } = workload
+  const sized = index === 0 && firstPlan ? { ...workload, plan: firstPlan } : workload
+  return planOf(sized, context, deriveCaseSeed(seed, workload.name, index))
 }
 
 /** Keeps one arbitrary for each workload and context, because building it takes longer than drawing a plan from it. */

@@ -8,9 +8,15 @@ import {
   Schedule,
   type ScheduledCase,
 } from './schedule.js'
-import { CLUSTER_WORKLOADS, MAIN_WORKLOADS, type TimeShares, type Track } from './time-shares.js'
+import {
+  CLUSTER_WORKLOADS,
+  MAIN_WORKLOADS,
+  type TimeShares,
+  type Track,
+  WRITE_COUNTING_WORKLOAD,
+} from './time-shares.js'
 
-type SmokeCheck = ReturnType<typeof numberSmokeChecks>[number]
+export type SmokeCheck = ReturnType<typeof numberSmokeChecks>[number]
 
 type WorkloadTrack = Exclude<Track, 'smoke'>
 
@@ -27,18 +33,22 @@ const POSTPONED_MAX = 8
 /** This many cases of each workload are generated ahead, so that the small ones can run first. */
 const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = { main: 2, other: 1, cluster: 1 }
 
-/** The fourth main workload has concurrent clients. It is slow and may crash the server, so triage need not wait for it. */
-const OPENING_CASES = 3
+const LONG_CHECK_STEPS = 100
 
 type MeasureCase = (one: ScheduledCase) => number
 
-/** The opening cases are the smallest ones of different workloads. The other cases follow by size. */
+/** The smallest case of each workload goes first. The other cases follow by size. */
 function sortSmallFirst(cases: readonly ScheduledCase[], measure: MeasureCase): ScheduledCase[] {
   const sorted = cases.toSorted((one, other) => measure(one) - measure(other))
   const smallest = sorted.filter(
     (one) => one === sorted.find(({ workload }) => workload === one.workload),
   )
-  return [...new Set([...smallest.slice(0, OPENING_CASES), ...sorted])]
+  const counting = smallest.filter(({ id }) => id.workload === WRITE_COUNTING_WORKLOAD)
+  return [...new Set([...counting, ...smallest, ...sorted])]
+}
+
+function limitLargeToFirstCase(workload: Workload): Workload {
+  return workload.isLarge ? { ...workload, isShownOnce: true } : workload
 }
 
 export function trackOf(workload: string): Track {
@@ -49,7 +59,7 @@ export function trackOf(workload: string): Track {
 
 /**
  * Decides which case runs next. With a time limit, the smoke checks run first, then the smallest of the first cases of each
- * main workload, and then the tracks take turns by their share of the time. Without one, every case runs anyway, so the order is fixed: smoke checks, then the workloads in turn.
+ * main workload, then the case that counts writes, and then the tracks take turns by their share of the time. Without one, every case runs anyway, so the order is fixed: smoke checks, then the workloads in turn.
  */
 export class Agenda {
   /** The smoke checks that have not been taken yet. */
@@ -58,9 +68,10 @@ export class Agenda {
   private readonly schedules: Readonly<Record<WorkloadTrack, Schedule>>
   /** The first cases of each track, smallest first. They are generated when the track starts. */
   private readonly first: Partial<Record<WorkloadTrack, ScheduledCase[]>> = {}
+  private readonly peeked: Partial<Record<WorkloadTrack, ScheduledCase>> = {}
   private readonly countWorkloads: (track: WorkloadTrack) => number
-  /** The number of main workloads that still wait for their first case. */
-  private openingCount: number
+  /** The tracks of the cases that follow the smoke checks, whatever the shares say. */
+  private readonly opening: WorkloadTrack[]
   private readonly postponed: Readonly<Record<WorkloadTrack, ScheduledCase[]>> = {
     main: [],
     other: [],
@@ -71,7 +82,9 @@ export class Agenda {
     options: AgendaOptions,
     private readonly shares: TimeShares | undefined,
   ) {
-    const { workloads, questions = [], seed, budget, shard, finished } = options
+    const { questions = [], seed, budget, shard, finished } = options
+    const isShort = shares?.isShort && budget.cases === undefined
+    const workloads = isShort ? options.workloads.map(limitLargeToFirstCase) : options.workloads
     const isIn =
       (track: WorkloadTrack) =>
       ({ name }: Workload) =>
@@ -86,12 +99,14 @@ export class Agenda {
       cluster: schedule('cluster'),
     }
     this.countWorkloads = (track) => workloads.filter(isIn(track)).length
-    this.openingCount = Math.min(this.countWorkloads('main'), OPENING_CASES)
+    this.opening = [...MAIN_WORKLOADS, WRITE_COUNTING_WORKLOAD]
+      .filter((name) => shares && workloads.some((one) => one.name === name))
+      .map((name) => this.findSchedule(name))
   }
 
-  /** Whether smoke checks, or the first case of a main workload, go before everything else. */
+  /** Whether smoke checks, or the first case of one of the most important workloads, go before everything else. */
   get isOpening(): boolean {
-    return this.isSmokeDue || this.openingCount > 0
+    return this.isSmokeDue || this.opening.length > 0
   }
 
   get isSmokeDue(): boolean {
@@ -99,11 +114,17 @@ export class Agenda {
   }
 
   /** Takes the next case or smoke check; undefined if none is left. */
-  take(measure: MeasureCase): ScheduledCase | SmokeCheck | undefined {
+  take(
+    measure: MeasureCase,
+    hasRun: (check: SmokeCheck) => boolean,
+  ): ScheduledCase | SmokeCheck | undefined {
     if (this.isSmokeDue) return this.smokeChecks.shift()
-    const opening: readonly Track[] = this.openingCount > 0 ? ['main'] : []
-    this.openingCount -= opening.length
-    for (const track of [...opening, ...(this.shares?.rankTracks() ?? (['other'] as const))]) {
+    // A check that has run in a batch only needs its verdict, which takes no time.
+    const ready = this.smokeChecks.findIndex(hasRun)
+    if (ready >= 0) return this.smokeChecks.splice(ready, 1)[0]
+    const hasUntried = this.countWorkloads('other') > 0 && this.first.other?.length !== 0
+    const ranked = this.shares?.rankTracks(hasUntried) ?? (['other'] as const)
+    for (const track of [...this.opening.splice(0, 1), ...ranked]) {
       const next =
         track === 'smoke'
           ? this.smokeChecks.shift()
@@ -111,6 +132,12 @@ export class Agenda {
       if (next) return next
     }
     return undefined
+  }
+
+  /** If each write waits for a lagging node, one long check could use up the run. */
+  deferLongSmokeChecks(): void {
+    const rank = ({ plan }: SmokeCheck): number => Number(plan.steps.length > LONG_CHECK_STEPS)
+    if (this.shares) this.smokeChecks.sort((one, other) => rank(one) - rank(other))
   }
 
   /** Takes another case from the track of a workload, for a worker that is idle. */
@@ -122,7 +149,18 @@ export class Agenda {
     return this.takeFrom(track, measure)
   }
 
+  /** Returns the case that is next in the track of a workload, without taking it. */
+  peek(workload: string, measure: MeasureCase): ScheduledCase | undefined {
+    const track = this.findSchedule(workload)
+    const [postponed] = this.postponed[track]
+    if (!postponed) this.peeked[track] = this.takeFrom(track, measure)
+    return postponed ?? this.peeked[track]
+  }
+
   private takeFrom(track: WorkloadTrack, measure: MeasureCase): ScheduledCase | undefined {
+    const peeked = this.peeked[track]
+    this.peeked[track] = undefined
+    if (peeked) return peeked
     const count = this.shares ? this.countWorkloads(track) * SORTED_ROUNDS[track] : 0
     this.first[track] ??= sortSmallFirst(this.schedules[track].take(count), measure)
     return this.first[track].shift() ?? this.schedules[track].take(1)[0]

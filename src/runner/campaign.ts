@@ -6,8 +6,9 @@ import type { CaseId } from '../core/plan.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { isCutShort } from '../execute/both-sides/cut-short.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
+import { RunAhead } from '../execute/both-sides/run-ahead.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
-import type { Sides } from '../execute/both-sides/trial-settings.js'
+import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../execute/both-sides/until-reached.js'
 import type { LostConnection } from '../execute/execute.js'
 import { isSmokeCheck, PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
@@ -40,6 +41,7 @@ import {
 import { restoreEarlierMismatch, SEEN_BEFORE } from './run-progress.js'
 import { buildCaseKey } from './schedule.js'
 import { TimeShares, TURN_SHARE } from './time-shares.js'
+import { describeOutlook } from './upcoming-cases.js'
 import { WorkerCases } from './worker-cases.js'
 
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
@@ -110,6 +112,9 @@ class Campaign {
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
   private readonly workerCases: WorkerCases
+  private readonly ahead: RunAhead
+  /** The settings of the cases that run alone. */
+  private readonly settings: TrialSettings
 
   constructor(
     private readonly sides: Sides & { readonly subject: ReconnectingTarget },
@@ -130,9 +135,11 @@ class Campaign {
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
     this.findings = new Findings(sides, { ...found, isTimed }, log)
     const { clock } = this.findings
+    this.ahead = new RunAhead(sides, oracles)
     this.cases = new GeneratedCases(this.agenda, this.shares, {
       ...options,
       known: this.known,
+      ahead: this.ahead,
       clock,
     })
     this.reruns = {
@@ -156,11 +163,12 @@ class Campaign {
       const mismatch = outageIn(group.events, sides.subject.facts.nodes.length)
       if (oracle && mismatch) log.seen({ oracle, mismatch }, '', this.current)
     }
+    this.settings = { ...this.findings.settings, onClients, executeBoth: this.ahead.execute }
     const trialsWithin = (timeoutMs: number) =>
       new SupportedTrials({
         ...{ sides, oracles, refusals, grammar },
         reruns: this.reruns,
-        settings: { ...this.findings.settings, onClients, timeoutMs },
+        settings: { ...this.settings, timeoutMs },
         untilReached: (act) => retryAfterTargetLoss(sides, stop, act),
       })
     this.trials = trialsWithin(settings.timeoutMs)
@@ -278,10 +286,17 @@ class Campaign {
       !this.sides.subject.isSuspect &&
       (refusals === undefined || this.tried.has(id.workload)) &&
       this.workerCases.mayShare(plan)
+    // Batches of smoke checks save more than workers do, unless the statements themselves wait.
+    const staysInBatch = ({ id, plan }: PlannedCase): boolean =>
+      isSmokeCheck(id.workload) &&
+      this.sides.subject.crashScreen !== undefined &&
+      ((workers.isAutomatic && !this.ahead.isSlow) || this.ahead.hasRun(plan))
     return {
       workers,
       mayShare,
-      takeAlong: (first) => this.cases.takeAlong(first, mayShare),
+      isTypical: ({ plan }) => this.workerCases.mayShare(plan),
+      takeAlong: (first) =>
+        staysInBatch(first) ? undefined : this.cases.takeAlong(first, mayShare),
       execute: (planned, sides) => this.executeOnWorker(planned, sides),
       isPassing: ({ part }) => !hasDifference(part),
       reportPassing: (planned, run) => {
@@ -318,11 +333,26 @@ class Campaign {
     for (const [from, trial] of this.workerCases.takeDisturbedAttempts())
       await this.findings.consider(trial, from)
     const startedMs = this.options.nowMs()
-    const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
-    const part = ran?.part ?? (await trials.run(plan))
+    const part = ran?.part ?? (await this.runAlone(planned))
     const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
     if (!ran && hasDifference(part)) this.options.workers?.backOff()
     this.report(planned, run, await this.judge(planned, part))
+  }
+
+  private runAlone(planned: PlannedCase): Promise<SupportedTrial> {
+    const { id, plan } = planned
+    const { sides } = this
+    // Without a crash screen, the two sides already run at the same time.
+    if (sides.subject.crashScreen && !plan.clients) {
+      const begin = (next: CaseId) => this.findings.begin(next)
+      const context = { sides, begin, refusals: this.options.refusals }
+      const following = this.ahead.hasRun(plan) ? [] : this.cases.listAfter(planned)
+      this.ahead.expect({
+        ...describeOutlook(planned, following, context),
+        settings: { ...this.settings, timeoutMs: this.getTimeoutMs(id.workload) },
+      })
+    }
+    return (isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials).run(plan)
   }
 
   /**

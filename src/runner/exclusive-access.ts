@@ -26,8 +26,16 @@ export function findExclusiveAccessReason(
 
 /** Whether a plan must not run beside others, because it uses shared server state or has its own clients. */
 export function mustRunAlone(plan: Plan, options?: SharingOptions): boolean {
-  return plan.clients !== undefined || findExclusiveAccessReason(plan, options) !== undefined
+  const isAlone =
+    needsExclusiveAccess.get(plan) ??
+    (plan.clients !== undefined || findExclusiveAccessReason(plan) !== undefined)
+  needsExclusiveAccess.set(plan, isAlone)
+  if (!isAlone || plan.clients || !options?.hasPrivateDatabases) return isAlone
+  return findExclusiveAccessReason(plan, options) !== undefined
 }
+
+/** The scheduler asks about each plan several times, and the answer needs all of its tokens. */
+const needsExclusiveAccess = new WeakMap<Plan, boolean>()
 
 function findExclusiveReasonInStep(
   step: Step,

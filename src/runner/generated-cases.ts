@@ -1,13 +1,13 @@
 import type { CaseId, Plan } from '../core/plan.js'
-import { planOf } from '../generate/sample.js'
-import { caseSeed } from '../generate/seed.js'
+import type { RunAhead } from '../execute/both-sides/run-ahead.js'
+import { planOfCase } from '../generate/sample.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/accepted/known-differences.js'
 import type { TriageClock } from '../triage/triage-clock.js'
-import { type Agenda, trackOf } from './agenda.js'
+import { type Agenda, type SmokeCheck, trackOf } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { ScheduledCase } from './schedule.js'
-import { type TimeShares, TURN_SHARE } from './time-shares.js'
+import type { TimeShares } from './time-shares.js'
 
 /** A case and its plan, without the reads that would only reproduce known differences. */
 export type PlannedCase = { readonly id: CaseId } & ReturnType<
@@ -22,18 +22,16 @@ const FIXED_TURN_MS_MAX = 30_000
 /** Concurrent clients and bulk data are not visible in a plan's steps, and count as this many. */
 const LARGE_CASE_STEPS = 10_000
 
-type GeneratorSettings = Pick<
-  CampaignSettings,
-  'seed' | 'context' | 'nowMs' | 'budget' | 'workers'
-> & {
+type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs' | 'workers'> & {
   readonly known: KnownDifferences
   readonly clock: TriageClock
+  readonly ahead: Pick<RunAhead, 'hasRun' | 'isSlow'>
 }
 
 /** The case source of `run`: generates the plans of the agenda's cases, and charges their time to its tracks. */
 export class GeneratedCases implements Iterable<PlannedCase> {
   /** A case that is measured or postponed is not generated twice. */
-  private readonly plans = new WeakMap<ScheduledCase, PlannedCase>()
+  private readonly plans = new WeakMap<ScheduledCase | SmokeCheck, PlannedCase>()
   private turnEndMs = 0
 
   constructor(
@@ -46,19 +44,21 @@ export class GeneratedCases implements Iterable<PlannedCase> {
     const { nowMs } = this.settings
     for (;;) {
       const startedMs = nowMs()
-      const next = this.agenda.take(this.measure)
+      if (this.settings.ahead.isSlow) this.agenda.deferLongSmokeChecks()
+      const next = this.agenda.take(this.measure, this.hasRun)
       if (!next) return
-      const planned = 'plan' in next ? this.prepare(next.id, next.plan) : this.plan(next)
+      const planned = this.plan(next)
       this.shares?.charge(trackOf(next.id.workload), nowMs() - startedMs)
       yield planned
     }
   }
 
   async chargeTurn({ id }: PlannedCase, turn: () => Promise<void>): Promise<void> {
-    const { nowMs, budget, clock, workers } = this.settings
+    const { nowMs, clock, workers } = this.settings
     const [startedMs, triagedMs] = [nowMs(), clock.spentMs]
     const turnMsMax = workers?.isAutomatic === false ? FIXED_TURN_MS_MAX : TURN_MS_MAX
-    this.turnEndMs = startedMs + Math.min(turnMsMax, TURN_SHARE * (budget.durationMs ?? Infinity))
+    this.turnEndMs =
+      startedMs + Math.min(turnMsMax, this.shares?.limitTurn(trackOf(id.workload)) ?? Infinity)
     await turn()
     this.shares?.charge(trackOf(id.workload), nowMs() - startedMs - (clock.spentMs - triagedMs))
   }
@@ -81,18 +81,31 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   /** Smoke checks are ordered by importance, so none overtakes one that must run alone. */
   private takeSmokeCheck(mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
     const [next] = this.agenda.smokeChecks
-    const planned = next && this.prepare(next.id, next.plan)
-    if (!planned || !mayShare(planned)) return undefined
+    const planned = next && this.plan(next)
+    if (!planned || !mayShare(planned) || this.hasRun(next)) return undefined
     this.agenda.smokeChecks.shift()
     return planned
   }
 
-  private plan(scheduled: ScheduledCase): PlannedCase {
+  /** Lists the unexecuted cases that follow one in its track. Only smoke checks are known further ahead than one. */
+  listAfter({ id }: PlannedCase): readonly PlannedCase[] {
+    const following = isSmokeCheck(id.workload)
+      ? this.agenda.smokeChecks.filter((one) => !this.hasRun(one))
+      : [this.agenda.peek(id.workload, this.measure) ?? []].flat()
+    return following.map((one) => this.plan(one))
+  }
+
+  private readonly hasRun = (check: SmokeCheck): boolean =>
+    this.settings.ahead.hasRun(this.plan(check).plan)
+
+  private plan(scheduled: ScheduledCase | SmokeCheck): PlannedCase {
     const { seed, context } = this.settings
-    const { workload, id } = scheduled
-    const planned =
-      this.plans.get(scheduled) ??
-      this.prepare(id, planOf(workload, context, caseSeed(seed, workload.name, id.index)))
+    const { id } = scheduled
+    const generate = () =>
+      'plan' in scheduled
+        ? scheduled.plan
+        : planOfCase(scheduled.workload, context, { seed, index: id.index })
+    const planned = this.plans.get(scheduled) ?? this.prepare(id, generate())
     this.plans.set(scheduled, planned)
     return planned
   }

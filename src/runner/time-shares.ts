@@ -3,8 +3,10 @@ export const MAIN_WORKLOADS: readonly string[] = [
   'ducklake-metadata',
   'attach-storm',
   'typed-mutations',
-  'attach-storm-concurrent',
 ]
+
+/** The workload that counts acknowledged writes under concurrency. No run ends before its first case. */
+export const WRITE_COUNTING_WORKLOAD = 'write-bursts'
 
 /** The workloads for replicated clusters. Their cases are short, so taking turns with the others would give them little time. */
 export const CLUSTER_WORKLOADS: readonly string[] = ['replication', 'replication-concurrent']
@@ -16,8 +18,12 @@ export type Track = 'main' | 'smoke' | 'other' | 'cluster'
 const SMOKE_SHARE = 1 / 3
 
 /** The shares of the testing time after the smoke checks. Without a cluster, `other` gets that share too. */
-const MAIN_SHARE = 0.55
+const MAIN_SHARE = 0.7
 const CLUSTER_SHARE = 0.2
+/** The cluster's share while other workloads still wait for their first case. */
+const EARLY_CLUSTER_SHARE = 0.03
+/** A turn of another track takes no further case once the main workloads have fallen to this share. */
+const MAIN_SHARE_MIN = 2 / 3
 
 const TRIAGE_SHARE = 0.25
 /** Triage is due this long before the end of a round, which leaves room for a slow case to finish first. */
@@ -30,6 +36,9 @@ const RERUN_SHARE = 0.25
  * of one case, so that every workload gets a turn.
  */
 export const TURN_SHARE = 0.05
+
+/** About how long a case with bulk data takes. */
+const LARGE_CASE_MS = 10_000
 
 /** A run has at least two rounds, so that one long case at its end cannot take all the triage time. */
 const ROUNDS_MIN = 2
@@ -54,14 +63,33 @@ export class TimeShares {
   }
 
   /** Orders the tracks by priority. Smoke checks that did not fit at the start use the share of `other`. */
-  rankTracks(): readonly Track[] {
-    const { main, smoke, other, cluster } = this.testedMs
-    const total = main + other + cluster + Math.max(0, smoke - SMOKE_SHARE * this.durationMs)
+  rankTracks(hasUntriedWorkloads: boolean): readonly Track[] {
+    const { main, cluster } = this.testedMs
+    const total = this.sharedMs
     const rest: readonly Track[] =
-      cluster < CLUSTER_SHARE * total
+      cluster < (hasUntriedWorkloads ? EARLY_CLUSTER_SHARE : CLUSTER_SHARE) * total
         ? ['cluster', 'smoke', 'other']
         : ['smoke', 'other', 'cluster']
     return main <= MAIN_SHARE * total ? ['main', ...rest] : [...rest, 'main']
+  }
+
+  /** How long a turn of this track may go on taking cases. */
+  limitTurn(track: Track): number {
+    const { main } = this.testedMs
+    const limitMs = TURN_SHARE * this.durationMs
+    if (track === 'main' || main === 0) return limitMs
+    return Math.min(limitMs, main / MAIN_SHARE_MIN - this.sharedMs)
+  }
+
+  /** Whether the run is too short for a case that takes many seconds. */
+  get isShort(): boolean {
+    return TURN_SHARE * this.durationMs < LARGE_CASE_MS
+  }
+
+  /** The testing time that the tracks have shared so far. */
+  private get sharedMs(): number {
+    const { main, smoke, other, cluster } = this.testedMs
+    return main + other + cluster + Math.max(0, smoke - SMOKE_SHARE * this.durationMs)
   }
 
   private get roundMs(): number {

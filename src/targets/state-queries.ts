@@ -24,7 +24,8 @@ import {
   type StoredTable,
 } from './state/table-contents.js'
 
-export interface StateScope extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault'> {
+export interface StateScope
+  extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault' | 'sharedCatalog'> {
   readonly schema: string
   /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
@@ -57,9 +58,11 @@ export async function readDigests(
   run: RunQuery,
 ): Promise<StateReading> {
   const { schema, mayHaveMacros, isReplica, volatileColumns = [] } = scope
-  const catalog = await run(
-    buildCatalogQuery(schema, scope.isAfterFault) + (mayHaveMacros ? buildMacroQuery(schema) : ''),
-  )
+  const readCatalog = (name: string) =>
+    run(buildCatalogQuery(name, scope.isAfterFault) + (mayHaveMacros ? buildMacroQuery(name) : ''))
+  const source = `${node} ${mayHaveMacros}`
+  const catalog =
+    (await scope.sharedCatalog?.read(source, schema, readCatalog)) ?? (await readCatalog(schema))
   if (catalog.kind !== 'rows')
     return withoutRows(buildUnavailableState(node, 'the catalog could not be read', catalog))
   // Older DuckLake clients list their catalog database, which contains paths and timestamps.

@@ -6,6 +6,7 @@ import {
   type Plan,
   type Step,
   statement,
+  type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { buildCatalogCreationSql } from '../ducklake-metadata/catalog/creation.js'
 import { latestSnapshot } from '../ducklake-metadata/reads/snapshots.js'
@@ -16,6 +17,8 @@ import { ducklakeWriter } from './writer.js'
 
 const WRITERS = 3
 const COMMITS = 9
+/** The first writer gets two of these, which is enough to migrate the lake. */
+const FIRST_CASE_COMMITS = 4
 
 /** The number of sessions that read the whole catalog at the end, each on a different node. */
 const READERS = 3
@@ -57,14 +60,21 @@ export const ducklakeWriters = defineWorkload({
   ],
   programs: [ducklakeWriter, ducklakeWatcher, ducklakeReader],
   makesLakes: true,
-  plan: ({ supports, clients, ducklake }) =>
-    fc.nat().map((seed) => {
-      const { writers = WRITERS, commits = COMMITS } = clients ?? {}
-      const reads = supports('duckdb-types') ? 1 : 0
-      const waits = !supports('optimistic-writes')
-      return planOf({ seed, writers, commits, reads, waits, ...chooseLakeVariant(seed, ducklake) })
-    }),
+  plan: (context) => generatePlans(context, COMMITS),
+  firstPlan: (context) => generatePlans(context, FIRST_CASE_COMMITS),
 })
+
+function generatePlans(
+  { supports, clients, ducklake }: WorkloadContext,
+  defaultCommits: number,
+): fc.Arbitrary<Plan> {
+  return fc.nat().map((seed) => {
+    const { writers = WRITERS, commits = defaultCommits } = clients ?? {}
+    const reads = supports('duckdb-types') ? 1 : 0
+    const waits = !supports('optimistic-writes')
+    return planOf({ seed, writers, commits, reads, waits, ...chooseLakeVariant(seed, ducklake) })
+  })
+}
 
 interface Lake {
   readonly spec: DuckLakeVersion

@@ -16,8 +16,8 @@ import { type CaseId, type Plan, statementsOf } from '../../core/plan.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import type { Oracle } from '../../core/verdict.js'
 import { addSecondLoginCapability } from '../../execute/both-sides/tenants.js'
-import { planOf } from '../../generate/sample.js'
-import { caseSeed } from '../../generate/seed.js'
+import { planOfCase } from '../../generate/sample.js'
+
 import { LAB_ACTIONS } from '../../lab/lab-control.js'
 import { pluralize } from '../../report/numbers.js'
 import { printLine } from '../../report/terminal/lines.js'
@@ -110,7 +110,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   )
   for (const { id, plan } of questions) show(id, plan)
   for (const { workload, id } of tickets)
-    show(id, planOf(workload, context, caseSeed(search.seed, workload.name, id.index)))
+    show(id, planOfCase(workload, context, { seed: search.seed, index: id.index }))
   for (const { name, missing } of unable)
     printLine(`-- ${name} is skipped: ${describeMissingCapabilities(missing)}`)
   for (const { name, because } of corpus?.skipped ?? [])

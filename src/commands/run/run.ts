@@ -20,6 +20,7 @@ import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import { type RunOutcome, reportRun } from '../../runner/lifecycle/run-record.js'
 import { watchLongCases } from '../../runner/long-cases.js'
 import { AutomaticWorkers, canIsolateCases } from '../../runner/loop/automatic-workers.js'
+import { countConnections } from '../../runner/loop/count-connections.js'
 import type { RunEnd } from '../../runner/loop/pipeline.js'
 import { createFixedWorkers, type Workers } from '../../runner/loop/workers.js'
 import { Refusals } from '../../runner/refusals/refusals.js'
@@ -151,7 +152,7 @@ function chooseWorkers(
   const needsOneCase = specs.serverLog !== undefined || opened.restart !== undefined
   return needsOneCase || !canIsolateCases(opened.sides.profile)
     ? undefined
-    : new AutomaticWorkers(open)
+    : new AutomaticWorkers(open, (wanted) => countConnections(opened.sides.subject, wanted))
 }
 
 async function executeCampaign(parts: Parts): Promise<RunEnd> {

@@ -16,7 +16,7 @@ import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
 import { buildWithheldHistory, hasCrashed } from './reference-crash.js'
 import { selectOraclesForLogins, selectTargetForLogins } from './tenants.js'
-import type { TrialSettings } from './trial-settings.js'
+import type { Sides, TrialSettings } from './trial-settings.js'
 import {
   hasUnfinishedState,
   listUnasked,
@@ -71,6 +71,23 @@ export interface OneSide {
   readonly deferredChecks?: 'all' | 'fixed'
   /** The reference's history of this plan, which saves a run on the target's crash screen. */
   readonly screened?: History
+}
+
+export type BothSides = Readonly<Record<'asReference' | 'asSubject', OneSide>>
+
+/** How each side executes a plan, in the same new scope. */
+export function describeBothSides(
+  { reference, profile }: Sides,
+  oracles: readonly Oracle[],
+  settings: TrialSettings,
+): BothSides {
+  const { watches } = settings
+  const scope = settings.nextScope()
+  const common = { scope, settings, oracles, isAlone: isAbsent(reference.facts) }
+  return {
+    asReference: { ...common, profile, watch: watches?.reference, isOnlyCompared: true },
+    asSubject: { ...common, profile: undefined, watch: watches?.subject },
+  }
 }
 
 /**

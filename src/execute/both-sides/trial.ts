@@ -18,9 +18,10 @@ import {
   resolveLostCommits,
 } from './indeterminate-commits.js'
 import {
+  type BothSides,
   collectOracleChecks,
+  describeBothSides,
   executeOnTarget,
-  type OneSide,
   runOnCrashScreen,
   selectOraclesForPlan,
 } from './one-side.js'
@@ -54,16 +55,7 @@ export async function tryPlan(
   settings: TrialSettings,
 ): Promise<Trial> {
   const plan = pinToNode(given, sides.subject)
-  const scope = settings.nextScope()
-  const { watches } = settings
-  const common = { scope, settings, oracles, isAlone: isAbsent(sides.reference.facts) }
-  const asReference = {
-    ...common,
-    profile: sides.profile,
-    watch: watches?.reference,
-    isOnlyCompared: true,
-  }
-  const asSubject = { ...common, profile: undefined, watch: watches?.subject }
+  const { asReference, asSubject } = describeBothSides(sides, oracles, settings)
   if (plan.clients) {
     const ran = await executeOnTarget(plan, sides.subject, asSubject)
     const on = { target: sides.reference, asReference }
@@ -97,8 +89,10 @@ export async function tryPlan(
 async function executeOnBoth(
   plan: Plan,
   { reference, subject }: Sides,
-  { asReference, asSubject }: Readonly<Record<'asReference' | 'asSubject', OneSide>>,
+  { asReference, asSubject }: BothSides,
 ): Promise<[History, History]> {
+  const supplied = asSubject.settings.executeBoth?.(plan)
+  if (supplied) return supplied
   // Sides that advance in lockstep wait for each other, so their screening needs a separate run.
   const waits =
     subject.crashScreen ||

@@ -5,7 +5,15 @@ import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { Workers } from './workers.js'
 
 /** Each worker needs several connections, and the user has not asked for any of them. */
-const WORKERS_MAX = 4
+const WORKERS_MAX = 16
+/** Up to this many workers are added one by one. More are used only if the cases mostly wait. */
+const BUSY_WORKERS_MAX = 4
+/** The cases mostly wait if this many cores are idle, and a multiple of the workers would keep this process at most so busy. */
+const WAITING_IDLE_CORES_MIN = 1
+const WAITING_LOAD_MAX = 0.5
+const WAITING_GROWTHS = [4, 2]
+/** The connections of a worker to one node: the sessions of a case, and one for internal statements. */
+const CONNECTIONS_PER_WORKER = 5
 /** How long cases must pass before the first worker is added, and between later ones. */
 const SAMPLE_MS = 3_000
 /** Another worker needs at least this many idle cores on this machine. */
@@ -33,7 +41,7 @@ export function canIsolateCases({ capabilities }: Profile): boolean {
 
 /**
  * Starts with one worker, and adds one whenever cases have passed for a while and this machine has
- * time left. After a mismatch it returns to one worker and waits twice as long, because the
+ * time left. If the cases mostly wait, for the network or for lagging nodes, it multiplies them. After a mismatch it returns to one worker and waits twice as long, because the
  * findings of a case that ran alone are easier to reproduce.
  */
 export class AutomaticWorkers implements Workers {
@@ -45,8 +53,10 @@ export class AutomaticWorkers implements Workers {
   private sampleMs = SAMPLE_MS
   private load = NO_LOAD
 
+  /** `countConnections` returns how many of the wanted connections the server accepts at the same time. */
   constructor(
     private readonly open: (count: number) => Promise<readonly Sides[]>,
+    private readonly countConnections: (wanted: number) => Promise<number>,
     private readonly readLoad: () => LoadSample = readMachineLoad,
   ) {}
 
@@ -71,8 +81,21 @@ export class AutomaticWorkers implements Workers {
     const add = (key: keyof LoadSample): number => this.load[key] + after[key] - before[key]
     this.load = { elapsedMs: add('elapsedMs'), ownMs: add('ownMs'), idleMs: add('idleMs') }
     if (this.load.elapsedMs < this.sampleMs) return
-    if (this.count < this.max && this.hasRoom) this.count += 1
+    const wanted = Math.min(this.chooseCount(), this.max)
     this.load = NO_LOAD
+    if (wanted > Math.max(BUSY_WORKERS_MAX, this.mostUsed)) await this.limitToServer(wanted)
+    const isMultiplied = Math.min(wanted, this.max) > this.count + 1
+    this.count = Math.min(wanted, this.max)
+    // Starting several workers would otherwise use up the turn in which they are to take cases.
+    if (isMultiplied) await this.openLanes()
+  }
+
+  /** A server that has no room for this many workers keeps half of its free connections for other clients. */
+  private async limitToServer(count: number): Promise<void> {
+    const wanted = count * CONNECTIONS_PER_WORKER
+    const accepted = await this.countConnections(wanted)
+    const fitting = Math.floor(accepted / 2 / CONNECTIONS_PER_WORKER)
+    if (accepted < wanted) this.max = Math.max(this.count, fitting)
   }
 
   backOff(): void {
@@ -81,10 +104,13 @@ export class AutomaticWorkers implements Workers {
     this.load = NO_LOAD
   }
 
-  private get hasRoom(): boolean {
-    const { elapsedMs, ownMs, idleMs } = this.load
-    const expectedLoad = ((ownMs / elapsedMs) * (this.count + 1)) / this.count
-    return idleMs / elapsedMs >= IDLE_CORES_MIN && expectedLoad <= OWN_LOAD_MAX
+  private chooseCount(): number {
+    const { count, load } = this
+    const [ownLoad, idleCores] = [load.ownMs / load.elapsedMs, load.idleMs / load.elapsedMs]
+    const growth = WAITING_GROWTHS.find((factor) => ownLoad * factor <= WAITING_LOAD_MAX)
+    if (growth && idleCores >= WAITING_IDLE_CORES_MIN) return count * growth
+    const hasRoom = idleCores >= IDLE_CORES_MIN && (ownLoad * (count + 1)) / count <= OWN_LOAD_MAX
+    return hasRoom && count < BUSY_WORKERS_MAX ? count + 1 : count
   }
 }
 

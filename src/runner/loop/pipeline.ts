@@ -44,6 +44,8 @@ export interface Concurrency<Case, Run> {
   readonly workers: Workers
   /** Whether a case may run while other cases do. */
   mayShare(one: Case): boolean
+  /** Whether the load of a case that runs alone shows if more workers would help. Default: `mayShare`. */
+  isTypical?(one: Case): boolean
   /** Takes another case from the source for the turn that `first` began. Undefined ends the turn. */
   takeAlong(first: Case): Case | undefined
   /** Executes a case on a worker's own sides. If it returns undefined, the case runs again alone. */

@@ -28,7 +28,8 @@ export class Turn<Case, Run> {
 
   async run(first: Case): Promise<void> {
     const { concurrency } = this.pipeline
-    if (!concurrency?.mayShare(first)) return this.pipeline.run(first)
+    if (!concurrency) return this.pipeline.run(first)
+    if (!concurrency.mayShare(first)) return this.runAlone(first, concurrency)
     const own = this.take(first)
     const second =
       concurrency.workers.count > 1 ? this.takeShareable(first, concurrency) : undefined
@@ -104,8 +105,12 @@ export class Turn<Case, Run> {
       return concurrency.isPassing(run)
         ? concurrency.reportPassing(one, run)
         : this.pipeline.run(one, run)
-    if (this.mustStop()) return
-    const runAlone = () => this.pipeline.run(one)
-    return concurrency.mayShare(one) ? concurrency.workers.measure(runAlone) : runAlone()
+    if (!this.mustStop()) await this.runAlone(one, concurrency)
+  }
+
+  private runAlone(one: Case, concurrency: Concurrency<Case, Run>): Promise<void> {
+    const run = () => this.pipeline.run(one)
+    const isTypical = concurrency.isTypical?.(one) ?? concurrency.mayShare(one)
+    return isTypical ? concurrency.workers.measure(run) : run()
   }
 }

@@ -256,15 +256,13 @@ export class DuckDBTarget implements Target {
 
   async state(
     { schema }: Scope,
-    { volatileColumns, isAfterFault }: StateOptions = {},
+    options: StateOptions = {},
   ): Promise<readonly (StateReport | StateUnavailable)[]> {
     const node = this.options.name
     try {
       const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
       return [
-        await readState(node, { schema, mayHaveMacros, volatileColumns, isAfterFault }, (sql) =>
-          this.child.run(sql),
-        ),
+        await readState(node, { ...options, schema, mayHaveMacros }, (sql) => this.child.run(sql)),
       ]
     } catch (error) {
       return [{ node, kind: 'unavailable', reason: (error as Error).message }]

@@ -98,8 +98,8 @@ describe('triage', () => {
   })
 })
 
-test('smoke checks get the first third of the time, and the main workloads at least half of the rest', async () => {
-  const workloads = ['a', 'b', 'c', 'd', 'e', ...MAIN_WORKLOADS].map((name) =>
+test('smoke checks get the first third of the time, and the main workloads at least two thirds of the rest', async () => {
+  const workloads = ['a', 'b', 'c', 'write-bursts', ...MAIN_WORKLOADS].map((name) =>
     constantWorkload(name, 'SELECT 1;'),
   )
   const questions = Array<string>(13).fill('SELECT 1;')
@@ -109,15 +109,31 @@ test('smoke checks get the first third of the time, and the main workloads at le
   const main = MAIN_WORKLOADS.map((name) => `case ${name}`)
   const rest = cases.slice(10)
   expect(cases.slice(0, 10)).toEqual(Array(10).fill('case questions'))
-  expect(rest.slice(0, 3)).toEqual(main.slice(0, 3))
-  expect(rest).toContain(main[3])
-  expect(rest.filter((one) => main.includes(one)).length).toBeGreaterThanOrEqual(rest.length / 2)
-  expect(rest).toContain('case e')
-  expect(rest.filter((one) => !main.includes(one)).slice(0, 4)).toEqual([
+  expect(rest.slice(0, 4)).toEqual([...main, 'case write-bursts'])
+  expect(rest.filter((one) => main.includes(one)).length).toBeGreaterThanOrEqual(
+    (2 * rest.length) / 3,
+  )
+  expect(rest.filter((one) => !main.includes(one)).slice(1, 5)).toEqual([
     ...Array(3).fill('case questions'),
     'case a',
   ])
 })
+
+test.each([
+  [10_000, false],
+  [200_000, true],
+])(
+  'in a run of %i ms, a workload with large cases is repeated: %s',
+  async (durationMs, isRepeated) => {
+    const large = { ...constantWorkload('large', 'SELECT 1;'), isLarge: true } as const
+    const events = await summarizeRun({ durationMs }, [
+      constantWorkload('small', 'SELECT 1;'),
+      large,
+    ])
+    expect(events).toContain('case large')
+    expect(events.filter((one) => one === 'case large').length > 1).toBe(isRepeated)
+  },
+)
 
 test('small cases run before large ones', async () => {
   const workloads = [

@@ -113,9 +113,13 @@ test('triage runs when it is due, and after the last case', async () => {
 })
 
 /** Workers on a simulated machine. `work` simulates seconds of passing cases under the given load. */
-function simulateMachine(open = openLanes) {
+function simulateMachine(open = openLanes, connectionsMax = Infinity) {
   const load = { elapsedMs: 0, ownMs: 0, idleMs: 0 }
-  const workers = new AutomaticWorkers(open, () => ({ ...load }))
+  const workers = new AutomaticWorkers(
+    open,
+    async (wanted) => Math.min(wanted, connectionsMax),
+    () => ({ ...load }),
+  )
   const work = async (seconds: number, ownShare: number, idleCores: number) => {
     for (let second = 0; second < seconds; second += 1)
       await workers.measure(async () => {
@@ -129,7 +133,8 @@ function simulateMachine(open = openLanes) {
 }
 
 test.each([
-  ['a remote server', 0.05, 3, 4],
+  ['a remote server', 0.05, 3, 16],
+  ['a local server and spare cores', 0.3, 3, 4],
   ['a busy machine', 0.05, 0.2, 1],
   ['a busy event loop', 0.6, 3, 1],
 ])('automatic workers with %s', async (_, ownShare, idleCores, expected) => {
@@ -138,9 +143,17 @@ test.each([
 
 test('after a mismatch, automatic workers return to one and wait twice as long', async () => {
   const { workers, work } = simulateMachine()
-  expect(await work(3, 0.1, 2)).toBe(2)
+  expect(await work(3, 0.3, 2)).toBe(2)
   workers.backOff()
-  expect([await work(5, 0.1, 2), await work(1, 0.1, 2)]).toEqual([1, 2])
+  expect([await work(5, 0.3, 2), await work(1, 0.3, 2)]).toEqual([1, 2])
+})
+
+test.each([
+  [100, 16],
+  [60, 6],
+  [10, 4],
+])('with room for %i connections, waiting cases get %i workers', async (connections, expected) => {
+  expect(await simulateMachine(openLanes, connections).work(60, 0.05, 3)).toBe(expected)
 })
 
 test('automatic workers stay below a count whose connections were refused', async () => {

@@ -9,10 +9,12 @@ const DEFAULTS = {
 }
 
 /**
- * The polling interval. A busy process wakes up late each time, so a short interval would add up to
- * a large drift.
+ * The polling interval grows with the time waited. A busy process wakes up late each time, so a
+ * short interval would add up to a large drift. A long one would delay the end of a short phase.
  */
-const POLL_MS = 250
+const POLL_MS_MIN = 20
+const POLL_MS_MAX = 250
+const POLL_GROWTH = 0.2
 
 /** Ends a storm phase on time. It opens no connection, and must be the first client of its phase. */
 export const stormClock = defineProgram({
@@ -27,8 +29,11 @@ function* runStormClock({ sessions, timeMs }: typeof DEFAULTS, { share }: Client
   const storm = share(newStorm)
   if (storm.isAway) return
   Object.assign(storm, { isOver: false, ended: 0, arrived: 0, connected: 0 })
-  for (let leftMs = timeMs; leftMs > 0 && storm.ended < sessions; leftMs -= POLL_MS)
-    yield* waitMilliseconds(POLL_MS)
+  for (let waitedMs = 0; waitedMs < timeMs && storm.ended < sessions; ) {
+    const pollMs = Math.min(POLL_MS_MIN + Math.floor(POLL_GROWTH * waitedMs), POLL_MS_MAX)
+    yield* waitMilliseconds(pollMs)
+    waitedMs += pollMs
+  }
   storm.isOver = true
   storm.isAway = storm.connected === 0
 }

@@ -6,6 +6,7 @@ import {
   type SessionSpec,
   type Step,
   statement,
+  type WorkloadContext,
 } from '../../../src/building-blocks.js'
 import { stormClock } from './clock.js'
 import { stormGauge } from './gauge.js'
@@ -72,13 +73,22 @@ export const attachStormWithSessions = defineWorkload({
       planOf({
         shape,
         sessions: clients?.sessions ?? SESSIONS,
-        kind: {
-          schemas: !(supports('attach-memory') && supports('duckdb-catalog')),
-          files: supports('attach-file'),
-        },
+        kind: choosePlaceKind(supports),
       }),
     ),
 })
+
+function choosePlaceKind(supports: WorkloadContext['supports']): PlaceKind {
+  return {
+    schemas: !(supports('attach-memory') && supports('duckdb-catalog')),
+    files: supports('attach-file'),
+  }
+}
+
+/** The shapes in which no session waits for a fixed time. */
+const BRIEF_SHAPES = ['burst', 'reconnect-all']
+const BRIEF_REPEATED_SESSIONS = 3
+const BRIEF_PAUSE_MS = 20
 
 /** Few enough sessions for a server with a small connection limit. */
 const DEFAULT_RUN_SESSIONS = 10
@@ -94,6 +104,15 @@ export const attachStormConcurrent = defineWorkload({
       ...context,
       clients: { writers: undefined, commits: undefined, sessions: DEFAULT_RUN_SESSIONS },
     }),
+  firstPlan: ({ supports }) =>
+    fc.constantFrom(...BRIEF_SHAPES).map((shape) =>
+      planOf({
+        shape,
+        sessions: DEFAULT_RUN_SESSIONS,
+        kind: choosePlaceKind(supports),
+        isBrief: true,
+      }),
+    ),
 })
 
 /**
@@ -152,7 +171,7 @@ function buildClockClient(
 
 /** The baseline phase: two clients do the storm's work without contention, to measure normal latency. */
 function buildBaselinePhase(number: number): Phase {
-  return (at, { kind }) => [
+  return (at, { kind, isBrief }) => [
     buildClockClient(at, { sessions: 2, timeMs: QUIET_MS }),
     {
       session: `c${number}`,
@@ -163,7 +182,11 @@ function buildBaselinePhase(number: number): Phase {
     {
       session: `d${number}`,
       program: stormWriter.name,
-      args: { number: WRITERS + number, commits: BASELINE_COMMITS },
+      args: {
+        number: WRITERS + number,
+        commits: BASELINE_COMMITS,
+        ...(isBrief && { pauseMs: BRIEF_PAUSE_MS }),
+      },
       at,
     },
   ]
@@ -171,8 +194,8 @@ function buildBaselinePhase(number: number): Phase {
 
 /** A small storm, after which all resources must return to their previous levels. */
 function buildRepetitionPhase(repeated: number): Phase {
-  return (at, { sessions, kind }) => {
-    const count = Math.min(sessions, REPEATED_SESSIONS)
+  return (at, { sessions, kind, isBrief }) => {
+    const count = Math.min(sessions, isBrief ? BRIEF_REPEATED_SESSIONS : REPEATED_SESSIONS)
     return [
       buildClockClient(at, { sessions: count, timeMs: QUIET_MS }),
       ...listNumbersFromOne(count).map((number) => ({
@@ -196,13 +219,15 @@ interface StormOptions {
   readonly shape: string
   readonly sessions: number
   readonly kind: PlaceKind
+  /** Keeps every phase, but makes each as short as it can be. */
+  readonly isBrief?: boolean
 }
 
 function buildStormPhase(
   at: number,
-  { shape, sessions, kind }: StormOptions,
+  { shape, sessions, kind, isBrief }: StormOptions,
 ): readonly ClientSpec[] {
-  const cycles = sessions > MANY_SESSIONS_THRESHOLD ? 2 : 4
+  const cycles = isBrief || sessions > MANY_SESSIONS_THRESHOLD ? 2 : 4
   const times = SHAPES[shape] as LoadShape
   return [
     buildClockClient(at, { sessions, timeMs: STORM_MS }),

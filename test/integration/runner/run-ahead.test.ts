@@ -1,0 +1,138 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { parseCase } from '../../../src/cases/case-file.js'
+import type { Target } from '../../../src/core/target.js'
+import type { Workload } from '../../../src/core/workload.js'
+import { wrapWithOverrides } from '../../../src/core/wrap.js'
+import type { EventBody } from '../../../src/report/events.js'
+import { runCampaign } from '../../../src/runner/campaign.js'
+import { ORACLES } from '../../../src/runner/registry.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { type Lie, lyingTarget } from '../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+
+const two = twoDuckDBs('ahead')
+
+const fill = (value: number) =>
+  `CREATE TABLE t AS SELECT ${value} AS i; SELECT i AS v${value} FROM t;`
+
+interface Scene {
+  readonly checks?: readonly string[]
+  readonly cases?: readonly string[]
+  readonly lie?: Lie
+  /** Changes the SQL that the subject executes. */
+  readonly rewrite?: (sql: string) => string
+  /** Without it, nothing runs ahead. */
+  readonly isServer?: boolean
+}
+
+/** Returns the events, and what both sides were asked to do, in order. */
+async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene) {
+  const calls: string[] = []
+  const spy = (side: string, target: Target, rewrite = (sql: string) => sql): Target =>
+    wrapWithOverrides(target, {
+      open: async (...where) => {
+        const session = await target.open(...where)
+        return wrapWithOverrides(session, {
+          send: (one, limits) => {
+            calls.push(`${side} ${one.sql}`)
+            return session.send({ ...one, sql: rewrite(one.sql) }, limits)
+          },
+        })
+      },
+      state: (scope, options) => {
+        calls.push(`${side} reads ${options?.sharedCatalog ? 'shared' : 'own'} catalog`)
+        return two[side === 'subject' ? 'honest' : 'reference'].state(scope, options)
+      },
+    })
+  const honest: Lie = () => undefined
+  const reference = spy('reference', two.reference)
+  const standalone = spy('subject', lyingTarget(two.honest, scene.lie ?? honest), scene.rewrite)
+  const server = wrapWithOverrides(standalone, {
+    facts: { ...standalone.facts, address: '127.0.0.1' },
+    crashScreen: { reference, profile: duckdb },
+  })
+  const toWorkload = (sql: string, at: number): Workload => ({
+    ...{ name: `w${at}`, summary: '', requires: [], features: [] },
+    plan: () => fc.constant(parseCase(sql, 'case').plan),
+  })
+  const events: EventBody[] = []
+  await runCampaign(
+    { reference, subject: isServer ? server : standalone, profile: duckdb },
+    {
+      seed: 1n,
+      workloads: cases.map(toWorkload),
+      questions: checks.map((sql) => parseCase(sql, 'check').plan),
+      context: { supports: () => false, maxSteps: 10 },
+      budget: { cases: cases.length },
+      pause: async () => undefined,
+      // With a frozen clock, no batch ends early.
+      settings: { ...two.settings, nowNs: () => 1n },
+      oracles: ORACLES.filter(({ name }) => ['differential', 'state'].includes(name)),
+      confirm: 1,
+      reduceBudgetMs: 0,
+      nowMs: () => 0,
+      signal: new AbortController().signal,
+      perturbed: async () => [],
+    },
+    (event) => events.push(event),
+  )
+  const finished = events.filter((event) => event.type === 'case-finished')
+  const opened = events.filter((event) => event.type === 'finding-opened')
+  const findings = opened.map(({ index, mismatch }) => `#${index} ${mismatch.mismatch}`)
+  return { calls, finished, findings }
+}
+
+test('smoke checks share the catalog, run once, and have the same results as when they run singly', async () => {
+  const checks = [fill(1), 'CREATE MACRO m(a) AS a + 1;', 'SET default_order = 0;', fill(2)]
+  const [batched, single] = [await run({ checks }), await run({ checks, isServer: false })]
+  expect(batched.finished).toEqual(single.finished)
+  expect(batched.finished).toHaveLength(4)
+  expect(batched.calls.filter((one) => one.startsWith('subject reads'))).toEqual([
+    ...Array(3).fill('subject reads shared catalog'),
+    'subject reads own catalog',
+  ])
+})
+
+test.each([
+  ['a wrong row', (sql: string) => sql.replace('t AS SELECT 2', 't AS SELECT 20')],
+  ['a missing constraint', (sql: string) => sql.replace('b INT NOT NULL', 'b INT')],
+])('%s is found in its own check of a batch', async (_, rewrite) => {
+  const own = 'CREATE TABLE t AS SELECT 2 AS i; CREATE TABLE u (b INT NOT NULL);'
+  const { findings } = await run({ checks: [fill(1), own, fill(3)], rewrite })
+  expect(findings).toEqual([expect.stringMatching(/^#1 /)])
+})
+
+test('a lost connection in a batch is blamed on its check, and the earlier checks run again', async () => {
+  const lost = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
+  const { findings, finished } = await run({
+    checks: [fill(1), fill(2), fill(3)],
+    lie: (sql) => (sql.includes('v2') ? lost : undefined),
+  })
+  expect(findings).toEqual(['#1 crash'])
+  expect(finished.map(({ verdicts }) => verdicts.every((one) => one.verdict === 'agree'))).toEqual([
+    true,
+    false,
+    true,
+  ])
+})
+
+test('the reference runs the next case before the subject gets it, and no case runs twice', async () => {
+  const { calls } = await run({ cases: [fill(1), fill(2)] })
+  const reads = calls
+    .filter((one) => /v\d/i.test(one))
+    .map((one) => one.replace(/ .*v(\d).*/is, '$1'))
+  expect(reads.slice(0, 1)).toEqual(['reference1'])
+  expect(reads.slice(1, 3).toSorted()).toEqual(['reference2', 'subject1'])
+  expect(reads.slice(3)).toEqual(['subject2'])
+})
+
+test('a smoke check that crashes the reference does not reach the server, and the others do', async () => {
+  // In DuckDB 1.5.6, the ALTER causes an internal error that invalidates the database.
+  const crashing = `${fill(2)} CREATE TABLE u (v VARIANT); INSERT INTO u VALUES (1);
+    INSERT INTO u VALUES (2); ALTER TABLE u ADD COLUMN l INTEGER[] DEFAULT [0]; SELECT * FROM u;`
+  const { calls } = await run({ checks: [fill(1), crashing, fill(3)] })
+  expect(calls.filter((one) => /^subject.* v\d/.test(one))).toEqual(
+    ['v1', 'v3'].map((name) => `subject SELECT i AS ${name} FROM t`),
+  )
+})
