@@ -20,6 +20,7 @@ import {
   mismatchesIn,
   type Profile,
   questionIn,
+  readLeniently,
   type StepRecord,
   statementAt,
   type Verdict,
@@ -105,8 +106,8 @@ function combineAnswers(
     if (undecided !== undefined || answer.isUndetermined) return verdictOf(mismatches, ignored)
     const found = listPrimaryFailures(answer.assertions)
     mismatches.push(...found)
-    const pair = [evidence.reference, evidence.subject].map(
-      ({ records }) => records[stepIndex]?.outcomes[at],
+    const pair = [evidence.reference, evidence.subject].map(({ records }) =>
+      readLeniently(records[stepIndex]?.outcomes[at]),
     )
     const isSameEnd = pair.every(isSuccess) || pair.every((one) => one?.kind === 'error')
     if (found.length > 0 && !isSameEnd) return verdictOf(mismatches, ignored)

@@ -1,5 +1,4 @@
-import { type Evidence, findTransactionSteps, type History } from '../core/history.js'
-import { isNoAnswer } from '../core/outcome.js'
+import { type Evidence, findTransactionSteps, type History, isUnfinished } from '../core/history.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { listIdentifiers, normalizeIdentifier } from '../sql/identifiers.js'
@@ -50,7 +49,7 @@ export class AffectedObjects {
     const { reference, subject } = evidence
     const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
     const outcomes = [...(left?.outcomes ?? []), ...(right?.outcomes ?? [])]
-    const isLost = outcomes.some(isNoAnswer)
+    const isLost = [left, right].some((record) => record && isUnfinished(record))
     const isOtherStatus = hasDivergedStatus(evidence, stepIndex, this.profile)
     const texts = listSqlTextsAt(this.plan, stepIndex)
     if (!left || !right || isLost || isOtherStatus || texts.length === 0) {

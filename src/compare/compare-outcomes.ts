@@ -4,9 +4,9 @@ import {
   type Done,
   type Failure,
   isSuccess,
-  MISCOUNTED,
   type Outcome,
   type Rows,
+  TOLERATED,
 } from '../core/outcome.js'
 import { buildAssertion, buildDifference, type Difference, describeOutcome } from './describe.js'
 import {
@@ -44,22 +44,12 @@ export function assertOutcomes(
 ): OutcomeComparison {
   const ofKinds = compareOutcomeKinds(reference, subject)
   const kinds = assertKinds(reference, subject, ofKinds)
-  const miscounted = subject?.kind === 'violation' && subject[MISCOUNTED]
-  if (miscounted && reference?.kind === 'rows') {
-    // If rows are missing, that is why the count is wrong.
-    const isSameBug = miscounted.rows.length !== reference.rows.length
-    const ofRows = [
-      ...compareRows(reference, miscounted, rules).assertions,
-      ...assertTag(reference, miscounted),
-    ]
+  const tolerated = subject?.kind === 'violation' && subject[TOLERATED]
+  if (tolerated)
     return {
       verdict: ofKinds,
-      assertions: [
-        ...kinds,
-        ...ofRows.map((one) => (isSameBug ? { ...one, isSecondary: true } : one)),
-      ],
+      assertions: [...kinds, ...assertTolerated(reference, tolerated, rules)],
     }
-  }
   if (!isSuccess(reference) || !isSuccess(subject)) return { verdict: ofKinds, assertions: kinds }
   const body = compareBodies(reference, subject, rules)
   const assertions = [...kinds, ...body.assertions, ...assertTag(reference, subject)]
@@ -69,6 +59,24 @@ export function assertOutcomes(
     verdict: difference ? { kind: 'different', difference, ...notes } : { kind: 'same', ...notes },
     assertions,
   }
+}
+
+/** Compares the outcome that a lenient driver reads behind a protocol violation. */
+function assertTolerated(
+  reference: Outcome | undefined,
+  subject: Rows | Done | Failure,
+  rules: RowRules,
+): readonly Assertion<Difference>[] {
+  const isMiscounted =
+    subject.kind === 'rows' && (subject.count ?? subject.rows.length) !== subject.rows.length
+  if (!isMiscounted) return assertOutcomes(reference, subject, rules).assertions
+  if (reference?.kind !== 'rows') return []
+  // If rows are missing, that is why the count is wrong.
+  const isSameBug = subject.rows.length !== reference.rows.length
+  return [
+    ...compareRows(reference, subject, rules).assertions,
+    ...assertTag(reference, subject),
+  ].map((one) => (isSameBug ? { ...one, isSecondary: true } : one))
 }
 
 /** A clean rejection is no mismatch, but its assertion fails, because the feature may have worked before. */

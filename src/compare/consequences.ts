@@ -1,11 +1,12 @@
-import type { Evidence } from '../core/history.js'
-import { isSuccess } from '../core/outcome.js'
+import { type Evidence, isUnfinished } from '../core/history.js'
+import { isSuccess, readLeniently } from '../core/outcome.js'
 import { statementAt } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { isProtocolTestCode } from '../core/protocol-test.js'
 import { isDataMismatch } from '../core/severity.js'
 import type { Mismatch } from '../core/verdict.js'
 import { isRead } from '../sql/statement-kind.js'
+import { findErrorInRows } from './error-in-rows.js'
 import { findUnreportedBegin, haveBothSucceeded } from './unreported-transactions.js'
 
 /** Mismatch kinds in which both sides had the same effect and only their responses differ. */
@@ -25,9 +26,12 @@ export function hasConsequences(
   // A protocol test has its own connection.
   if (isProtocolTestCode(found.code)) return mismatch === 'crash'
   if (mismatch === 'status' && findUnreportedBegin(evidence, stepIndex) !== undefined) return false
-  const isDone = haveBothSucceeded(evidence, stepIndex) && !hasMissingResults(evidence, stepIndex)
-  // The response was read successfully, for example in the wrong format, so the effect is the same.
-  if ((mismatch === 'outcome' || mismatch === 'protocol') && isDone) return false
+  // Only later reads and the final state can show whether the effect is wrong too.
+  if (
+    (mismatch === 'outcome' || mismatch === 'protocol') &&
+    hasSameEnd(evidence, stepIndex, profile)
+  )
+    return false
   if (mismatch === 'server-report')
     return evidence.subject.records[stepIndex]?.outcomes.every(isSuccess) !== true
   if (evidence.subject.records[stepIndex]?.isReopened) return false
@@ -36,6 +40,27 @@ export function hasConsequences(
   const sent = statementAt(evidence.plan, stepIndex)
   if (!sent || losesConnection(evidence, stepIndex)) return true
   return mismatch !== 'error-class' && !isRead(sent.sql)
+}
+
+/** Whether each statement of a step seems to have succeeded on both sides or failed on both, however wrong its response. */
+function hasSameEnd(
+  evidence: Evidence,
+  stepIndex: number,
+  profile: Pick<Profile, 'status'>,
+): boolean {
+  if (hasMissingResults(evidence, stepIndex)) return false
+  if (haveBothSucceeded(evidence, stepIndex)) return true
+  const [left, right] = [evidence.reference.records[stepIndex], evidence.subject.records[stepIndex]]
+  if (!left || !right || isUnfinished(right) || losesConnection(evidence, stepIndex)) return false
+  if (hasDivergedStatus(evidence, stepIndex, profile)) return false
+  return (
+    right.outcomes.some((one) => one.kind === 'violation' || findErrorInRows(one)) &&
+    right.outcomes.length === left.outcomes.length &&
+    right.outcomes.every((one, at) => {
+      const hasFailed = readLeniently(one).kind === 'error' || findErrorInRows(one) !== undefined
+      return hasFailed === (left.outcomes[at]?.kind === 'error')
+    })
+  )
 }
 
 /** Whether the step left its session in different transaction states on the two sides. */

@@ -6,6 +6,7 @@ import { LOCATION, type MismatchLocation } from '../core/mismatch-location.js'
 import type { Column, DeclaredType, Outcome, Row } from '../core/outcome.js'
 import type { MismatchKind } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
+import { findErrorInRows } from './error-in-rows.js'
 
 const ROWS_SHOWN_MAX = 20
 
@@ -84,8 +85,11 @@ export function rowFacts([expected, actual]: readonly [Row, Row]): MismatchFacts
 export function describeOutcome(outcome: Outcome | undefined): string {
   if (!outcome) return 'nothing was executed'
   switch (outcome.kind) {
-    case 'rows':
-      return formatRowCount(outcome.rows.length)
+    case 'rows': {
+      const error = findErrorInRows(outcome)
+      const count = formatRowCount(outcome.rows.length)
+      return error ? `${count} that holds an error: ${firstLine(error)}` : count
+    }
     case 'done':
       return outcome.affected === undefined ? 'done' : `${formatRowCount(outcome.affected)} changed`
     case 'error': {

@@ -25,6 +25,8 @@ export interface SideSpecs {
   readonly sendsCrashes?: boolean
   /** Set by commands that do not need to know whether the server can cancel. */
   readonly skipsCancelProbe?: boolean
+  /** See `PgTargetOptions`. */
+  readonly sendsAsPlanned?: boolean
   /** How long to wait for a URL endpoint, at the start and whenever it goes down. */
   readonly waitMs?: number
   readonly restart?: string

@@ -6,7 +6,7 @@ import type { Gap } from './gap.js'
 import type { LakeRead } from './lake-audit.js'
 import type { Damage, VersionChange } from './node-control.js'
 import type { Reply } from './outcome.js'
-import { isDiskFull, isNoAnswer, isNotSent } from './outcome.js'
+import { isDiskFull, isNotSent } from './outcome.js'
 import type { Plan } from './plan.js'
 import type { Prediction } from './prediction.js'
 import type { ProtocolTestResult } from './protocol-test.js'
@@ -164,8 +164,18 @@ export function isUsableReference({ outcomes }: StepRecord): boolean {
   })
 }
 
-export function endsSession({ outcomes, isReopened }: StepRecord): boolean {
-  return !isReopened && outcomes.some(isNoAnswer)
+export function endsSession(record: StepRecord): boolean {
+  return !record.isReopened && isUnfinished(record)
+}
+
+/** Whether a response is missing or was not read to its end. One with a status was, even if a part of it was invalid. */
+export function isUnfinished({
+  outcomes,
+  status,
+}: Pick<StepRecord, 'outcomes' | 'status'>): boolean {
+  return outcomes.some(
+    ({ kind }) => kind === 'unknown' || (kind === 'violation' && status === undefined),
+  )
 }
 
 /** One fault on the subject, from its injection to the recovery. */

@@ -75,17 +75,30 @@ export interface Violation {
   readonly hex: string
   /** The client message whose response was expected instead, such as `Describe`. */
   readonly unanswered?: string
-  /** The complete result, if only the count in its command tag is wrong. */
-  readonly [MISCOUNTED]?: Rows
+  /** The outcome that a lenient driver reads from this response, if the violation leaves it readable. */
+  readonly [TOLERATED]?: Rows | Done | Failure
 }
 
 /** A symbol, because stored ids hash the other properties of an outcome. */
-export const MISCOUNTED = Symbol('miscounted rows')
+export const TOLERATED = Symbol('tolerated outcome')
 
-/** Converts the rows that a violation holds, if any. Other outcomes are returned unchanged. */
-export function mapMiscounted(outcome: Outcome, convert: (rows: Rows) => Outcome): Outcome {
-  const rows = outcome.kind === 'violation' && outcome[MISCOUNTED] && convert(outcome[MISCOUNTED])
-  return rows && rows.kind === 'rows' ? { ...outcome, [MISCOUNTED]: rows } : outcome
+/** Returns the outcome behind a violation that a driver can tolerate. Other outcomes are returned unchanged. */
+export function readLeniently<T extends Outcome | undefined>(
+  outcome: T,
+): T | Rows | Done | Failure {
+  return (outcome?.kind === 'violation' && outcome[TOLERATED]) || outcome
+}
+
+/** Converts the outcome that a violation holds, if any. Other outcomes are returned unchanged. */
+export function mapTolerated(outcome: Outcome, convert: (held: Outcome) => Outcome): Outcome {
+  const held = outcome.kind === 'violation' && outcome[TOLERATED] && convert(outcome[TOLERATED])
+  if (!held || held.kind === 'violation' || held.kind === 'unknown') return outcome
+  return { ...outcome, [TOLERATED]: held } as Violation
+}
+
+/** Whether the response is missing or cannot be read, even by a lenient driver. */
+export function isUnreadable(outcome: Outcome): boolean {
+  return isNoAnswer(readLeniently(outcome))
 }
 
 /** The statement may or may not have been executed. Code must not assume either. */

@@ -130,6 +130,10 @@ export interface Profile {
    * skipped.
    */
   readonly refused?: readonly Refused[]
+  /** The catalog functions and columns that the target lacks, such as `duckdb_views.comment`. Final states omit them on both sides. */
+  readonly missingCatalog?: readonly string[]
+  /** `extended`: the target fails statements without a result as simple queries, so they use the extended protocol. */
+  readonly commands?: 'extended'
   /** Set if `capabilities` is complete. Any other rejection is then a finding instead of being ignored. */
   readonly isComplete?: true
   /** How a batch outside of a transaction is committed: `each` statement (the default), or as one `transaction`. */

@@ -83,6 +83,8 @@ export interface StateOptions {
   readonly volatileColumns?: readonly string[]
   /** The reference's state. A server sends the rows of the tables that differ from it, or of all small ones if it is `unknown`. */
   readonly expected?: readonly NodeState[] | 'unknown'
+  /** The parts of the catalog to leave out, because the other side lacks them (`Profile.missingCatalog`). */
+  readonly missingCatalog?: readonly string[]
   /** Compares only what DuckDB persists, because a node may have reloaded its database. */
   readonly isAfterFault?: boolean
   /** Waits for the nodes to agree only a little longer than they have needed so far. */

@@ -1,5 +1,5 @@
 import type { StepRecord } from '../core/history.js'
-import type { Reply, Unknown } from '../core/outcome.js'
+import { type Reply, readLeniently, type Unknown } from '../core/outcome.js'
 import type { Plan, Step } from '../core/plan.js'
 import { isRead, statementKind } from '../sql/statement-kind.js'
 
@@ -20,7 +20,7 @@ export function endsConnection({ steps }: Plan, records: readonly StepRecord[]):
   if (before && steps[before.stepIndex]?.kind === 'cancel') return false
   // If the connection closed between two statements, the previous one may be the cause, provided
   // that it was answered.
-  const answer = before?.outcomes.at(-1)?.kind
+  const answer = readLeniently(before?.outcomes.at(-1))?.kind
   return unknown.isSent !== false || answer === 'rows' || answer === 'done' || answer === 'error'
 }
 
@@ -35,14 +35,14 @@ export function findLostOutcome({ outcomes }: Pick<StepRecord, 'outcomes'>): Unk
 }
 
 /**
- * Whether a read-only query lost its connection. A protocol violation counts too, because the rest
+ * Whether a read-only query lost its connection. An unreadable response counts too, because the rest
  * of its response may still arrive.
  */
 export function isLostRead(step: Step, reply: Reply): boolean {
   const lost = findLostOutcome(reply)
   const isLost = lost
     ? lost.reason === 'connection-lost' && lost.isSent !== false
-    : reply.outcomes.at(-1)?.kind === 'violation'
+    : readLeniently(reply.outcomes.at(-1))?.kind === 'violation'
   if (!isLost || step.kind !== 'statement') return false
   return isRead(step.statement.sql) && !/nextval/i.test(step.statement.sql)
 }

@@ -20,6 +20,7 @@ import { type ClientEnvironment, type ClientPrograms, runClients } from './clien
 import type { PostgresEmulation } from './dialect-session.js'
 import { EarlierStates, findFinalDrops } from './earlier-states.js'
 import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
+import { withholdAfterFailedSetup } from './failed-setup.js'
 import { FaultSteps } from './fault-steps/fault-steps.js'
 import { Lookahead } from './lookahead.js'
 import { NodeFaults } from './node-faults.js'
@@ -41,6 +42,8 @@ export interface Execution extends PostgresEmulation {
   readonly statePoints?: readonly number[]
   /** The steps that are not sent, because the reference could not finish them. */
   readonly withheldSteps?: readonly number[]
+  /** The reference's records. If set, steps are not sent once the setup that they need has failed. */
+  readonly expectedSetup?: readonly StepRecord[]
   /** Opens the sessions one at a time, so that a race between logins cannot change the results. */
   readonly opensInOrder?: boolean
   /** Set for the subject only, so that a reference server never gets an invalid message. */
@@ -180,13 +183,15 @@ async function executeEachStep(
   )
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
-  const { withheldSteps = [] } = execution
+  const { withheldSteps = [], expectedSetup } = execution
   const finalDrops = findFinalDrops(plan)
   const stops = [finalDrops, ...withheldSteps]
   const lookahead = new Lookahead(plan, { ...execution, sessions, checks, stops })
   const mayBatch = !target.writersWait && (!execution.watch || execution.watch.isPassive)
   const send = async (index: number) =>
     (withheldSteps.includes(index) ? WITHHELD : undefined) ??
+    (expectedSetup &&
+      withholdAfterFailedSetup(plan, index, { records, reference: expectedSetup })) ??
     // The absent reference answers nothing, so its USE never counts as a success.
     (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
     sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>

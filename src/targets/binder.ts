@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Outcome, Reply } from '../core/outcome.js'
-import { mapMiscounted } from '../core/outcome.js'
+import { mapTolerated } from '../core/outcome.js'
 import { isOrdinaryWord, wholeWordPattern } from '../core/secret.js'
 import { mayCreateMacro } from '../sql/macros.js'
 import {
@@ -162,7 +162,7 @@ export class Binder {
       return { ...outcome, detail: this.redactMessage(outcome.detail) }
     if (outcome.kind === 'violation') {
       const redacted = { ...outcome, hex: this.redactHex(outcome.hex) }
-      return mapMiscounted(redacted, (rows) => this.redactOutcome(rows))
+      return mapTolerated(redacted, (held) => this.redactOutcome(held))
     }
     if (outcome.kind !== 'rows') return outcome
     const isBinary = outcome.columns.map(

@@ -1,4 +1,5 @@
 import type { Row } from '../core/outcome.js'
+import type { StateOptions } from '../core/state.js'
 import { quoteString } from '../sql/identifiers.js'
 import type { StoredColumn } from './row-text.js'
 
@@ -16,7 +17,7 @@ export interface CatalogEntry {
 /** Separates the fields of a definition that is assembled on the client. */
 const SEPARATOR = '\u001f'
 
-const COMMENT = "'comment=' || comment::VARCHAR"
+const COMMENT = "'comment=' || {comment}::VARCHAR"
 
 /** A SQL condition that selects the catalog rows of a scope's schemas and databases. */
 function buildScopeCondition(schema: string): string {
@@ -24,69 +25,157 @@ function buildScopeCondition(schema: string): string {
   return `(schema_name = ${quoteString(schema)} OR starts_with(schema_name, ${prefix}) OR starts_with(database_name, ${prefix}))`
 }
 
-/**
- * Builds one query over DuckDB's catalog functions that lists every object in a scope: kind,
- * database, schema, name and definition. It omits OIDs, paths, estimates, and the DEFAULT NULL that
- * DuckLake gives every column. Views are listed by their SQL text, because their columns are bound
- * lazily. A table gets one row per column and constraint: joining those on the client takes a third
- * of the time that DuckDB needs to plan the aggregation.
- */
-export function buildCatalogQuery(schema: string, isAfterFault = false): string {
-  const where = `WHERE ${buildScopeCondition(schema)}`
-  // DuckDB persists only a sequence's next value, which becomes its start value when it is reloaded.
-  const [start, value] = isAfterFault
-    ? ['', "'next ' || regexp_extract(sql, '.* START (-?[0-9]+)', 1)"]
-    : ['start_value, ', "coalesce(last_value::VARCHAR, 'unused')"]
-  return `SELECT 'database', database_name, '', database_name, 'readonly=' || readonly::VARCHAR
-FROM duckdb_databases() WHERE starts_with(database_name, ${quoteString(`${schema}_`)})
-UNION ALL
-SELECT 'schema', database_name, schema_name, schema_name, coalesce(comment::VARCHAR, '')
-FROM duckdb_schemas() ${where} AND NOT internal
-UNION ALL
-SELECT 'table', database_name, schema_name, table_name,
-  concat_ws(' ', 'temporary=' || temporary::VARCHAR, ${COMMENT})
-FROM duckdb_tables() ${where} AND NOT internal
-UNION ALL
-SELECT 'columns', database_name, schema_name, table_name,
-  concat_ws(chr(31), lpad(column_index::VARCHAR, 9, '0'), column_name, data_type, concat_ws(' ',
-    CASE WHEN is_nullable THEN 'NULL' ELSE 'NOT NULL' END,
-    'DEFAULT ' || nullif(column_default, 'NULL'), 'COMMENT ' || comment::VARCHAR))
-FROM duckdb_columns() ${where} AND NOT internal
-UNION ALL
-SELECT 'constraints', database_name, schema_name, table_name,
-  concat_ws(' ', constraint_type, constraint_column_names::VARCHAR, constraint_text,
-    referenced_table, referenced_column_names::VARCHAR)
-FROM duckdb_constraints() ${where}
-UNION ALL
-SELECT 'view', database_name, schema_name, view_name, concat_ws(' ', sql, ${COMMENT})
-FROM duckdb_views() ${where} AND NOT internal
-UNION ALL
-SELECT 'index', database_name, schema_name, index_name,
-  concat_ws(' ', 'unique=' || is_unique::VARCHAR, table_name, expressions::VARCHAR, sql, ${COMMENT})
-FROM duckdb_indexes() ${where}
-UNION ALL
-SELECT 'sequence', database_name, schema_name, sequence_name,
-  concat_ws(' ', ${start}min_value, max_value, increment_by, cycle::VARCHAR, ${COMMENT})
-FROM duckdb_sequences() ${where}
-UNION ALL
-SELECT 'sequence value', database_name, schema_name, sequence_name, ${value}
-FROM duckdb_sequences() ${where}
-UNION ALL
-SELECT 'type', database_name, schema_name, type_name, concat_ws(' ', logical_type, labels::VARCHAR, ${COMMENT})
-FROM duckdb_types() ${where} AND NOT internal`
+/** The query over one catalog function. It writes `{name}` for a column that a server may lack. */
+interface Section {
+  readonly source: string
+  readonly select: string
+  readonly where: string
 }
 
 /**
- * duckdb_functions() is slower than the rest of the catalog, so macros are read only if the case
- * may have created one.
+ * Lists every object in a scope: kind, database, schema, name and definition. It omits OIDs, paths,
+ * estimates, and the DEFAULT NULL that DuckLake gives every column. Views are listed by their SQL
+ * text, because their columns are bound lazily. A table gets one row per column and constraint:
+ * joining those on the client takes a third of the time that DuckDB needs to plan the aggregation.
  */
-export function buildMacroQuery(schema: string): string {
-  return `
-UNION ALL
-SELECT 'macro', database_name, schema_name, function_name,
-  concat(parameters::VARCHAR, chr(31), concat_ws(' ', function_type, parameters::VARCHAR, macro_definition, ${COMMENT}))
-FROM duckdb_functions() WHERE ${buildScopeCondition(schema)}
-  AND NOT internal AND function_type IN ('macro', 'table_macro')`
+function listSections(schema: string, isAfterFault = false): readonly Section[] {
+  const all = buildScopeCondition(schema)
+  const own = `${all} AND NOT internal`
+  // DuckDB persists only a sequence's next value, which becomes its start value when it is reloaded.
+  const [start, value] = isAfterFault
+    ? ['', "'next ' || regexp_extract({sql}, '.* START (-?[0-9]+)', 1)"]
+    : ['{start_value}, ', "coalesce({last_value}::VARCHAR, 'unused')"]
+  return [
+    {
+      source: 'duckdb_databases',
+      select: "'database', database_name, '', database_name, 'readonly=' || {readonly}::VARCHAR",
+      where: `starts_with(database_name, ${quoteString(`${schema}_`)})`,
+    },
+    {
+      source: 'duckdb_schemas',
+      select: "'schema', database_name, schema_name, schema_name, coalesce({comment}::VARCHAR, '')",
+      where: own,
+    },
+    {
+      source: 'duckdb_tables',
+      select: `'table', database_name, schema_name, table_name,
+  concat_ws(' ', 'temporary=' || {temporary}::VARCHAR, ${COMMENT})`,
+      where: own,
+    },
+    {
+      source: 'duckdb_columns',
+      select: `'columns', database_name, schema_name, table_name,
+  concat_ws(chr(31), lpad(column_index::VARCHAR, 9, '0'), column_name, data_type, concat_ws(' ',
+    CASE WHEN {is_nullable} THEN 'NULL' ELSE 'NOT NULL' END,
+    'DEFAULT ' || nullif({column_default}, 'NULL'), 'COMMENT ' || {comment}::VARCHAR))`,
+      where: own,
+    },
+    {
+      source: 'duckdb_constraints',
+      select: `'constraints', database_name, schema_name, table_name,
+  concat_ws(' ', constraint_type, {constraint_column_names}::VARCHAR, {constraint_text},
+    {referenced_table}, {referenced_column_names}::VARCHAR)`,
+      where: all,
+    },
+    {
+      source: 'duckdb_views',
+      select: `'view', database_name, schema_name, view_name, concat_ws(' ', {sql}, ${COMMENT})`,
+      where: own,
+    },
+    {
+      source: 'duckdb_indexes',
+      select: `'index', database_name, schema_name, index_name,
+  concat_ws(' ', 'unique=' || {is_unique}::VARCHAR, table_name, {expressions}::VARCHAR, {sql}, ${COMMENT})`,
+      where: all,
+    },
+    {
+      source: 'duckdb_sequences',
+      select: `'sequence', database_name, schema_name, sequence_name,
+  concat_ws(' ', ${start}{min_value}, {max_value}, {increment_by}, {cycle}::VARCHAR, ${COMMENT})`,
+      where: all,
+    },
+    {
+      source: 'duckdb_sequences',
+      select: `'sequence value', database_name, schema_name, sequence_name, ${value}`,
+      where: all,
+    },
+    {
+      source: 'duckdb_types',
+      select: `'type', database_name, schema_name, type_name, concat_ws(' ', {logical_type}, {labels}::VARCHAR, ${COMMENT})`,
+      where: own,
+    },
+  ]
+}
+
+function buildMacroSection(schema: string): Section {
+  return {
+    source: 'duckdb_functions',
+    select: `'macro', database_name, schema_name, function_name,
+  concat({parameters}::VARCHAR, chr(31), concat_ws(' ', function_type, {parameters}::VARCHAR, {macro_definition}, ${COMMENT}))`,
+    where: `${buildScopeCondition(schema)}
+  AND NOT internal AND function_type IN ('macro', 'table_macro')`,
+  }
+}
+
+const OPTIONAL_COLUMN = /\{(\w+)\}/g
+
+/** A missing column reads as NULL, and the section of a missing function is left out. */
+function joinSections(sections: readonly Section[], missing: readonly string[]): string {
+  return sections
+    .filter(({ source }) => !missing.includes(source))
+    .map(({ source, select, where }) => {
+      const columns = select.replaceAll(OPTIONAL_COLUMN, (_, name: string) =>
+        missing.includes(`${source}.${name}`) ? 'NULL' : name,
+      )
+      return `SELECT ${columns}\nFROM ${source}() WHERE ${where}`
+    })
+    .join('\nUNION ALL\n')
+}
+
+export interface CatalogQueryOptions extends Pick<StateOptions, 'isAfterFault' | 'missingCatalog'> {
+  /** duckdb_functions() is slower than the rest of the catalog, so macros are read only if the case may have created one. */
+  readonly mayHaveMacros?: boolean
+}
+
+/** Builds one query over DuckDB's catalog functions that lists every object in a scope. */
+export function buildCatalogQuery(
+  schema: string,
+  { isAfterFault, mayHaveMacros, missingCatalog = [] }: CatalogQueryOptions = {},
+): string {
+  const macros = mayHaveMacros ? [buildMacroSection(schema)] : []
+  return joinSections([...listSections(schema, isAfterFault), ...macros], missingCatalog)
+}
+
+/** Without these, goldeneye can neither read a case's tables nor find what it has left behind. */
+const REQUIRED_SOURCES = ['duckdb_databases', 'duckdb_schemas', 'duckdb_tables', 'duckdb_columns']
+
+/**
+ * Lists the catalog functions and columns that a server lacks, such as `duckdb_types` or
+ * `duckdb_views.comment`. Undefined if it lacks too much for a final state to be read.
+ */
+export async function findMissingCatalog(
+  schema: string,
+  succeeds: (sql: string) => Promise<boolean>,
+): Promise<readonly string[] | undefined> {
+  if (await succeeds(buildCatalogQuery(schema))) return []
+  const missing = new Set<string>()
+  for (const section of [...listSections(schema), buildMacroSection(schema)]) {
+    const { source, select } = section
+    const worksWithout = (names: readonly string[]) => succeeds(joinSections([section], names))
+    if (await worksWithout([])) continue
+    const columns = [...select.matchAll(OPTIONAL_COLUMN)].map(([, name]) => `${source}.${name}`)
+    if (!(await worksWithout(columns))) {
+      if (REQUIRED_SOURCES.includes(source)) return undefined
+      missing.add(source)
+      continue
+    }
+    for (const column of new Set(columns))
+      if (!(await worksWithout(columns.filter((other) => other !== column)))) missing.add(column)
+  }
+  const missingCatalog = [...missing]
+  return (await succeeds(buildCatalogQuery(schema, { missingCatalog })))
+    ? missingCatalog
+    : undefined
 }
 
 export function parseCatalogRows(rows: readonly Row[]): readonly CatalogEntry[] {

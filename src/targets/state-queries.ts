@@ -1,10 +1,5 @@
 import type { NodeState, StateContents, StateOptions } from '../core/state.js'
-import {
-  buildCatalogQuery,
-  buildMacroQuery,
-  type CatalogEntry,
-  parseCatalogRows,
-} from './catalog-query.js'
+import { buildCatalogQuery, type CatalogEntry, parseCatalogRows } from './catalog-query.js'
 import {
   buildObjectKey,
   buildUnavailableState,
@@ -25,7 +20,10 @@ import {
 } from './state/table-contents.js'
 
 export interface StateScope
-  extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault' | 'sharedCatalog'> {
+  extends Pick<
+    StateOptions,
+    'volatileColumns' | 'isAfterFault' | 'sharedCatalog' | 'missingCatalog'
+  > {
   readonly schema: string
   /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
@@ -58,8 +56,7 @@ export async function readDigests(
   run: RunQuery,
 ): Promise<StateReading> {
   const { schema, mayHaveMacros, isReplica, volatileColumns = [] } = scope
-  const readCatalog = (name: string) =>
-    run(buildCatalogQuery(name, scope.isAfterFault) + (mayHaveMacros ? buildMacroQuery(name) : ''))
+  const readCatalog = (name: string) => run(buildCatalogQuery(name, scope))
   const source = `${node} ${mayHaveMacros}`
   const catalog =
     (await scope.sharedCatalog?.read(source, schema, readCatalog)) ?? (await readCatalog(schema))

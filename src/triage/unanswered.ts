@@ -1,7 +1,7 @@
 import { compareOutcomes } from '../compare/compare-outcomes.js'
 import { defineOracle } from '../compare/define.js'
 import { waitsForAnother } from '../compare/waits.js'
-import type { Evidence, StepRecord } from '../core/history.js'
+import { type Evidence, endsSession, type StepRecord } from '../core/history.js'
 import { isNoAnswer } from '../core/outcome.js'
 import type { Profile } from '../core/profile.js'
 import { type Mismatch, type Verdict, verdictOf } from '../core/verdict.js'
@@ -39,7 +39,7 @@ export function isConclusiveWithoutRerun({ mismatch }: Pick<Mismatch, 'mismatch'
 function judgeEach(evidence: Evidence, profile: Profile): Verdict {
   const { records } = evidence.subject
   const silent = records.filter(({ outcomes }) => outcomes.some(isNoAnswer))
-  const last = silent.findIndex(({ isReopened }) => !isReopened)
+  const last = silent.findIndex(endsSession)
   const independent = last < 0 ? silent : silent.slice(0, last + 1)
   return verdictOf(
     independent.flatMap((record) => findUnansweredMismatch(record, evidence, profile) ?? []),

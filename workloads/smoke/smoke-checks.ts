@@ -45,10 +45,9 @@ export function buildSmokeChecks(
     planOfStatements(
       VALID_TESTS.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
     ),
-    planOfStatements(TEXT_PARAMETERS),
   ]
   if (!has('schemas') || !hasReference)
-    return [planOfStatements(PROTOCOL_CHECKS), ...reads, ...last]
+    return [planOfStatements(PROTOCOL_CHECKS), ...reads, planOfStatements(TEXT_PARAMETERS), ...last]
   return [
     planOfStatements(PROTOCOL_CHECKS),
     ...TRANSACTIONS.map((texts) => planOfStatements(texts.map((sql) => statement(sql)))),
@@ -56,13 +55,19 @@ export function buildSmokeChecks(
     ...(has('multi-session') && has('transactions') && has('optimistic-writes') ? RACES : []),
     planOfStatements(COPY_IN),
     planOfStatements(PREPARED),
+    planOfStatements(TEXT_PARAMETERS),
+    ...WRITES.map((one) => planOfStatements(one)),
     ...reads,
     planOfStatements(COUNTER),
-    ...[SESSIONS, CHANGES, DEFINITIONS].flatMap(listComparableExamples).map(planOfExample),
+    ...[SESSIONS, CHANGES, DEFINITIONS]
+      .flatMap(listComparableExamples)
+      .filter((one) => has('attach-memory') || !attachesDatabase(one))
+      .map(planOfExample),
     ...last,
   ]
 }
 
+const NODE_POSTGRES = { wire: { client: 'node-postgres' } } as const
 const BINARY = { results: 'binary' } as const
 
 /** pgx checks a connection with a query that has only a comment, and tracing libraries add comments to every statement. */
@@ -115,6 +120,9 @@ const PROTOCOL_CHECKS: readonly Statement[] = [
   statement(';', { delivery: 'extended' }),
   // A server that delays errors until Sync hangs here, as it would on any statement that it wrongly rejects.
   statement('SELECT * FROM no_such_table', { delivery: 'extended', wire: { messages: 'PDHBE' } }),
+  // With the first one, these show whether the server accepts several statements in one text at all.
+  statement('SELECT 1; SELECT 2; SELECT 3'),
+  statement("SELECT 'a;b' AS v; SELECT 2"),
   statement('SELECT 4'),
 ]
 
@@ -257,6 +265,22 @@ const PREPARED: readonly Statement[] = [
   ALL_COLUMNS,
 ]
 
+const KEYLESS = statement("CREATE TABLE t AS SELECT 1 AS i, 'a' AS v")
+
+/** Each write can look right and have a wrong effect, so it gets its own plan and a read. */
+const WRITES: readonly (readonly Statement[])[] = [
+  // A server that executes a statement to describe it inserts the row twice.
+  [KEYLESS, statement("INSERT INTO t VALUES (2, 'b')", { delivery: 'extended' }), statement(ROWS)],
+  // A server that cuts the text at any semicolon loses the WHERE clause.
+  [KEYLESS, statement('DELETE FROM t -- one row; not all\nWHERE i = 2'), statement(ROWS)],
+  // No workaround changes a driver's statement, so this shows an error that `Profile.commands` avoids.
+  [
+    statement('CREATE TABLE u (i INTEGER)'),
+    statement('SELECT 1 AS i', NODE_POSTGRES),
+    statement('CREATE TABLE t (i INTEGER)', NODE_POSTGRES),
+  ],
+]
+
 /** If one result in fifty is wrong, 150 reads catch it with 95% probability. */
 const COUNTER_ROUNDS = 150
 
@@ -298,6 +322,11 @@ function listComparableExamples(examples: FeatureExamples): readonly FeatureExam
   return Object.values(examples).flatMap((one) =>
     'notAsked' in one || one.looseBecause !== undefined ? [] : [one],
   )
+}
+
+/** A server may accept ATTACH but not DETACH, and would then keep the database. */
+function attachesDatabase({ setup = [], sql }: FeatureExample): boolean {
+  return [...setup, sql].some((text) => text.startsWith('ATTACH'))
 }
 
 function planOfExample({ setup = [], sql, tries, shows, undo = [] }: FeatureExample): Plan {

@@ -45,6 +45,7 @@ export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> 
   const probed = {
     ...specs,
     skipsCancelProbe: !mayCancel(flags.workload),
+    sendsAsPlanned: true,
     isRecording: flags.update,
   }
   const { signal, ignoresProcessSignals } = flags

@@ -218,6 +218,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       before: parts.resumed,
       settings: {
         ...settings,
+        stopsAfterFailedSetup: !opened.baseline,
         outlastTimeLimit: (work) => limit.outlast(work),
         watches: watchLongCases((text) => record.within(text)),
       },

@@ -4,7 +4,7 @@ import type { Column, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { WITHOUT_PROFILE } from '../../core/without-profile.js'
 import { getBaseTypeName, parseDuckType } from '../../values/types/duck-type.js'
-import { isFittingOid } from '../../values/types/fitting-oid.js'
+import { isFittingOid, isTooNarrow } from '../../values/types/fitting-oid.js'
 import { findPgTypeByOid, getPgKindOfSharedType, OID } from '../../values/types/sql-types.js'
 import { describeWrongModifier } from '../../values/types/type-modifier.js'
 import {
@@ -51,13 +51,31 @@ export function assertColumn(
   const wrongType = findWrongType(column, other, rules)
   // A lost precision depends on the other columns of the case, so it is a separate assertion.
   const isPrecision = wrongType?.code === 'lost-precision'
+  // A separate assertion, because older suites recorded any width as the right type.
+  const narrow = !wrongType && findNarrowType(column, other, rules.profile)
   return [
     ...(isWrittenName(column.name)
       ? [buildAssertion(`name:${at + 1}`, findWrongName(column, other, at))]
       : []),
     buildAssertion(`type:${at + 1}`, isPrecision ? undefined : wrongType, typeName(other.type)),
     ...(isPrecision ? [buildAssertion(`other:lost-precision-${at + 1}`, wrongType)] : []),
+    ...(narrow ? [buildAssertion(`other:narrow-type-${at + 1}`, narrow)] : []),
   ]
+}
+
+/** PostgreSQL's own functions return other widths than DuckDB's, and a profile's OIDs are checked exactly. */
+function findNarrowType(
+  { name, type: left }: Column,
+  { type: right }: Column,
+  { types, sql }: Profile,
+): Difference | undefined {
+  if (left.kind !== 'duckdb' || right.kind !== 'pg' || sql === 'postgres') return undefined
+  const type = parseDuckType(left.name)
+  if (types.has(getBaseTypeName(type)) || !isTooNarrow(type, right.oid)) return undefined
+  const [expected, actual] = [typeName(left), typeName(right)]
+  const summary = `column ${name} has the wrong type: clients read ${getClientTypeName(right.oid)}`
+  const facts = { name, type: expected, expected, actual }
+  return buildDifference('type', { code: 'wrong-column-type', summary, facts }, [expected, actual])
 }
 
 function findWrongName(

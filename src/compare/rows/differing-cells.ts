@@ -1,7 +1,14 @@
 import { SYMPTOMS } from '../../core/compat/symptoms.js'
 import type { Evidence } from '../../core/history.js'
 import { type DifferingCell, LOCATION } from '../../core/mismatch-location.js'
-import type { Cell, Column, Outcome, Row, Rows } from '../../core/outcome.js'
+import {
+  type Cell,
+  type Column,
+  type Outcome,
+  type Row,
+  type Rows,
+  readLeniently,
+} from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import type { Mismatch } from '../../core/verdict.js'
 import { classifyValueDifference } from '../../values/compare/value-difference.js'
@@ -27,7 +34,7 @@ export function findWrongCell(
   return (
     location?.cell ??
     reference.records[stepIndex]?.outcomes.flatMap((one, at) =>
-      findDifferingCells(one, actual[at], types),
+      findDifferingCells(one, readLeniently(actual[at]), types),
     )[0]
   )
 }

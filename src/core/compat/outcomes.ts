@@ -1,5 +1,5 @@
 /** Reads the one-line outcomes and the protocol violations that event logs and known differences store. */
-import { UNFINISHED } from '../outcome.js'
+import { type Outcome, UNFINISHED } from '../outcome.js'
 
 export interface StoredError {
   readonly errorClass: string
@@ -78,4 +78,12 @@ export function isNotListening(detail: string): boolean {
 /** The type in a printed cell such as `not BOOLEAN (psycopg reads False): true`. */
 export function parseMisformattedType(rows: string): string | undefined {
   return /(?:\n| \| )not ([A-Z][A-Z_ ]*[A-Z])/.exec(rows)?.[1]
+}
+
+/**
+ * Whether this is a misplaced message that the client may read past. Earlier releases closed the
+ * connection there, so their ids and suites cover nothing after it.
+ */
+export function isMisplacedMessage(outcome: Outcome): boolean {
+  return outcome.kind === 'violation' && /'[12tnC]' has no place here$/.test(outcome.what)
 }

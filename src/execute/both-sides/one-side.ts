@@ -145,6 +145,9 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     },
     nowNs: settings.nowNs,
     opensInOrder: settings.opensInOrder,
+    ...(settings.stopsAfterFailedSetup &&
+      !plan.clients &&
+      !hasFaultSteps(plan) && { expectedSetup: screened?.records }),
     withheldSteps: listUnfinishedSteps(plan, screened),
     statePoints: screened?.state[0]?.kind === 'state' ? (screened.statePoints ?? []) : undefined,
     readState:
@@ -155,6 +158,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
       ),
     stateOptions: {
       volatileColumns: plan.volatileColumns,
+      missingCatalog: profile?.missingCatalog,
       ...(hasFaultSteps(plan) && { isAfterFault: true }),
       expected: side.isAlone ? [] : (screened?.state ?? 'unknown'),
       isLagWaitShort: settings.isLagWaitShort,

@@ -47,6 +47,8 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly retriesHang?: boolean
   /** Whether every statement gets the full timeout, even after an earlier hang. */
   readonly isTimeoutFixed?: boolean
+  /** Does not send the subject the steps that need a table which it failed to create. A recorded suite needs every step. */
+  readonly stopsAfterFailedSetup?: boolean
   /** Set during triage, where waiting for the full replication lag in every rerun would take minutes. */
   readonly isLagWaitShort?: boolean
   /** Set while cases with their own databases run concurrently on the subject. */

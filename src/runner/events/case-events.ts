@@ -3,7 +3,7 @@ import { listCatalogRejections } from '../../core/catalog-query.js'
 import type { ClientEvent } from '../../core/client.js'
 import type { ErrorClass } from '../../core/error-class.js'
 import type { Evidence } from '../../core/history.js'
-import { isNotSent, isSuccess } from '../../core/outcome.js'
+import { isNotSent, isSuccess, readLeniently } from '../../core/outcome.js'
 import { type CaseId, statementAt } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { mismatchesIn } from '../../core/verdict.js'
@@ -30,7 +30,7 @@ export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>)
     if (statementAt(evidence.plan, record.stepIndex)?.isSample) continue
     const subject = other.records[record.stepIndex]
     for (const [index, outcome] of record.outcomes.entries()) {
-      const answer = subject?.outcomes[index]
+      const answer = readLeniently(subject?.outcomes[index])
       statements += 1
       if (isSuccess(outcome) && isSuccess(answer)) executedOnBoth += 1
       if (outcome.kind === 'error' && answer?.kind === 'error' && !isNotSent(answer))

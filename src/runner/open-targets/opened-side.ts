@@ -39,6 +39,8 @@ export interface SideEnvironment {
   readonly scratch?: string
   readonly hooks?: PgTargetOptions['hooks']
   readonly skipsCancelProbe?: boolean
+  /** See `PgTargetOptions`. */
+  readonly sendsAsPlanned?: boolean
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory: string | undefined
   readonly lakeStorage?: LakeStorageConfig

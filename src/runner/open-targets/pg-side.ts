@@ -80,6 +80,7 @@ export async function openPgSide(
       check,
       scratch,
       skipsCancelProbe,
+      sendsAsPlanned: around.sendsAsPlanned,
     }
     const end = begin()
     try {

@@ -1,11 +1,12 @@
 import { firstLine } from '../../core/clip.js'
-import type { Evidence, StepRecord } from '../../core/history.js'
-import { isSuccess } from '../../core/outcome.js'
+import { type Evidence, endsSession, type StepRecord } from '../../core/history.js'
+import { isNotSent, isSuccess } from '../../core/outcome.js'
 import { type Plan, type Step, statementAt } from '../../core/plan.js'
 import type { Refused } from '../../core/profile.js'
 import type { Delivery } from '../../core/statement.js'
+import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import { splitIntoSimpleQueries } from '../../triage/reduce/delivery.js'
-import { isLost, isMisreadAt } from './rejection.js'
+import { findRejection, hasWorkedAt, isLost, mayBreakLaterSteps } from './rejection.js'
 import { describeLikelyCause, FAILS, needsOfStep, needsOfSteps } from './statement-needs.js'
 import { isStored, StoredTypes } from './stored-types.js'
 
@@ -16,7 +17,7 @@ interface Refusal {
   readonly because: string
   times: number
   /**
-   * `old`: learned in an earlier run. `sure`: stays in force even though each of its features has
+   * `old`: learned in an earlier run or from repeated failures, so not retried. `sure`: stays in force even though each of its features has
    * sometimes worked.
    */
   readonly trust?: 'old' | 'sure'
@@ -24,6 +25,8 @@ interface Refusal {
 
 /** After this many lost connections, the run stops using a protocol mode for similar statements. */
 const LOSSES_PER_MODE_MAX = 3
+
+const DELIVERY_FORM = /^delivery:([a-z]+)( with parameters| of several)?$/
 
 export type RefusalReasons = readonly { readonly because: string; readonly count: number }[]
 
@@ -97,6 +100,10 @@ export class Refusals {
       incrementCount(simple.length > 0 ? simplified : refused, because)
       return simple
     })
+    for (const index of listDependentSteps(plan, (at) => parts[at]?.length === 0)) {
+      parts[index] = []
+      incrementCount(refused, SETUP_SKIPPED)
+    }
     const changed = refused.size + simplified.size > 0 ? replaceStepsWithParts(plan, parts) : plan
     return {
       plan: changed,
@@ -111,18 +118,44 @@ export class Refusals {
   }
 
   /**
-   * Counts lost connections by protocol mode. Stops at a loss without a reconnect, because the
-   * later steps were never sent.
+   * Counts the lost connections and failures of each protocol mode. Stops at a loss without a
+   * reconnect, because the later steps were never sent.
    */
   countLosses(evidence: Evidence): void {
-    const { plan, subject, concurrent } = evidence
+    const { plan, reference, subject, concurrent } = evidence
     if (concurrent) return
-    for (const { stepIndex, isReopened = false } of subject.records.filter(isLost)) {
+    for (const record of subject.records) {
+      const { stepIndex, isReopened = false } = record
       const { delivery = 'simple' } = statementAt(plan, stepIndex) ?? {}
-      if (delivery !== 'simple')
-        this.countLost(delivery, isReopened, needsOfStep(evidence, stepIndex))
-      if (!isReopened) return
+      if (isLost(record)) {
+        if (delivery !== 'simple')
+          this.countLost(delivery, isReopened, needsOfStep(evidence, stepIndex))
+        if (endsSession(record)) return
+      } else if (
+        reference.records[stepIndex]?.outcomes.every(isSuccess) &&
+        !hasWorkedAt(evidence, stepIndex) &&
+        !record.outcomes.some(isNotSent) &&
+        !findRejection(evidence, stepIndex)
+      )
+        this.countFailure(needsOfStep(evidence, stepIndex), mayBreakLaterSteps(evidence, stepIndex))
     }
+  }
+
+  /**
+   * Gives up a form of delivery that keeps failing and has never worked, such as several statements
+   * in one text. Unlike a clean rejection, these failures have been reported as mismatches.
+   */
+  private countFailure(all: ReadonlySet<string>, isWrite: boolean): void {
+    const form = [...this.filterUnproven(all)].find((need) => DELIVERY_FORM.test(need))
+    if (form === undefined || this.covers(all)) return
+    const [, mode, how = ''] = DELIVERY_FORM.exec(form) ?? []
+    const isBatch = how === ' of several'
+    const times = incrementCount(this.lost, `failed ${form}`)
+    // A failed batch of writes costs a whole case, and its statements lose nothing by being sent singly.
+    if (times < LOSSES_PER_MODE_MAX && !(isBatch && isWrite)) return
+    const what = isBatch ? 'texts with several statements' : `statements${how}`
+    const because = `${what} failed in protocol mode ${mode}, and none succeeded`
+    this.refusals.unshift({ needs: new Set([form]), because, times: 0, trust: 'old' })
   }
 
   /**
@@ -143,11 +176,10 @@ export class Refusals {
   }
 
   /** Remembers the features that have worked. */
-  recordSuccesses({ plan, reference, subject }: Evidence): void {
-    const needs = needsOfSteps(plan, reference.records)
-    for (const [index, record] of subject.records.entries())
-      if (record.outcomes.every(isSuccess) && !isMisreadAt({ plan, reference, subject }, index))
-        for (const need of needs[index] ?? []) this.known.add(need)
+  recordSuccesses(evidence: Evidence): void {
+    const needs = needsOfSteps(evidence.plan, evidence.reference.records)
+    for (const index of evidence.subject.records.keys())
+      if (hasWorkedAt(evidence, index)) for (const need of needs[index] ?? []) this.known.add(need)
   }
 
   /** Records the features and the error of an isolated statement that the endpoint rejects. */

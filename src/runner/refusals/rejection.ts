@@ -3,15 +3,17 @@ import {
   isUnsupportedValidSql,
   listPossibleErrorClasses,
 } from '../../compare/error-class.js'
+import { findErrorInRows } from '../../compare/error-in-rows.js'
 import { firstLine } from '../../core/clip.js'
 import type { ErrorClass } from '../../core/error-class.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
 import {
   type Failure,
   isInternalError,
-  isNoAnswer,
   isSuccess,
+  isUnreadable,
   type Outcome,
+  readLeniently,
 } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
 import { classifyForwardedError } from '../../sql/duckdb-error.js'
@@ -49,9 +51,18 @@ export function findRejection(evidence: Evidence, stepIndex: number): Failure | 
   return isRewritten && classifyForwardedError(answer.message) === 'parser' ? undefined : answer
 }
 
+/** Whether the subject executed a whole step, even if its response had a fault that drivers tolerate. */
+export function hasWorkedAt(evidence: Evidence, stepIndex: number): boolean {
+  const outcomes = evidence.subject.records[stepIndex]?.outcomes ?? []
+  return (
+    outcomes.map(readLeniently).every((one) => isSuccess(one) && !findErrorInRows(one)) &&
+    !isMisreadAt(evidence, stepIndex)
+  )
+}
+
 /** Whether the step got no valid response, so that its connection was closed. */
 export function isLost({ outcomes }: StepRecord): boolean {
-  return outcomes.some(isNoAnswer)
+  return outcomes.some(isUnreadable)
 }
 
 /**
@@ -65,7 +76,7 @@ function findSubjectOnlyFailure(
   const ours = reference.records[stepIndex]?.outcomes
   const isExpectedToFail = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
   if (!ours?.every(isSuccess) || (ours.length === 0 && isExpectedToFail)) return undefined
-  const last = subject.records[stepIndex]?.outcomes.at(-1)
+  const last = readLeniently(subject.records[stepIndex]?.outcomes.at(-1))
   return last && !isSuccess(last) ? last : undefined
 }
 

@@ -12,6 +12,7 @@ import {
   tryPlan,
 } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -118,9 +119,9 @@ export class SupportedTrials {
     const { sides, oracles } = this.running
     const { evidence } = whole.trial
     const { steps } = evidence.plan
-    refusals.countLosses(evidence)
     if (evidence.concurrent) return whole
     refusals.recordSuccesses(evidence)
+    refusals.countLosses(evidence)
     // The rejection of features that have worked before is a mismatch.
     const rejected = [...steps.keys()].filter(
       (at) =>
@@ -196,6 +197,8 @@ function skipSteps({ steps }: Plan, unsupported: readonly UnsupportedStep[]): Re
       skipReason ? [[stepIndex, skipReason] as const] : [],
     ),
   )
+  for (const index of listDependentSteps({ steps }, (at) => reasons.has(at)))
+    reasons.set(index, SETUP_SKIPPED)
   return {
     steps: steps.filter((_, index) => !reasons.has(index)),
     skipped: [...reasons.values()].map((because) => ({ what: 'statement', because, count: 1 })),

@@ -1,4 +1,5 @@
-import type { Failure } from '../../core/outcome.js'
+import { type Failure, isSuccess } from '../../core/outcome.js'
+import { quoteIdentifier } from '../../sql/identifiers.js'
 import {
   verifySchemaIsolation,
   verifyTablePlacement,
@@ -7,6 +8,7 @@ import {
 import { type Catalog, findDefaultCatalogs, verifyCatalogs } from './default-catalog.js'
 import { overrideStorage } from './overrides.js'
 import type { PgNode } from './pg-node.js'
+import { withPgLink } from './shared-session.js'
 
 export interface EndpointCheck {
   /** The database named with `--unprotected`, in which statements may change anything. */
@@ -51,4 +53,17 @@ export async function findCatalogsOn(node: PgNode): Promise<readonly Catalog[]> 
   const { database, overrides } = node.settings
   const detected = await findDefaultCatalogs((sql) => node.query(sql), database)
   return detected.map((catalog) => overrideStorage(catalog, overrides, node.address))
+}
+
+/** Whether a server that fails CREATE SCHEMA as a simple query accepts it in the extended protocol. */
+export async function acceptsExtendedCommands(node: PgNode, schema: string): Promise<boolean> {
+  const name = quoteIdentifier(schema)
+  const accepts = await withPgLink(node.connect(), async (link) => {
+    link.sendsExtendedCommands = true
+    return (
+      isSuccess(await link.query(`CREATE SCHEMA ${name}`, node.limits)) &&
+      isSuccess(await link.query(`DROP SCHEMA ${name}`, node.limits))
+    )
+  })
+  return accepts === true
 }

@@ -8,7 +8,12 @@ import { OWN_PREFIX } from '../own-names.js'
 import { generic } from '../profile/generic.js'
 import { resolveProfile } from '../profile/named.js'
 import { readShapedValue, TEXT_CELL } from '../result-shape.js'
-import { findCatalogsOn, verifyDatabases, verifyIsolation } from './check-endpoint.js'
+import {
+  acceptsExtendedCommands,
+  findCatalogsOn,
+  verifyDatabases,
+  verifyIsolation,
+} from './check-endpoint.js'
 import { dropLeftovers } from './cleanup/leftovers.js'
 import { applyTopology, resolveTopology } from './cluster/resolve-topology.js'
 import { type ClusterLayout, ClusterNodes, moveToAddress } from './cluster-nodes.js'
@@ -48,19 +53,28 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const candidates = new Map<PgNode, readonly Catalog[]>()
     for (const node of nodes) candidates.set(node, await findCatalogsOn(node))
     if (check) await verifyDatabases(candidates, { ...check, scratch })
-    const { base, layout } = await resolveLayout({ hosts, members }, detected, {
+    const { base: planned, layout } = await resolveLayout({ hosts, members }, detected, {
       ...options,
       probeName: name,
       containment,
     })
-    const cluster = new ClusterNodes(hosts, applyTopology(base, layout.topology), layout)
+    const cluster = new ClusterNodes(hosts, applyTopology(planned, layout.topology), layout)
     const leader = await cluster.leader()
     const ask = (sql: string) => leader.query(sql)
     const version = readShapedValue(await ask('SELECT version()'), TEXT_CELL) ?? 'unknown'
     const isProtected = check !== undefined && check.unprotected === undefined
-    const noSchema = isProtected
-      ? await verifyIsolation(leader, await cluster.listWriters(), name)
-      : undefined
+    const verify = async () => verifyIsolation(leader, await cluster.listWriters(), name)
+    const simpleError = isProtected ? await verify() : undefined
+    const isExtended =
+      simpleError !== undefined &&
+      !options.sendsAsPlanned &&
+      (await acceptsExtendedCommands(leader, `${name}_extended`))
+    const base: Profile = isExtended ? { ...planned, commands: 'extended' } : planned
+    if (isExtended) {
+      for (const node of nodes) await node.setUpAs(base)
+      await dropLeftovers(leader, name, { profile: base, isRisky: false })
+    }
+    const noSchema = isExtended ? await verify() : simpleError
     if (check && !noSchema && !members && base.tables !== 'shared')
       await verifySharedTables(leader, `${name}_where`)
     const ofLeader = candidates.get(leader) ?? []
@@ -93,6 +107,7 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
         : collectFacts(hosts, { deployment, duckdb, profile: found }),
       reader,
       noSchema,
+      commandError: isExtended ? simpleError : undefined,
       containment,
     }
     const isInFile = !containment.isOwnServer && needsCheckpoints(deployment)

@@ -1,4 +1,4 @@
-import { lateAnswer, type Outcome, type Unknown } from '../../core/outcome.js'
+import { lateAnswer, type Outcome, readLeniently, type Unknown } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { maskEchoedSecret } from '../../core/secret.js'
 import type { Limits } from '../../core/target.js'
@@ -14,6 +14,7 @@ import { runProtocolTest } from './connection/protocol-tests/run-test.js'
 import { redactPassword } from './connection/redact-password.js'
 import { openMatchingHost } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
+import { isSimpleCommand, toCommandReply } from './extended-commands.js'
 import { NodePostgresMode, usesNodePostgres } from './node-postgres/node-postgres-mode.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
 import { TransactionWatch } from './transaction-watch.js'
@@ -90,6 +91,8 @@ export class PgLink {
   readonly transaction = new TransactionWatch()
   /** Set behind a pooler in session mode, which may be configured not to reset connections. */
   discardsOnClose = false
+  /** See `Profile.commands`. */
+  sendsExtendedCommands = false
   /** Whether a statement found the connection closed, which may mean that the server has crashed. */
   isLost = false
 
@@ -141,6 +144,8 @@ export class PgLink {
         `the protocol cannot carry more than ${PARAMETERS_MAX} parameters`,
       )
     if (limits.signal?.aborted) return NOT_SENT
+    if (this.sendsExtendedCommands && isSimpleCommand(statement))
+      return toCommandReply(await this.runAlone({ ...statement, delivery: 'extended' }, limits))
     const timers = new StatementTimers(() => this.cancel())
     let late: Unknown | undefined
     const tooLate = () => {
@@ -192,7 +197,7 @@ export class PgLink {
   /** Sends one of goldeneye's internal statements as a simple query, and returns its last outcome. */
   async query(text: string, limits: RunLimits): Promise<Outcome> {
     const reply = await this.run({ text, delivery: 'simple', parameters: [] }, limits)
-    return reply.outcomes.at(-1) ?? { kind: 'done', affected: undefined }
+    return readLeniently(reply.outcomes.at(-1)) ?? { kind: 'done', affected: undefined }
   }
 
   /** Runs a protocol test on other connections to the same server. This connection must survive it. */

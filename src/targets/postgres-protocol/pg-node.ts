@@ -173,6 +173,7 @@ export class PgNode {
       // A pooler rejects most of the startup parameters that drivers send.
       const plain = this.pooler ? { ...settings, startup: undefined } : settings
       const link = await PgLink.open(addPoolerStartup(plain, this.pooler))
+      link.sendsExtendedCommands = this.profile.commands === 'extended'
       link.discardsOnClose = this.pooler?.mode === 'session'
       this.ban = undefined
       return link

@@ -42,6 +42,8 @@ export interface PgTargetOptions {
   readonly scratch?: string
   /** Set if the command does not need to know whether the server can cancel. */
   readonly skipsCancelProbe?: boolean
+  /** Never sets `Profile.commands`, which would hide a regression of simple queries. */
+  readonly sendsAsPlanned?: boolean
 }
 
 /** The options, plus what was learned from the endpoint. */
@@ -57,6 +59,8 @@ export type OpenedOptions = PgTargetOptions & {
   readonly containment: ContainmentRules
   /** The endpoint's error if case schemas cannot be created. */
   readonly noSchema: Failure | undefined
+  /** The endpoint's error for CREATE SCHEMA as a simple query, if the extended protocol works. */
+  readonly commandError: Failure | undefined
   /** Whether the endpoint created the schema despite that error. */
   readonly isCreated: boolean
   /** Whether the database is a DuckDB file that outlives the run. */

@@ -1,4 +1,6 @@
+import { firstLine } from '../../core/clip.js'
 import { type Failure, isDiskFull } from '../../core/outcome.js'
+import type { Profile } from '../../core/profile.js'
 import type { Pooler } from './overrides.js'
 
 /** Properties of an endpoint that prevent goldeneye from running some tests. */
@@ -7,6 +9,9 @@ export interface EndpointRestrictions {
   readonly user: string
   /** The endpoint's error for CREATE SCHEMA. */
   readonly noSchema: Failure | undefined
+  /** The same error, if the statement works in the extended protocol. */
+  readonly commandError?: Failure
+  readonly profile?: Pick<Profile, 'missingCatalog'>
   /** Whether the endpoint created the schema despite that error. */
   readonly isCreated: boolean
   /** Whether the connection limit left no room for goldeneye's internal connection alongside the others. */
@@ -18,6 +23,7 @@ export interface EndpointRestrictions {
 export function describeRestrictions(seen: EndpointRestrictions): readonly string[] {
   return [
     ...(seen.noSchema ? [describeNoSchema(seen, seen.noSchema)] : []),
+    ...describeWorkarounds(seen),
     ...describeConnectionLimit(seen),
     ...describePooler(seen),
   ]
@@ -37,6 +43,19 @@ function describeNoSchema(
         'let the user create schemas (in PostgreSQL: GRANT CREATE ON DATABASE)',
       ]
   return `${what} (${reason}), so only statements that create nothing are run; to run the rest, ${help}`
+}
+
+function describeWorkarounds({ address, commandError, profile }: EndpointRestrictions): string[] {
+  const messages: string[] = []
+  if (commandError)
+    messages.push(
+      `${address} returns an error for CREATE SCHEMA as a simple query (${firstLine(commandError.message)}), so statements without a result are sent in the extended protocol`,
+    )
+  if (profile?.missingCatalog?.length)
+    messages.push(
+      `${address} lacks ${profile.missingCatalog.join(', ')}, so final states are compared without that part of the catalog`,
+    )
+  return messages
 }
 
 function describeConnectionLimit({

@@ -28,6 +28,7 @@ export function toProfileFile(
     awayMsMax,
     sessionSetup: [...profile.sessionSetup],
     leaderQuery,
+    missingCatalog: profile.missingCatalog,
     types,
   }
 }

@@ -1,4 +1,4 @@
-import type { Outcome } from '../../core/outcome.js'
+import { type Outcome, readLeniently } from '../../core/outcome.js'
 import type { Capability } from '../../core/profile.js'
 import { type CopyData, type Statement, statement } from '../../core/statement.js'
 import { copyRows } from '../../wire/client/copy-writer.js'
@@ -23,7 +23,7 @@ export async function probeWireCapabilities(
   isPostgres: boolean,
 ): Promise<ReadonlyMap<Capability, boolean>> {
   const lastOf = async (question: Statement, timeoutMs?: number) =>
-    (await session.ask(question, timeoutMs)).outcomes.at(-1)
+    readLeniently((await session.ask(question, timeoutMs)).outcomes.at(-1))
   // DuckDB would need a minute for PostgreSQL's step count, and might block other clients meanwhile.
   const long = slow(isPostgres ? POSTGRES_STEPS : DUCKDB_STEPS)
   const cancelled = statement(long, { wire: { cancelAfterMs: CANCEL_AFTER_MS } })

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../../core/errors.js'
-import { isSuccess } from '../../core/outcome.js'
+import { isSuccess, readLeniently } from '../../core/outcome.js'
 import type { Capability, Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
-import { buildCatalogQuery } from '../catalog-query.js'
+import { findMissingCatalog } from '../catalog-query.js'
 import { getFirstCell } from '../first-cell.js'
 import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
 import type { ProfileProbeConnection } from './probe-connection.js'
@@ -22,7 +22,8 @@ export async function probeProfile(
   const { name } = session
   const found = new Map<Capability, boolean>()
   const can = async (...statements: readonly string[]) => tryStatements(session, statements)
-  found.set('duckdb-catalog', await can(buildCatalogQuery(name)))
+  const missingCatalog = await findMissingCatalog(name, can)
+  found.set('duckdb-catalog', missingCatalog !== undefined)
   // Cast to text, because a server may have a type but fail to send it. That should be a finding,
   // not a reason to skip the type.
   const hasTypes = await anySucceeds(can, [
@@ -36,11 +37,13 @@ export async function probeProfile(
   found.set('transactions', await can('BEGIN', 'ROLLBACK'))
   const hasSessions = !found.get('transactions') || (await allowsConcurrentSessions(session))
   found.set('multi-session', hasSessions)
-  const hasAttach = await can(`ATTACH ':memory:' AS ${name}`)
+  const mayAttach = await understandsDetach(session)
+  const hasAttach = mayAttach && (await can(`ATTACH ':memory:' AS ${name}`))
   // Some servers understand only one form of DETACH. Either is enough to clean up.
-  const hasDetach = (await can(`DETACH ${name}`)) || (await can(`DETACH DATABASE ${name}`))
-  found.set('attach-memory', hasAttach && hasDetach)
-  found.set('attach-file', await sharesFiles(session))
+  const hasDetach =
+    hasAttach && ((await can(`DETACH ${name}`)) || (await can(`DETACH DATABASE ${name}`)))
+  found.set('attach-memory', hasDetach)
+  found.set('attach-file', mayAttach && (await sharesFiles(session)))
   const hasSchemas = await can(`CREATE SCHEMA ${name}`)
   found.set('schemas', hasSchemas)
   let batches: Profile['batches']
@@ -70,7 +73,11 @@ export async function probeProfile(
   const capabilities = new Set(
     [...found].flatMap(([one, isSupported]) => (isSupported ? [one] : [])),
   )
-  const learned = { ...(batches && { batches }), ...(sql && { sql }) }
+  const learned = {
+    ...(batches && { batches }),
+    ...(sql && { sql }),
+    ...(missingCatalog?.length && { missingCatalog }),
+  }
   return { ...base, capabilities, statusAfterError: status, ...learned }
 }
 
@@ -90,6 +97,19 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
         'Look for a duplicate or missing protocol message in its responses to the first queries.',
       )
   }
+}
+
+/**
+ * Detaches a database that does not exist, so that nothing is attached to a server that cannot remove
+ * it again. A server that passes DETACH on to DuckDB either succeeds or reports the missing database.
+ */
+async function understandsDetach({ ask, name }: ProfileProbeConnection): Promise<boolean> {
+  for (const verb of ['DETACH DATABASE IF EXISTS', 'DETACH', 'DETACH DATABASE']) {
+    const last = (await ask(statement(`${verb} ${name}`))).outcomes.at(-1)
+    if (isSuccess(last)) return true
+    if (last?.kind === 'error' && ['binder', 'catalog'].includes(last.errorClass)) return true
+  }
+  return false
 }
 
 async function hasLsnType(session: ProfileProbeConnection): Promise<boolean> {
@@ -114,7 +134,7 @@ async function tryStatements(
 ): Promise<boolean> {
   for (const sql of statements) {
     const { outcomes } = await session.ask(statement(sql))
-    if (!outcomes.every(isSuccess)) return false
+    if (!outcomes.map(readLeniently).every(isSuccess)) return false
   }
   return true
 }

@@ -60,6 +60,7 @@ const fileSchema = z.strictObject({
   awayMsMax: z.number().int().positive().optional(),
   sessionSetup: z.array(z.string()),
   leaderQuery: z.string().optional(),
+  missingCatalog: z.array(z.string()).readonly().optional(),
   refused: z.array(z.strictObject({ needs: z.array(z.string()), because: z.string() })).optional(),
   types: z.record(z.string(), typeSchema),
 })

@@ -103,10 +103,16 @@ export class QuackTarget implements Target {
 
   async state(
     given: Scope,
-    { volatileColumns, isAfterFault }: StateOptions = {},
+    { volatileColumns, isAfterFault, missingCatalog }: StateOptions = {},
   ): Promise<readonly (StateReport | StateUnavailable)[]> {
     const scope = toAlternateScope(given)
-    const from = { schema: scope.schema, mayHaveMacros: true, volatileColumns, isAfterFault }
+    const from = {
+      schema: scope.schema,
+      mayHaveMacros: true,
+      volatileColumns,
+      isAfterFault,
+      missingCatalog,
+    }
     return [await readState(this.facts.address, from, (sql) => this.query(sql, scope))]
   }
 

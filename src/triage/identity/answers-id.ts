@@ -1,5 +1,6 @@
 import { formatStoredSides } from '../../compare/state-mismatch.js'
 import { formatStoredSummary } from '../../core/compat/mismatches.js'
+import { isMisplacedMessage } from '../../core/compat/outcomes.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
@@ -53,7 +54,8 @@ function wasSent(outcome: Outcome): boolean {
  * generated names from errors.
  */
 function normalizeRecord({ outcomes, status }: StepRecord, plan: Plan): unknown {
-  const answers = outcomes.map((outcome) => {
+  const end = outcomes.findIndex(isMisplacedMessage) + 1
+  const answers = outcomes.slice(0, end || undefined).map((outcome) => {
     if (outcome.kind === 'rows')
       return { ...outcome, rows: outcome.rows.map((row) => JSON.stringify(row)).sort() }
     if (outcome.kind === 'unknown') return outcome.reason
@@ -61,7 +63,7 @@ function normalizeRecord({ outcomes, status }: StepRecord, plan: Plan): unknown 
     const { errorClass, sqlstate, message } = outcome
     return { errorClass, sqlstate, message: buildMessageTemplate(message, plan) }
   })
-  return [answers, status]
+  return [answers, end > 0 ? undefined : status]
 }
 
 function hashParts(parts: readonly unknown[]): string {

@@ -19,7 +19,7 @@ import { isLivenessCheck } from '../../core/liveness-check.js'
 import { isAboutSqlstate } from '../../core/mismatch-code.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import type { Outcome, Violation } from '../../core/outcome.js'
-import { MISCOUNTED } from '../../core/outcome.js'
+import { readLeniently } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { isProtocolTestCode } from '../../core/protocol-test.js'
@@ -341,16 +341,16 @@ function describeRowCount(evidence: Evidence, mismatch: Mismatch): DifferencePat
   }
 }
 
-function countReturnedOrAffectedRows(outcome: Outcome | undefined): number {
+function countReturnedOrAffectedRows(given: Outcome | undefined): number {
+  const outcome = readLeniently(given)
   if (outcome?.kind === 'rows') return outcome.rows.length
-  if (outcome?.kind === 'violation') return outcome[MISCOUNTED]?.rows.length ?? 0
   return outcome?.kind === 'done' ? (outcome.affected ?? 0) : 0
 }
 
 function describeOutcomeKinds(evidence: Evidence, mismatch: Mismatch): string {
   const pairs = pairOutcomes(evidence, mismatch)
     .slice(mismatch[LOCATION]?.answer)
-    .map((pair) => pair.map(describeOutcomeKind))
+    .map((pair) => pair.map((one) => describeOutcomeKind(readLeniently(one))))
   const [expected, actual] = pairs.find(([ours, theirs]) => ours !== theirs) ?? []
   return expected && actual ? printWrongOutcome({ expected, actual }) : mismatch.mismatch
 }

@@ -20,7 +20,7 @@ const NUMBERS: ReadonlySet<string> = new Set(['whole number', 'float', 'numeric'
 
 /**
  * Whether an OID is acceptable for a DuckDB type. A type that PostgreSQL also has must be reported
- * as that type, in any width. Other types may be reported as text, or as any type that can hold
+ * as that type, in any width (see `isTooNarrow`). Other types may be reported as text, or as any type that can hold
  * them.
  */
 export function isFittingOid(type: DuckType, oid: number): boolean {
@@ -29,6 +29,26 @@ export function isFittingOid(type: DuckType, oid: number): boolean {
   if (reported?.isArray)
     return isList(type) && isFittingKind(getInnermostElementType(type), reported.kind)
   return isFittingKind(type, reported?.kind)
+}
+
+const BYTES: Readonly<Partial<Record<PgKind, number>>> = {
+  int2: 2,
+  int4: 4,
+  int8: 8,
+  float4: 4,
+  float8: 8,
+}
+
+/**
+ * Whether an OID names a narrower number than the DuckDB type, such as int2 for INTEGER. A driver
+ * that picks its variable by the OID then overflows or rounds.
+ */
+export function isTooNarrow(type: DuckType, oid: number): boolean {
+  const reported = findPgTypeByOid(oid)
+  const element = reported?.isArray ? getInnermostElementType(type) : type
+  const needed = COUNTERPARTS.get(getBaseTypeName(element))?.kind
+  if (!reported || !needed || getTypeFamily(needed) !== getTypeFamily(reported.kind)) return false
+  return (BYTES[reported.kind] ?? Infinity) < (BYTES[needed] ?? 0)
 }
 
 function isFittingKind(type: DuckType, reported: PgKind | undefined): boolean {

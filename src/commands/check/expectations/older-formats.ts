@@ -1,6 +1,9 @@
+import { isMisplacedMessage } from '../../../core/compat/outcomes.js'
+import type { Evidence } from '../../../core/history.js'
+import { readLeniently } from '../../../core/outcome.js'
 import { statementAt, statementsOf } from '../../../core/plan.js'
 import { parseKey } from '../../../core/state.js'
-import { getAspect, isFatal, parseStepIndex } from './check-result.js'
+import { formatCheckId, getAspect, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type Expectations, isOlderFormat } from './expectation.js'
 import type { CheckedRun } from './run-checks.js'
@@ -25,7 +28,9 @@ export function markUnrecorded(
   )
   // In a case with a sequence, they did not look up the rows that a LIMIT allows.
   const hasSequence = statementsOf(trial.evidence.plan).some(({ sql }) => /nextval/i.test(sql))
+  const wasBehindViolation = createViolationMask(expectations, trial.evidence)
   const wasExcused = (one: Change): boolean => {
+    if (one.name.startsWith('other:narrow-type') || wasBehindViolation(one)) return true
     if (getAspect(one) === 'stable' || one.name === 'other:fatal') return true
     const isNewCheck = !recorded(one, one.name)
     if (
@@ -49,4 +54,33 @@ export function markUnrecorded(
   return changes.map((one) =>
     isRegression(one) && wasExcused(one) ? { ...one, kind: 'unrecorded' } : one,
   )
+}
+
+/**
+ * They compared nothing behind a protocol violation, and then gave up the session or replaced it. A
+ * check that passed all the same is still a regression.
+ */
+function createViolationMask(
+  expectations: Expectations,
+  { subject }: Evidence,
+): (change: Change) => boolean {
+  const tolerated = subject.records.filter(
+    ({ outcomes, stepIndex }) =>
+      outcomes.some((one) => isMisplacedMessage(one) || readLeniently(one) !== one) &&
+      isRecordedViolation(expectations, stepIndex),
+  )
+  const [first] = tolerated
+  return (change) => {
+    const stepIndex = parseStepIndex(change)
+    // A crash may follow the misplaced message at which they stopped reading.
+    if (change.name === 'no-crash' || change.name === 'no-hang')
+      if (stepIndex !== undefined && isRecordedViolation(expectations, stepIndex)) return true
+    if (!first || (stepIndex ?? Infinity) < first.stepIndex) return false
+    return expectations.get(formatCheckId(change))?.status !== 'pass'
+  }
+}
+
+function isRecordedViolation(expectations: Expectations, stepIndex: number): boolean {
+  const status = expectations.get(`step ${stepIndex + 1} protocol`)?.status
+  return status === 'fail' || status === 'unstable'
 }

@@ -122,7 +122,9 @@ export class StateReader {
   private async readNode(node: PgNode, scope: StateScope): Promise<StateReading> {
     const { capabilities, sql } = this.profile
     const run = (text: string) => node.query(text)
-    if (capabilities.has('duckdb-catalog')) return readDigests(node.address, scope, run)
+    const missingCatalog = [...(this.profile.missingCatalog ?? []), ...(scope.missingCatalog ?? [])]
+    if (capabilities.has('duckdb-catalog'))
+      return readDigests(node.address, { ...scope, missingCatalog }, run)
     if (!scope.isReplica) return withoutRows(buildNoCatalogState(node.address))
     return withoutRows(
       await readPortableState(node.address, { ...scope, isPostgres: sql === 'postgres' }, run),

@@ -4,11 +4,14 @@ import type {
   Cell,
   Column,
   DeclaredType,
+  Done,
+  Failure,
   Outcome,
   Row,
+  Rows,
   TransactionStatus,
 } from '../../../core/outcome.js'
-import { MISCOUNTED } from '../../../core/outcome.js'
+import { TOLERATED } from '../../../core/outcome.js'
 import { isByteEncodedType } from '../../../values/postgres/cell-encoding.js'
 import { findPgTypeByOid } from '../../../values/types/sql-types.js'
 import {
@@ -43,6 +46,17 @@ const UNANSWERED: Readonly<Partial<Record<ExpectedResponse['kind'], string>>> = 
   'describe-only': 'Describe',
 }
 
+/** These messages carry no result, so drivers such as node-postgres ignore a surplus one. */
+const IGNORABLE: ReadonlySet<BackendMessage['kind']> = new Set([
+  'parse-complete',
+  'bind-complete',
+  'parameter-description',
+  'no-data',
+])
+
+/** Ends an endless stream of surplus messages. */
+const SURPLUS_BYTES_MAX = 1 << 20
+
 interface OpenResult {
   readonly columns: readonly Column[]
   /** For each column: whether its cells are decoded as one character per byte. */
@@ -64,8 +78,8 @@ interface OpenCopy {
 
 /**
  * A state machine that turns the responses to one message batch into outcomes, and returns what to
- * send next. An out-of-order message throws WireViolation. A violation inside a message becomes the
- * outcome of its statement.
+ * send next. A violation becomes the outcome of its statement, and holds what a lenient driver would
+ * have read. WireViolation is thrown only if the position in the response is lost.
  */
 export class ResponseCollector {
   readonly outcomes: Outcome[] = []
@@ -77,6 +91,10 @@ export class ResponseCollector {
   private known: readonly Column[] | undefined
   /** The first violation in the response to the current statement. */
   private violation: WireViolation | undefined
+  /** Whether a violation makes the current statement's rows meaningless. */
+  private isResultInvalid = false
+  /** The first surplus or missing message of the current statement, which may have caused a later violation. */
+  private misplaced: WireViolation | undefined
   /** After an error, only ReadyForQuery is allowed. */
   private hasFailed = false
   /**
@@ -85,6 +103,7 @@ export class ResponseCollector {
    */
   private hasParameters = false
   private bytes = 0
+  private surplusBytes = 0
 
   constructor(
     owed: readonly ExpectedResponse[],
@@ -118,7 +137,29 @@ export class ResponseCollector {
     if (message.hasBrokenText) this.recordViolation(frame, 'has text that is not UTF-8')
     const isOver = this.hasFailed || (this.isBroken && this.head === 'sync')
     if (isOver && message.kind !== 'ready') throw this.unexpectedMessage(frame)
+    if (this.isSurplus(message)) return this.tolerateMisplaced(frame)
+    const next = this.owed[1]
+    const isPaged = next?.kind === 'execute' && next.paging !== undefined
+    if (message.kind === 'command-complete' && this.head === 'describe' && !isPaged) {
+      // NoData is missing, which only tells a driver that no rows will come.
+      this.tolerateMisplaced(frame)
+      this.owed.shift()
+      this.known = undefined
+    }
     return this.takeMessage(message, frame) ?? this.takeHeld(0)
+  }
+
+  private isSurplus({ kind }: BackendMessage): boolean {
+    if (this.head === 'describe') return kind !== 'no-data' && IGNORABLE.has(kind)
+    if (this.head === 'bind') return kind === 'parse-complete'
+    return this.head === 'execute' && IGNORABLE.has(kind)
+  }
+
+  private tolerateMisplaced(frame: BufferedMessage): undefined {
+    this.surplusBytes += frame.end - frame.start
+    if (this.surplusBytes > SURPLUS_BYTES_MAX) throw this.unexpectedMessage(frame)
+    this.misplaced ??= this.unexpectedMessage(frame)
+    this.violation = this.misplaced
   }
 
   private takeMessage(message: BackendMessage, frame: BufferedMessage): Buffer | undefined {
@@ -225,7 +266,7 @@ export class ResponseCollector {
       isBinaryAt(formats, at) ? one : markUnrequestedBinary(one),
     )
     if (head?.kind.startsWith('describe-') && !this.hasParameters)
-      this.recordViolation(frame, 'comes without a ParameterDescription before it')
+      this.tolerateViolation(frame, 'comes without a ParameterDescription before it')
     this.hasParameters = false
     if (head?.kind === 'describe-first') {
       this.known = columns
@@ -257,7 +298,7 @@ export class ResponseCollector {
     this.countBytes(frame, ROW_BYTES + CELL_BYTES * result.columns.length)
     if (paging && result.pageRows > paging.rowsMax)
       this.recordViolation(frame, `has a row more than the ${paging.rowsMax} that were asked for`)
-    if (this.violation) return
+    if (this.isResultInvalid) return
     try {
       result.rows.push(readDataRow(frame, result.isBinary))
     } catch (error) {
@@ -278,7 +319,7 @@ export class ResponseCollector {
     return paging ? this.endPages() : undefined
   }
 
-  private outcomeOf(tag: string | undefined, frame: BufferedMessage): Outcome {
+  private outcomeOf(tag: string | undefined, frame: BufferedMessage): Rows | Done {
     const result = this.result ?? copyResult(this.copy)
     if (tag === undefined) return { kind: 'done', affected: undefined }
     const verb = stripCommandTagCounts(tag)
@@ -286,10 +327,9 @@ export class ResponseCollector {
     const { columns, rows } = result
     if (this.paging) return { kind: 'rows', columns, rows, tag: verb }
     const count = countOfTag(tag)
-    const whole = { kind: 'rows', columns, rows, tag: verb, count } as const
-    if (count === undefined || count === rows.length) return whole
-    const what = `a message of type ${formatMessageType(frame.type)} counts ${count} rows where ${rows.length} have come`
-    return { ...new WireViolation(what, getMessageBytes(frame)).asOutcome(), [MISCOUNTED]: whole }
+    if (count !== undefined && count !== rows.length)
+      this.tolerateViolation(frame, `counts ${count} rows where ${rows.length} have come`)
+    return { kind: 'rows', columns, rows, tag: verb, count }
   }
 
   /** Handles PortalSuspended. The page must be full; otherwise the endpoint has skipped rows. */
@@ -298,7 +338,7 @@ export class ResponseCollector {
     if (!paging || !result) throw this.unexpectedMessage(frame)
     if (result.pageRows < paging.rowsMax)
       this.recordViolation(frame, `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`)
-    if (!this.violation && !paging.isAbandoned) {
+    if (!this.isResultInvalid && !paging.isAbandoned) {
       result.pageRows = 0
       return Buffer.concat([serialize.execute({ rows: paging.rowsMax }), serialize.flush()])
     }
@@ -348,7 +388,7 @@ export class ResponseCollector {
     this.hasFailed = false
     this.status = status
     if (this.violation) this.outcomes.push(this.violation.asOutcome())
-    this.violation = undefined
+    this.clearViolation()
   }
 
   private beginCopy({ columns, isBinary }: CopyMessage, frame: BufferedMessage): undefined {
@@ -393,24 +433,38 @@ export class ResponseCollector {
   }
 
   /** Finishes the current statement with its outcome, or with the violation found in its response. */
-  private push(outcome: Outcome): void {
-    this.outcomes.push(this.violation?.asOutcome() ?? outcome)
-    this.violation = undefined
+  private push(outcome: Rows | Done | Failure): void {
+    const tolerated = !this.isResultInvalid && { [TOLERATED]: outcome }
+    this.outcomes.push(this.violation ? { ...this.violation.asOutcome(), ...tolerated } : outcome)
+    this.clearViolation()
     this.result = undefined
     this.copy = undefined
+  }
+
+  private clearViolation(): void {
+    this.violation = undefined
+    this.misplaced = undefined
+    this.isResultInvalid = false
   }
 
   private keepViolation(error: unknown): void {
     if (!(error instanceof WireViolation)) throw error
     this.violation ??= error
+    this.isResultInvalid = true
   }
 
   private recordViolation(frame: BufferedMessage, what: string): void {
+    this.tolerateViolation(frame, what)
+    this.isResultInvalid = true
+  }
+
+  private tolerateViolation(frame: BufferedMessage, what: string): void {
     const sentence = `a message of type ${formatMessageType(frame.type)} ${what}`
     this.violation ??= new WireViolation(sentence, getMessageBytes(frame))
   }
 
   private unexpectedMessage(frame: BufferedMessage): WireViolation {
+    if (this.misplaced) return this.misplaced
     const what = `a message of type ${formatMessageType(frame.type)} has no place here`
     return new WireViolation(what, getMessageBytes(frame), this.head && UNANSWERED[this.head])
   }

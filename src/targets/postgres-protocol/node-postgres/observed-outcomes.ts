@@ -20,8 +20,8 @@ export function applyResponse(
   if (response.kind === 'exception')
     return [buildFailure(`fails with ${describeError(response.error)}`, response.message)]
   if (response.kind === 'error') return outcomes
-  // An empty query has no command tag.
-  const results = response.results.filter(({ command }) => command)
+  // An empty query has neither a command nor columns. A malformed tag leaves only the command empty.
+  const results = response.results.filter(({ command, fields }) => command || fields.length > 0)
   return outcomes.map((outcome) =>
     isSuccess(outcome) && outcome.tag ? applyResult(outcome, results.shift()) : outcome,
   )

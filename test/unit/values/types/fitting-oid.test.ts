@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseDuckType } from '../../../../src/values/types/duck-type.js'
-import { isFittingOid } from '../../../../src/values/types/fitting-oid.js'
+import { isFittingOid, isTooNarrow } from '../../../../src/values/types/fitting-oid.js'
 
 /** An OID that a server might assign to a custom type. */
 const OWN = 90_001
@@ -36,4 +36,16 @@ test.each([
   const type = parseDuckType(name)
   expect(right.filter((oid) => !isFittingOid(type, oid))).toEqual([])
   expect(wrong.filter((oid) => isFittingOid(type, oid))).toEqual([])
+})
+
+test.each([
+  ['INTEGER', [21], [23, 20, 25]],
+  ['BIGINT', [21, 23], [20, 1700]],
+  ['UINTEGER', [23], [20, 26]],
+  ['DOUBLE', [700], [701]],
+  ['INTEGER[]', [1005], [1007, 25]],
+  ['SMALLINT', [], [21]],
+] as const)('%s does not fit into %j, but into %j', (name, narrow, wide) => {
+  const oids: readonly number[] = [...narrow, ...wide]
+  expect(oids.filter((oid) => isTooNarrow(parseDuckType(name), oid))).toEqual(narrow)
 })

@@ -33,6 +33,7 @@ const rulesSchema = z.object({
   batches: z.enum(['each', 'transaction']).optional(),
   reads: z.enum(['linearizable', 'local']),
   movesSessions: z.literal(true).optional(),
+  missingCatalog: z.array(z.string()).readonly().optional(),
   types: z.record(z.string(), typeSchema),
 })
 
@@ -108,6 +109,8 @@ export function applyRecordedRules(profile: Profile, rules: Manifest['rules']): 
     batches,
     reads,
     movesSessions,
+    // The reference still reads a column that the server has lost since, so the final states differ.
+    missingCatalog: profile.missingCatalog?.filter((one) => rules.missingCatalog?.includes(one)),
     capabilities: new Set(rules.capabilities as Capability[]),
     types: new Map(Object.entries(rules.types)),
   }

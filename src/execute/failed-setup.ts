@@ -1,0 +1,75 @@
+import type { StepRecord } from '../core/history.js'
+import { isNotSent, isSuccess, type Reply } from '../core/outcome.js'
+import { type Plan, type Step, statementAt } from '../core/plan.js'
+import { listIdentifiers } from '../sql/identifiers.js'
+import { splitStatements } from '../sql/split.js'
+import { statementKind } from '../sql/statement-kind.js'
+import { readTarget } from '../sql/statement-target.js'
+
+export const SETUP_SKIPPED = 'it needs a table that the server could not create'
+
+/**
+ * Lists the steps that name a table or view whose creation is skipped, up to a step that creates it
+ * again. They would fail on both sides, and abort the transactions of the steps that can still run.
+ */
+export function listDependentSteps(
+  { steps }: Pick<Plan, 'steps'>,
+  isSkipped: (stepIndex: number) => boolean,
+): readonly number[] {
+  if (!steps.some((_, index) => isSkipped(index))) return []
+  const [existing, missing] = [new Set<string>(), new Set<string>()]
+  const dependents: number[] = []
+  for (const [index, step] of steps.entries()) {
+    const { names, created } = readNames(step)
+    const isDependent =
+      !isSkipped(index) &&
+      missing.size > 0 &&
+      names.some((name) => missing.has(name) && !created.includes(name))
+    if (isDependent) dependents.push(index)
+    for (const name of created) {
+      if (!isDependent && !isSkipped(index)) existing.add(name)
+      if (existing.has(name)) missing.delete(name)
+      else missing.add(name)
+    }
+  }
+  return dependents
+}
+
+/**
+ * Returns the reply for a step that needs a table which only the reference could create. The failed
+ * CREATE is the mismatch, and the step could only repeat it.
+ */
+export function withholdAfterFailedSetup(
+  plan: Plan,
+  stepIndex: number,
+  { records, reference }: Readonly<Record<'records' | 'reference', readonly StepRecord[]>>,
+): Reply | undefined {
+  const hasFailed = (at: number): boolean =>
+    records[at]?.outcomes.at(-1)?.kind === 'error' &&
+    !isNotSent(records[at]?.outcomes.at(-1)) &&
+    !statementAt(plan, at)?.mayReject &&
+    reference[at]?.outcomes.every(isSuccess) === true
+  const steps = plan.steps.slice(0, stepIndex + 1)
+  if (!listDependentSteps({ steps }, hasFailed).includes(stepIndex)) return undefined
+  return {
+    outcomes: [{ kind: 'error', errorClass: 'not-sent', message: SETUP_SKIPPED }],
+    status: records.findLast(({ session }) => session === steps[stepIndex]?.session)?.status,
+  }
+}
+
+type StepNames = Readonly<Record<'names' | 'created', readonly string[]>>
+
+const NAMES = new WeakMap<Step, StepNames>()
+
+/** Returns all identifiers of a step, and the tables and views that it creates. */
+function readNames(step: Step): StepNames {
+  const sql = step.kind === 'statement' ? step.statement.sql : ''
+  const found = NAMES.get(step) ?? {
+    names: listIdentifiers(sql),
+    created: splitStatements(sql).flatMap(({ text }) =>
+      /^CREATE (?:TABLE|VIEW)$/.test(statementKind(text)) ? (readTarget(text)?.name ?? []) : [],
+    ),
+  }
+  NAMES.set(step, found)
+  return found
+}
