@@ -18,12 +18,12 @@ export type Track = 'main' | 'smoke' | 'other' | 'cluster'
 const SMOKE_SHARE = 1 / 3
 
 /** The shares of the testing time after the smoke checks. Without a cluster, `other` gets that share too. */
-const MAIN_SHARE = 0.7
+const MAIN_SHARE = 2 / 3
 const CLUSTER_SHARE = 0.2
 /** The cluster's share while other workloads still wait for their first case. */
 const EARLY_CLUSTER_SHARE = 0.03
-/** A turn of another track takes no further case once the main workloads have fallen to this share. */
-const MAIN_SHARE_MIN = 2 / 3
+/** The main workloads stay this fraction of the run's time ahead of their share, so that they still have it after another case. */
+const MAIN_LEAD = 0.025
 
 const TRIAGE_SHARE = 0.25
 /** Triage is due this long before the end of a round, which leaves room for a slow case to finish first. */
@@ -70,7 +70,8 @@ export class TimeShares {
       cluster < (hasUntriedWorkloads ? EARLY_CLUSTER_SHARE : CLUSTER_SHARE) * total
         ? ['cluster', 'smoke', 'other']
         : ['smoke', 'other', 'cluster']
-    return main <= MAIN_SHARE * total ? ['main', ...rest] : [...rest, 'main']
+    const isMainDue = main <= MAIN_SHARE * (total + MAIN_LEAD * this.durationMs)
+    return isMainDue ? ['main', ...rest] : [...rest, 'main']
   }
 
   /** How long a turn of this track may go on taking cases. */
@@ -78,7 +79,7 @@ export class TimeShares {
     const { main } = this.testedMs
     const limitMs = TURN_SHARE * this.durationMs
     if (track === 'main' || main === 0) return limitMs
-    return Math.min(limitMs, main / MAIN_SHARE_MIN - this.sharedMs)
+    return Math.min(limitMs, main / MAIN_SHARE - this.sharedMs)
   }
 
   /** Whether the run is too short for a case that takes many seconds. */
