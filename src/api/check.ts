@@ -23,6 +23,8 @@ export interface CheckOptions extends TargetOptions {
   readonly update?: boolean
   /** Replaces the stored cases with newly generated ones. */
   readonly regenerate?: boolean
+  /** Records a cluster although its nodes differ after most cases. */
+  readonly acceptDivergence?: boolean
   readonly workloads?: readonly string[]
   /** How many cases to generate for each workload. */
   readonly cases?: number
@@ -44,6 +46,7 @@ const CHECK_TYPES: OptionTypes<CheckOptions> = {
   reduceBudgetMs: COUNT,
   update: BOOLEAN,
   regenerate: BOOLEAN,
+  acceptDivergence: BOOLEAN,
   workloads: TEXTS,
   cases: COUNT,
   seed: undefined,
@@ -81,6 +84,7 @@ export async function checkSuite(options: CheckOptions = {}): Promise<CheckResul
     update,
     corpus,
     regenerate: options.regenerate || undefined,
+    acceptDivergence: options.acceptDivergence,
     workload: workloads?.length ? workloads : undefined,
     cases: options.cases?.toString(),
     seed: options.seed?.toString(),

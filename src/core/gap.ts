@@ -21,6 +21,10 @@ export const GAP_REASONS = [
   'known',
   /** An earlier mismatch or lost response makes the result meaningless. */
   'masked',
+  /** A user's file lost its data, a database, or a statement that it relies on. */
+  'lost-input',
+  /** Both sides rejected the statements before executing them, for example for a missing table. */
+  'failed-on-both',
   /** A custom oracle or an older event log gave no reason. */
   'other',
 ] as const

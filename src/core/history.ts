@@ -5,13 +5,14 @@ import type { Fault, SessionEffect } from './fault-kinds.js'
 import type { Gap } from './gap.js'
 import type { LakeRead } from './lake-audit.js'
 import type { Damage, VersionChange } from './node-control.js'
-import type { Reply } from './outcome.js'
+import type { Reply, Unknown } from './outcome.js'
 import { isDiskFull, isNotSent } from './outcome.js'
 import type { Plan } from './plan.js'
 import type { Prediction } from './prediction.js'
 import type { ProtocolTestResult } from './protocol-test.js'
 import type { ServerReport } from './server-report.js'
 import type { NodeState, StateReport, StateUnavailable } from './state.js'
+import type { Statement } from './statement.js'
 import type { TargetFacts } from './target.js'
 
 /** The recorded execution of one step. Times are in nanoseconds from goldeneye's monotonic clock. */
@@ -60,8 +61,16 @@ export interface History {
   /** Set for a DuckLake client, if the plan has fault steps. */
   readonly lakeReads?: readonly LakeRead[]
   readonly checks?: readonly CheckRecord[]
+  /** Set on the subject only, if its connection was lost outside the plan's steps. */
+  readonly internalLoss?: InternalLoss
   /** The results that oracles predicted from this history, by oracle name. */
   readonly predictions?: ReadonlyMap<string, readonly Prediction[]>
+}
+
+/** One of goldeneye's own statements, such as the cleanup of a case, that lost its connection. */
+export interface InternalLoss {
+  readonly statements: readonly Statement[]
+  readonly outcome: Unknown
 }
 
 export interface Evidence {

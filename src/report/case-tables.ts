@@ -66,6 +66,7 @@ export function buildCaseTables(
     skipped: mergeReasons(cases.flatMap((event) => event.skipped)),
     /** Statements that were sent as a simple query although the plan specified a different protocol mode. */
     simplified: mergeReasons(cases.flatMap((event) => event.simplified)),
+    statementKinds: cases.flatMap(({ statementKinds = [] }) => statementKinds),
     failures: mergeReasons(cases.flatMap((event) => event.failures)),
     clients: mergeReasons([...cases.flatMap((event) => event.clients), ...cut.flatMap(countWaits)]),
     loads: [...cases, ...cut].flatMap(({ workload, index, load }) =>

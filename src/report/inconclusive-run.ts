@@ -4,7 +4,7 @@ import { type CaseTables, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.j
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { ConclusionFacts } from './conclusion-facts.js'
 import type { CountedReason } from './events.js'
-import { explainInputGap } from './input/input-gaps.js'
+import { listRunGaps } from './gaps.js'
 import { listSeenKnownDifferences } from './known.js'
 import { formatCount, formatPercent, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
@@ -14,8 +14,9 @@ import { escapeInvisible } from './visible.js'
 /** If a smaller fraction of statements was executed, the canary had almost no result to corrupt. */
 const EXECUTED_MIN = 0.1
 
+/** Decides from the results and gaps of any command whether it lacks the evidence for exit code 0. */
 export function explainInconclusiveRun(evidence: ConclusionFacts): MissingEvidence | undefined {
-  const { lost, canary, notRun } = evidence
+  const { lost, checks, claims, totals } = evidence
   const [broken] = evidence.unrepaired
   if (broken) return { reason: formatUnrepaired(broken), next: formatRepair(broken) }
   const [first] = lost
@@ -23,9 +24,23 @@ export function explainInconclusiveRun(evidence: ConclusionFacts): MissingEviden
     const next = `find out why ${first.target} stopped, restart it, and run the command again`
     return { reason: `${first.target} is unreachable: ${first.reason}`, next }
   }
-  if (evidence.checks && notRun.every(({ isLeftOut }) => isLeftOut))
-    return findMissingEvidence(evidence.claims)
-  if (canary === false) {
+  const blocking = listRunGaps(evidence).flatMap(({ reason: type, because, next }) =>
+    next === undefined ? [] : { type, reason: because, next },
+  )
+  // A command that runs no cases has only its claims as evidence, and `check` has a claim for its cases.
+  const hasOwnClaims = checks !== undefined || (totals.cases === 0 && claims.length > 0)
+  return (
+    (checks ? undefined : explainUntrustedResults(evidence)) ??
+    // Failures on both sides have many causes, which the other rules tell apart.
+    blocking.find(({ type }) => type !== 'failed-on-both') ??
+    (hasOwnClaims ? undefined : explainNothingJudged(evidence)) ??
+    blocking[0] ??
+    findMissingEvidence(claims)
+  )
+}
+
+function explainUntrustedResults(evidence: ConclusionFacts): MissingEvidence | undefined {
+  if (evidence.canary === false) {
     const { executedOnBoth, statements } = evidence.totals
     if (executedOnBoth < statements * EXECUTED_MIN) {
       const reason = `only ${formatPercent(executedOnBoth, statements)} of the statements were executed${formatOnBothSuffix(evidence)}`
@@ -43,15 +58,7 @@ export function explainInconclusiveRun(evidence: ConclusionFacts): MissingEviden
       next: 'rerun with the same --seed, and with --cases instead of --duration so that triage can finish',
     }
   }
-  const unable = notRun.filter(({ isLeftOut }) => !isLeftOut).length
-  if (unable > 0) {
-    const next = 'fix or remove the cases that cannot be run'
-    return { reason: `${pluralize(unable, 'case')} cannot be run`, next }
-  }
-  // A command that runs no cases has only the claims in its log as evidence.
-  const hasOnlyClaims = evidence.totals.cases === 0 && evidence.claims.length > 0
-  const unjudged = hasOnlyClaims ? undefined : explainNothingJudged(evidence)
-  return unjudged ?? findMissingEvidence(evidence.claims)
+  return undefined
 }
 
 /** Suggests how to supply missing tables, for example if a log starts after they were created. */
@@ -85,8 +92,6 @@ function explainNothingJudged(evidence: ConclusionFacts) {
           : 'raise --duration, or raise --cases if this shard got none'
     return { reason: 'no case was finished', next }
   }
-  const gap = evidence.input && explainInputGap(evidence.input)
-  if (gap) return gap
   const failed = failures.reduce((sum, { count }) => sum + count, 0)
   if (failed * 2 > totals.statements) {
     const first = evidence.input?.firstFailures[0]

@@ -32,6 +32,7 @@ import {
   formatVersionWarning,
   groupText,
 } from './format.js'
+import { listUncomparedResults } from './gaps.js'
 import { formatFailedStatements, isUnreadable } from './inconclusive-run.js'
 import { formatGap } from './input/input-gaps.js'
 import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
@@ -128,12 +129,10 @@ export function listRemarks(
     ['Failed as expected', formatGroups(input, 'failed-as-expected', placesMax)],
     [
       'Not executed',
-      [
-        ...formatGroups(input, 'skipped', placesMax),
-        ...(hasInput ? [] : summary.skipped.map(countText)),
-      ],
+      [...formatGroups(input, 'skipped', placesMax), ...summary.otherSkips.map(countText)],
       'not executed: ',
     ],
+    ['Not compared', hasInput && isShort ? listUncompared(summary) : [], 'not compared: '],
     ['Sent as simple queries', summary.simplified.map(countText), 'sent as a simple query: '],
     ['Similar findings', summary.groups.map(groupText)],
     [
@@ -241,6 +240,13 @@ function formatCoverageLines({ coverage }: RunSummary, namesMax: number): readon
         return `never reached: ${formatCount(names.length)} of ${formatCount(of)} ${what}: ${shown}${rest}`
       }),
   ]
+}
+
+/** The report files list these, and smaller gaps, under "Ignored by the oracles". */
+function listUncompared(summary: RunSummary): readonly string[] {
+  return listUncomparedResults(summary)
+    .slice(0, REASONS_ON_TERMINAL.reasonsMax)
+    .map(formatCountedReason)
 }
 
 function countText({ what, because, count }: RunSummary['skipped'][number]): string {

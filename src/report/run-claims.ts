@@ -13,11 +13,20 @@ interface RunEvidence {
   readonly finished: readonly EventOf<'case-finished'>[]
   readonly faults: readonly CaseFaults[]
   readonly notRun: readonly EventOf<'case-not-run'>[]
+  readonly checks?: { readonly isBeforeEvidenceRules?: boolean }
 }
 
 /** Lists the claims that a command has logged, and those that follow from its cases. */
 export function listClaims(evidence: RunEvidence): readonly Claim[] {
   const stated = readClaims(evidence.stated).filter(({ unit }) => unit !== MUTANT)
+  const idle = evidence.finished.length > 0 ? listIdleMutants(evidence.stated) : []
+  // `check` has its own claims for its cases, and records what the other oracles could judge.
+  if (evidence.checks)
+    return mergeClaims([
+      ...stated,
+      ...evidence.finished.flatMap(buildFaultStepClaims),
+      ...idle,
+    ]).map((one) => (evidence.checks?.isBeforeEvidenceRules ? { ...one, isOptional: true } : one))
   const main = stated.length > 0 ? stated : buildCaseClaims(evidence)
   return mergeClaims([
     ...buildTenantClaims(evidence.finished),
@@ -26,6 +35,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
     ...evidence.finished.flatMap(buildFaultStepClaims),
     ...evidence.faults.flatMap((one) => buildFaultClaims(one, evidence)),
     ...evidence.faults.flatMap((one) => buildGuaranteeClaims(one, evidence.finished)),
+    ...idle,
   ])
 }
 
@@ -45,7 +55,7 @@ export function buildMutantClaims(names: readonly string[], acted: ReadonlySet<s
 }
 
 /** Lists the claims of the mutants that acted in no shard or part of the run. */
-export function listIdleMutants(stated: RunEvidence['stated']): readonly Claim[] {
+function listIdleMutants(stated: RunEvidence['stated']): readonly Claim[] {
   return mergeClaims(readClaims(stated)).filter((one) => one.unit === MUTANT && one.verified === 0)
 }
 

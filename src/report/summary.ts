@@ -1,6 +1,6 @@
 import { UsageError } from '../core/errors.js'
 import { groupBy } from '../core/group-by.js'
-import { buildCaseTables } from './case-tables.js'
+import { buildCaseTables, mergeReasons } from './case-tables.js'
 import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
 import { buildClusterClaims, summarizeCluster } from './cluster/cluster-summary.js'
 import { buildRunConclusion } from './conclusion.js'
@@ -9,7 +9,7 @@ import { listCaseFaults } from './faults.js'
 import { groupFindings } from './findings.js'
 import { summarizeInput } from './input/input-summary.js'
 import { summarizeKnown } from './known.js'
-import { listClaims, listIdleMutants } from './run-claims.js'
+import { listClaims } from './run-claims.js'
 import { listUnrepaired } from './unrepaired.js'
 import { pickLargestGroupPerCase } from './waited.js'
 
@@ -30,18 +30,23 @@ export function summarizeRun(events: readonly RunEvent[]) {
   const checks = summarizeChecks(events)
   const tables = buildCaseTables(finished, waited)
   const faults = listCaseFaults(eventsOfType(events, 'faults-caused'), finished)
+  const accounts = eventsOfType(events, 'input-accounted')
+  // Only a suite has generated cases beside its files.
+  const accounted = new Set(accounts.flatMap(({ found, name }) => (found > 0 ? [name] : [])))
+  const isAccounted = ({ workload }: EventOf<'case-finished'>): boolean =>
+    checks ? accounted.has(workload) : accounted.size > 0
   const parts = {
     checks,
     cluster: summarizeCluster(findTargetFacts(events, 'subject'), finished),
     claims: [
-      ...(checks
-        ? listCheckClaims(checks, tables.totals)
-        : listClaims({ stated: eventsOfType(events, 'claim'), finished, notRun, faults })),
+      ...(checks ? listCheckClaims(checks, tables.totals) : []),
+      ...listClaims({ stated: eventsOfType(events, 'claim'), finished, notRun, faults, checks }),
       ...buildClusterClaims(finished),
-      ...(finished.length > 0 ? listIdleMutants(eventsOfType(events, 'claim')) : []),
     ],
     ...tables,
-    input: summarizeInput(eventsOfType(events, 'input-accounted')),
+    input: summarizeInput(accounts),
+    /** The skips of the cases that `input` does not account for. */
+    otherSkips: mergeReasons(finished.flatMap((one) => (isAccounted(one) ? [] : one.skipped))),
     waited,
     faults,
     faultSteps: finished.flatMap(({ faultSteps = [] }) => faultSteps),

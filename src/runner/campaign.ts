@@ -9,7 +9,6 @@ import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js
 import { RunAhead } from '../execute/both-sides/run-ahead.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
-import { retryAfterTargetLoss } from '../execute/both-sides/until-reached.js'
 import type { LostConnection } from '../execute/execute.js'
 import { isSmokeCheck, PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
@@ -28,6 +27,7 @@ import { CaseRemarks } from './case-remarks.js'
 import { buildCaseFinishedEvent } from './events/case-events.js'
 import { computeCaseHashes } from './events/hashes.js'
 import { buildMutationClaim } from './events/mutation-claim.js'
+import { countStatementKinds } from './events/statement-kinds.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
 import type { Concurrency, RunEnd } from './loop/pipeline.js'
@@ -169,7 +169,7 @@ class Campaign {
         ...{ sides, oracles, refusals, grammar },
         reruns: this.reruns,
         settings: { ...this.settings, timeoutMs },
-        untilReached: (act) => retryAfterTargetLoss(sides, stop, act),
+        signal: stop,
       })
     this.trials = trialsWithin(settings.timeoutMs)
     this.masked = new MaskedSteps(this.findings, this.trials)
@@ -404,7 +404,9 @@ class Campaign {
     const alone = !this.workerCases.mayShare(planned.plan)
     const hashed = { plan: planned.plan, profile: this.sides.profile }
     const more = { elapsedMs, alone, newFeatures, skipped, simplified, done, hashed }
-    this.emit(buildCaseFinishedEvent(planned.id, trial, more))
+    const isGenerated = !isSmokeCheck(planned.id.workload)
+    const statementKinds = isGenerated ? countStatementKinds(planned.plan, parts) : undefined
+    this.emit({ ...buildCaseFinishedEvent(planned.id, trial, more), statementKinds })
   }
 
   private recordCoverage(id: CaseId, trial: Trial): void {

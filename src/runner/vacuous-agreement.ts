@@ -1,4 +1,5 @@
 import { describeOutcome } from '../compare/describe.js'
+import { hasFaultSteps } from '../core/fault-step.js'
 import type { StepRecord } from '../core/history.js'
 import { RESULT_TOO_LARGE } from '../core/limits.js'
 import type { Outcome } from '../core/outcome.js'
@@ -23,7 +24,9 @@ export function findVacuousAgreement(
   { evidence }: Trial,
   { profile }: Pick<Sides, 'profile'>,
 ): VacuousAgreement | undefined {
-  const { plan, reference, subject } = evidence
+  const { plan, reference, subject, concurrent } = evidence
+  // Concurrent clients and faults change which statements succeed.
+  if (concurrent || hasFaultSteps(plan)) return undefined
   for (const [stepIndex, step] of plan.steps.entries()) {
     if (step.kind !== 'statement') continue
     const records = { reference: reference.records[stepIndex], subject: subject.records[stepIndex] }

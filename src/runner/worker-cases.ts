@@ -4,7 +4,6 @@ import type { CaseId, Plan } from '../core/plan.js'
 import { IN_PROCESS } from '../core/target.js'
 import { ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
-import { hasFailedLogin } from '../execute/both-sides/retry-login.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import { CatalogLock } from '../execute/sharing/catalog-lock.js'
@@ -13,6 +12,7 @@ import { isAbsent } from '../targets/absent.js'
 import { findEndStateLoss } from '../triage/delayed-crash.js'
 import type { WorkerWatch } from '../triage/losses.js'
 import type { CampaignSettings } from './campaign-settings.js'
+import { hasFailedLogin } from './cases/run-case.js'
 import { mustRunAlone } from './exclusive-access.js'
 import type { PlannedCase } from './generated-cases.js'
 import { judgeUndisturbedSteps, listBlockedSteps } from './interference.js'
@@ -88,7 +88,7 @@ export class WorkerCases {
       grammar,
       reruns,
       settings: { ...settings, onStep, onLost, catalogLock: this.catalogLock },
-      untilReached: (act) => act(),
+      signal: stop,
     })
     const part = await ignoreLossOrInterrupt(() => trials.run(plan))
     const isSuspect = watch.end(part !== undefined && isAnsweredAndCorrect(part.trial))

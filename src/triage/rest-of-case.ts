@@ -6,6 +6,9 @@ import { keepEarlierMismatches, type Trial } from '../execute/both-sides/trial.j
 import { isRead } from '../sql/statement-kind.js'
 import { splitIntoSimpleQueries, toSimpleQuery } from './reduce/delivery.js'
 
+/** The maximum number of parts of a user's case. Each further part skips one difference that masks the later steps. */
+export const FILE_PARTS_MAX = 24
+
 /** A judged trial, and the step whose difference makes all later steps inconclusive. */
 export interface JudgedPart {
   readonly trial: Trial

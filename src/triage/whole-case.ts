@@ -3,10 +3,8 @@ import { isCutShort } from '../execute/both-sides/cut-short.js'
 import { type Trial, tryPlan } from '../execute/both-sides/trial.js'
 import { Findings } from './findings.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
-import { type CaseInParts, runCaseInParts } from './rest-of-case.js'
-
-/** The maximum number of reruns of a case. Each rerun skips one difference that masks later steps. */
-const PARTS_MAX = 24
+import { buildInternalLoss } from './own-losses.js'
+import { type CaseInParts, FILE_PARTS_MAX, runCaseInParts } from './rest-of-case.js'
 
 /**
  * Triages every difference of one case, including those masked by others, and returns the trial
@@ -31,9 +29,17 @@ export async function triageCase(
     return findings.blockedEarlier(seen)
   }
   try {
+    const { plan, subject } = trial.evidence
+    if (subject.internalLoss) {
+      // The steps that ran before a lost internal statement are rerun with it.
+      findings.settings.onStep?.({ plan, records: subject.records })
+      findings.lost(
+        buildInternalLoss(subject.internalLoss.statements, subject.internalLoss.outcome),
+      )
+    }
     const first = await triagePart(trial)
     const whole = await runCaseInParts(first, async (rest, parts) =>
-      parts > PARTS_MAX
+      parts > FILE_PARTS_MAX
         ? undefined
         : triagePart(await tryPlan(rest, sides, options.oracles, findings.settings)),
     )

@@ -2,7 +2,15 @@ import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
 
-type Rewrite = (sql: string) => string
+/** Makes the layer behave like a server that exits. */
+export interface Crash {
+  /** Closes every connection, like a server that a supervisor restarts immediately. */
+  restart(): void
+  exit(): void
+  closeSession(): void
+}
+
+export type Rewrite = (sql: string, crash: Crash) => string
 
 const KEY_DATA = Buffer.from('K\0\0\0\x0c')
 
@@ -11,11 +19,22 @@ const KEY_DATA = Buffer.from('K\0\0\0\x0c')
  * simple queries, and its process ids are as large as a pooler's. It stops when the test ends.
  */
 export async function startRewritingServer(port: number, rewrite: Rewrite): Promise<string> {
+  const clients = new Set<Socket>()
+  const restart = () => {
+    for (const client of clients) client.destroy()
+  }
+  const exit = () => {
+    proxy.close()
+    restart()
+  }
   const proxy = createServer({ noDelay: true }, (client) => {
+    clients.add(client.on('close', () => clients.delete(client)))
     const server = connect({ port, host: '127.0.0.1', noDelay: true })
     client.on('error', () => undefined).on('close', () => server.destroy())
     server.on('error', () => undefined).on('close', () => client.end())
-    forwardRequests(client, server, rewrite)
+    forwardRequests(client, server, (sql) =>
+      rewrite(sql, { restart, exit, closeSession: () => client.destroy() }),
+    )
     server.on('data', (bytes) => {
       const at = bytes.indexOf(KEY_DATA)
       if (at >= 0) bytes[at + KEY_DATA.length] = 1
@@ -27,7 +46,7 @@ export async function startRewritingServer(port: number, rewrite: Rewrite): Prom
   return `postgres://u@127.0.0.1:${(proxy.address() as AddressInfo).port}/db?sslmode=disable`
 }
 
-function forwardRequests(client: Socket, server: Socket, rewrite: Rewrite): void {
+function forwardRequests(client: Socket, server: Socket, rewrite: (sql: string) => string): void {
   let pending = Buffer.alloc(0)
   // The startup message has no type byte.
   let lengthAt = 0

@@ -1,9 +1,12 @@
 import { clipLine } from '../../core/clip.js'
+import type { GapReason } from '../../core/gap.js'
 import { type InputUnit, PLACES_MAX, type SourcePlace } from '../../core/input.js'
 import { redactSecrets } from '../../sql/secrets.js'
 import { describeSkippedSetup, SETUPS_MAX, type SkippedSetup } from './skipped-setup.js'
 
 export interface SkippedInput {
+  /** Set if the results of a run decided the skip. */
+  readonly gap?: GapReason
   readonly reason: string
   readonly unit: InputUnit
   readonly count: number

@@ -32,6 +32,7 @@ export const CHECK: Subcommands = {
         many: true,
       },
       '--regenerate': 'replace the stored cases with newly generated ones',
+      '--accept-divergence': 'record a cluster although its nodes differ after most cases',
       '--workload <name>': {
         says: 'generate only this workload, without smoke checks; may be repeated',
         many: true,

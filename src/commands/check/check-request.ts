@@ -28,6 +28,7 @@ export interface CheckFlags extends SearchOptions {
   readonly expected: string
   readonly update?: boolean
   readonly regenerate?: boolean
+  readonly acceptDivergence?: boolean
   readonly corpus?: readonly string[]
   /** The cases that the user named. */
   readonly only?: readonly string[]
@@ -79,6 +80,8 @@ export function resolveCheckRequest(given: CheckFlags) {
   return {
     output: resolveOutput(needsClient ? flags : given, config),
     flags,
+    /** The flags without the recorded targets. */
+    given,
     config,
     specs,
     manifest,

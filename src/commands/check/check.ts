@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { resolveSides } from '../../config/settings.js'
 import { clock } from '../../config/surroundings.js'
 import { TargetLost } from '../../core/errors.js'
 import { shortHash } from '../../core/short-hash.js'
@@ -8,8 +9,12 @@ import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import type { RunEnd } from '../../runner/loop/pipeline.js'
 import { ALL_DONE } from '../../runner/loop/run-loop.js'
-import { buildTrialSettings, mayCancel } from '../../runner/registry.js'
+import { addLakeClients, explainMissingClients } from '../../runner/open-targets/lake-run.js'
+import { type OpenedSides, openSides } from '../../runner/open-targets/sides.js'
+import { buildTrialSettings, listAllOracles, mayCancel } from '../../runner/registry.js'
+import { filterSupportedOracles } from '../../runner/supported.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
+import { pingEndpoint } from '../../targets/postgres-protocol/connection/ping.js'
 import type { CheckJob } from './check-job.js'
 import {
   type CheckFlags,
@@ -20,6 +25,8 @@ import {
 import type { CheckContext } from './expectations/run-checks.js'
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
+
+const PING_TIMEOUT_MS = 2_000
 
 /** Records or verifies a suite. Throws UsageError and TargetLost. */
 export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> {
@@ -55,40 +62,64 @@ export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> 
   )
 }
 
-async function runJob(
-  job: CheckJob,
-  { flags, specs, search, oracles }: CheckRequest,
+async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promise<RunEnd> {
+  const { opened, record, signal } = run
+  let loginRetries = 0
+  const onLoginRetry = (): void => {
+    loginRetries += 1
+  }
+  let lake: OpenedSides | undefined
+  const openClients = async (): Promise<CheckContext> => {
+    const specs = { ...resolveSides(addLakeClients(request.given)), skipsCancelProbe: true }
+    lake = await openSides(specs, (incident) => record.emit({ type: 'incident', ...incident }))
+    const oracles = filterSupportedOracles(listAllOracles(), lake.sides, record.emit)
+    return { ...buildContext({ ...run, opened: lake }, request), oracles, onLoginRetry }
+  }
+  let opening: ReturnType<NonNullable<CheckContext['openLake']>> | undefined
+  const openLake: CheckContext['openLake'] = () => {
+    opening ??= openClients().catch(explainMissingClients)
+    return opening
+  }
+  const context = buildContext(run, request)
+  const { subject, profile } = context.sides
+  const hasClients = profile.capabilities.has('ducklake-client')
+  try {
+    await job(
+      { ...context, onLoginRetry, ...(!hasClients && { openLake }) },
+      { emit: record.emit, secrets: opened.secrets },
+    )
+  } catch (error) {
+    if (error instanceof TargetLost && !signal.aborted && subject.gone && !request.flags.update)
+      record.emit({ type: 'subject-died', reason: error.reason })
+    throw error
+  } finally {
+    await lake?.close()
+    const detail = `${pluralize(loginRetries, 'attempt')} discarded unchecked, because a login failed and the case ran again`
+    if (loginRetries > 0)
+      record.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+  }
+  return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
+}
+
+function buildContext(
   { opened, record, signal }: OpenRun,
-): Promise<RunEnd> {
-  const { sides, restart, perturbed, secrets } = opened
+  { specs, search, oracles }: CheckRequest,
+) {
+  const { sides, restart, perturbed, takeInternalLoss, endpoints = [] } = opened
   const patience = { nowMs: clock.nowMs, pause, signal }
   const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
   const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
-  let loginRetries = 0
-  const context: CheckContext = {
-    oracles,
-    signal,
-    perturbed,
+  const isSubjectDown = async (): Promise<boolean> => {
+    const pings = await Promise.all(endpoints.map((one) => pingEndpoint(one, PING_TIMEOUT_MS)))
+    return pings.length > 0 && pings.every((presence) => presence === 'absent')
+  }
+  return {
+    ...{ oracles, signal, perturbed, takeInternalLoss, isSubjectDown },
     nowMs: clock.nowMs,
     grammar: duckdbGrammar,
     tell: record.within,
     sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
     settings: { ...buildTrialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,
-    onLoginRetry: () => {
-      loginRetries += 1
-    },
-  }
-  try {
-    await job(context, { emit: record.emit, secrets })
-  } catch (error) {
-    if (error instanceof TargetLost && !signal.aborted && subject.gone && !flags.update)
-      record.emit({ type: 'subject-died', reason: error.reason })
-    throw error
-  } finally {
-    const detail = `${pluralize(loginRetries, 'attempt')} discarded unchecked, because a login failed and the case ran again`
-    if (loginRetries > 0)
-      record.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
-  }
-  return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
+  } satisfies CheckContext
 }

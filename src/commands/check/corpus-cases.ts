@@ -1,22 +1,16 @@
 import { relative, sep } from 'node:path'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
-import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
-import type { InputAccount } from '../../report/input/input-event.js'
-import { accountForFiles, InputLedger } from '../../runner/input/input-ledger.js'
-import { createNeedsChecker } from '../../runner/needs.js'
+import type { EventBody } from '../../report/events.js'
+import { type PreparedCase, prepareCases } from '../../runner/cases/prepare-cases.js'
 import { CORPUS, loadCorpus, loadCorpusIfAny } from '../corpus/corpus-folder.js'
 import type { InputCase, Inputs } from '../shared/inputs/load-inputs.js'
 import { requireSecrets } from '../shared/inputs/one-case.js'
 import type { CheckContext } from './expectations/run-checks.js'
 import { toFileName } from './expectations/suite/generate-cases.js'
-import type { SuiteCase } from './expectations/suite/suite-folder.js'
+import { hashCase, type SuiteCase } from './expectations/suite/suite-folder.js'
 
 /** The folder in the suite that holds the copies of the user's cases. */
 export const CORPUS_PREFIX = 'corpus/'
-
-export interface CorpusCase extends SuiteCase {
-  readonly loaded: LoadedCase
-}
 
 /** The path as the suite stores it: relative, and the same on every platform. */
 export function toPortablePath(path: string): string {
@@ -28,58 +22,65 @@ export function loadSuiteCorpus(paths: readonly string[] | undefined): Promise<I
   return paths ? loadCorpus(paths) : loadCorpusIfAny(CORPUS)
 }
 
-/** The events that name the files and statements that the loader skipped. */
-export function accountForSkippedInput({ cases, skipped }: Inputs): readonly InputAccount[] {
-  const statements = cases.flatMap(({ file, loaded }) =>
-    loaded ? [new InputLedger(file).finish({ found: 0, skipped: loaded.skipped })] : [],
-  )
-  return [accountForFiles(skipped), ...statements].filter(({ groups }) => groups.length > 0)
-}
-
 /** Throws UsageError for a case that cannot be read. */
-export function toCorpusCase({ file: path, loaded, broken }: InputCase): CorpusCase {
+export function toCorpusCase({ file: path, loaded, broken }: InputCase) {
   if (broken) throw broken
-  const file = toPortablePath(path)
-  const { plan } = loaded.case
-  requireSecrets(file, plan.steps, loaded.lines)
-  const name = CORPUS_PREFIX + toFileName(file)
-  return { name, id: { workload: file, seed: '0', index: 0 }, plan, loaded }
+  const workload = toPortablePath(path)
+  const { plan, header } = loaded.case
+  requireSecrets(workload, plan.steps, loaded.lines)
+  const { repeat } = header
+  return {
+    name: CORPUS_PREFIX + toFileName(workload),
+    id: { workload, seed: '0', index: 0 },
+    ...{ plan, repeat, file: loaded, isUnrecorded: true },
+    source: { hash: hashCase({ plan, repeat }), skipped: {} },
+  } satisfies SuiteCase
 }
 
-/** The variant of a corpus file that compares the nodes of a cluster, if it needs one. */
-async function loadVolatileCase({ name, id, loaded }: CorpusCase): Promise<SuiteCase | undefined> {
-  const plan = await loadVolatileVariant(id.workload, loaded, { environment: process.env })
-  return (
-    plan && {
-      name: `${name}-volatile`,
-      id: { ...id, workload: nameVolatileVariant(id.workload) },
-      plan,
-    }
-  )
+export interface RunnableCases<Case> {
+  readonly cases: readonly Case[]
+  /** The files that are meant for other servers, with the reason. */
+  readonly skipped: Readonly<Record<string, string>>
 }
 
-/** Separates the corpus cases that these targets can run from what is skipped, and adds their variants for clusters. */
-export async function selectRunnable<Case extends CorpusCase>(
-  corpus: readonly Case[],
-  { sides, settings }: CheckContext,
-): Promise<{ cases: (Case | SuiteCase)[]; skipped: Record<string, string> }> {
-  const findUnmetNeed = await createNeedsChecker(
-    corpus.map(({ loaded }) => loaded.needs),
-    sides,
-    settings.nextScope,
-  )
-  const cases: (Case | SuiteCase)[] = []
+/**
+ * Prepares the cases of a suite like those of every other command. A stored case has its added
+ * queries and its variant already. A case that cannot run makes the job inconclusive.
+ */
+export async function prepareSuiteCases<Case extends SuiteCase>(
+  all: readonly Case[],
+  context: CheckContext,
+  emit: (event: EventBody) => void,
+): Promise<RunnableCases<Case>> {
+  const files = all.map((one) => {
+    const { isUnrecorded, file, plan, id } = one
+    const stored: LoadedCase = { case: { header: {}, plan }, found: 0, skipped: [] }
+    const read = isUnrecorded && file ? { loaded: file, path: id.workload } : { loaded: stored }
+    return { one, name: id.workload, ...read }
+  })
+  const cases: Case[] = []
   const skipped: Record<string, string> = {}
-  for (const one of corpus) {
-    const { loaded, plan, id } = one
-    const reason =
-      plan.steps.length === 0 ? 'the file has no statement to run' : findUnmetNeed(loaded.needs)
-    if (reason !== undefined) {
-      skipped[id.workload] = reason
-      continue
-    }
-    const variant = sides.profile.capabilities.has('replicas') && (await loadVolatileCase(one))
-    cases.push(one, ...(variant ? [variant] : []))
+  for (const prepared of await prepareCases(files, context)) {
+    const { file, notRun, usesLake } = prepared
+    const { one } = file
+    const isAsRecorded =
+      !one.isUnrecorded && (notRun?.isLeftOut || (usesLake && one.isBeforeEvidenceRules))
+    const lake = usesLake ? await context.openLake?.() : undefined
+    if (isAsRecorded) cases.push(one)
+    else if (notRun?.isLeftOut) skipped[file.name] = notRun.because
+    else if (notRun) emit({ type: 'case-not-run', ...one.id, ...notRun })
+    else
+      cases.push({ ...applyPreparation(one, prepared), ...(lake && 'sides' in lake && { lake }) })
   }
   return { cases, skipped }
+}
+
+function applyPreparation<Case extends SuiteCase>(
+  one: Case,
+  { name: workload, loaded, isVariant }: PreparedCase,
+): Case {
+  const { plan } = loaded.case
+  if (!isVariant) return { ...one, plan, ...(one.isUnrecorded && { file: loaded }) }
+  const own = { repeat: undefined, file: undefined, source: undefined, old: undefined }
+  return { ...one, ...own, name: `${one.name}-volatile`, id: { ...one.id, workload }, plan }
 }

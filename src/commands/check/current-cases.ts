@@ -1,18 +1,12 @@
-import { printCase } from '../../cases/case-file.js'
+import { needsLakeClient } from '../../cases/import/duckdb/lake-script.js'
 import { UsageError } from '../../core/errors.js'
-import type { Plan } from '../../core/plan.js'
 import type { Inputs } from '../shared/inputs/load-inputs.js'
-import { type CorpusCase, loadSuiteCorpus, toCorpusCase } from './corpus-cases.js'
-import { parseStepIndex } from './expectations/check-result.js'
-import type { Expectations } from './expectations/expectation.js'
+import { loadSuiteCorpus, toCorpusCase } from './corpus-cases.js'
 import type { Manifest } from './expectations/suite/manifest.js'
-import { hashPlan, type RecordedCase } from './expectations/suite/suite-folder.js'
-
-/** A case of the suite. `loaded` is set for a corpus file that was added or edited since the recording. */
-export type CurrentCase = RecordedCase & Partial<Pick<CorpusCase, 'loaded'>>
+import { hashCase, type RecordedCase } from './expectations/suite/suite-folder.js'
 
 export interface CurrentCases {
-  readonly all: readonly CurrentCase[]
+  readonly all: readonly RecordedCase[]
   /** What is not checked, with the reason. */
   readonly skipped: Readonly<Record<string, string>>
   readonly inputs: readonly Inputs[]
@@ -26,22 +20,26 @@ export async function addUnrecordedFiles(
   stored: readonly RecordedCase[],
   manifest: Manifest,
 ): Promise<CurrentCases> {
-  const byName = new Map<string, CurrentCase>(stored.map((one) => [one.name, one]))
+  const byName = new Map(stored.map((one) => [one.name, one]))
   const skipped = Object.fromEntries(
     Object.entries(manifest.skipped).filter(([name]) => !SKIPPED_STATEMENTS.test(name)),
   )
   const inputs = await loadRemainingPaths(manifest, skipped)
   for (const current of inputs.flatMap(({ cases }) => cases.map(toCorpusCase))) {
     const old = byName.get(current.name)
-    if (old && hashPlan(old.plan) === hashPlan(current.plan)) continue
-    if (current.loaded.case.header.known)
+    // An older suite stored the file's plan as it was, and skipped DuckLake scripts.
+    const isUnchanged = old?.source
+      ? old.source.hash === current.source.hash
+      : old && hashCase({ plan: old.plan }) === hashCase({ plan: current.plan })
+    const wasSkipped = current.id.workload in skipped && needsLakeClient(current.plan)
+    if (old && isUnchanged) byName.set(old.name, { ...old, file: current.file })
+    else if (wasSkipped && !manifest.hasEvidenceRules)
+      skipped[current.id.workload] =
+        'this DuckLake script is not in the suite yet; run check --update'
+    else if (current.file.case.header.known)
       skipped[current.id.workload] ??=
         'this known difference was added or edited after the suite was recorded; run check --update'
-    else
-      byName.set(current.name, {
-        ...current,
-        expectations: old ? keepUnchangedSteps(old, current.plan) : new Map(),
-      })
+    else byName.set(current.name, { ...current, old, expectations: new Map() })
   }
   return { all: [...byName.values()], skipped, inputs }
 }
@@ -61,17 +59,4 @@ async function loadRemainingPaths(
     }
   }
   return inputs
-}
-
-/** The recorded results still apply to the steps before the first edit, and so do the failures at the end. */
-function keepUnchangedSteps({ plan: old, expectations }: RecordedCase, plan: Plan): Expectations {
-  const print = (one: Plan, at: number): string =>
-    printCase({ header: {}, plan: { ...plan, steps: one.steps.slice(at, at + 1) } })
-  const edited = old.steps.findIndex((_, at) => print(old, at) !== print(plan, at))
-  return new Map(
-    [...expectations].filter(([, one]) => {
-      const at = parseStepIndex(one)
-      return at === undefined ? one.status !== 'pass' : edited < 0 || at < edited
-    }),
-  )
 }

@@ -5,6 +5,7 @@ import { UsageError } from '../../core/errors.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import { createMasker, type Masker } from '../../report/mask.js'
+import { accountForFiles } from '../../runner/input/input-ledger.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
@@ -13,14 +14,13 @@ import { STEPS_MAX } from '../run/run.js'
 import type { CheckJob } from './check-job.js'
 import type { CheckRequest } from './check-request.js'
 import {
-  accountForSkippedInput,
   CORPUS_PREFIX,
-  type CorpusCase,
   loadSuiteCorpus,
-  selectRunnable,
+  prepareSuiteCases,
   toCorpusCase,
   toPortablePath,
 } from './corpus-cases.js'
+import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
 import type { Expectations } from './expectations/expectation.js'
 import { type CaseToRecord, recordSuite } from './expectations/record-suite.js'
 import type { CheckContext } from './expectations/run-checks.js'
@@ -28,12 +28,13 @@ import { generateCases, nameSmokeCases } from './expectations/suite/generate-cas
 import { extractRules } from './expectations/suite/manifest.js'
 import { recordCluster } from './expectations/suite/recorded-cluster.js'
 import {
-  hashPlan,
+  hashCase,
   PROFILE_COPY,
   type RecordedCase,
   readCases,
   readExpectations,
   type Suite,
+  type SuiteCase,
   writeSuite,
 } from './expectations/suite/suite-folder.js'
 import { describeEnvironment } from './recorded-settings.js'
@@ -58,22 +59,29 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
       oracles: filterSupportedOracles(opened.oracles, opened.sides, emit),
     }
     const generated = stored ?? (await selectGenerated(request, context))
-    const own = await selectCorpus(corpus, context, request)
-    const skipped = { ...generated.skipped, ...own.skipped }
+    const own = corpus.map((one): CaseToRecord => ({ ...one, origin: 'fixed' }))
+    const runnable = await prepareSuiteCases([...generated.cases, ...own], context, emit)
+    const skipped = { ...generated.skipped, ...runnable.skipped }
     for (const [workload, because] of Object.entries(skipped))
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
-    for (const account of accountForSkippedInput(inputs)) emit(account)
+    if (inputs.skipped.length > 0) emit(accountForFiles(inputs.skipped))
     const detail = describeRemovedFiles(request, corpus)
     if (detail) emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
-    const recorded = await recordSuite([...generated.cases, ...own.cases], context, emit)
+    const recorded = await recordSuite(
+      runnable.cases.map((one) => addPrevious(one, request)),
+      context,
+      emit,
+    )
     // The run is inconclusive in that case, and a suite without a success could never detect a regression.
     if (!recorded.some(hasSuccess)) return
+    const acceptsDivergence = flags.acceptDivergence || kept?.acceptsDivergence
+    if (!acceptsDivergence) rejectDivergedNodes(recorded.map(({ expectations }) => expectations))
     const { settings, profileText } = describeSettings(request, context)
     const mask = createMasker(secrets)
     const cases = recorded.map((one) => maskNotes(one, mask))
     writeSuite(
       flags.expected,
-      { settings: { ...settings, corpus: paths, skipped }, profileText, cases },
+      { settings: { ...settings, corpus: paths, skipped, acceptsDivergence }, profileText, cases },
       manifest,
     )
   }
@@ -81,7 +89,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
 
 function describeRemovedFiles(
   { manifest, flags }: CheckRequest,
-  corpus: readonly CorpusCase[],
+  corpus: readonly SuiteCase[],
 ): string | undefined {
   const current = new Set(corpus.map(({ name }) => name))
   const removed = Object.keys(manifest?.cases ?? {}).filter(
@@ -104,6 +112,7 @@ function selectStored({ flags, kept }: CheckRequest): Selection | undefined {
     cases: cases.map((one) => ({
       ...one,
       origin: 'stored',
+      isBeforeEvidenceRules: false,
       previous: readPrevious(flags.expected, one.name),
     })),
     skipped: Object.fromEntries(
@@ -153,23 +162,10 @@ async function selectGenerated(
   }
 }
 
-async function selectCorpus(
-  corpus: readonly CorpusCase[],
-  context: CheckContext,
-  { flags, kept }: CheckRequest,
-): Promise<Selection> {
-  const { cases, skipped } = await selectRunnable(corpus, context)
-  const toRecord = cases.map(({ name, id, plan }): CaseToRecord => {
-    const isUnchanged = kept?.cases[name]?.hash === hashPlan(plan)
-    return {
-      name,
-      id,
-      plan,
-      origin: 'fixed',
-      previous: isUnchanged ? readPrevious(flags.expected, name) : undefined,
-    }
-  })
-  return { cases: toRecord, skipped }
+/** An update lists what has changed since the recording of an unchanged corpus file. */
+function addPrevious(one: CaseToRecord, { flags, kept }: CheckRequest): CaseToRecord {
+  const isUnchanged = one.isUnrecorded && kept?.cases[one.name]?.hash === hashCase(one)
+  return isUnchanged ? { ...one, previous: readPrevious(flags.expected, one.name) } : one
 }
 
 function hasSuccess({ plan, expectations }: RecordedCase): boolean {
@@ -204,6 +200,7 @@ function describeSettings(
     rules: extractRules(sides.profile),
     cluster: recordCluster(sides.subject.facts),
     environment: describeEnvironment(sides),
+    hasEvidenceRules: true,
     skipped: {},
   }
   return { settings, profileText }

@@ -1,26 +1,25 @@
-import { getSecretVariableName } from '../../cases/file-secrets.js'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
-import { lookUpSecret } from '../../config/secret.js'
-import { clock } from '../../config/surroundings.js'
+import { groupBy } from '../../core/group-by.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
-import { repeatCase } from '../../execute/both-sides/repeat.js'
-import { findFirstMismatch, type Trial, tryPlan } from '../../execute/both-sides/trial.js'
+import { isTimeout } from '../../core/outcome.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
-import type { EventBody, EventOf } from '../../report/events.js'
+import type { EventBody } from '../../report/events.js'
 import { describeExternalBlame } from '../../report/findings.js'
+import type { NotRunReason } from '../../runner/cases/prepare-cases.js'
+import { hasFailedLogin, isAgreeing } from '../../runner/cases/run-case.js'
 import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
 import { runPipeline } from '../../runner/loop/run-loop.js'
 import { createFixedWorkers } from '../../runner/loop/workers.js'
-import { createNeedsChecker } from '../../runner/needs.js'
-import { findMissingCapability, findMissingSecret } from '../../runner/required-capabilities.js'
-import { findVacuousAgreement } from '../../runner/vacuous-agreement.js'
-import type { Investigation } from '../../triage/investigate/investigation.js'
+import { findMissingCapability } from '../../runner/required-capabilities.js'
+import { findUpstreamBugs } from '../../triage/upstream.js'
+import { type ExecutedCase, executeCase, judgeExecutedCase } from '../replay/files/replay-case.js'
 import {
-  buildReplayFinishedEvent,
-  type NamedCase,
-  replayCase,
-  skipKnownReads,
-} from '../replay/files/replay-case.js'
+  type LakeRun,
+  listNotRunEvents,
+  prepareReplay,
+  type ReplayCase,
+} from '../replay/files/replay-files.js'
 import type { ReplayRun } from '../replay/files/replay-run.js'
 
 export interface CorpusCaseResult {
@@ -41,91 +40,107 @@ export type CorpusFile = { readonly file: string } & (
 
 export interface CorpusCheckRun extends ReplayRun {
   readonly workers: number
+  readonly lake?: LakeRun
   readonly onResult: (result: CorpusCaseResult) => void
 }
 
+/** A case to run, or the events of a file that cannot run. */
 type QueuedCase = { readonly index: number } & (
-  | { readonly one: NamedCase }
-  | { readonly one?: undefined; readonly notRun: EventBody }
+  | { readonly one: ReplayCase }
+  | { readonly one?: undefined; readonly events: readonly EventBody[] }
 )
+
+interface WorkerResult {
+  readonly executed: ExecutedCase
+  /** Set if the case agrees. */
+  readonly events?: readonly EventBody[]
+}
 
 /**
  * The verdict policy of `corpus check`: replays every case, concurrently if that is safe. A case
- * that does not agree is rerun alone and only that result counts, so the events are the same for
- * any number of workers. Throws TargetLost and Interrupted.
+ * that does not agree is rerun alone, so the events are the same for any number of workers. Throws
+ * TargetLost and Interrupted.
  */
 export async function checkCases(files: readonly CorpusFile[], run: CorpusCheckRun): Promise<void> {
   const { opened, investigation, record } = run
   const source = (await queueCases(files, run)).values()
-  const report = (events: readonly EventBody[]): void => {
-    run.onResult(summarizeCaseEvents(events))
+  const report = ({ one }: QueuedCase, events: readonly EventBody[] = []): void => {
+    const result = summarizeCaseEvents(events)
+    if (!one?.isVariant || result.kind === 'differs') run.onResult(result)
     for (const event of events) record.emit(event)
   }
-  await runPipeline<QueuedCase, readonly EventBody[]>({
+  await runPipeline<QueuedCase, WorkerResult>({
     source,
     signal: investigation.signal,
-    run: async (next) => report(next.one ? await checkAlone(next, run) : [next.notRun]),
+    run: async (next, first) =>
+      report(next, next.one ? await checkAlone(next, first?.executed) : next.events),
     concurrency: {
       workers: createFixedWorkers(Math.min(run.workers, files.length), opened.lanes),
-      mayShare: ({ one }) => !!one && findExclusiveAccessReason(one.loaded.case.plan) === undefined,
+      mayShare: ({ one }) =>
+        one?.run === run && findExclusiveAccessReason(one.loaded.case.plan) === undefined,
       takeAlong: () => source.next().value,
-      execute: async (next, sides) => next.one && tryForAgreement(next, sides, investigation),
-      isPassing: () => true,
-      reportPassing: (_, events) => report(events),
+      execute: async (next, sides) => next.one && checkOnWorker(next, sides),
+      isPassing: ({ events }) => events !== undefined,
+      reportPassing: (next, { events }) => report(next, events),
       onRunning: ([first]) => record.within(`${first?.one?.name} and others`),
     },
   })
 }
 
-async function queueCases(files: readonly CorpusFile[], run: ReplayRun): Promise<QueuedCase[]> {
-  const { sides } = run.opened
-  const needs = files.map(({ loaded }) => loaded?.needs)
-  const unmet = await createNeedsChecker(needs, sides, run.investigation.settings.nextScope)
-  return files.map((entry, index) => {
-    const skip = (reason: NotRunReason) => ({
-      index,
-      notRun: buildCaseNotRunEvent(entry.file, index, reason),
-    })
-    if (!entry.loaded) return skip({ isLeftOut: false, line: entry.line, because: entry.because })
-    const reason = findNotRunReason(entry.loaded, sides.profile, unmet)
-    if (reason) return skip(reason)
-    return { index, one: skipKnownReads({ name: entry.file, loaded: entry.loaded }, run.known) }
+async function queueCases(
+  files: readonly CorpusFile[],
+  run: CorpusCheckRun,
+): Promise<QueuedCase[]> {
+  const named = files.flatMap(({ file, loaded }) =>
+    loaded ? { name: file, path: file, loaded } : [],
+  )
+  const prepared = groupBy(await prepareReplay(named, run, run), ({ file }) => file.name)
+  const all = files.flatMap<CorpusFile | ReplayCase>((one) => prepared.get(one.file) ?? one)
+  return all.map((one, index): QueuedCase => {
+    if ('run' in one) {
+      const reason = one.notRun ?? explainUnsupportedCase(one)
+      return reason ? { index, events: listNotRunEvents(one, index, reason) } : { index, one }
+    }
+    const { file: workload, line, because } = one as CorpusFile & NotRunReason
+    return { index, events: [{ type: 'case-not-run', workload, index, line, because }] }
   })
 }
 
-type RunnableCase = Extract<QueuedCase, { readonly one: NamedCase }>
-
-/** Returns the events of a case that agrees, or undefined if the case must be rerun alone. */
-async function tryForAgreement(
-  { one, index }: RunnableCase,
-  sides: Sides,
-  { oracles, settings, signal }: Investigation,
-): Promise<readonly EventBody[] | undefined> {
-  const startedMs = clock.nowMs()
-  const run = () => tryPlan(one.loaded.case.plan, sides, oracles, { ...settings, signal })
-  const trial = await repeatCase(one.loaded.case, run, signal)
-  if (!isRealAgreement(trial, sides)) return undefined
-  return [buildReplayFinishedEvent(trial, one, { startedMs, index, profile: sides.profile })]
+/** A case file tests a feature, so it is skipped for a server that lacks it. A script is a workload, and always runs. */
+function explainUnsupportedCase({ loaded, run, isVariant }: ReplayCase): NotRunReason | undefined {
+  const isScript = loaded.sources !== undefined || isVariant
+  const need = !isScript && findMissingCapability(loaded.case.plan, run.opened.sides.profile)
+  if (!need) return undefined
+  const because = describeMissingCapabilities([need.capability])
+  return { isLeftOut: true, line: loaded.lines?.[need.stepIndex], because }
 }
 
-function isRealAgreement(trial: Trial, sides: Sides): boolean {
-  if (findFirstMismatch(trial) || findVacuousAgreement(trial, sides)) return false
-  return trial.verdicts.some(({ verdict }) => verdict.kind === 'agree')
+type RunnableCase = Extract<QueuedCase, { readonly one: ReplayCase }>
+
+async function checkOnWorker({ one, index }: RunnableCase, sides: Sides): Promise<WorkerResult> {
+  const place = { run: one.run, index }
+  const executed = await executeCase(one, place, sides)
+  const { trial } = executed
+  // Triage needs the targets for itself.
+  if (!isAgreeing(trial) || findUpstreamBugs(trial, sides.profile).length > 0) return { executed }
+  return { executed, events: (await judgeExecutedCase(one, executed, place)).events }
 }
 
+/** A mismatch on a worker still counts if it does not recur, unless the other cases can explain it. */
 async function checkAlone(
   { one, index }: RunnableCase,
-  run: ReplayRun,
+  first: ExecutedCase | undefined,
 ): Promise<readonly EventBody[]> {
-  run.record.within(one.name)
-  const { one: judged, trial, events } = await replayCase(one, { run, index })
-  const vacuous = findFirstMismatch(trial)
-    ? undefined
-    : findVacuousAgreement(trial, run.opened.sides)
-  if (!vacuous) return events
-  const { stepIndex, because } = vacuous
-  const line = judged.loaded.lines?.[stepIndex]
-  return [buildCaseNotRunEvent(one.name, index, { line, because, isLeftOut: false })]
+  const place = { run: one.run, index }
+  one.run.record.within(one.name)
+  const alone = await executeCase(one, place)
+  const isFlaky = first && isAgreeing(alone.trial) && !wasDisturbed(first.trial)
+  return (await judgeExecutedCase(one, isFlaky ? first : alone, place)).events
+}
+
+function wasDisturbed(trial: Trial): boolean {
+  const { records } = trial.evidence.subject
+  return hasFailedLogin(trial) || records.some(({ outcomes }) => outcomes.some(isTimeout))
 }
 
 function summarizeCaseEvents(events: readonly EventBody[]): CorpusCaseResult {
@@ -148,28 +163,4 @@ function summarizeCaseEvents(events: readonly EventBody[]): CorpusCaseResult {
   const isSeen = events.some(({ type }) => type === 'mismatch-seen')
   const agrees = !isSeen && verdicts.some(({ verdict }) => verdict === 'agree')
   return { file, kind: agrees ? 'agrees' : 'undecided' }
-}
-
-type NotRunReason = Pick<EventOf<'case-not-run'>, 'isLeftOut' | 'line' | 'because'>
-
-function findNotRunReason(
-  { case: { plan }, lines, needs }: LoadedCase,
-  profile: Sides['profile'],
-  unmet: Awaited<ReturnType<typeof createNeedsChecker>>,
-): NotRunReason | undefined {
-  const secret = findMissingSecret(plan, (name) => lookUpSecret(name) !== undefined)
-  if (secret) {
-    const because = `the secret ${secret.name} is not set: export ${getSecretVariableName(secret.name)}`
-    return { isLeftOut: false, line: lines?.[secret.stepIndex], because }
-  }
-  const because = unmet(needs)
-  if (because !== undefined) return { isLeftOut: true, because }
-  const need = findMissingCapability(plan, profile)
-  if (!need) return undefined
-  const lacks = describeMissingCapabilities([need.capability])
-  return { isLeftOut: true, line: lines?.[need.stepIndex], because: lacks }
-}
-
-function buildCaseNotRunEvent(workload: string, index: number, refused: NotRunReason): EventBody {
-  return { type: 'case-not-run', workload, index, ...refused }
 }

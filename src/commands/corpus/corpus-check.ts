@@ -3,7 +3,8 @@ import { parseCount } from '../../config/duration.js'
 import { resolveSetting } from '../../config/settings.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
-import { executeReplayRun, resolveReplaySettings } from '../replay/replay-run.js'
+import { executeWithLakeClients } from '../replay/lake-clients.js'
+import { resolveReplaySettings } from '../replay/replay-run.js'
 import { describeBrokenFile } from '../shared/inputs/case-files.js'
 import type { InputCase } from '../shared/inputs/load-inputs.js'
 import type { RunOptions } from '../shared/options.js'
@@ -33,11 +34,12 @@ export async function checkCorpus(
     verb: 'corpus check',
     needsCapabilities: true,
     cases: files.map(({ file }) => file),
+    loaded: files.flatMap(({ loaded }) => loaded ?? []),
   }
   const results: CorpusCaseResult[] = []
-  const outcome = await executeReplayRun(settings, plan, (run) => {
+  const outcome = await executeWithLakeClients(settings, plan, (run, lake) => {
     if (skipped.length > 0) run.record.emit(accountForFiles(skipped))
-    return checkCases(files, { ...run, workers, onResult: (result) => results.push(result) })
+    return checkCases(files, { ...run, lake, workers, onResult: (result) => results.push(result) })
   })
   return { ...outcome, results, caseCount: files.length }
 }

@@ -10,7 +10,7 @@ import { insertFaults } from '../../generate/faults/insert-faults.js'
 import { attachesLake, insertLakeFaults } from '../../generate/faults/lake-faults.js'
 import { spreadPositions } from '../../generate/faults/positions.js'
 import { resolveScenario } from '../../generate/faults/scenarios.js'
-import type { NamedCase } from './files/replay-case.js'
+import type { NamedCase } from '../../runner/cases/prepare-cases.js'
 
 /**
  * Adds the scenarios of `--faults` to each case that has no fault steps of its own. Throws UsageError

@@ -1,9 +1,12 @@
 import { needsLakeClient } from '../../cases/import/duckdb/lake-script.js'
-import { UsageError } from '../../core/errors.js'
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
-import { addLakeClients, removeLakeClients } from '../../runner/open-targets/lake-run.js'
+import {
+  addLakeClients,
+  explainMissingClients,
+  removeLakeClients,
+} from '../../runner/open-targets/lake-run.js'
 import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
-import type { NamedCase } from './files/replay-case.js'
 import type { LakeRun } from './files/replay-files.js'
 import type { ReplayRun } from './files/replay-run.js'
 import {
@@ -19,45 +22,30 @@ import {
  */
 export async function executeWithLakeClients(
   settings: ReplaySettings,
-  plan: ReplayPlan & { readonly loaded: readonly NamedCase[] },
+  plan: ReplayPlan & { readonly loaded: readonly LoadedCase[] },
   work: (run: ReplayRun, lake?: LakeRun) => Promise<unknown>,
 ): Promise<RunOutcome> {
-  const lakes = plan.loaded.filter(({ loaded }) => needsLakeClient(loaded.case.plan)).length
+  const lakes = plan.loaded.filter((loaded) => needsLakeClient(loaded.case.plan)).length
   if (lakes === 0) return executeReplayRun(settings, plan, (run) => work(run))
-  const runWithoutClients = (because: string): Promise<RunOutcome> =>
+  const runWithoutClients = (lake: LakeRun): Promise<RunOutcome> =>
     executeReplayRun({ ...settings, specs: removeLakeClients(settings.specs) }, plan, (run) =>
-      work(run, { because }),
+      work(run, lake),
     )
-  const clients = resolveClients(settings)
-  if (!clients)
-    return runWithoutClients(
-      'it attaches a DuckLake, which these targets cannot do; pass --reference ducklake --subject ducklake:URL',
-    )
+  let clients: ReplaySettings
+  try {
+    clients = resolveReplaySettings(addLakeClients(settings.flags))
+  } catch (error) {
+    return runWithoutClients(explainMissingClients(error))
+  }
+  const explain = (error: unknown): LakeRun => {
+    if (!(error instanceof LakeUnavailable)) throw error
+    return explainMissingClients(error)
+  }
   if (lakes === plan.cases.length || settings.specs.subject.kind === 'ducklake')
     return executeReplayRun(clients, plan, (run) => work(run)).catch((error) =>
-      runWithoutClients(explainUnavailable(error)),
+      runWithoutClients(explain(error)),
     )
   return executeReplayRun(settings, plan, async (run, openOtherSides) =>
-    work(
-      run,
-      await openOtherSides(clients.specs).catch((error) => ({
-        because: explainUnavailable(error),
-      })),
-    ),
+    work(run, await openOtherSides(clients.specs).catch(explain)),
   )
-}
-
-/** Undefined if a target cannot hold a catalog, such as a Quack server. */
-function resolveClients({ flags }: ReplaySettings): ReplaySettings | undefined {
-  try {
-    return resolveReplaySettings(addLakeClients(flags))
-  } catch (error) {
-    if (error instanceof UsageError) return undefined
-    throw error
-  }
-}
-
-function explainUnavailable(error: unknown): string {
-  if (!(error instanceof LakeUnavailable)) throw error
-  return `it attaches a DuckLake, but ${error.message}; ${error.hint}`
 }

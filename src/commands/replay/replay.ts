@@ -1,10 +1,8 @@
 import { getCaseDisplayName } from '../../cases/import/load.js'
-import type { LoadedCase, LoadOptions } from '../../cases/import/loaded-case.js'
 import { isLargeFile, type StepsPart } from '../../cases/import/stream/case-stream.js'
-import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
-import { NODE_ORACLE } from '../../core/verdict.js'
+import type { NamedCase } from '../../runner/cases/prepare-cases.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import { anonymiseLoadedCase } from '../shared/inputs/anonymised.js'
@@ -14,7 +12,6 @@ import { applyOriginalTargets, requireSecrets } from '../shared/inputs/one-case.
 import type { InputOptions, RunOptions } from '../shared/options.js'
 import { addFaultsToCases } from './add-faults.js'
 import { type LargeFile, openLargeFile, type WindowOptions } from './files/large-file.js'
-import type { NamedCase } from './files/replay-case.js'
 import { type ReplayFilesOptions, replayFiles } from './files/replay-files.js'
 import { executeWithLakeClients } from './lake-clients.js'
 import { resolveReplaySettings } from './replay-run.js'
@@ -60,11 +57,13 @@ export async function replayInputs(
   // A broken file in a folder does not stop the others.
   for (const { file, error } of broken)
     if (words.includes(file) || broken.length === files.length) throw error
-  const cases = entries.flatMap(({ file, loaded }): readonly NamedCase[] =>
-    loaded
-      ? [{ name: getCaseDisplayName(file), loaded: anonymiseLoadedCase(loaded, options.anonymise) }]
-      : [],
-  )
+  const cases = entries.flatMap(({ file, loaded }): readonly NamedCase[] => {
+    if (!loaded) return []
+    // A volatile variant is read from the file again, so it would not be anonymized.
+    const path = options.anonymise === undefined ? file : undefined
+    const name = getCaseDisplayName(file)
+    return [{ name, path, loaded: anonymiseLoadedCase(loaded, options.anonymise) }]
+  })
   const large: LargeFile[] = []
   for (const file of streamed) {
     const see = ({ steps, lines }: StepsPart) => requireSecrets(file, steps, lines)
@@ -73,36 +72,14 @@ export async function replayInputs(
   for (const { name, loaded } of cases) requireSecrets(name, loaded.case.plan.steps, loaded.lines)
   const inspect = prepareInspection?.(cases, settings.specs)
   const names = [...cases, ...large].map(({ name }) => name)
-  const plan = { verb: 'replay', cases: names, loaded: cases }
+  const plan = { verb: 'replay', cases: names, loaded: cases.map(({ loaded }) => loaded) }
   return executeWithLakeClients(settings, plan, async (run, lake) => {
     for (const [at, { file, error }] of broken.entries()) {
       const about = { workload: file, index: names.length + at, isLeftOut: false }
       run.record.emit({ type: 'case-not-run', ...about, ...describeBrokenFile(file, error) })
     }
     if (skipped.length > 0) run.record.emit(accountForFiles(skipped))
-    const hasReplicas = run.investigation.oracles.some(({ name }) => name === NODE_ORACLE)
-    const variants =
-      hasReplicas && options.anonymise === undefined ? await loadVariants(entries, reading) : []
-    return replayFiles(
-      { cases: addFaultsToCases(cases, options.faults, run.opened.sides.subject), large, variants },
-      run,
-      { ...windows, inspect, lake },
-    )
+    const withFaults = addFaultsToCases(cases, options.faults, run.opened.sides.subject)
+    return replayFiles({ cases: withFaults, large }, run, { ...windows, inspect, lake, reading })
   })
-}
-
-async function loadVariants(
-  entries: readonly { readonly file: string; readonly loaded?: LoadedCase }[],
-  options: LoadOptions,
-): Promise<readonly NamedCase[]> {
-  const variants: NamedCase[] = []
-  for (const { file, loaded } of entries) {
-    const plan = loaded && (await loadVolatileVariant(file, loaded, options))
-    if (plan)
-      variants.push({
-        name: nameVolatileVariant(getCaseDisplayName(file)),
-        loaded: { case: { header: {}, plan }, found: 0, skipped: [] },
-      })
-  }
-  return variants
 }

@@ -47,6 +47,8 @@ export const checksStarted = z.object({
   isStrict: z.boolean().optional(),
   /** The user selected some cases of the suite. */
   isPartial: z.boolean().optional(),
+  /** The suite is older than the rules for the evidence of faults and mutants, so they only warn. */
+  isBeforeEvidenceRules: z.boolean().optional(),
   /** The number of cases that this process has to check, if it is fixed. */
   cases: count.optional(),
   shard: count.optional(),

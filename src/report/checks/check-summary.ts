@@ -30,6 +30,7 @@ export function summarizeChecks(events: readonly RunEvent[]) {
     source: first.source,
     isStrict: starts.some(({ isStrict }) => isStrict),
     isPartial: first.isPartial,
+    isBeforeEvidenceRules: first.isBeforeEvidenceRules,
     accepted: events.find((event) => event.type === 'failures-accepted')?.groups,
     caseCount: Math.max(
       cases.length,

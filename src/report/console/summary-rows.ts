@@ -1,10 +1,12 @@
 import { isAboutSkipping } from '../../core/compat/findings.js'
+import type { GapExtent } from '../../core/gap.js'
 import { groupBy } from '../../core/group-by.js'
 import { countSmokeChecks, isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
 import { formatCluster } from '../cluster/cluster-summary.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED, rankFindingSeverity } from '../findings.js'
 import { formatNextStep, replayLines } from '../format.js'
+import { listUncomparedResults } from '../gaps.js'
 import { formatCount, formatDuration, pluralize } from '../numbers.js'
 import { isWorkloadRun, listIdleWorkloads, omitUnconfigured } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
@@ -120,7 +122,7 @@ function countUntested(summary: RunSummary): readonly Count[] {
     ...input.groups
       .filter(({ status }) => status === 'skipped')
       .map(({ unit, count }) => ({ what: unit, count })),
-    ...(input.statements > 0 ? [] : summary.skipped),
+    ...summary.otherSkips,
   ]
   const skippedByUnit = [
     ...groupBy<{ what: string; count: number }, string>(skipped, ({ what }) => what),
@@ -130,6 +132,8 @@ function countUntested(summary: RunSummary): readonly Count[] {
       !isSmokeCheck(workload) &&
       (checks ? summary.started.workloads.includes(workload) : isWorkloadRun(summary)),
   ).length
+  const countUncompared = (extent: GapExtent): number =>
+    sumBy(listUncomparedResults(summary), (gap) => (gap.extent === extent ? gap.count : 0))
   return [
     [
       listIdleWorkloads(summary).length,
@@ -143,6 +147,9 @@ function countUntested(summary: RunSummary): readonly Count[] {
     ...skippedByUnit.map(
       ([what, same]): Count => [sumBy(same, ({ count }) => count), `skipped ${what}`],
     ),
+    [countUncompared('statement'), 'result not compared', 'results not compared'],
+    [countUncompared('column'), 'column not compared', 'columns not compared'],
+    [countUncompared('case'), 'comparison of a whole case', 'comparisons of a whole case'],
     [
       incidents.filter(({ detail }) => isAboutSkipping(detail)).length,
       'warning about skipped work',

@@ -53,6 +53,10 @@ export const caseFinished = z.object({
   skipped: listOf(counted).default([]),
   /** Statements sent as a simple query, because the endpoint does not support the planned protocol mode. */
   simplified: listOf(counted).default([]),
+  /** For a generated case: its queries and writes by kind, and whether the subject rejected any of its statements. */
+  statementKinds: listOf(
+    z.object({ kind: z.string(), planned: count, succeeded: count, hasRejections: z.boolean() }),
+  ).optional(),
   clients: listOf(counted).default([]),
   load: clientLoadSchema.optional(),
   /**

@@ -1,10 +1,19 @@
 import * as z from 'zod'
+import { GAP_EXTENTS, GAP_REASONS } from '../../core/gap.js'
 import { anomalyFields } from '../mismatch-facts.js'
 
 export const count = z.number().int().nonnegative()
 export const listOf = <T extends z.ZodType>(item: T) => z.array(item).readonly()
 export const ofCase = { workload: z.string(), index: count }
-export const counted = z.object({ what: z.string(), because: z.string(), count })
+export const counted = z.object({
+  what: z.string(),
+  because: z.string(),
+  count,
+  /** The type of a gap. Missing in older logs. */
+  reason: z.enum(GAP_REASONS).optional().catch('other'),
+  extent: z.enum(GAP_EXTENTS).optional(),
+  stepIndex: count.optional(),
+})
 
 /** A mismatch as reported by an oracle (model/verdict.ts). Its kind is any string, so that old logs can be read. */
 export const mismatchSchema = z.object({

@@ -14,9 +14,13 @@ const inputGroup = z.object({
 
 const inputFailure = z.object({ file: z.string(), line: count, sql: z.string(), error: z.string() })
 
-/** A statement that left a part of its input untested: a load or ATTACH that did not run, or one that rewriting broke. */
+/**
+ * A statement that left a part of its input untested: a load, ATTACH or definition that did not run,
+ * one that rewriting broke, a write or query that the subject rejected, or the first of a majority
+ * that failed on both sides.
+ */
 const inputGap = inputFailure.extend({
-  kind: z.enum(['load', 'attach', 'rewrite']),
+  kind: z.enum(['load', 'attach', 'definition', 'rewrite', 'rejected', 'failed']),
   /** The affected statements, including this one. */
   statements: count,
   /** It is in a sqllogictest file. */
@@ -26,6 +30,8 @@ const inputGap = inputFailure.extend({
 /** The result of everything in one replayed input. The groups of statements add up to `found`. */
 export const inputAccounted = z.object({
   type: z.literal('input-accounted'),
+  /** The name of the case. Missing in older logs. */
+  name: z.string().optional(),
   found: count,
   groups: z.array(inputGroup),
   /** The compared statements that only begin or end a transaction. */

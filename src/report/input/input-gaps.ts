@@ -1,5 +1,6 @@
 import { sumBy } from '../case-tables.js'
 import type { MissingEvidence } from '../claims.js'
+import type { RunGap } from '../gaps.js'
 import { escapeInvisible } from '../visible.js'
 import type { InputGap } from './input-event.js'
 import { formatFailure, type InputSummary } from './input-summary.js'
@@ -12,6 +13,18 @@ const WORDING: Readonly<Record<InputGap['kind'], MissingEvidence>> = {
   attach: {
     reason: 'a database was missing, because an ATTACH did not run',
     next: "attach a database that both sides can create, such as ':memory:', or a file with --subject-files",
+  },
+  definition: {
+    reason: 'an object was missing, because its CREATE did not run',
+    next: 'rewrite that statement so that both sides accept it',
+  },
+  rejected: {
+    reason: 'the server rejected a write or query that the file relies on',
+    next: 'add the feature to the server, or remove the statement',
+  },
+  failed: {
+    reason: "most of a file's statements failed on both sides",
+    next: 'create the missing objects in the file, or put -- @expect catalog above each statement that should fail',
   },
   rewrite: {
     reason: 'a statement was not tested',
@@ -27,8 +40,14 @@ export function formatGap(gap: InputGap): string {
  * A script is one workload, so any gap makes it inconclusive. Test files hold many independent
  * checks, so their gaps must affect most of the run.
  */
-export function explainInputGap({ gaps, statements }: InputSummary): MissingEvidence | undefined {
+export function listInputGaps({ gaps, statements }: InputSummary): readonly RunGap[] {
   const isMostlyUntested = sumBy(gaps, (gap) => gap.statements) * 2 > statements
-  const gap = gaps.find(({ isTest }) => !isTest || isMostlyUntested)
-  return gap && { reason: formatGap(gap), next: WORDING[gap.kind].next }
+  return gaps.map((gap) => ({
+    reason: gap.kind === 'failed' ? 'failed-on-both' : 'lost-input',
+    extent: 'case',
+    what: gap.file,
+    because: formatGap(gap),
+    count: 1,
+    ...((!gap.isTest || isMostlyUntested) && { next: WORDING[gap.kind].next }),
+  }))
 }

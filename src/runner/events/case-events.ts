@@ -1,12 +1,12 @@
-import { distinctIgnored } from '../../compare/define.js'
 import { listCatalogRejections } from '../../core/catalog-query.js'
 import type { ClientEvent } from '../../core/client.js'
 import type { ErrorClass } from '../../core/error-class.js'
+import type { Gap, GapReason } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
 import { isNotSent, isSuccess, readLeniently } from '../../core/outcome.js'
 import { type CaseId, statementAt } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
-import { mismatchesIn } from '../../core/verdict.js'
+import { listGaps, mismatchesIn } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { mergeReasons, UNSENT_STATEMENT } from '../../report/case-tables.js'
 import type { CountedReason, EventBody } from '../../report/events.js'
@@ -79,6 +79,17 @@ function describeRejections({ rejected = [], subject }: Evidence): readonly Coun
   return rejected.length > 0 ? [{ what: 'statement', because, count: rejected.length }] : []
 }
 
+/** Several oracles may report the same gap. A gap of one cell recurs in most steps, so it is listed once for the case. */
+function countGaps(gaps: readonly Gap[]): readonly CountedReason[] {
+  const placed = gaps.map((gap) => (gap.extent === 'cell' ? { ...gap, stepIndex: undefined } : gap))
+  const toKey = ({ what, because, stepIndex }: Gap): string => `${stepIndex} ${what} ${because}`
+  return [...new Map(placed.map((gap) => [toKey(gap), { ...gap, count: 1 }])).values()]
+}
+
+function addReason(reason: GapReason, all: readonly CountedReason[]): readonly CountedReason[] {
+  return all.map((one) => ({ reason, ...one }))
+}
+
 function describeFaultSteps(trial: Trial) {
   return trial.evidence.subject.faults?.map((fault) => {
     const { action, versions, damage, isRefused } = fault
@@ -111,12 +122,14 @@ export function buildCaseFinishedEvent(
     /** Whether the case may contain failing statements on purpose. */
     readonly mayFail?: boolean
     readonly skipped?: readonly CountedReason[]
+    /** What was not compared, besides the gaps of the oracles. */
+    readonly gaps?: readonly Gap[]
     readonly simplified?: readonly CountedReason[]
     readonly done?: CaseInParts['done']
     readonly hashed?: HashOptions
   },
 ): Extract<EventBody, { type: 'case-finished' }> {
-  const ignored = trial.verdicts.flatMap(({ verdict }) => distinctIgnored(verdict.ignored))
+  const gaps = [...trial.verdicts.flatMap(({ verdict }) => listGaps(verdict)), ...(more.gaps ?? [])]
   const { concurrent, subject } = trial.evidence
   const nodes = describeNodes(subject)
   const { failures, ...counts } = countParts({ trial, done: more.done ?? [] })
@@ -142,12 +155,12 @@ export function buildCaseFinishedEvent(
     elapsedMs: more.elapsedMs,
     ...(more.alone && { alone: true }),
     newFeatures: [...more.newFeatures],
-    ignored: ignored.map(({ what, because }) => ({ what, because, count: 1 })),
+    ignored: countGaps(gaps),
     skipped: [
-      ...(more.skipped ?? []),
-      ...listBlockedStatements(trial.evidence),
-      ...listCatalogRejections(trial.evidence),
-      ...describeRejections(trial.evidence),
+      ...addReason('unsupported', more.skipped ?? []),
+      ...addReason('not-sent', listBlockedStatements(trial.evidence)),
+      ...addReason('unsupported', listCatalogRejections(trial.evidence)),
+      ...addReason('permitted-rejection', describeRejections(trial.evidence)),
     ],
     ...(more.simplified?.length && { simplified: [...more.simplified] }),
     ...(concurrent && {
@@ -167,7 +180,7 @@ export function buildCaseFinishedEvent(
  * Error classes that mean the statement never ran. Others, such as a constraint violation, do show
  * how a side handles data.
  */
-const NEVER_EXECUTED: ReadonlySet<ErrorClass> = new Set([
+export const NEVER_EXECUTED: ReadonlySet<ErrorClass> = new Set([
   'parser',
   'binder',
   'catalog',

@@ -12,6 +12,7 @@ import {
   type SourceStatement,
 } from '../../core/input.js'
 import type { Step } from '../../core/plan.js'
+import { sumBy } from '../../report/case-tables.js'
 import type {
   InputAccount,
   InputFailure,
@@ -19,6 +20,7 @@ import type {
   InputGroup,
 } from '../../report/input/input-event.js'
 import { splitStatements } from '../../sql/split.js'
+import { mayChangeRows } from '../../sql/statement-classes.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { MissingSetup } from './missing-setup.js'
 import { NOT_REACHED, type StepResult, type StepResults } from './step-results.js'
@@ -37,7 +39,8 @@ export class InputLedger {
     | undefined
 
   private readonly missing = new MissingSetup()
-  private limitation: InputGap | undefined
+  /** The first statement of each kind of gap that the results show, with their number. */
+  private readonly found = new Map<InputGap['kind'], InputGap>()
 
   constructor(
     private readonly name: string,
@@ -65,7 +68,7 @@ export class InputLedger {
   private followCauses(
     sql: string,
     source: SourceStatement,
-    { status, reason, isLimitation }: StepResult,
+    { status, reason, gap, isLimitation }: StepResult,
   ): void {
     const cause = this.missing.follow(sql, source)
     if (status === 'compared') return
@@ -74,13 +77,19 @@ export class InputLedger {
       this.firstFailure ??= cause
         ? this.toFailure({ ...cause, reason: `skipped: ${cause.reason}` })
         : describe()
-    if (isLimitation) {
-      this.limitation ??= { ...describe(), kind: 'rewrite', statements: 0 }
-      this.limitation.statements += 1
-    } else if (!cause) {
+    const count = (kind: InputGap['kind']): void => {
+      const first = this.found.get(kind) ?? { ...describe(), kind, statements: 0 }
+      this.found.set(kind, { ...first, statements: first.statements + 1 })
+    }
+    const kind = statementKind(sql)
+    if (gap === 'unsupported' && isWriteOrQuery(kind)) count('rejected')
+    if (gap === 'failed-on-both' && !cause && !controlsTransaction(kind)) count('failed')
+    if (isLimitation) count('rewrite')
+    else if (!cause) {
       const setup = describeSkippedSetup(sql, reason, source)
       // A load that both sides reject leaves its table empty, too.
-      if (status === 'skipped' || setup?.kind === 'load') this.missing.add(setup)
+      if (status === 'skipped' || setup?.kind === 'load')
+        this.missing.add(setup, gap === 'unsupported')
     }
   }
 
@@ -97,11 +106,19 @@ export class InputLedger {
     const setups = this.missing.listNeeded().map(
       ([setup, count]): InputGap => ({
         ...this.toFailure(setup),
-        kind: setup.kind === 'attach' ? 'attach' : 'load',
+        kind: setup.kind,
         statements: count + 1,
       }),
     )
-    return [...setups, ...(this.limitation ? [this.limitation] : [])].map((gap) => ({
+    const sent = sumBy([...this.groups.values()], (one) =>
+      one.status === 'skipped' ? 0 : one.count,
+    )
+    // A few failures are the file's own errors. A test file states which statements must succeed.
+    const found = [...this.found.values()].filter(
+      ({ kind, statements }) =>
+        kind !== 'failed' || (!isTest && statements * 2 > sent - this.transactionControl),
+    )
+    return [...setups, ...found].map((gap) => ({
       ...gap,
       isTest,
     }))
@@ -120,6 +137,7 @@ export class InputLedger {
       this.add({ status: 'skipped', unit: 'statement', reason: NOT_REACHED, count }, [])
     return {
       type: 'input-accounted',
+      name: this.name,
       found,
       groups: [...this.groups.values()],
       transactionControl: this.transactionControl,
@@ -155,6 +173,10 @@ export class InputLedger {
     group.count += count
     if (unit === 'statement') this.statements += count
   }
+}
+
+function isWriteOrQuery(kind: string): boolean {
+  return kind === 'SELECT' || mayChangeRows(kind) || /^(?:CREATE|ALTER|DROP) TABLE$/.test(kind)
 }
 
 /** Accounts for a case that was loaded whole. A `ge1:` token has no lines, so its steps are numbered instead. */

@@ -15,8 +15,13 @@ export class MissingSetup {
   private used: SkippedSetup | undefined
   private hasQuery = false
 
-  add(setup: SkippedSetup | undefined): void {
-    if (setup && this.dependents.size < SETUPS_MAX) this.dependents.set(setup, 0)
+  /** The skipped definitions that are not PostgreSQL housekeeping: tables, and whatever the subject rejected. */
+  private readonly essential = new WeakSet<SkippedSetup>()
+
+  add(setup: SkippedSetup | undefined, isRejected = false): void {
+    if (!setup || this.dependents.size >= SETUPS_MAX) return
+    this.dependents.set(setup, 0)
+    if (isRejected || statementKind(setup.sql) === 'CREATE TABLE') this.essential.add(setup)
   }
 
   /** Follows the next statement, and returns the skipped one that it needs. */
@@ -37,10 +42,12 @@ export class MissingSetup {
     return cause
   }
 
-  /** The skipped loads and ATTACH statements that the input needed. Without queries, loading is its whole point. */
+  /** The skipped statements that the input needed. Without queries, loading is its whole point. */
   listNeeded(): readonly (readonly [setup: SkippedSetup, dependents: number])[] {
-    return [...this.dependents].filter(
-      ([{ kind }, count]) => kind !== 'definition' && (count > 0 || !this.hasQuery),
+    return [...this.dependents].filter(([setup, count]) =>
+      setup.kind === 'definition'
+        ? count > 0 && this.essential.has(setup)
+        : count > 0 || !this.hasQuery,
     )
   }
 

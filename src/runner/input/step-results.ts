@@ -1,18 +1,21 @@
 import { clipLine } from '../../core/clip.js'
+import type { GapReason } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
 import type { InputStatus } from '../../core/input.js'
 import { RESULT_TOO_LARGE } from '../../core/limits.js'
 import { isOversized } from '../../core/outcome.js'
 import type { Plan, Step } from '../../core/plan.js'
-import type { Profile } from '../../core/profile.js'
-import { findStepSkipReason } from '../../execute/both-sides/one-sided.js'
+import type { SkipReason } from '../../execute/both-sides/step-skip-reason.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../../triage/accepted/known-events.js'
+import { NEVER_EXECUTED } from '../events/case-events.js'
 
 export interface StepResult {
   readonly status: InputStatus
   readonly reason: string
+  /** Set for a skip or failure that may leave the file without its point. */
+  readonly gap?: GapReason
   /** The statement failed only because goldeneye rewrote it. */
   readonly isLimitation?: boolean
 }
@@ -31,8 +34,8 @@ export class StepResults {
     return this.results.get(step) ?? { status: 'skipped', reason: this.fallback }
   }
 
-  skip(step: Step, reason: string): void {
-    this.results.set(step, { status: 'skipped', reason })
+  skip(step: Step, reason: string, gap?: GapReason): void {
+    this.results.set(step, { status: 'skipped', reason, gap })
   }
 
   blameRewriting(step: Step): void {
@@ -52,14 +55,18 @@ export class StepResults {
     }
   }
 
-  /** Records a run, which replaces earlier results. With a profile, statements that one side lacks count as skipped. */
-  observe(evidence: Evidence, profile?: Profile): void {
-    for (const [index, step] of evidence.plan.steps.entries()) {
-      const unsupported =
-        profile && !evidence.concurrent && findStepSkipReason(evidence, index, profile)
+  /** `reasons` has the skipped steps by their index in the plan. */
+  skipAll({ steps }: Plan, reasons: Readonly<Record<number, SkipReason>>): void {
+    for (const [index, step] of steps.entries())
+      if (reasons[index] !== undefined)
+        this.skip(step, reasons[index].because, reasons[index].reason)
+  }
+
+  /** Records a run, which replaces earlier results. `sent` has the step that each record belongs to. */
+  observe(evidence: Evidence, sent: readonly (Step | undefined)[] = evidence.plan.steps): void {
+    for (const [index, step] of sent.entries()) {
       const result = classifyStep(evidence, index)
-      if (unsupported) this.skip(step, unsupported)
-      else if (result) this.results.set(step, result)
+      if (step && result) this.results.set(step, result)
     }
   }
 
@@ -83,6 +90,7 @@ function classifyStep({ reference, subject }: Evidence, index: number): StepResu
   if (!left || !right) return { status: 'compared', reason: '' }
   return {
     status: 'failed',
+    ...(NEVER_EXECUTED.has(left.errorClass) && { gap: 'failed-on-both' }),
     reason: clipLine(left.message.trim().split('\n', 1)[0] ?? '', ERROR_LENGTH_MAX),
   }
 }

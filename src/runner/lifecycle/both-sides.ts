@@ -1,10 +1,10 @@
 import type { SideSpecs } from '../../config/side-specs.js'
 import type { Case } from '../../core/case.js'
 import type { Oracle } from '../../core/verdict.js'
-import { repeatCase } from '../../execute/both-sides/repeat.js'
-import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import type { Investigation } from '../../triage/investigate/investigation.js'
+import { runCase } from '../cases/run-case.js'
 import { openRestartedSides } from '../open-targets/restarted-sides.js'
 import type { OpenedSides } from '../open-targets/sides.js'
 import { listAllOracles } from '../registry.js'
@@ -16,7 +16,7 @@ export interface BothSides {
   readonly opened: OpenedSides
   /** Settings for investigating a mismatch without reducing its case. */
   readonly investigation: Investigation
-  /** Runs a case, repeatedly if its header asks for that. `isFinal` ends the repetition, as in `repeatCase`. */
+  /** Runs a case, repeatedly if its header asks for that. `isFinal` ends the repetition, as in `runCase`. */
   tryCase(whole: Case, isFinal?: (trial: Trial) => boolean): Promise<Trial>
 }
 
@@ -61,7 +61,7 @@ export async function useBothSides<T>(
     const settings = { ...basic.settings, signal: stopsItself ? undefined : signal }
     const investigation = { ...basic, settings }
     const tryCase: BothSides['tryCase'] = (whole, isFinal) =>
-      repeatCase(whole, () => tryPlan(whole.plan, sides, oracles, settings), signal, isFinal)
+      runCase(whole, { sides, oracles, settings, signal }, isFinal)
     return await work({ opened, investigation, tryCase })
   } finally {
     await opened.close()

@@ -4,6 +4,7 @@ import { parseDuckLakeVersion, type SearchFlags } from '../../config/search-sett
 import { findBaselineRun, resolveSetting, type TargetFlags } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
 import { extractLakeCatalogTarget, type TargetSpec } from '../../config/target-spec.js'
+import { UsageError } from '../../core/errors.js'
 import type { Workload } from '../../core/workload.js'
 import { LakeUnavailable } from '../../targets/ducklake/lake-extensions.js'
 import { findPostgres } from '../../targets/postgres-server/binaries.js'
@@ -52,6 +53,18 @@ export function addLakeClientsForRun<T extends TargetFlags & SearchFlags>(flags:
 function prefixWithLakeClient(target: string): string {
   if (target === 'none' || extractLakeCatalogTarget(target) !== undefined) return target
   return target === 'duckdb' ? 'ducklake' : `ducklake:${target}`
+}
+
+/** Returns why a script that attaches a DuckLake cannot run, given the error from resolving or opening its clients. */
+export function explainMissingClients(error: unknown): { readonly because: string } {
+  if (error instanceof LakeUnavailable)
+    return { because: `it attaches a DuckLake, but ${error.message}; ${error.hint}` }
+  // A Quack server, for example, cannot hold a catalog.
+  if (!(error instanceof UsageError)) throw error
+  return {
+    because:
+      'it attaches a DuckLake, which these targets cannot do; pass --reference ducklake --subject ducklake:URL',
+  }
 }
 
 export type LakeRunSides = Awaited<ReturnType<typeof openSidesForRun>>

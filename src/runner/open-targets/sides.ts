@@ -5,6 +5,7 @@ import { getLoginTarget } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { isExternalServer, type TargetSpec } from '../../config/target-spec.js'
+import type { InternalLoss } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
 import type { ServerLog } from '../../core/server-report.js'
 import { IN_PROCESS, type Target } from '../../core/target.js'
@@ -18,6 +19,7 @@ import { isStandalone } from '../../execute/both-sides/reference-crash.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { Claim } from '../../report/events.js'
 import { buildMutantClaims } from '../../report/run-claims.js'
+import { findLostOutcome } from '../../execute/ends-connection.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/rules.js'
@@ -38,6 +40,8 @@ export interface OpenedSides {
   readonly endpoints?: OpenedSide['endpoints']
   /** Runs the `--restart` command if the subject needs it. */
   readonly restart?: RetryPolicy['restart']
+  /** Returns the first connection that the subject lost outside a case's steps since the last call. */
+  readonly takeInternalLoss?: () => InternalLoss | undefined
   readonly perturbed: () => Promise<readonly ReferenceVariant[]>
   readonly disturbances: () => number
   readonly secrets: readonly string[]
@@ -70,7 +74,13 @@ export async function openSides(
     const { awaitEndpoints } = await import('./await-endpoints.js')
     await awaitEndpoints(specs, care.over)
   }
-  const opener = new Opener(specs, onIncident, care)
+  const losses: InternalLoss[] = []
+  const onUnanswered: SidesCallbacks['onUnanswered'] = (asked) => {
+    const outcome = findLostOutcome({ outcomes: [asked.outcome] })
+    if (outcome && losses.length === 0) losses.push({ ...asked, outcome })
+    care.onUnanswered?.(asked)
+  }
+  const opener = new Opener(specs, onIncident, { ...care, onUnanswered })
   try {
     const { left, right } = await opener.openBoth()
     const [reference, subject] = [left.target, right.target]
@@ -95,6 +105,8 @@ export async function openSides(
     acted.clear()
     const server = getLoginTarget(specs.subject)
     const mutants = ('mutant' in server && server.mutant?.split('+')) || []
+    // A probe that lost its connection belongs to no case.
+    losses.pop()
     return {
       sides,
       baseline:
@@ -117,6 +129,7 @@ export async function openSides(
           lanes.push(opener.openAgain({ left, right }, sides.profile, lanes.length + 1))
         return Promise.all(lanes.slice(0, count))
       },
+      takeInternalLoss: () => losses.pop(),
       perturbed: () => opener.perturbedReferences(),
       disturbances: () => opener.disturbances,
       secrets: opener.secrets,

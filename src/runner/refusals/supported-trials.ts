@@ -2,21 +2,20 @@ import { findCatalogRejection } from '../../core/catalog-query.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
 import { usesSecondLogin } from '../../core/tenants.js'
-import type { Oracle } from '../../core/verdict.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
 import { hasCrashed } from '../../execute/both-sides/reference-crash.js'
 import {
   judgeWithOracles,
   listFirstOracleMismatches,
   type Trial,
-  tryPlan,
 } from '../../execute/both-sides/trial.js'
-import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { unanswered } from '../../triage/unanswered.js'
+import { type CaseContext, runCase } from '../cases/run-case.js'
 import { restrictEvidence } from '../restrict-evidence.js'
 import { Learner, type UnsupportedStep } from './learner.js'
 import type { Refusals } from './refusals.js'
@@ -35,11 +34,8 @@ export interface RerunBudget {
 
 const UNLIMITED: RerunBudget = { hasTime: () => true, charge: (work) => work() }
 
-export interface TrialContext {
+export interface TrialContext extends CaseContext {
   readonly reruns?: RerunBudget
-  readonly sides: Sides
-  readonly oracles: readonly Oracle[]
-  readonly settings: TrialSettings
   /**
    * The endpoint's unsupported features. Undefined if the profile is complete, so that any other
    * rejection is a finding.
@@ -47,8 +43,6 @@ export interface TrialContext {
   readonly refusals: Refusals | undefined
   /** DuckDB's grammar, which is needed to remove columns from a case. */
   readonly grammar?: () => Promise<Grammar | undefined>
-  /** Repeats an action that failed because a target was lost, once the target is reachable again. */
-  readonly untilReached: <T>(act: () => Promise<T>) => Promise<T>
 }
 
 /** A trial of the part of a plan that the endpoint supports, and the changes that were needed. */
@@ -159,7 +153,7 @@ export class SupportedTrials {
   }
 
   private async probe(plan: Plan): Promise<Evidence> {
-    const { sides, settings, untilReached } = this.running
+    const { sides, settings, signal } = this.running
     const quiet = {
       ...settings,
       onLost: undefined,
@@ -167,12 +161,12 @@ export class SupportedTrials {
       watches: undefined,
       repeatsReference: false,
     }
-    return (await untilReached(() => tryPlan(plan, sides, [], quiet))).evidence
+    const context = { sides, signal, oracles: [], settings: quiet }
+    return (await runCase({ header: {}, plan }, context)).evidence
   }
 
   private tryOnce(plan: Plan): Promise<Trial> {
-    const { sides, oracles, settings, untilReached } = this.running
-    return untilReached(() => tryPlan(plan, sides, oracles, settings))
+    return runCase({ header: {}, plan }, this.running)
   }
 
   /** Executes the plan on the reference to learn the types of its results, which only the reference knows. */

@@ -88,6 +88,7 @@ export function buildKnownMatchedEvent(
 
 export function describeKnownSkips(notSent: readonly StatementsNotSent[]) {
   return notSent.map(({ known, count }) => ({
+    reason: 'known' as const,
     what: 'statement',
     because: `it is the known difference ${known.name} (${known.known.issue})`,
     count,

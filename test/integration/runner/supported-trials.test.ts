@@ -40,7 +40,7 @@ function createRunner(lie: Lie, profile = generic) {
     settings: two.settings,
     refusals: profile.isComplete ? undefined : new Refusals(),
     grammar: duckdbGrammar,
-    untilReached: (act) => act(),
+    signal: new AbortController().signal,
   })
   const run = async (sql: string) => {
     sent.length = 0
@@ -299,7 +299,7 @@ test('without a reference, an expected failure is not a rejection', async () => 
     oracles: [],
     settings: two.settings,
     refusals,
-    untilReached: (act) => act(),
+    signal: new AbortController().signal,
   })
   const meant = parseCase('-- @expect parser\nSELEC 1;\nSELECT 1;\n', 'x.sql').plan
   expect((await trials.run(meant)).refused).toEqual([])

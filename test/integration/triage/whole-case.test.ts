@@ -3,9 +3,9 @@ import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { statementsOf } from '../../../src/core/plan.js'
-import { trySupportedStatements } from '../../../src/execute/both-sides/one-sided.js'
 import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
+import { runFile } from '../../../src/runner/cases/run-file.js'
 import { countParts } from '../../../src/runner/events/case-events.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
@@ -139,10 +139,10 @@ test('statements that only one side supports are skipped, and the rest is rerun 
   const accepts: Lie = (sql) =>
     /^SET/.test(sql) ? { kind: 'done', affected: undefined } : undefined
   const sides = sidesWith(together(accepts, refuses(/^COMMENT/, '0A000')))
-  const run = (steps: typeof plan) => tryPlan(steps, sides, oracles, investigation.settings)
-  const { trial, kept, leftOut } = await trySupportedStatements(plan, sides, run)
-  expect(kept).toEqual([0, 3])
-  expect(leftOut.map(({ because }) => because)).toEqual([
+  const loaded = { case: { header: {}, plan }, found: 4, skipped: [] }
+  const { trial, skipped } = await runFile(loaded, { ...investigation, sides, oracles })
+  expect(Object.keys(skipped)).toEqual(['1', '2'])
+  expect(Object.values(skipped).map(({ because }) => because)).toEqual([
     'the subject supports it and DuckDB does not: the setting lock_timeout',
     expect.stringContaining('the subject does not support it'),
   ])

@@ -1,12 +1,14 @@
 import { clipLine } from '../../../core/clip.js'
+import { buildGap, type Gap } from '../../../core/gap.js'
 import { groupBy } from '../../../core/group-by.js'
 import { statementAt } from '../../../core/plan.js'
+import { isDataMismatch } from '../../../core/severity.js'
 import { CHANGE_KINDS, type CheckChange } from '../../../report/checks/check-events.js'
 import type { EventBody } from '../../../report/events.js'
-import { type CheckLocation, formatCheckId, parseStepIndex } from './check-result.js'
+import { type CheckLocation, formatCheckId, getAspect, parseStepIndex } from './check-result.js'
 import type { Change } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
-import { describeFailure } from './expectation.js'
+import { describeFailure, type Expectations } from './expectation.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
 /** Maximum number of checks of each kind that a case's event lists. The counts are always complete. */
@@ -15,6 +17,23 @@ const SQL_LENGTH_MAX = 200
 
 type CheckedResults = Omit<CaseVerdict, 'run'> & {
   readonly run: Pick<CaseVerdict['run'], 'results'>
+}
+
+/** If a recorded wrong result varies between runs, nothing shows whether today's is still the same bug. */
+export function listRecordedGaps(expectations: Expectations, { run }: CheckedResults): Gap[] {
+  return [...expectations].flatMap(([id, expectation]) => {
+    const { status, digest, name, parts } = expectation
+    const failure = run.results.get(id)?.failure
+    const isVarying = (status === 'fail' || status === 'unstable') && digest === undefined
+    if (!failure || !isVarying || !isDataMismatch(failure.mismatch.mismatch)) return []
+    const columns = parts
+      ? [...parts].flatMap(([column, hash]) => (hash ? [] : `${name} ${column}`))
+      : [name]
+    const extent = parts || getAspect(expectation) === 'value' ? 'column' : 'statement'
+    const because = 'its recorded wrong result varies between runs'
+    const stepIndex = parseStepIndex(expectation)
+    return columns.map((what) => ({ ...buildGap('known', extent, what, because), stepIndex }))
+  })
 }
 
 /** The event from which the exit code is computed. */

@@ -9,7 +9,7 @@ import {
   rerunUntil,
 } from '../../../triage/confirmation-rule.js'
 import { formatCheckId, isFatal } from './check-result.js'
-import { type Change, isRegression } from './compare.js'
+import { type Change, compareResults, isRegression } from './compare.js'
 import { type CaseVerdict, compareRun } from './compare-run.js'
 import type { Expectations } from './expectation.js'
 import { Instability } from './instability.js'
@@ -20,6 +20,7 @@ import { markVaryingResults } from './varying-results.js'
 
 export interface ExpectedCase {
   readonly plan: Plan
+  readonly repeat?: number
   readonly expectations: Expectations
   readonly instability: Instability
 }
@@ -29,11 +30,15 @@ export interface ExpectedCase {
  * hangs stay cheap. A slow machine can exceed those, so a new hang needs the full timeout.
  */
 export async function runOnSubject(
-  { plan, expectations }: Omit<ExpectedCase, 'instability'>,
+  { plan, repeat, expectations }: Omit<ExpectedCase, 'instability'>,
   context: CheckContext,
 ): Promise<CheckedRun> {
-  if (plan.clients) return runChecks(plan, withFullTimeout(context))
-  const run = await runChecks(plan, context)
+  // A case with `@repeat` runs until it regresses. A recorded hang is too slow to repeat.
+  const isFinal = ({ results, trial }: CheckedRun): boolean =>
+    compareResults(expectations, results).some(isRegression) ||
+    trial.evidence.subject.records.some(({ outcomes }) => outcomes.some(isTimeout))
+  if (plan.clients) return runChecks(plan, withFullTimeout(context), { repeat, isFinal })
+  const run = await runChecks(plan, context, { repeat, isFinal })
   const timeoutNs = BigInt(context.settings.timeoutMs) * 1_000_000n
   const isCutEarly = run.trial.evidence.subject.records.some(
     ({ outcomes, stepIndex, invokedNs, completedNs }) =>
@@ -42,10 +47,10 @@ export async function runOnSubject(
       expectations.get(`step ${stepIndex + 1} no-hang`)?.status !== 'fail' &&
       run.results.has(`step ${stepIndex + 1} no-hang`),
   )
-  return isCutEarly ? runChecks(plan, withFullTimeout(context)) : run
+  return isCutEarly ? runChecks(plan, withFullTimeout(context), { repeat, isFinal }) : run
 }
 
-function withFullTimeout(context: CheckContext): CheckContext {
+export function withFullTimeout(context: CheckContext): CheckContext {
   return { ...context, settings: { ...context.settings, isTimeoutFixed: true } }
 }
 

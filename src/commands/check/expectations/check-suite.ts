@@ -1,9 +1,12 @@
 import { isUsableReference } from '../../../core/history.js'
-import { hasFailedLogin } from '../../../execute/both-sides/retry-login.js'
+import { findLostOutcome } from '../../../execute/ends-connection.js'
 import type { EventBody } from '../../../report/events.js'
+import { hasFailedLogin } from '../../../runner/cases/run-case.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { judgeCase, runOnSubject } from './check-case.js'
 import { isRegression } from './compare.js'
+import { listFileEvents } from './file-evidence.js'
+import { keepUnchangedSteps, runUnrecordedFile } from './first-run.js'
 import { Instability } from './instability.js'
 import { RegressionLog } from './regression-log.js'
 import type { CheckContext, CheckedRun } from './run-checks.js'
@@ -29,27 +32,36 @@ export async function checkSuite(
   emit: (event: EventBody) => void,
 ): Promise<void> {
   const instability = Instability.of(...all.map(({ expectations }) => expectations))
-  const log = new RegressionLog(context, emit)
+  const logs = new Map([[context, new RegressionLog(context, emit)]])
+  for (const { lake } of selected)
+    if (lake && !logs.has(lake)) logs.set(lake, new RegressionLog(lake, emit))
   let [hungCases, checked] = [0, 0]
+  let [mayBeDown, lastName] = [true, '']
   const queue = [...selected]
   const end = await runPipeline({
     source: queue.entries(),
     signal: context.signal,
     findLimit: () => {
-      if (bail && log.groupCount > 0) return 'the check stopped at its first regression (--bail)'
+      if (bail && [...logs.values()].some((log) => log.groupCount > 0))
+        return 'the check stopped at its first regression (--bail)'
       return hungCases < HUNG_CASES_MAX
         ? undefined
         : `the check stopped early, because ${hungCases} cases have new hangs`
     },
-    run: async ([at, recorded]) => {
-      context.tell?.(`${checked + 1} of ${selected.length}: ${recorded.name}`)
+    run: async ([at, given]) => {
+      context.tell?.(`${checked + 1} of ${selected.length}: ${given.name}`)
       const startedMs = context.nowMs()
-      const run = await runOnSubject(recorded, context)
+      const on = warnOfLossesInOlderCase(given, given.lake ?? context, emit)
+      const { one: recorded, run } = await runFirstTime(given, on)
       // The state that makes the login fail can outlast the retries, so the case gets a last try at the end.
-      if (at < selected.length && hasFailedLogin(run.trial)) return void queue.push(recorded)
-      const verdict = await judgeCase(run, { ...recorded, instability }, context)
-      log.add(recorded, verdict, { elapsedMs: context.nowMs() - startedMs })
+      if (at < selected.length && hasFailedLogin(run.trial)) return void queue.push(given)
+      const verdict = await judgeCase(run, { ...recorded, instability }, on)
+      const elapsedMs = context.nowMs() - startedMs
+      logs.get(given.lake ?? context)?.add(recorded, verdict, { elapsedMs })
+      for (const event of await listFileEvents(recorded, verdict.run.trial, on)) emit(event)
       if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
+      mayBeDown = hasLostConnection(verdict.run) || recorded.isBeforeEvidenceRules === true
+      lastName = recorded.name
       checked += 1
       if (
         verdict.changes.some(
@@ -58,7 +70,11 @@ export async function checkSuite(
       )
         hungCases += 1
     },
-    finish: async () => void (await log.triage(suiteFlags)),
+    finish: async (cut) => {
+      if (!cut && !mayBeDown && (await context.isSubjectDown?.()))
+        emit({ type: 'subject-died', reason: `it went down after the last case, ${lastName}` })
+      for (const log of logs.values()) await log.triage(suiteFlags)
+    },
   })
   if (end.kind === 'budget' && checked < selected.length)
     emit({
@@ -67,6 +83,40 @@ export async function checkSuite(
       target: context.sides.subject.facts.name,
       detail: end.reason,
     })
+}
+
+async function runFirstTime(
+  given: RecordedCase,
+  context: CheckContext,
+): Promise<{ readonly one: RecordedCase; readonly run: CheckedRun }> {
+  if (!given.isUnrecorded || !given.file)
+    return { one: given, run: await runOnSubject(given, context) }
+  const { one, run } = await runUnrecordedFile(given, given.file, context)
+  return {
+    one: one.old ? { ...one, expectations: keepUnchangedSteps(one.old, one.plan) } : one,
+    run,
+  }
+}
+
+/** An older recording ignored connections that were lost outside a case's steps, so it cannot tell whether a loss is new. */
+function warnOfLossesInOlderCase(
+  { isBeforeEvidenceRules, name: target }: RecordedCase,
+  context: CheckContext,
+  emit: (event: EventBody) => void,
+): CheckContext {
+  if (!isBeforeEvidenceRules) return context
+  const detail =
+    "the server closed a connection or went down outside the case's steps; after the next --update, a new outage fails the job"
+  const takeInternalLoss = (): undefined => {
+    if (context.takeInternalLoss?.()) emit({ type: 'incident', kind: 'other', target, detail })
+  }
+  return { ...context, takeInternalLoss }
+}
+
+function hasLostConnection({ trial: { evidence } }: CheckedRun): boolean {
+  return (
+    evidence.subject.internalLoss !== undefined || evidence.subject.records.some(findLostOutcome)
+  )
 }
 
 /** A file in which nothing could be checked has not passed. */

@@ -1,10 +1,11 @@
 import type { Assertion } from '../../../core/assertion.js'
 import { getAnomalyName } from '../../../core/compat/mismatches.js'
-import type { Evidence } from '../../../core/history.js'
+import type { Evidence, InternalLoss } from '../../../core/history.js'
 import type { Profile } from '../../../core/profile.js'
 import { isNewInternalError } from '../../../core/severity.js'
 import { type Mismatch, mismatchesIn } from '../../../core/verdict.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
+import { statementKind } from '../../../sql/statement-kind.js'
 import { buildDifferencePattern } from '../../../triage/identity/difference-pattern.js'
 import {
   type CheckResult,
@@ -43,7 +44,28 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
       if (!results.has(id))
         results.set(id, { section, name, oracle: judged.oracle.name, stepIndex, sqlstate, failure })
     }
+  const loss = evidence.subject.internalLoss
+  if (loss) results.set(formatCheckId(CLEANUP), toCleanupResult(loss))
   return results
+}
+
+/** This check is listed only if it fails. */
+const CLEANUP = { section: 'state', name: 'no-crash' } as const
+
+function toCleanupResult({ statements, outcome }: InternalLoss): CheckResult {
+  const kind = statementKind(statements.at(-1)?.sql ?? '')
+  const when = outcome.isSent === false ? 'before' : 'during'
+  const mismatch: Mismatch = {
+    kind: 'mismatch',
+    mismatch: 'crash',
+    stepIndex: undefined,
+    summary: `the server closed the connection or went down outside the case's steps, ${when} goldeneye's own ${kind}`,
+    reference: 'a response',
+    subject: 'none',
+    ignored: [],
+  }
+  const failure = { mismatch, all: [mismatch], observed: 'crash', symptoms: ['internal-loss'] }
+  return { ...CLEANUP, oracle: 'differential', failure }
 }
 
 function placeAssertions(

@@ -2,33 +2,32 @@ import { Interrupted } from '../../../core/errors.js'
 import type { Evidence } from '../../../core/history.js'
 import { endsSession } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
-import { retryFailedLogin } from '../../../execute/both-sides/retry-login.js'
-import { retryAfterTargetLoss } from '../../../execute/both-sides/until-reached.js'
-import type { EventBody } from '../../../report/events.js'
+import type { CountedReason, EventBody } from '../../../report/events.js'
 import { buildCaseFinishedEvent } from '../../../runner/events/case-events.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { Refusals } from '../../../runner/refusals/refusals.js'
-import { type SupportedTrial, SupportedTrials } from '../../../runner/refusals/supported-trials.js'
-import { buildRestOfCase } from '../../../triage/rest-of-case.js'
+import { SupportedTrials } from '../../../runner/refusals/supported-trials.js'
+import { buildRestOfCase, FILE_PARTS_MAX } from '../../../triage/rest-of-case.js'
 import { AcceptedFailures } from './accepted-failures.js'
 import { describeCheckedCase } from './case-event.js'
 import { formatCheckId } from './check-result.js'
-import { checkTrial } from './check-trial.js'
 import { compareResults } from './compare.js'
 import type { Expectations } from './expectation.js'
+import { listFileEvents } from './file-evidence.js'
+import { runUnrecordedFile } from './first-run.js'
 import { CaseRecorder } from './record-case.js'
-import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
+import { type CheckContext, type CheckedRun, runChecks, toCheckedRun } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
 
 export interface CaseToRecord extends SuiteCase {
-  /** `generated`: the statements that the server does not support are removed first. `stored`: the case is already in the suite. */
+  /** `generated`: the statements that the server does not support are removed first. `fixed`: so are those of a corpus file. `stored`: the case is already in the suite. */
   readonly origin: 'generated' | 'fixed' | 'stored'
   /** The expectations that this recording replaces. */
   readonly previous?: Expectations
 }
 
-/** Maximum number of continuations of a case whose session dies. */
-const CONTINUATIONS_MAX = 2
+/** Maximum number of continuations of a generated case whose session dies. */
+const GENERATED_CONTINUATIONS_MAX = 2
 /** Added to the index of a case for each continuation, so that reports can tell them apart. */
 const CONTINUATION_INDEX_STEP = 100_000
 
@@ -64,7 +63,7 @@ export async function recordSuite(
     'repeating unstable checks',
     context,
     async ({ recorder, previous, ...source }) => {
-      const expectations = await recorder.finish(runs)
+      const expectations = await recorder.finish(Math.max(runs, source.repeat ?? 1))
       const [results = new Map()] = recorder.results
       const changes = (previous ? compareResults(previous, results) : []).filter(
         (change) =>
@@ -110,44 +109,61 @@ async function startCase(
   emit: Emit,
 ): Promise<StartedCase[]> {
   const parts: StartedCase[] = []
-  let next: Plan | undefined = source.plan
-  for (let part = 0; next && part <= CONTINUATIONS_MAX; part += 1) {
+  const on = source.lake ?? context
+  const continuationsMax = source.file ? FILE_PARTS_MAX : GENERATED_CONTINUATIONS_MAX
+  let next: Omit<CaseToRecord, 'origin'> | undefined = source
+  for (let part = 1; next; part += 1) {
     const startedMs = context.nowMs()
-    const planned: Plan = next
-    const adapted: SupportedTrial | undefined =
-      origin === 'generated'
-        ? await retryFailedLogin(() => context.supported.run(planned), context.onLoginRetry)
-        : undefined
-    const run: CheckedRun = adapted
-      ? { trial: adapted.trial, results: checkTrial(adapted.trial, context.sides.profile) }
-      : await runChecks(next, context)
-    const plan = adapted ? getExecutedPlan(run.trial.evidence) : next
-    const recorder = new CaseRecorder(plan, context)
+    const supported = origin === 'generated' ? context.supported : undefined
+    const { one, run, skipped }: FirstRun = await runFirstTime(next, on, supported)
+    const { id } = one
+    const recorder = new CaseRecorder(one.plan, on)
     await recorder.add(run)
-    const name = part === 0 ? source.name : `${source.name}-part${part + 1}`
-    const id = { ...source.id, index: source.id.index + part * CONTINUATION_INDEX_STEP }
-    parts.push({ name, id, plan, recorder, previous: part === 0 ? source.previous : undefined })
+    parts.push({ ...one, recorder })
     const elapsedMs = context.nowMs() - startedMs
     emit(
       buildCaseFinishedEvent(id, run.trial, {
         elapsedMs,
         newFeatures: [],
         mayFail: true,
-        skipped: adapted?.refused,
+        skipped,
       }),
     )
-    next = origin === 'stored' ? undefined : findContinuation(run.trial.evidence)
+    for (const event of await listFileEvents(one, run.trial, on)) emit(event)
+    const isLast = origin === 'stored' || part > continuationsMax
+    const plan: Plan | undefined = isLast ? undefined : findContinuation(run.trial.evidence)
+    next = plan && {
+      ...{ plan, repeat: source.repeat, lake: source.lake },
+      name: `${source.name}-part${part + 1}`,
+      id: { ...source.id, index: source.id.index + part * CONTINUATION_INDEX_STEP },
+    }
   }
   return parts
 }
 
+interface FirstRun {
+  readonly one: Omit<CaseToRecord, 'origin'>
+  readonly run: CheckedRun
+  readonly skipped?: readonly CountedReason[]
+}
+
+async function runFirstTime(
+  one: FirstRun['one'],
+  context: CheckContext,
+  supported: SupportedTrials | undefined,
+): Promise<FirstRun> {
+  if (one.isUnrecorded && one.file) return runUnrecordedFile(one, one.file, context)
+  if (!supported) return { one, run: await runChecks(one.plan, context) }
+  const { trial, refused } = await supported.run(one.plan)
+  const plan = getExecutedPlan(trial.evidence)
+  return { one: { ...one, plan }, run: toCheckedRun(trial, context), skipped: refused }
+}
+
 export function createSupportedTrials(context: CheckContext): SupportedTrials {
-  const { sides, signal } = context
-  const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
+  const { isComplete, refused } = context.sides.profile
   return new SupportedTrials({
     ...context,
-    refusals,
-    untilReached: (act) => retryAfterTargetLoss(sides, signal, act),
+    refusals: isComplete ? undefined : new Refusals(refused),
   })
 }
 

@@ -11,7 +11,7 @@ import { focusOracle, includeConsequences } from '../../../triage/focus-oracle.j
 import { buildDifferenceKey } from '../../../triage/identity/difference-key.js'
 import type { WaitingDifference } from '../../../triage/queue.js'
 import { unanswered } from '../../../triage/unanswered.js'
-import { describeCheckedCase } from './case-event.js'
+import { describeCheckedCase, listRecordedGaps } from './case-event.js'
 import { formatCheckId } from './check-result.js'
 import { isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -56,6 +56,7 @@ export class RegressionLog {
         newFeatures: [],
         mayFail: true,
         hashed,
+        gaps: listRecordedGaps(recorded.expectations, verdict),
         ...details,
       }),
     )

@@ -1,32 +1,22 @@
 import type { Plan } from '../../../core/plan.js'
 import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
 import { executeWithRejections } from '../../../execute/both-sides/permitted-rejections.js'
-import { retryFailedLogin } from '../../../execute/both-sides/retry-login.js'
-import { judgeWithOracles, type Trial, tryPlan } from '../../../execute/both-sides/trial.js'
-import type { Sides } from '../../../execute/both-sides/trial-settings.js'
+import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.js'
 import { retryAfterTargetLoss } from '../../../execute/both-sides/until-reached.js'
+import { type CaseContext, runCase } from '../../../runner/cases/run-case.js'
 import { judgeDeterministicResults } from '../../../triage/attribution/reference-stability.js'
 import type { Investigation } from '../../../triage/investigate/investigation.js'
 import type { CheckResults } from './check-result.js'
 import { checkTrial } from './check-trial.js'
 
 export interface CheckContext
-  extends Pick<
-    Investigation,
-    | 'settings'
-    | 'oracles'
-    | 'signal'
-    | 'perturbed'
-    | 'nowMs'
-    | 'grammar'
-    | 'reduceBudgetMs'
-    | 'tell'
-  > {
-  readonly sides: Sides
+  extends CaseContext,
+    Pick<Investigation, 'perturbed' | 'nowMs' | 'grammar' | 'reduceBudgetMs' | 'tell'> {
+  /** Returns the same context with DuckLake clients as its sides. Unset if these sides are clients. */
+  readonly openLake?: () => Promise<CheckContext | { readonly because: string }>
+  readonly isSubjectDown?: () => Promise<boolean>
   /** Set if the server has moved to another DuckDB version. Resolves to undefined if that version is unavailable. */
   readonly openNewVersion?: () => Promise<CheckContext | undefined>
-  /** Called when an attempt is discarded because a login failed. */
-  readonly onLoginRetry?: () => void
 }
 
 /** One finished execution of a case. */
@@ -38,16 +28,14 @@ export interface CheckedRun {
 /** Throws TargetLost or Interrupted, so a run that was cut short never has results. */
 export async function runChecks(
   plan: Plan,
-  { sides, oracles, settings, signal, onLoginRetry }: CheckContext,
+  context: CheckContext,
+  { repeat, isFinal }: { repeat?: number; isFinal?: (run: CheckedRun) => boolean } = {},
 ): Promise<CheckedRun> {
-  const { trial } = await retryFailedLogin(
-    async () => ({
-      trial: await retryAfterTargetLoss(sides, signal, () =>
-        tryPlan(plan, sides, oracles, settings),
-      ),
-    }),
-    onLoginRetry,
-  )
+  const isLast = isFinal && ((trial: Trial) => isFinal(toCheckedRun(trial, context)))
+  return toCheckedRun(await runCase({ header: { repeat }, plan }, context, isLast), context)
+}
+
+export function toCheckedRun(trial: Trial, { sides }: CheckContext): CheckedRun {
   return { trial, results: checkTrial(trial, sides.profile) }
 }
 

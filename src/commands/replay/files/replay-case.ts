@@ -1,29 +1,25 @@
 import type { LoadedCase } from '../../../cases/import/loaded-case.js'
 import { clock } from '../../../config/surroundings.js'
 import type { SourcePlace } from '../../../core/input.js'
-import type { CaseId, Plan, Step } from '../../../core/plan.js'
-import type { Profile } from '../../../core/profile.js'
+import type { CaseId, Step } from '../../../core/plan.js'
 import { isCutShort } from '../../../execute/both-sides/cut-short.js'
-import { type SharedTrial, trySupportedStatements } from '../../../execute/both-sides/one-sided.js'
-import { repeatCase } from '../../../execute/both-sides/repeat.js'
 import {
   findFirstMismatch,
-  type JudgedMismatch,
   judgeWithOracles,
   type Trial,
   tryPlan,
 } from '../../../execute/both-sides/trial.js'
 import type { TrialSettings } from '../../../execute/both-sides/trial-settings.js'
-import type { EventBody } from '../../../report/events.js'
+import { mergeReasons } from '../../../report/case-tables.js'
+import type { CountedReason, EventBody } from '../../../report/events.js'
 import { formatMismatchKind } from '../../../report/format.js'
 import { summarizeInput } from '../../../report/input/input-summary.js'
+import { accountForFile } from '../../../runner/cases/account-for-file.js'
+import type { NamedCase, PreparedCase } from '../../../runner/cases/prepare-cases.js'
+import { runFile } from '../../../runner/cases/run-file.js'
 import { buildCaseFinishedEvent, countParts } from '../../../runner/events/case-events.js'
 import { listLossIncidents } from '../../../runner/events/indeterminate-events.js'
-import { accountForCase } from '../../../runner/input/input-ledger.js'
-import { markRewriteFailures } from '../../../runner/input/rewrite-failures.js'
 import { StepResults } from '../../../runner/input/step-results.js'
-import { findBrokenExpectation, findOversizedResult } from '../../../runner/vacuous-agreement.js'
-import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
 import {
   buildKnownMatchedEvent,
   describeKnownSkips,
@@ -36,22 +32,12 @@ import { unanswered } from '../../../triage/unanswered.js'
 import { findUpstreamBugs } from '../../../triage/upstream.js'
 import { triageCase } from '../../../triage/whole-case.js'
 import type { PlanWithoutKnown } from '../../upgrade/changes/all-changes.js'
-import type { ReplayRun } from './replay-run.js'
-
-export interface NamedCase {
-  readonly name: string
-  readonly loaded: LoadedCase
-  /** The case as it was read, if steps were removed since. */
-  readonly original?: LoadedCase
-}
+import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 
 export interface ReplayCaseOptions {
   readonly run: ReplayRun
   readonly index: number
-  /**
-   * Whether the user named this case. If so, the report says whether it is fixed, and whether most
-   * of its statements failed.
-   */
+  /** Whether the user named this case. If so, the report says whether it is fixed. */
   readonly isNamed?: boolean
   /** Runs the case only once, because the user steps through it or keeps its tables. */
   readonly isOnce?: boolean
@@ -60,51 +46,96 @@ export interface ReplayCaseOptions {
   readonly behindAccepted?: (trial: Trial) => Promise<PlanWithoutKnown>
 }
 
-/** Runs one case on both sides and triages its mismatches. Throws TargetLost and Interrupted. */
-export async function replayCase(whole: NamedCase, place: ReplayCaseOptions) {
+/** A case that has run, but is not triaged yet. */
+export interface ExecutedCase {
+  /** The case without the statements that were skipped. */
+  readonly one: NamedCase
+  readonly trial: Trial
+  readonly results: StepResults
+  readonly elapsedMs: number
+}
+
+/** Runs one case on both sides. Throws TargetLost and Interrupted. */
+export async function executeCase(
+  whole: PreparedCase,
+  { run, watches, isOnce }: ReplayCaseOptions,
+  sides = run.opened.sides,
+): Promise<ExecutedCase> {
   const startedMs = clock.nowMs()
-  const { opened, investigation } = place.run
-  const original = whole.original ?? whole.loaded
+  const { oracles, signal, settings } = run.investigation
+  const { header, plan } = whole.loaded.case
   const results = new StepResults()
-  results.skipKnown(original.case.plan, place.run.known)
-  // `one` is the case without the statements that only one side supports.
-  const { trial: asSent, one } = await tryCase(whole, place, results)
+  results.skipKnown(plan, run.known)
+  const { kept, notSent } = run.known.withoutKnownReads(plan)
+  const loaded = keepSteps(whole.loaded, kept, describeKnownSkips(notSent))
+  const note = `${whole.name}: an attempt was discarded unchecked, because a login failed and the case ran again`
+  const { trial, skipped } = await runFile(
+    isOnce ? { ...loaded, case: { ...loaded.case, header: { ...header, repeat: 1 } } } : loaded,
+    {
+      ...{ sides, oracles, signal, settings: { ...settings, signal, watches } },
+      onLoginRetry: isOnce ? undefined : () => emitSubjectNote(run, note),
+      takeInternalLoss: run.opened.takeInternalLoss,
+    },
+  )
+  results.skipAll(loaded.case.plan, skipped)
+  results.observe(trial.evidence)
+  const reasons = Object.values(skipped).map((one) => ({ ...one, what: 'statement', count: 1 }))
+  const sent = [...loaded.case.plan.steps.keys()].filter((at) => !(at in skipped))
+  const one = { name: whole.name, loaded: keepSteps(loaded, sent, mergeReasons(reasons)) }
+  return { one, trial, results, elapsedMs: clock.nowMs() - startedMs }
+}
+
+/** Triages the mismatches of a case, and returns its events. Throws TargetLost and Interrupted. */
+export async function judgeExecutedCase(
+  whole: PreparedCase,
+  { one, trial: asSent, results, elapsedMs }: ExecutedCase,
+  place: ReplayCaseOptions,
+) {
+  const startedMs = clock.nowMs() - elapsedMs
+  const { opened, investigation } = place.run
+  const { sides } = opened
   const { trial: asRun, accepted } = await excludeKnownDifferences(asSent, one, place)
   const isLong = clock.nowMs() - startedMs > LONG_CASE_MS
   const triaged = await triageReplayedTrial(asRun, one, { ...place, investigation, isLong })
   const { trial, because } = triaged
-  const mended = place.isNamed ? findFixedMismatchKind(trial, one) : undefined
-  const lost = listLossIncidents(trial, opened.sides, one.name)
-  const { profile } = opened.sides
-  const first = buildReplayFinishedEvent(trial, one, {
-    ...place,
-    because,
-    mended,
-    startedMs,
-    profile,
-  })
-  const inParts = triaged.whole ? countParts(triaged.whole).executedOnBoth : 0
+  // Triage has reported what its reruns did to the server, so the next case is not to blame.
+  if (triaged.whole) opened.takeInternalLoss?.()
   for (const [evidence] of triaged.whole?.done ?? []) results.observeRest(evidence)
   if (triaged.whole) results.observeRest(triaged.whole.trial.evidence)
-  if (place.isNamed && !investigation.signal?.aborted) await markRewriteFailures(original, results)
-  const account = accountForCase(one.name, original, results)
+  const id: CaseId = { workload: one.name, seed: '0', index: place.index }
+  const first = buildCaseFinishedEvent(id, trial, {
+    elapsedMs: clock.nowMs() - startedMs,
+    newFeatures: [],
+    because,
+    mended: place.isNamed ? findFixedMismatchKind(trial, one) : undefined,
+    hashed: { profile: sides.profile },
+    mayFail: allowsErrorsOnBothSides(one.loaded),
+    skipped: one.loaded.skipped.map(({ reason, unit, count, gap = 'not-sent' }) => ({
+      reason: gap,
+      what: unit,
+      because: reason,
+      count,
+    })),
+  })
+  const events = [...listLossIncidents(trial, sides, one.name), ...accepted, ...triaged.events]
+  if (whole.isVariant) {
+    // The file's statements were counted in its first run.
+    events.push({ ...first, statements: 0, executedOnBoth: 0, failedOnBoth: 0, failures: [] })
+    return { one, trial, events }
+  }
+  const context = { sides, signal: investigation.signal }
+  const { account, notRun } = await accountForFile(whole, { trial, results }, context)
+  const inParts = triaged.whole ? countParts(triaged.whole).executedOnBoth : 0
   // The errors that a test file expects count as executed.
-  const expected = original.isTest
+  const expected = whole.loaded.isTest
     ? Math.min(first.failedOnBoth, summarizeInput([account]).failedAsExpected)
     : 0
-  const ended = {
+  events.push(account, {
     ...first,
     executedOnBoth: Math.max(first.executedOnBoth, inParts) + expected,
     failedOnBoth: first.failedOnBoth - expected,
-  }
-  const events = [
-    ...lost,
-    ...accepted,
-    ...triaged.events,
-    ...(place.isNamed ? [account] : []),
-    ended,
-    ...reportBrokenExpectation(trial, one, place),
-  ]
+  })
+  if (notRun) events.push({ type: 'case-not-run', workload: one.name, index: id.index, ...notRun })
   // Return the trial of the whole case, because the file's line numbers refer to that.
   return { one, trial: accepted.length > 0 ? asSent : trial, events }
 }
@@ -121,44 +152,6 @@ async function excludeKnownDifferences(
   return { trial: await tryPlan(found.plan, run.opened.sides, oracles, settings), accepted }
 }
 
-function reportBrokenExpectation(
-  trial: Trial,
-  one: NamedCase,
-  { index }: ReplayCaseOptions,
-): readonly EventBody[] {
-  const broken = findOversizedResult(trial) ?? findBrokenExpectation(trial)
-  if (!broken) return []
-  const { stepIndex, because } = broken
-  const line = findStepLineNumber(one, trial.evidence.plan.steps[stepIndex])
-  const where = { workload: one.name, index, ...(line !== undefined && { line }) }
-  return [{ type: 'case-not-run', ...where, because, isLeftOut: false }]
-}
-
-/**
- * Skips statements that only one side supports, except in a finding's case, where one of them may
- * be the bug.
- */
-async function tryCase(
-  whole: NamedCase,
-  { run: { opened, investigation }, watches, isOnce }: ReplayCaseOptions,
-  results: StepResults,
-): Promise<{ readonly trial: Trial; readonly one: NamedCase }> {
-  const { header, plan } = whole.loaded.case
-  const { signal } = investigation
-  const settings = { ...investigation.settings, signal, watches }
-  const once = (steps: Plan) => tryPlan(steps, opened.sides, investigation.oracles, settings)
-  const run = async (steps: Plan) => {
-    const trial = await (isOnce
-      ? once(steps)
-      : repeatCase(whole.loaded.case, () => once(steps), signal))
-    results.observe(trial.evidence, header.finding === undefined ? opened.sides.profile : undefined)
-    return trial
-  }
-  if (header.finding !== undefined) return { trial: await run(plan), one: whole }
-  const { trial, kept, leftOut } = await trySupportedStatements(plan, opened.sides, run)
-  return { trial, one: replaceCasePlan(whole, trial.evidence.plan, { kept, leftOut }) }
-}
-
 /**
  * If the case is fixed, returns the kind of mismatch that it used to reproduce. Fixed means that
  * every applicable oracle now agrees.
@@ -172,32 +165,6 @@ function findFixedMismatchKind(
   const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
   const agrees = isClean && !findEndStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
   return agrees && runs >= repeat ? kind : undefined
-}
-
-export function buildReplayFinishedEvent(
-  trial: Trial,
-  { name, loaded }: NamedCase,
-  more: {
-    readonly because?: string
-    readonly mended?: string
-    readonly startedMs: number
-    readonly profile: Profile
-  } & Pick<ReplayCaseOptions, 'index' | 'isNamed'>,
-) {
-  const id: CaseId = { workload: name, seed: '0', index: more.index }
-  return buildCaseFinishedEvent(id, trial, {
-    elapsedMs: clock.nowMs() - more.startedMs,
-    newFeatures: [],
-    because: more.because,
-    mended: more.mended,
-    hashed: { profile: more.profile },
-    mayFail: !more.isNamed || allowsErrorsOnBothSides(loaded),
-    skipped: loaded.skipped.map(({ reason, unit, count }) => ({
-      what: unit,
-      because: reason,
-      count,
-    })),
-  })
 }
 
 /** Whether the case is a saved finding or a test file, in which errors on both sides may be intended. */
@@ -232,7 +199,7 @@ async function triageReplayedTrial(
 ): Promise<CaseTriageResult> {
   const [upstream] = findUpstreamBugs(trial, place.run.opened.sides.profile)
   const found = findFirstMismatch(trial) ?? (upstream && findFirstMismatch(upstream))
-  if (found) return triageReplayedMismatch(found, trial, one, place)
+  if (found) return triageReplayedMismatch(formatMismatchKind(found.mismatch), trial, one, place)
   // A statement that gets no response is a finding, whichever oracles were selected.
   const { run, investigation } = place
   const { sides } = run.opened
@@ -241,8 +208,11 @@ async function triageReplayedTrial(
     judgeWithOracles(trial.evidence, sides, [unanswered])
   const first = findFirstMismatch(ofAnswers)
   // Failures among concurrent clients are left to the concurrency oracles.
-  if (!first || trial.evidence.concurrent) return { trial, because: undefined, events: [] }
-  const triaged = await triageReplayedMismatch(first, ofAnswers, one, {
+  if (!first || trial.evidence.concurrent)
+    return trial.evidence.subject.internalLoss
+      ? triageReplayedMismatch('lost connection', trial, one, place)
+      : { trial, because: undefined, events: [] }
+  const triaged = await triageReplayedMismatch(formatMismatchKind(first.mismatch), ofAnswers, one, {
     ...place,
     investigation: { ...investigation, oracles: [unanswered] },
   })
@@ -251,7 +221,7 @@ async function triageReplayedTrial(
 }
 
 async function triageReplayedMismatch(
-  found: JudgedMismatch,
+  kind: string,
   trial: Trial,
   one: NamedCase,
   place: CaseTriageOptions,
@@ -259,7 +229,7 @@ async function triageReplayedMismatch(
   const { investigation, isLong, index, run } = place
   const { known, opened } = run
   const tell = (phase: string) => run.record.within(`${one.name}: ${phase}`)
-  tell(`investigating a ${formatMismatchKind(found.mismatch)}`)
+  tell(`investigating a ${kind}`)
   const { signal } = investigation
   // With --restart, each execution may wait for the server, so Ctrl-C must stop a short case, too.
   const settings = { ...investigation.settings, ...((isLong || opened.restart) && { signal }) }
@@ -320,32 +290,27 @@ function findStepLineNumber({ loaded }: NamedCase, step: Step | undefined): numb
   return step && loaded.lines?.[loaded.case.plan.steps.indexOf(step)]
 }
 
-export function skipKnownReads(one: NamedCase, known: KnownDifferences): NamedCase {
-  const { plan, kept, notSent } = known.withoutKnownReads(one.loaded.case.plan)
-  if (notSent.length === 0) return one
-  return replaceCasePlan(one, plan, { kept, leftOut: describeKnownSkips(notSent) })
-}
-
-function replaceCasePlan(
-  one: NamedCase,
-  plan: Plan,
-  { kept, leftOut }: Pick<SharedTrial, 'kept' | 'leftOut'>,
-): NamedCase {
-  if (leftOut.length === 0) return one
-  const { loaded } = one
-  const more = leftOut.map(({ because: reason, count }) => ({
+/** Removes the other steps of a case, and counts them as skipped. */
+function keepSteps(
+  loaded: LoadedCase,
+  kept: readonly number[],
+  reasons: readonly CountedReason[],
+): LoadedCase {
+  if (reasons.length === 0) return loaded
+  const { header, plan } = loaded.case
+  const more = reasons.map(({ because: reason, count, reason: gap }) => ({
+    gap,
     reason,
     count,
     unit: 'statement' as const,
     examples: [],
     places: [],
   }))
-  const skipped = [...loaded.skipped, ...more]
-  const lines = loaded.lines && kept.map((step) => loaded.lines?.[step] ?? 0)
-  const sources = loaded.sources && kept.map((step) => loaded.sources?.[step])
   return {
-    original: loaded,
-    ...one,
-    loaded: { ...loaded, case: { ...loaded.case, plan }, skipped, lines, sources },
+    ...loaded,
+    case: { header, plan: { ...plan, steps: kept.flatMap((at) => plan.steps[at] ?? []) } },
+    skipped: [...loaded.skipped, ...more],
+    lines: loaded.lines && kept.map((at) => loaded.lines?.[at] ?? 0),
+    sources: loaded.sources && kept.map((at) => loaded.sources?.[at]),
   }
 }

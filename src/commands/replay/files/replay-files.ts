@@ -1,14 +1,17 @@
-import { needsLakeClient } from '../../../cases/import/duckdb/lake-script.js'
-import type { LoadedCase } from '../../../cases/import/loaded-case.js'
+import type { LoadOptions } from '../../../cases/import/loaded-case.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import type { TrialSettings } from '../../../execute/both-sides/trial-settings.js'
 import type { ExecutionObserver } from '../../../execute/execute.js'
-import type { EventBody, EventOf } from '../../../report/events.js'
+import type { EventBody } from '../../../report/events.js'
+import {
+  type NamedCase,
+  type NotRunReason,
+  type PreparedCase,
+  prepareCases,
+} from '../../../runner/cases/prepare-cases.js'
 import { accountForCase } from '../../../runner/input/input-ledger.js'
 import { StepResults } from '../../../runner/input/step-results.js'
-import { addTableSamples } from '../../../runner/input/table-samples.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
-import { createNeedsChecker } from '../../../runner/needs.js'
 import { listCauseMatches } from '../../../triage/accepted/cause-match.js'
 import { removeKnownDifferences } from '../../upgrade/changes/all-changes.js'
 import {
@@ -17,7 +20,7 @@ import {
   reportVersionChanges,
 } from '../../upgrade/changes/report-upgrade.js'
 import { type LargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
-import { type NamedCase, replayCase, skipKnownReads } from './replay-case.js'
+import { executeCase, judgeExecutedCase } from './replay-case.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 
 /** Lets the user look into one case while it runs, and at its data afterwards. */
@@ -36,13 +39,12 @@ export interface ReplayFilesOptions extends WindowOptions {
   readonly lake?: LakeRun
   /** If set, each case runs only once, under this inspection. */
   readonly inspect?: (one: NamedCase, run: ReplayRun) => CaseInspection
+  readonly reading?: LoadOptions
 }
 
 interface ReplayInputs {
   readonly cases: readonly NamedCase[]
   readonly large: readonly LargeFile[]
-  /** Second runs of some files, which compare only the nodes of a cluster. They do not count as input. */
-  readonly variants?: readonly NamedCase[]
 }
 
 interface ReplayedCase {
@@ -53,36 +55,24 @@ interface ReplayedCase {
 
 /** The verdict policy of `replay`: each file is triaged completely before the next one starts. */
 export async function replayFiles(
-  { cases, large, variants = [] }: ReplayInputs,
+  { cases, large }: ReplayInputs,
   run: ReplayRun,
   options: ReplayFilesOptions,
 ): Promise<void> {
-  const { settings, signal } = run.investigation
-  const needs = cases.map(({ loaded }) => loaded.needs)
-  const findUnmetNeed = await createNeedsChecker(needs, run.opened.sides, settings.nextScope)
-  const { lake = run } = options
-  const findUnmetLakeNeed =
-    lake === run || 'because' in lake
-      ? findUnmetNeed
-      : await createNeedsChecker(needs, lake.opened.sides, settings.nextScope)
+  const prepared = await prepareReplay(cases, run, options)
   const compared: ReplayedCase[] = []
   await runPipeline({
-    source: [...cases, ...large, ...variants].entries(),
-    signal,
-    run: async ([index, file]) => {
-      if ('stream' in file) return replayLargeFile(file, index, { ...options, run })
-      const on = needsLakeClient(file.loaded.case.plan) ? lake : run
-      if (variants.includes(file)) return on === run ? replayVariant(file, run, index) : undefined
-      if ('because' in on) return reportSkippedFile(file, run, { index, ...on, isLeftOut: false })
-      const loaded = options.inspect ? file.loaded : addTableSamples(file.loaded, on.opened.sides)
-      const one = skipKnownReads({ ...file, loaded }, run.known)
-      const because =
-        (on === run ? findUnmetNeed : findUnmetLakeNeed)(loaded.needs) ??
-        findEmptyCaseReason(one.loaded)
-      if (because !== undefined)
-        return reportSkippedFile(file, run, { index, because, isLeftOut: true })
-      const replayed = await replayFile(one, on, { ...options, index })
-      if (options.upgrade && on === run) compared.push(replayed)
+    source: [
+      ...prepared.filter(({ isVariant }) => !isVariant),
+      ...large,
+      ...prepared.filter(({ isVariant }) => isVariant),
+    ].entries(),
+    signal: run.investigation.signal,
+    run: async ([index, one]) => {
+      if ('stream' in one) return replayLargeFile(one, index, { ...options, run })
+      if (one.notRun) return listNotRunEvents(one, index, one.notRun).forEach(run.record.emit)
+      const replayed = await replayFile(one, { ...options, index })
+      if (options.upgrade && one.run === run && !one.isVariant) compared.push(replayed)
     },
   })
   // A cause that one file reveals also explains the changes in the others, so this comes last.
@@ -92,33 +82,44 @@ export async function replayFiles(
     await reportSpeedChanges(one, trial, run)
 }
 
-/** The file's statements were counted in its first run, and the server may reject those of the variant. */
-async function replayVariant(one: NamedCase, run: ReplayRun, index: number): Promise<void> {
-  const { events, trial } = await replayCase(one, { run, index })
-  if (trial.evidence.rejected)
-    emitSubjectNote(
-      run,
-      `${one.name}: the server rejects a clock or random value, which is allowed`,
-    )
-  const uncounted = { statements: 0, executedOnBoth: 0, failedOnBoth: 0 }
-  for (const event of events)
-    run.record.emit(event.type === 'case-finished' ? { ...event, ...uncounted } : event)
+/** A prepared case, and the run whose sides it needs. */
+export type ReplayCase = PreparedCase & { readonly run: ReplayRun }
+
+export async function prepareReplay(
+  files: readonly NamedCase[],
+  run: ReplayRun,
+  { lake, reading, inspect }: ReplayFilesOptions,
+): Promise<readonly ReplayCase[]> {
+  const getTargets = ({ opened, investigation }: ReplayRun) => ({ ...investigation, ...opened })
+  const prepared = await prepareCases(files, {
+    ...getTargets(run),
+    openLake: lake && (async () => ('because' in lake ? lake : getTargets(lake))),
+    reading,
+    isInspected: inspect !== undefined,
+  })
+  return prepared.map((one) => ({
+    ...one,
+    run: one.usesLake && lake && 'opened' in lake ? lake : run,
+  }))
 }
 
 async function replayFile(
-  one: NamedCase,
-  run: ReplayRun,
+  one: ReplayCase,
   { index, inspect, upgrade }: ReplayFilesOptions & { readonly index: number },
 ): Promise<ReplayedCase> {
-  for (const detail of one.loaded.remarks ?? []) emitSubjectNote(run, `${one.name}: ${detail}`)
-  const inspection = inspect?.(one, run)
+  const { run, name, isVariant } = one
+  for (const detail of one.loaded.remarks ?? []) emitSubjectNote(run, `${name}: ${detail}`)
+  const inspection = isVariant ? undefined : inspect?.(one, run)
   const removeKnown = (trial: Trial) => removeKnownDifferences(trial, createChangesSearch(run))
+  const place = {
+    ...{ run, index, isNamed: !isVariant, isOnce: inspection !== undefined },
+    watches: inspection?.watches ?? { subject: watchProgress(one, run), reference: IDLE },
+    behindAccepted: upgrade && !run.known.isEmpty ? removeKnown : undefined,
+  }
   try {
-    const replayed = await replayCase(one, {
-      ...{ run, index, isNamed: true, isOnce: inspection !== undefined },
-      watches: inspection?.watches ?? { subject: watchProgress(one, run), reference: IDLE },
-      behindAccepted: upgrade && !run.known.isEmpty ? removeKnown : undefined,
-    })
+    const replayed = await judgeExecutedCase(one, await executeCase(one, place), place)
+    if (isVariant && replayed.trial.evidence.rejected)
+      emitSubjectNote(run, `${name}: the server rejects a clock or random value, which is allowed`)
     for (const event of replayed.events) run.record.emit(event)
     await inspection?.afterCase()
     return replayed
@@ -143,15 +144,13 @@ export function watchProgress(
   }
 }
 
-function reportSkippedFile(
+export function listNotRunEvents(
   { name: workload, loaded }: NamedCase,
-  { record }: ReplayRun,
-  { index, because, isLeftOut }: Pick<EventOf<'case-not-run'>, 'index' | 'because' | 'isLeftOut'>,
-): void {
-  record.emit({ type: 'case-not-run', workload, index, because, isLeftOut })
-  record.emit({ ...accountForCase(workload, loaded, new StepResults(because)), gaps: [] })
-}
-
-function findEmptyCaseReason({ case: { plan }, skipped }: LoadedCase): string | undefined {
-  return plan.steps.length === 0 ? (skipped[0]?.reason ?? 'holds no statement') : undefined
+  index: number,
+  reason: NotRunReason,
+): readonly EventBody[] {
+  return [
+    { type: 'case-not-run', workload, index, ...reason },
+    { ...accountForCase(workload, loaded, new StepResults(reason.because)), gaps: [] },
+  ]
 }

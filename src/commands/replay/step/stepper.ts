@@ -4,8 +4,8 @@ import type { Profile } from '../../../core/profile.js'
 import type { Mismatch, Oracle } from '../../../core/verdict.js'
 import type { ExecutionObserver, ExecutionState } from '../../../execute/execute.js'
 import type { Dialogue } from '../../../report/terminal/dialogue.js'
+import type { NamedCase } from '../../../runner/cases/prepare-cases.js'
 import { isAbsent } from '../../../targets/absent.js'
-import type { NamedCase } from '../files/replay-case.js'
 import { Barrier, type SideName } from './barrier.js'
 import {
   formatKeptState,

@@ -1,11 +1,12 @@
 import type { StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { mayHaveDivergedRows } from '../../../compare/consequences.js'
 import { Interrupted } from '../../../core/errors.js'
+import type { GapReason } from '../../../core/gap.js'
 import type { Evidence, StepRecord } from '../../../core/history.js'
 import type { CaseId, Plan, Step } from '../../../core/plan.js'
 import { mismatchesIn, NODE_ORACLE, type Verdict, verdictOf } from '../../../core/verdict.js'
 import { isCutShort } from '../../../execute/both-sides/cut-short.js'
-import { findStepSkipReason } from '../../../execute/both-sides/one-sided.js'
+import { findStepSkipReason } from '../../../execute/both-sides/step-skip-reason.js'
 import {
   findFirstMismatch,
   type JudgedMismatch,
@@ -172,9 +173,9 @@ class LongReplay {
     )
   }
 
-  private skip(step: Step, reason: string): void {
+  private skip(step: Step, reason: string, gap?: GapReason): void {
     this.context.totals.skip(reason)
-    this.results.skip(step, reason)
+    this.results.skip(step, reason, gap)
   }
 
   private sendable(plan: Plan): readonly number[] {
@@ -195,10 +196,10 @@ class LongReplay {
   private withoutRefused(window: Evidence): Evidence {
     const { plan } = window
     const steps = plan.steps.filter((step, index) => {
-      const because = findStepSkipReason(window, index, this.context.sides.profile)
-      if (because === undefined || step.kind !== 'statement') return true
+      const found = findStepSkipReason(window, index, this.context.sides.profile)
+      if (!found || step.kind !== 'statement') return true
       this.refused.add(skeleton(step.statement.sql))
-      this.skip(step, because)
+      this.skip(step, found.because, found.reason)
       return false
     })
     return steps.length === plan.steps.length

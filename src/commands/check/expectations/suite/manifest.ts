@@ -6,6 +6,7 @@ import {
   readGoldeneyeJson,
   unusableFileError,
 } from '../../../../core/files/goldeneye-json.js'
+import { GAP_REASONS } from '../../../../core/gap.js'
 import { LAUNCHER } from '../../../../core/launcher.js'
 import { type Capability, PROJECTIONS, type Profile } from '../../../../core/profile.js'
 import { recordedClusterSchema } from './recorded-cluster.js'
@@ -59,6 +60,10 @@ const manifestSchema = z.object({
   environment: z.record(z.string(), z.string()).optional(),
   /** The files and folders given with `--corpus`. */
   corpus: z.array(z.string()).readonly().optional(),
+  /** Absent in older suites, for which the evidence rules that were added later only warn. */
+  hasEvidenceRules: z.boolean().optional(),
+  /** Recorded with `--accept-divergence`. */
+  acceptsDivergence: z.boolean().optional(),
   /** Workloads and corpus files that have no case in the suite, with the reason. */
   skipped: z.record(z.string(), z.string()),
   cases: z.record(
@@ -69,6 +74,16 @@ const manifestSchema = z.object({
       hash: z.string(),
       /** The number of recorded checks. */
       checks: z.number().int().default(0),
+      /** For the copy of a corpus file: the hash of the file's own case, and its steps that the copy lacks. */
+      source: z
+        .object({
+          hash: z.string(),
+          skipped: z.record(
+            z.string(),
+            z.object({ reason: z.enum(GAP_REASONS), because: z.string() }),
+          ),
+        })
+        .optional(),
     }),
   ),
 })

@@ -1,13 +1,16 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseCase, printCase } from '../../../../cases/case-file.js'
+import type { LoadedCase } from '../../../../cases/import/loaded-case.js'
 import { SUITE_MANIFEST } from '../../../../core/case.js'
 import { UsageError } from '../../../../core/errors.js'
 import type { CaseId, Plan } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
 import { writeOrThrowUsageError } from '../../../../core/write-errors.js'
 import { writeFileAtomically } from '../../../../report/render.js'
+import type { SkippedSteps } from '../../../../runner/cases/run-file.js'
 import type { Expectations } from '../expectation.js'
+import type { CheckContext } from '../run-checks.js'
 import { parseExpectations, printExpectations } from './expectation-file.js'
 import { type Manifest, printManifest, readManifest, type SuiteSettings } from './manifest.js'
 
@@ -16,12 +19,23 @@ export interface SuiteCase {
   readonly name: string
   readonly id: CaseId
   readonly plan: Plan
+  /** The `@repeat` count. */
+  readonly repeat?: number
+  /** Set for the copy of a corpus file. */
+  readonly source?: { readonly hash: string; readonly skipped: SkippedSteps }
+  /** The corpus file, if it still exists and the case is up to date with it. */
+  readonly file?: LoadedCase
+  /** A corpus file that was added or edited since the recording. */
+  readonly isUnrecorded?: boolean
+  /** The recording of an edited file. */
+  readonly old?: RecordedCase
+  readonly isBeforeEvidenceRules?: boolean
+  /** Set if the case runs through DuckLake clients. */
+  readonly lake?: CheckContext
 }
 
 export interface RecordedCase extends SuiteCase {
   readonly expectations: Expectations
-  /** A corpus file that was added or edited since the recording. */
-  readonly isUnrecorded?: boolean
 }
 
 /** The suite's copy of a profile file. */
@@ -51,13 +65,19 @@ export function assertSuiteFolder(folder: string): void {
 }
 
 /** Throws UsageError if a case is missing or was edited, because its expectations would no longer apply. */
-export function readCases(folder: string, { cases, seed }: Manifest): SuiteCase[] {
-  return Object.entries(cases).map(([name, { workload, index, hash }]) => {
+export function readCases(
+  folder: string,
+  { cases, seed, hasEvidenceRules }: Manifest,
+): SuiteCase[] {
+  return Object.entries(cases).map(([name, { workload, index, hash, source }]) => {
     const file = join(folder, name + CASE_SUFFIX)
     const text = readSuiteFile(file)
     if (shortHash(text, HASH_LENGTH) !== hash)
       throw new UsageError(`${file} has changed since it was recorded`, RESTORE)
-    return { name, id: { workload, seed, index }, plan: parseCase(text, file).plan }
+    const { header, plan } = parseCase(text, file)
+    const isBeforeEvidenceRules = !hasEvidenceRules && !source
+    const id = { workload, seed, index }
+    return { name, id, plan, repeat: header.repeat, source, isBeforeEvidenceRules }
   })
 }
 
@@ -102,8 +122,8 @@ export function writeSuite(
 ): void {
   const files = new Map([['.gitattributes', GIT_ATTRIBUTES]])
   const entries: Manifest['cases'] = { ...kept }
-  for (const { name, id, plan, expectations } of cases) {
-    const text = printCase({ header: {}, plan })
+  for (const { name, id, plan, repeat, source, expectations } of cases) {
+    const text = printCase({ header: { repeat }, plan })
     files.set(name + CASE_SUFFIX, text)
     files.set(name + EXPECTED_SUFFIX, printExpectations(expectations, plan))
     entries[name] = {
@@ -111,6 +131,7 @@ export function writeSuite(
       index: id.index,
       hash: shortHash(text, HASH_LENGTH),
       checks: expectations.size,
+      source,
     }
   }
   if (profileText !== undefined) files.set(PROFILE_COPY, profileText)
@@ -123,7 +144,7 @@ export function writeSuite(
   })
 }
 
-/** The hash that the manifest stores for a case with this plan. */
-export function hashPlan(plan: Plan): string {
-  return shortHash(printCase({ header: {}, plan }), HASH_LENGTH)
+/** The hash that the manifest stores for a case. */
+export function hashCase({ plan, repeat }: Pick<SuiteCase, 'plan' | 'repeat'>): string {
+  return shortHash(printCase({ header: { repeat }, plan }), HASH_LENGTH)
 }

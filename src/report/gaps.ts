@@ -1,0 +1,61 @@
+import type { GapExtent, GapReason } from '../core/gap.js'
+import { groupBy } from '../core/group-by.js'
+import { sumBy } from './case-tables.js'
+import type { ConclusionFacts } from './conclusion-facts.js'
+import type { CountedReason } from './events.js'
+import { listInputGaps } from './input/input-gaps.js'
+import { pluralize } from './numbers.js'
+
+/** Gaps with the same cause, added up over a run. */
+export interface RunGap extends CountedReason {
+  readonly reason: GapReason
+  readonly extent: GapExtent
+  /** What the user can do about it. Set only if the gap makes the run inconclusive. */
+  readonly next?: string
+}
+
+/** Lists what a run did not compare. The verdict and the summary are both computed from this. */
+export function listRunGaps(facts: ConclusionFacts): readonly RunGap[] {
+  return [
+    ...listUnrunCases(facts),
+    ...(facts.input ? listInputGaps(facts.input) : []),
+    ...listRejectedKinds(facts),
+    ...facts.skipped.map((one) => toRunGap(one, one.what === 'column' ? 'column' : 'statement')),
+    ...facts.ignored.map((one) => toRunGap(one, 'cell')),
+  ]
+}
+
+/** The columns, results and tables that both sides returned, but that were not compared. */
+export function listUncomparedResults({ ignored }: ConclusionFacts): readonly RunGap[] {
+  return ignored
+    .map((one) => toRunGap(one, 'cell'))
+    .filter(({ extent, reason }) => extent !== 'cell' && reason !== 'tolerated')
+}
+
+/** Older event logs have no types. */
+function toRunGap(one: CountedReason, usualExtent: GapExtent): RunGap {
+  return { ...one, reason: one.reason ?? 'other', extent: one.extent ?? usualExtent }
+}
+
+function listUnrunCases({ notRun }: ConclusionFacts): readonly RunGap[] {
+  const count = notRun.filter(({ isLeftOut }) => !isLeftOut).length
+  if (count === 0) return []
+  const because = `${pluralize(count, 'case')} cannot be run`
+  const next = 'fix or remove the cases that cannot be run'
+  return [{ reason: 'not-sent', extent: 'case', what: 'case', because, count, next }]
+}
+
+/** Generated cases skip what a server rejects. If that is every UPDATE, their agreement says little. */
+function listRejectedKinds({ statementKinds }: ConclusionFacts): readonly RunGap[] {
+  return [...groupBy(statementKinds, ({ kind }) => kind)].flatMap(([kind, all]): RunGap[] => {
+    const count = sumBy(all, ({ planned }) => planned)
+    if (
+      !all.some(({ hasRejections }) => hasRejections) ||
+      all.some(({ succeeded }) => succeeded > 0)
+    )
+      return []
+    const because = `the server rejects statements, and none of ${pluralize(count, `generated ${kind} statement`)} succeeded`
+    const next = `see "not executed" for the server's errors; if it lacks ${kind} on purpose, use check or replay`
+    return [{ reason: 'unsupported', extent: 'case', what: kind, because, count, next }]
+  })
+}

@@ -1,0 +1,46 @@
+import type { LoadedCase } from '../../cases/import/loaded-case.js'
+import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
+import type { InputAccount } from '../../report/input/input-event.js'
+import { accountForCase } from '../input/input-ledger.js'
+import { markRewriteFailures } from '../input/rewrite-failures.js'
+import type { StepResults } from '../input/step-results.js'
+import {
+  findBrokenExpectation,
+  findOversizedResult,
+  findVacuousAgreement,
+} from '../vacuous-agreement.js'
+import type { NamedCase, NotRunReason } from './prepare-cases.js'
+import type { CaseContext } from './run-case.js'
+
+export interface FileAccount {
+  /** The result of each statement, and the gaps that leave the file untested. */
+  readonly account: InputAccount
+  /** Set if a step makes the agreement of both sides meaningless. */
+  readonly notRun?: NotRunReason
+}
+
+/** Applies the evidence rules to a file that has run. Every command uses this. */
+export async function accountForFile(
+  { name, loaded }: NamedCase,
+  { trial, results }: { readonly trial: Trial; readonly results: StepResults },
+  { sides, signal }: Pick<CaseContext, 'sides' | 'signal'>,
+): Promise<FileAccount> {
+  if (!signal.aborted) await markRewriteFailures(loaded, results)
+  const account = accountForCase(name, loaded, results)
+  const vacuous =
+    findOversizedResult(trial) ??
+    findBrokenExpectation(trial) ??
+    (findFirstMismatch(trial) ? undefined : findVacuousAgreement(trial, sides))
+  if (!vacuous) return { account }
+  const line = findLine(loaded, trial, vacuous.stepIndex)
+  return { account, notRun: { isLeftOut: false, line, because: vacuous.because } }
+}
+
+function findLine(
+  { lines, case: { plan } }: LoadedCase,
+  { evidence }: Trial,
+  stepIndex: number,
+): number | undefined {
+  const step = evidence.plan.steps[stepIndex]
+  return step && lines?.[plan.steps.indexOf(step)]
+}

@@ -1,0 +1,29 @@
+import type { Evidence } from '../../core/history.js'
+import { isSuccess } from '../../core/outcome.js'
+import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
+import { statementKind } from '../../sql/statement-kind.js'
+import type { SupportedTrial } from '../refusals/supported-trials.js'
+
+/** A run must have evidence for each of these that its workloads generate. */
+const REQUIRED_KINDS = ['SELECT', 'INSERT', 'UPDATE', 'DELETE']
+
+/** Counts how many of a generated case's queries and writes succeeded on the subject. */
+export function countStatementKinds(plan: Plan, parts: readonly SupportedTrial[]) {
+  const planned = statementsOf(plan)
+    .filter(({ expect = 'ok' }) => expect === 'ok')
+    .map(({ sql }) => statementKind(sql))
+  const succeeded = parts.flatMap(({ trial }) => listSucceededKinds(trial.evidence))
+  const hasRejections = parts.some(({ refused }) => refused.length > 0)
+  return REQUIRED_KINDS.filter((kind) => planned.includes(kind)).map((kind) => ({
+    kind,
+    planned: planned.filter((one) => one === kind).length,
+    succeeded: succeeded.filter((one) => one === kind).length,
+    hasRejections,
+  }))
+}
+
+function listSucceededKinds({ plan, subject }: Evidence): readonly string[] {
+  return subject.records
+    .filter(({ outcomes }) => isSuccess(outcomes[0]))
+    .map(({ stepIndex }) => statementKind(statementAt(plan, stepIndex)?.sql ?? ''))
+}

@@ -1,0 +1,296 @@
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { findExtensions } from '../ducklake-client/extensions.js'
+import { startServer } from '../unit/targets/lab-server.js'
+import { expectExit, lab, read } from './check-project.js'
+import { goldeneye, newPlace, type Place } from './cli.js'
+import { startReusingServer } from './reusing-server.js'
+import { type Rewrite, startRewritingServer } from './rewriting-server.js'
+
+const LAB = ['--subject', 'lab:nodes=1']
+/** A single server skips this workload, so its suite has only the files. */
+const RECORD = [
+  'check',
+  '--update',
+  '--regenerate',
+  '--workload',
+  'replication',
+  '--cases',
+  '1',
+  '--runs',
+  '1',
+]
+const COMMANDS = [
+  ['replay', 'files'],
+  ['corpus', 'check', 'files'],
+  ['check', 'files'],
+]
+/** DuckDB rejects this with "Not implemented Error", which the lab sends as 0A000. */
+const UNSUPPORTED = 'CREATE TABLE x (i INTEGER GENERATED ALWAYS AS IDENTITY)'
+
+function createProject(files: Record<string, string>): Place {
+  const place = newPlace()
+  mkdirSync(join(place.folder, 'files'))
+  for (const [name, text] of Object.entries(files))
+    writeFileSync(join(place.folder, 'files', name), text)
+  return place
+}
+
+const record = (place: Place, flags: string[], code = 0) =>
+  expectExit(place, [...RECORD, '--corpus', 'files', ...flags], code)
+
+/** Returns the output of each command. */
+async function expectAll(place: Place, flags: string[], code: number, before = () => {}) {
+  const outputs: string[] = []
+  for (const command of COMMANDS) {
+    before()
+    outputs.push(await expectExit(place, [...command, ...flags, '--reduce-budget', '0'], code))
+  }
+  return outputs
+}
+
+/** Starts a relay in front of a lab node. Its behavior can be replaced at any time. */
+async function startRelay(rewrite: Rewrite = (sql) => sql) {
+  const relay = { rewrite, flags: ['--subject', ''] }
+  const { port } = await startServer()
+  relay.flags[1] = await startRewritingServer(port, (...call) => relay.rewrite(...call))
+  return relay
+}
+
+/** Makes a suite look as if a release without the evidence rules had recorded it. */
+function removeEvidenceRules(place: Place): void {
+  const file = 'corpus/expected/goldeneye-suite.json'
+  const { hasEvidenceRules: _, ...manifest } = JSON.parse(read(place, file))
+  for (const entry of Object.values<{ source?: unknown }>(manifest.cases)) entry.source = undefined
+  writeFileSync(join(place.folder, file), JSON.stringify(manifest))
+}
+
+const TRANSFER = `CREATE TABLE accounts (id INTEGER, balance INTEGER);
+INSERT INTO accounts VALUES (1, 100), (2, 50);
+UPDATE accounts SET balance = balance - 30 WHERE id = 1;
+DELETE FROM accounts WHERE id = 2;
+SELECT id, balance FROM accounts;
+`
+
+describe('replay, corpus check and check find the same bugs', () => {
+  test('a case with @repeat runs until its rare bug occurs', async () => {
+    const text = '-- goldeneye case 1\n-- @repeat 12\nSELECT 12345 AS n;\n'
+    const place = createProject({ 'rare.case.sql': text })
+    const relay = await startRelay()
+    await record(place, relay.flags)
+    await expectAll(place, relay.flags, 0)
+    let seen = 0
+    relay.rewrite = (sql) =>
+      sql.includes('12345') && ++seen % 10 === 0 ? 'SELECT 12346 AS n' : sql
+    await expectAll(place, relay.flags, 1, () => {
+      seen = 0
+    })
+  })
+
+  test('a wrong result counts even if no confirmation run repeats it', async () => {
+    const place = createProject({ 'a.sql': 'SELECT 12345 AS n;', 'b.sql': 'SELECT 1 AS n;' })
+    const relay = await startRelay()
+    await record(place, relay.flags)
+    let seen = 0
+    relay.rewrite = (sql) => (sql.includes('12345') && ++seen === 1 ? 'SELECT 12346 AS n' : sql)
+    await expectAll(place, relay.flags, 1, () => {
+      seen = 0
+    })
+  })
+
+  test('a random default is also tested as it is, to compare the nodes', async () => {
+    const place = createProject({
+      'keys.sql': `CREATE TABLE t (id uuid DEFAULT gen_random_uuid(), n integer);
+INSERT INTO t (n) VALUES (1), (2);
+SELECT n FROM t;`,
+    })
+    await record(place, ['--subject', 'lab:nodes=2'])
+    await expectAll(place, ['--subject', 'lab:nodes=2,mutant=volatile-per-node'], 1)
+  })
+
+  test('the tables that a file only loads are read back', async () => {
+    const place = createProject({
+      'load.sql': "CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES (''), ('a');",
+    })
+    await record(place, LAB)
+    await expectAll(place, lab('empty-text-as-null'), 1)
+  })
+
+  const extensions = findExtensions()
+  test.skipIf('missing' in extensions)('a DuckLake script runs through the client', async () => {
+    const place = createProject({
+      'lake.sql': `ATTACH 'ducklake:pier.ducklake' AS pier (DATA_PATH 'pier_files/');
+CREATE TABLE pier.boats (id INTEGER);
+INSERT INTO pier.boats VALUES (1), (2);
+DELETE FROM pier.boats WHERE id = 1;
+SELECT id FROM pier.boats;`,
+      'plain.sql': 'SELECT 1 AS n;',
+    })
+    const relay = await startRelay()
+    const flags = [
+      ...relay.flags,
+      '--extension-dir',
+      'folder' in extensions ? extensions.folder : '',
+    ]
+    await record(place, flags)
+    await expectAll(place, flags, 0)
+    const missing = await expectAll(place, relay.flags, 3)
+    for (const output of missing) expect(output).toContain('it attaches a DuckLake')
+    relay.rewrite = (sql) => sql.replace(/SET end_snapshot = \d+/, 'SET end_snapshot = NULL')
+    await expectAll(place, flags, 1)
+  })
+
+  test('a login that fails because of an earlier case is retried', async () => {
+    const place = createProject({
+      'a.case.sql':
+        "-- goldeneye case 1\nATTACH ':memory:' AS ${db:moved};\nUSE ${db:moved};\nSELECT 1 AS i;",
+      'b.case.sql': '-- goldeneye case 1\nSELECT 2 AS i;',
+    })
+    await record(place, ['--subject', (await startReusingServer()).url])
+    for (const command of COMMANDS) {
+      const { url } = await startReusingServer({ ignoresReset: true, failuresPerSession: 3 })
+      const one = command[0] === 'corpus' ? ['--workers', '1'] : []
+      const output = await expectExit(place, [...command, ...one, '--subject', url], 0)
+      expect(output).toContain('discarded unchecked')
+    }
+  })
+
+  test('a bug is found behind many statements that end the session', async () => {
+    const fatal = Array.from({ length: 10 }, (_, at) => `INSERT INTO t VALUES (${at}, 'fatal');`)
+    const place = createProject({
+      'masked.sql': `CREATE TABLE t (i INTEGER, v VARCHAR);\n${fatal.join('\n')}\nSELECT 12345 AS n FROM range(1);`,
+    })
+    const endSession: Rewrite = (sql, { closeSession }) => {
+      if (!sql.includes("'fatal'")) return sql
+      closeSession()
+      return 'SELECT 1'
+    }
+    const relay = await startRelay(endSession)
+    await record(place, relay.flags)
+    await expectExit(place, ['check', 'files', ...relay.flags], 0)
+    relay.rewrite = (sql, crash) => endSession(sql, crash).replace('12345', '12346')
+    for (const output of await expectAll(place, relay.flags, 1)) expect(output).toContain('12346')
+  })
+})
+
+describe('a file that lost its point is inconclusive in every command', () => {
+  test.each([
+    ['a load did not run', "CREATE TABLE t AS FROM 'd.csv';\nSELECT * FROM t;\nSELECT 1;"],
+    ['on both sides', 'SELECT * FROM nowhere;\nSELECT count(*) FROM nothing;'],
+  ])('%s', async (reason, text) => {
+    const relay = await startRelay()
+    const place = createProject({ 'good.sql': TRANSFER })
+    await record(place, relay.flags)
+    writeFileSync(join(place.folder, 'files/lost.sql'), text)
+    writeFileSync(join(place.folder, 'd.csv'), 'a\n1\n')
+    for (const output of await expectAll(place, relay.flags, 3)) expect(output).toContain(reason)
+
+    expect(await record(place, relay.flags, 3)).toContain(reason)
+    expect(await expectExit(place, ['check', ...relay.flags], 3)).toContain(reason)
+    removeEvidenceRules(place)
+    const older = await expectExit(place, ['check', ...relay.flags], 0)
+    expect(older).toContain('after the next --update')
+  })
+
+  test('the server rejects its writes', async () => {
+    const place = createProject({ 'transfer.sql': TRANSFER })
+    const relay = await startRelay((sql) => (/^(?:UPDATE|DELETE)/.test(sql) ? UNSUPPORTED : sql))
+    await record(place, relay.flags, 3)
+    for (const output of await expectAll(place, relay.flags, 3))
+      expect(output).toContain('rejected a write or query that the file relies on')
+  })
+
+  test("housekeeping and the file's own errors do not count, and a bug beside them still fails", async () => {
+    const place = createProject({
+      'dump.sql': `SET statement_timeout = 0;\n${TRANSFER}ANALYZE accounts;\nSELECT * FROM nowhere;\nGRANT ALL ON accounts TO me;`,
+    })
+    const relay = await startRelay((sql) => (sql.startsWith('ANALYZE') ? UNSUPPORTED : sql))
+    await record(place, relay.flags)
+    await expectAll(place, relay.flags, 0)
+    relay.rewrite = (sql) => (sql.startsWith('ANALYZE') ? UNSUPPORTED : sql.replace('- 30', '- 3'))
+    await expectAll(place, relay.flags, 1)
+  })
+})
+
+test('run is inconclusive if the server rejects every UPDATE and DELETE', async () => {
+  const { port } = await startServer()
+  const rejects = /^(?:UPDATE|DELETE)\b|\) (?:UPDATE|DELETE)\b/
+  const url = await startRewritingServer(port, (sql) => (rejects.test(sql) ? UNSUPPORTED : sql))
+  const args = ['run', 'typed-mutations', '--seed', '1', '--cases', '3', '--subject', url]
+  expect(await expectExit(newPlace(), args, 3)).toMatch(
+    /generated (?:UPDATE|DELETE) statements? succeeded/,
+  )
+})
+
+describe('a server that goes down between cases', () => {
+  const files = { 'a.sql': TRANSFER, 'b.sql': 'SELECT 1 AS n;' }
+
+  /** Crashes once during the cleanup of each case that deletes rows. */
+  function crashInCleanup(how: 'restart' | 'exit'): Rewrite {
+    let isArmed = false
+    return (sql, crash) => {
+      isArmed ||= sql.startsWith('DELETE')
+      if (!isArmed || !sql.startsWith('DROP SCHEMA')) return sql
+      isArmed = false
+      crash[how]()
+      return sql
+    }
+  }
+
+  test('fails every command, even if it restarts by itself', async () => {
+    const place = createProject(files)
+    const relay = await startRelay()
+    await record(place, relay.flags)
+    relay.rewrite = crashInCleanup('restart')
+    await expectAll(place, relay.flags, 1)
+    const junit = readFileSync(join(place.folder, 'reports/latest/junit.xml'), 'utf8')
+    expect(junit).toMatch(/name="corpus\/files-a[^"]*"[^>]*>\s*<failure/)
+
+    removeEvidenceRules(place)
+    const older = await expectExit(place, ['check', ...relay.flags], 0)
+    expect(older).toContain('a new outage fails the job')
+  })
+
+  test('is excused only for the case in which it was recorded', async () => {
+    const place = createProject(files)
+    const relay = await startRelay(crashInCleanup('restart'))
+    await record(place, relay.flags)
+    await expectExit(place, ['check', '--strict', ...relay.flags], 0)
+    writeFileSync(join(place.folder, 'files/c.sql'), TRANSFER)
+    await expectExit(place, ['check', '--reduce-budget', '0', ...relay.flags], 1)
+  })
+
+  test('fails check if it stays down after the last case', async () => {
+    const place = createProject(files)
+    const relay = await startRelay()
+    await record(place, relay.flags)
+    relay.rewrite = crashInCleanup('exit')
+    const { code } = await goldeneye(place, [
+      'check',
+      'files/a.sql',
+      '--wait',
+      '1s',
+      ...relay.flags,
+    ])
+    expect(code).toBe(1)
+  })
+})
+
+test('a cluster that replicates nothing is recorded only on request', async () => {
+  const place = createProject({ 'transfer.sql': TRANSFER })
+  const broken = ['--subject', 'lab:nodes=2,mutant=nothing-replicated']
+  expect(await record(place, broken, 2)).toContain('--accept-divergence')
+  await expectExit(place, ['check', ...broken], 2)
+
+  await record(place, ['--subject', 'lab:nodes=2'])
+  await expectExit(
+    place,
+    ['check', 'files', 'replication', '--update', '--runs', '1', ...broken],
+    2,
+  )
+
+  rmSync(join(place.folder, 'corpus'), { recursive: true })
+  await record(place, [...broken, '--accept-divergence'])
+  await expectExit(place, ['check', ...broken], 0)
+})
