@@ -1,6 +1,7 @@
+import type { GapExtent, GapReason } from '../core/gap.js'
 import { groupBy } from '../core/group-by.js'
 import { sumBy } from './case-tables.js'
-import type { Claim } from './events.js'
+import type { Claim, CountedReason } from './events.js'
 import { formatCount, pluralize } from './numbers.js'
 import { escapeInvisible } from './visible.js'
 
@@ -8,6 +9,14 @@ import { escapeInvisible } from './visible.js'
 export interface MissingEvidence {
   readonly reason: string
   readonly next: string
+}
+
+/** Gaps with the same cause, added up over a run. */
+export interface RunGap extends CountedReason {
+  readonly reason: GapReason
+  readonly extent: GapExtent
+  /** What the user can do about it. Set only if the gap makes the run inconclusive. */
+  readonly next?: string
 }
 
 /** The rule for every command that gives a verdict: exit code 0 requires that this returns undefined. */

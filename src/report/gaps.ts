@@ -1,18 +1,11 @@
-import type { GapExtent, GapReason } from '../core/gap.js'
+import type { GapExtent } from '../core/gap.js'
 import { groupBy } from '../core/group-by.js'
 import { sumBy } from './case-tables.js'
+import type { RunGap } from './claims.js'
 import type { ConclusionFacts } from './conclusion-facts.js'
 import type { CountedReason } from './events.js'
 import { listInputGaps } from './input/input-gaps.js'
 import { pluralize } from './numbers.js'
-
-/** Gaps with the same cause, added up over a run. */
-export interface RunGap extends CountedReason {
-  readonly reason: GapReason
-  readonly extent: GapExtent
-  /** What the user can do about it. Set only if the gap makes the run inconclusive. */
-  readonly next?: string
-}
 
 /** Lists what a run did not compare. The verdict and the summary are both computed from this. */
 export function listRunGaps(facts: ConclusionFacts): readonly RunGap[] {
@@ -20,6 +13,7 @@ export function listRunGaps(facts: ConclusionFacts): readonly RunGap[] {
     ...listUnrunCases(facts),
     ...(facts.input ? listInputGaps(facts.input) : []),
     ...listRejectedKinds(facts),
+    ...listUnconfirmedHangs(facts),
     ...facts.skipped.map((one) => toRunGap(one, one.what === 'column' ? 'column' : 'statement')),
     ...facts.ignored.map((one) => toRunGap(one, 'cell')),
   ]
@@ -43,6 +37,17 @@ function listUnrunCases({ notRun }: ConclusionFacts): readonly RunGap[] {
   const because = `${pluralize(count, 'case')} cannot be run`
   const next = 'fix or remove the cases that cannot be run'
   return [{ reason: 'not-sent', extent: 'case', what: 'case', because, count, next }]
+}
+
+/** One timeout may be the fault of a busy machine, so it is not a finding. It is not a pass either. */
+function listUnconfirmedHangs({ findings }: ConclusionFacts): readonly RunGap[] {
+  return findings
+    .filter(({ status, mismatch }) => status === 'unconfirmed' && mismatch.mismatch === 'hang')
+    .map(({ id }) => ({
+      ...{ reason: 'masked', extent: 'statement', what: 'statement', count: 1 },
+      because: `a statement got no response in time, but did when it was rerun (${id})`,
+      next: 'look for the hang in the server log, or raise --timeout if the machine was busy',
+    }))
 }
 
 /** Generated cases skip what a server rejects. If that is every UPDATE, their agreement says little. */

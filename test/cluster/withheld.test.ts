@@ -5,7 +5,6 @@ import { openBoth } from '../../bench/sides.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { buildTrialSettings, selectOracles } from '../../src/runner/registry.js'
-import { goldeneye } from '../e2e/cli.js'
 import { createProject, toUrl, useLab } from './project.js'
 
 const parse = (sql: string) => parseCase(sql, 'case').plan
@@ -62,9 +61,12 @@ test('the corrupt command runs only with --faults corrupt-follower', async () =>
   await project.run('check --update --workload typed-mutations --cases 1 --runs 1', 0)
   mkdirSync(join(project.place.folder, 'corpus'), { recursive: true })
   project.write('corpus/saved.case.sql', 'CREATE VIEW v AS SELECT 1;\n-- @fault corrupt n3\n')
-  for (const command of ['replay corpus/saved.case.sql', 'corpus check'])
+  for (const command of [
+    'replay corpus/saved.case.sql',
+    'corpus check',
+    'check corpus/saved.case.sql',
+  ])
     expect(await project.run(command, 3)).toContain('--faults corrupt-follower')
-  await goldeneye(project.place, ['check', 'corpus/saved.case.sql'])
   expect(['killed', 'damaged'].filter(hasRun)).toEqual([])
   await project.run('replay corpus/saved.case.sql --faults corrupt-follower', 0)
   expect(hasRun('damaged')).toBe(true)

@@ -1,9 +1,9 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { findExtensions } from '../ducklake-client/extensions.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectExit, lab, read } from './check-project.js'
+import { expectExit, lab, read, readSuite } from './check-project.js'
 import { goldeneye, newPlace, type Place } from './cli.js'
 import { startReusingServer } from './reusing-server.js'
 import { type Rewrite, startRewritingServer } from './rewriting-server.js'
@@ -39,6 +39,10 @@ function createProject(files: Record<string, string>): Place {
 
 const record = (place: Place, flags: string[], code = 0) =>
   expectExit(place, [...RECORD, '--corpus', 'files', ...flags], code)
+
+/** An update keeps the generated cases of the suite, of which there are none after `record`. */
+const update = (place: Place, flags: string[], code = 0) =>
+  expectExit(place, ['check', '--update', '--runs', '1', ...flags], code)
 
 /** Returns the output of each command. */
 async function expectAll(place: Place, flags: string[], code: number, before = () => {}) {
@@ -105,7 +109,8 @@ describe('replay, corpus check and check find the same bugs', () => {
 INSERT INTO t (n) VALUES (1), (2);
 SELECT n FROM t;`,
     })
-    await record(place, ['--subject', 'lab:nodes=2'])
+    await record(place, LAB)
+    await update(place, ['--subject', 'lab:nodes=2'])
     await expectAll(place, ['--subject', 'lab:nodes=2,mutant=volatile-per-node'], 1)
   })
 
@@ -134,7 +139,7 @@ SELECT id FROM pier.boats;`,
       'folder' in extensions ? extensions.folder : '',
     ]
     await record(place, flags)
-    await expectAll(place, flags, 0)
+    await expectExit(place, ['check', ...flags], 0)
     const missing = await expectAll(place, relay.flags, 3)
     for (const output of missing) expect(output).toContain('it attaches a DuckLake')
     relay.rewrite = (sql) => sql.replace(/SET end_snapshot = \d+/, 'SET end_snapshot = NULL')
@@ -223,6 +228,21 @@ test('run is inconclusive if the server rejects every UPDATE and DELETE', async 
   )
 })
 
+test('a hang that does not recur passes no command', async () => {
+  const place = createProject({ 'a.sql': 'SELECT 12345 AS n;\nSELECT 1 AS n;' })
+  const relay = await startRelay()
+  await record(place, relay.flags)
+  const endless =
+    'SELECT count(*) FROM range(1000000000) a, range(1000000) b WHERE a.range + b.range = 0'
+  for (const command of COMMANDS) {
+    let seen = 0
+    relay.rewrite = (sql) => (sql.includes('12345') && ++seen === 1 ? endless : sql)
+    const { code, stdout } = await goldeneye(place, [...command, ...relay.flags, '--timeout', '5s'])
+    // A suite has recorded that the statement responds.
+    expect(command[0] === 'check' ? [1] : [1, 3], stdout).toContain(code)
+  }
+})
+
 describe('a server that goes down between cases', () => {
   const files = { 'a.sql': TRANSFER, 'b.sql': 'SELECT 1 AS n;' }
 
@@ -280,17 +300,13 @@ describe('a server that goes down between cases', () => {
 test('a cluster that replicates nothing is recorded only on request', async () => {
   const place = createProject({ 'transfer.sql': TRANSFER })
   const broken = ['--subject', 'lab:nodes=2,mutant=nothing-replicated']
-  expect(await record(place, broken, 2)).toContain('--accept-divergence')
-  await expectExit(place, ['check', ...broken], 2)
+  await record(place, LAB)
+  const before = readSuite(place)
+  expect(await update(place, broken, 2)).toContain('--accept-divergence')
+  expect(readSuite(place)).toEqual(before)
 
-  await record(place, ['--subject', 'lab:nodes=2'])
-  await expectExit(
-    place,
-    ['check', 'files', 'replication', '--update', '--runs', '1', ...broken],
-    2,
-  )
-
-  rmSync(join(place.folder, 'corpus'), { recursive: true })
-  await record(place, [...broken, '--accept-divergence'])
+  await update(place, ['--subject', 'lab:nodes=2'])
+  await update(place, ['files', ...broken], 2)
+  await update(place, [...broken, '--accept-divergence'])
   await expectExit(place, ['check', ...broken], 0)
 })

@@ -60,7 +60,10 @@ export async function prepareSuiteCases<Case extends SuiteCase>(
   })
   const cases: Case[] = []
   const skipped: Record<string, string> = {}
-  for (const prepared of await prepareCases(files, context)) {
+  for (const prepared of await prepareCases(files, {
+    ...context,
+    reading: { environment: process.env },
+  })) {
     const { file, notRun, usesLake } = prepared
     const { one } = file
     const isAsRecorded =

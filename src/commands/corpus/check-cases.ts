@@ -94,7 +94,10 @@ async function queueCases(
   const named = files.flatMap(({ file, loaded }) =>
     loaded ? { name: file, path: file, loaded } : [],
   )
-  const prepared = groupBy(await prepareReplay(named, run, run), ({ file }) => file.name)
+  const prepared = groupBy(
+    await prepareReplay(named, run, { lake: run.lake, reading: { environment: process.env } }),
+    ({ file }) => file.name,
+  )
   const all = files.flatMap<CorpusFile | ReplayCase>((one) => prepared.get(one.file) ?? one)
   return all.map((one, index): QueuedCase => {
     if ('run' in one) {

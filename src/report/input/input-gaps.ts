@@ -1,6 +1,5 @@
 import { sumBy } from '../case-tables.js'
-import type { MissingEvidence } from '../claims.js'
-import type { RunGap } from '../gaps.js'
+import type { MissingEvidence, RunGap } from '../claims.js'
 import { escapeInvisible } from '../visible.js'
 import type { InputGap } from './input-event.js'
 import { formatFailure, type InputSummary } from './input-summary.js'

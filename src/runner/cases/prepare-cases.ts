@@ -67,12 +67,12 @@ export async function prepareCases<File extends NamedCase>(
 
 async function prepareVariant<File extends NamedCase>(
   file: File,
-  { sides, oracles, reading = { environment: process.env } }: Preparation,
+  { sides, oracles, reading }: Preparation,
 ): Promise<readonly PreparedCase<File>[]> {
   const comparesNodes =
     sides.profile.capabilities.has('replicas') && oracles.some(({ name }) => name === NODE_ORACLE)
   if (!comparesNodes || file.path === undefined) return []
-  const plan = await loadVolatileVariant(file.path, file.loaded, reading)
+  const plan = await loadVolatileVariant(file.path, file.loaded, reading ?? {})
   if (!plan) return []
   const loaded = { case: { header: {}, plan }, found: 0, skipped: [] }
   return [{ file, name: nameVolatileVariant(file.name), loaded, isVariant: true }]

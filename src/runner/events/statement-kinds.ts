@@ -1,11 +1,9 @@
 import type { Evidence } from '../../core/history.js'
 import { isSuccess } from '../../core/outcome.js'
 import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
+import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { SupportedTrial } from '../refusals/supported-trials.js'
-
-/** A run must have evidence for each of these that its workloads generate. */
-const REQUIRED_KINDS = ['SELECT', 'INSERT', 'UPDATE', 'DELETE']
 
 /** Counts how many of a generated case's queries and writes succeeded on the subject. */
 export function countStatementKinds(plan: Plan, parts: readonly SupportedTrial[]) {
@@ -14,12 +12,17 @@ export function countStatementKinds(plan: Plan, parts: readonly SupportedTrial[]
     .map(({ sql }) => statementKind(sql))
   const succeeded = parts.flatMap(({ trial }) => listSucceededKinds(trial.evidence))
   const hasRejections = parts.some(({ refused }) => refused.length > 0)
-  return REQUIRED_KINDS.filter((kind) => planned.includes(kind)).map((kind) => ({
+  return [...new Set(planned)].filter(isRequired).map((kind) => ({
     kind,
     planned: planned.filter((one) => one === kind).length,
     succeeded: succeeded.filter((one) => one === kind).length,
     hasRejections,
   }))
+}
+
+/** Every workload that writes has these. MERGE is rare, and many servers lack it. */
+function isRequired(kind: string): boolean {
+  return isSelectOrDml(kind) && kind !== 'MERGE'
 }
 
 function listSucceededKinds({ plan, subject }: Evidence): readonly string[] {

@@ -83,7 +83,7 @@ async function openRelay(intercept: Interceptor, sendsAsPlanned = false) {
     settings: { ...two.settings, stopsAfterFailedSetup: true },
     refusals: new Refusals(),
     grammar: duckdbGrammar,
-    untilReached: (act) => act(),
+    signal: new AbortController().signal,
   })
   const run = async (sql: string) => {
     const result = await trials.run(parseCase(sql, 'x.sql').plan)

@@ -108,7 +108,7 @@ test('reports a result for each case, with the line and reason if it cannot run'
     'differs.case.sql:3 differs',
     'pages.case.sql:4 left-out a result cannot be fetched in pages',
     expect.stringMatching(
-      /^refused\.case\.sql:5 cannot-run expected no error, but the reference returned error parser: .*$/,
+      /^refused\.case\.sql:5 cannot-run expected no error, but both sides returned error parser: .*$/,
     ),
     'secret.case.sql:3 cannot-run the secret of_nobody is not set: export GOLDENEYE_SECRET_OF_NOBODY',
     'agrees-too.case.sql agrees',
