@@ -75,7 +75,10 @@ export class SupportedTrials {
       grammar,
       execute: (probe) => budget.charge(() => this.probe(probe)),
     })
+    const learnIf = async (isAllowed: boolean, evidence: Evidence) =>
+      isAllowed ? learner.learn(evidence) : []
     let plan = asPlanned
+    let postponed: Plan | undefined
     for (let reruns = 0; ; reruns += 1) {
       const stored = await this.withStoredColumns(plan)
       plan = stored.plan
@@ -90,9 +93,17 @@ export class SupportedTrials {
       plan = supported.plan
       const trial = await (reruns > 0 ? budget : UNLIMITED).charge(() => this.tryOnce(plan))
       if (hasCrashed(trial.evidence.reference)) return { trial, refused, simplified, hung }
-      if (!budget.hasTime())
-        return this.cutAtRejection({ trial, refused, simplified, hung }, refusals)
-      const unsupported = reruns < RERUNS_MAX ? await learner.learn(trial.evidence) : []
+      const hasTime = budget.hasTime()
+      const rejected = hasTime ? [] : listNewRejections(trial.evidence, refusals)
+      if (!hasTime && (reruns > 0 || !losesMostSteps(trial.evidence, rejected))) {
+        refusals.countLosses(trial.evidence)
+        const cut = this.cutAtRejection({ trial, refused, simplified, hung }, rejected)
+        return { postponed, ...cut }
+      }
+      if (!hasTime) postponed = plan
+      const unsupported = hasTime
+        ? await learnIf(reruns < RERUNS_MAX, trial.evidence)
+        : rejected.map((stepIndex) => ({ stepIndex, skipReason: REJECTED }))
       if (unsupported.length === 0) {
         // Only the last trial is reported. Disabling a protocol mode earlier would hide the lost connection.
         refusals.countLosses(trial.evidence)
@@ -109,20 +120,10 @@ export class SupportedTrials {
   }
 
   /** Without time to isolate a rejected feature, a rejected read is left out, and the case ends before a rejected write. */
-  private cutAtRejection(whole: SupportedTrial, refusals: Refusals): SupportedTrial {
+  private cutAtRejection(whole: SupportedTrial, rejected: readonly number[]): SupportedTrial {
     const { sides, oracles } = this.running
     const { evidence } = whole.trial
     const { steps } = evidence.plan
-    if (evidence.concurrent) return whole
-    refusals.recordSuccesses(evidence)
-    refusals.countLosses(evidence)
-    // The rejection of features that have worked before is a mismatch.
-    const rejected = [...steps.keys()].filter(
-      (at) =>
-        findRejection(evidence, at) &&
-        !findCatalogRejection(evidence, at) &&
-        refusals.filterUnproven(needsOfStep(evidence, at)).size > 0,
-    )
     if (rejected.length === 0) return whole
     const end = rejected.find((at) => mayBreakLaterSteps(evidence, at))
     const kept = steps.slice(0, end).filter((_, at) => !rejected.includes(at))
@@ -178,6 +179,30 @@ export class SupportedTrials {
     const side = { settings, oracles: [], profile: sides.profile }
     return (await executeOnTarget(plan, sides.reference, side)).records
   }
+}
+
+const REJECTED = 'the server rejected it as unsupported'
+
+/** Lists the rejected steps that use a feature which has never worked. Any other rejection is a mismatch. */
+function listNewRejections(evidence: Evidence, refusals: Refusals): readonly number[] {
+  if (evidence.concurrent) return []
+  refusals.recordSuccesses(evidence)
+  return [...evidence.plan.steps.keys()].filter(
+    (at) =>
+      findRejection(evidence, at) &&
+      !findCatalogRejection(evidence, at) &&
+      refusals.filterUnproven(needsOfStep(evidence, at)).size > 0,
+  )
+}
+
+/** A shorter case is not worth a rerun, because smoke checks and small cases are mostly about the rejected write. */
+const LOST_STEPS_MIN = 20
+
+/** If a rejected write comes early, one rerun without it tests about as much as a new case would. */
+function losesMostSteps(evidence: Evidence, rejected: readonly number[]): boolean {
+  const { length } = evidence.plan.steps
+  const lost = length - (rejected.find((at) => mayBreakLaterSteps(evidence, at)) ?? length)
+  return lost >= Math.max(LOST_STEPS_MIN, length / 2)
 }
 
 interface RemainingSteps {

@@ -34,7 +34,7 @@ const two = twoDuckDBs('faults')
 const oracles = ORACLES.filter(({ name }) => name === 'differential' || name === 'state')
 
 /** Opens a real server behind a relay with this fault, as an unknown subject. */
-async function openRelay(intercept: Interceptor, sendsAsPlanned = false) {
+async function openRelay(intercept: Interceptor, { sendsAsPlanned = false, hasTime = true } = {}) {
   const { port } = await startServer()
   const sent: string[] = []
   const fault = (): Interceptor => (request, connection) => {
@@ -82,6 +82,7 @@ async function openRelay(intercept: Interceptor, sendsAsPlanned = false) {
     oracles,
     settings: { ...two.settings, stopsAfterFailedSetup: true },
     refusals: new Refusals(),
+    reruns: { hasTime: () => hasTime, charge: (work) => work() },
     grammar: duckdbGrammar,
     signal: new AbortController().signal,
   })
@@ -223,7 +224,7 @@ describe('SQL is sent in a form that the server accepts', () => {
   })
 
   test('a regression check does not work around failing DDL', async () => {
-    const { profile } = await openRelay(failsAfterCommands, true)
+    const { profile } = await openRelay(failsAfterCommands, { sendsAsPlanned: true })
     expect(profile.capabilities.has('schemas')).toBe(false)
   })
 })
@@ -262,6 +263,19 @@ FROM t;`
   expect({ found, failedOnBoth }).toEqual({ found: ['2 wrong-row-count'], failedOnBoth: 0 })
   expect(refused.reduce((sum, { count }) => sum + count, 0)).toBe(4)
   expect(sent.filter((one) => /(?:INTO|FROM) \S*checked/.test(one))).toEqual([])
+})
+
+test('without time to isolate it, a rejected first write does not cost the rest of a long case', async () => {
+  const rejectsComments: Interceptor = async (request, connection) =>
+    sqlOf(request).startsWith('COMMENT')
+      ? reject('COMMENT is not supported', '0A000')
+      : loseSeven(request, connection)
+  const { run } = await openRelay(rejectsComments, { hasTime: false })
+  const { found, postponed } = await run(
+    `CREATE TABLE t (i INTEGER);\nCOMMENT ON TABLE t IS 'a';\n${'FROM t;\n'.repeat(20)}INSERT INTO t VALUES (7);\nFROM t;`,
+  )
+  expect(found).toEqual(['22 wrong-row-count'])
+  expect(postponed?.steps).toHaveLength(24)
 })
 
 test('a failed CREATE TABLE is a mismatch, and the steps that need the table are not sent', async () => {
