@@ -13,13 +13,13 @@ interface RunEvidence {
   readonly finished: readonly EventOf<'case-finished'>[]
   readonly faults: readonly CaseFaults[]
   readonly notRun: readonly EventOf<'case-not-run'>[]
-  readonly checks?: { readonly isBeforeEvidenceRules?: boolean }
+  readonly checks?: { readonly isBeforeEvidenceRules?: boolean; readonly isPartial?: boolean }
 }
 
 /** Lists the claims that a command has logged, and those that follow from its cases. */
 export function listClaims(evidence: RunEvidence): readonly Claim[] {
   const stated = readClaims(evidence.stated).filter(({ unit }) => unit !== MUTANT)
-  const idle = evidence.finished.length > 0 ? listIdleMutants(evidence.stated) : []
+  const idle = evidence.finished.length > 0 ? listIdleMutants(evidence) : []
   // `check` has its own claims for its cases, and records what the other oracles could judge.
   if (evidence.checks)
     return mergeClaims([
@@ -55,8 +55,11 @@ export function buildMutantClaims(names: readonly string[], acted: ReadonlySet<s
 }
 
 /** Lists the claims of the mutants that acted in no shard or part of the run. */
-function listIdleMutants(stated: RunEvidence['stated']): readonly Claim[] {
-  return mergeClaims(readClaims(stated)).filter((one) => one.unit === MUTANT && one.verified === 0)
+function listIdleMutants({ stated, checks }: RunEvidence): readonly Claim[] {
+  const all = mergeClaims(readClaims(stated)).filter(({ unit }) => unit === MUTANT)
+  const idle = all.filter(({ verified }) => verified === 0)
+  // Single cases of a suite need to meet only one mutant of a stack.
+  return checks?.isPartial && idle.length < all.length ? [] : idle
 }
 
 function buildCaseClaims({ finished, notRun }: RunEvidence): readonly Claim[] {
