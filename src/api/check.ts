@@ -23,6 +23,8 @@ export interface CheckOptions extends TargetOptions {
   readonly update?: boolean
   /** Replaces the stored cases with newly generated ones. */
   readonly regenerate?: boolean
+  /** Continues an interrupted recording. */
+  readonly resume?: boolean
   /** Records a cluster although its nodes differ after most cases. */
   readonly acceptDivergence?: boolean
   readonly workloads?: readonly string[]
@@ -46,6 +48,7 @@ const CHECK_TYPES: OptionTypes<CheckOptions> = {
   reduceBudgetMs: COUNT,
   update: BOOLEAN,
   regenerate: BOOLEAN,
+  resume: BOOLEAN,
   acceptDivergence: BOOLEAN,
   workloads: TEXTS,
   cases: COUNT,
@@ -84,6 +87,7 @@ export async function checkSuite(options: CheckOptions = {}): Promise<CheckResul
     update,
     corpus,
     regenerate: options.regenerate || undefined,
+    resume: options.resume || undefined,
     acceptDivergence: options.acceptDivergence,
     workload: workloads?.length ? workloads : undefined,
     cases: options.cases?.toString(),

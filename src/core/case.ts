@@ -24,3 +24,6 @@ export interface CaseHeader {
 
 /** The file that marks a folder as a `goldeneye check` suite. */
 export const SUITE_MANIFEST = 'goldeneye-suite.json'
+
+/** The folder in a suite that exists while a job records it. */
+export const SUITE_WORK_FOLDER = '.goldeneye-recording'

@@ -26,6 +26,7 @@ export const CHECK: Subcommands = {
       '--reduce-budget <time>': 'limit the time spent reducing each regression (default: 20s)',
       Recording: '',
       '--update': 'record the current results as the expectations',
+      '--resume': 'continue an interrupted recording; the server must not have changed since',
       '--runs <n>': 'run each case this many times to detect unstable checks (default: 3)',
       '--corpus <path>': {
         says: 'use these files or folders as the whole corpus; may be repeated (default: corpus, if it exists)',
@@ -34,7 +35,7 @@ export const CHECK: Subcommands = {
       '--regenerate': 'replace the stored cases with newly generated ones',
       '--accept-divergence': 'record a cluster although its nodes differ after most cases',
       '--workload <name>': {
-        says: 'generate only this workload, without smoke checks; may be repeated',
+        says: 'generate only this workload, or the smoke checks for "smoke"; may be repeated',
         many: true,
       },
       '--cases <n>': 'generate this many cases for each workload (default: about 300 statements)',

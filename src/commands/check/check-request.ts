@@ -18,9 +18,12 @@ import { resolveOutput } from '../shared/output.js'
 import { DEFAULT_RUNS } from './expectations/record-case.js'
 import type { Manifest } from './expectations/suite/manifest.js'
 import { applyRecordedCluster } from './expectations/suite/recorded-cluster.js'
-import { assertSuiteFolder, findManifest, PROFILE_COPY } from './expectations/suite/suite-folder.js'
+import { findManifest, PROFILE_COPY } from './expectations/suite/suite-folder.js'
 
 export const DEFAULT_SUITE_FOLDER = 'corpus/expected'
+
+/** The name under which `--workload` selects the smoke checks. */
+export const SMOKE = 'smoke'
 
 export interface CheckFlags extends SearchOptions {
   readonly runs?: string
@@ -28,6 +31,7 @@ export interface CheckFlags extends SearchOptions {
   readonly expected: string
   readonly update?: boolean
   readonly regenerate?: boolean
+  readonly resume?: boolean
   readonly acceptDivergence?: boolean
   readonly corpus?: readonly string[]
   /** The cases that the user named. */
@@ -58,7 +62,7 @@ export function resolveCheckRequest(given: CheckFlags) {
   rejectUnusedFlags(given, kept !== undefined)
   const workloads = kept
     ? listNameableWorkloads().filter(({ name }) => kept.workloads.includes(name))
-    : selectWorkloads(given.workload ?? [])
+    : selectNamedWorkloads(given.workload ?? [])
   const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
   const flags = applyRecordedTargets(needsClient ? addLakeClients(given) : given, kept)
   const { config, baseline: _, ...resolved } = resolveSides(flags)
@@ -97,6 +101,11 @@ export function resolveCheckRequest(given: CheckFlags) {
   }
 }
 
+function selectNamedWorkloads(names: readonly string[]): ReturnType<typeof selectWorkloads> {
+  const others = names.filter((name) => name !== SMOKE)
+  return names.length > 0 && others.length === 0 ? [] : selectWorkloads(others)
+}
+
 /** An update detects the writers again, and keeps the guarantees that the target does not declare. */
 function withRecordedCluster(
   specs: SideSpecs,
@@ -121,9 +130,6 @@ function withRecordedCluster(
 
 function readPreviousManifest(flags: CheckFlags): Manifest | undefined {
   const { expected, update, regenerate } = flags
-  if (expected.trim() === '')
-    throw new UsageError('--expected is empty', 'name the folder of the suite')
-  if (update) assertSuiteFolder(expected)
   try {
     const manifest = findManifest(expected)
     if (manifest || update) return manifest
@@ -167,7 +173,7 @@ function rejectUnusedFlags(flags: CheckFlags, keepsCases: boolean): void {
       `--${generating} has no effect, because ${flags.expected} already stores its cases`,
       'remove the flag, or replace the cases with --update --regenerate',
     )
-  const recording = (['runs', 'corpus', 'regenerate'] as const).find(
+  const recording = (['runs', 'corpus', 'regenerate', 'resume'] as const).find(
     (name) => flags[name] !== undefined,
   )
   if (recording && !flags.update)

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { resolveSides } from '../../config/settings.js'
 import { clock } from '../../config/surroundings.js'
-import { TargetLost } from '../../core/errors.js'
+import { TargetLost, UsageError } from '../../core/errors.js'
 import { shortHash } from '../../core/short-hash.js'
 import { ReconnectingTarget } from '../../execute/both-sides/reconnecting-target.js'
 import { pluralize } from '../../report/numbers.js'
@@ -23,6 +23,8 @@ import {
   resolveCheckRequest,
 } from './check-request.js'
 import type { CheckContext } from './expectations/run-checks.js'
+import { assertSuiteFolder } from './expectations/suite/suite-folder.js'
+import { completeStagedSuite, lockSuite } from './expectations/suite/suite-lock.js'
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
 
@@ -30,6 +32,18 @@ const PING_TIMEOUT_MS = 2_000
 
 /** Records or verifies a suite. Throws UsageError and TargetLost. */
 export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> {
+  const { expected, update } = given
+  if (expected.trim() === '')
+    throw new UsageError('--expected is empty', 'name the folder of the suite')
+  completeStagedSuite(expected)
+  if (!update) return executeCheck(given)
+  assertSuiteFolder(expected)
+  // The manifest is read under the lock, or this job could undo another one's update.
+  const unlock = lockSuite(expected)
+  return executeCheck(given).finally(unlock)
+}
+
+async function executeCheck(given: CheckFlags): Promise<RunOutcome> {
   const request = resolveCheckRequest(given)
   const { flags, output, specs, search, kept } = request
   const job = await (kept && !isFullUpdate(flags)

@@ -4,7 +4,6 @@ import { getLoginTarget } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { usesSecondLogin } from '../../core/tenants.js'
-import { createMasker, type Masker } from '../../report/mask.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
@@ -12,7 +11,7 @@ import { filterSupportedOracles } from '../../runner/supported.js'
 import { isProfilePath } from '../../targets/profile/profile-file.js'
 import { STEPS_MAX } from '../run/run.js'
 import type { CheckJob } from './check-job.js'
-import type { CheckRequest } from './check-request.js'
+import { type CheckRequest, SMOKE } from './check-request.js'
 import {
   CORPUS_PREFIX,
   loadSuiteCorpus,
@@ -22,7 +21,7 @@ import {
 } from './corpus-cases.js'
 import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
 import type { Expectations } from './expectations/expectation.js'
-import { type CaseToRecord, recordSuite } from './expectations/record-suite.js'
+import type { CaseToRecord } from './expectations/record-suite.js'
 import type { CheckContext } from './expectations/run-checks.js'
 import { generateCases, nameSmokeCases } from './expectations/suite/generate-cases.js'
 import { extractRules } from './expectations/suite/manifest.js'
@@ -37,6 +36,7 @@ import {
   type SuiteCase,
   writeSuite,
 } from './expectations/suite/suite-folder.js'
+import { recordAndWrite } from './record-and-write.js'
 import { describeEnvironment } from './recorded-settings.js'
 
 interface Selection {
@@ -46,7 +46,7 @@ interface Selection {
 
 /** Reads the corpus and the stored cases. The job writes the suite only after every case has finished. Throws UsageError. */
 export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
-  const { flags, kept, manifest, runs } = request
+  const { flags, kept, manifest } = request
   const paths = flags.corpus?.map(toPortablePath) ?? kept?.corpus
   const inputs = await loadSuiteCorpus(paths)
   const corpus = inputs.cases.map(toCorpusCase)
@@ -55,7 +55,6 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     emit({ type: 'checks-started', mode: 'update', source: flags.expected })
     const context = {
       ...opened,
-      runs,
       oracles: filterSupportedOracles(opened.oracles, opened.sides, emit),
     }
     const generated = stored ?? (await selectGenerated(request, context))
@@ -67,23 +66,23 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     if (inputs.skipped.length > 0) emit(accountForFiles(inputs.skipped))
     const detail = describeRemovedFiles(request, corpus)
     if (detail) emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
-    const recorded = await recordSuite(
-      runnable.cases.map((one) => addPrevious(one, request)),
-      context,
-      emit,
-    )
-    // The run is inconclusive in that case, and a suite without a success could never detect a regression.
-    if (!recorded.some(hasSuccess)) return
-    const acceptsDivergence = flags.acceptDivergence || kept?.acceptsDivergence
-    if (!acceptsDivergence) rejectDivergedNodes(recorded.map(({ expectations }) => expectations))
-    const { settings, profileText } = describeSettings(request, context)
-    const mask = createMasker(secrets)
-    const cases = recorded.map((one) => maskNotes(one, mask))
-    writeSuite(
-      flags.expected,
-      { settings: { ...settings, corpus: paths, skipped, acceptsDivergence }, profileText, cases },
-      manifest,
-    )
+    const toRecord = runnable.cases.map((one) => addPrevious(one, request))
+    await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases) => {
+      // The run is inconclusive in that case, and a suite without a success could never detect a regression.
+      if (!cases.some(hasSuccess)) return
+      const acceptsDivergence = flags.acceptDivergence || kept?.acceptsDivergence
+      if (!acceptsDivergence) rejectDivergedNodes(cases.map(({ expectations }) => expectations))
+      const { settings, profileText } = describeSettings(request, context)
+      writeSuite(
+        flags.expected,
+        {
+          settings: { ...settings, corpus: paths, skipped, acceptsDivergence },
+          profileText,
+          cases,
+        },
+        manifest,
+      )
+    })
   }
 }
 
@@ -145,7 +144,8 @@ async function selectGenerated(
     nodeActions: subject.control?.actions,
     nodeCount: subject.control?.nodes.length,
   }
-  const smoke = nameSmokeCases(flags.workload ? [] : buildSmokeChecks(has), seed)
+  const hasSmoke = flags.workload?.includes(SMOKE) ?? true
+  const smoke = nameSmokeCases(!hasSmoke ? [] : buildSmokeChecks(has), seed)
   const generated = able.flatMap((workload) => generateCases(workload, { seed, context, count }))
   const reasons = unable.map(({ name, missing }) => [
     name,
@@ -173,13 +173,6 @@ function hasSuccess({ plan, expectations }: RecordedCase): boolean {
     ({ name, status }) =>
       status === 'pass' && (name === 'succeeds' || plan.clients || usesSecondLogin(plan)),
   )
-}
-
-export function maskNotes(recorded: RecordedCase, mask: Masker): RecordedCase {
-  const entries = [...recorded.expectations].map(
-    ([id, one]) => [id, { ...one, note: one.note && mask(one.note) }] as const,
-  )
-  return { ...recorded, expectations: new Map(entries) }
 }
 
 function describeSettings(

@@ -1,4 +1,3 @@
-import { createMasker } from '../../report/mask.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import { requireSecrets } from '../shared/inputs/one-case.js'
 import type { CheckJob } from './check-job.js'
@@ -7,12 +6,12 @@ import { prepareSuiteCases, toPortablePath } from './corpus-cases.js'
 import { addUnrecordedFiles } from './current-cases.js'
 import { checkSuite } from './expectations/check-suite.js'
 import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
-import { recordSuite } from './expectations/record-suite.js'
 import type { Manifest } from './expectations/suite/manifest.js'
 import { readCases, readExpectations, writeSuite } from './expectations/suite/suite-folder.js'
+import { recordAndWrite } from './record-and-write.js'
 import { applyRecordedSettings } from './recorded-settings.js'
 import { selectCases } from './select-cases.js'
-import { maskNotes, readPrevious } from './update-suite.js'
+import { readPrevious } from './update-suite.js'
 
 /**
  * Prepares a job that runs with the suite's recorded settings: a check, or an update of some cases.
@@ -22,7 +21,7 @@ export async function prepareVerification(
   request: CheckRequest,
   manifest: Manifest,
 ): Promise<CheckJob> {
-  const { flags, search, runs } = request
+  const { flags, search } = request
   const { expected: source, strict: isStrict, update, bail } = flags
   const stored = readCases(source, manifest).map((one) => ({
     ...one,
@@ -68,19 +67,19 @@ export async function prepareVerification(
         ? { ...one, origin: 'fixed' as const }
         : { ...one, origin: 'stored' as const, previous: expectations },
     )
-    const recorded = await recordSuite(toRecord, { ...context, runs }, emit)
-    const cases = recorded.map((one) => maskNotes(one, createMasker(secrets)))
-    const acceptsDivergence = flags.acceptDivergence || manifest.acceptsDivergence
-    const suite = new Map([...stored, ...cases].map((one) => [one.name, one.expectations]))
-    if (!acceptsDivergence) rejectDivergedNodes([...suite.values()])
-    writeSuite(source, {
-      settings: {
-        ...manifest,
-        acceptsDivergence,
-        skipped: Object.fromEntries(rest.filter(([name]) => name in manifest.skipped)),
-      },
-      cases,
-      kept: manifest.cases,
+    await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases) => {
+      const acceptsDivergence = flags.acceptDivergence || manifest.acceptsDivergence
+      const suite = new Map([...stored, ...cases].map((one) => [one.name, one.expectations]))
+      if (!acceptsDivergence) rejectDivergedNodes([...suite.values()])
+      writeSuite(source, {
+        settings: {
+          ...manifest,
+          acceptsDivergence,
+          skipped: Object.fromEntries(rest.filter(([name]) => name in manifest.skipped)),
+        },
+        cases,
+        kept: manifest.cases,
+      })
     })
   }
 }

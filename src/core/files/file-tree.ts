@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, normalize, relative, resolve, sep } from 'node:path'
-import { SUITE_MANIFEST } from '../case.js'
+import { SUITE_MANIFEST, SUITE_WORK_FOLDER } from '../case.js'
 import { UsageError } from '../errors.js'
 import { TEXT_LENGTH_MAX } from '../limits.js'
 import { readBytes, readFirstBytes } from './read-bytes.js'
@@ -61,7 +61,7 @@ function findInArchive(path: string) {
 }
 
 /** These hold other projects' files: goldeneye itself installs a corpus in `node_modules`. */
-const IGNORED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git'])
+const IGNORED_FOLDERS: ReadonlySet<string> = new Set(['node_modules', '.git', SUITE_WORK_FOLDER])
 
 /** Reads each real folder once, because links may lead to it twice or form a cycle. */
 function walkFolder(folder: string, seen: Set<string>): readonly string[] {

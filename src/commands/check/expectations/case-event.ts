@@ -15,12 +15,34 @@ import type { RecordedCase } from './suite/suite-folder.js'
 const LISTED_MAX = 50
 const SQL_LENGTH_MAX = 200
 
-type CheckedResults = Omit<CaseVerdict, 'run'> & {
-  readonly run: Pick<CaseVerdict['run'], 'results'>
+/** A change, with its description in place of its result. */
+export interface ListedChange extends Omit<Change, 'result'> {
+  readonly detail: string
+}
+
+interface CheckedResults extends Pick<CaseVerdict, 'unverified' | 'nondeterministic'> {
+  readonly changes: readonly ListedChange[]
+  /** Whether each executed check failed, by `formatCheckId`. */
+  readonly failed: ReadonlyMap<string, boolean>
+}
+
+/** Describes the changes from these expectations. Those of checks that executed come first. */
+export function listChanges(
+  changes: readonly Change[],
+  expectations: Expectations,
+): ListedChange[] {
+  const describe = (change: Change): string => {
+    if (change.kind === 'fixed')
+      return `previously ${expectations.get(formatCheckId(change))?.note ?? 'failed'}`
+    return change.result?.failure ? describeFailure(change.result.failure) : 'no longer executes'
+  }
+  return changes
+    .toSorted((one, other) => Number(!one.result) - Number(!other.result))
+    .map((one) => ({ kind: one.kind, section: one.section, name: one.name, detail: describe(one) }))
 }
 
 /** If a recorded wrong result varies between runs, nothing shows whether today's is still the same bug. */
-export function listRecordedGaps(expectations: Expectations, { run }: CheckedResults): Gap[] {
+export function listRecordedGaps(expectations: Expectations, { run }: CaseVerdict): Gap[] {
   return [...expectations].flatMap(([id, expectation]) => {
     const { status, digest, name, parts } = expectation
     const failure = run.results.get(id)?.failure
@@ -39,37 +61,29 @@ export function listRecordedGaps(expectations: Expectations, { run }: CheckedRes
 /** The event from which the exit code is computed. */
 export function describeCheckedCase(
   { id, name, plan, expectations }: RecordedCase,
-  { run, changes, unverified, nondeterministic }: CheckedResults,
+  { failed: executed, changes, unverified, nondeterministic }: CheckedResults,
 ): EventBody {
   const locate = (check: CheckLocation) => {
     const sql = statementAt(plan, parseStepIndex(check))?.sql
     return { check: formatCheckId(check), sql: sql && clipLine(sql, SQL_LENGTH_MAX) }
   }
-  const describe = (change: Change): string => {
-    if (change.kind === 'fixed')
-      return `previously ${expectations.get(formatCheckId(change))?.note ?? 'failed'}`
-    return change.result?.failure ? describeFailure(change.result.failure) : 'no longer executes'
-  }
-  const executedFirst = changes.toSorted(
-    (one, other) => Number(!one.result) - Number(!other.result),
-  )
-  const byKind = groupBy(executedFirst, ({ kind }) => kind as string)
+  const byKind = groupBy(changes, ({ kind }) => kind as string)
   const unstable = [...expectations.values()].filter(({ status }) => status === 'unstable')
   const listed: CheckChange[] = [
     ...CHANGE_KINDS.flatMap((kind) =>
       (byKind.get(kind) ?? [])
         .slice(0, LISTED_MAX)
-        .map((change) => ({ kind, ...locate(change), detail: describe(change) })),
+        .map((change) => ({ kind, ...locate(change), detail: change.detail })),
     ),
     ...unstable
       .slice(0, LISTED_MAX)
       .map((one) => ({ kind: 'unstable' as const, ...locate(one), detail: one.note ?? '' })),
   ]
   const changedIds = new Set(changes.map(formatCheckId))
-  const failed = [...run.results].filter(([, { failure }]) => failure).map(([key]) => key)
+  const failed = [...executed.keys()].filter((key) => executed.get(key))
   const count = (kind: Change['kind']): number => byKind.get(kind)?.length ?? 0
   const counts = {
-    passed: run.results.size - failed.length,
+    passed: executed.size - failed.length,
     failedAsExpected: failed.filter((key) => !changedIds.has(key)).length,
     regression: count('regression'),
     fixed: count('fixed'),

@@ -10,6 +10,7 @@ import { keepUnchangedSteps, runUnrecordedFile } from './first-run.js'
 import { Instability } from './instability.js'
 import { RegressionLog } from './regression-log.js'
 import type { CheckContext, CheckedRun } from './run-checks.js'
+import { describeSlowdown } from './slow-steps.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
 /** Each hang costs a full timeout. After this many cases with a new one, the job has failed and stops. */
@@ -59,6 +60,8 @@ export async function checkSuite(
       const elapsedMs = context.nowMs() - startedMs
       logs.get(given.lake ?? context)?.add(recorded, verdict, { elapsedMs })
       for (const event of await listFileEvents(recorded, verdict.run.trial, on)) emit(event)
+      const detail = describeSlowdown(recorded, run.trial.evidence)
+      if (detail) emit({ type: 'incident', kind: 'other', target: recorded.name, detail })
       if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
       mayBeDown = hasLostConnection(verdict.run) || recorded.isBeforeEvidenceRules === true
       lastName = recorded.name

@@ -2,6 +2,7 @@ import { printActualValue } from '../../../compare/rows/missing-values.js'
 import type { MissingValue } from '../../../core/assertion.js'
 import { shortHash } from '../../../core/short-hash.js'
 import { describeMismatch } from '../../../report/headline/describe-mismatch.js'
+import type { Masker } from '../../../report/mask.js'
 import {
   type CheckFailure,
   type CheckLocation,
@@ -40,62 +41,90 @@ export type Expectations = ReadonlyMap<string, Expectation>
 
 /** Combines repeated runs of one case into its expectations. */
 export function recordExpectations(runs: readonly CheckResults[]): Expectations {
-  const expectations = new Map<string, Expectation>()
-  for (const [id, check] of runs.flatMap((run) => [...run]))
-    if (!expectations.has(id))
-      expectations.set(
-        id,
-        combineCheckResults(
-          check,
-          runs.map((run) => run.get(id)),
-        ),
-      )
-  return expectations
+  return combineRuns(runs.map(summarizeResults))
 }
 
-function combineCheckResults(
+/** Keeps what a recording needs of one run: hashes in place of the wrong results. */
+export function summarizeResults(results: CheckResults): Expectations {
+  return new Map([...results].map(([id, result]) => [id, summarizeResult(result)]))
+}
+
+function summarizeResult({ section, name, sqlstate, failure }: CheckResult): Expectation {
+  if (!failure) return { section, name, status: 'pass', sqlstate: sqlstate?.match(/^\w+$/)?.[0] }
+  const { missing = [], parts, symptoms } = failure
+  const values = [...new Set(missing.map(digestValue))].sort()
+  return {
+    ...{ section, name, status: 'fail', parts, symptoms },
+    ...(missing.length > 0 && {
+      positions: sortPositions(missing.map(({ position }) => position)),
+    }),
+    ...(missing.length > 1 && values.length <= VALUES_MAX && { values }),
+    digest: digestFailure(failure),
+    note: describeFailure(failure),
+  }
+}
+
+/** Combines the results of `summarizeResults` for repeated runs of one case. */
+export function combineRuns(runs: readonly Expectations[]): Expectations {
+  const checks = new Map(runs.flatMap((run) => [...run]))
+  return new Map(
+    [...checks].map(([id, check]) => [
+      id,
+      combineChecks(
+        check,
+        runs.map((run) => run.get(id)),
+      ),
+    ]),
+  )
+}
+
+function combineChecks(
   { section, name }: CheckLocation,
-  results: readonly (CheckResult | undefined)[],
+  results: readonly (Expectation | undefined)[],
 ): Expectation {
-  const failures = results.flatMap((result) => result?.failure ?? [])
+  const failures = results.flatMap((result) => (result?.status === 'fail' ? result : []))
   const [first] = failures
   if (!first) {
     const isStable = !results.includes(undefined) || isDependent({ section, name })
-    const sqlstate = results[0]?.sqlstate?.match(/^\w+$/)?.[0]
+    const sqlstate = results[0]?.sqlstate
     return { section, name, status: isStable ? 'pass' : 'optional', ...(sqlstate && { sqlstate }) }
   }
-  const positions = new Set(
-    failures.flatMap(({ missing = [] }) => missing.map(({ position }) => position)),
-  )
+  const positions = sortPositions(failures.flatMap((one) => one.positions ?? []))
   const isStable =
     failures.length === results.length &&
-    failures.every(({ missing = [] }) => missing.length === positions.size)
+    failures.every((one) => (one.positions?.length ?? 0) === positions.length)
   // One occurrence of an unstable failure does not show whether its wrong result varies.
   const isRepeated =
-    new Set(failures.map(digestFailure)).size === 1 && (isStable || failures.length > 1)
-  const values = [
-    ...new Set(isRepeated && positions.size > 1 ? first.missing?.map(digestValue) : []),
-  ]
+    failures.every(({ digest }) => digest === first.digest) && (isStable || failures.length > 1)
   return {
     section,
     name,
     status: isStable ? 'fail' : 'unstable',
-    ...(positions.size > 0 && { positions: [...positions].sort((a, b) => a - b) }),
-    ...(isRepeated && { digest: digestFailure(first) }),
-    ...(values.length > 0 && values.length <= VALUES_MAX && { values: values.sort() }),
-    ...(!isRepeated && combineParts(failures)),
-    symptoms: [...new Set(failures.flatMap(({ symptoms }) => symptoms))].sort(),
-    note: describeFailure(first),
+    ...(positions.length > 0 && { positions }),
+    ...(isRepeated ? { digest: first.digest } : combineParts(failures)),
+    ...(isRepeated && first.values && { values: first.values }),
+    symptoms: [...new Set(failures.flatMap(({ symptoms = [] }) => symptoms))].sort(),
+    note: first.note,
   }
 }
 
-function combineParts(failures: readonly CheckFailure[]): Pick<Expectation, 'parts'> {
+function sortPositions(positions: readonly number[]): readonly number[] {
+  return [...new Set(positions)].sort((a, b) => a - b)
+}
+
+function combineParts(failures: readonly Expectation[]): Pick<Expectation, 'parts'> {
   const parts = new Map<string, string | undefined>()
   for (const [name, hash] of failures.flatMap((one) => [...(one.parts ?? [])])) {
     const isRepeated = failures.length > 1 && failures.every((one) => one.parts?.get(name) === hash)
     parts.set(name, (isRepeated && hash) || undefined)
   }
   return parts.size > 0 ? { parts } : {}
+}
+
+export function maskNotes(expectations: Expectations, mask: Masker): Expectations {
+  return new Map(
+    [...expectations].map(([id, one]) => [id, { ...one, note: one.note && mask(one.note) }]),
+  )
 }
 
 export function isOlderFormat(expectations: Expectations): boolean {

@@ -9,13 +9,14 @@ import { Refusals } from '../../../runner/refusals/refusals.js'
 import { SupportedTrials } from '../../../runner/refusals/supported-trials.js'
 import { buildRestOfCase, FILE_PARTS_MAX } from '../../../triage/rest-of-case.js'
 import { AcceptedFailures } from './accepted-failures.js'
-import { describeCheckedCase } from './case-event.js'
+import { describeCheckedCase, listChanges } from './case-event.js'
 import { formatCheckId } from './check-result.js'
 import { compareResults } from './compare.js'
 import type { Expectations } from './expectation.js'
 import { listFileEvents } from './file-evidence.js'
 import { runUnrecordedFile } from './first-run.js'
-import { CaseRecorder } from './record-case.js'
+import { CaseRecorder, type RecordedRun } from './record-case.js'
+import type { RecordingJournal, StartedCase, StartedPart } from './recording-journal.js'
 import { type CheckContext, type CheckedRun, runChecks, toCheckedRun } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
 
@@ -31,8 +32,9 @@ const GENERATED_CONTINUATIONS_MAX = 2
 /** Added to the index of a case for each continuation, so that reports can tell them apart. */
 const CONTINUATION_INDEX_STEP = 100_000
 
-interface StartedCase extends Omit<CaseToRecord, 'origin'> {
-  readonly recorder: CaseRecorder
+interface RecordingContext extends CheckContext {
+  readonly runs: number
+  readonly journal?: RecordingJournal
 }
 
 type Emit = (event: EventBody) => void
@@ -43,14 +45,22 @@ type Emit = (event: EventBody) => void
  */
 export async function recordSuite(
   cases: readonly CaseToRecord[],
-  context: CheckContext & { readonly runs: number },
+  context: RecordingContext,
   emit: Emit,
 ): Promise<RecordedCase[]> {
-  const { runs } = context
+  const { runs, journal } = context
   const supported = createSupportedTrials(context)
-  const started: StartedCase[] = []
+  const started: (StartedPart & { readonly recorder: CaseRecorder })[] = []
   await runPass(cases, `run 1 of ${runs}`, context, async (source) => {
-    started.push(...(await startCase(source, { ...context, supported }, emit)))
+    const earlier = journal?.find(source)
+    const { parts, events } = earlier ?? (await startCase(source, { ...context, supported }))
+    if (!earlier) journal?.addCase(source, { parts, events })
+    for (const event of events) emit(event)
+    for (const part of parts) {
+      const onRun = (run: RecordedRun): void => journal?.addRun(part, run)
+      const on = source.lake ?? context
+      started.push({ ...part, recorder: new CaseRecorder(part.plan, on, [...part.runs], onRun) })
+    }
   })
   for (let run = 2; run <= runs; run += 1)
     await runPass(started, `run ${run} of ${runs}`, context, ({ recorder }) =>
@@ -62,22 +72,26 @@ export async function recordSuite(
     started,
     'repeating unstable checks',
     context,
-    async ({ recorder, previous, ...source }) => {
+    async ({ recorder, changes: all, runs: [first], ...source }) => {
       const expectations = await recorder.finish(Math.max(runs, source.repeat ?? 1))
-      const [results = new Map()] = recorder.results
-      const changes = (previous ? compareResults(previous, results) : []).filter(
+      const changes = all.filter(
         (change) =>
           change.kind !== 'unrecorded' &&
           expectations.get(formatCheckId(change))?.status !== 'unstable',
       )
-      accepted.add(source.name, recorder.mismatches)
-      recorded.push({ ...source, expectations })
-      emit(
-        describeCheckedCase(
-          { ...source, expectations },
-          { run: { results }, changes, unverified: 0, nondeterministic: 0 },
-        ),
+      const failed = new Map(
+        [...(first?.checks ?? [])].map(([key, one]) => [key, one.status === 'fail']),
       )
+      const slowSteps = first?.slowSteps.filter((step) =>
+        recorder.runs.every((run) => run.slowSteps.includes(step)),
+      )
+      accepted.add(
+        source.name,
+        recorder.runs.flatMap((run) => run.accepted),
+      )
+      const one = { ...source, expectations, slowSteps }
+      recorded.push(one)
+      emit(describeCheckedCase(one, { failed, changes, unverified: 0, nondeterministic: 0 }))
     },
   )
   emit(accepted.toEvent())
@@ -106,9 +120,9 @@ async function runPass<Case extends { readonly name: string }>(
 async function startCase(
   { origin, ...source }: CaseToRecord,
   context: CheckContext & { readonly supported: SupportedTrials },
-  emit: Emit,
-): Promise<StartedCase[]> {
-  const parts: StartedCase[] = []
+): Promise<StartedCase> {
+  const parts: StartedPart[] = []
+  const events: EventBody[] = []
   const on = source.lake ?? context
   const continuationsMax = source.file ? FILE_PARTS_MAX : GENERATED_CONTINUATIONS_MAX
   let next: Omit<CaseToRecord, 'origin'> | undefined = source
@@ -116,12 +130,13 @@ async function startCase(
     const startedMs = context.nowMs()
     const supported = origin === 'generated' ? context.supported : undefined
     const { one, run, skipped }: FirstRun = await runFirstTime(next, on, supported)
-    const { id } = one
+    const { id, previous } = one
     const recorder = new CaseRecorder(one.plan, on)
-    await recorder.add(run)
-    parts.push({ ...one, recorder })
+    const results = await recorder.add(run)
+    const changes = previous ? listChanges(compareResults(previous, results), previous) : []
+    parts.push({ ...one, changes, runs: recorder.runs })
     const elapsedMs = context.nowMs() - startedMs
-    emit(
+    events.push(
       buildCaseFinishedEvent(id, run.trial, {
         elapsedMs,
         newFeatures: [],
@@ -129,7 +144,7 @@ async function startCase(
         skipped,
       }),
     )
-    for (const event of await listFileEvents(one, run.trial, on)) emit(event)
+    events.push(...(await listFileEvents(one, run.trial, on)))
     const isLast = origin === 'stored' || part > continuationsMax
     const plan: Plan | undefined = isLast ? undefined : findContinuation(run.trial.evidence)
     next = plan && {
@@ -138,7 +153,7 @@ async function startCase(
       id: { ...source.id, index: source.id.index + part * CONTINUATION_INDEX_STEP },
     }
   }
-  return parts
+  return { parts, events }
 }
 
 interface FirstRun {

@@ -11,7 +11,7 @@ import { focusOracle, includeConsequences } from '../../../triage/focus-oracle.j
 import { buildDifferenceKey } from '../../../triage/identity/difference-key.js'
 import type { WaitingDifference } from '../../../triage/queue.js'
 import { unanswered } from '../../../triage/unanswered.js'
-import { describeCheckedCase, listRecordedGaps } from './case-event.js'
+import { describeCheckedCase, listChanges, listRecordedGaps } from './case-event.js'
 import { formatCheckId } from './check-result.js'
 import { isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -50,7 +50,9 @@ export class RegressionLog {
   ): void {
     const { id, plan } = recorded
     const hashed = { plan, profile: this.context.sides.profile }
-    this.emit(describeCheckedCase(recorded, verdict))
+    const changes = listChanges(verdict.changes, recorded.expectations)
+    const failed = new Map([...verdict.run.results].map(([key, one]) => [key, !!one.failure]))
+    this.emit(describeCheckedCase(recorded, { ...verdict, changes, failed }))
     this.emit(
       buildCaseFinishedEvent(id, verdict.run.trial, {
         newFeatures: [],

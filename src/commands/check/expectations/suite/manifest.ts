@@ -74,6 +74,7 @@ const manifestSchema = z.object({
       hash: z.string(),
       /** The number of recorded checks. */
       checks: z.number().int().default(0),
+      slowSteps: z.array(z.number().int()).optional(),
       /** For the copy of a corpus file: the hash of the file's own case, and its steps that the copy lacks. */
       source: z
         .object({

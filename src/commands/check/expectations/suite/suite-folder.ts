@@ -2,17 +2,16 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs
 import { join } from 'node:path'
 import { parseCase, printCase } from '../../../../cases/case-file.js'
 import type { LoadedCase } from '../../../../cases/import/loaded-case.js'
-import { SUITE_MANIFEST } from '../../../../core/case.js'
+import { SUITE_MANIFEST, SUITE_WORK_FOLDER } from '../../../../core/case.js'
 import { UsageError } from '../../../../core/errors.js'
 import type { CaseId, Plan } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
-import { writeOrThrowUsageError } from '../../../../core/write-errors.js'
-import { writeFileAtomically } from '../../../../report/render.js'
 import type { SkippedSteps } from '../../../../runner/cases/run-file.js'
 import type { Expectations } from '../expectation.js'
 import type { CheckContext } from '../run-checks.js'
 import { parseExpectations, printExpectations } from './expectation-file.js'
 import { type Manifest, printManifest, readManifest, type SuiteSettings } from './manifest.js'
+import { replaceSuiteFiles, writeToSuite } from './suite-lock.js'
 
 export interface SuiteCase {
   /** The path in the suite without an extension: `typed-mutations/003`. */
@@ -29,6 +28,8 @@ export interface SuiteCase {
   readonly isUnrecorded?: boolean
   /** The recording of an edited file. */
   readonly old?: RecordedCase
+  /** The numbers of the steps that were slow in every recorded run. */
+  readonly slowSteps?: readonly number[]
   readonly isBeforeEvidenceRules?: boolean
   /** Set if the case runs through DuckLake clients. */
   readonly lake?: CheckContext
@@ -57,7 +58,11 @@ export function findManifest(folder: string): Manifest | undefined {
 /** Throws UsageError unless a suite can be written to the folder without replacing the user's files. */
 export function assertSuiteFolder(folder: string): void {
   if (!existsSync(folder) || existsSync(join(folder, SUITE_MANIFEST))) return
-  if (statSync(folder).isDirectory() && readdirSync(folder).length === 0) return
+  if (
+    statSync(folder).isDirectory() &&
+    readdirSync(folder).every((name) => name === SUITE_WORK_FOLDER)
+  )
+    return
   throw new UsageError(
     `${folder} exists and is not a recorded suite`,
     'name a new or empty folder with --expected',
@@ -69,7 +74,7 @@ export function readCases(
   folder: string,
   { cases, seed, hasEvidenceRules }: Manifest,
 ): SuiteCase[] {
-  return Object.entries(cases).map(([name, { workload, index, hash, source }]) => {
+  return Object.entries(cases).map(([name, { workload, index, hash, source, slowSteps }]) => {
     const file = join(folder, name + CASE_SUFFIX)
     const text = readSuiteFile(file)
     if (shortHash(text, HASH_LENGTH) !== hash)
@@ -77,7 +82,7 @@ export function readCases(
     const { header, plan } = parseCase(text, file)
     const isBeforeEvidenceRules = !hasEvidenceRules && !source
     const id = { workload, seed, index }
-    return { name, id, plan, repeat: header.repeat, source, isBeforeEvidenceRules }
+    return { name, id, plan, repeat: header.repeat, source, slowSteps, isBeforeEvidenceRules }
   })
 }
 
@@ -122,7 +127,7 @@ export function writeSuite(
 ): void {
   const files = new Map([['.gitattributes', GIT_ATTRIBUTES]])
   const entries: Manifest['cases'] = { ...kept }
-  for (const { name, id, plan, repeat, source, expectations } of cases) {
+  for (const { name, id, plan, repeat, source, slowSteps, expectations } of cases) {
     const text = printCase({ header: { repeat }, plan })
     files.set(name + CASE_SUFFIX, text)
     files.set(name + EXPECTED_SUFFIX, printExpectations(expectations, plan))
@@ -132,12 +137,13 @@ export function writeSuite(
       hash: shortHash(text, HASH_LENGTH),
       checks: expectations.size,
       source,
+      ...(slowSteps?.length && { slowSteps: [...slowSteps] }),
     }
   }
   if (profileText !== undefined) files.set(PROFILE_COPY, profileText)
   files.set(SUITE_MANIFEST, printManifest(settings, entries))
-  writeOrThrowUsageError(`the suite in ${folder}`, 'name a writable folder with --expected', () => {
-    for (const [name, text] of files) writeFileAtomically(join(folder, name), text)
+  replaceSuiteFiles(folder, files)
+  writeToSuite(folder, () => {
     for (const name of Object.keys(previous?.cases ?? {}).filter((old) => !entries[old]))
       for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX])
         rmSync(join(folder, name + suffix), { force: true })

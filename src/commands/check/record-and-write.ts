@@ -1,0 +1,51 @@
+import { join, resolve } from 'node:path'
+import { shortHash } from '../../core/short-hash.js'
+import { createMasker } from '../../report/mask.js'
+import { pluralize } from '../../report/numbers.js'
+import type { JobOutput } from './check-job.js'
+import type { CheckRequest } from './check-request.js'
+import { maskNotes } from './expectations/expectation.js'
+import { type CaseToRecord, recordSuite } from './expectations/record-suite.js'
+import { RecordingJournal } from './expectations/recording-journal.js'
+import type { CheckContext } from './expectations/run-checks.js'
+import type { RecordedCase } from './expectations/suite/suite-folder.js'
+import { describeEnvironment } from './recorded-settings.js'
+
+interface Recording extends JobOutput {
+  readonly request: CheckRequest
+  readonly context: CheckContext
+}
+
+/** Records cases and passes them to `write`. Until that has returned, `--resume` can continue the recording. */
+export async function recordAndWrite(
+  cases: readonly CaseToRecord[],
+  { request, context, emit, secrets }: Recording,
+  write: (recorded: readonly RecordedCase[]) => void,
+): Promise<void> {
+  const { flags, output, runs } = request
+  const note = (detail: string): void =>
+    emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
+  const mask = createMasker(secrets)
+  const file = join(output.out, 'recordings', `${shortHash(resolve(flags.expected), 12)}.ndjson`)
+  const options = { settings: hashSettings(context), resumes: flags.resume === true }
+  const journal = new RecordingJournal(file, options, mask)
+  if (flags.resume)
+    note(
+      journal.size > 0
+        ? `resuming the recording, with the results of ${pluralize(journal.size, 'case')}`
+        : 'starting from the beginning, because no recording with these targets and settings was interrupted',
+    )
+  const recorded = await recordSuite(cases, { ...context, runs, journal }, emit).catch((error) => {
+    note('the suite is unchanged; to continue the recording, repeat the command with --resume')
+    throw error
+  })
+  write(recorded.map((one) => ({ ...one, expectations: maskNotes(one.expectations, mask) })))
+  journal.remove()
+}
+
+function hashSettings({ sides, oracles, settings }: CheckContext): string {
+  const targets = [sides.reference, sides.subject].map(({ facts }) => [facts.name, facts.version])
+  const names = oracles.map(({ name }) => name)
+  const all = [targets, describeEnvironment(sides), names, settings.timeoutMs]
+  return JSON.stringify({ recording: shortHash(JSON.stringify(all), 12) })
+}
