@@ -134,6 +134,8 @@ export interface Profile {
   readonly missingCatalog?: readonly string[]
   /** `extended`: the target fails statements without a result as simple queries, so they use the extended protocol. */
   readonly commands?: 'extended'
+  /** The parameters that the server reported at the first login. */
+  readonly reported?: ReadonlyMap<string, string>
   /** Set if `capabilities` is complete. Any other rejection is then a finding instead of being ignored. */
   readonly isComplete?: true
   /** How a batch outside of a transaction is committed: `each` statement (the default), or as one `transaction`. */

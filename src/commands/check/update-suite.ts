@@ -5,6 +5,7 @@ import { UsageError } from '../../core/errors.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
+import { findMissingCapability } from '../../runner/required-capabilities.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
@@ -23,7 +24,11 @@ import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
 import type { Expectations } from './expectations/expectation.js'
 import type { CaseToRecord } from './expectations/record-suite.js'
 import type { CheckContext } from './expectations/run-checks.js'
-import { generateCases, nameSmokeCases } from './expectations/suite/generate-cases.js'
+import {
+  generateCases,
+  listFixedCases,
+  nameSmokeCases,
+} from './expectations/suite/generate-cases.js'
 import { extractRules } from './expectations/suite/manifest.js'
 import { recordCluster } from './expectations/suite/recorded-cluster.js'
 import {
@@ -146,7 +151,14 @@ async function selectGenerated(
   }
   const hasSmoke = flags.workload?.includes(SMOKE) ?? true
   const smoke = nameSmokeCases(!hasSmoke ? [] : buildSmokeChecks(has), seed)
-  const generated = able.flatMap((workload) => generateCases(workload, { seed, context, count }))
+  const generated = workloads.flatMap((workload) => {
+    const options = { seed, context, count }
+    if (able.includes(workload)) return generateCases(workload, options)
+    // What drivers send when they connect needs less than the rest of its workload.
+    return listFixedCases(workload, options).filter(
+      ({ plan }) => !findMissingCapability(plan, profile),
+    )
+  })
   const reasons = unable.map(({ name, missing }) => [
     name,
     missing.includes('ducklake-client')

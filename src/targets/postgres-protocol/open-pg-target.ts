@@ -99,7 +99,7 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const duckdb = await detectEmbeddedDuckDB(ask, { said: version, profile: found, overrides })
     await containment.functions?.learnFrom(ask, reader)
     const seen = {
-      profile: applyTopology(able, layout.topology),
+      profile: { ...applyTopology(able, layout.topology), reported: first?.reported },
       version,
       duckdb,
       server: containment.isOwnServer

@@ -29,7 +29,7 @@ export interface CheckResult extends CheckLocation {
 export type CheckResults = ReadonlyMap<string, CheckResult>
 
 export interface CheckLocation {
-  /** `step 3`, `step 3.2` for the second statement of a batch, `state` or `oracle NAME`. */
+  /** `step 3`, `step 3.2` for the second statement of a batch, `state`, `startup` or `oracle NAME`. */
   readonly section: string
   readonly name: string
 }

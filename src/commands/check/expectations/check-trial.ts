@@ -15,6 +15,7 @@ import {
   INTERNAL_SYMPTOM,
   JUDGED,
 } from './check-result.js'
+import { listStartupChecks } from './startup-checks.js'
 
 type PlacedAssertion = Assertion<Mismatch> & { readonly section: string }
 
@@ -46,6 +47,8 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
     }
   const loss = evidence.subject.internalLoss
   if (loss) results.set(formatCheckId(CLEANUP), toCleanupResult(loss))
+  for (const check of listStartupChecks(evidence.plan, profile))
+    results.set(formatCheckId(check), check)
   return results
 }
 

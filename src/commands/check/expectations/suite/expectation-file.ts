@@ -101,7 +101,7 @@ function printRanges(sorted: readonly number[]): string {
   return ranges.map(([from, to]) => (from === to ? from : `${from}-${to}`)).join(',')
 }
 
-const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|oracle \S+)\]$/
+const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|startup|oracle \S+)\]$/
 const FAILURE =
   /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: in=([\w:,]+))?(?: as=(\S+))?$/
 

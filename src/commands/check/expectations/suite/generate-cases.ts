@@ -44,13 +44,12 @@ export function generateCases(
   workload: Workload,
   { seed, context, count }: GenerationOptions,
 ): SuiteCase[] {
-  const nameCase = (plan: Plan, index: number): SuiteCase => ({
-    name: formatCaseName(workload.name, index),
-    id: { workload: workload.name, seed: seed.toString(), index },
-    plan,
-  })
   const generate = (index: number): SuiteCase =>
-    nameCase(planOf(workload, context, caseSeed(seed, workload.name, index)), index)
+    nameCase(planOf(workload, context, caseSeed(seed, workload.name, index)), {
+      workload: workload.name,
+      seed: seed.toString(),
+      index,
+    })
   const first = generate(0)
   if (workload.isShownOnce) return [first]
   const wanted =
@@ -60,11 +59,26 @@ export function generateCases(
   if (count !== undefined) return selectByFeatures(candidates, count, NO_BUDGET)
   const budget = getBudget(workload)
   const fitting = candidates.filter((one) => countStatements(one) <= budget.max)
-  const fixed = workload.suitePlans?.(context) ?? []
   return [
     ...selectByFeatures(fitting.length > 0 ? fitting : candidates, wanted, budget),
-    ...fixed.map((plan, at) => nameCase(plan, length + at)),
+    ...listFixedCases(workload, { seed, context }),
   ]
+}
+
+/** The cases that every suite has, unless it is recorded with a number of cases. Their indexes follow those of the candidates. */
+export function listFixedCases(
+  { name, suitePlans }: Workload,
+  { seed, context, count }: GenerationOptions,
+): SuiteCase[] {
+  const first = SEQUENTIAL_CASES_MAX * CANDIDATES_PER_CASE
+  const plans = count === undefined ? (suitePlans?.(context) ?? []) : []
+  return plans.map((plan, at) =>
+    nameCase(plan, { workload: name, seed: seed.toString(), index: first + at }),
+  )
+}
+
+function nameCase(plan: Plan, id: SuiteCase['id']): SuiteCase {
+  return { name: formatCaseName(id.workload, id.index), id, plan }
 }
 
 function getBudget({ name }: Workload): StatementBudget {
