@@ -119,12 +119,11 @@ class BatchRun {
     const [own] = batch as readonly [Entry]
     await this.execute(own.isSingle ? [own] : batch, 'reference')
     if (!own.reference) return
-    const end = batch.findIndex(
-      ({ plan, reference, isSingle }, at) =>
-        at > 0 && (own.isSingle || isSingle || !reference || !isSentWhole(plan, reference)),
+    const others = (own.isSingle ? [] : batch.slice(1)).filter(
+      ({ plan, reference }) => reference && isSentWhole(plan, reference),
     )
     const both = [
-      this.execute(batch.slice(0, end < 0 ? undefined : end), 'subject'),
+      this.execute([own, ...others], 'subject'),
       ignoreLossOrInterrupt(() => this.execute(later, 'reference')),
     ]
     // The caller may need the reference again, so it must be idle when this returns.

@@ -44,7 +44,9 @@ export class StoredTypes {
       if (reason !== undefined) because.push(reason)
       return reason === undefined
     }
-    return { plan: filterTableColumns(plan, stays, grammar), because }
+    const filtered = filterTableColumns(plan, stays, grammar)
+    // A case that has run ahead is recognized only if its plan is still the same object.
+    return { plan: because.length > 0 ? filtered : plan, because }
   }
 
   /**
