@@ -79,7 +79,7 @@ export {
 
 /** @internal The shared generator of tables and writes. */
 
-export { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from './generate/comparisons.js'
+export { ANY_ORDER, ONE_ROW, ORDERED } from './generate/comparisons.js'
 export { drawEnabled, pickAny, pickSome, shuffle } from './generate/swarm.js'
 export { ROW_WRITES, SCHEMA_CHANGES } from './generate/writes/actions.js'
 export { drawBlueprint } from './generate/writes/blueprints.js'

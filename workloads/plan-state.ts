@@ -38,4 +38,4 @@ export function pickMatchingSession(
   return fit.length === 0 ? undefined : dice.pick(fit)
 }
 
-export { ANY_ORDER, ONE_ROW, ORDERED, RETURNED } from '../src/building-blocks.js'
+export { ANY_ORDER, ONE_ROW, ORDERED } from '../src/building-blocks.js'

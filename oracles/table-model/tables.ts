@@ -46,7 +46,7 @@ export interface ModelTable {
 export type Tables = ReadonlyMap<string, ModelTable>
 
 /** With more rows, the queries of the model would take too long. */
-export const ROWS_MAX = 10_000
+const ROWS_MAX = 10_000
 
 export function requireKnownTable(
   tables: Tables,

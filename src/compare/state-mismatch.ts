@@ -3,13 +3,7 @@ import { buildGap, type Gap } from '../core/gap.js'
 import { groupBy } from '../core/group-by.js'
 import type { Evidence, History, Unrepeated } from '../core/history.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
-import {
-  keepPoints,
-  parseKey,
-  ROWS_KEY,
-  type StateReport,
-  type TableRows,
-} from '../core/state.js'
+import { keepPoints, parseKey, ROWS_KEY, type StateReport, type TableRows } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
@@ -160,7 +154,7 @@ export function formatStoredSides(mismatch: Mismatch, evidence: Evidence): reado
 }
 
 /** Returns an object's definition, or a table's row count followed by the rows that the other state lacks. */
-export function describeObject(key: string, own: Replica, other: Replica): string {
+function describeObject(key: string, own: Replica, other: Replica): string {
   const digest = own.objects.get(key)
   if (digest === undefined) return 'absent'
   if (!key.startsWith(ROWS_KEY)) return digest

@@ -14,7 +14,7 @@ import {
  * DuckDB configurations that must not change any result. Their settings are in
  * src/runner/open-targets/duckdb-side.ts.
  */
-export const PERTURBATIONS = ['all', 'threads', 'order', 'optimizers', 'paths', 'vectors'] as const
+const PERTURBATIONS = ['all', 'threads', 'order', 'optimizers', 'paths', 'vectors'] as const
 export type Perturbation = (typeof PERTURBATIONS)[number]
 
 export type TargetSpec =

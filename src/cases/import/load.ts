@@ -26,8 +26,6 @@ import { convertSqlLogicTest } from './sqllogictest/convert.js'
 import { findRepository } from './sqllogictest/repository.js'
 import { countRecords, openRecords } from './stream/records.js'
 
-export { isFolder }
-
 /** The name of a case in messages and reports: its file, or the beginning of a blob. */
 export function getCaseDisplayName(word: string): string {
   if (isStandardInput(word)) return 'stdin'

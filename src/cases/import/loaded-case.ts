@@ -1,5 +1,6 @@
 import type { Case } from '../../core/case.js'
 import type { SourceStatement } from '../../core/input.js'
+import type { Step } from '../../core/plan.js'
 import type { SkippedInput } from './skips.js'
 import type { FileNeeds } from './sqllogictest/convert.js'
 import type { StreamOptions } from './stream/records.js'
@@ -34,4 +35,8 @@ export interface LoadOptions extends StreamOptions {
   readonly keepsVolatile?: boolean
   /** The text of an input that was piped in before. */
   readonly piped?: string
+}
+
+export function findStepLineNumber(loaded: LoadedCase, step: Step | undefined): number | undefined {
+  return step && loaded.lines?.[loaded.case.plan.steps.indexOf(step)]
 }

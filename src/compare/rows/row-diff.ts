@@ -32,7 +32,7 @@ export function diffRows(
   return ordered ? { kind: 'order', rowIndex: firstOutOfPlace } : { kind: 'same' }
 }
 
-export function isSameRow(one: Row, other: Row | undefined): boolean {
+function isSameRow(one: Row, other: Row | undefined): boolean {
   return one.length === other?.length && one.every((cell, at) => cell === other[at])
 }
 

@@ -127,7 +127,7 @@ export function createWriteGenerator(
 }
 
 /** Describes an existing table to the generator. */
-export function adoptTable({ world }: Actor, { name, columns, keys = [] }: GivenTable): Table {
+function adoptTable({ world }: Actor, { name, columns, keys = [] }: GivenTable): Table {
   const smallTypes = listSmallTypes(world.language)
   return {
     id: freshNumber(world),

@@ -130,7 +130,7 @@ const HEX = /^'\\x((?:[0-9a-f]{2})*)'$/i
  * Rewrites bytea literals. DuckLake writes `'\xc3a9'` for two bytes, as in PostgreSQL, but DuckDB
  * reads one byte and the letters `a9`.
  */
-export function rewriteByteaLiterals(sql: string): string {
+function rewriteByteaLiterals(sql: string): string {
   if (!INLINED.test(sql)) return sql
   const texts = tokenize(sql).map(({ kind, text }) => {
     const hex = kind === 'string' ? HEX.exec(text)?.[1] : undefined

@@ -1,4 +1,4 @@
-import type { LoadedCase } from '../../cases/import/loaded-case.js'
+import { findStepLineNumber } from '../../cases/import/loaded-case.js'
 import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
 import type { InputAccount } from '../../report/input/input-event.js'
 import { accountForCase } from '../input/input-ledger.js'
@@ -32,15 +32,6 @@ export async function accountForFile(
     findBrokenExpectation(trial) ??
     (findFirstMismatch(trial) ? undefined : findVacuousAgreement(trial, sides))
   if (!vacuous) return { account }
-  const line = findLine(loaded, trial, vacuous.stepIndex)
+  const line = findStepLineNumber(loaded, trial.evidence.plan.steps[vacuous.stepIndex])
   return { account, notRun: { isLeftOut: false, line, because: vacuous.because } }
-}
-
-function findLine(
-  { lines, case: { plan } }: LoadedCase,
-  { evidence }: Trial,
-  stepIndex: number,
-): number | undefined {
-  const step = evidence.plan.steps[stepIndex]
-  return step && lines?.[plan.steps.indexOf(step)]
 }

@@ -14,7 +14,7 @@ export interface KnownDifferenceHealth {
 }
 
 /** A known difference with more distinct symptoms than this probably covers several bugs. */
-export const SYMPTOMS_MAX = 3
+const SYMPTOMS_MAX = 3
 
 export function listReviewReasons({
   shows,

@@ -5,7 +5,7 @@ import type { Evidence, History } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import { type Plan, type Step, statementsOf } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
-import { parseKey } from '../../core/state.js'
+import { parseKey, ROWS_KEY } from '../../core/state.js'
 import { statement } from '../../core/statement.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import {
@@ -153,8 +153,6 @@ function takePrefix(plan: Plan, count: number): Plan {
   return { ...plan, steps: plan.steps.slice(0, count) }
 }
 
-const ROWS = 'rows:'
-
 /**
  * Runs a plan and returns a table with wrong rows. Definitions are ignored, because a server may
  * describe every table differently.
@@ -176,9 +174,9 @@ async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
   return states
     .flatMap((objects) => [...objects.keys()])
     .filter((name) => parseKey(name).point === undefined)
-    .filter((name) => name.startsWith(ROWS) && !unrepeated?.objects.includes(name))
+    .filter((name) => name.startsWith(ROWS_KEY) && !unrepeated?.objects.includes(name))
     .find((name) => new Set(states.map((objects) => objects.get(name))).size > 1)
-    ?.slice(ROWS.length)
+    ?.slice(ROWS_KEY.length)
 }
 
 function listStateObjectsPerNode({ state }: History): readonly ReadonlyMap<string, string>[] {

@@ -64,7 +64,7 @@ function formatDatabasePlaceholder(lake: string): string {
 }
 
 /** Example: `2026-11-22 10:46:21.882000+00`. */
-export function formatTimestamp(timeUs: bigint): string {
+function formatTimestamp(timeUs: bigint): string {
   const seconds = new Date(Number(timeUs / 1_000_000n) * 1000).toISOString().slice(0, 19)
   const fraction = String(timeUs % 1_000_000n).padStart(6, '0')
   return `${seconds.replace('T', ' ')}.${fraction}+00`

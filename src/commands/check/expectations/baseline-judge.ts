@@ -12,7 +12,6 @@ import { buildKnownMatchedEvent } from '../../../triage/accepted/known-events.js
 import { listCaseDifferences } from '../../../triage/differences.js'
 import { judgeCase, runOnSubject } from './check-case.js'
 import { parseStepIndex } from './check-result.js'
-import { checkTrial } from './check-trial.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { recordExpectations } from './expectation.js'
@@ -20,7 +19,7 @@ import { Instability } from './instability.js'
 import { CaseRecorder, DEFAULT_RUNS } from './record-case.js'
 import { createSupportedTrials, getExecutedPlan } from './record-suite.js'
 import { RegressionLog } from './regression-log.js'
-import type { CheckContext } from './run-checks.js'
+import { type CheckContext, toCheckedRun } from './run-checks.js'
 import { SharedFindings } from './shared-findings.js'
 
 /**
@@ -56,7 +55,7 @@ export class BaselineJudge implements CaseJudge {
     const startedMs = context.nowMs()
     const { trial, refused: skipped, simplified } = await this.supported.run(generated)
     const plan = getExecutedPlan(trial.evidence)
-    const first = { trial, results: checkTrial(trial, context.sides.profile) }
+    const first = toCheckedRun(trial, context)
     let expectations = recordExpectations([first.results])
     let isSuspect = false
     try {

@@ -51,7 +51,7 @@ export async function dropNondeterministic(
   const trial = await retryAfterTargetLoss(sides, signal, () =>
     judgeDeterministicResults(run.trial, sides, options),
   )
-  return { trial, results: checkTrial(trial, sides.profile) }
+  return toCheckedRun(trial, context)
 }
 
 /** Judges the subject's results against a new run of the context's reference. */

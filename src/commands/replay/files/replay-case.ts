@@ -1,7 +1,7 @@
-import type { LoadedCase } from '../../../cases/import/loaded-case.js'
+import { findStepLineNumber, type LoadedCase } from '../../../cases/import/loaded-case.js'
 import { clock } from '../../../config/surroundings.js'
 import type { SourcePlace } from '../../../core/input.js'
-import type { CaseId, Step } from '../../../core/plan.js'
+import type { CaseId } from '../../../core/plan.js'
 import { isCutShort } from '../../../execute/both-sides/cut-short.js'
 import {
   findFirstMismatch,
@@ -271,7 +271,7 @@ class CaseLog extends FindingsLog {
       nameOf: (count) => (count === 1 ? `F${index + 1}` : `F${index + 1}.${count}`),
       lineOf: (step) => {
         source = one.loaded.sources?.[one.loaded.case.plan.steps.indexOf(step)]
-        return source?.line ?? findStepLineNumber(one, step)
+        return source?.line ?? findStepLineNumber(one.loaded, step)
       },
     })
     this.events = events
@@ -284,10 +284,6 @@ class CaseLog extends FindingsLog {
   override nothing(because: string): void {
     this.doubt ??= because
   }
-}
-
-function findStepLineNumber({ loaded }: NamedCase, step: Step | undefined): number | undefined {
-  return step && loaded.lines?.[loaded.case.plan.steps.indexOf(step)]
 }
 
 /** Removes the other steps of a case, and counts them as skipped. */

@@ -19,7 +19,7 @@ export interface Change {
   readonly count: number
 }
 
-export class Changes {
+class Changes {
   private readonly groups = new Map<string, { readonly places: Set<number>; count: number }>()
 
   constructor(private readonly placeNoun: 'line' | 'statement') {}

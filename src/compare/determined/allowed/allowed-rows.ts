@@ -32,7 +32,7 @@ function mayHaveOtherResults(statement: Statement): boolean {
  * Asks the reference which other results would be correct for a nondeterministic query. Returns
  * undefined if that cannot be determined.
  */
-export async function findAllowedRows(
+async function findAllowedRows(
   statement: Statement,
   reference: Outcome | undefined,
   by: { readonly ask: AskReference; readonly functions?: UnstableFunctions },
