@@ -78,7 +78,9 @@ export function isUnsupportedValidSql(failure: Failure): boolean {
 const DENIALS: readonly ErrorClass[] = ['not-implemented', 'permission']
 /** Servers use these classes if they have no specific SQLSTATE, so the message must give the reason. */
 const UNSPECIFIC: readonly ErrorClass[] = ['other', 'internal', 'invalid-input']
-const HARD_TO_REPLICATE = /determinis|volatile|replicat|not (?:allowed|permitted)/i
+/** "Replication failed" is not among these: that server has tried. */
+const HARD_TO_REPLICATE =
+  /determinis|volatile|cannot (?:be )?replicat|not replicable|not (?:allowed|permitted)/i
 
 /** Whether the server says that it declines a statement. Any other error, such as a syntax error, shows that it tried and failed. */
 export function isDeliberateRejection(failure: Failure): boolean {

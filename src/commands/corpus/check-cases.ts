@@ -1,8 +1,6 @@
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { groupBy } from '../../core/group-by.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
-import { isTimeout } from '../../core/outcome.js'
-import type { Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
 import { describeExternalBlame } from '../../report/findings.js'
@@ -129,7 +127,7 @@ async function checkOnWorker({ one, index }: RunnableCase, sides: Sides): Promis
   return { executed, events: (await judgeExecutedCase(one, executed, place)).events }
 }
 
-/** A mismatch on a worker still counts if it does not recur, unless the other cases can explain it. */
+/** A mismatch on a worker still counts if it does not recur, unless the other workers had used up the connections. */
 async function checkAlone(
   { one, index }: RunnableCase,
   first: ExecutedCase | undefined,
@@ -137,13 +135,8 @@ async function checkAlone(
   const place = { run: one.run, index }
   one.run.record.within(one.name)
   const alone = await executeCase(one, place)
-  const isFlaky = first && isAgreeing(alone.trial) && !wasDisturbed(first.trial)
+  const isFlaky = first && isAgreeing(alone.trial) && !hasFailedLogin(first.trial)
   return (await judgeExecutedCase(one, isFlaky ? first : alone, place)).events
-}
-
-function wasDisturbed(trial: Trial): boolean {
-  const { records } = trial.evidence.subject
-  return hasFailedLogin(trial) || records.some(({ outcomes }) => outcomes.some(isTimeout))
 }
 
 function summarizeCaseEvents(events: readonly EventBody[]): CorpusCaseResult {

@@ -171,6 +171,7 @@ test.each<[Outcome, boolean]>([
   [error('not-implemented', '0A000', 'now() would differ between nodes'), true],
   [error('internal', 'XX000', 'non-deterministic function'), true],
   [error('internal', 'XX000', 'index out of bounds'), false],
+  [error('internal', 'XX000', 'replication failed'), false],
   [error('io', '58030', 'write failed'), false],
   [SYNTAX, false],
 ])('%o is a permitted rejection: %s', async (outcome, isPermitted) => {
