@@ -1,5 +1,6 @@
 import { TargetLost } from '../../core/errors.js'
 import type { Rows, Unknown } from '../../core/outcome.js'
+import { readLeniently } from '../../core/outcome.js'
 import type { UnstableFunctions } from '../../core/profile.js'
 import { type Statement, statement } from '../../core/statement.js'
 import type { Scope, Session, Target } from '../../core/target.js'
@@ -77,7 +78,7 @@ function reportUnanswered(session: Session, onUnanswered: UnansweredHandler | un
 
 async function queryRows(session: Asked, sql: string): Promise<Rows['rows'] | undefined> {
   const { outcomes } = await session.send(statement(sql), { timeoutMs: ASK_TIMEOUT_MS })
-  const [outcome] = outcomes
+  const outcome = readLeniently(outcomes[0])
   return outcome?.kind === 'rows' ? outcome.rows : undefined
 }
 

@@ -1,4 +1,10 @@
-import { isDiskFull, isSuccess, type Outcome, type Reply } from '../../core/outcome.js'
+import {
+  isDiskFull,
+  isSuccess,
+  type Outcome,
+  type Reply,
+  readLeniently,
+} from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { type Statement, statement } from '../../core/statement.js'
 import type { Limits, Session, Shell } from '../../core/target.js'
@@ -158,7 +164,7 @@ export class PgSession implements Session {
     if (changes || this.seenIn !== database) {
       const asked = statement('SELECT current_database()')
       const { outcomes } = await this.sendText(asked, limits)
-      const [answer] = outcomes
+      const answer = readLeniently(outcomes[0])
       const isThere =
         answer?.kind === 'rows' && answer.rows[0]?.[0] === this.host.binder.bind(database)
       this.seenIn = isThere ? database : undefined
