@@ -63,7 +63,8 @@ function determineRows(sql: string, reference: Rows, { functions, allowed }: Det
  * the rows allowed at their position.
  */
 function refineWithAllowedParts(order: Determined): Determined {
-  if (order.ties) return { ...order, ignored: order.ignored?.filter(({ what }) => what !== AT_CUT) }
+  if (order.ties)
+    return { ...order, ignored: order.ignored?.filter(({ because }) => because !== AT_CUT) }
   if (order.rows !== 'count') return order
   return {
     rows: 'ties',
@@ -101,20 +102,22 @@ function findTruncatedEnds({ limit }: QueryShape, { rows }: Rows): Ties['cut'] {
   return { first: limit.hasOffset, last: isFull }
 }
 
-const AT_CUT = 'non-key values of the rows at the LIMIT or OFFSET boundary'
+const AT_CUT = 'LIMIT or OFFSET may split a group of ties, and any of those rows is valid'
 
 function determineTies(ties: Ties, reference: Rows): Determined {
   const groups = findTieGroups(reference, ties.keys)
   const hasTies = groups.some(({ from, to }) => to - from > 1)
-  const isAllKeys = ties.keys.length === reference.columns.length
   const ignored: Gap[] = []
   if (hasTies) {
     const because = 'ORDER BY does not order them'
     ignored.push(buildGap('nondeterministic', 'cell', 'row order among ties', because))
   }
-  if ((ties.cut.first || ties.cut.last) && reference.rows.length > 0 && !isAllKeys) {
-    const because = 'LIMIT or OFFSET may split a group of ties, and any of those rows is valid'
-    ignored.push(buildGap('nondeterministic', 'cell', AT_CUT, because))
+  if ((ties.cut.first || ties.cut.last) && reference.rows.length > 0) {
+    // Any value at all passes there, so the summary must count these columns.
+    for (const { name } of reference.columns.filter((_, index) => !ties.keys.includes(index))) {
+      const what = `values of column ${name} in the rows at the LIMIT or OFFSET boundary`
+      ignored.push(buildGap('nondeterministic', 'column', what, AT_CUT))
+    }
   }
   return { rows: 'ties', because: 'ORDER BY', ties, ignored }
 }

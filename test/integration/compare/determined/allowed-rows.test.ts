@@ -285,9 +285,10 @@ test('a tie with more rows than are read is compared by its keys, and the report
   expect(allowed).toBeUndefined()
   const verdict = judge([['1', '99999']])
   expect(verdict.kind).toBe('agree')
-  expect(verdict.ignored.map(({ what }) => what)).toContain(
-    'non-key values of the rows at the LIMIT or OFFSET boundary',
-  )
+  expect(verdict.ignored).toMatchObject([
+    { extent: 'column', what: 'values of column v in the rows at the LIMIT or OFFSET boundary' },
+  ])
+  expect(judge([['2', '0']]).kind).toBe('mismatch')
 })
 
 test('additional queries draw no numbers from a sequence', async () => {
