@@ -1,7 +1,8 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
+import { compareWithReference } from '../../compare/state-mismatch.js'
 import { DIAGNOSES } from '../../core/compat/diagnoses.js'
 import { TABLE_PRESENCE } from '../../core/compat/findings.js'
-import type { Evidence, History } from '../../core/history.js'
+import type { Evidence } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import { type Plan, type Step, statementsOf } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
@@ -110,7 +111,9 @@ async function findFirstWrongWrite(finding: Finding, search: Search) {
     const after = (at: number) => findWrongTable(planOf(at), search)
     if ((await after(steps.length - 1)) === undefined) continue
     const first = await bisectWrongStep(steps, after, () => nowMs() > deadlineMs)
-    return first && compareTableRows(first, planOf(first.stepIndex), search)
+    if (!first) return undefined
+    const varying = evidence.unrepeated?.columns?.get(ROWS_KEY + first.table) ?? []
+    return compareTableRows({ ...first, varying }, planOf(first.stepIndex), search)
   }
   return undefined
 }
@@ -165,22 +168,13 @@ async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
   // A prefix of a case may keep a clock value that the whole case rolls back.
   const settings = { ...investigation.settings, repeatsReference: !trial.evidence.unrepeated }
   const again = { settings, oracles: ofState }
-  const { reference, subject, unrepeated } = await markNondeterministicResults(
-    trial.evidence,
-    sides,
-    again,
-  )
-  const states = [reference, subject].flatMap(listStateObjectsPerNode)
-  return states
-    .flatMap((objects) => [...objects.keys()])
-    .filter((name) => parseKey(name).point === undefined)
-    .filter((name) => name.startsWith(ROWS_KEY) && !unrepeated?.objects.includes(name))
-    .find((name) => new Set(states.map((objects) => objects.get(name))).size > 1)
+  const evidence = await markNondeterministicResults(trial.evidence, sides, again)
+  const { subject } = evidence
+  return subject.state
+    .map((node) => compareWithReference({ ...evidence, subject: { ...subject, state: [node] } }))
+    .flatMap((difference) => difference?.keys ?? [])
+    .find((key) => key.startsWith(ROWS_KEY) && parseKey(key).point === undefined)
     ?.slice(ROWS_KEY.length)
-}
-
-function listStateObjectsPerNode({ state }: History): readonly ReadonlyMap<string, string>[] {
-  return state.flatMap((report) => (report.kind === 'state' ? [report.objects] : []))
 }
 
 const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
@@ -190,7 +184,11 @@ const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
  * bugs cannot interfere. Returns undefined if reading fails.
  */
 async function compareTableRows(
-  { table, stepIndex }: Pick<WrongRows, 'table' | 'stepIndex'>,
+  {
+    table,
+    stepIndex,
+    varying,
+  }: Pick<WrongRows, 'table' | 'stepIndex'> & { readonly varying: readonly string[] },
   plan: Plan,
   search: Search,
 ): Promise<WrongRows | typeof RIGHT_ROWS | undefined> {
@@ -209,7 +207,11 @@ async function compareTableRows(
   let isRight = true
   for (let at = plan.steps.length; at < read.steps.length; at += 1) {
     const [right, said] = both.map(({ records }) => records[at]?.outcomes[0])
-    const compared = compareOutcomes(right, said, { comparison: AS_BAG, profile: sides.profile })
+    const columns = (right?.kind === 'rows' ? right.columns : []).flatMap(({ name }, index) =>
+      varying.includes(name) ? [{ index, rule: 'any' as const }] : [],
+    )
+    const comparison = { ...AS_BAG, columns }
+    const compared = compareOutcomes(right, said, { comparison, profile: sides.profile })
     isRight &&= compared.kind === 'same' && said?.kind === 'rows'
     if (compared.kind !== 'different') continue
     const { difference } = compared

@@ -24,6 +24,7 @@ import {
   buildKnownMatchedEvent,
   describeKnownSkips,
 } from '../../../triage/accepted/known-events.js'
+import { listKnownWriteGaps } from '../../../triage/accepted/known-write-gaps.js'
 import { checkCrashAfterCase, findEndStateLoss } from '../../../triage/delayed-crash.js'
 import { FindingsLog } from '../../../triage/findings-log.js'
 import type { Investigation } from '../../../triage/investigate/investigation.js'
@@ -107,6 +108,7 @@ export async function judgeExecutedCase(
     elapsedMs: clock.nowMs() - startedMs,
     newFeatures: [],
     because,
+    gaps: listKnownWriteGaps(trial, [...accepted, ...triaged.events], place.run.known),
     mended: place.isNamed ? findFixedMismatchKind(trial, one) : undefined,
     hashed: { profile: sides.profile },
     mayFail: allowsErrorsOnBothSides(one.loaded),
