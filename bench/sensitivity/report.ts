@@ -1,0 +1,59 @@
+import { clipLine } from '../../src/core/clip.js'
+import { groupBy } from '../../src/core/group-by.js'
+import { percent } from '../parts/figures.js'
+import { RESULTS } from './classify.js'
+import type { Measurement, Outcome } from './measure.js'
+
+const SQL_LENGTH_MAX = 160
+
+export function describeOutcome(outcome: Outcome): string {
+  const { result, command, hasBugs, target, sabotage, effects } = outcome
+  const { sql = '', line } = target.statements[sabotage.at] ?? {}
+  const file = `${hasBugs ? 'buggy' : 'healthy'}/${target.file}:${line}`
+  const places = effects
+    .map(({ place: { at, table = 'the catalog' }, columns }) => {
+      const name = at === undefined ? table : `line ${target.statements[at]?.line}`
+      return columns ? `${name} [${columns.join(' ')}]` : name
+    })
+    .join(', ')
+  return `${result}: ${command} ${file}, ${sabotage.kind} in ${clipLine(sql, SQL_LENGTH_MAX)} (visible in ${places})`
+}
+
+export function formatMeasurement(measurement: Measurement): string {
+  const { outcomes, ineffective, failingControls, statements, unrecognized } = measurement
+  const groupings: readonly ((one: Outcome) => string)[] = [
+    () => 'All',
+    ({ command, hasBugs }) => `${command}, ${hasBugs ? 'recorded bugs' : 'healthy'}`,
+    ({ target }) => target.source,
+    ({ sabotage }) => sabotage.kind,
+  ]
+  const distinct = new Set(
+    outcomes.map(({ command, target, sabotage }) =>
+      [command, target.index, sabotage.kind, sabotage.at].join(),
+    ),
+  )
+  const rows = groupings.flatMap((name) =>
+    [...groupBy(outcomes, name)].toSorted(([a], [b]) => a.localeCompare(b)).map(formatRow),
+  )
+  return [
+    ...outcomes
+      .filter(({ result }) => result !== 'failed')
+      .map(describeOutcome)
+      .toSorted(),
+    '',
+    '| | Effective | Exit 1 | Exit 3 | Not compared | Silent | Failed the command |',
+    '|---|---|---|---|---|---|---|',
+    ...rows,
+    '',
+    `${outcomes.length - distinct.size} of them repeat an earlier one's kind, statement and command.`,
+    `${ineffective} more sabotages had no visible effect.`,
+    `${unrecognized} of ${statements} statements could not be sabotaged, because the server could not recognize them.`,
+    `Cases that fail without a sabotage, and were left out: ${failingControls.join(', ') || 'none'}`,
+  ].join('\n')
+}
+
+function formatRow([name, group]: readonly [string, readonly Outcome[]]): string {
+  const counts = RESULTS.map((result) => group.filter((one) => one.result === result).length)
+  const [failed = 0, inconclusive = 0] = counts
+  return `| ${[name, group.length, ...counts, percent(failed + inconclusive, group.length)].join(' | ')} |`
+}

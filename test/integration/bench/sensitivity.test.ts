@@ -1,0 +1,124 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, test } from 'vitest'
+import { type BenchCase, buildScriptCase } from '../../../bench/sensitivity/cases.js'
+import { classify } from '../../../bench/sensitivity/classify.js'
+import { runCommand } from '../../../bench/sensitivity/commands.js'
+import { type Attack, measure, runAttacks, withBench } from '../../../bench/sensitivity/measure.js'
+import { findEffects, runPlain } from '../../../bench/sensitivity/plain-duckdb.js'
+import { describeOutcome } from '../../../bench/sensitivity/report.js'
+import type { SabotageKind } from '../../../bench/sensitivity/sabotage.js'
+import { MAIN } from '../../e2e/built.js'
+import { newPlace } from '../../e2e/cli.js'
+
+const SETUP = [
+  'CREATE TABLE t (id INTEGER, n INTEGER, made TIMESTAMP)',
+  'INSERT INTO t VALUES (1, 10, now())',
+]
+
+/** Sabotages the first statement after the tag and the setup. */
+async function attack(target: BenchCase, kind: SabotageKind): Promise<Attack> {
+  const at = SETUP.length + 1
+  const honest = await runPlain(target, { hasBugs: false })
+  const sabotage = { kind, at, salt: 1, honest: honest.results[at] }
+  return {
+    target,
+    sabotage,
+    effects: await findEffects(target, honest, { hasBugs: false, sabotage }),
+  }
+}
+
+test('no sabotage of a seeded sample passes silently', async () => {
+  const rounds = { replay: 1, check: 1 }
+  const found = await measure({ cli: MAIN, folder: newPlace().folder, seed: 1, cases: 3, rounds })
+  const { outcomes, failingControls } = found
+  expect(failingControls).toEqual([])
+  expect(outcomes).toHaveLength(6)
+  expect(new Set(outcomes.map(({ command, hasBugs }) => `${command} ${hasBugs}`)).size).toBe(4)
+  expect(outcomes.filter(({ result }) => result === 'silent').map(describeOutcome)).toEqual([])
+})
+
+test('a silent pass is noticed, even if another file fails the same command', async () => {
+  const { folder } = newPlace()
+  // This build of goldeneye never compares the final state.
+  const cli = join(folder, 'blind.mjs')
+  const main = JSON.stringify(pathToFileURL(MAIN).href)
+  writeFileSync(cli, `process.argv.push('--oracle', 'differential')\nawait import(${main})`)
+  const cases = [
+    buildScriptCase(0, [...SETUP, 'UPDATE t SET n = n + 1', 'SELECT n FROM t']),
+    buildScriptCase(1, [...SETUP, 'UPDATE t SET n = n + 1', 'SELECT id FROM t']),
+  ]
+  const attacks = await Promise.all(cases.map((one) => attack(one, 'lost write')))
+  const outcomes = await withBench({ cli, folder, hasBugs: false }, cases, (bench) =>
+    runAttacks(attacks, bench, 'replay'),
+  )
+  expect(outcomes.map(({ target, result }) => [target.index, result])).toEqual([
+    [0, 'failed'],
+    [1, 'silent'],
+  ])
+})
+
+test.each([
+  ['lost write', ['UPDATE t SET n = n + 1'], true],
+  ['lost write', ['UPDATE t SET made = now()'], true],
+  ['lost write', ['UPDATE t SET n = n + 1', 'SELECT n FROM t', 'DROP TABLE t'], true],
+  ['lost write', ['UPDATE t SET n = n + 1', 'DROP TABLE t'], false],
+  ['lost write', ['UPDATE t SET n = 5', 'UPDATE t SET n = 6'], false],
+  ['write applied twice', ['UPDATE t SET n = n + 1'], true],
+  [
+    'write applied twice',
+    ['UPDATE t SET n = 5', 'INSERT INTO t VALUES (2, random() * 1e9, now())'],
+    false,
+  ],
+  ['wrong cell', ['SELECT made FROM t'], true],
+] as const)(
+  'plain DuckDB decides whether a %s in %j is visible: %s',
+  async (kind, script, isVisible) => {
+    const { effects } = await attack(buildScriptCase(0, [...SETUP, ...script]), kind)
+    expect(effects.length > 0).toBe(isVisible)
+  },
+)
+
+test('a gap counts only for the columns that it names', async () => {
+  const { folder } = newPlace()
+  const target = buildScriptCase(0, [...SETUP, 'UPDATE t SET made = now()'])
+  const lost = await attack(target, 'lost write')
+  const wider = { ...lost, effects: [{ place: { table: 't' }, columns: ['made', 'n'] }] }
+  const results = await withBench(
+    { cli: MAIN, folder, hasBugs: false },
+    [target],
+    async (bench) => {
+      bench.traffic.reset([[target, lost.sabotage]])
+      const run = await runCommand(bench.project, 'replay', [target.file])
+      const unprinted = { ...run, printed: '' }
+      return Promise.all([
+        classify(lost, run, folder),
+        classify(wider, run, folder),
+        classify(lost, unprinted, folder),
+      ])
+    },
+  )
+  expect(results).toEqual(['not compared', 'silent', 'silent'])
+})
+
+test('a known wrong write in a table with a clock column is counted, and hides no other write', async () => {
+  const { folder } = newPlace()
+  const setup = [
+    'CREATE TABLE t (n INTEGER, name VARCHAR, note VARCHAR, made TIMESTAMP)',
+    "INSERT INTO t VALUES (1, 'Ada', NULL, now())",
+  ]
+  const known = 'UPDATE t SET note = upper(name)'
+  const cases = [
+    buildScriptCase(0, [...setup, 'UPDATE t SET n = n + 1', known]),
+    buildScriptCase(1, [...setup, known, 'SELECT note FROM t']),
+  ]
+  const attacks = await Promise.all(cases.map((one) => attack(one, 'lost write')))
+  const outcomes = await withBench({ cli: MAIN, folder, hasBugs: true }, cases, (bench) =>
+    runAttacks(attacks, bench, 'replay'),
+  )
+  expect(outcomes.map(({ target, result }) => [target.index, result])).toEqual([
+    [0, 'failed'],
+    [1, 'not compared'],
+  ])
+})
