@@ -71,6 +71,8 @@ export interface History {
 export interface InternalLoss {
   readonly statements: readonly Statement[]
   readonly outcome: Unknown
+  /** Nothing listened at the server's address afterwards. */
+  readonly isDown: boolean
 }
 
 export interface Evidence {

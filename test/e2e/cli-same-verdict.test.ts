@@ -206,6 +206,12 @@ describe('a file that lost its point is inconclusive in every command', () => {
       expect(output).toContain('rejected a write or query that the file relies on')
   })
 
+  test('the server rejects its COMMIT', async () => {
+    const place = createProject({ 'transfer.sql': `BEGIN;\n${TRANSFER}COMMIT;` })
+    const relay = await startRelay((sql) => (sql.startsWith('COMMIT') ? UNSUPPORTED : sql))
+    await expectExit(place, ['replay', 'files', ...relay.flags], 3)
+  })
+
   test("housekeeping and the file's own errors do not count, and a bug beside them still fails", async () => {
     const place = createProject({
       'dump.sql': `SET statement_timeout = 0;\n${TRANSFER}ANALYZE accounts;\nSELECT * FROM nowhere;\nGRANT ALL ON accounts TO me;`,
@@ -226,6 +232,15 @@ test('run is inconclusive if the server rejects every UPDATE and DELETE', async 
   expect(await expectExit(newPlace(), args, 3)).toMatch(
     /generated (?:UPDATE|DELETE) statements? succeeded/,
   )
+})
+
+test('a wrong write is found on a server whose catalog cannot be read', async () => {
+  const place = createProject({ 'transfer.sql': TRANSFER.replace('id, balance FROM', 'id FROM') })
+  const hideCatalog = (sql: string) => (sql.includes('duckdb_tables()') ? UNSUPPORTED : sql)
+  const relay = await startRelay(hideCatalog)
+  await expectExit(place, ['replay', 'files', ...relay.flags], 0)
+  relay.rewrite = (sql) => hideCatalog(sql).replace('- 30', '- 3')
+  await expectExit(place, ['replay', 'files', '--reduce-budget', '0', ...relay.flags], 1)
 })
 
 test('a hang that does not recur passes no command', async () => {
@@ -281,9 +296,9 @@ describe('a server that goes down between cases', () => {
     await expectExit(place, ['check', '--reduce-budget', '0', ...relay.flags], 1)
   })
 
-  test('fails check if it stays down after the last case', async () => {
+  test('fails check if it stays down after the last case, although a closed connection was recorded', async () => {
     const place = createProject(files)
-    const relay = await startRelay()
+    const relay = await startRelay(crashInCleanup('restart'))
     await record(place, relay.flags)
     relay.rewrite = crashInCleanup('exit')
     const { code } = await goldeneye(place, [

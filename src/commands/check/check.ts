@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { resolveSides } from '../../config/settings.js'
 import { clock } from '../../config/surroundings.js'
 import { TargetLost, UsageError } from '../../core/errors.js'
+import { LIVENESS_PAUSE_MS } from '../../core/liveness-check.js'
 import { shortHash } from '../../core/short-hash.js'
 import { ReconnectingTarget } from '../../execute/both-sides/reconnecting-target.js'
 import { pluralize } from '../../report/numbers.js'
@@ -124,6 +125,8 @@ function buildContext(
   const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
   const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
   const isSubjectDown = async (): Promise<boolean> => {
+    // A server may crash a moment after its last response.
+    if (endpoints.length > 0) await pause(LIVENESS_PAUSE_MS)
     const pings = await Promise.all(endpoints.map((one) => pingEndpoint(one, PING_TIMEOUT_MS)))
     return pings.length > 0 && pings.every((presence) => presence === 'absent')
   }

@@ -4,6 +4,8 @@ import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
 import { describeExternalBlame } from '../../report/findings.js'
+import { listInputGaps } from '../../report/input/input-gaps.js'
+import { summarizeInput } from '../../report/input/input-summary.js'
 import type { NotRunReason } from '../../runner/cases/prepare-cases.js'
 import { hasFailedLogin, isAgreeing } from '../../runner/cases/run-case.js'
 import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
@@ -153,6 +155,9 @@ function summarizeCaseEvents(events: readonly EventBody[]): CorpusCaseResult {
     const { isLeftOut, line, because } = unable
     return { file, kind: isLeftOut ? 'left-out' : 'cannot-run', line, text: because }
   }
+  const accounts = events.filter((event) => event.type === 'input-accounted')
+  const lost = listInputGaps(summarizeInput(accounts)).find(({ next }) => next !== undefined)
+  if (lost) return { file, kind: 'cannot-run', text: lost.because }
   if (sure.length > 0 || events.some(({ type }) => type === 'known-matched'))
     return { file, kind: 'known' }
   const verdicts = events.flatMap((event) => (event.type === 'case-finished' ? event.verdicts : []))

@@ -19,7 +19,7 @@ const WORDING: Readonly<Record<InputGap['kind'], MissingEvidence>> = {
   },
   rejected: {
     reason: 'the server rejected a write or query that the file relies on',
-    next: 'add the feature to the server, or remove the statement',
+    next: 'add the feature to the server, or remove the statement; a recorded suite then needs check --update',
   },
   failed: {
     reason: "most of a file's statements failed on both sides",

@@ -82,7 +82,8 @@ export class InputLedger {
       this.found.set(kind, { ...first, statements: first.statements + 1 })
     }
     const kind = statementKind(sql)
-    if (gap === 'unsupported' && isWriteOrQuery(kind)) count('rejected')
+    if (gap === 'unsupported' && (isWriteOrQuery(kind) || controlsTransaction(kind)))
+      count('rejected')
     if (gap === 'failed-on-both' && !cause && !controlsTransaction(kind)) count('failed')
     if (isLimitation) count('rewrite')
     else if (!cause) {

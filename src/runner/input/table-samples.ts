@@ -27,7 +27,8 @@ interface LoadedTable extends WrittenObject {
 
 /**
  * Adds a query for each table to an input that only loads data. The final state is compared as
- * checksums, which do not show what a client would receive.
+ * checksums, which do not show what a client would receive. If the final state cannot be read, every
+ * input gets these queries.
  */
 export function addTableSamples(loaded: LoadedCase, sides: Sides): LoadedCase {
   const {
@@ -35,8 +36,9 @@ export function addTableSamples(loaded: LoadedCase, sides: Sides): LoadedCase {
     sources,
     case: { plan },
   } = loaded
-  if (!lines || !sources || loaded.isTest || plan.clients || plan.steps.some(readsRows))
-    return loaded
+  if (!lines || !sources || loaded.isTest || plan.clients) return loaded
+  const hasState = sides.profile.capabilities.has('duckdb-catalog')
+  if (hasState && plan.steps.some(readsRows)) return loaded
   const { steps, ...places } = new TableSampler(sides).extend(
     { steps: plan.steps, lines, sources },
     true,

@@ -17,9 +17,9 @@ import {
 } from '../../execute/both-sides/endpoint-settings.js'
 import { isStandalone } from '../../execute/both-sides/reference-crash.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { findLostOutcome } from '../../execute/ends-connection.js'
 import type { Claim } from '../../report/events.js'
 import { buildMutantClaims } from '../../report/run-claims.js'
-import { findLostOutcome } from '../../execute/ends-connection.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/rules.js'
@@ -77,7 +77,10 @@ export async function openSides(
   const losses: InternalLoss[] = []
   const onUnanswered: SidesCallbacks['onUnanswered'] = (asked) => {
     const outcome = findLostOutcome({ outcomes: [asked.outcome] })
-    if (outcome && losses.length === 0) losses.push({ ...asked, outcome })
+    if (outcome) {
+      const first = losses.pop() ?? { ...asked, outcome, isDown: false }
+      losses.push({ ...first, isDown: first.isDown || outcome.isSent === false })
+    }
     care.onUnanswered?.(asked)
   }
   const opener = new Opener(specs, onIncident, { ...care, onUnanswered })

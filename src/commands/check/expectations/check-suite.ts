@@ -63,7 +63,7 @@ export async function checkSuite(
       const detail = describeSlowdown(recorded, run.trial.evidence)
       if (detail) emit({ type: 'incident', kind: 'other', target: recorded.name, detail })
       if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
-      mayBeDown = hasLostConnection(verdict.run) || recorded.isBeforeEvidenceRules === true
+      mayBeDown = mayHaveCrashed(verdict.run) || recorded.isBeforeEvidenceRules === true
       lastName = recorded.name
       checked += 1
       if (
@@ -116,9 +116,9 @@ function warnOfLossesInOlderCase(
   return { ...context, takeInternalLoss }
 }
 
-function hasLostConnection({ trial: { evidence } }: CheckedRun): boolean {
+function mayHaveCrashed({ trial: { evidence } }: CheckedRun): boolean {
   return (
-    evidence.subject.internalLoss !== undefined || evidence.subject.records.some(findLostOutcome)
+    evidence.subject.internalLoss?.isDown === true || evidence.subject.records.some(findLostOutcome)
   )
 }
 

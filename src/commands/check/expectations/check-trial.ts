@@ -55,19 +55,21 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
 /** This check is listed only if it fails. */
 const CLEANUP = { section: 'state', name: 'no-crash' } as const
 
-function toCleanupResult({ statements, outcome }: InternalLoss): CheckResult {
+function toCleanupResult({ statements, outcome, isDown }: InternalLoss): CheckResult {
   const kind = statementKind(statements.at(-1)?.sql ?? '')
   const when = outcome.isSent === false ? 'before' : 'during'
   const mismatch: Mismatch = {
     kind: 'mismatch',
     mismatch: 'crash',
     stepIndex: undefined,
-    summary: `the server closed the connection or went down outside the case's steps, ${when} goldeneye's own ${kind}`,
+    summary: `the server ${isDown ? 'went down' : 'closed a connection'} outside the case's steps, ${when} goldeneye's own ${kind}`,
     reference: 'a response',
     subject: 'none',
     ignored: [],
   }
-  const failure = { mismatch, all: [mismatch], observed: 'crash', symptoms: ['internal-loss'] }
+  // A recorded outage excuses a closed connection, which is all that a quick restart shows. The reverse is not true.
+  const symptoms = ['internal-loss', ...(isDown ? ['server-down'] : [])]
+  const failure = { mismatch, all: [mismatch], observed: 'crash', symptoms }
   return { ...CLEANUP, oracle: 'differential', failure }
 }
 
