@@ -187,10 +187,12 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
 
 /**
  * A query may advance a sequence, even through a view or macro. In that case it must not be rerun
- * on the reference. No query evaluates a column's default.
+ * on the reference. No query evaluates a column's default, such as the one that replaces a random UUID.
  */
 function isRepeatable(plan: Plan): boolean {
-  return !statementsOf(plan).some(({ sql }) => /(?<!\bDEFAULT\s*\(?\s*)nextval/i.test(sql))
+  return !statementsOf(plan).some(({ sql }) =>
+    /nextval(?<!\bDEFAULT(?:[\s(]|md5)*nextval)/i.test(sql),
+  )
 }
 
 /** The checks for a plan. A target with a single node skips those that repeat a check on another node. */

@@ -90,12 +90,15 @@ test.each([
   expect((await triage(sql, replacing(from, to))).kinds).toContain(kind)
 })
 
-test('a sequence in a default does not excuse the rows at a LIMIT', async () => {
-  const sql = `CREATE SEQUENCE s; CREATE TABLE o (id INT DEFAULT nextval('s'), v TEXT);
+test.each(["INT DEFAULT nextval('s')", "UUID DEFAULT (md5(nextval('s')::text)::uuid)"])(
+  'a column %s does not excuse the rows at a LIMIT',
+  async (column) => {
+    const sql = `CREATE SEQUENCE s; CREATE TABLE o (id ${column}, v TEXT);
 INSERT INTO o (v) VALUES ('a'), ('b'), ('c'); SELECT id, v AS w FROM o LIMIT 2;`
-  expect((await triage(sql, two.honest)).kinds).toEqual([])
-  expect((await triage(sql, replacing('v AS w', "v || 'x' AS w"))).kinds).toEqual(['value'])
-})
+    expect((await triage(sql, two.honest)).kinds).toEqual([])
+    expect((await triage(sql, replacing('v AS w', "v || 'x' AS w"))).kinds).toEqual(['value'])
+  },
+)
 
 const CONVERSION = error('conversion', '22P02', 'Conversion Error: no')
 const INTERNAL = error('internal', 'XX000', 'INTERNAL Error: index out of range')

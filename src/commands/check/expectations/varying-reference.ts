@@ -1,3 +1,5 @@
+import { volatileCall } from '../../../compare/determined/volatile.js'
+import { statementsOf } from '../../../core/plan.js'
 import { rerunUntil } from '../../../triage/confirmation-rule.js'
 import { formatCheckId, isFatal } from './check-result.js'
 import { compareResults, isRegression } from './compare.js'
@@ -9,7 +11,7 @@ const RERUNS_MAX = 30
 
 /**
  * A DuckDB release can corrupt tables at random, in the server and in the reference alike, and a few
- * reference runs often agree by chance. In a case whose tables have varied on the reference, a
+ * reference runs often agree by chance. In a case whose tables have varied on the reference for no visible reason, a
  * regression is therefore dropped if some further run of the reference agrees with the server.
  */
 export async function dropSharedVariants(
@@ -17,11 +19,14 @@ export async function dropSharedVariants(
   expectations: Expectations,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const { concurrent, unrepeated } = verdict.run.trial.evidence
+  const { plan, concurrent, unrepeated } = verdict.run.trial.evidence
   const hasVaried =
     (unrepeated?.objects.length ?? 0) > 0 ||
     [...expectations.values()].some((one) => one.section === 'state' && one.status === 'optional')
   if (concurrent || !hasVaried) return verdict
+  // A clock or random value varies in every run, so no rerun would ever repeat the server's.
+  const { unstable } = context.sides.profile
+  if (statementsOf(plan).some(({ sql }) => volatileCall(sql, unstable))) return verdict
   const candidates = verdict.changes.filter(
     (one) => isRegression(one) && !isFatal(one.result?.failure),
   )
