@@ -18,11 +18,12 @@ export interface VacuousAgreement {
 /**
  * Finds the first step that got no response, or whose reference result contradicts the case's
  * `expect`. Without this check, a case whose tables cannot be created would always pass and test
- * nothing.
+ * nothing. The errors that an imported file expects are another server's, so they may differ.
  */
 export function findVacuousAgreement(
   { evidence }: Trial,
   { profile }: Pick<Sides, 'profile'>,
+  isImported = false,
 ): VacuousAgreement | undefined {
   const { plan, reference, subject, concurrent } = evidence
   // Concurrent clients and faults change which statements succeed.
@@ -32,7 +33,7 @@ export function findVacuousAgreement(
     const records = { reference: reference.records[stepIndex], subject: subject.records[stepIndex] }
     const because =
       describeMissingResponse(records) ??
-      (isAbsent(reference.target)
+      (isAbsent(reference.target) || isImported
         ? undefined
         : describeUnmetExpectation(step.statement, records.reference, profile))
     if (because !== undefined) return { stepIndex, because }

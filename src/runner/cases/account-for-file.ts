@@ -30,7 +30,9 @@ export async function accountForFile(
   const vacuous =
     findOversizedResult(trial) ??
     findBrokenExpectation(trial) ??
-    (findFirstMismatch(trial) ? undefined : findVacuousAgreement(trial, sides))
+    (findFirstMismatch(trial)
+      ? undefined
+      : findVacuousAgreement(trial, sides, loaded.sources !== undefined))
   if (!vacuous) return { account }
   const line = findStepLineNumber(loaded, trial.evidence.plan.steps[vacuous.stepIndex])
   return { account, notRun: { isLeftOut: false, line, because: vacuous.because } }
