@@ -32,8 +32,12 @@ export async function recordSuite(
     return startCommand(['check', ...common, ...flags], folder).exited
   }
   const cases = ['--workload', workload, '--cases', `${caseCount}`, '--seed', `${seed}`]
-  // A healthy lab has no unstable checks to detect.
-  const code = await check(['--update', ...cases, ...(oldBug ? [] : ['--runs', '1'])])
+  // A healthy lab has no unstable checks to detect, and an old bug may make the nodes differ in every case.
+  const code = await check([
+    '--update',
+    ...cases,
+    ...(oldBug ? ['--accept-divergence'] : ['--runs', '1']),
+  ])
   if (code !== 0) throw new Error(`check --update exited with code ${code}: see ${folder}`)
   return {
     hasFailures: hasRecordedFailures(join(folder, 'corpus', 'expected', workload)),
