@@ -109,6 +109,8 @@ async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promi
     throw error
   } finally {
     await lake?.close()
+    // If the last case crashed the server, the cleanup and the next job need it back.
+    if (!subject.gone && !signal.aborted) await opened.restart?.('doubt')
     const detail = `${pluralize(loginRetries, 'attempt')} discarded unchecked, because a login failed and the case ran again`
     if (loginRetries > 0)
       record.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
