@@ -188,7 +188,7 @@ test('settings that cannot test the cluster are usage errors, and the summary ad
   project.configure({})
   expect(
     await project.run(
-      'check --update --workload replication-concurrent --runs 1 --corpus script.sql',
+      'check --update --workload replication-concurrent --runs 1 --corpus script.sql --accept-divergence',
       0,
     ),
   ).toContain('the nodes DIFFER after')
