@@ -30,9 +30,15 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
       const names = excused?.get(key)
       const name = `${names ? 'stable' : 'object'}:${key}`
       if (!keys.includes(key)) return { name, failures: [] }
-      const { parts } = compareColumns(key, [left, right], names) ?? {}
+      const { parts, columns } = compareColumns(key, [left, right], names) ?? {}
       const observed = names && parts ? [...parts].join() : right.objects.get(key)
-      return { name, failures: [build(key)], observed: observed ?? 'no such object', parts }
+      return {
+        name,
+        failures: [build(key)],
+        observed: observed ?? 'no such object',
+        parts,
+        columns,
+      }
     }),
     { name: 'no-extra-objects', failures: extra.map(build), observed: extra.join(', ') },
   ]

@@ -17,6 +17,8 @@ export interface Assertion<Failure> {
   readonly missing?: readonly MissingValue[]
   /** For the rows of a table: a hash of the wrong data in each column or other part that differs. */
   readonly parts?: ReadonlyMap<string, string>
+  /** The names of the columns that `parts` numbers. */
+  readonly columns?: readonly string[]
   /** The subject's SQLSTATE, so that a later regression can name it. */
   readonly sqlstate?: string
   /** Undefined for the final state. */

@@ -66,7 +66,7 @@ UPDATE t SET b = b + 5;
 SELECT count(*) FROM t;`)
   const old = { 4242: '(random() * 1e9)::INT' }
   await run(RECORD, 0, old)
-  await run(CHECK, 0, old)
+  expect(await run(CHECK, 0, old)).toContain('not compared: 1 × column a of')
   await run(CHECK, 1, { ...old, 'b + 5': 'NULL' })
 })
 

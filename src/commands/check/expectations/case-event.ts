@@ -1,5 +1,5 @@
 import { clipLine } from '../../../core/clip.js'
-import { buildGap, type Gap } from '../../../core/gap.js'
+import { buildGap, type Gap, type GapExtent } from '../../../core/gap.js'
 import { groupBy } from '../../../core/group-by.js'
 import { statementAt } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
@@ -48,13 +48,23 @@ export function listRecordedGaps(expectations: Expectations, { run }: CaseVerdic
     const failure = run.results.get(id)?.failure
     const isVarying = (status === 'fail' || status === 'unstable') && digest === undefined
     if (!failure || !isVarying || !isDataMismatch(failure.mismatch.mismatch)) return []
-    const columns = parts
-      ? [...parts].flatMap(([column, hash]) => (hash ? [] : `${name} ${column}`))
-      : [name]
-    const extent = parts || getAspect(expectation) === 'value' ? 'column' : 'statement'
-    const because = 'its recorded wrong result varies between runs'
     const stepIndex = parseStepIndex(expectation)
-    return columns.map((what) => ({ ...buildGap('known', extent, what, because), stepIndex }))
+    const toGap = (extent: GapExtent, what: string): Gap => ({
+      ...buildGap('known', extent, what, 'its recorded wrong result varies between runs'),
+      stepIndex,
+    })
+    const [aspect, subject] = [getAspect(expectation), name.slice(name.indexOf(':') + 1)]
+    if (parts)
+      return [...parts].flatMap(([part, hash]) =>
+        hash
+          ? []
+          : toGap('column', `column ${failure.columns?.[Number(part) - 1] ?? part} of ${subject}`),
+      )
+    if (aspect !== 'value') return toGap('statement', name)
+    const result = run.trial.evidence.reference.records[stepIndex ?? -1]?.outcomes
+    const [only] = result?.length === 1 ? result : []
+    const column = only?.kind === 'rows' ? only.columns[Number(subject) - 1]?.name : undefined
+    return toGap('column', `values of column ${column ?? subject}`)
   })
 }
 

@@ -14,6 +14,7 @@ export interface CheckFailure {
   readonly isSecondary?: boolean
   readonly missing?: readonly MissingValue[]
   readonly parts?: ReadonlyMap<string, string>
+  readonly columns?: readonly string[]
 }
 
 /** An assertion of an oracle, under the name that expectation files use for it. */

@@ -34,6 +34,7 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
         all,
         missing,
         parts,
+        columns: assertion.columns,
         isSecondary: assertion.isSecondary,
         observed: assertion.observed ?? mismatch.mismatch,
         symptoms: [
