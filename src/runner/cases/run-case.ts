@@ -18,7 +18,7 @@ export interface CaseContext {
    * search leaves it unset, because an occasional failed login is one of the bugs that it looks for.
    */
   readonly onLoginRetry?: () => void
-  /** See `OpenedSides`. A search leaves it unset, because its triage is told of each loss immediately. */
+  /** See `OpenedSides`. A search leaves it unset, because its triage receives each loss immediately. */
   readonly takeInternalLoss?: () => InternalLoss | undefined
 }
 
