@@ -1,6 +1,6 @@
 import type { TargetLost } from '../core/errors.js'
 import { OWN_SESSION } from '../core/liveness-check.js'
-import type { Unknown, Violation } from '../core/outcome.js'
+import type { Failure, Unknown, Violation } from '../core/outcome.js'
 import { planOfStatements } from '../core/plan.js'
 import type { Statement } from '../core/statement.js'
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
@@ -53,7 +53,7 @@ const LITERAL = /('(?:[^']|'')*')/
  */
 export function buildInternalLoss(
   statements: readonly Statement[],
-  outcome: Unknown | Violation,
+  outcome: Unknown | Violation | Failure,
 ): LostConnection {
   const plan = planOfStatements(
     statements.map((one) => ({ ...one, sql: replaceGeneratedNames(one.sql) })),

@@ -1,15 +1,15 @@
-import type { Unknown, Violation } from '../../core/outcome.js'
+import type { Failure, Unknown, Violation } from '../../core/outcome.js'
 import type { Statement } from '../../core/statement.js'
 import type { RestartReason } from '../retry-until-back.js'
 
 /**
- * Internal statements of goldeneye. The last one got no response, or a response that violated the
- * protocol.
+ * Internal statements of goldeneye. The last one got no response, a response that violated the
+ * protocol, or one of DuckDB's internal errors.
  */
 export interface UnansweredStatements {
   /** All statements on that connection that may matter for the failure. */
   readonly statements: readonly Statement[]
-  readonly outcome: Unknown | Violation
+  readonly outcome: Unknown | Violation | Failure
 }
 
 /** Deadline, failure reporting and restart hooks for an endpoint in use. */

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Reply } from '../../core/outcome.js'
+import { isInternalError, type Reply } from '../../core/outcome.js'
 import type { Statement } from '../../core/statement.js'
 import type { Session } from '../../core/target.js'
 import { type RetryPolicy, retryUntilBack } from '../retry-until-back.js'
@@ -34,7 +34,7 @@ export class ProbeSession {
     this.sent.push(question)
     const reply = await this.session.send(question, { timeoutMs: timeoutMs ?? ASK_TIMEOUT_MS })
     const last = reply.outcomes.at(-1)
-    if (last?.kind === 'violation')
+    if (last?.kind === 'violation' || (last?.kind === 'error' && isInternalError(last)))
       this.hooks.onUnanswered?.({ statements: this.sent, outcome: last })
     if (last?.kind !== 'unknown') {
       // After a protocol violation the state of the connection is unknown.

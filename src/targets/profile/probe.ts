@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../../core/errors.js'
-import { isSuccess, readLeniently } from '../../core/outcome.js'
+import { isInternalError, isSuccess, type Outcome, readLeniently } from '../../core/outcome.js'
 import type { Capability, Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -22,11 +22,14 @@ export async function probeProfile(
   const { name } = session
   const found = new Map<Capability, boolean>()
   const can = async (...statements: readonly string[]) => tryStatements(session, statements)
-  const missingCatalog = await findMissingCatalog(name, can)
+  // An internal error is a bug in a feature that exists. The feature stays on, so that a case reports it.
+  const has = async (...statements: readonly string[]) =>
+    tryStatements(session, statements, (outcome) => isSuccess(outcome) || isInternalError(outcome))
+  const missingCatalog = await findMissingCatalog(name, has)
   found.set('duckdb-catalog', missingCatalog !== undefined)
   // Cast to text, because a server may have a type but fail to send it. That should be a finding,
   // not a reason to skip the type.
-  const hasTypes = await anySucceeds(can, [
+  const hasTypes = await anySucceeds(has, [
     'SELECT 1::HUGEINT::VARCHAR',
     'SELECT 1::UTINYINT::VARCHAR',
     "SELECT {'a': [1, 2]}::VARCHAR",
@@ -34,7 +37,7 @@ export async function probeProfile(
   found.set('duckdb-types', hasTypes)
   // An endpoint with PostgreSQL's types and none of DuckDB's gets the PostgreSQL variant of statements.
   const sql = !hasTypes && (await hasLsnType(session)) ? ('postgres' as const) : undefined
-  found.set('transactions', await can('BEGIN', 'ROLLBACK'))
+  found.set('transactions', await has('BEGIN', 'ROLLBACK'))
   const hasSessions = !found.get('transactions') || (await allowsConcurrentSessions(session))
   found.set('multi-session', hasSessions)
   const mayAttach = await understandsDetach(session)
@@ -52,7 +55,7 @@ export async function probeProfile(
     const hasKeys = await can(`CREATE TABLE ${table} (a INTEGER PRIMARY KEY)`)
     // Tables in a lake cannot have keys.
     const hasTable = hasKeys || (await can(`CREATE TABLE ${table} (a INTEGER)`))
-    const takes = async (sql: string) => hasTable && (await can(`INSERT INTO ${table} ${sql}`))
+    const takes = async (sql: string) => hasTable && (await has(`INSERT INTO ${table} ${sql}`))
     found.set('returning', await takes('VALUES (1) RETURNING a'))
     found.set('on-conflict', await takes('VALUES (1) ON CONFLICT (a) DO NOTHING'))
     for (const [capability, isSupported] of hasTable
@@ -131,10 +134,11 @@ async function anySucceeds(
 async function tryStatements(
   session: ProfileProbeConnection,
   statements: readonly string[],
+  isAccepted: (outcome: Outcome | undefined) => boolean = isSuccess,
 ): Promise<boolean> {
   for (const sql of statements) {
     const { outcomes } = await session.ask(statement(sql))
-    if (!outcomes.map(readLeniently).every(isSuccess)) return false
+    if (!outcomes.map(readLeniently).every(isAccepted)) return false
   }
   return true
 }

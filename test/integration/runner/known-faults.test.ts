@@ -244,6 +244,19 @@ CREATE TABLE c (i INTEGER REFERENCES p (i));\n`
   expect((await run(`${tables}INSERT INTO p VALUES (7);`)).found).toEqual(['end wrong-final-state'])
 })
 
+test.each(['duckdb_types(', 'referenced_table', 'duckdb_columns('])(
+  'an internal error for %s is a finding, not a missing part of the catalog',
+  async (part) => {
+    const { run, profile } = await openRelay(async (request, connection) =>
+      sqlOf(request).includes(part)
+        ? reject('INTERNAL Error: index out of bounds', 'XX000')
+        : pass(request, connection),
+    )
+    expect(profile.missingCatalog).toBeUndefined()
+    expect((await run('CREATE TABLE t (i INTEGER);')).found).toEqual(['end internal-error'])
+  },
+)
+
 test('statements that need a rejected table are skipped, and the others are compared', async () => {
   const { run, sent } = await openRelay(async (request, connection) =>
     /CHECK \(/.test(sqlOf(request))
