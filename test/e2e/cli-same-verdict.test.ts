@@ -6,7 +6,7 @@ import { startServer } from '../unit/targets/lab-server.js'
 import { expectExit, lab, read, readSuite } from './check-project.js'
 import { goldeneye, newPlace, type Place } from './cli.js'
 import { startReusingServer } from './reusing-server.js'
-import { type Rewrite, startRewritingServer } from './rewriting-server.js'
+import { type Crash, type Rewrite, startRewritingServer } from './rewriting-server.js'
 
 const LAB = ['--subject', 'lab:nodes=1']
 /** A single server skips this workload, so its suite has only the files. */
@@ -262,7 +262,7 @@ describe('a server that goes down between cases', () => {
   const files = { 'a.sql': TRANSFER, 'b.sql': 'SELECT 1 AS n;' }
 
   /** Crashes once during the cleanup of each case that deletes rows. */
-  function crashInCleanup(how: 'restart' | 'exit'): Rewrite {
+  function crashInCleanup(how: keyof Crash): Rewrite {
     let isArmed = false
     return (sql, crash) => {
       isArmed ||= sql.startsWith('DELETE')
@@ -296,6 +296,19 @@ describe('a server that goes down between cases', () => {
     await expectExit(place, ['check', '--reduce-budget', '0', ...relay.flags], 1)
   })
 
+  test.each([
+    [['replay', 'files/a.sql'], 3],
+    [['corpus', 'check', 'files/a.sql'], 3],
+    [['check', 'files/a.sql'], 1],
+  ])('fails %j if it goes down after its last response', async (command, code) => {
+    const place = createProject(files)
+    const relay = await startRelay()
+    if (command[0] === 'check') await record(place, relay.flags)
+    relay.rewrite = crashInCleanup('stopListening')
+    const output = await expectExit(place, [...command, '--wait', '1s', ...relay.flags], code)
+    expect(output).toContain('went down after the last case')
+  })
+
   test('fails check if it stays down after the last case, although a closed connection was recorded', async () => {
     const place = createProject(files)
     const relay = await startRelay(crashInCleanup('restart'))
@@ -324,4 +337,16 @@ test('a cluster that replicates nothing is recorded only on request', async () =
   await update(place, ['files', ...broken], 2)
   await update(place, [...broken, '--accept-divergence'])
   await expectExit(place, ['check', ...broken], 0)
+})
+
+test.each([
+  ['INTERNAL Error: no catalog', 1],
+  ['ATTACH is not supported', 0],
+])('if the probe of a capability gets "%s", run exits %i', async (message, code) => {
+  const relay = await startRelay((sql) =>
+    sql.startsWith('ATTACH') ? `SELECT error('${message}')` : sql,
+  )
+  const flags = ['--cases', '1', '--seed', '1', '--reduce-budget', '0', ...relay.flags]
+  const output = await expectExit(newPlace(), ['run', 'deliveries', ...flags], code)
+  expect(output.includes(message)).toBe(code === 1)
 })

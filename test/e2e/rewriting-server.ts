@@ -7,6 +7,8 @@ export interface Crash {
   /** Closes every connection, like a server that a supervisor restarts immediately. */
   restart(): void
   exit(): void
+  /** Open connections still get their responses. */
+  stopListening(): void
   closeSession(): void
 }
 
@@ -33,7 +35,12 @@ export async function startRewritingServer(port: number, rewrite: Rewrite): Prom
     client.on('error', () => undefined).on('close', () => server.destroy())
     server.on('error', () => undefined).on('close', () => client.end())
     forwardRequests(client, server, (sql) =>
-      rewrite(sql, { restart, exit, closeSession: () => client.destroy() }),
+      rewrite(sql, {
+        restart,
+        exit,
+        stopListening: () => proxy.close(),
+        closeSession: () => client.destroy(),
+      }),
     )
     server.on('data', (bytes) => {
       const at = bytes.indexOf(KEY_DATA)

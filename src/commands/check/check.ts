@@ -2,10 +2,10 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { resolveSides } from '../../config/settings.js'
 import { clock } from '../../config/surroundings.js'
 import { TargetLost, UsageError } from '../../core/errors.js'
-import { LIVENESS_PAUSE_MS } from '../../core/liveness-check.js'
 import { shortHash } from '../../core/short-hash.js'
 import { ReconnectingTarget } from '../../execute/both-sides/reconnecting-target.js'
 import { pluralize } from '../../report/numbers.js'
+import { isSubjectDown } from '../../runner/lifecycle/late-crash.js'
 import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import type { RunEnd } from '../../runner/loop/pipeline.js'
@@ -15,7 +15,7 @@ import { type OpenedSides, openSides } from '../../runner/open-targets/sides.js'
 import { buildTrialSettings, listAllOracles, mayCancel } from '../../runner/registry.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
-import { pingEndpoint } from '../../targets/postgres-protocol/connection/ping.js'
+
 import type { CheckJob } from './check-job.js'
 import {
   type CheckFlags,
@@ -28,8 +28,6 @@ import { assertSuiteFolder } from './expectations/suite/suite-folder.js'
 import { completeStagedSuite, lockSuite } from './expectations/suite/suite-lock.js'
 import { prepareUpdate } from './update-suite.js'
 import { prepareVerification } from './verify-suite.js'
-
-const PING_TIMEOUT_MS = 2_000
 
 /** Records or verifies a suite. Throws UsageError and TargetLost. */
 export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> {
@@ -122,18 +120,13 @@ function buildContext(
   { opened, record, signal }: OpenRun,
   { specs, search, oracles }: CheckRequest,
 ) {
-  const { sides, restart, perturbed, takeInternalLoss, endpoints = [] } = opened
+  const { sides, restart, perturbed, takeInternalLoss } = opened
   const patience = { nowMs: clock.nowMs, pause, signal }
   const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
   const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
-  const isSubjectDown = async (): Promise<boolean> => {
-    // A server may crash a moment after its last response.
-    if (endpoints.length > 0) await pause(LIVENESS_PAUSE_MS)
-    const pings = await Promise.all(endpoints.map((one) => pingEndpoint(one, PING_TIMEOUT_MS)))
-    return pings.length > 0 && pings.every((presence) => presence === 'absent')
-  }
   return {
-    ...{ oracles, signal, perturbed, takeInternalLoss, isSubjectDown },
+    ...{ oracles, signal, perturbed, takeInternalLoss },
+    isSubjectDown: () => isSubjectDown(opened),
     nowMs: clock.nowMs,
     grammar: duckdbGrammar,
     tell: record.within,

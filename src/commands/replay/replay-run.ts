@@ -3,6 +3,7 @@ import { resolveSides } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
 import type { TargetFacts } from '../../core/target.js'
 import { CHECKPOINTS_EVERYWHERE } from '../../execute/both-sides/one-side.js'
+import { checkForLateCrash } from '../../runner/lifecycle/late-crash.js'
 import { executeRun } from '../../runner/lifecycle/run.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import type { RunSpec } from '../../runner/lifecycle/run-spec.js'
@@ -85,7 +86,7 @@ export async function executeReplayRun(
     } finally {
       for (const other of others) await other.close()
     }
-    return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
+    return signal.aborted ? { kind: 'interrupted' } : checkForLateCrash(ALL_DONE, run)
   })
 }
 

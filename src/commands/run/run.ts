@@ -16,6 +16,7 @@ import { createBaselineStateMatcher } from '../../runner/baseline-state.js'
 import { runCampaign } from '../../runner/campaign.js'
 import { Learned } from '../../runner/guidance/learned.js'
 import { createStatementScorer } from '../../runner/guidance/weights.js'
+import { checkForLateCrash } from '../../runner/lifecycle/late-crash.js'
 import { executeRun, type OpenRun } from '../../runner/lifecycle/run.js'
 import { type RunOutcome, reportRun } from '../../runner/lifecycle/run-record.js'
 import { watchLongCases } from '../../runner/long-cases.js'
@@ -250,5 +251,5 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
     emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
   }
   if (learned) saveGuidance(learned, able, record)
-  return end
+  return checkForLateCrash(end, parts)
 }
