@@ -122,8 +122,7 @@ export class Agenda {
     // A check that has run in a batch only needs its verdict, which takes no time.
     const ready = this.smokeChecks.findIndex(hasRun)
     if (ready >= 0) return this.smokeChecks.splice(ready, 1)[0]
-    const hasUntried = this.countWorkloads('other') > 0 && this.first.other?.length !== 0
-    const ranked = this.shares?.rankTracks(hasUntried) ?? (['other'] as const)
+    const ranked = this.shares?.rankTracks(this.hasUntried) ?? (['other'] as const)
     for (const track of [...this.opening.splice(0, 1), ...ranked]) {
       const next =
         track === 'smoke'
@@ -133,6 +132,10 @@ export class Agenda {
     }
     return undefined
   }
+
+  private readonly hasUntried = (track: WorkloadTrack): boolean =>
+    (this.first[track]?.length ?? this.countWorkloads(track)) > 0 ||
+    [this.peeked[track], ...this.postponed[track]].some((one) => one?.id.index === 0)
 
   /** If each write waits for a lagging node, one long check could use up the run. */
   deferLongSmokeChecks(): void {

@@ -20,8 +20,6 @@ const SMOKE_SHARE = 1 / 3
 /** The shares of the testing time after the smoke checks. Without a cluster, `other` gets that share too. */
 const MAIN_SHARE = 2 / 3
 const CLUSTER_SHARE = 0.2
-/** The cluster's share while other workloads still wait for their first case. */
-const EARLY_CLUSTER_SHARE = 0.03
 /** The main workloads stay this fraction of the run's time ahead of their share, so that they still have it after another case. */
 const MAIN_LEAD = 0.025
 
@@ -62,14 +60,18 @@ export class TimeShares {
     return this.testedMs.smoke < SMOKE_SHARE * this.durationMs
   }
 
-  /** Orders the tracks by priority. Smoke checks that did not fit at the start use the share of `other`. */
-  rankTracks(hasUntriedWorkloads: boolean): readonly Track[] {
+  /**
+   * Orders the tracks by priority. Outside the main track, a workload's first case goes before any
+   * second one. Smoke checks that did not fit at the start use the share of `other`.
+   */
+  rankTracks(hasUntried: (track: 'other' | 'cluster') => boolean): readonly Track[] {
     const { main, cluster } = this.testedMs
     const total = this.sharedMs
-    const rest: readonly Track[] =
-      cluster < (hasUntriedWorkloads ? EARLY_CLUSTER_SHARE : CLUSTER_SHARE) * total
-        ? ['cluster', 'smoke', 'other']
-        : ['smoke', 'other', 'cluster']
+    const isClusterDue =
+      hasUntried('cluster') || (!hasUntried('other') && cluster < CLUSTER_SHARE * total)
+    const rest: readonly Track[] = isClusterDue
+      ? ['cluster', 'smoke', 'other']
+      : ['smoke', 'other', 'cluster']
     const isMainDue = main <= MAIN_SHARE * (total + MAIN_LEAD * this.durationMs)
     return isMainDue ? ['main', ...rest] : [...rest, 'main']
   }

@@ -6,6 +6,7 @@ import {
   type Plan,
   UsageError,
   type Workload,
+  type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { stormClock } from '../attach-storm/at-once/clock.js'
 import { ducklakeWriters } from '../ducklake-writers/ducklake-writers.js'
@@ -19,6 +20,16 @@ import { SCHEDULES } from './schedules.js'
 type Writers = readonly [Workload, WritesBetween]
 
 const BURSTS: Writers = [writeBursts, { before: 200, between: 20 }]
+const BRIEF_BURSTS: Writers = [writeBursts, { before: 40, between: 10 }]
+
+/** These restart at most one node, and wait for no timeout. */
+const BRIEF_SCHEDULES: readonly string[] = [
+  'kill-leader',
+  'kill-follower',
+  'rebuild-follower',
+  'rebuild-leader',
+  'cut-connections',
+]
 
 /**
  * The workloads whose clients keep writing during the faults. A DuckLake commit has about fifty
@@ -38,39 +49,43 @@ export const failover = defineWorkload({
   features: Object.keys(SCHEDULES),
   programs: [faults, pinnedWriter],
   isShownOnce: true,
-  plan: (context) => {
-    const { faults: asked, nodeActions, nodeCount, ownsNodes } = context
-    const possible = Object.entries<FaultSchedule>(SCHEDULES).filter(([, { needs }]) =>
-      needs.every((action) => nodeActions?.has(action)),
-    )
-    const able = possible.map(([name]) => name)
-    const odd = asked?.find((name) => !able.includes(name))
-    if (odd !== undefined)
-      throw new UsageError(
-        `the fault "${odd}" is not available for this target`,
-        `${describeMissingCommands(odd, nodeActions)}available faults: ${able.join(', ')}; see docs/reference/faults.md to enable others`,
-      )
-    // `--faults` may still name the others: the only node that goldeneye controls may be one of many.
-    const fitting = possible.flatMap(([name, { needsFollower, isOptIn }]) =>
-      (needsFollower && nodeCount === 1) || (isOptIn && !ownsNodes) ? [] : name,
-    )
-    return fc
-      .tuple(fc.constantFrom(...(asked ?? fitting)), fc.constantFrom(...WRITERS))
-      .chain(([schedule, writers]) => {
-        const { needs, needsBursts, needsPinnedWriter } = new Map(possible).get(
-          schedule,
-        ) as FaultSchedule
-        const [workload, writes] = needsBursts ? BURSTS : writers
-        const damages = needs.includes('corrupt')
-          ? fc.constantFrom(...DAMAGES)
-          : fc.constant(undefined)
-        return fc.tuple(workload.plan(context), damages).map(([plan, damage]) => {
-          const args = { schedule, ...writes, ...(damage && { damage }) }
-          return addFaultInjectionClient(needsPinnedWriter ? addPinnedWriter(plan) : plan, args)
-        })
-      })
-  },
+  plan: (context) => generatePlans(context, false),
+  firstPlan: (context) => generatePlans(context, context.faults === undefined),
 })
+
+function generatePlans(context: WorkloadContext, isBrief: boolean): fc.Arbitrary<Plan> {
+  const { faults: asked, nodeActions, nodeCount, ownsNodes } = context
+  const possible = Object.entries<FaultSchedule>(SCHEDULES).filter(([, { needs }]) =>
+    needs.every((action) => nodeActions?.has(action)),
+  )
+  const able = possible.map(([name]) => name)
+  const odd = asked?.find((name) => !able.includes(name))
+  if (odd !== undefined)
+    throw new UsageError(
+      `the fault "${odd}" is not available for this target`,
+      `${describeMissingCommands(odd, nodeActions)}available faults: ${able.join(', ')}; see docs/reference/faults.md to enable others`,
+    )
+  // `--faults` may still name the others: the only node that goldeneye controls may be one of many.
+  const fitting = possible.flatMap(([name, { needsFollower, isOptIn }]) =>
+    (needsFollower && nodeCount === 1) || (isOptIn && !ownsNodes) ? [] : name,
+  )
+  const schedules = asked ?? fitting.filter((name) => !isBrief || BRIEF_SCHEDULES.includes(name))
+  return fc
+    .tuple(fc.constantFrom(...schedules), fc.constantFrom(...(isBrief ? [BRIEF_BURSTS] : WRITERS)))
+    .chain(([schedule, writers]) => {
+      const { needs, needsBursts, needsPinnedWriter } = new Map(possible).get(
+        schedule,
+      ) as FaultSchedule
+      const [workload, writes] = needsBursts ? BURSTS : writers
+      const damages = needs.includes('corrupt')
+        ? fc.constantFrom(...DAMAGES)
+        : fc.constant(undefined)
+      return fc.tuple(workload.plan(context), damages).map(([plan, damage]) => {
+        const args = { schedule, ...writes, ...(damage && { damage }) }
+        return addFaultInjectionClient(needsPinnedWriter ? addPinnedWriter(plan) : plan, args)
+      })
+    })
+}
 
 /** Returns an empty string if no scenario has this name. */
 function describeMissingCommands(name: string, defined: ReadonlySet<string> | undefined): string {

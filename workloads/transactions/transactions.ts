@@ -21,16 +21,16 @@ const TRANSACTIONS = 10
 const PAUSE_MS = 20
 const PAUSE_MS_PER_SESSION = 2
 
+const DRAWN = fc.record({ seed: fc.nat(), serializable: fc.boolean() })
+
 const base: Workload = {
   name: 'transactions',
   summary: 'Many sessions run concurrent transactions on the same rows to test isolation levels.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: [],
   programs: [transactionsWriter, transactionsReader, stormClock],
-  plan: (context) =>
-    fc
-      .record({ seed: fc.nat(), serializable: fc.boolean() })
-      .map((drawn) => planOf(drawn, context)),
+  plan: (context) => DRAWN.map((drawn) => planOf(drawn, context, TRANSACTIONS)),
+  firstPlan: (context) => DRAWN.map((drawn) => planOf(drawn, context, Math.ceil(TRANSACTIONS / 2))),
 }
 
 export const transactions = defineWorkload({ ...base, atOnce: defineWorkload(base) })
@@ -41,8 +41,12 @@ interface Drawn {
   readonly serializable: boolean
 }
 
-function planOf({ seed, serializable }: Drawn, context: WorkloadContext): Plan {
-  const size = computeBurstSize(context, TRANSACTIONS)
+function planOf(
+  { seed, serializable }: Drawn,
+  context: WorkloadContext,
+  transactionsEach: number,
+): Plan {
+  const size = computeBurstSize(context, transactionsEach)
   const keys = size.sessions
   const lists = countListsNeeded(size.total, keys)
   const waitMs = PAUSE_MS + size.sessions * PAUSE_MS_PER_SESSION

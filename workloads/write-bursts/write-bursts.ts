@@ -13,6 +13,7 @@ import { burstWriter } from './writer.js'
 
 /** The number of writes per session. */
 const WRITES = 25
+const FIRST_CASE_WRITES = 12
 /**
  * The pause after a read. It grows with the number of sessions, because reads then return more rows
  * and take longer.
@@ -27,14 +28,15 @@ const bursts: Workload = {
   requires: ['multi-session', 'schemas'],
   features: [],
   programs: [burstWriter, burstWatcher, burstReader, stormClock],
-  plan: (context) => fc.nat().map((seed) => planOf(seed, context)),
+  plan: (context) => fc.nat().map((seed) => planOf(seed, context, WRITES)),
+  firstPlan: (context) => fc.nat().map((seed) => planOf(seed, context, FIRST_CASE_WRITES)),
 }
 
 export const writeBursts = defineWorkload({ ...bursts, atOnce: defineWorkload(bursts) })
 
-function planOf(seed: number, context: WorkloadContext): Plan {
+function planOf(seed: number, context: WorkloadContext, writesEach: number): Plan {
   const { supports } = context
-  const size = computeBurstSize(context, WRITES)
+  const size = computeBurstSize(context, writesEach)
   const keys = supports('on-conflict')
   const can = { keys, returning: supports('returning'), binary: supports('binary-parameters') }
   const waitMs = PAUSE_MS + size.sessions * PAUSE_MS_PER_SESSION

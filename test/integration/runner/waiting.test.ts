@@ -135,6 +135,13 @@ test.each([
   },
 )
 
+test('each secondary workload gets its first case before any gets a second one', async () => {
+  const names = ['a', 'b', 'c', 'replication', 'replication-concurrent']
+  const workloads = names.map((name) => constantWorkload(name, 'SELECT 1;'))
+  const cases = await summarizeRun({ durationMs: 8_000 }, workloads)
+  expect(cases.slice(0, 5).toSorted()).toEqual(names.map((name) => `case ${name}`))
+})
+
 test('small cases run before large ones', async () => {
   const workloads = [
     constantWorkload('attach-storm', 'SELECT 1; SELECT 2;'),
