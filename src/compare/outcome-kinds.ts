@@ -16,6 +16,7 @@ import {
   isUnsupportedValidSql,
   listPossibleErrorClasses,
 } from './error-class.js'
+import { findErrorInRows } from './error-in-rows.js'
 
 export type OutcomeVerdict =
   | { readonly kind: 'same'; readonly ignored?: readonly Gap[] }
@@ -117,6 +118,7 @@ function describeWrongOutcome(
   if (reference?.kind === 'error' && subject)
     return {
       code: 'missing-error',
+      ...(findErrorInRows(subject) !== undefined && { facts: { actual: 'a result row' } }),
       summary: 'the statement fails on the reference but succeeds on the subject',
     }
   const code = reference?.kind === 'error' ? 'missing-error' : 'wrong-outcome'

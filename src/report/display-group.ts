@@ -82,8 +82,9 @@ function describeSymptom(
       return actual?.replaceAll(/ \d+/g, '')
     case 'wrong-status':
       return actual && `${expected} ${actual}`
-    case 'unexpected-error':
     case 'missing-error':
+      return actual ?? (detail && maskNamesAndValues(detail, sql))
+    case 'unexpected-error':
     case 'protocol-violation':
       return detail && maskNamesAndValues(detail, sql)
     case 'missing-result-set':

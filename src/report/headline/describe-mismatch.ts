@@ -115,12 +115,12 @@ const RENDERERS: Readonly<Partial<Record<MismatchCode, Renderer>>> = {
     detail === undefined
       ? undefined
       : { problem: 'unexpected error', detail: detail || NO_MESSAGE },
-  'missing-error': ({ detail }) =>
+  'missing-error': ({ detail, actual }) =>
     detail === undefined
       ? undefined
       : {
-          problem: 'missing error',
-          detail: formatExpected(`"${detail || NO_MESSAGE}"`, 'success'),
+          problem: actual ? 'an error arrives as data' : 'missing error',
+          detail: formatExpected(`"${detail || NO_MESSAGE}"`, actual ?? 'success'),
         },
   'wrong-error-class': renderErrorClass,
   'unexpected-internal-error': renderErrorClass,

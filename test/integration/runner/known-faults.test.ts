@@ -6,6 +6,7 @@ import type { Target } from '../../../src/core/target.js'
 import { wrapWithOverrides } from '../../../src/core/wrap.js'
 import { Conversation } from '../../../src/mutants/proxy/conversation.js'
 import { type Interceptor, pass } from '../../../src/mutants/proxy/fault.js'
+import { describeMismatch } from '../../../src/report/headline/describe-mismatch.js'
 import { countStatements } from '../../../src/runner/events/case-events.js'
 import { Refusals } from '../../../src/runner/refusals/refusals.js'
 import { SupportedTrials } from '../../../src/runner/refusals/supported-trials.js'
@@ -172,6 +173,9 @@ describe('a minor fault is reported, and hides no wrong value', () => {
     )
     expect(found).toEqual(['1 missing-error', '3 wrong-row-count'])
     expect(all[0]?.mismatch.subject).toContain('Constraint Error: NOT NULL')
+    expect(all.map(({ mismatch }) => describeMismatch(mismatch))[0]).toMatch(
+      /^An error arrives as data: .*NOT NULL.*, got a result row$/,
+    )
   })
 
   test('an INTEGER that is described as int2', async () => {
