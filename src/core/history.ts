@@ -210,3 +210,15 @@ export interface FaultRecord {
     readonly detail: string
   }
 }
+
+/** If a statement was sent and got no response, a failed login may be the result of a crash, which must be reported. */
+export function hasOnlyFailedLogins({ records, internalLoss }: History): boolean {
+  const unknown = records
+    .flatMap(({ outcomes }) => outcomes)
+    .filter((one) => one.kind === 'unknown')
+  return (
+    !internalLoss &&
+    unknown.some(({ isOpened }) => isOpened === false) &&
+    unknown.every(({ isSent }) => isSent === false)
+  )
+}

@@ -93,6 +93,8 @@ class Campaign {
   private readonly shares: TimeShares | undefined
   /** The workloads that have finished a case. */
   private readonly tried = new Set<string>()
+  private caseCount = 0
+  private hasFailure = false
   private readonly log: FindingsLog
   private readonly remarks: CaseRemarks
   /**
@@ -344,8 +346,9 @@ class Campaign {
     const { sides } = this
     // Without a crash screen, the two sides already run at the same time.
     if (sides.subject.crashScreen && !plan.clients) {
-      const begin = (next: CaseId) => this.findings.begin(next)
-      const context = { sides, begin, refusals: this.options.refusals }
+      const { refusals, workers } = this.options
+      const passedCount = workers?.isAutomatic && !this.hasFailure ? this.caseCount : 0
+      const context = { sides, refusals, passedCount, findings: this.findings }
       const following = this.ahead.hasRun(plan) ? [] : this.cases.listAfter(planned)
       this.ahead.expect({
         ...describeOutlook(planned, following, context),
@@ -393,6 +396,8 @@ class Campaign {
     const { trial, parts, done } = judged
     this.masked.add(planned.id, parts.at(-1)?.postponed)
     this.tried.add(planned.id.workload)
+    this.caseCount += 1
+    this.hasFailure ||= hasDifference(part)
     this.reportEarlierMismatches(planned.id, trial)
     this.recordCoverage(planned.id, part.trial)
     const newFeatures = this.remarks.tell(planned.id, part)

@@ -1,5 +1,7 @@
 import type { Evidence } from '../core/history.js'
+import { statementAt } from '../core/plan.js'
 import type { Mismatch, Oracle } from '../core/verdict.js'
+import { isRead, statementKind } from '../sql/statement-kind.js'
 import type { KnownCase } from './accepted/load.js'
 import type { DifferenceKey } from './identity/difference-key.js'
 
@@ -16,4 +18,17 @@ export interface CaseDifference {
    * regressions of the same group. Its oracle reports only mismatches that still show it.
    */
   readonly regressionGroup?: string
+  /** For a read in a smoke check, the kind of write that it verifies. It repeats only reads after the same kind. */
+  readonly verifiedWrite?: string
+}
+
+/** Many smoke checks end with the same read, so only the statement before it tells their bugs apart. */
+export function markVerifiedWrite(difference: CaseDifference): CaseDifference {
+  const { stepIndex, mismatch } = difference.mismatch
+  if (!stepIndex || (mismatch !== 'row-count' && mismatch !== 'value')) return difference
+  const [write, read] = [stepIndex - 1, stepIndex].map(
+    (at) => statementAt(difference.evidence.plan, at)?.sql,
+  )
+  if (!write || !read || isRead(write) || !isRead(read)) return difference
+  return { ...difference, verifiedWrite: statementKind(write) }
 }

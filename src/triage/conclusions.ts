@@ -114,7 +114,7 @@ export class Conclusions {
       const { difference, from, alike = [] } = waiting
       const symptom =
         difference.regressionGroup ??
-        `${getWaitingGroup(waiting)} ${buildSymptomKey(difference.key)}`
+        `${getWaitingGroup(waiting)} ${buildSymptomKey(difference.key)} ${difference.verifiedWrite ?? ''}`
       const id = this.repeats.find(difference) ?? this.untriaged.get(symptom)
       this.queue.takeLike(difference)
       if (id !== undefined) this.again(id, waiting)

@@ -2,14 +2,14 @@ import { reportsTransactions } from '../compare/unreported-transactions.js'
 import type { CaseId, Step } from '../core/plan.js'
 import type { CutShort } from '../execute/both-sides/cut-short.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
-import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
+import type { TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../execute/both-sides/until-reached.js'
 import type { LostConnection } from '../execute/execute.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import { isAbsent } from '../targets/absent.js'
 import { judgeDeterministicResults, type Repetition } from './attribution/reference-stability.js'
 import { findClientBugs, findOptimizerBug } from './attribution/variant-bugs.js'
-import type { CaseDifference } from './case-difference.js'
+import { type CaseDifference, markVerifiedWrite } from './case-difference.js'
 import { Conclusions } from './conclusions.js'
 import { locateDelayedCrash } from './delayed-crash.js'
 import { type CaseDifferences, listCaseDifferences } from './differences.js'
@@ -17,7 +17,7 @@ import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-
 import { isSystematicMismatch } from './identity/difference-key.js'
 import type { Investigation } from './investigate/investigation.js'
 import { type Cause, Investigator, type InvestigatorContext } from './investigator.js'
-import { Losses, type WorkerWatch } from './losses.js'
+import { Losses } from './losses.js'
 import type { Queue, WaitingDifference } from './queue.js'
 import type { Repeats } from './repeats.js'
 import type { JudgedPart } from './rest-of-case.js'
@@ -115,7 +115,8 @@ export class Findings {
       isFixed || (this.defersReruns && !isFurther)
         ? asRun
         : await this.clock.charge(() => this.excludeNondeterministic(asRun, from))
-    const { all, blockedAt } = this.differencesIn(trial)
+    const { all: found, blockedAt } = this.differencesIn(trial)
+    const all = isSmokeCheck(from.workload) ? found.map(markVerifiedWrite) : found
     const own = await this.clock.charge(() => this.withoutClientBugs(all, from))
     const lateFrom = await this.clock.charge(() =>
       this.conclusions.reportLag(own, { trial, from }, this.settings),

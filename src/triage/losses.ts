@@ -8,7 +8,7 @@ import type { Oracle } from '../core/verdict.js'
 import type { CutShort } from '../execute/both-sides/cut-short.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import { hasCrashed } from '../execute/both-sides/reference-crash.js'
-import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
+import type { Sides, TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
@@ -43,12 +43,6 @@ type LogLoss = (
   text: string,
   from: CaseId,
 ) => void
-
-/** Follows a case that runs concurrently with others. */
-export interface WorkerWatch extends Required<Pick<TrialSettings, 'onStep' | 'onLost'>> {
-  /** Returns whether the case has to run again alone, because a connection was lost meanwhile. */
-  end(hasPassed: boolean): boolean
-}
 
 /** Tracks the statements that the subject never answered, both from cases and goldeneye's internal ones. */
 export class Losses {

@@ -27,13 +27,14 @@ export function buildMismatchFingerprint({
   mismatch,
   evidence,
   regressionGroup,
+  verifiedWrite,
 }: CaseDifference): string {
   if (regressionGroup !== undefined) return regressionGroup
   const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
   if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle])
   if (key.operations) return JSON.stringify([buildSymptomKey(key), key.operations])
   if (isSystematicMismatch(key) || key.kind === 'invariant') return buildSymptomKey(key)
-  return JSON.stringify([buildSymptomKey(key), key.skeleton, key.format, key.edge])
+  return JSON.stringify([buildSymptomKey(key), key.skeleton, key.format, key.edge, verifiedWrite])
 }
 
 /** Whether a mismatch came after all the operations that a finding with the same symptom needs. */

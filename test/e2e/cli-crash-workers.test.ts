@@ -59,13 +59,14 @@ test('if the server comes back, only the case that crashes it alone is blamed', 
 })
 
 test.each([
-  ['in batches', '1'],
-  ['on workers', '4'],
+  ['in batches', ['--workers', '1']],
+  ['in overlapping batches', []],
+  ['on workers', ['--workers', '4']],
 ])('a crash among smoke checks that run %s is reported with its statement', async (_, workers) => {
   const place = newPlace()
   // The probes of the server's capabilities have no cast to a struct.
   const server = await unrulyServer({ does: 'ends', at: /AS STRUCT\(/ })
-  const args = ['run', '--cases', '1', '--workers', workers, '--wait', '1s']
+  const args = ['run', '--cases', '1', ...workers, '--wait', '1s']
   const { code, stdout } = await start(place, [...args, '--subject', server.url]).ended
   expect(code, stdout).toBe(1)
   const findings = eventsOf(place).filter(({ type }) => type === 'finding-closed')

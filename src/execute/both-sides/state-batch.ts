@@ -1,3 +1,4 @@
+import pLimit from 'p-limit'
 import { Interrupted } from '../../core/errors.js'
 import type { History, StepRecord } from '../../core/history.js'
 import { isSuccess, type Outcome } from '../../core/outcome.js'
@@ -21,36 +22,47 @@ interface Paused {
   readonly resume: (catalog: SharedCatalog | undefined) => void
 }
 
+export interface BatchOptions {
+  /** Once it returns false, it must stay false. */
+  readonly mayContinue: () => boolean
+  /** How many plans run at the same time. */
+  readonly concurrency: number
+}
+
+type Started = Paused | { readonly history: History | undefined }
+
 /**
- * Executes plans on one target, one after the other and each in its own scope, and reads the
- * catalog once for all of them. Returns a history for each plan that was started, or undefined if
- * that plan has to run again by itself because the target may have lost its scope meanwhile.
+ * Executes plans on one target, each in its own scope, and reads the catalog once for all of them.
+ * Returns a history for each plan that was started, or undefined if that plan has to run again by
+ * itself because the target may have lost its scope meanwhile.
  */
 export async function executeBatch(
   members: readonly BatchMember[],
-  mayContinue: () => boolean,
+  { mayContinue, concurrency }: BatchOptions,
 ): Promise<readonly (History | undefined)[]> {
-  const paused: Paused[] = []
-  let last: { readonly history: History | undefined } | undefined
-  try {
-    for (const member of members) {
-      const started = await executeUntilState(member)
-      if ('resume' in started) paused.push(started)
-      else last = started
-      if (last || !mayContinue()) break
-    }
-  } catch (error) {
-    await finishAll(paused, undefined)
-    throw error
+  const limit = pLimit(concurrency)
+  const errors: unknown[] = []
+  let isDisturbed = false
+  const start = async (member: BatchMember, at: number): Promise<Started | undefined> => {
+    if (at > 0 && (isDisturbed || !mayContinue())) return undefined
+    const one = await executeUntilState(member).catch((error: unknown) => {
+      errors.push(error)
+      return { history: undefined }
+    })
+    isDisturbed ||= !('resume' in one)
+    return one
   }
-  const catalog = last ? undefined : shareCatalog(members.map(({ scope }) => scope))
-  return [...(await finishAll(paused, catalog)), ...(last ? [last.history] : [])]
+  const started = (await limit.map(members, start)).filter((one) => one !== undefined)
+  const catalog = isDisturbed ? undefined : shareCatalog(members.map(({ scope }) => scope))
+  const histories = await limit.map(started, (one) =>
+    finish(one, catalog).catch((error: unknown) => void errors.push(error)),
+  )
+  if (errors.length > 0) throw errors[0]
+  return histories
 }
 
 /** A plan that got no response, or that may have invalidated the database, does not pause. It ends the batch. */
-function executeUntilState({
-  execute,
-}: BatchMember): Promise<Paused | { readonly history: History | undefined }> {
+function executeUntilState({ execute }: BatchMember): Promise<Started> {
   return new Promise((resolve, reject) => {
     const beforeState: ExecutionObserver['beforeState'] = async (records) => {
       if (hasTrouble(records)) return undefined
@@ -65,22 +77,20 @@ function executeUntilState({
   })
 }
 
-function hasTrouble(records: readonly StepRecord[]): boolean {
+export function hasTrouble(records: readonly StepRecord[]): boolean {
   return records
     .flatMap(({ outcomes }) => outcomes)
     .some((one) => one.kind === 'unknown' || isCrashOrInternalError(one))
 }
 
-async function finishAll(
-  paused: readonly Paused[],
+async function finish(
+  started: Started,
   catalog: SharedCatalog | undefined,
-): Promise<readonly (History | undefined)[]> {
-  for (const { history, resume } of paused) {
-    resume(catalog)
-    await Promise.allSettled([history])
-  }
-  const all = await Promise.all(paused.map(({ history }) => history))
-  return all.map((history) => (history && hasKeptScope(history) ? history : undefined))
+): Promise<History | undefined> {
+  if (!('resume' in started)) return started.history
+  started.resume(catalog)
+  const history = await started.history
+  return history && hasKeptScope(history) ? history : undefined
 }
 
 /** A target that crashed or restarted after a plan's last step says nothing about that plan. */

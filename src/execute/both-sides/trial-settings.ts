@@ -62,3 +62,9 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
     readonly isLockstep?: boolean
   }
 }
+
+/** Follows a case that runs concurrently with others. */
+export interface WorkerWatch extends Required<Pick<TrialSettings, 'onStep' | 'onLost'>> {
+  /** Returns whether the case has to run again alone, because a connection was lost meanwhile. */
+  end(hasPassed: boolean): boolean
+}

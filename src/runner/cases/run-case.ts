@@ -1,5 +1,5 @@
 import type { Case } from '../../core/case.js'
-import type { InternalLoss } from '../../core/history.js'
+import { hasOnlyFailedLogins, type InternalLoss } from '../../core/history.js'
 import type { Oracle } from '../../core/verdict.js'
 import { findFirstMismatch, type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
@@ -79,15 +79,8 @@ async function runOnce(
   return { ...trial, evidence: { ...evidence, subject: { ...evidence.subject, internalLoss } } }
 }
 
-/** If a statement was sent and got no response, the failed login may be the result of a crash, which must be reported. */
-export function hasFailedLogin(trial: Trial): boolean {
-  const { concurrent, subject } = trial.evidence
-  if (concurrent || subject.internalLoss) return false
-  const unknown = listUnknown(trial)
-  return (
-    unknown.some(({ isOpened }) => isOpened === false) &&
-    unknown.every(({ isSent }) => isSent === false)
-  )
+export function hasFailedLogin({ evidence: { concurrent, subject } }: Trial): boolean {
+  return !concurrent && hasOnlyFailedLogins(subject)
 }
 
 function listUnknown({ evidence }: Trial) {

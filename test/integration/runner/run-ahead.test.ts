@@ -1,11 +1,12 @@
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Target } from '../../../src/core/target.js'
 import type { Workload } from '../../../src/core/workload.js'
 import { wrapWithOverrides } from '../../../src/core/wrap.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
+import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { type Lie, lyingTarget } from '../../unit/runner/lying-target.js'
@@ -16,6 +17,9 @@ const two = twoDuckDBs('ahead')
 const fill = (value: number) =>
   `CREATE TABLE t AS SELECT ${value} AS i; SELECT i AS v${value} FROM t;`
 
+const LOST = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
+const REFUSED = { ...LOST, isSent: false, isOpened: false } as const
+
 interface Scene {
   readonly checks?: readonly string[]
   readonly cases?: readonly string[]
@@ -24,6 +28,10 @@ interface Scene {
   readonly rewrite?: (sql: string) => string
   /** Without it, nothing runs ahead. */
   readonly isServer?: boolean
+  /** Lets goldeneye choose the concurrency. */
+  readonly isAutomatic?: boolean
+  /** The subject refuses a login while this many sessions are open. */
+  readonly sessionsMax?: number
 }
 
 /** Returns the events, and what both sides were asked to do, in order. */
@@ -48,7 +56,23 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
   const honest: Lie = () => undefined
   const reference = spy('reference', two.reference)
   const standalone = spy('subject', lyingTarget(two.honest, scene.lie ?? honest), scene.rewrite)
+  let [sessions, mostSessions] = [0, 0]
   const server = wrapWithOverrides(standalone, {
+    open: async (...where) => {
+      const isFull = ++sessions > (scene.sessionsMax ?? Infinity)
+      // Triage, which follows the last check, may use several sessions.
+      if (events.filter(({ type }) => type === 'case-finished').length < checks.length)
+        mostSessions = Math.max(mostSessions, sessions)
+      const session = await standalone.open(...where)
+      return wrapWithOverrides(session, {
+        send: async (...sent) =>
+          isFull ? { outcomes: [REFUSED], status: undefined } : session.send(...sent),
+        close: () => {
+          sessions -= 1
+          return session.close()
+        },
+      })
+    },
     facts: { ...standalone.facts, address: '127.0.0.1' },
     crashScreen: { reference, profile: duckdb },
   })
@@ -61,6 +85,10 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
     { reference, subject: isServer ? server : standalone, profile: duckdb },
     {
       seed: 1n,
+      workers: {
+        ...createFixedWorkers(1, async () => []),
+        isAutomatic: scene.isAutomatic === true,
+      },
       workloads: cases.map(toWorkload),
       questions: checks.map((sql) => parseCase(sql, 'check').plan),
       context: { supports: () => false, maxSteps: 10 },
@@ -80,7 +108,7 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
   const finished = events.filter((event) => event.type === 'case-finished')
   const opened = events.filter((event) => event.type === 'finding-opened')
   const findings = opened.map(({ index, mismatch }) => `#${index} ${mismatch.mismatch}`)
-  return { calls, finished, findings }
+  return { calls, finished, findings, mostSessions }
 }
 
 test('smoke checks share the catalog, run once, and have the same results as when they run singly', async () => {
@@ -103,11 +131,24 @@ test.each([
   expect(findings).toEqual([expect.stringMatching(/^#1 /)])
 })
 
+test('two wrong writes are two findings, although their checks end with the same read', async () => {
+  const checks = ['INSERT INTO t VALUES (2)', 'DELETE FROM t WHERE i = 2'].map(
+    (write) => `CREATE TABLE t AS SELECT 1 AS i; ${write}; SELECT i FROM t;`,
+  )
+  const rewrite = (sql: string) =>
+    sql.replace('VALUES (2)', 'SELECT 2 WHERE false').replace(' WHERE i = 2', '')
+  const lie: Lie = (sql, outcome) =>
+    /^(?:INSERT|DELETE)/.test(sql) && outcome.kind === 'done'
+      ? { ...outcome, affected: sql.startsWith('INSERT') ? 1 : 0 }
+      : undefined
+  const { findings } = await run({ checks, rewrite, lie })
+  expect(findings.toSorted()).toEqual(['#0 row-count', '#1 row-count'])
+})
+
 test('a lost connection in a batch is blamed on its check, and the earlier checks run again', async () => {
-  const lost = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
   const { findings, finished } = await run({
     checks: [fill(1), fill(2), fill(3)],
-    lie: (sql) => (sql.includes('v2') ? lost : undefined),
+    lie: (sql) => (sql.includes('v2') ? LOST : undefined),
   })
   expect(findings).toEqual(['#1 crash'])
   expect(finished.map(({ verdicts }) => verdicts.every((one) => one.verdict === 'agree'))).toEqual([
@@ -135,4 +176,48 @@ test('a smoke check that crashes the reference does not reach the server, and th
   expect(calls.filter((one) => /^subject.* v\d/.test(one))).toEqual(
     ['v1', 'v3'].map((name) => `subject SELECT i AS ${name} FROM t`),
   )
+})
+
+describe('after a whole batch has passed', () => {
+  const checks = Array.from({ length: 28 }, (_, at) => fill(at))
+  const overlapping = { checks, isAutomatic: true }
+
+  test('checks overlap with the same results, unless the user has set the workers', async () => {
+    const [overlapped, serial] = [await run(overlapping), await run({ checks })]
+    expect(overlapped.mostSessions).toBeGreaterThan(1)
+    expect(serial.mostSessions).toBe(1)
+    expect(overlapped.finished).toEqual(serial.finished)
+  })
+
+  test.each([
+    [22, true],
+    [12, false],
+  ])('a wrong row in check %i is found, and checks overlap: %s', async (at, overlaps) => {
+    const rewrite = (sql: string) => sql.replace(`t AS SELECT ${at}`, 't AS SELECT 99')
+    const { findings, mostSessions } = await run({ ...overlapping, rewrite })
+    expect(findings).toEqual([expect.stringContaining(`#${at} `)])
+    expect(mostSessions > 1).toBe(overlaps)
+  })
+
+  test('a lost connection is blamed on the check that also loses it alone', async () => {
+    let victims = 1
+    const lie: Lie = (sql) =>
+      sql.includes('v22') || (sql.includes('v21') && victims-- > 0) ? LOST : undefined
+    const { findings, finished } = await run({ ...overlapping, lie })
+    expect(findings).toEqual(['#22 crash'])
+    expect(finished).toHaveLength(checks.length)
+  })
+
+  test('a lost connection that does not recur is still reported', async () => {
+    let losses = 1
+    const lie: Lie = (sql) => (sql.includes('v22') && losses-- > 0 ? LOST : undefined)
+    expect((await run({ ...overlapping, lie })).findings).toEqual(['#22 crash'])
+  })
+
+  test('a connection limit is no finding, but a bug in a refused check is', async () => {
+    const rewrite = (sql: string) => sql.replace('t AS SELECT 21', 't AS SELECT 99')
+    const { findings, finished } = await run({ ...overlapping, rewrite, sessionsMax: 1 })
+    expect(findings).toEqual(['#21 value'])
+    expect(finished).toHaveLength(checks.length)
+  })
 })
