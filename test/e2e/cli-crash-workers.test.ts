@@ -1,7 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { startServer } from '../unit/targets/lab-server.js'
 import { eventsOf, newPlace, start } from './cli.js'
+import { startRewritingServer } from './rewriting-server.js'
 import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
 const ROOT = join(import.meta.dirname, '../..')
@@ -71,4 +73,14 @@ test.each([
   expect(code, stdout).toBe(1)
   const findings = eventsOf(place).filter(({ type }) => type === 'finding-closed')
   expect(findings).toMatchObject([{ case: expect.stringContaining('AS STRUCT(') }])
+})
+
+test('a connection limit that overlapping smoke checks reach is no crash, and hides no bug', async () => {
+  const place = newPlace()
+  const rewrite = (sql: string) => sql.replace('SELECT abs(-3) AS v', 'SELECT -3 AS v')
+  const url = await startRewritingServer((await startServer()).port, rewrite, 4)
+  const args = ['run', '--cases', '1', '--seed', '1', '--reduce-budget', '0', '--subject', url]
+  const { stdout } = await start(place, args).ended
+  const findings = eventsOf(place).filter(({ type }) => type === 'finding-closed')
+  expect(findings, stdout).toMatchObject([{ case: expect.stringContaining('abs(-3)') }])
 })

@@ -1,6 +1,7 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
+import { buildErrorResponse, serializeMessage } from '../../src/wire/server/messages.js'
 
 /** Makes the layer behave like a server that exits. */
 export interface Crash {
@@ -14,13 +15,20 @@ export interface Crash {
 
 export type Rewrite = (sql: string, crash: Crash) => string
 
+const TOO_MANY = serializeMessage(
+  buildErrorResponse({ severity: 'FATAL', sqlstate: '53300', message: 'too many clients' }),
+)
 const KEY_DATA = Buffer.from('K\0\0\0\x0c')
 
 /**
  * Starts a compatibility layer in front of the server on `port`, and returns its URL. It rewrites
  * simple queries, and its process ids are as large as a pooler's. It stops when the test ends.
  */
-export async function startRewritingServer(port: number, rewrite: Rewrite): Promise<string> {
+export async function startRewritingServer(
+  port: number,
+  rewrite: Rewrite,
+  clientsMax = Infinity,
+): Promise<string> {
   const clients = new Set<Socket>()
   const restart = () => {
     for (const client of clients) client.destroy()
@@ -30,6 +38,8 @@ export async function startRewritingServer(port: number, rewrite: Rewrite): Prom
     restart()
   }
   const proxy = createServer({ noDelay: true }, (client) => {
+    if (clients.size >= clientsMax)
+      return void client.on('error', () => undefined).once('data', () => client.end(TOO_MANY))
     clients.add(client.on('close', () => clients.delete(client)))
     const server = connect({ port, host: '127.0.0.1', noDelay: true })
     client.on('error', () => undefined).on('close', () => server.destroy())

@@ -1,4 +1,4 @@
-import { type History, hasOnlyFailedLogins } from '../../core/history.js'
+import { type History, hasOnlyFailedLogins, type StepRecord } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
 import type { Scope } from '../../core/target.js'
 import type { ExecutionObserver } from '../execute.js'
@@ -110,7 +110,10 @@ export class BatchRun {
       { mayContinue: () => isWanted() && nowNs() < endNs, concurrency: overlaps ? OVERLAP : 1 },
     )
     if (side === 'subject') this.isSlow = nowNs() >= endNs && histories.length < open.length / 2
-    for (const [at, history] of (overlaps ? dropSuspects(histories, watches) : histories).entries())
+    for (const [at, history] of (overlaps
+      ? dropSuspects(histories, watches, open)
+      : histories
+    ).entries())
       Object.assign(open[at] as BatchEntry, history ? { [side]: history } : this.startOver())
   }
 
@@ -143,10 +146,21 @@ export class BatchRun {
 function dropSuspects(
   histories: readonly (History | undefined)[],
   watches: readonly (WorkerWatch | undefined)[],
+  entries: readonly BatchEntry[],
 ): readonly (History | undefined)[] {
   const isExplained = histories.some((history) => history && hasTrouble(history.records))
   return histories.map((history, at) => {
     const isSuspect = watches[at]?.end(history ? !hasTrouble(history.records) : isExplained)
-    return isSuspect || (history && hasOnlyFailedLogins(history)) ? undefined : history
+    return isSuspect || (history && wasLockedOut(history, entries[at]?.reference))
+      ? undefined
+      : history
   })
+}
+
+/** A session that a connection limit excluded has failed logins, or statements that count as not sent. */
+function wasLockedOut(subject: History, reference: History | undefined): boolean {
+  if (hasTrouble(subject.records)) return hasOnlyFailedLogins(subject)
+  const isUnsent = (record: StepRecord | undefined): boolean =>
+    record?.outcomes.some((one) => one.kind === 'error' && one.errorClass === 'not-sent') === true
+  return subject.records.some((record, at) => isUnsent(record) && !isUnsent(reference?.records[at]))
 }

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { lateAnswer, type Outcome, readLeniently, type Unknown } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { maskEchoedSecret } from '../../core/secret.js'
@@ -95,6 +96,8 @@ export class PgLink {
   sendsExtendedCommands = false
   /** Whether a statement found the connection closed, which may mean that the server has crashed. */
   isLost = false
+  /** Whether it is about to close, so that it must get no further statement. */
+  isReleased = false
 
   private constructor(
     private readonly settings: ConnectionSettings,
@@ -218,6 +221,15 @@ export class PgLink {
    */
   setResetOnClose(sql: readonly string[] | undefined): void {
     this.started.connection.cleanupSql = sql === undefined ? [] : ['ROLLBACK', ...sql]
+  }
+
+  /** Closes a connection that concurrent cases share, once their statements have been answered. */
+  async release(): Promise<void> {
+    this.isReleased = true
+    // A case that has just been given this connection has not queued its statement yet.
+    await setImmediate()
+    await this.last
+    await this.close()
   }
 
   async close(): Promise<void> {

@@ -86,7 +86,8 @@ export class PgNode {
 
   /** Throws ConnectFailure. */
   connected(): Promise<PgLink> {
-    if (this.link?.death === undefined && this.link) return Promise.resolve(this.link)
+    if (this.link && this.link.death === undefined && !this.link.isReleased)
+      return Promise.resolve(this.link)
     this.opening ??= this.reconnect().finally(() => {
       this.opening = undefined
     })
@@ -153,7 +154,7 @@ export class PgNode {
         this.isNarrow_ = true
       }
     }
-    await this.link?.close()
+    await this.link?.release()
     return this.setUp(await this.openThrottled({ startup }))
   }
 
@@ -227,7 +228,7 @@ export class PgNode {
     this.mayBeMoved ||= gone.some(({ transaction }) => transaction.hasSentUse)
     this.mayHaveCrashed ||= gone.some(({ isLost }) => isLost)
     if (!gone.some(({ transaction }) => transaction.isOpen)) return
-    if (this.isNarrow_) await this.link?.close()
+    if (this.isNarrow_) await this.link?.release()
     const { kind } = await detectSharedTransaction(this.settings)
     if (kind !== 'none') await rollBackSharedSession(this.settings)
   }
@@ -239,7 +240,7 @@ export class PgNode {
   private async restoreDefaultDatabase(): Promise<void> {
     if (!this.mayBeMoved) return
     this.mayBeMoved = false
-    if (this.isNarrow_) await this.link?.close()
+    if (this.isNarrow_) await this.link?.release()
     await restoreSettings(this, false)
   }
 
@@ -259,7 +260,7 @@ export class PgNode {
   private async closeInternalLinks(): Promise<void> {
     const links = ownLinks.get(this.address) ?? []
     ownLinks.delete(this.address)
-    await Promise.all(links.map((link) => link.close()))
+    await Promise.all(links.map((link) => link.release()))
   }
 
   private openThrottled({ startup, timeoutMs }: OpenOptions): Promise<PgLink> {
