@@ -190,8 +190,9 @@ async function executeEachStep(
   const mayBatch = !target.writersWait && (!execution.watch || execution.watch.isPassive)
   const send = async (index: number) =>
     (withheldSteps.includes(index) ? WITHHELD : undefined) ??
-    (expectedSetup &&
-      withholdAfterFailedSetup(plan, index, { records, reference: expectedSetup })) ??
+    (expectedSetup && !lookahead.isAnnounced(index)
+      ? withholdAfterFailedSetup(plan, index, { records, reference: expectedSetup })
+      : undefined) ??
     // The absent reference answers nothing, so its USE never counts as a success.
     (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
     sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>

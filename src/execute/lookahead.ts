@@ -47,6 +47,11 @@ export class Lookahead {
     }
   }
 
+  /** An announced step may have run already, so it can no longer be withheld. */
+  isAnnounced(stepIndex: number): boolean {
+    return this.spelled.has(stepIndex)
+  }
+
   /** Returns a step's statement as it is sent. The target recognizes an announced one by its identity. */
   spell(stepIndex: number, statement: Statement): Statement {
     return this.spelled.get(stepIndex) ?? applySpelling(statement)
