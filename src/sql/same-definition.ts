@@ -1,41 +1,51 @@
-import { identifierName } from './identifiers.js'
-import { significantTokens, wordOf } from './lexer.js'
+import { toCanonicalSql } from './canonical-sql.js'
+import { tokenize } from './lexer.js'
 
 /**
- * Whether two catalog definitions are equal, apart from how a DuckDB version prints casts. The catalog
- * holds defaults, checks, views and indexes as SQL text. 1.5 prints `CAST(x AS "DATE")` where 1.4 and 2.0
- * print `CAST(x AS DATE)`, and 1.4 prints a cast of a string to BLOB as `'x'::BLOB`.
+ * Whether two catalog definitions mean the same. The catalog holds defaults, checks, views, macros and
+ * indexes as SQL text, which each DuckDB version prints differently. Every rule here keeps the meaning,
+ * so it also applies where the versions are unknown, as in a recorded suite or a rolling upgrade.
  */
 export function isSameDefinition(left: string | undefined, right: string | undefined): boolean {
   if (left === right) return true
-  return left !== undefined && right !== undefined && normalizeCasts(left) === normalizeCasts(right)
+  if (left === undefined || right === undefined) return false
+  // Row digests, enum labels and the comments of schemas hold no SQL.
+  return [left, right].some((one) => HAS_SQL.test(one)) && normalize(left) === normalize(right)
 }
 
-function normalizeCasts(definition: string): string {
-  const tokens = significantTokens(definition)
-  /** For each open parenthesis: whether it holds the value of a cast, a part of its type, or something else. */
-  const open: ('value' | 'type' | 'other')[] = []
-  let normalized = ''
-  let copiedTo = 0
-  for (const [at, token] of tokens.entries()) {
-    const { kind, text, start } = token
-    const replace = (replacement: string, last = token) => {
-      normalized += definition.slice(copiedTo, start) + replacement
-      copiedTo = last.start + last.text.length
-    }
-    const inside = open.at(-1)
-    if (text === '(') {
-      const isCast = /^(?:TRY_)?CAST$/.test(wordOf(tokens[at - 1]))
-      open.push(inside === 'type' ? 'type' : isCast ? 'value' : 'other')
-    } else if (text === ')') open.pop()
-    else if (inside === 'value' && wordOf(token) === 'AS') open[open.length - 1] = 'type'
-    else if (inside === 'type' && kind === 'quoted-identifier') replace(identifierName(text))
-    else if (
-      kind === 'string' &&
-      tokens[at + 1]?.text === '::' &&
-      wordOf(tokens[at + 2]) === 'BLOB'
-    )
-      replace(`CAST(${text} AS BLOB)`, tokens[at + 2])
-  }
-  return normalized + definition.slice(copiedTo)
+const HAS_SQL = /^(?:"|unique=|CREATE |(?:table_)?macro |CHECK|FOREIGN KEY )|CAST\(/
+/** An index's expressions, which are quoted as the elements of a list. */
+const INDEX_EXPRESSIONS = /^unique=.*?\] (?=CREATE )/s
+/** 1.5 does not print the options of an ART index, which have no effect. */
+const ART_OPTIONS = /(?<=^unique=(?:(?! USING ).)*\)) WITH \([^()]*\)(?=;)/s
+/** Repeats the fields around it. 1.5 omits it if a table references itself. */
+const FOREIGN_KEY_TEXT =
+  /(?<=FOREIGN KEY \[[^\]]*\] )FOREIGN KEY \([^()]*\) REFERENCES [^()]*\([^()]*\)(?= [^()]+? \[)/g
+const NEXT_CONSTRAINT = /(?<=\]), (?=(?:CHECK|FOREIGN KEY|NOT NULL|PRIMARY KEY|UNIQUE) \[)/
+const NEXT_COLUMN = /, (?="(?:[^"]|"")*" [A-Z])/
+
+function normalize(definition: string): string {
+  const text = definition
+    .replace(INDEX_EXPRESSIONS, (list) => list.replaceAll(/\\(.)|'/gs, '$1'))
+    .replace(ART_OPTIONS, '')
+    .replaceAll(FOREIGN_KEY_TEXT, '')
+  // Constraints are sorted by their text, so their order depends on the version, too.
+  return JSON.stringify(text.split(NEXT_CONSTRAINT).map(normalizeSql).sort())
+}
+
+/** The comment of a column or an object is not SQL, so it stays as it is. */
+function normalizeSql(text: string): string {
+  // Names in lists are not quoted, so what looks like a SQL comment is part of the definition.
+  const tokens = tokenize(text).filter((token) => token.text.trim() !== '')
+  const comment = tokens.findIndex(
+    ({ text: word }, at) =>
+      word === 'COMMENT' || (word === 'comment' && tokens[at + 1]?.text.startsWith('=')),
+  )
+  if (comment < 0) return toCanonicalSql(tokens)
+  const rest = text.slice(tokens[comment]?.start)
+  const end = rest.search(NEXT_COLUMN)
+  return (
+    toCanonicalSql(tokens.slice(0, comment)) +
+    (end < 0 ? rest : rest.slice(0, end) + normalizeSql(rest.slice(end)))
+  )
 }
