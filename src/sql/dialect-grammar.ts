@@ -55,7 +55,10 @@ SubstringFor <- 'FOR' Expression
 PositionExpression <- 'POSITION' Parens(BaseExpression 'IN' BaseExpression)
 `
 
-/** Query syntax that DuckDB 2.0 added, so that the guard and the reducer can parse it. */
+/**
+ * Syntax that DuckDB 2.0 added, so that the guard and the reducer can parse it. The grammar in 2.0's
+ * library cannot replace this: it renames rules by which the guard finds names, such as those of DROP SCHEMA.
+ */
 const DUCKDB_2 = `
 JoinClause <- TypedJoin / RegularJoinClause / JoinWithoutOnClause
 TypedJoin <- 'JOIN' 'BY' Parens('TYPE' ColLabel) TableRef JoinQualifier
@@ -66,9 +69,27 @@ RowType <- (RowOrStruct ColIdTypeList) / ('TUPLE' Parens(List(Type)))
 StringOperator <- '^@' / '||' / '~*' / '!~*'
 SubstringExpression <- ('SUBSTRING' Parens(SubstringArguments)) / ('OVERLAY' Parens(OverlayOperands))
 OverlayOperands <- Expression 'PLACING' Expression 'FROM' Expression ('FOR' Expression)?
+CreateStatementVariation <- CreateTableStmt / CreateMacroStmt / CreateSequenceStmt / CreateTypeStmt / CreateSchemaStmt / CreateViewStmt / CreateIndexStmt / CreateSecretStmt / CreateTriggerStmt
+CreateViewStmt <- 'SECURE'? 'RECURSIVE'? 'VIEW' IfNotExists? QualifiedName InsertColumnList? 'AS' SelectStatementInternal
+CreateTriggerStmt <- 'TRIGGER' IfNotExists? Identifier TriggerTiming TriggerEvent TriggerTable ('REFERENCING' TransitionTable+)? TriggerLevel? TriggerBody
+TriggerTiming <- 'BEFORE' / 'AFTER' / ('INSTEAD' 'OF')
+TriggerEvent <- 'INSERT' / 'DELETE' / ('UPDATE' ('OF' List(ColId))?)
+TriggerTable <- 'ON' BaseTableName
+TransitionTable <- ('NEW' / 'OLD') 'TABLE' 'AS' ColId
+TriggerLevel <- 'FOR' 'EACH' ('ROW' / 'STATEMENT')
+TriggerBody <- InsertStatement / UpdateStatement / DeleteStatement / MergeIntoStatement
+DropEntries <- DropTable / DropTableFunction / DropFunction / DropSchema / DropIndex / DropSequence / DropCollation / DropType / DropSecret / DropTrigger
+DropTrigger <- 'TRIGGER' IfExists? Identifier TriggerTable
+QualifiedSchemaName <- CatalogQualification* SchemaName
+QualifiedIndexName <- CatalogQualification? SchemaQualification* IndexName
+QualifiedSequenceName <- CatalogQualification? SchemaQualification* SequenceName
+QualifiedTableFunction <- CatalogQualification? SchemaQualification* TableFunctionName
+CatalogReservedSchemaIdentifier <- CatalogQualification ReservedSchemaQualification+ ReservedIdentifierOrStringLiteral
+CatalogReservedSchemaTable <- CatalogQualification ReservedSchemaQualification+ ReservedTableName
+CatalogReservedSchemaFunctionName <- CatalogQualification ReservedSchemaQualification* ReservedFunctionName
 `
 
-/** Adds the query syntax of DuckDB 2.0 to an older grammar. */
+/** Adds the syntax of DuckDB 2.0 to an older grammar. */
 export function addDuckDB2Syntax(duckdb: string): string {
   return duckdb.includes("'NEAREST'") ? duckdb : `${duckdb}\n${DUCKDB_2}`
 }

@@ -45,6 +45,14 @@ export function getUnqualifiedName(
   return normalizeIdentifier(tokens[end - 1]?.text)
 }
 
+/** The parts of a name, without the dots between them. */
+export function listNameTokens(
+  { start, end }: ObjectName,
+  tokens: readonly Token[],
+): readonly Token[] {
+  return tokens.slice(start, end).filter((_, index) => index % 2 === 0)
+}
+
 /** The lowercase names of the common table expressions (CTEs) in scope. */
 type Visible = ReadonlySet<string>
 
@@ -64,6 +72,7 @@ const CHANGES_TABLE = new Set([
   'AlterViewStmt',
   'CreateIndexStmt',
   'AnalyzeTarget',
+  'TriggerTable',
 ])
 
 /** Grammar rules inside of which tables are only read, even in a statement that changes another table. */
@@ -166,17 +175,19 @@ class Finder {
   /** A recursive view refers to itself by its unqualified name, like a CTE. */
   private insideView(node: SyntaxNode, place: NameContext): NameContext {
     const name = node.children.find(({ rule }) => rule === 'QualifiedName')
-    const words = [node.start - 1, node.start].map((at) => this.word(at))
-    if (!name || !words.includes('RECURSIVE')) return place
+    const words = [node.start, node.start + 1].map((at) => this.word(at))
+    if (!name || !/^(?:SECURE )?RECURSIVE\b/.test(words.join(' '))) return place
     return { ...place, visible: new Set([...place.visible, this.nameAt(name.end - 1)]) }
   }
 
-  /** Visits the children in order. CTEs are visible to everything that comes after them. */
+  /** Visits the children in order. CTEs and a trigger's transition tables are visible to everything that comes after them. */
   private inside(node: SyntaxNode, before: NameContext): void {
     let place = before
     for (const child of node.children) {
       if (child.rule === 'WithClause')
         place = { ...place, visible: this.expressions(child, place.visible) }
+      else if (child.rule === 'TransitionTable')
+        place = { ...place, visible: new Set([...place.visible, this.nameAt(child.end - 1)]) }
       else if (child.rule !== 'QualifiedName') this.visit(child, place)
     }
   }
@@ -311,7 +322,14 @@ function recordDetachedDatabase(finder: Finder, node: SyntaxNode): void {
 
 /** The rules whose nodes this module reads. A full tree has several hundred more. */
 export const NAMING_RULES: ReadonlySet<string> = new Set([
-  ...['BaseTableName', 'DropFunction', 'CopyTable', 'WithClause', 'WithStatement'],
+  ...[
+    'BaseTableName',
+    'DropFunction',
+    'CopyTable',
+    'WithClause',
+    'WithStatement',
+    'TransitionTable',
+  ],
   ...[
     'QualifiedName',
     'TableFunctionName',

@@ -52,12 +52,17 @@ export class StatementReader {
   private parse(sql: string): StatementFacts | undefined {
     const tree = parseText(sql, this.grammar, this.rules)
     const [statement] = tree?.statements ?? []
-    if (!tree || !statement) return undefined
+    if (!tree || !statement || tree.tokens.some(isBacktick)) return undefined
     return {
       names: findObjectNames(statement, tree.tokens),
       statements: collectNodesByRule(statement, this.kinds),
     }
   }
+}
+
+/** DuckDB 2.0 reads a backtick as a quote, so it may find statements in what the lexer takes for a string. */
+export function isBacktick({ kind, text }: Token): boolean {
+  return kind === 'operator' && text.includes('`')
 }
 
 /** Rules that are a choice between kinds of statements. */

@@ -25,11 +25,28 @@ const OWN = /^(?:__ducklake_metadata_)?\$\{(?:schema|schema:[a-z][a-z0-9_]*|db:[
 export class CaseNames {
   readonly databases = new Set<string>()
   readonly schemas = new Set<string>()
+  /** The schemas that it has created directly inside another one, as `sales.eu` (DuckDB 2.0). */
+  private readonly nested = new Set<string>()
   /** The schemas (with their database) in which the case has created each object, by `buildObjectKey`. */
   readonly places = new Map<string, Set<string>>()
   readonly types = new Set<string>()
   readonly functions = new Set<string>()
   readonly files = new WrittenFiles()
+
+  /** Follows CREATE SCHEMA. Its first qualifier is a database, unless the case has such a schema. */
+  addSchema(parts: readonly NamePart[]): void {
+    const [parent, child] = parts.slice(-2)
+    if (!parent) return
+    const isSchema = parent.name === 'main' || parent.text === HOME || this.schemas.has(parent.name)
+    if (child && isSchema && !this.databases.has(parent.name))
+      this.nested.add(`${parent.name}.${child.name}`)
+    this.schemas.add((child ?? parent).name)
+  }
+
+  /** Whether a name starts with a schema and one of its children, and not with a database. */
+  isNested([parent, child]: readonly NamePart[]): boolean {
+    return this.nested.has(`${parent?.name}.${child?.name}`)
+  }
 }
 
 /** A function or type may have the same name as a table. */

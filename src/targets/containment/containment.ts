@@ -1,6 +1,14 @@
 import { type Token, wordOf } from '../../sql/lexer.js'
-import { getUnqualifiedName, type ObjectName } from '../../sql/names/object-names.js'
-import type { ParsedStatement, StatementReader } from '../../sql/names/statement-facts.js'
+import {
+  getUnqualifiedName,
+  listNameTokens,
+  type ObjectName,
+} from '../../sql/names/object-names.js'
+import {
+  isBacktick,
+  type ParsedStatement,
+  type StatementReader,
+} from '../../sql/names/statement-facts.js'
 import { splitStatements } from '../../sql/split.js'
 import { buildObjectKey, CaseNames, toNamePart } from './case-names.js'
 import { mapDefaultSchemaChange, type TokenEdits } from './default-schema.js'
@@ -116,9 +124,9 @@ export class Containment {
       if (because !== undefined) return buildRejection(because)
       const files = redirectFiles(statement, tokens, { ...this.rules, names: this.names })
       if ('refused' in files) return buildRejection(files.refused)
-      const [homeDatabase, { databases }] = [this.homeDatabase ?? '', this.names]
+      const homeDatabase = this.homeDatabase ?? ''
       const move = mapDefaultSchemaChange(statement, tokens, {
-        databases,
+        created: this.names,
         homeDatabase,
         current: to.database,
       })
@@ -221,8 +229,9 @@ export class Containment {
   private recordCreated(name: ObjectName, tokens: readonly Token[]): void {
     if (name.use !== 'creates' || name.isTemporary) return
     const last = getUnqualifiedName(name, tokens)
-    const { types, functions, schemas, databases } = this.names
-    const known = { type: types, function: functions, schema: schemas, database: databases }
+    if (name.kind === 'schema') this.names.addSchema(listNameTokens(name, tokens).map(toNamePart))
+    const { types, functions, databases } = this.names
+    const known = { type: types, function: functions, database: databases }
     if (name.kind in known) known[name.kind as keyof typeof known].add(last)
   }
 
@@ -281,7 +290,7 @@ function checkUnparsed(
   const isPlain = tokens.every(({ kind, text }) =>
     kind === 'word' ? PLAIN_WORDS.test(text) : !/^(?:\(|;)/.test(text),
   )
-  if (!isQuery || !isPlain)
+  if (!isQuery || !isPlain || tokens.some(isBacktick))
     return buildRejection(
       `DuckDB's grammar does not take this ${first?.text.toUpperCase()}, so its effects are unknown`,
     )

@@ -4,6 +4,7 @@ import type { StatementNode } from '../../sql/names/statement-facts.js'
 import {
   buildDatabasePlaceholder,
   buildSchemaPlaceholder,
+  type CaseNames,
   HOME,
   isInAttached,
   type NamePart,
@@ -21,8 +22,7 @@ export interface DefaultSchemaChange {
 }
 
 interface DatabaseContext {
-  /** The databases that the case has attached. */
-  readonly databases: ReadonlySet<string>
+  readonly created: CaseNames
   /**
    * The attached database that is the session's default, if any. DuckDB resolves unqualified
    * schemas there.
@@ -140,17 +140,25 @@ function mapSchemaName(
   tokens: readonly Pick<Token, 'text'>[],
   names: DatabaseContext,
 ): { readonly text: string; readonly to: DefaultSchema } {
-  const [first, second] = tokens.map(toNamePart)
+  const parts = tokens.map(toNamePart)
+  const [first, second] = parts
+  const rest = parts.slice(1).map(quoteIfNeeded).join('.')
   if (!first || first.isSystem || first.isTemporary)
     return { text: first?.text ?? '', to: HOME_DEFAULT_SCHEMA }
-  const isDatabase = first.isOwn ? /^"?\$\{db:/.test(first.text) : names.databases.has(first.name)
+  const isDatabase = first.isOwn
+    ? /^"?\$\{db:/.test(first.text)
+    : names.created.databases.has(first.name)
   if (isDatabase) {
     const database = first.isOwn ? first.text : buildDatabasePlaceholder(first.name)
-    const schema = second ? quoteIfNeeded(second) : 'main'
+    const schema = second ? rest : 'main'
     return {
       text: second ? `${database}.${schema}` : database,
       to: { qualifier: `${database}.${schema}`, database },
     }
+  }
+  if (names.created.isNested(parts)) {
+    const { text, to } = mapSchemaName([first], names)
+    return { text: `${text}.${rest}`, to: { ...to, qualifier: `${to.qualifier}.${rest}` } }
   }
   // The server's own database replaces the input's database, as in `memory.main`.
   if (second) {

@@ -1,6 +1,6 @@
 import { normalizeIdentifier, quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../sql/lexer.js'
-import type { ObjectName } from '../../sql/names/object-names.js'
+import { listNameTokens, type ObjectName } from '../../sql/names/object-names.js'
 import { parseStringLiteral } from '../../sql/string-value.js'
 import {
   buildDatabasePlaceholder,
@@ -45,8 +45,7 @@ export function mapObjectName(
 ): MappedName {
   if (name.isString) return mapNameInStringLiteral(name, tokens, context)
   if (name.isFixed) return { text: tokens[name.start]?.text ?? '' }
-  const parts = tokens.slice(name.start, name.end).filter((_, index) => index % 2 === 0)
-  return mapNameParts(name, parts, context)
+  return mapNameParts(name, listNameTokens(name, tokens), context)
 }
 
 /** Maps a name inside a string literal, such as `'public.ids'`, and quotes it again. */
@@ -152,6 +151,8 @@ function mapQualifier(parts: readonly NamePart[], context: NameMappingContext): 
   if (first.isOwn) return parts.map(({ text }) => text)
   if (context.names.databases.has(first.name))
     return [buildDatabasePlaceholder(first.name), ...parts.slice(1).map(({ text }) => text)]
+  if (context.names.isNested(parts))
+    return [...mapQualifier([first], context), ...parts.slice(1).map(({ text }) => text)]
   // Drop the database from `crm.sales.t`: it is the input's source database, and the case keeps all
   // schemas in one database.
   const { database } = context.session.at

@@ -25,9 +25,9 @@ export const STATEMENT_KINDS: Readonly<Record<string, 'sent' | Check>> = {
     ExplainStatement PrepareStatement ExecuteStatement DeallocateStatement TransactionStatement CommentStatement
     CallStatement CopyStatement ExportStatement AttachStatement DetachStatement UseStatement`),
   ...markRulesAsSent(`CreateStatement CreateTableStmt CreateViewStmt CreateMacroStmt CreateSequenceStmt CreateTypeStmt
-    CreateSchemaStmt CreateIndexStmt`),
+    CreateSchemaStmt CreateIndexStmt CreateTriggerStmt`),
   ...markRulesAsSent(
-    `DropStatement DropTable DropTableFunction DropFunction DropSchema DropIndex DropSequence DropType`,
+    `DropStatement DropTable DropTableFunction DropFunction DropSchema DropIndex DropSequence DropType DropTrigger`,
   ),
   ...markRulesAsSent(
     `AlterStatement AlterTableStmt AlterViewStmt AlterSequenceStmt AlterDatabaseStmt AlterSchemaStmt`,

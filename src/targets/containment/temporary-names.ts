@@ -21,7 +21,8 @@ export function followTemporaryNames(
   if (verb === 'COMMIT') return { ...session, committed: undefined }
   if (verb === 'ROLLBACK' && tokens.length <= 2)
     return { at: session.at, temporary: session.committed ?? session.temporary }
-  if (names.every(({ use }) => use === 'reads')) return session
+  const isTrigger = wordOf(tokens[wordOf(tokens[1]) === 'OR' ? 3 : 1]) === 'TRIGGER'
+  if (isTrigger || names.every(({ use }) => use === 'reads')) return session
   const temporary = new Set(session.temporary)
   for (const name of names) {
     const last = getUnqualifiedName(name, tokens)

@@ -167,7 +167,6 @@ test.each([
   'CREATE TRIGGER g AFTER INSERT ON public.t FOR EACH ROW EXECUTE FUNCTION public.f()',
   'CREATE RULE r AS ON INSERT TO public.t DO INSTEAD NOTHING',
   'CREATE POLICY p ON public.t',
-  'DROP TRIGGER g ON public.t',
   'COMMENT ON CONSTRAINT c ON public.t IS NULL',
   'ALTER SEQUENCE s OWNED BY pg_catalog.pg_class',
   'DROP COLLATION c',
@@ -488,4 +487,59 @@ test.each([
   ['DROP SCHEMA shop', 'DROP SCHEMA ${db:crm}.shop'],
 ])('inside an attached database, %s cannot reach another database on the server', (sql, text) => {
   expect(sent(["ATTACH ':memory:' AS crm", 'USE crm', sql]).at(-1)).toBe(text)
+})
+
+const TRIGGER = 'CREATE TRIGGER g AFTER INSERT ON'
+
+test.each([
+  [
+    `${TRIGGER} main.t DELETE FROM sales.u`,
+    `${TRIGGER} \${schema}.t DELETE FROM \${schema:sales}.u`,
+  ],
+  [
+    `${TRIGGER} n REFERENCING NEW TABLE AS n INSERT INTO n SELECT nextval('s') FROM n, u`,
+    `${TRIGGER} \${schema}.n REFERENCING NEW TABLE AS n INSERT INTO \${schema}.n SELECT nextval('\${schema}.s') FROM n, \${schema}.u`,
+  ],
+  ['DROP TRIGGER g ON public.t', 'DROP TRIGGER g ON ${schema}.t'],
+  ['DROP TRIGGER IF EXISTS g ON crm.main.t', 'DROP TRIGGER IF EXISTS g ON ${schema}.t'],
+  ['CREATE SECURE VIEW v AS FROM t', 'CREATE SECURE VIEW ${schema}.v AS FROM ${schema}.t'],
+  ['DROP SCHEMA crm.sales.eu CASCADE', 'DROP SCHEMA ${schema:eu} CASCADE'],
+  ['DELETE FROM crm.sales.eu.t', 'DELETE FROM ${schema:eu}.t'],
+  ['DROP SEQUENCE crm.sales.eu.s', 'DROP SEQUENCE ${schema:eu}.s'],
+])('confines the syntax of DuckDB 2.0: %s', (sql, expected) => {
+  expect(sent([sql])).toEqual([expected])
+})
+
+test.each([
+  `${TRIGGER} t INSERT INTO u FROM query('FROM main.t')`,
+  `${TRIGGER} t INSERT INTO u SELECT nextval('main.' || 's')`,
+  `${TRIGGER} t DELETE FROM system.main.u`,
+  `${TRIGGER} system.main.t DELETE FROM u`,
+  `${TRIGGER} t WITH c AS (COPY t TO 'a.csv') DELETE FROM u`,
+  `${TRIGGER} t DROP TABLE u`,
+  "SELECT a `'` FROM t; DROP TABLE main.t; --'",
+  'CONNECT other',
+  'DROP EXTENSION REPOSITORY r',
+])('does not send %s', (sql) => {
+  expect(sent([sql])[0]).toMatch(/^not sent: /)
+})
+
+test('keeps nested schemas of the same name apart', () => {
+  const schemas = ['sales', 'hr', 'sales.eu', 'hr.eu', 'hr.eu.de'].map(
+    (name) => `CREATE SCHEMA ${name}`,
+  )
+  const uses = ['INSERT INTO sales.eu.t FROM crm.hr.eu.de.t', 'USE hr.eu', 'DROP TABLE t']
+  expect(sent([...schemas, ...uses]).slice(2)).toEqual([
+    'CREATE SCHEMA ${schema:sales}.eu',
+    'CREATE SCHEMA ${schema:hr}.eu',
+    'CREATE SCHEMA ${schema:hr}.eu.de',
+    'INSERT INTO ${schema:sales}.eu.t FROM ${schema:hr}.eu.de.t',
+    'USE ${schema:hr}.eu',
+    'DROP TABLE ${schema:hr}.eu.t',
+  ])
+})
+
+test('dropping a trigger keeps its temporary table', () => {
+  const script = ['CREATE TEMP TABLE t (i INT)', 'DROP TRIGGER IF EXISTS g ON t', 'FROM t']
+  expect(sent(script).at(-1)).toBe('FROM temp.t')
 })
