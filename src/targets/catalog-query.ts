@@ -1,12 +1,14 @@
 import type { Row } from '../core/outcome.js'
 import type { StateOptions } from '../core/state.js'
 import { quoteString } from '../sql/identifiers.js'
+import { isSinceDuckDB2 } from './duckdb/version.js'
 import type { StoredColumn } from './row-text.js'
 
 /** A catalog object, with its whole definition as one string. */
 export interface CatalogEntry {
   readonly kind: string
   readonly database: string
+  /** For a nested schema, the whole path. See `splitSchemaPath`. */
   readonly schema: string
   readonly name: string
   readonly definition: string
@@ -16,6 +18,11 @@ export interface CatalogEntry {
 
 /** Separates the fields of a definition that is assembled on the client. */
 const SEPARATOR = '\u001f'
+
+/** The names of an entry's outermost schema and of the schemas nested in it. */
+export function splitSchemaPath(schema: string): readonly string[] {
+  return schema.split(SEPARATOR)
+}
 
 const COMMENT = "'comment=' || {comment}::VARCHAR"
 
@@ -29,6 +36,7 @@ function buildScopeCondition(schema: string): string {
 interface Section {
   readonly source: string
   readonly select: string
+  readonly join?: string
   readonly where: string
 }
 
@@ -117,17 +125,45 @@ function buildMacroSection(schema: string): Section {
   }
 }
 
+function buildTriggerSection(schema: string): Section {
+  return {
+    source: 'duckdb_triggers',
+    select: "'trigger', database_name, schema_name, table_name || '.' || trigger_name, {sql}",
+    where: buildScopeCondition(schema),
+  }
+}
+
+/** The catalog names only an object's innermost schema, so this lists the full path of each one in a scope. */
+function buildSchemaPaths(schema: string): string {
+  return `WITH RECURSIVE goldeneye_paths (id, root, path) AS (
+  SELECT oid, schema_name, schema_name FROM duckdb_schemas() WHERE parent_schema_oid IS NULL AND ${buildScopeCondition(schema)}
+  UNION ALL
+  SELECT oid, root, path || chr(31) || schema_name FROM duckdb_schemas() JOIN goldeneye_paths ON parent_schema_oid = id)`
+}
+
+/** Makes a section select its objects through `buildSchemaPaths`. */
+function includeNestedSchemas(section: Section): Section {
+  const { source, select, where } = section
+  if (source === 'duckdb_databases') return section
+  return {
+    source,
+    select: select.replace('schema_name', 'goldeneye_paths.path'),
+    join: ` JOIN goldeneye_paths ON id = ${source === 'duckdb_schemas' ? 'oid' : 'schema_oid'}`,
+    where: where.replaceAll('schema_name', 'root'),
+  }
+}
+
 const OPTIONAL_COLUMN = /\{(\w+)\}/g
 
 /** A missing column reads as NULL, and the section of a missing function is left out. */
 function joinSections(sections: readonly Section[], missing: readonly string[]): string {
   return sections
     .filter(({ source }) => !missing.includes(source))
-    .map(({ source, select, where }) => {
+    .map(({ source, select, join = '', where }) => {
       const columns = select.replaceAll(OPTIONAL_COLUMN, (_, name: string) =>
         missing.includes(`${source}.${name}`) ? 'NULL' : name,
       )
-      return `SELECT ${columns}\nFROM ${source}() WHERE ${where}`
+      return `SELECT ${columns}\nFROM ${source}()${join} WHERE ${where}`
     })
     .join('\nUNION ALL\n')
 }
@@ -135,15 +171,21 @@ function joinSections(sections: readonly Section[], missing: readonly string[]):
 export interface CatalogQueryOptions extends Pick<StateOptions, 'isAfterFault' | 'missingCatalog'> {
   /** duckdb_functions() is slower than the rest of the catalog, so macros are read only if the case may have created one. */
   readonly mayHaveMacros?: boolean
+  /** The target's DuckDB version. Since 2.0, the catalog has triggers and nested schemas. */
+  readonly duckdb?: string
 }
 
 /** Builds one query over DuckDB's catalog functions that lists every object in a scope. */
 export function buildCatalogQuery(
   schema: string,
-  { isAfterFault, mayHaveMacros, missingCatalog = [] }: CatalogQueryOptions = {},
+  { isAfterFault, mayHaveMacros, duckdb, missingCatalog = [] }: CatalogQueryOptions = {},
 ): string {
   const macros = mayHaveMacros ? [buildMacroSection(schema)] : []
-  return joinSections([...listSections(schema, isAfterFault), ...macros], missingCatalog)
+  const sections = listSections(schema, isAfterFault)
+  if (!isSinceDuckDB2(duckdb)) return joinSections([...sections, ...macros], missingCatalog)
+  // duckdb_functions() has no schema OID, so it cannot place a macro in a nested schema.
+  const nested = [...sections, buildTriggerSection(schema)].map(includeNestedSchemas)
+  return `SELECT * FROM (${buildSchemaPaths(schema)}\n${joinSections([...nested, ...macros], missingCatalog)}) AS entries`
 }
 
 /** Without these, goldeneye can neither read a case's tables nor find what it has left behind. */

@@ -1,5 +1,6 @@
 import type { NodeState, StateContents, StateOptions } from '../core/state.js'
 import { buildCatalogQuery, type CatalogEntry, parseCatalogRows } from './catalog-query.js'
+import { isSinceDuckDB2 } from './duckdb/version.js'
 import {
   buildObjectKey,
   buildUnavailableState,
@@ -27,12 +28,16 @@ export interface StateScope
   readonly schema: string
   /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
+  /** The target's DuckDB version, if it is known. */
+  readonly duckdb?: string
   /** Whether the state is compared with other nodes, which includes the volatile columns. */
   readonly isReplica?: boolean
 }
 
 /** The reference's rows are read before any mismatch is known, so only those of small tables are. */
 export const SMALL_TABLE_ROWS_MAX = 1_000
+
+const NEWER_CATALOG = /parent_schema_oid|duckdb_triggers/
 
 /** Limits the cost of the checksums of a table's columns. */
 const SUMMED_CELLS_MAX = 2_000_000
@@ -56,7 +61,16 @@ export async function readDigests(
   run: RunQuery,
 ): Promise<StateReading> {
   const { schema, mayHaveMacros, isReplica, volatileColumns = [] } = scope
-  const readCatalog = (name: string) => run(buildCatalogQuery(name, scope))
+  const readCatalog = async (name: string) => {
+    const outcome = await run(buildCatalogQuery(name, scope))
+    // A node may run an older version than the one that was asked. What it lacks then shows as missing.
+    const mayBeOlder =
+      outcome.kind === 'error' &&
+      (NEWER_CATALOG.test(outcome.message) ||
+        /^(?:parser|not-implemented)$/.test(outcome.errorClass)) &&
+      isSinceDuckDB2(scope.duckdb)
+    return mayBeOlder ? run(buildCatalogQuery(name, { ...scope, duckdb: undefined })) : outcome
+  }
   const source = `${node} ${mayHaveMacros}`
   const catalog =
     (await scope.sharedCatalog?.read(source, schema, readCatalog)) ?? (await readCatalog(schema))

@@ -262,7 +262,11 @@ export class DuckDBTarget implements Target {
     try {
       const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
       return [
-        await readState(node, { ...options, schema, mayHaveMacros }, (sql) => this.child.run(sql)),
+        await readState(
+          node,
+          { ...options, schema, mayHaveMacros, duckdb: this.facts.duckdb },
+          (sql) => this.child.run(sql),
+        ),
       ]
     } catch (error) {
       return [{ node, kind: 'unavailable', reason: (error as Error).message }]

@@ -19,3 +19,8 @@ export function findNearestPatch(version: string, releases: Iterable<string>): s
       (one, other) => getDistance(one) - getDistance(other) || getPatch(one) - getPatch(other),
     )[0]
 }
+
+/** False for an unknown version. */
+export function isSinceDuckDB2(version: string | undefined): boolean {
+  return Number.parseInt(version ?? '', 10) >= 2
+}

@@ -295,12 +295,13 @@ export class PgTarget implements Target {
   async state(scope: Scope, options: StateOptions = {}): Promise<readonly NodeState[]> {
     const { schema } = scope
     const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
+    const wanted = { ...options, schema, mayHaveMacros, duckdb: this.facts.duckdb }
     const servers = options.servers?.addresses.map((address) => this.nodes.createNodeAt(address))
-    if (servers) return this.states.readAndClose(servers, { ...options, schema, mayHaveMacros })
+    if (servers) return this.states.readAndClose(servers, wanted)
     await this.replication.awaitHome(scope)
     const nodes = await this.nodes.having(scope)
     for (const { address } of nodes) await this.options.catchUp?.wait(address)
-    return this.states.read(nodes, { ...options, schema, mayHaveMacros })
+    return this.states.read(nodes, wanted)
   }
 
   async clean(scope: Scope): Promise<void> {

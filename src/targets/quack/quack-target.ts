@@ -109,6 +109,7 @@ export class QuackTarget implements Target {
     const from = {
       schema: scope.schema,
       mayHaveMacros: true,
+      duckdb: this.facts.duckdb,
       volatileColumns,
       isAfterFault,
       missingCatalog,

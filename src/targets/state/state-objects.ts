@@ -1,6 +1,6 @@
 import type { Outcome } from '../../core/outcome.js'
 import type { NodeState, StateUnavailable } from '../../core/state.js'
-import type { CatalogEntry } from '../catalog-query.js'
+import { type CatalogEntry, splitSchemaPath } from '../catalog-query.js'
 import { isInScope } from '../own-names.js'
 
 /** A node's digests, and a way to add the rows behind them while the scope still exists. */
@@ -26,7 +26,8 @@ export function filterInScope(
   entries: readonly CatalogEntry[],
 ): readonly CatalogEntry[] {
   return entries.filter(
-    ({ database, schema }) => isInScope(database, scope) || isInScope(schema, scope),
+    ({ database, schema }) =>
+      isInScope(database, scope) || isInScope(splitSchemaPath(schema)[0] ?? '', scope),
   )
 }
 
@@ -56,8 +57,9 @@ function compareByKindAndName(a: CatalogEntry, b: CatalogEntry): number {
  */
 export function buildObjectKey(
   scope: string,
-  { kind, database, schema, name }: CatalogEntry,
+  { kind, database, schema: path, name }: CatalogEntry,
 ): string {
+  const [schema = '', ...nested] = splitSchemaPath(path)
   const db = database.startsWith(`${scope}_`) ? `\${db:${database.slice(scope.length + 1)}}` : ''
   const inSchema = schema.startsWith(`${scope}_`)
     ? `\${schema:${schema.slice(scope.length + 1)}}`
@@ -65,7 +67,7 @@ export function buildObjectKey(
       ? '${schema}'
       : schema
   const object = kind === 'database' || kind === 'schema' ? '' : name.replaceAll(scope, '${schema}')
-  return `${kind}:${[db, inSchema, object].filter((part) => part !== '').join('.')}`
+  return `${kind}:${[db, inSchema, ...nested, object].filter((part) => part !== '').join('.')}`
 }
 
 export function buildUnavailableState(

@@ -2,7 +2,7 @@ import type { Outcome, Rows } from '../../core/outcome.js'
 import type { TableRows } from '../../core/state.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { sentText } from '../../values/postgres/cell-encoding.js'
-import type { CatalogEntry } from '../catalog-query.js'
+import { type CatalogEntry, splitSchemaPath } from '../catalog-query.js'
 import { BETWEEN_COLUMNS, buildRowTextSql, parseRowText, type StoredColumn } from '../row-text.js'
 
 /** Runs one of goldeneye's internal statements and returns its outcome. */
@@ -80,7 +80,7 @@ function buildQuery({ scope, select }: RowTextQuery, tables: readonly StoredTabl
       const { database, schema, name, columns } = table
       return `SELECT '${i}', ${select(table)}
 FROM (SELECT replace(${buildRowTextSql('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
-  FROM ${[database, schema, name].filter(Boolean).map(quoteIdentifier).join('.')} AS goldeneye_row)`
+  FROM ${[database, ...splitSchemaPath(schema), name].filter(Boolean).map(quoteIdentifier).join('.')} AS goldeneye_row)`
     })
     .join('\nUNION ALL\n')
 }
