@@ -5,7 +5,7 @@ import { listIdentifiers, normalizeIdentifier } from '../sql/identifiers.js'
 import { isIdentifier, significantTokens } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { changesSchema, mayChangeRows } from '../sql/statement-classes.js'
-import { isReadKind, statementKind } from '../sql/statement-kind.js'
+import { isReadKind, statementKind, writesInCte } from '../sql/statement-kind.js'
 import { readTarget } from '../sql/statement-target.js'
 import { hasDivergedStatus } from './consequences.js'
 
@@ -66,6 +66,7 @@ export class AffectedObjects {
       // affected. COPY FROM DATABASE names none of its tables.
       const isUnnamed = kind === 'COPY' && /\bTO\s+'|\bFROM\s+DATABASE\b/i.test(text)
       const target = changesOneObject(kind) && !isUnnamed ? findChangedObjectName(text) : undefined
+      if (writesInCte(text)) this.isEverything = true
       if (isReadKind(kind) || kind === 'EXPLAIN') continue
       if (target === undefined) this.isEverything = true
       else

@@ -1,8 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
+import { version } from '@duckdb/node-api'
 import type { TransactionStatus } from '../core/outcome.js'
 import { splitStatements } from '../sql/split.js'
 import { statementKind } from '../sql/statement-kind.js'
 import type { Description } from '../targets/duckdb/describe.js'
+import { extractDuckDBVersion, isSinceDuckDB2 } from '../targets/duckdb/version.js'
 import {
   EngineError,
   type EngineParameter,
@@ -56,7 +58,12 @@ export class ClusterSession implements EngineSession {
     // Bypass DuckDB for the read level: it is not a DuckDB setting, and DuckDB 2.0 rejects setting
     // names with a dot.
     if (texts.some((text) => readLevelStatement(text, this.level))) return texts
-    return this.engine.split(sql)
+    return this.engine.split(sql).catch(async (error: unknown) => {
+      // Since 2.0, a syntax error aborts the transaction, but only if DuckDB is asked to run the text.
+      if (this.status() === 'T' && isSinceDuckDB2(extractDuckDBVersion(version())))
+        await this.log("SELECT error('syntax error')", [], undefined).catch(() => undefined)
+      throw error
+    })
   }
 
   async describe(sql: string, types: readonly (string | undefined)[]): Promise<Description> {

@@ -1,4 +1,5 @@
 import type { SqlText } from './sql-text.js'
+import { writesInCte } from './statement-kind.js'
 
 const DESTRUCTIVE = ['expire_snapshots', 'cleanup_old_files', 'delete_orphaned_files', 'checkpoint']
 const MAINTENANCE = [
@@ -22,11 +23,11 @@ const WRITING_CALL = new RegExp(
 const WRITING_NAME = /\b(?:nextval|setval|store_rejects|rejects_table|rejects_scan)\b/i
 
 /**
- * Whether a query advances a sequence, stores rejected CSV rows, or maintains a database or a lake.
+ * Whether a query writes in a CTE, advances a sequence, stores rejected CSV rows, or maintains a database or a lake.
  * Repeating it on one side would change later results.
  */
 export function hasSideEffects(sql: string): boolean {
-  return WRITING_NAME.test(sql) || WRITING_CALL.test(sql)
+  return WRITING_NAME.test(sql) || WRITING_CALL.test(sql) || writesInCte(sql)
 }
 
 /** The functions that a statement calls, without the prefix `ducklake_`. */

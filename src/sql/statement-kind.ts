@@ -8,9 +8,18 @@ import {
   wordOf,
 } from './lexer.js'
 import { splitStatements } from './split.js'
-import { isDml } from './statement-classes.js'
+import { isDml, mayChangeRows } from './statement-classes.js'
 
-const MODIFIERS = new Set(['OR', 'REPLACE', 'TEMP', 'TEMPORARY', 'PERSISTENT', 'LOCAL', 'UNIQUE'])
+const MODIFIERS = new Set([
+  'OR',
+  'REPLACE',
+  'TEMP',
+  'TEMPORARY',
+  'PERSISTENT',
+  'LOCAL',
+  'UNIQUE',
+  'SECURE',
+])
 const QUERY_WORDS = new Set(['SELECT', 'FROM', 'VALUES', 'TABLE', 'PIVOT', 'UNPIVOT', '('])
 const WITH_BODIES = new Set([...QUERY_WORDS, 'INSERT', 'UPDATE', 'DELETE', 'MERGE'])
 const RETURNING = new Set(['RETURNING'])
@@ -91,7 +100,21 @@ export function isReadKind(kind: string): boolean {
 
 export function isRead(sql: string): boolean {
   const kinds = listStatementKinds(sql)
-  return kinds.length > 0 && kinds.every(isReadKind)
+  return kinds.length > 0 && kinds.every(isReadKind) && !writesInCte(sql)
+}
+
+const WRITING_VERB = /\b(?:insert|update|delete|merge|truncate|copy)\b/i
+
+/** Whether a WITH clause has a write, as in `WITH d AS (DELETE FROM t RETURNING *) FROM d`, whose kind is SELECT. */
+export function writesInCte(sql: string): boolean {
+  if (!/\bwith\b/i.test(sql) || !WRITING_VERB.test(sql)) return false
+  const tokens = significantTokens(sql)
+  return tokens.some(
+    ({ text, start }, at) =>
+      text === '(' &&
+      /^(?:AS|MATERIALIZED)$/.test(wordOf(tokens[at - 1])) &&
+      mayChangeRows(classifyStatementTokens(scanSignificantTokens(sql.slice(start + 1)))),
+  )
 }
 
 export function changesSetting(kind: string): boolean {

@@ -4,7 +4,7 @@ import type { Gap } from '../../core/gap.js'
 import type { History } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import { type Plan, statementAt } from '../../core/plan.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { statementKind, writesInCte } from '../../sql/statement-kind.js'
 import { findFinalDrops } from '../earlier-states.js'
 
 /*
@@ -32,7 +32,8 @@ export function listUnfinishedSteps(plan: Plan, reference: History | undefined):
   return (reference?.records ?? []).flatMap(({ stepIndex, outcomes }) => {
     if (!outcomes.some(isUnfinished)) return []
     const { sql = '', isSample } = statementAt(plan, stepIndex) ?? {}
-    const isGenerated = plan.features.length > 0 && statementKind(sql) === 'SELECT'
+    const isGenerated =
+      plan.features.length > 0 && statementKind(sql) === 'SELECT' && !writesInCte(sql)
     return isSample || isGenerated || questionIn(sql) ? stepIndex : []
   })
 }

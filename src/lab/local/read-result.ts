@@ -1,18 +1,18 @@
 import { type DuckDBMaterializedResult, ResultReturnType, StatementType } from '@duckdb/node-api'
+import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { readResultRows } from '../../targets/duckdb/read-result.js'
+import { hasResultRows, readResultRows } from '../../targets/duckdb/read-result.js'
 import { readResultColumns } from '../../targets/duckdb/result-columns.js'
 import type { EngineResult } from '../engine.js'
 
 /** Copies a finished statement's whole result out of DuckDB's memory. */
 export function readResult(sql: string, result: DuckDBMaterializedResult): EngineResult {
   const type = result.statementType
-  if (result.returnType === ResultReturnType.QUERY_RESULT) {
+  if (hasResultRows(sql, result)) {
     const columns = readResultColumns(result)
     const rows = readResultRows(result, columns, (value) => value)
     const verb = deriveCommandTag(sql, type, false)
-    const counts = verb !== 'SELECT' && CHANGES.has(type)
-    return { columns, rows, verb, affected: counts ? rows.length : undefined }
+    return { columns, rows, verb, affected: isDml(verb) ? rows.length : undefined }
   }
   const created = type === StatementType.CREATE ? readCreatedRowCount(result) : undefined
   const verb = deriveCommandTag(sql, type, created !== undefined)

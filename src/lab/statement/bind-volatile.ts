@@ -1,8 +1,8 @@
 import { identifierName } from '../../sql/identifiers.js'
 import { isDml } from '../../sql/statement-classes.js'
-import { statementKind } from '../../sql/statement-kind.js'
 import { type TokenWithDepth, tokenizeWithDepth } from '../../sql/token-depth.js'
 import { EngineError } from '../engine.js'
+import { getEffectiveKind } from './classify.js'
 
 const NOW_CALLS = new Set([
   ...['NOW', 'TRANSACTION_TIMESTAMP', 'TODAY', 'GET_CURRENT_TIMESTAMP', 'GET_CURRENT_TIME'],
@@ -14,7 +14,7 @@ const NOW_WORDS = new Set([
 const RANDOM_CALLS = new Set(['UUID', 'GEN_RANDOM_UUID', 'UUIDV4', 'UUIDV7', 'RANDOM'])
 const DEFINITIONS = new Set([
   ...['CREATE TABLE', 'CREATE VIEW', 'CREATE MACRO', 'CREATE FUNCTION', 'ALTER TABLE'],
-  ...['CREATE INDEX', 'ALTER VIEW', 'PREPARE'],
+  ...['CREATE INDEX', 'CREATE TRIGGER', 'ALTER VIEW', 'PREPARE'],
 ])
 const STORES_VALUES = new Set(['CREATE TABLE', 'SET'])
 
@@ -37,14 +37,14 @@ export async function bindVolatile(sql: string, evaluate: Evaluate): Promise<str
   const found = listVolatileWrites(sql)
   if (found.length === 0) return sql
   const tokens = tokenizeWithDepth(sql)
-  for (const one of found) rejectUnbindableVolatile(statementKind(sql), tokens, one)
+  for (const one of found) rejectUnbindableVolatile(getEffectiveKind(sql), tokens, one)
   return replaceAll(sql, tokens, found, evaluate)
 }
 
 /** Lists the volatile calls whose values a statement stores, now or later. */
 export function listVolatileWrites(sql: string): readonly Volatile[] {
   if (!MAYBE.test(sql)) return []
-  const kind = statementKind(sql)
+  const kind = getEffectiveKind(sql)
   if (!isDml(kind) && !STORES_VALUES.has(kind) && !DEFINITIONS.has(kind)) return []
   const tokens = tokenizeWithDepth(sql)
   return findVolatileCalls(tokens).filter(({ at }) => !isAfterReturning(tokens, at))

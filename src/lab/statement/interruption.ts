@@ -1,6 +1,6 @@
 import { SqlText } from '../../sql/sql-text.js'
 import { isDml } from '../../sql/statement-classes.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { getEffectiveKind } from './classify.js'
 
 /**
  * Whether a statement in a transaction can be interrupted. Its partial effects must roll back,
@@ -14,8 +14,9 @@ const UNSEEN = new Set(['EXECUTE', 'EXPLAIN'])
 
 /** Quick statements, and those that ROLLBACK does not undo (DETACH, SET), are `never`. */
 export function classifyInterruptibility(sql: string): Interruption {
-  const kind = statementKind(sql)
-  if (new SqlText(sql).has('NEXTVAL')) return 'never'
+  const kind = getEffectiveKind(sql)
+  const text = new SqlText(sql)
+  if (text.has('NEXTVAL') || text.has('SETVAL')) return 'never'
   if (READS.has(kind)) return 'always'
   return isDml(kind) || kind === 'CREATE TABLE' || UNSEEN.has(kind) ? 'without-sequences' : 'never'
 }

@@ -96,7 +96,8 @@ function explainRejectedSetting(tokens: readonly TokenWithDepth[]): string | und
 function writeRefusal(kind: string, tokens: readonly TokenWithDepth[]): string | undefined {
   const isLater = /^CREATE (VIEW|MACRO|FUNCTION)$/.test(kind)
   for (const [at, { token, word }] of tokens.entries()) {
-    if (isLater && word === 'NEXTVAL') return `${kind} with nextval(): one node alone would read it`
+    if (isLater && /^(?:NEXT|SET)VAL$/.test(word))
+      return `${kind} with ${word.toLowerCase()}(): one node alone would read it`
     const before = tokens[at - 1]?.word
     if (word === 'TABLESAMPLE' || (word === 'SAMPLE' && before === 'USING'))
       return `${kind} with a sample: each node would choose its own rows`

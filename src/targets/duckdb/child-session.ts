@@ -128,7 +128,7 @@ export class ChildSession {
       const run = async () =>
         isCopyIn
           ? copyIn(this.connection, slice.text, data)
-          : readResult(await this.connection.run(text))
+          : readResult(await this.connection.run(text), text)
       const outcome = wire?.describeOnly
         ? await this.describe(text, [])
         : await this.attempt(slice.text, run)
@@ -177,7 +177,7 @@ export class ChildSession {
       if (!prepared) return readResult(await this.connection.run(sql))
       try {
         await this.options.binder.bind(prepared, params)
-        return readResult(await prepared.run())
+        return readResult(await prepared.run(), text)
       } finally {
         if (!isKept) prepared.destroySync()
       }

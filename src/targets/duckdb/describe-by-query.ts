@@ -1,4 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
+import { changesSchema, mayChangeRows } from '../../sql/statement-classes.js'
+import { statementKind, writesInCte } from '../../sql/statement-kind.js'
 import type { ResultColumn } from './result-columns.js'
 
 /** The error for a statement that DESCRIBE does not support. */
@@ -16,7 +18,9 @@ export async function describeByQuery(
     const rows = await runWithNullParameters(connection, `DESCRIBE ${sql}`)
     return rows.getRows().map(([name, type]) => ({ name: String(name), type: String(type) }))
   } catch (error) {
-    if (!NO_QUERY.test((error as Error).message)) throw error
+    const kind = statementKind(sql)
+    const isWrite = mayChangeRows(kind) || changesSchema(kind) || writesInCte(sql)
+    if (isWrite || !NO_QUERY.test((error as Error).message)) throw error
     const result = await runWithNullParameters(connection, sql)
     return result.columnNames().map((name, index) => ({
       name,

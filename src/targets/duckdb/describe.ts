@@ -5,7 +5,7 @@ import {
   StatementType,
 } from '@duckdb/node-api'
 import { readLeadingWords, tokenize } from '../../sql/lexer.js'
-import { isQuery } from '../../sql/statement-kind.js'
+import { isQuery, statementKind } from '../../sql/statement-kind.js'
 import { describeByQuery } from './describe-by-query.js'
 import { hasFunction } from './library-functions.js'
 import { findParameterIndex, getResolvedParameterType } from './parameters.js'
@@ -65,6 +65,9 @@ const ROWS_IF_RETURNING = new Set<StatementType>([
 /** DuckDB describes a statement that returns no rows by one column, `Count` or `Success`. */
 function returnsRows(sql: string, prepared: DuckDBPreparedStatement): boolean {
   const type = prepared.statementType
+  // DuckDB 2.0 reports one unresolved column for what it expands into several statements: some ALTERs, PIVOT and COPY FROM DATABASE.
+  const mayExpand = type === StatementType.MULTI || statementKind(sql) === 'COPY'
+  if (mayExpand && !isResolved(prepared)) return isQuery(sql)
   if (ALWAYS_ROWS.has(type)) return true
   // If a parameter has no type, DuckDB names that column `unknown`.
   if (ROWS_IF_RETURNING.has(type)) return isQuery(sql)

@@ -13,7 +13,11 @@ export async function prepareStatement(
   connection: DuckDBConnection,
   sql: string,
 ): Promise<DuckDBPreparedStatement | undefined> {
-  const statements = await connection.extractStatements(sql)
+  const statements = await connection.extractStatements(sql).catch(async (error: unknown) => {
+    // In DuckDB 2.0, a syntax error aborts the transaction when a text is prepared, but not when it is split.
+    await connection.prepare(sql).catch(() => undefined)
+    throw error
+  })
   let prepared = await statements.prepare(0)
   if (statements.count > 1 && OPENS.has(prepared.statementType)) {
     prepared.destroySync()

@@ -5,6 +5,7 @@ import {
 } from '@duckdb/node-api'
 import { CELL_BYTES, RESULT_BYTES_MAX, RESULT_TOO_LARGE, ROW_BYTES } from '../../core/limits.js'
 import type { Cell, Column, Outcome } from '../../core/outcome.js'
+import { isQuery, writesInCte } from '../../sql/statement-kind.js'
 import { canonicalizeDuckDBValue } from '../../values/duckdb/from-duckdb.js'
 import { type DuckType, parseDuckType } from '../../values/types/duck-type.js'
 import { readByLibrary } from './node-api-fixes.js'
@@ -12,8 +13,8 @@ import { createItemReader, type ItemReader } from './read-items.js'
 import { type ResultColumn, readResultColumns } from './result-columns.js'
 
 /** Converts a result to an outcome with canonical cell values. */
-export function readResult(result: DuckDBMaterializedResult): Outcome {
-  if (result.returnType === ResultReturnType.CHANGED_ROWS)
+export function readResult(result: DuckDBMaterializedResult, sql = ''): Outcome {
+  if (result.returnType === ResultReturnType.CHANGED_ROWS && !hasResultRows(sql, result))
     return { kind: 'done', affected: result.rowsChanged }
   if (result.returnType === ResultReturnType.NOTHING || result.columnCount === 0)
     return { kind: 'done', affected: undefined }
@@ -79,4 +80,9 @@ function createChunkReader<C>(
     })
     return rows
   }
+}
+
+/** DuckDB 2.0 labels a query's rows as a row count if one of its CTEs is a write without RETURNING. */
+export function hasResultRows(sql: string, { returnType }: DuckDBMaterializedResult): boolean {
+  return returnType === ResultReturnType.QUERY_RESULT || (isQuery(sql) && writesInCte(sql))
 }

@@ -121,8 +121,7 @@ export class SessionState {
   }
 
   private followWrites(sql: string): void {
-    if (this.open && (!isRead(sql) || /\b(?:insert|update|delete)\b.*\breturning\b/is.test(sql)))
-      this.open.changes += 1
+    if (this.open && !isRead(sql)) this.open.changes += 1
     if (UPDATES.test(sql))
       for (const [, quoted, plain = ''] of sql.matchAll(WRITTEN_TABLE))
         this.markUpdated(quoted ?? plain)
