@@ -147,6 +147,11 @@ export interface Target {
   readonly lake?: LakeAccess
   /** Set only if the user configured the log's location. */
   readonly log?: ServerLog
+  /**
+   * Set if the target runs a newer major version than the bundled DuckDB. Finds the library on which
+   * models and trial runs behave like the target, or undefined if it cannot be installed.
+   */
+  readonly findLibrary?: () => Promise<string | undefined>
   /** Each plan runs on this reference first, and is not sent to this target if it crashes there. */
   readonly crashScreen?: { readonly reference: Target; readonly profile: Profile }
   /**

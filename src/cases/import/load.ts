@@ -113,14 +113,14 @@ function loadBlob(word: string): LoadedCase {
 async function loadScript(
   text: string,
   path: string,
-  { fromDatabase, keepsVolatile, isDuckDB: known }: LoadOptions,
+  { fromDatabase, keepsVolatile, ...dialect }: LoadOptions,
 ): Promise<LoadedCase> {
   const { convertScript } = await import('./stream/script-steps.js')
   const { readInBestDialect } = await import('./duckdb/dialect.js')
   const { plan, ...read } = await readInBestDialect(
     text,
     (isDuckDB) => convertScript(text, path, { fromDatabase, keepsVolatile, isDuckDB }),
-    known,
+    dialect,
   )
   return adaptDuckDBInput({ case: { header: {}, plan }, ...read }, path)
 }

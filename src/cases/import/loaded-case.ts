@@ -33,6 +33,8 @@ export interface LoadOptions extends StreamOptions {
   readonly testData?: string
   /** Leaves clocks and random values as they are (`Origin.keepsVolatile`). */
   readonly keepsVolatile?: boolean
+  /** The DuckDB library that decides a script's dialect. Default: the bundled one. */
+  readonly library?: string
   /** The text of an input that was piped in before. */
   readonly piped?: string
 }

@@ -10,7 +10,7 @@ import { comparesOnlyNodes } from '../../core/replicas.js'
 import type { Scope, Target } from '../../core/target.js'
 import { FAILOVER_ORACLE, NODE_ORACLE, type Oracle } from '../../core/verdict.js'
 import { isAbsent } from '../../targets/absent.js'
-import { evaluateInDuckDB } from '../../targets/duckdb/evaluate.js'
+import { getEvaluator } from '../../targets/duckdb/evaluate.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
 import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
@@ -118,10 +118,11 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     return executeOnTarget(plan, target, { ...side, settings, scope: undefined })
   }
   if (plan.clients || isAbsent(target.facts)) return history
+  const evaluate = async (sql: string) => getEvaluator(await target.findLibrary?.())(sql)
   const predictions = new Map<string, readonly Prediction[]>()
   for (const oracle of side.oracles) {
     if (side.isOnlyCompared && !oracle.reportsUpstream) continue
-    const made = await oracle.predict?.(plan, history, evaluateInDuckDB)
+    const made = await oracle.predict?.(plan, history, evaluate)
     if (made) predictions.set(oracle.name, made)
   }
   return predictions.size > 0 ? { ...history, predictions } : history

@@ -42,6 +42,10 @@ export class ReconnectingTarget implements AllMembers<Target> {
     return this.target.facts
   }
 
+  get findLibrary() {
+    return this.target.findLibrary
+  }
+
   get crashScreen() {
     return this.target.crashScreen
   }

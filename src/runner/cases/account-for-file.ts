@@ -4,6 +4,7 @@ import type { InputAccount } from '../../report/input/input-event.js'
 import { accountForCase } from '../input/input-ledger.js'
 import { markRewriteFailures } from '../input/rewrite-failures.js'
 import type { StepResults } from '../input/step-results.js'
+import { markUnknownSyntax } from '../input/unknown-syntax.js'
 import {
   findBrokenExpectation,
   findOversizedResult,
@@ -25,7 +26,10 @@ export async function accountForFile(
   { trial, results }: { readonly trial: Trial; readonly results: StepResults },
   { sides, signal }: Pick<CaseContext, 'sides' | 'signal'>,
 ): Promise<FileAccount> {
-  if (!signal.aborted) await markRewriteFailures(loaded, results)
+  if (!signal.aborted) {
+    await markRewriteFailures(loaded, results, sides.reference)
+    await markUnknownSyntax(loaded.case.plan, results, sides.reference)
+  }
   const account = accountForCase(name, loaded, results)
   const vacuous =
     findOversizedResult(trial) ??

@@ -1,8 +1,10 @@
 import { getSecretVariableName } from '../../cases/file-secrets.js'
 import { needsLakeClient } from '../../cases/import/duckdb/lake-script.js'
+import { loadCase } from '../../cases/import/load.js'
 import type { LoadedCase, LoadOptions } from '../../cases/import/loaded-case.js'
 import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
 import { lookUpSecret } from '../../config/secret.js'
+import { hasFaultSteps } from '../../core/fault-step.js'
 import { NODE_ORACLE } from '../../core/verdict.js'
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
 import type { EventOf } from '../../report/events.js'
@@ -53,7 +55,8 @@ export async function prepareCases<File extends NamedCase>(
   const explainDirect = await createObstacleFinder(files, preparation)
   const explainLake = lake && (await createObstacleFinder(files, lake))
   const prepared: PreparedCase<File>[] = []
-  for (const file of files) {
+  for (const given of files) {
+    const file = await rereadForReference(given, preparation)
     const usesLake = isLake(file)
     const notRun = (usesLake && explainLake ? explainLake : explainDirect)(file.loaded)
     const { sides } = usesLake && lake && 'sides' in lake ? lake : preparation
@@ -63,6 +66,30 @@ export async function prepareCases<File extends NamedCase>(
     if (!notRun && !usesLake) prepared.push(...(await prepareVariant(file, preparation)))
   }
   return prepared
+}
+
+/**
+ * A script is read before the reference is known. What was then skipped as PostgreSQL's SQL, such as
+ * setval or DROP TRIGGER, may be valid in a newer DuckDB.
+ */
+async function rereadForReference<File extends NamedCase>(
+  file: File,
+  { sides, reading }: Preparation,
+): Promise<File> {
+  const {
+    path,
+    loaded: {
+      isDuckDB,
+      skipped,
+      piped,
+      case: { plan },
+    },
+  } = file
+  if (path === undefined || isDuckDB || skipped.length === 0 || hasFaultSteps(plan)) return file
+  const library = await sides.reference.findLibrary?.()
+  if (library === undefined) return file
+  const loaded = await loadCase(path, { ...reading, library, piped })
+  return loaded.isDuckDB ? { ...file, loaded } : file
 }
 
 async function prepareVariant<File extends NamedCase>(

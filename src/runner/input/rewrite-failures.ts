@@ -4,6 +4,7 @@ import {
   type SourcedStep,
 } from '../../cases/import/duckdb/trial-run.js'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
+import type { Target } from '../../core/target.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { attachesExistingFile } from '../../targets/user-files.js'
 import type { StepResults } from './step-results.js'
@@ -15,6 +16,7 @@ import type { StepResults } from './step-results.js'
 export async function markRewriteFailures(
   { case: { plan }, sources }: LoadedCase,
   results: StepResults,
+  reference: Target,
 ): Promise<void> {
   if (!sources || plan.clients) return
   const hasFailed = ({ step, source }: SourcedStep): boolean =>
@@ -31,12 +33,14 @@ export async function markRewriteFailures(
     .slice(0, all.findLastIndex(hasFailed) + 1)
     .filter((one) => hasFailed(one) || isSetup(one))
   if (steps.length === 0) return
+  const library = await reference.findLibrary?.()
   const asWritten = await findFailingStatements(
     restoreWrittenSteps(steps).map(attachCopy),
     'as-written',
+    library,
   )
   if (steps.filter(hasFailed).every(({ source }) => source && asWritten.has(source))) return
-  const rewritten = await findFailingStatements(steps, 'guarded')
+  const rewritten = await findFailingStatements(steps, 'guarded', library)
   for (const { step, source } of steps) {
     if (!source) continue
     // The original lacks this statement's effect, so its later results prove nothing.

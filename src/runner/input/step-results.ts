@@ -44,6 +44,12 @@ export class StepResults {
     this.results.set(step, { status: 'skipped', reason, isLimitation: true })
   }
 
+  blameGuard(step: Step): void {
+    const reason =
+      "the reference parses it, but goldeneye's guard does not (a limitation of goldeneye)"
+    this.results.set(step, { status: 'skipped', reason, isLimitation: true })
+  }
+
   /** Marks the queries that are skipped because of a known difference. */
   skipKnown(plan: Plan, known: KnownDifferences): void {
     const { kept, notSent } = known.withoutKnownReads(plan)

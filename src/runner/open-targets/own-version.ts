@@ -85,6 +85,19 @@ export async function selectMatchingReference(
   return spec
 }
 
+/** The library of this version or of the nearest patch release. Undefined if neither can be installed. */
+export async function findClosestLibrary(
+  version: string,
+  around: Environment,
+): Promise<string | undefined> {
+  const own = await findMatchingDuckDB({ version }, around)
+  const found = own.spec || own.isFailedDownload ? own : await findNearestDuckDB(version, around)
+  if (found?.spec) return ensureDuckDBLibrary(found.spec, around)
+  const detail = `models evaluate with DuckDB ${getBundledDuckDBVersion()} and may report differences between the versions, because ${own.missing}`
+  around.onIncident({ kind: 'other', target: `duckdb@${version}`, detail })
+  return undefined
+}
+
 const LIBRARY_HINT = "name the server's library with --reference duckdb:path/to/libduckdb.so"
 
 async function findNearestDuckDB(

@@ -23,6 +23,7 @@ import { buildMutantClaims } from '../../report/run-claims.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/rules.js'
+import { isSinceDuckDB2 } from '../../targets/duckdb/version.js'
 import type { EndpointHooks } from '../../targets/postgres-protocol/endpoint-hooks.js'
 import { createManagedFolder } from '../../targets/processes/managed-folder.js'
 import type { RetryPolicy } from '../../targets/retry-until-back.js'
@@ -91,7 +92,7 @@ export async function openSides(
     // Since DuckDB 2.0, every error aborts the transaction. If only one side is 2.0, that
     // difference must be reported.
     const isSince2 = [reference, subject].every(
-      ({ facts }) => Number.parseInt(facts.duckdb ?? '', 10) >= 2,
+      ({ facts }) => isAbsent(facts) || isSinceDuckDB2(facts.duckdb),
     )
     const aborts = isSince2 && { statusAfterError: 'postgres' as const }
     const profile = { ...right.profile, capabilities: intersectCapabilities(left, right) }
@@ -218,7 +219,7 @@ class Opener {
   }
 
   async openLogged(spec: TargetSpec, side: SideEnvironment['role']): Promise<OpenedSide> {
-    const opened = await this.open(spec, side)
+    const opened = this.addLibrary(await this.open(spec, side), spec)
     const log = this.care.logger?.child({ side })
     if (!log || opened === ABSENT) return opened
     const { address, version } = opened.target.facts
@@ -230,6 +231,27 @@ class Opener {
         target: logTarget((await opened.again(worker)).target, log.child({ worker }), this.pending),
       }),
     }
+  }
+
+  /** Sets `Target.findLibrary`. Nothing is installed until a model needs it. */
+  private addLibrary(opened: OpenedSide, spec: TargetSpec): OpenedSide {
+    const version = opened.target.facts.duckdb ?? ''
+    if (!isSinceDuckDB2(version)) return opened
+    let found: Promise<string | undefined> | undefined
+    const find = async () => {
+      const named = this.both?.left.target.facts.duckdb === version ? this.reference : spec
+      if (named.kind === 'duckdb' && named.library) return named.library
+      const { findClosestLibrary } = await import('./own-version.js')
+      return findClosestLibrary(version, this.around('own-version'))
+    }
+    const findLibrary = () => {
+      found ??= find()
+      return found
+    }
+    const wrap = ({ target }: Pick<OpenedSide, 'target'>) => ({
+      target: wrapWithOverrides(target, { findLibrary }),
+    })
+    return { ...opened, ...wrap(opened), again: (worker) => opened.again(worker).then(wrap) }
   }
 
   /** Opens one target. The module for each kind of target is imported only when needed. */

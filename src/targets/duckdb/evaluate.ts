@@ -2,7 +2,9 @@ import type { Outcome } from '../../core/outcome.js'
 import type { Evaluate } from '../../core/prediction.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
+import { createManagedFolder } from '../processes/managed-folder.js'
 import { ChildDied, DuckDBChild } from './child-process.js'
+import { prepareLibraryEnvironment } from './other-versions.js'
 import type { InstanceSettings } from './protocol.js'
 
 /** No file access: a query may come from a user's file, and only needs its own literals. */
@@ -13,21 +15,45 @@ const SETTINGS: InstanceSettings = {
   reusesPrepared: false,
 }
 
-let running: Promise<DuckDBChild> | undefined
+const evaluators = new Map<string | undefined, Evaluate>()
 
 /**
- * Evaluates queries in one process shared by all cases, cached by SQL text. A query that crashes
- * the process has the outcome `unknown`.
+ * Evaluates queries in one process for each library, shared by all cases and cached by SQL text. A
+ * query that crashes the process has the outcome `unknown`.
  */
-export const evaluateInDuckDB: Evaluate = memoizeByText(async (query): Promise<Outcome> => {
-  running ??= DuckDBChild.start(SETTINGS).then((child) => child.letParentEnd())
+export function getEvaluator(library: string | undefined): Evaluate {
+  const evaluate = evaluators.get(library) ?? createEvaluator(library)
+  evaluators.set(library, evaluate)
+  return evaluate
+}
+
+/** Evaluates with the bundled DuckDB. */
+export const evaluateInDuckDB = getEvaluator(undefined)
+
+function createEvaluator(library: string | undefined): Evaluate {
+  let running: Promise<DuckDBChild> | undefined
+  return memoizeByText(async (query): Promise<Outcome> => {
+    running ??= startChild(library).then((child) => child.letParentEnd())
+    try {
+      const outcome = await (await running).run(query)
+      if (outcome.kind !== 'error') return outcome
+      return { ...outcome, errorClass: classifyDuckDBError(outcome.message) }
+    } catch (error) {
+      if (!(error instanceof ChildDied)) throw error
+      running = undefined
+      return { kind: 'unknown', reason: 'crash', detail: error.message }
+    }
+  })
+}
+
+async function startChild(library: string | undefined): Promise<DuckDBChild> {
+  if (library === undefined) return DuckDBChild.start(SETTINGS)
+  // A link to the library is needed only until the process has loaded it.
+  const folder = createManagedFolder('goldeneye-')
   try {
-    const outcome = await (await running).run(query)
-    if (outcome.kind !== 'error') return outcome
-    return { ...outcome, errorClass: classifyDuckDBError(outcome.message) }
-  } catch (error) {
-    if (!(error instanceof ChildDied)) throw error
-    running = undefined
-    return { kind: 'unknown', reason: 'crash', detail: error.message }
+    const environment = prepareLibraryEnvironment(library, folder.path)
+    return await DuckDBChild.start({ ...SETTINGS, library, environment })
+  } finally {
+    await folder.close()
   }
-})
+}

@@ -12,6 +12,7 @@ import { resolveCopiesFolder } from '../user-files.js'
 import { AnnouncedStatements } from './announced-statements.js'
 import { DuckDBChild } from './child-process.js'
 import { DuckDBSession, type SessionHost } from './duckdb-session.js'
+import { prepareLibraryEnvironment } from './other-versions.js'
 
 /** Executes a step. Returns its last outcome, or undefined if it is not a statement. */
 export type RunStep = (step: Step) => Promise<Outcome | undefined>
@@ -31,6 +32,7 @@ const TIMEOUT_MS = 20_000
 export async function withPrivateDatabase<T>(
   mode: PrivateMode,
   work: (run: RunStep) => Promise<T>,
+  library?: string,
 ): Promise<T> {
   const folder = createManagedFolder('goldeneye-')
   let child: DuckDBChild | undefined
@@ -43,6 +45,7 @@ export async function withPrivateDatabase<T>(
       folders: [folder.path],
       workingDirectory,
       reusesPrepared: false,
+      ...(library && { library, environment: prepareLibraryEnvironment(library, folder.path) }),
     })
     if (mode === 'guarded') await child.run(`CREATE SCHEMA ${PRIVATE_SCHEMA}`)
     const files = {

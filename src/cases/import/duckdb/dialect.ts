@@ -1,6 +1,7 @@
 import type { SourceStatement } from '../../../core/input.js'
 import type { Step } from '../../../core/plan.js'
 import { isRead } from '../../../sql/statement-kind.js'
+import type { LoadOptions } from '../loaded-case.js'
 import { detectOrigin } from '../postgres/origin.js'
 import { attachesLake } from './lake-script.js'
 import { findFailingStatements } from './trial-run.js'
@@ -13,12 +14,12 @@ interface Reading {
 /**
  * Reads a script as DuckDB's SQL, unless fewer statements fail on a private DuckDB once it is
  * translated from PostgreSQL's. Most scripts read the same either way, and are not executed.
- * `known` is the result of an earlier decision.
+ * `isDuckDB` is the result of an earlier decision.
  */
 export async function readInBestDialect<T extends Reading>(
   text: string,
   read: (isDuckDB: boolean) => T,
-  known?: boolean,
+  { isDuckDB: known, library }: Pick<LoadOptions, 'isDuckDB' | 'library'> = {},
 ): Promise<T> {
   if (known !== undefined) return read(known)
   const translated = read(false)
@@ -28,8 +29,8 @@ export async function readInBestDialect<T extends Reading>(
   const [before, after] = [listSql(written), listSql(translated)]
   if (before.length === after.length && before.every((sql, at) => sql === after[at]))
     return translated
-  const errors = await weighErrors(written, new Set(after))
-  return errors > 0 && (await weighErrors(translated, new Set(before))) < errors
+  const errors = await weighErrors(written, new Set(after), library)
+  return errors > 0 && (await weighErrors(translated, new Set(before), library)) < errors
     ? translated
     : written
 }
@@ -47,6 +48,7 @@ function listSql({ plan }: Reading): readonly string[] {
 async function weighErrors(
   { plan, sources }: Reading,
   other: ReadonlySet<string>,
+  library: string | undefined,
 ): Promise<number> {
   const steps = plan.steps.flatMap((step, at) => {
     const { sql = '', expect = 'ok' } = step.kind === 'statement' ? step.statement : {}
@@ -57,7 +59,7 @@ async function weighErrors(
   // The guard provides the schema `public`, without which both readings would fail alike.
   let weight = 0
   // A script may violate a constraint on purpose, which is no reason to omit the constraint.
-  for (const outcome of (await findFailingStatements(steps, 'guarded')).values())
+  for (const outcome of (await findFailingStatements(steps, 'guarded', library)).values())
     if (outcome.kind === 'error' && outcome.errorClass !== 'constraint')
       weight += outcome.errorClass === 'parser' || outcome.errorClass === 'not-sent' ? 2 : 1
   return weight

@@ -22,14 +22,19 @@ export function restoreWrittenSteps(steps: readonly SourcedStep[]): readonly Sou
 export function findFailingStatements(
   steps: readonly SourcedStep[],
   mode: PrivateMode,
+  library?: string,
 ): Promise<ReadonlyMap<SourceStatement, Outcome>> {
-  return withPrivateDatabase(mode, async (run) => {
-    const failures = new Map<SourceStatement, Outcome>()
-    for (const { step, source } of steps) {
-      const outcome = await run(step)
-      if (source && outcome && !isSuccess(outcome) && !failures.has(source))
-        failures.set(source, outcome)
-    }
-    return failures
-  })
+  return withPrivateDatabase(
+    mode,
+    async (run) => {
+      const failures = new Map<SourceStatement, Outcome>()
+      for (const { step, source } of steps) {
+        const outcome = await run(step)
+        if (source && outcome && !isSuccess(outcome) && !failures.has(source))
+          failures.set(source, outcome)
+      }
+      return failures
+    },
+    library,
+  )
 }

@@ -17,12 +17,15 @@ export async function loadMigrations(
 ): Promise<LoadedCase> {
   const texts = await readAll(folder, [...up, ...down], options)
   const head = [...texts.values()].join('\n')
-  const { plan, ...read } = await readInBestDialect(head, (isDuckDB) =>
-    convertFiles(
-      new ScriptSteps(folder, { head, isDuckDB, keepsVolatile: options.keepsVolatile }),
-      texts,
-      up.length,
-    ),
+  const { plan, ...read } = await readInBestDialect(
+    head,
+    (isDuckDB) =>
+      convertFiles(
+        new ScriptSteps(folder, { head, isDuckDB, keepsVolatile: options.keepsVolatile }),
+        texts,
+        up.length,
+      ),
+    { library: options.library },
   )
   return adaptDuckDBInput({ case: { header: {}, plan }, ...read }, folder)
 }

@@ -132,7 +132,7 @@ async function openScriptStream(
       const { steps, sources } = script.read(head.slice(0, head.lastIndexOf('\n') + 1), false)
       return { plan: { steps }, sources, isDuckDB }
     },
-    options.isDuckDB,
+    options,
   )
   const newSteps = (choice?: DatabaseChoice) =>
     new reader.ScriptSteps(path, { head, fromDatabase, choice, isDuckDB })
