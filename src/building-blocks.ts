@@ -211,6 +211,8 @@ export { type Fault, NODE_FAULTS } from './core/fault-kinds.js'
 export { chooseNodes, listNeededActions } from './core/fault-step.js'
 export { defineDecimalType } from './generate/columns/numbers.js'
 export { STEP_SCENARIOS } from './generate/faults/scenarios.js'
+export { createNestedSchemas } from './generate/writes/nested-schemas.js'
+export { TRIGGER_ACTIONS } from './generate/writes/triggers.js'
 export { readAttach } from './sql/attach.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
 export type { Alteration } from './sql/ddl/alteration.js'
@@ -241,6 +243,7 @@ export {
   isCommitOrRollback,
   listStatementKinds,
   statementKind,
+  writesInCte,
 } from './sql/statement-kind.js'
 export { readTarget } from './sql/statement-target.js'
 export { copiedRows } from './targets/duckdb/copy-in/read-rows.js'

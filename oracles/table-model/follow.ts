@@ -18,6 +18,7 @@ import {
   type SyntaxNode,
   statementKind,
   volatileCall,
+  writesInCte,
 } from '../../src/building-blocks.js'
 import { type Command, findChildByRule, listReferencedTables, NotPredicted } from './command.js'
 import { IN_OTHER_ORDER } from './constraints.js'
@@ -74,6 +75,8 @@ class HistoryPredictor {
   private readonly sequences: Sequences = new Map()
   private readonly types = new Map<string, string>()
   private readonly schemas = new DefaultSchemas()
+  /** The tables that a trigger is on, reads or writes. */
+  private readonly triggered = new Set<string>()
   private lastRow = 0
   private hasUnknownTables = false
   private hasOtherSettings = false
@@ -122,6 +125,7 @@ class HistoryPredictor {
     statement: Statement,
     answer: Answer,
   ): Promise<(StatementPrediction & { readonly isWrite: boolean }) | undefined> {
+    if (/\bsetval\b/i.test(statement.sql)) this.forgetWrites(answer.session, [])
     const copy = knownCopyFromStdin(statement.sql)
     if (copy) {
       const name = normalizeIdentifier(copy.table)
@@ -136,6 +140,14 @@ class HistoryPredictor {
       return undefined
     }
     const command = { tree, node, params: statement.params, types: this.types }
+    if (statementKind(statement.sql) === 'CREATE TRIGGER' && isSuccess(answer.outcome))
+      for (const name of listReferencedTables(command, node)) this.triggered.add(name)
+    if (writesInCte(statement.sql)) {
+      const names = listReferencedTables(command, node)
+      this.forgetWrites(answer.session, names)
+      if (DEFINITIONS.has(node.rule)) await this.define(command, answer)
+      return { because: 'it writes in a CTE', isWrite: true }
+    }
     const apply = writeOf(command)
     if (apply) {
       const [name = ''] = listReferencedTables(command, findChildByRule(node, ...TARGETS) ?? node)
@@ -173,6 +185,10 @@ class HistoryPredictor {
     apply: (moment: ModelContext) => Promise<Written>,
     { session, outcome }: Answer,
   ): Promise<StatementPrediction> {
+    if (this.triggered.has(name)) {
+      this.forgetWrites(session, [name])
+      return { because: 'it may fire a trigger' }
+    }
     // DuckDB casts constants while it binds a statement, before it notices the aborted transaction.
     const isUncastable = outcome.kind === 'error' && outcome.errorClass === 'conversion'
     if (this.tables.isAborted(session))
@@ -208,6 +224,12 @@ class HistoryPredictor {
     )
       return { because: FOREIGN_KEY_LIMITS }
     return isContended ? { because: IN_OTHER_ORDER } : said
+  }
+
+  /** Follows writes with unknown effects, which may also fire triggers and advance sequences. */
+  private forgetWrites(session: string, names: readonly string[]): void {
+    this.tables.forget(session, [...names, ...this.triggered])
+    for (const [key, { by }] of this.sequences) this.sequences.set(key, { next: undefined, by })
   }
 
   private async define(command: Command, { session, outcome }: Answer): Promise<undefined> {
@@ -304,7 +326,7 @@ function buildPredictedError(errorClass: Refused['errorClass']): Outcome {
 
 /** Functions whose result depends on the session or on earlier statements. */
 const SESSION_FUNCTIONS =
-  /\b(?:nextval|currval|getvariable|getenv|current_setting|(?:duckdb|pg|current)_\w+)\s*\(/i
+  /\b(?:nextval|setval|currval|getvariable|getenv|current_setting|(?:duckdb|pg|current)_\w+)\s*\(/i
 
 /** Throws NotPredicted if a statement calls a volatile or session-dependent function. */
 function checkCalls(sql: string): void {

@@ -4,12 +4,14 @@ import { type OptionalSyntax, type SharedSql, SYNTAX_PROBES } from '../core/shar
 import { statement } from '../core/statement.js'
 import { IN_PROCESS, type Scope, type Target } from '../core/target.js'
 import { COLUMN_TYPES } from '../generate/columns/types.js'
+import { splitStatements } from '../sql/split.js'
 import { isAbsent } from '../targets/absent.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
+import { isSinceDuckDB2 } from '../targets/duckdb/version.js'
 
 const TIMEOUT_MS = 30_000
 
-/** Returns the rows of a query, or undefined if it fails. */
+/** Returns the rows of a statement, or undefined if it fails. */
 type Query = (sql: string) => Promise<readonly Row[] | undefined>
 
 /**
@@ -31,7 +33,7 @@ export async function probeSharedSql(
   if (isBundled) return { missingTypes, syntax: new Set() }
   for (const side of sides) {
     await withSession(side, nextScope(), async (query) => {
-      syntax = await filterAsync(syntax, async (name) => !!(await query(SYNTAX_PROBES[name])))
+      syntax = await filterAsync(syntax, (name) => succeeds(SYNTAX_PROBES[name], query))
       if (side.facts.address === IN_PROCESS)
         for (const type of await findMissingTypes(query)) missingTypes.add(type)
       const rows = await query('SELECT DISTINCT lower(function_name) FROM duckdb_functions()')
@@ -39,7 +41,13 @@ export async function probeSharedSql(
       if (names?.length) functions = new Set(names.filter((name) => functions?.has(name) ?? true))
     })
   }
-  return { missingTypes, syntax: new Set(syntax), functions }
+  const abortsOnEveryError = sides.every(({ facts }) => isSinceDuckDB2(facts.duckdb))
+  return { missingTypes, syntax: new Set(syntax), functions, abortsOnEveryError }
+}
+
+async function succeeds(script: string, query: Query): Promise<boolean> {
+  for (const { text } of splitStatements(script)) if (!(await query(text))) return false
+  return true
 }
 
 function findMissingTypes(query: Query): Promise<readonly string[]> {
@@ -68,6 +76,7 @@ async function withSession(
     try {
       await probe(async (sql) => {
         const [outcome] = (await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })).outcomes
+        if (outcome?.kind === 'done') return []
         return outcome?.kind === 'rows' ? outcome.rows : undefined
       })
     } finally {

@@ -8,6 +8,7 @@ import {
   isInKey,
   listNames,
   listStored,
+  printTable,
   reach,
   send,
   statement,
@@ -37,7 +38,7 @@ function copyIn(turn: Turn): void {
   if (columns.length === 0) return
   const hasText = columns.some((column) => isFreeText(turn, column))
   const rows = hasText && dice.chance(1, 2) ? drawManyRows(turn, columns) : drawRows(turn, columns)
-  const sql = `COPY ${table.name} (${listNames(columns).join(', ')}) FROM STDIN (FORMAT ${format})`
+  const sql = `COPY ${printTable(table)} (${listNames(columns).join(', ')}) FROM STDIN (FORMAT ${format})`
   const copyData = copyRows(format, dice.chance(1, 12) ? [] : rows)
   send(world.script, session, statement(sql, { copyData }))
   reach(world, `copy-in-${format}`)

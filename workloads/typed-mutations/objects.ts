@@ -2,6 +2,7 @@ import {
   type Action,
   type ErrorClass,
   freshNumber,
+  hasSideEffects,
   type Language,
   send,
   sessionsIn,
@@ -59,14 +60,22 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     `DROP TABLE o${n}`,
     `DROP TYPE e${n}`,
   ],
+  setval: (n) => [
+    `CREATE SEQUENCE q${n}`,
+    `SELECT setval('q${n}', ${n + 10}) AS x`,
+    `CREATE TABLE o${n} AS SELECT nextval('q${n}') AS id`,
+    `SELECT id FROM o${n}`,
+  ],
 }
+
+const NEEDS: Readonly<Record<string, Action['needs']>> = { macro: ['duckdb'], setval: ['setval'] }
 
 /** Creates, uses and drops an object other than a table. */
 export const OBJECTS: readonly Action[] = Object.entries(SCRIPTS).map(([name, script]) => ({
   name,
   kind: 'ddl',
   weight: 1,
-  needs: name === 'macro' ? ['duckdb'] : [],
+  needs: NEEDS[name] ?? [],
   run: (turn) => runScript(turn, name, script),
 }))
 
@@ -75,7 +84,7 @@ function runScript({ world, session, dice }: Turn, name: string, script: Script)
   const idle = sessionsIn(world.script, 'idle')
   for (const line of script(freshNumber(world), world.language)) {
     const [sql, expect] = typeof line === 'string' ? [line, 'ok' as const] : line
-    if (sql.startsWith('SELECT'))
+    if (sql.startsWith('SELECT') && !hasSideEffects(sql))
       send(world.script, dice.pick(idle).name, statement(sql, { compare: ORDERED }))
     else send(world.script, session, statement(sql, { expect }))
   }

@@ -5,6 +5,7 @@ import {
   applyMove,
   chooseSqlDialect,
   createFilledTable,
+  createNestedSchemas,
   createWriteWorld,
   type Dice,
   defineWorkload,
@@ -23,6 +24,7 @@ import {
   SCHEMA_CHANGES,
   shuffle,
   TABLE_READS,
+  TRIGGER_ACTIONS,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
@@ -36,6 +38,7 @@ const ACTIONS: readonly Action[] = [
   ROW_WRITES,
   COPY_IN,
   SCHEMA_CHANGES,
+  TRIGGER_ACTIONS,
   OBJECTS,
   WAITING_WRITER,
   TABLE_READS,
@@ -94,7 +97,8 @@ function buildPlan(
     ...(style.sessionCount > 2 && { c: 'any' }),
   })
   const language = chooseSqlDialect(context)
-  const world = createWriteWorld({ script, context, language, style, blueprints, isScratch })
+  const settings = { script, context, language, style, blueprints, isScratch }
+  const world = createWriteWorld({ ...settings, schemas: createNestedSchemas(settings, 'a') })
   const sessions = shuffle(dice, world.script.sessions).map(({ name }) => name)
   for (const blueprint of blueprints) createFilledTable({ world, session: 'a', dice }, blueprint)
   // Outside a scratch database, some DDL is only safe before the first delete, so some of it goes first.

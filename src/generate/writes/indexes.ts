@@ -102,6 +102,13 @@ function createOrDropIndex(turn: Turn): void {
     return
   }
   reach(world, 'drop-index')
-  sendDdl(turn, joinClauses('DROP INDEX', dice.chance(1, 2) && 'IF EXISTS', index.name))
+  sendDdl(
+    turn,
+    joinClauses(
+      'DROP INDEX',
+      dice.chance(1, 2) && 'IF EXISTS',
+      printTable({ ...table, name: index.name }),
+    ),
+  )
   setTable(turn, table.id, { ...table, indexes: table.indexes.filter((one) => one !== index) })
 }

@@ -23,6 +23,8 @@ interface Dialect {
 /** The SQL that a plan may use on this subject. */
 export interface Language extends Dialect {
   readonly hasReturning: boolean
+  /** The newer syntax of DuckDB that both sides have. */
+  readonly syntax?: ReadonlySet<string>
   /** The tables are in a DuckLake, which has only lossless type changes and a simpler MERGE. */
   readonly isLake?: boolean
   /**
@@ -38,6 +40,7 @@ export function chooseSqlDialect(context: WorkloadContext): Language {
   return {
     ...dialect,
     types: filterSharedTypes(dialect.types, context),
+    syntax: dialect.isShared ? undefined : context.sql?.syntax,
     hasReturning: supports('returning'),
     hasKeys: supports('on-conflict'),
   }

@@ -13,8 +13,12 @@ export function isAvailable(
   language: Language,
   { needs = [] }: { percent?: number; needs?: readonly Need[] },
 ): boolean {
-  const met = { duckdb: !language.isShared, postgres: language.isShared, keys: language.hasKeys }
-  return needs.every((need) => met[need])
+  const met: Partial<Record<Need, boolean>> = {
+    duckdb: !language.isShared,
+    postgres: language.isShared,
+    keys: language.hasKeys,
+  }
+  return needs.every((need) => met[need] ?? (!language.isLake && language.syntax?.has(need)))
 }
 
 /** Most cases are short and narrow. The others enable every action, so that a short run covers the common statements. */

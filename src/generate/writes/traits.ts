@@ -1,3 +1,5 @@
+import type { OptionalSyntax } from '../../core/shared-sql.js'
+
 /** Optional parts of schemas and statements, with the percentage of cases that enable each. */
 export const TRAITS = {
   'primary-key': { percent: 60, needs: ['keys'] },
@@ -19,6 +21,9 @@ export const TRAITS = {
   compression: { percent: 15, needs: ['keys', 'duckdb'] },
   'reused-names': { percent: 25, lakePercent: 80, needs: ['duckdb'] },
   'quoted-names': { percent: 0, lakePercent: 10 },
+  'write-in-cte': { percent: 25, needs: ['write-in-cte'] },
+  'nested-schema': { percent: 25, needs: ['nested-schema'] },
+  'secure-view': { percent: 50, needs: ['secure-view'] },
 } satisfies Record<string, TraitOdds>
 
 export interface TraitOdds {
@@ -29,4 +34,4 @@ export interface TraitOdds {
 
 export type Trait = keyof typeof TRAITS
 
-export type Need = 'duckdb' | 'postgres' | 'keys'
+export type Need = 'duckdb' | 'postgres' | 'keys' | OptionalSyntax

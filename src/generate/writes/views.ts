@@ -4,7 +4,7 @@ import { pickSome } from '../swarm.js'
 import { joinClauses, ref } from './compile.js'
 import { drawFilter, drawScalar } from './expressions.js'
 import { printTable } from './names.js'
-import { type Action, type Actor, sendDdl, sendQuery, type Turn } from './world.js'
+import { type Action, type Actor, sendDdl, sendQuery, type Turn, usesTrait } from './world.js'
 /** The view outlives later changes of its table, which PostgreSQL would reject. */
 export const CREATE_VIEW: Action = {
   name: 'create-view',
@@ -26,7 +26,9 @@ function createView(turn: Turn): void {
   sendDdl(
     turn,
     joinClauses(
-      'CREATE OR REPLACE VIEW',
+      'CREATE OR REPLACE',
+      usesTrait(turn, 'secure-view') && 'SECURE',
+      'VIEW',
       name,
       dice.chance(1, 4) && '(renamed)',
       'AS',

@@ -95,6 +95,8 @@ export interface World extends WorldSettings {
   rowEstimate: number
   /** The views that the case has tried to create, as SQL. */
   readonly views: Set<string>
+  /** The triggers that it has tried to create, as `name ON table`. */
+  readonly triggers: Set<string>
   /** Created on first use. */
   drawQuery?: QueryGenerator
   readonly tables: Map<number, Table>
@@ -117,6 +119,7 @@ export function createWriteWorld(settings: WorldSettings): World {
     nextNumber: 0,
     rowEstimate: 20,
     views: new Set(),
+    triggers: new Set(),
     tables: new Map(),
     open: new Map(),
     nextKeys: new Map(),

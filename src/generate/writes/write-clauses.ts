@@ -4,6 +4,7 @@ import { reach } from '../plan-state.js'
 import { pickSome, shuffle } from '../swarm.js'
 import { type Clause, joinClauses, joinNames, ref } from './compile.js'
 import { drawComputed, drawScalar } from './expressions.js'
+import { printTable } from './names.js'
 import { qualifyTarget, type Scope } from './scope.js'
 import { drawCell, isInteger } from './values.js'
 import {
@@ -80,7 +81,18 @@ export function sendWrite(
     usesTrait(turn, 'returning') &&
     drawReturning(turn, returnable)
   const write = joinClauses(ctes.length > 0 && sql`WITH ${sql.join(ctes)}`, ...clauses, returning)
-  sendQuery(turn, write, returning ? { compare: RETURNED } : {})
+  const isMerge = typeof clauses[0] === 'string' && clauses[0].startsWith('MERGE')
+  if (!isMerge && usesTrait(turn, 'write-in-cte')) sendInCte(turn, write, Boolean(returning))
+  else sendQuery(turn, write, returning ? { compare: RETURNED } : {})
+}
+
+/** The statement looks like a query, and must write even if nothing reads the CTE. */
+function sendInCte(turn: Turn, write: Expression<unknown>, hasRows: boolean): void {
+  const queries = hasRows
+    ? ['* FROM written', 'count(*) AS row_count FROM written', '* FROM written LIMIT 0']
+    : ['1 AS one', `count(*) AS row_count FROM ${printTable(turn.table)}`]
+  const query = sql`WITH written AS (${write}) SELECT ${sql.raw(turn.dice.pick(queries))}`
+  sendQuery(turn, query, { compare: RETURNED })
 }
 
 function drawReturning(turn: Turn, more: readonly string[]): Clause {

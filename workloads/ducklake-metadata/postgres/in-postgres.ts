@@ -21,9 +21,10 @@ type FetchMode = 'copy-binary' | 'select'
 /** An endpoint without DuckDB's types gets the plans of a client with a PostgreSQL catalog. */
 export function adaptPlansToEndpoint(
   plans: fc.Arbitrary<Plan>,
-  { supports }: WorkloadContext,
+  { supports, sql }: WorkloadContext,
 ): fc.Arbitrary<Plan> {
-  if (supports('duckdb-types')) return plans
+  if (supports('duckdb-types'))
+    return sql?.abortsOnEveryError ? plans.map(omitFailingProbes) : plans
   const modes: readonly FetchMode[] = supports('copy-binary')
     ? ['copy-binary', 'copy-binary', 'select']
     : ['select']
@@ -34,6 +35,17 @@ export function adaptPlansToEndpoint(
 
 /** With PostgreSQL, the client looks for a missing table in information_schema, so no query fails. */
 const ONLY_IN_DUCKDB = 'transaction-lives-after-probe'
+
+/** A probe for a missing table would abort the commit that it belongs to. */
+function omitFailingProbes(plan: Plan): Plan {
+  return {
+    ...plan,
+    steps: plan.steps.filter(
+      (step) => step.kind !== 'statement' || step.statement.expect !== 'catalog',
+    ),
+    features: plan.features.filter((one) => one !== ONLY_IN_DUCKDB),
+  }
+}
 
 /** The sessions that read every table at the end. */
 const WITNESSES = ['y', 'z']
