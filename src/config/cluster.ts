@@ -1,8 +1,13 @@
 import * as z from 'zod'
-import { type ClusterSettings, READ_CONSISTENCIES } from '../core/topology.js'
+import {
+  type ClusterSettings,
+  type ErrorPattern,
+  READ_CONSISTENCIES,
+  WRITE_ORDERS,
+} from '../core/topology.js'
 import { address, duration } from './faults.js'
 
-const MAX_LAG_MS_MAX = 3_600_000
+const WAIT_MS_MAX = 3_600_000
 
 const addresses = z
   .array(
@@ -12,6 +17,23 @@ const addresses = z
   )
   .min(1)
   .refine((all) => new Set(all).size === all.length, 'lists an address twice')
+
+const errorFields = {
+  sqlstate: z
+    .string()
+    .regex(/^[0-9A-Z]{5}$/, 'must be five digits or capital letters, such as 57P03')
+    .optional()
+    .describe('The SQLSTATE of the error.'),
+  message: z
+    .string()
+    .trim()
+    .min(1)
+    .optional()
+    .describe("A part of the message's first line, in any case."),
+}
+
+const NAMES_NO_ERROR = 'needs "sqlstate", "message" or both'
+const namesError = ({ sqlstate, message }: ErrorPattern) => (sqlstate ?? message) !== undefined
 
 /** A target's `cluster` setting. */
 export const clusterSchema = z
@@ -38,8 +60,39 @@ export const clusterSchema = z
         'The acknowledged writes that a read must see: those older than `maxLag` (`eventual`), also those of its own node (`local`), or all (`linearizable`). Default: `eventual`, unless the profile says otherwise.',
       ),
     maxLag: duration
-      .refine((ms = 0) => ms <= MAX_LAG_MS_MAX, 'must be at most 1h')
+      .refine((ms = 0) => ms <= WAIT_MS_MAX, 'must be at most 1h')
       .describe('How long the nodes may take to agree after the last write. Default: `5s`.'),
+    order: z
+      .enum(WRITE_ORDERS)
+      .optional()
+      .describe(
+        'The writes that every node applies in commit order: those of one table (`per-table`), or all (`total`). Default: `per-table`, or `total` for PostgreSQL.',
+      ),
+    retryable: z
+      .array(z.strictObject(errorFields).refine(namesError, NAMES_NO_ERROR))
+      .optional()
+      .describe(
+        'The errors that clients [retry](replication.md#retries) besides SQLSTATE 40001, each with a `sqlstate`, a `message` or both.',
+      ),
+    retryFor: duration
+      .refine((ms = 0) => ms <= WAIT_MS_MAX, 'must be at most 1h')
+      .describe('How long a statement is retried. Default: `5s`.'),
+    rejections: z
+      .array(
+        z
+          .strictObject({
+            ...errorFields,
+            during: z
+              .enum(['upgrade'])
+              .optional()
+              .describe('Allows the error only during a rolling upgrade.'),
+          })
+          .refine(namesError, NAMES_NO_ERROR),
+      )
+      .optional()
+      .describe(
+        'The errors with which the server [declines statements on purpose](replication.md#declared-rejections).',
+      ),
     leaderQuery: z
       .string()
       .trim()
@@ -61,8 +114,14 @@ export const clusterSchema = z
 
 export function toClusterSettings({
   maxLag,
+  retryFor,
   writes,
   ...rest
 }: z.output<typeof clusterSchema>): ClusterSettings {
-  return { ...rest, maxLagMs: maxLag, writes: writes === 'detect' ? undefined : writes }
+  return {
+    ...rest,
+    maxLagMs: maxLag,
+    retryForMs: retryFor,
+    writes: writes === 'detect' ? undefined : writes,
+  }
 }

@@ -56,6 +56,10 @@ export interface History {
   readonly ownLoads?: readonly OwnLoad[]
   /** The number of acknowledged writes, by the address that they were sent to. */
   readonly writes?: ReadonlyMap<string, number>
+  /** How often a statement, a transaction or the whole plan was repeated after a retryable error. */
+  readonly retries?: number
+  /** The first run, if a retryable error made the plan run again. */
+  readonly rejectedRun?: History
   /** The faults that the plan's steps injected. Set on the subject only. */
   readonly faults?: readonly FaultRecord[]
   /** Set for a DuckLake client, if the plan has fault steps. */

@@ -159,6 +159,13 @@ export interface Reply {
   readonly status: TransactionStatus | undefined
   /** The first few warnings and notices of the response. Absent if there were none. */
   readonly notices?: readonly Notice[]
+  /** How often a cluster's retryable error made the session send the statement again. */
+  readonly retries?: number
+  /**
+   * Why an error may be no bug. It is retryable, but the session could not retry it (`transient`), or it
+   * matches `cluster.rejections`, at any time (`declared`) or in a rolling `upgrade`.
+   */
+  readonly rejection?: 'transient' | 'declared' | 'upgrade'
 }
 
 /**

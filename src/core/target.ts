@@ -42,6 +42,8 @@ export interface Limits {
   readonly isRetried?: boolean
   /** The timeout is not shortened after an earlier hang. */
   readonly isTimeoutFixed?: boolean
+  /** Other clients of the case send their statements at the same time. */
+  readonly isConcurrent?: boolean
 }
 
 /**

@@ -235,6 +235,7 @@ async function executeEachStep(
   return {
     records,
     ...(sessions.writes.size > 0 && { writes: sessions.writes }),
+    ...(sessions.retries > 0 && { retries: sessions.retries }),
     ...(checks.records.length > 0 && { checks: checks.records }),
     ...(plan.clients && { clients: groups.events, ownLoads: groups.loads }),
   }
@@ -366,6 +367,7 @@ class ClientGroups {
     const { programs = new Map(), nowNs, limits, watch } = execution
     const connecting = listSelfConnectingSessions(this.plan, programs)
     const faults = new NodeFaults(sessions.target.control)
+    const ofClient = { ...limits, isConcurrent: true }
     const environment: ClientEnvironment = {
       programs,
       nowNs,
@@ -374,7 +376,7 @@ class ClientGroups {
       send: async (name, statement) => {
         watch?.sends?.()
         const invokedNs = nowNs()
-        const reply = (await sessions.get(name)?.session.send(statement, limits)) ?? CLOSED
+        const reply = (await sessions.get(name)?.session.send(statement, ofClient)) ?? CLOSED
         sessions.recordWrites(name, statement, reply)
         if (connecting.has(name) || faults.hasAny) return reply
         const record = { stepIndex: 0, session: name, invokedNs, completedNs: nowNs(), ...reply }

@@ -14,6 +14,7 @@ const CONNECTED: Outcome = { kind: 'done', affected: undefined }
 export class OpenSessions {
   /** On a cluster, the number of acknowledged writes by node address. */
   readonly writes = new Map<string, number>()
+  retries = 0
   private readonly open_ = new Map<string, DialectSession>()
   private readonly states = new Map<string, SessionState>()
 
@@ -90,6 +91,7 @@ export class OpenSessions {
   }
 
   recordWrites(name: string, statement: Statement, reply: Reply): void {
+    this.retries += reply.retries ?? 0
     const node = this.target.facts.topology && this.get(name)?.session.node
     if (node) this.writes.set(node, (this.writes.get(node) ?? 0) + countWrites(statement, reply))
   }

@@ -11,6 +11,7 @@ import {
   sumBy,
 } from './case-tables.js'
 import { listCheckRemarks } from './checks/check-format.js'
+import { listClusterHints } from './cluster/cluster-hints.js'
 import type { TextColour } from './console/paint.js'
 import type { CountedReason } from './events.js'
 import { formatCaseFaults, formatFaultSteps } from './faults.js'
@@ -103,6 +104,7 @@ export function listRemarks(
       '! first failure: ',
       'info',
     ],
+    ['Hints', listClusterHints(summary.findings, summary.subject), 'hint: ', 'info'],
     ['Untested input', input.gaps.map(formatGap)],
     ['Detected', [formatServerFacts(summary.subject?.server)], 'detected: '],
     ['Versions', [formatVersionWarning(summary)], ''],
@@ -270,13 +272,14 @@ const SYMPTOMS_MAX = 100
 
 export function buildFindingRemarks(
   finding: FindingSummary,
-  { started, groups }: RunSummary,
+  { started, groups, subject }: RunSummary,
 ): readonly Remarks[] {
   const { id, oracle, attribution, signature, openedMs } = finding
   const where = finding.seen.slice(0, CASES_MAX).map(formatOccurrence).join(', ')
   const group = groups.find(({ members }) => members.includes(id))
   return dropEmpty([
     ['Required to reproduce', formatRequiredParts(finding, MATTERED_MAX)],
+    ['Hints', listClusterHints([finding], subject)],
     ['Also affected', listScope(finding)],
     ['Occurrences', listOccurrences(finding)],
     [

@@ -64,6 +64,7 @@ export function buildFindingEvents(
         attribution: attribution.sentence,
         blame: attribution.blame,
         diagnosis: attribution.diagnosis,
+        missesLastWrite: attribution.missesLastWrite,
         rewritten: attribution.rewritten,
         targets: attribution.targets,
         votes: attribution.votes.map(({ voter, says, detail }) => ({ voter, says, detail })),

@@ -1,11 +1,18 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { EngineError, type EngineParameter, type EngineSession } from '../../src/lab/engine.js'
+import {
+  EngineError,
+  type EngineParameter,
+  type EngineResult,
+  type EngineSession,
+} from '../../src/lab/engine.js'
 import { openLocalEngine } from '../../src/lab/local-engine.js'
 import { startPgServer } from '../../src/lab/pgwire/server.js'
 import { ReadGate } from '../../src/lab/read-gate.js'
 import { bindVolatile } from '../../src/lab/statement/bind-volatile.js'
 import { classifyHandling } from '../../src/lab/statement/classify.js'
 import { NO_MUTATIONS } from '../../src/mutants/mutants.js'
+import { isDml } from '../../src/sql/statement-classes.js'
+import { statementKind } from '../../src/sql/statement-kind.js'
 
 export interface AsyncClusterOptions {
   /** How long a follower waits before it applies a statement. */
@@ -13,6 +20,15 @@ export interface AsyncClusterOptions {
   leader: number
   /** Otherwise a follower forwards writes, and acknowledges them before it has applied them itself. */
   isReadOnly?: boolean
+  /**
+   * Gives some tables a log of their own, which other writes overtake. Returns the node that leads the
+   * log of an autocommit statement, if it has one. Only these logs then lag.
+   */
+  groupLeader?: (sql: string) => number | undefined
+  /** May throw an EngineError before a statement is executed. That aborts an open transaction. */
+  before?: (sql: string, origin: number) => void
+  /** May throw an EngineError after a statement was executed. */
+  after?: (sql: string) => void
   /** Lets a node execute different SQL, or throw an EngineError. `origin` is the client's node. */
   rewrite?: (sql: string, node: number, origin: number) => string
 }
@@ -29,13 +45,34 @@ export async function startAsyncCluster(options: AsyncClusterOptions) {
   const received: { node: number; sql: string }[] = []
   const onEveryNode = <T>(work: (node: number) => Promise<T>) =>
     queues.map((queue, node) => {
-      const due = node === options.leader ? undefined : pause(options.lagMs)
+      const due = node === options.leader || options.groupLeader ? undefined : pause(options.lagMs)
       const done = Promise.all([queue, due]).then(() =>
         (gates[node] as ReadGate).exclusively(() => work(node)),
       )
       queues[node] = done.catch(() => undefined)
       return done
     })
+
+  const groupQueues = new Map<string, Promise<unknown>>()
+  const writeInGroup = (
+    leader: number,
+    work: (session: EngineSession, node: number) => Promise<EngineResult>,
+  ) =>
+    engines.map((engine, node) => {
+      const key = `${leader} ${node}`
+      const due = node === leader ? undefined : pause(options.lagMs)
+      const done = Promise.all([queues[node], groupQueues.get(key), due]).then(async () => {
+        const session = await engine.open()
+        return (gates[node] as ReadGate)
+          .exclusively(() => work(session, node))
+          .finally(() => session.close())
+      })
+      groupQueues.set(
+        key,
+        done.catch(() => undefined),
+      )
+      return done
+    })[leader] as Promise<EngineResult>
 
   async function openSession(origin: number): Promise<EngineSession> {
     const all = await Promise.all(engines.map((engine) => engine.open()))
@@ -63,13 +100,35 @@ export async function startAsyncCluster(options: AsyncClusterOptions) {
       const isWrite = kind === 'logged' && !/^(?:BEGIN|COMMIT|ROLLBACK)/i.test(sql)
       if (isWrite && options.isReadOnly && origin !== options.leader)
         throw new EngineError('this node is not the leader', 'other', '25006')
+      const group = isWrite && status() === 'I' ? options.groupLeader?.(sql) : undefined
+      if (group !== undefined)
+        return writeInGroup(group, (session, node) =>
+          session.execute(options.rewrite?.(sql, node, origin) ?? sql, parameters),
+        )
+      // DDL and transactions span the logs.
+      if (options.groupLeader && !(status() === 'I' && isDml(statementKind(sql))))
+        await Promise.all(groupQueues.values())
       const results = onEveryNode(run(status() === 'E' ? sql : await bindVolatile(sql, evaluate)))
       // A local read must find the session's own connection with its settings, and outside a transaction.
       if (!isWrite) inTransactionUntil = queues[origin]
       return results[options.leader] as (typeof results)[number]
     }
+    const admit = async (sql: string) => {
+      try {
+        options.before?.(sql, origin)
+      } catch (error) {
+        const end = statementKind(sql) === 'COMMIT' ? 'ROLLBACK' : "SELECT error('rejected')"
+        if (status() !== 'I') await execute(end, []).catch(() => undefined)
+        throw error
+      }
+    }
     return {
-      execute,
+      execute: async (sql, parameters) => {
+        await admit(sql)
+        const result = await execute(sql, parameters)
+        options.after?.(sql)
+        return result
+      },
       status,
       split: (sql) => on(options.leader).split(sql),
       describe: (sql, types) => {
@@ -101,7 +160,7 @@ export async function startAsyncCluster(options: AsyncClusterOptions) {
   const hosts = servers.map(({ port }) => `127.0.0.1:${port}`)
   const close = async () => {
     await Promise.all(servers.map((server) => server.close()))
-    await Promise.all(queues)
+    await Promise.all([...queues, ...groupQueues.values()])
     await Promise.all(engines.map((engine) => engine.close()))
   }
   return { hosts, received, options, close }

@@ -165,6 +165,8 @@ test.each([
   [{ cluster: { writes: 'some' } }, 'must be "detect", "all", "leader" or a list'],
   [{ cluster: { nodes: ['postgres://me@db:5432'] } }, 'must have only a host and a port'],
   [{ cluster: { tables: 'local', nodes: ['127.0.0.1:1'] } }, 'needs replicated tables'],
+  [{ cluster: { retryable: [{}] } }, 'needs "sqlstate", "message" or both'],
+  [{ cluster: { rejections: [{ sqlstate: '40' }] } }, 'must be five digits'],
   [{ hooks: { afterCreateSchema: 'SELECT {table}' } }, 'cannot use {table}'],
 ])('%j is a usage error', async (settings, message) => {
   expect(await createProject(toUrl(['127.0.0.1:1']), settings).run('run', 2)).toContain(message)

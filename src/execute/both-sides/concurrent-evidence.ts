@@ -30,6 +30,7 @@ export async function buildConcurrentEvidence(
       records,
       state: ran.state,
       writes: ran.writes,
+      retries: ran.retries,
       checks: ran.checks && moveFinalChecks(serial, plan, ran.checks),
     },
     concurrent,

@@ -16,6 +16,7 @@ import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
 import { buildWithheldHistory, hasCrashed } from './reference-crash.js'
 import { selectOraclesForLogins, selectTargetForLogins } from './tenants.js'
+import { rerunAfterTransientErrors } from './transient-errors.js'
 import type { Sides, TrialSettings } from './trial-settings.js'
 import {
   hasUnfinishedState,
@@ -104,13 +105,24 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
   }
   const execution = buildExecutionOptions(plan, target, { ...side, screened })
   const lock = target.crashScreen && side.settings.catalogLock
-  const watch =
+  const withLock = (watch: OneSide['watch']) =>
     lock && screened
-      ? holdLockDuring(listLockedSteps(plan, screened, execution.checks ?? []), lock, side.watch)
-      : side.watch
-  const execute = () => executePlan(plan, target, { ...execution, watch })
+      ? holdLockDuring(listLockedSteps(plan, screened, execution.checks ?? []), lock, watch)
+      : watch
+  const execute = () => executePlan(plan, target, { ...execution, watch: withLock(side.watch) })
   const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
-  const ran = await (outlast ? outlast(execute) : execute())
+  const first = await (outlast ? outlast(execute) : execute())
+  // A rerun would repeat the faults, and would leave a side that advances in lockstep behind.
+  const ran =
+    hasFaultSteps(plan) || side.settings.watches?.isLockstep
+      ? first
+      : await rerunAfterTransientErrors(first, screened, () =>
+          executePlan(plan, target, {
+            ...execution,
+            scope: side.settings.nextScope(),
+            watch: withLock(undefined),
+          }),
+        )
   const unasked = listUnasked(plan, ran, screened)
   const history = unasked.length > 0 ? { ...ran, unasked } : ran
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {

@@ -5,21 +5,38 @@ import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 
-/** Lists the steps that the subject rejected, and was allowed to (`Statement.mayReject`, or a fault behind a DuckLake client). */
+/** Lists the steps that the subject rejected, and was allowed to (`Statement.mayReject`, `Reply.rejection`, or a fault behind a DuckLake client). */
 export function listPermittedRejections({
   plan,
   reference,
   subject,
 }: Evidence): readonly StepRecord[] {
   const failed = new Set(listLakeFaultFailures(plan, subject).map(({ stepIndex }) => stepIndex))
-  return subject.records.filter(({ stepIndex, outcomes: [outcome, ...more] }) => {
+  return subject.records.filter((record) => {
+    const {
+      stepIndex,
+      outcomes: [outcome, ...more],
+    } = record
     if (failed.has(stepIndex)) return true
-    if (!statementAt(plan, stepIndex)?.mayReject || outcome?.kind !== 'error' || more.length > 0)
-      return false
+    if (outcome?.kind !== 'error' || more.length > 0) return false
     const expected = reference.records[stepIndex]?.outcomes[0]
     if (expected?.kind === 'error' && expected.errorClass === outcome.errorClass) return false
-    return isDeliberateRejection(outcome)
+    if (isAllowedRejection(record, subject)) return true
+    return statementAt(plan, stepIndex)?.mayReject && isDeliberateRejection(outcome)
   })
+}
+
+/** A rolling upgrade lasts from the upgrade of the first node to that of the last. */
+export function isAllowedRejection(
+  { rejection, stepIndex }: StepRecord,
+  { faults = [], target }: History,
+): boolean {
+  if (rejection !== 'upgrade') return rejection !== undefined
+  const upgraded = faults
+    .filter((one) => one.action === 'upgrade' && one.stepIndex < stepIndex)
+    .flatMap(({ nodes }) => nodes.map(({ name }) => name))
+  const nodeCount = target.nodes.length - (target.topology?.hasEntry ? 1 : 0)
+  return upgraded.length > 0 && new Set(upgraded).size < nodeCount
 }
 
 /**
@@ -35,7 +52,7 @@ export async function executeWithRejections(
   const history = await execute(
     mapStatements(
       plan,
-      ({ sql }, at) => byStep.has(at) && statement(chooseStandIn(sql, byStep.get(at)?.status)),
+      ({ sql }, at) => byStep.has(at) && statement(chooseStandIn(sql, byStep.get(at))),
     ),
   )
   const records = history.records.map((record) => ({
@@ -45,7 +62,9 @@ export async function executeWithRejections(
   return { ...history, records }
 }
 
-function chooseStandIn(sql: string, status: StepRecord['status']): string {
+function chooseStandIn(sql: string, { status, rejection }: Partial<StepRecord> = {}): string {
   if (status === 'E') return "SELECT error('rejected')"
-  return isCommitOrRollback(statementKind(sql)) ? 'ROLLBACK' : 'SELECT 1'
+  // The server may have ended the transaction. Outside one, the error of this ROLLBACK is replaced.
+  const hasEnded = rejection ? status === 'I' : isCommitOrRollback(statementKind(sql))
+  return hasEnded ? 'ROLLBACK' : 'SELECT 1'
 }

@@ -1,6 +1,7 @@
 import { findNondeterministicResults } from '../../compare/unrepeated.js'
 import type { Evidence, History } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
+import { isFatalMismatch } from '../../core/severity.js'
 import {
   buildInconclusive,
   type Mismatch,
@@ -11,6 +12,7 @@ import {
 import { isAbsent } from '../../targets/absent.js'
 import { pinToNode } from '../turn.js'
 import { buildConcurrentEvidence } from './concurrent-evidence.js'
+import { findDisruption, maskAfterDisruption } from './disruptions.js'
 import { followFaults } from './follow-faults.js'
 import {
   type DecidedCommit,
@@ -82,7 +84,27 @@ export async function tryPlan(
         }),
       ),
   })
+  const { rejectedRun } = subject
+  if (rejectedRun) {
+    const first = await followSubject({ plan, reference, subject: rejectedRun }, sides, {
+      settings,
+      oracles,
+    })
+    const earlier = judgeWithOracles(
+      { ...first.evidence, unrepeated: repeated.unrepeated },
+      sides,
+      oracles,
+    )
+    if (showsDamage(earlier) && !showsDamage(trial)) return earlier
+  }
   return commits.length > 0 ? { ...trial, commits } : trial
+}
+
+/** A rerun after a retryable error must hide neither a rejected write that had an effect, nor a crash. */
+function showsDamage({ verdicts }: Trial): boolean {
+  return verdicts
+    .flatMap(({ verdict }) => mismatchesIn(verdict))
+    .some((one) => one.mismatch === 'state' || one.mismatch === 'nodes' || isFatalMismatch(one))
 }
 
 /** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan or to supply follow-up checks. */
@@ -196,13 +218,15 @@ export function judgeWithOracles(
 ): Trial {
   const evidence = markUpstreamBug(asRun, oracles, profile)
   const isCrashed = !evidence.concurrent && hasCrashed(evidence.reference)
+  const disruption = findDisruption(evidence)
   const judge = (oracle: Oracle): Verdict | undefined => {
     const unasked = evidence.subject.unasked?.filter((one) => one.oracle === oracle.name) ?? []
     const gaps = unasked.map(({ oracle: _, ...gap }) => gap)
     if (oracle.appliesTo?.(evidence, profile) === false)
       return gaps[0] && { ...buildInconclusive(gaps[0].because, gaps), isOutOfScope: true }
     if (isCrashed) return buildInconclusive(REFERENCE_CRASHED)
-    const verdict = judgeSubject(oracle, evidence, profile)
+    const judged = judgeSubject(oracle, evidence, profile)
+    const verdict = disruption ? maskAfterDisruption(judged, disruption) : judged
     return gaps.length > 0 ? { ...verdict, ignored: [...verdict.ignored, ...gaps] } : verdict
   }
   const verdicts = selectOraclesForPlan(evidence.plan, oracles).flatMap((oracle) => {

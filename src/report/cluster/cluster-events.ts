@@ -1,11 +1,12 @@
 import * as z from 'zod'
-import { READ_CONSISTENCIES } from '../../core/topology.js'
+import { READ_CONSISTENCIES, WRITE_ORDERS } from '../../core/topology.js'
 
 /** `Topology` in model/topology.ts. */
 export const topologySchema = z.object({
   tables: z.enum(['replicated', 'local']),
   writes: z.union([z.enum(['all', 'leader']), z.array(z.string()).readonly()]),
   reads: z.enum(READ_CONSISTENCIES),
+  order: z.enum(WRITE_ORDERS).optional(),
   maxLagMs: z.number().nonnegative(),
   hasEntry: z.boolean().optional(),
 })

@@ -15,6 +15,8 @@ export interface ClusterSummary extends Topology {
   }[]
   /** The number of cases after which the nodes differed, including recorded and known ones. */
   readonly diverged: number
+  /** How often the cases retried after a retryable error. Absent if they never did. */
+  readonly retries?: number
   /** Set if a case had fault steps, which may explain why its nodes differ. */
   readonly hasFaults?: true
   /** The hash of each node's final state, for every case in which the nodes were compared. */
@@ -43,8 +45,10 @@ export function summarizeCluster(
     comparisons: states.filter(({ hashes }) => hashes[node] !== undefined).length,
   }))
   const diverged = finished.filter((one) => findVerdict(one)?.verdict === 'mismatch').length
+  const retries = sumBy(finished, (one) => one.retries ?? 0)
   return {
     ...subject.topology,
+    ...(retries > 0 && { retries }),
     nodes,
     diverged,
     states,
@@ -90,6 +94,9 @@ export function formatCluster(
   return [
     isLocal ? 'replication was not tested, because tables are declared node-local' : settings,
     ...(isLocal ? [] : describeAgreement(cluster)),
+    ...(cluster.retries
+      ? [`${pluralize(cluster.retries, 'retry', 'retries')} after retryable errors`]
+      : []),
     ...cluster.nodes.map(
       ({ node, writes, comparisons }) =>
         `${node}: ${pluralize(writes, 'write')}${isLocal ? '' : `, ${pluralize(comparisons, 'comparison')}`}`,

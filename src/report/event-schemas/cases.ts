@@ -82,6 +82,8 @@ export const caseFinished = z.object({
   /** If a recorded case no longer reproduces its mismatch: the kind of that mismatch. */
   mended: z.string().optional(),
   nodes: listOf(caseNodeSchema).optional(),
+  /** How often a cluster's retryable errors were retried. */
+  retries: count.optional(),
   /** How often a repeated case was run. The other fields are those of its last run. */
   runs: count.optional(),
   /**

@@ -114,6 +114,8 @@ export const findingClosed = z.object({
   blame: z.string().optional(),
   /** The subject's bug, if an experiment has identified it: `an earlier SET has no effect`. */
   diagnosis: z.string().optional(),
+  /** The subject's result would be correct before the case's last write. */
+  missesLastWrite: z.boolean().optional(),
   /** The SQL to which the server rewrites the statement, if that explains its result. */
   rewritten: z.string().optional(),
   /** For an upstream bug that the reference alone does not reproduce: the two targets that do. */

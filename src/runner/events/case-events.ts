@@ -72,11 +72,23 @@ export function listBlockedStatements({ subject }: Evidence): readonly CountedRe
     )
 }
 
+const REJECTIONS = {
+  transient: 'the cluster rejected it with a retryable error, which is allowed if it has no effect',
+  declared: 'the server rejects it, as "cluster.rejections" allows',
+  upgrade: 'the server rejects it during a rolling upgrade, as "cluster.rejections" allows',
+} as const
+
 function describeRejections({ rejected = [], subject }: Evidence): readonly CountedReason[] {
   const because = subject.lakeReads
     ? 'a fault made it fail, which is allowed if it has no effect'
     : 'the server rejects a statement that is hard to replicate, which is allowed'
-  return rejected.length > 0 ? [{ what: 'statement', because, count: rejected.length }] : []
+  return mergeReasons(
+    rejected.map(({ rejection }) => ({
+      what: 'statement',
+      because: rejection ? REJECTIONS[rejection] : because,
+      count: 1,
+    })),
+  )
 }
 
 /** Several oracles may report the same gap. A gap of one cell recurs in most steps, so it is listed once for the case. */
@@ -169,6 +181,7 @@ export function buildCaseFinishedEvent(
       ...describeLosses(concurrent.clients, trial),
     }),
     ...(nodes && { nodes }),
+    ...(subject.retries && { retries: subject.retries }),
     ...(subject.faults && { faultSteps: describeFaultSteps(trial) }),
     ...(more.mended !== undefined && { mended: more.mended }),
     ...((trial.runs ?? 1) > 1 && { runs: trial.runs }),
@@ -205,7 +218,9 @@ function countSharedFailures(
     const isExpectedToFail = expect !== 'ok' || (mayReject && rejected !== undefined)
     if (isExpectedToFail || isSample || steps?.has(stepIndex) === false) continue
     for (const [index, outcome] of outcomes.entries()) {
-      if (outcome.kind !== 'error' || !NEVER_EXECUTED.has(outcome.errorClass)) continue
+      if (outcome.kind !== 'error') continue
+      if (!NEVER_EXECUTED.has(outcome.errorClass) && !subject.records[stepIndex]?.rejection)
+        continue
       const answer = subject.records[stepIndex]?.outcomes[index]
       if (answer?.kind !== 'error') continue
       const what = isNotSent(answer) ? UNSENT_STATEMENT : 'statement'

@@ -11,7 +11,10 @@ export function countStatementKinds(plan: Plan, parts: readonly SupportedTrial[]
     .filter(({ expect = 'ok' }) => expect === 'ok')
     .map(({ sql }) => statementKind(sql))
   const succeeded = parts.flatMap(({ trial }) => listSucceededKinds(trial.evidence))
-  const hasRejections = parts.some(({ refused }) => refused.length > 0)
+  const hasRejections = parts.some(
+    ({ refused, trial }) =>
+      refused.length > 0 || trial.evidence.rejected?.some(({ rejection }) => rejection),
+  )
   return [...new Set(planned)].filter(isRequired).map((kind) => ({
     kind,
     planned: planned.filter((one) => one === kind).length,

@@ -15,7 +15,9 @@ import {
   verifyIsolation,
 } from './check-endpoint.js'
 import { dropLeftovers } from './cleanup/leftovers.js'
+import { createProbeSupport } from './cluster/probe-support.js'
 import { applyTopology, resolveTopology } from './cluster/resolve-topology.js'
+import { RetryPolicy } from './cluster/retry/retry-policy.js'
 import { type ClusterLayout, ClusterNodes, moveToAddress } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { type Catalog, narrowCatalogs } from './default-catalog.js'
@@ -42,6 +44,8 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     typeof options.profile === 'string' ? resolveProfile(options.profile) : options.profile
   const { hosts, members } = createNodes(options, profile)
   const nodes = [...new Set([...hosts, ...(members ?? [])])]
+  const retries = nodes.length > 1 ? new RetryPolicy(options.cluster) : undefined
+  for (const node of nodes) node.retries = retries
   try {
     const [first] = await Promise.all(nodes.map((node) => node.connected()))
     const isUnknown = options.profile === generic || options.profile === generic.name
@@ -85,7 +89,12 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const catalogs = [...candidates.values()].flat().filter((one) => !isRuledOut(one))
     const deployment: Deployment = { catalogs, scratch, isPooled }
     const skipsCancel = options.skipsCancelProbe || deployment.isPooled
-    const probed = isUnknown ? await probeNode(leader, { name, files, skipsCancel }, base) : base
+    const support =
+      isUnknown &&
+      (await createProbeSupport(leader, { name, nodes, topology: layout.topology, profile: base }))
+    const probed = support
+      ? await probeNode(leader, { name, files, skipsCancel, support }, base)
+      : base
     const found = restrictProfile(probed, deployment)
     for (const trait of findTraits(deployment, found)) containment.traits?.add(trait)
     const able = noSchema === undefined ? found : dropCapabilities(found, 'schemas')

@@ -3,6 +3,7 @@ import { isSuccess, type Outcome, type Unknown } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
+import type { RetryPolicy } from './cluster/retry/retry-policy.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { getConnectionThrottle } from './connection/connection-throttle.js'
 import { pingEndpoint } from './connection/ping.js'
@@ -65,6 +66,8 @@ export class PgNode {
   private readonly over: AbortSignal
   /** Set during fault injection, when missing responses are expected. */
   mayFail = false
+  /** Set on a cluster, for goldeneye's internal statements. */
+  retries: RetryPolicy | undefined
   /** Set by close() if the server no longer accepted a new client. */
   hasFailedLastLogin = false
   /** Known after the first connection. */
@@ -317,10 +320,13 @@ export class PgNode {
    * Sends one of goldeneye's internal statements. The outcome is `unknown` if the node is unreachable.
    * A user's hook never becomes a finding, even if it gets no response.
    */
-  async query(sql: string, { isHook = false } = {}): Promise<Outcome> {
+  async query(sql: string, { isHook = false, isRetried = true } = {}): Promise<Outcome> {
     if (this.silent && performance.now() < this.silent.untilMs) return this.silent.outcome
     const startedMs = performance.now()
-    const outcome = await this.ask(sql, isHook)
+    const ask = () => this.ask(sql, isHook)
+    const outcome = await (isRetried && !this.mayFail && this.retries
+      ? this.retries.send(ask)
+      : ask())
     const nowMs = performance.now()
     const isSilent = outcome.kind === 'unknown' && nowMs - startedMs > BACKOFF_MS
     this.silent = isSilent ? { outcome, untilMs: nowMs + BACKOFF_MS } : undefined

@@ -8,6 +8,7 @@ import {
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { type Statement, statement } from '../../core/statement.js'
 import type { Limits, Session, Shell } from '../../core/target.js'
+import { type ClusterSettings, markDeclaredRejection } from '../../core/topology.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { readPaths } from '../../sql/read-paths.js'
@@ -18,7 +19,8 @@ import type { ContainedStatement, Containment } from '../containment/containment
 import { SessionGuard } from '../containment/session-guard.js'
 import { excuseMissingFile } from '../user-files.js'
 import type { Checkpoints } from './checkpoints.js'
-import type { WriteBarrier } from './cluster/write-barrier.js'
+import type { SessionBarrier } from './cluster/barrier/write-barrier.js'
+import type { SessionRetries } from './cluster/retry/session-retries.js'
 import type { PreparedName, WireReply, WireStatement } from './connection/message-batch.js'
 import type { GlobalSettings } from './global-settings.js'
 import type { ObjectHooks } from './hooks/object-hooks.js'
@@ -67,7 +69,10 @@ export interface PgSessionHost {
   /** Awaited before each statement. */
   readonly catchUp?: CatchUp
   /** Set if the node may not show the writes that it has acknowledged. */
-  readonly barrier?: Pick<WriteBarrier, 'wait' | 'recordWrite'>
+  readonly barrier?: SessionBarrier
+  /** Set on a cluster. */
+  readonly retries?: SessionRetries
+  readonly rejections?: ClusterSettings['rejections']
   readonly hooks?: ObjectHooks
   /** Repeats the `afterConnect` hook after a statement has reset the session. */
   readonly onReset?: (link: PgLink) => Promise<unknown>
@@ -132,22 +137,42 @@ export class PgSession implements Session {
     const contained = this.guard.check(isForPostgres ? (postgres ?? sql) : sql)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     if (this.host.hasNoPlace && contained.sql.includes(HOME)) return this.guard.refusal(NO_SCHEMA)
-    await barrier?.wait()
-    await hooks?.beforeStatement(this, binder.bind(contained.sql))
-    const text = await binder.withCopies(await this.chooseSql(contained, limits))
-    await this.host.globals?.before(text)
-    const reply = await this.sendText({ ...statement, sql: text }, limits)
+    const send = () => this.sendContained(statement, contained, limits)
+    const reply = await (barrier?.around(
+      {
+        sql: binder.bind(contained.sql),
+        mayWrite: contained.changes || !isRead(contained.sql),
+        isConcurrent: limits.isConcurrent === true,
+      },
+      send,
+    ) ?? send())
     room.full = reply.outcomes.find(isDiskFull)
     this.guard.answered(contained, reply)
     if (typeof link !== 'string')
       link.setResetOnClose(this.guard.database === undefined ? undefined : this.host.resetSql)
-    // The writes of a transaction count once it has ended.
-    if (reply.status === 'I' && (contained.changes || !isRead(text))) barrier?.recordWrite()
     if (reply.status === 'I') await hooks?.afterTransaction(this)
-    await this.host.checkpoints?.after(text, reply)
+    await barrier?.beforeClients(limits)
     const mayLackFile = !reply.outcomes.every(isSuccess) && readPaths(contained.sql).length > 0
     const outcomes = mayLackFile ? reply.outcomes.map(excuseMissingFile) : reply.outcomes
     return this.guard.asWritten(sql, binder.redactReply({ ...reply, outcomes }))
+  }
+
+  private async sendContained(
+    statement: Statement,
+    contained: ContainedStatement,
+    limits: Limits,
+  ): Promise<Reply> {
+    const { binder, hooks, globals, retries, checkpoints, rejections } = this.host
+    await hooks?.beforeStatement(this, binder.bind(contained.sql))
+    const sql = await binder.withCopies(await this.chooseSql(contained, limits))
+    await globals?.before(sql)
+    const send = (one: Statement) => this.sendText(one, limits)
+    // A retry uses qualified names, because the server may have moved the session by then.
+    const first = await send({ ...statement, sql })
+    const again = retries && { ...statement, sql: await binder.withCopies(contained.sql) }
+    const reply = again ? await retries.complete({ one: again, first }, limits, send) : first
+    await checkpoints?.after(sql, reply)
+    return markDeclaredRejection(reply, rejections)
   }
 
   /**
@@ -211,6 +236,7 @@ export class PgSession implements Session {
 
   async close(): Promise<void> {
     this.host.onClose()
+    this.host.retries?.close()
     if (typeof this.host.link !== 'string') await this.host.link.close()
     await this.host.hooks?.afterTransaction(this)
   }

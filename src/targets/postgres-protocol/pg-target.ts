@@ -26,6 +26,8 @@ import { findLeftovers } from './cleanup/leftovers.js'
 import { buildPsqlRemovalCommand, buildPsqlShell } from './cleanup/psql.js'
 import { relocateScope } from './cluster/relocate.js'
 import { ReplicationSupport } from './cluster/replication-support.js'
+import { RetryPolicy } from './cluster/retry/retry-policy.js'
+import { CaseTransactions, SessionRetries } from './cluster/retry/session-retries.js'
 import { StateReader } from './cluster/state-reader.js'
 import { ClusterNodes } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
@@ -61,6 +63,7 @@ interface OpenScope {
   readonly hooks: ObjectHooks | undefined
   readonly sessions: Set<PgSession>
   readonly room: DiskSpace
+  readonly transactions: CaseTransactions
   /** The number of sessions opened so far. `any` and `follower` use it for round robin. */
   opened: number
   /** Whether a session sent a name that starts with the scope's, such as `${db:x}`. */
@@ -82,6 +85,7 @@ export class PgTarget implements Target {
   private readonly dropped: DroppedScopes
   private readonly schemas = new ScopeSchemas()
   private readonly nodes: ClusterNodes
+  private readonly retries: RetryPolicy
   private readonly states: StateReader
   private readonly replication: ReplicationSupport
 
@@ -93,6 +97,7 @@ export class PgTarget implements Target {
     const { topology } = layout
     this.nodes = new ClusterNodes(hosts, profile, layout)
     const nodes = this.nodes.all
+    this.retries = new RetryPolicy(options.cluster)
     this.states = new StateReader(profile, topology)
     this.replication = new ReplicationSupport(this.nodes, options)
     this.dropped = new DroppedScopes(profile, topology?.maxLagMs)
@@ -186,9 +191,7 @@ export class PgTarget implements Target {
 
   private async prepareScope(scope: Scope, node: PgNode): Promise<void> {
     try {
-      const barrier = this.replication.findBarrier(node)
-      barrier?.recordWrite()
-      await barrier?.wait()
+      await this.replication.begin(scope, node)
       await this.findHomeDatabase(scope, node)
       await this.scopeOf(scope).hooks?.adoptNew()
     } catch (error) {
@@ -251,6 +254,7 @@ export class PgTarget implements Target {
     { link, isNotLetIn, isBare, driver }: PgSessionStart,
   ): PgSession {
     const open = this.scopeOf(scope)
+    const { topology } = this.facts
     const session: PgSession = new PgSession({
       link,
       isNotLetIn,
@@ -274,7 +278,16 @@ export class PgTarget implements Target {
       isMoved: this.options.profile.movesSessions,
       room: open.room,
       hooks: open.hooks,
-      barrier: this.replication.findSessionBarrier(node, scope.hasClients === true),
+      barrier: this.replication.createSessionBarrier(scope, node),
+      retries:
+        topology &&
+        new SessionRetries({
+          policy: this.retries,
+          transactions: open.transactions,
+          node,
+          followsLeader: topology.writes === 'leader',
+        }),
+      rejections: this.options.cluster?.rejections,
       onReset: (reset) => node.runConnectHook(reset),
       // A bare session does not wait for lagging nodes, because it measures the endpoint's latency.
       catchUp: isBare ? undefined : this.options.catchUp,
@@ -330,6 +343,7 @@ export class PgTarget implements Target {
     )
     await open?.checkpoints?.afterCleanup()
     this.nodes.release(scope)
+    this.replication.release(scope)
   }
 
   /** Closes the scope's sessions but leaves its objects and folders in place. */
@@ -405,6 +419,7 @@ export class PgTarget implements Target {
       hooks: this.replication.createHooks(caseScope),
       sessions: new Set<PgSession>(),
       room: {},
+      transactions: new CaseTransactions(),
       opened: 0,
       hasOtherNames: false,
     }

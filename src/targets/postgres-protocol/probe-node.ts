@@ -7,8 +7,9 @@ import { getSharedStatementReader } from '../containment/reader.js'
 import { UNPROTECTED } from '../containment/rules.js'
 import { probeProfile } from '../profile/probe.js'
 import type { ProfileProbeConnection } from '../profile/probe-connection.js'
+import type { ProbeSupport } from './cluster/probe-support.js'
 import { isFull, type PgNode } from './pg-node.js'
-import { PgSession } from './pg-session.js'
+import { PgSession, type PgSessionHost } from './pg-session.js'
 import { ProbeSession } from './probe-session.js'
 
 /**
@@ -17,17 +18,21 @@ import { ProbeSession } from './probe-session.js'
  */
 export const NO_FILES: FilesDirectory = { kind: 'endpoint', directory: '.' }
 
+interface ProbeOptions extends Pick<ProfileProbeConnection, 'name' | 'files' | 'skipsCancel'> {
+  readonly support?: ProbeSupport
+}
+
 /**
  * Probes a node's capabilities on temporary connections, so that no session state remains. The
  * probe's objects are named `name`.
  */
 export async function probeNode(
   node: PgNode,
-  { name, ...options }: Pick<ProfileProbeConnection, 'name' | 'files' | 'skipsCancel'>,
+  { name, support, ...options }: ProbeOptions,
   base: Profile,
 ): Promise<Profile> {
   const containment = new Containment(await getSharedStatementReader(), UNPROTECTED)
-  const open = () => probeSession(node, name, containment)
+  const open = () => probeSession(node, name, { containment, ...support?.() })
   const [session, second] = [1, 2].map(() => new ProbeSession(open, node.settings)) as [
     ProbeSession,
     ProbeSession,
@@ -56,13 +61,13 @@ export async function probeNode(
 async function probeSession(
   node: PgNode,
   name: string,
-  containment: Containment,
+  parts: Pick<PgSessionHost, 'containment' | 'barrier' | 'retries'>,
 ): Promise<PgSession> {
   return new PgSession({
     link: await node.connect(),
     node: node.address,
     binder: new Binder(name, { files: NO_FILES }),
-    containment,
+    ...parts,
     cancelGraceMs: node.limits.cancelGraceMs,
     onClose: () => undefined,
   })

@@ -44,6 +44,6 @@ async function isTableVisible(
 function buildUnsharedTablesError(address: string): UsageError {
   return new UsageError(
     `${address} routes to several servers, or gives each connection its own database: a table created on one connection is missing on another.`,
-    'List each server by its own address (postgres://user@n1:5432,n2:5432/db), or configure the server to store its database in a file.',
+    'List each server by its own address (postgres://user@n1:5432,n2:5432/db), list the replicas behind a load balancer in "cluster.nodes", or configure the server to store its database in a file.',
   )
 }

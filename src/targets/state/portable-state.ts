@@ -86,7 +86,7 @@ export function quoteTableName(
     .join('.')
 }
 
-function buildChecksumQuery(table: string, { schema, isPostgres }: PortableScope): string {
+export function buildChecksumQuery(table: string, { schema, isPostgres }: PortableScope): string {
   const hex = `substr(md5(replace(CAST(goldeneye_row AS VARCHAR), ${quoteString(schema)}, '')), 1, 15)`
   const number = isPostgres ? `('x' || ${hex})::BIT(60)::BIGINT` : `CAST('0x' || ${hex} AS BIGINT)`
   return `SELECT CAST(count(*) AS VARCHAR), CAST(sum(${number}) AS VARCHAR) FROM ${table} AS goldeneye_row`

@@ -13,6 +13,7 @@ import type { FoundMismatch } from '../identity/signature.js'
 import type { Investigation, ReferenceVariant } from '../investigate/investigation.js'
 import { isUnanswered } from '../unanswered.js'
 import { diagnoseMismatch } from './diagnosis.js'
+import { missesLastWrite } from './missed-write.js'
 import {
   buildProtocolVariants,
   buildSingleNodeVariants,
@@ -57,24 +58,26 @@ export async function attributeBlame(
   if (votes.length === 0) return undefined
   const { mismatch } = reduced.mismatch
   const isViolation = mismatch === 'protocol'
-  const decided = decideBlame(votes, {
+  const blamed = decideBlame(votes, {
     isFlaky: reduced.isFlaky,
     isBetweenNodes: mismatch === 'nodes',
     isViolation,
     isAlone: isAbsent(sides.reference.facts),
   })
   // Attribution runs of a flaky case agree or differ by chance, so a diagnosis would mean nothing.
-  if (reduced.isFlaky) return decided
+  if (reduced.isFlaky) return blamed
+  const { settings, isExplained } = options
+  const imitation = { sides, settings, isExplained }
+  const isBehind = await ignoreLossOrInterrupt(() => missesLastWrite(reduced, imitation))
+  const decided = isBehind ? { ...blamed, missesLastWrite: isBehind } : blamed
   if (mismatch !== 'value' && mismatch !== 'type' && findCorrectAsTextRun(votes))
     return { ...decided, diagnosis: UNSENT }
-  const { settings, isExplained } = options
   const diagnosis = await ignoreLossOrInterrupt(() =>
     diagnoseMismatch(reduced, sides, settings, isExplained),
   )
   // Do not resend a statement that hangs or crashes the server just to learn how it was rewritten.
   if (diagnosis || decided.blame !== 'genuine' || isUnanswered(reduced.mismatch))
     return { ...decided, diagnosis }
-  const imitation = { sides, settings, isExplained }
   return {
     ...decided,
     rewritten: await ignoreLossOrInterrupt(() => findRewrittenSql(reduced, imitation)),

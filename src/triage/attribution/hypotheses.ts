@@ -192,7 +192,7 @@ export function simulateNoEffect(
     })
 }
 
-function replaceWithNoOps(plan: Plan, indices: readonly number[]): Plan {
+export function replaceWithNoOps(plan: Plan, indices: readonly number[]): Plan {
   const gone = new Set(indices)
   const steps = plan.steps.map((step, at) => (gone.has(at) ? buildNoOpStep(step.session) : step))
   return { ...plan, steps }

@@ -37,6 +37,8 @@ export interface Attribution {
   readonly diagnosis?: string
   /** The SQL that the subject's DuckDB received instead of the statement, if that explains its result. */
   readonly rewritten?: string
+  /** The subject's result would be correct before the case's last write, as on a lagging node. */
+  readonly missesLastWrite?: true
   /** For an upstream bug that the reference alone does not reproduce: the two targets that do. */
   readonly targets?: { readonly reference: string; readonly subject: string }
 }

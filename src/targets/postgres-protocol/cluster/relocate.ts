@@ -30,9 +30,6 @@ export async function relocateScope(
   for (const node of usable) if (!isSuccess(await probeWrite(node, probeName))) return undefined
   nodes.pinHome(scope, home)
   home.mayFail = false
-  // The node may not have applied the writes that went through the previous one.
-  const barrier = replication.findBarrier(home)
-  barrier?.recordWrite()
-  await barrier?.wait()
+  await replication.move(scope, home, away)
   return { home: home.address, usable: usable.map(({ address }) => address) }
 }

@@ -2,72 +2,145 @@ import type { Scope } from '../../../core/target.js'
 import type { ClusterNodes } from '../cluster-nodes.js'
 import { hasObjectHooks, ObjectHooks } from '../hooks/object-hooks.js'
 import type { PgNode } from '../pg-node.js'
-import type { PgSessionHost } from '../pg-session.js'
 import type { OpenedOptions } from '../pg-target-options.js'
-import { needsBarrier, WriteBarrier } from './write-barrier.js'
+import { MarkerBarrier } from './barrier/marker-barrier.js'
+import { ObjectBarrier, type ObjectBarrierOptions } from './barrier/object-barrier.js'
+import { ObjectReader } from './barrier/object-reader.js'
+import { needsBarrier, SessionBarrier } from './barrier/write-barrier.js'
+import { EVERYTHING } from './barrier/written-objects.js'
+import { WaitLimit } from './wait-limit.js'
 
 /** Creates a target's write barriers and object hooks. Each needs the other: hooks wait for a barrier, whose table gets the hooks. */
 export class ReplicationSupport {
-  private readonly barriers = new Map<PgNode, WriteBarrier>()
+  private readonly markers = new Map<PgNode, MarkerBarrier>()
   private readonly markerHooks: ObjectHooks[] = []
+  /** The barrier of each open scope, and the node whose sessions use it. */
+  private readonly barriers = new Map<
+    string,
+    { home: PgNode; barrier: MarkerBarrier | ObjectBarrier }
+  >()
+  private readonly lagging = new Set<PgNode>()
+  /** A slow recovery must not shorten the waits of healthy cases. */
+  private readonly limits: Readonly<Record<'healthy' | 'recovering', WaitLimit>>
+  private readonly maxLagMs: number
 
   constructor(
     private readonly nodes: ClusterNodes,
     private readonly options: OpenedOptions,
-  ) {}
-
-  findBarrier(writer: PgNode): WriteBarrier | undefined {
-    const {
-      layout: { topology },
-      probeName,
-      profile,
-    } = this.options
-    if (!topology || !needsBarrier(topology) || !profile.capabilities.has('schemas'))
-      return undefined
-    const known = this.barriers.get(writer)
-    if (known) return known
-    const schema = `${probeName}_lag${this.barriers.size}`
-    const hooks = this.createHooksFor(schema, async () => writer)
-    if (hooks) this.markerHooks.push(hooks)
-    const readers = topology.hasEntry ? this.nodes.all : [writer]
-    const barrier = new WriteBarrier({
-      schema,
-      writer,
-      readers,
-      hooks,
-      maxLagMs: topology.maxLagMs,
-    })
-    this.barriers.set(writer, barrier)
-    return barrier
+  ) {
+    this.maxLagMs = options.layout.topology?.maxLagMs ?? 0
+    this.limits = {
+      healthy: new WaitLimit(this.maxLagMs),
+      recovering: new WaitLimit(this.maxLagMs),
+    }
   }
 
-  /**
-   * A barrier slows concurrent clients down, which can hide races. They use it only if their node has
-   * been seen to lag, or if an entry point may spread them over several nodes.
-   */
-  findSessionBarrier(node: PgNode, isConcurrent: boolean): PgSessionHost['barrier'] {
-    const barrier = this.barriers.get(node)
-    if (!barrier || !isConcurrent || this.options.layout.topology?.hasEntry) return barrier
-    return {
-      recordWrite: () => barrier.recordWrite(),
-      wait: async () => (barrier.hasLagged ? barrier.wait() : undefined),
-    }
+  /** Starts the barrier of a scope, and waits until its new schema is visible. */
+  async begin({ schema }: Scope, home: PgNode): Promise<void> {
+    if (!this.needsBarrier) return
+    if (this.isOrdered) return this.useMarker(schema, home)
+    const options = this.describeBarrier(schema, home)
+    this.barriers.set(schema, { home, barrier: new ObjectBarrier(options) })
+    // With hooks, a server may replicate a schema only once it holds a table.
+    for (const node of hasObjectHooks(this.options.hooks) ? [home] : options.readers)
+      await options.limit.poll(async () => {
+        const isMissing = await options.objects.lacksSchema(node)
+        if (isMissing) this.lagging.add(home)
+        return !isMissing
+      }, home.settings.over)
+  }
+
+  /** Moves the barrier after a fault. The new home may not have applied the writes that went through the previous one. */
+  async move({ schema }: Scope, home: PgNode, away: readonly string[]): Promise<void> {
+    const barrier = this.barriers.get(schema)?.barrier
+    if (!barrier) return
+    if (barrier instanceof MarkerBarrier) return this.useMarker(schema, home)
+    this.barriers.set(schema, { home, barrier })
+    barrier.reconfigure({
+      ...this.describeBarrier(schema, home, away),
+      limit: this.limits.recovering,
+    })
+    barrier.recordWrite([EVERYTHING])
+    await barrier.wait()
+  }
+
+  release({ schema }: Scope): void {
+    this.barriers.delete(schema)
+  }
+
+  /** A session that is not on the case's home must expect stale reads. */
+  createSessionBarrier({ schema, hasClients }: Scope, node: PgNode): SessionBarrier | undefined {
+    const { home, barrier } = this.barriers.get(schema) ?? {}
+    const hasEntry = this.options.layout.topology?.hasEntry
+    const own = node === home ? barrier : this.markers.get(node)
+    return own && new SessionBarrier(own, { hasEntry, hasClients })
   }
 
   /** Returns a case's home once it shows every write that it has acknowledged. */
   async awaitHome(scope: Scope): Promise<PgNode> {
-    const home = await this.nodes.homeOf(scope)
-    await this.barriers.get(home)?.wait()
-    return home
+    await this.barriers.get(scope.schema)?.barrier.wait()
+    return this.nodes.homeOf(scope)
   }
 
   createHooks(scope: Scope): ObjectHooks | undefined {
-    return this.createHooksFor(scope.schema, () => this.awaitHome(scope))
+    return this.createHooksFor(scope.schema, async () => {
+      const barrier = this.barriers.get(scope.schema)?.barrier
+      await (barrier instanceof ObjectBarrier ? barrier.waitForWriter() : barrier?.wait())
+      return this.nodes.homeOf(scope)
+    })
   }
 
   /** Call it before the marker tables are dropped. */
   async releaseMarkers(): Promise<void> {
     for (const hooks of this.markerHooks) await hooks.releaseAll()
+  }
+
+  private get needsBarrier(): boolean {
+    const { layout, profile } = this.options
+    return !!layout.topology && needsBarrier(layout.topology) && profile.capabilities.has('schemas')
+  }
+
+  /** PostgreSQL has one log by design. */
+  private get isOrdered(): boolean {
+    const { layout, profile } = this.options
+    const order = layout.topology?.order
+    return order ? order === 'total' : profile.sql === 'postgres'
+  }
+
+  private describeBarrier(
+    schema: string,
+    writer: PgNode,
+    away: readonly string[] = [],
+  ): ObjectBarrierOptions {
+    const nodes = [
+      writer,
+      ...this.nodes.all.filter((one) => one !== writer && !away.includes(one.address)),
+    ]
+    return {
+      objects: new ObjectReader(schema, this.options.profile),
+      writer,
+      readers: this.options.layout.topology?.hasEntry ? nodes : [writer],
+      nodes,
+      limit: this.limits.healthy,
+      lagging: this.lagging,
+    }
+  }
+
+  private async useMarker(schema: string, home: PgNode): Promise<void> {
+    const barrier = this.markers.get(home) ?? this.createMarker(home)
+    this.markers.set(home, barrier)
+    this.barriers.set(schema, { home, barrier })
+    barrier.recordWrite()
+    await barrier.wait()
+  }
+
+  private createMarker(writer: PgNode): MarkerBarrier {
+    const { probeName, layout } = this.options
+    const schema = `${probeName}_lag${this.markers.size}`
+    const hooks = this.createHooksFor(schema, async () => writer)
+    if (hooks) this.markerHooks.push(hooks)
+    const readers = layout.topology?.hasEntry ? this.nodes.all : [writer]
+    return new MarkerBarrier({ schema, writer, readers, hooks, maxLagMs: this.maxLagMs })
   }
 
   private createHooksFor(scope: string, findNode: () => Promise<PgNode>): ObjectHooks | undefined {

@@ -28,7 +28,7 @@ export async function resolveTopology(
 ): Promise<ResolvedTopology> {
   if (
     new Set([...hosts.map(({ address }) => address), ...(declared.nodes ?? [])]).size === 1 &&
-    (declared.nodes || (hosts.length === 1 && declared.tables === 'replicated'))
+    (declared.nodes || (hosts.length === 1 && describesReplicas(declared)))
   )
     throw new UsageError(
       'The config file or the recorded suite declares a replicated cluster, but the target has only one address.',
@@ -41,6 +41,7 @@ export async function resolveTopology(
     writes: declared.writes ?? (profile.followers === 'read-only' ? 'leader' : 'all'),
     reads: declared.reads ?? (profile.reads === 'linearizable' ? 'linearizable' : 'eventual'),
     maxLagMs: declared.maxLagMs ?? DEFAULT_MAX_LAG_MS,
+    ...(declared.order && { order: declared.order }),
     ...(declared.nodes && { hasEntry: true }),
   }
   verifyAddresses(hosts, topology)
@@ -56,6 +57,10 @@ export async function resolveTopology(
   const mayLag = topology.reads === 'eventual' && accepting.length > 1
   const preferred = mayLag ? await findCurrentNode(accepting, probeName) : accepting[0]
   return { topology: { ...topology, writes }, preferred }
+}
+
+function describesReplicas({ tables, order, retryable, retryForMs }: ClusterSettings): boolean {
+  return tables === 'replicated' || (order ?? retryable ?? retryForMs) !== undefined
 }
 
 export function resolveTables(
@@ -125,7 +130,7 @@ async function listAccepting(
   const accepting: PgNode[] = []
   let rejection: string | undefined
   for (const host of hosts) {
-    const outcome = await probeWrite(host, name)
+    const outcome = await probeWrite(host, name, { isRetried: true })
     if (isSuccess(outcome)) accepting.push(host)
     else
       rejection ??= `${host.address} rejects them: ${describeFailureReason(outcome).split('\n')[0]}`

@@ -90,7 +90,7 @@ export class StateReader {
     const readAll = () => {
       if (request.signal?.aborted && previous !== undefined) throw new Interrupted()
       waitedMs = performance.now() - startedMs
-      return Promise.all(nodes.map((node) => this.readNode(node, request)))
+      return Promise.all(nodes.map((node) => readNodeState(node, request, this.profile)))
     }
     const isDone = (readings: readonly StateReading[]): boolean => {
       const states = readings.map(({ state }) => state)
@@ -118,18 +118,22 @@ export class StateReader {
     for (const { node, objects } of others) if (objects.size > 0) this.receivers.add(node)
     return others.some(({ node }) => !this.receivers.has(node))
   }
+}
 
-  private async readNode(node: PgNode, scope: StateScope): Promise<StateReading> {
-    const { capabilities, sql } = this.profile
-    const run = (text: string) => node.query(text)
-    const missingCatalog = [...(this.profile.missingCatalog ?? []), ...(scope.missingCatalog ?? [])]
-    if (capabilities.has('duckdb-catalog'))
-      return readDigests(node.address, { ...scope, missingCatalog }, run)
-    if (!scope.isReplica) return withoutRows(buildNoCatalogState(node.address))
-    return withoutRows(
-      await readPortableState(node.address, { ...scope, isPostgres: sql === 'postgres' }, run),
-    )
-  }
+export async function readNodeState(
+  node: PgNode,
+  scope: StateScope,
+  profile: Profile,
+): Promise<StateReading> {
+  const { capabilities, sql } = profile
+  const run = (text: string) => node.query(text)
+  const missingCatalog = [...(profile.missingCatalog ?? []), ...(scope.missingCatalog ?? [])]
+  if (capabilities.has('duckdb-catalog'))
+    return readDigests(node.address, { ...scope, missingCatalog }, run)
+  if (!scope.isReplica) return withoutRows(buildNoCatalogState(node.address))
+  return withoutRows(
+    await readPortableState(node.address, { ...scope, isPostgres: sql === 'postgres' }, run),
+  )
 }
 
 /** A query can fail on a lagging node alone, because a table changed after the catalog was read. */

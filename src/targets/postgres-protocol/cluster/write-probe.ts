@@ -11,9 +11,13 @@ function nameProbeSchema(prefix: string): string {
 }
 
 /** Tests whether a node accepts writes, by creating and dropping a schema. Returns the outcome of the CREATE. */
-export async function probeWrite(node: PgNode, prefix: string): Promise<Outcome> {
+export async function probeWrite(
+  node: PgNode,
+  prefix: string,
+  { isRetried = false } = {},
+): Promise<Outcome> {
   const schema = nameProbeSchema(prefix)
-  const outcome = await node.query(`CREATE SCHEMA ${schema}`)
+  const outcome = await node.query(`CREATE SCHEMA ${schema}`, { isRetried })
   if (isSuccess(outcome)) await node.query(`DROP SCHEMA ${schema} CASCADE`)
   return outcome
 }

@@ -15,11 +15,12 @@ export type RecordedCluster = z.output<typeof recordedClusterSchema>
 
 export function recordCluster({ topology, nodes }: TargetFacts): RecordedCluster | undefined {
   if (!topology) return undefined
-  const { tables, writes, reads, maxLagMs } = topology
+  const { tables, writes, reads, order, maxLagMs } = topology
   return {
     tables,
     writes: typeof writes === 'string' ? writes : writes.length,
     reads,
+    ...(order && { order }),
     maxLagMs,
     nodes: nodes.length,
   }
@@ -35,6 +36,7 @@ export function applyRecordedCluster(
     tables: declared?.tables ?? recorded.tables,
     writes: declared?.writes ?? (typeof recorded.writes === 'string' ? recorded.writes : undefined),
     reads: declared?.reads ?? recorded.reads,
+    order: declared?.order ?? recorded.order,
     maxLagMs: declared?.maxLagMs ?? recorded.maxLagMs,
   }
 }
@@ -42,8 +44,8 @@ export function applyRecordedCluster(
 /** Throws UsageError if the topology has changed, because a weaker one could hide a regression. */
 export function verifyRecordedCluster(recorded: RecordedCluster, subject: TargetFacts): void {
   const actual: Partial<RecordedCluster> = recordCluster(subject) ?? { nodes: 1 }
-  const changed = (['nodes', 'tables', 'writes', 'reads', 'maxLagMs'] as const).find(
-    (key) => actual[key] !== recorded[key],
+  const changed = (['nodes', 'tables', 'writes', 'reads', 'order', 'maxLagMs'] as const).find(
+    (key) => recorded[key] !== undefined && actual[key] !== recorded[key],
   )
   if (changed)
     throw new UsageError(

@@ -1,19 +1,13 @@
-import { isSuccess } from '../../../core/outcome.js'
-import type { Topology } from '../../../core/topology.js'
-import { quoteIdentifier } from '../../../sql/identifiers.js'
-import { getFirstCell } from '../../first-cell.js'
-import type { ObjectHooks } from '../hooks/object-hooks.js'
-import type { PgNode } from '../pg-node.js'
-import { pollUntil, spreadWaits } from '../poll.js'
+import { isSuccess } from '../../../../core/outcome.js'
+import { quoteIdentifier } from '../../../../sql/identifiers.js'
+import { getFirstCell } from '../../../first-cell.js'
+import type { ObjectHooks } from '../../hooks/object-hooks.js'
+import type { PgNode } from '../../pg-node.js'
+import { pollUntil, spreadWaits } from '../../poll.js'
+import type { WriteBarrier } from './write-barrier.js'
 
 /** The marker is written again after this many reads, because a buggy server may have lost it. */
 const READS_PER_WRITE = 8
-
-/** Whether a session could miss a write that was acknowledged at the same address, although the server is correct. */
-export function needsBarrier({ tables, writes, reads, hasEntry }: Topology): boolean {
-  if (tables === 'local' || reads === 'linearizable') return false
-  return hasEntry === true || (reads === 'eventual' && writes !== 'leader')
-}
 
 interface BarrierOptions {
   /** The schema for the marker table, which the target drops when it closes. */
@@ -26,11 +20,10 @@ interface BarrierOptions {
 }
 
 /**
- * Makes the writes that an address has acknowledged visible to its next statement. It updates a
- * marker row after them and waits until the readers have it, so it relies on nodes applying writes in order.
+ * The barrier of a cluster whose nodes apply all writes in one order. It updates a marker row after
+ * the writes, and waits until the readers have it.
  */
-export class WriteBarrier {
-  /** Whether a reader was ever behind. */
+export class MarkerBarrier implements WriteBarrier {
   hasLagged = false
   private written = 0
   private visible = 0

@@ -1,0 +1,48 @@
+import { buildGap } from '../../core/gap.js'
+import type { Evidence, StepRecord } from '../../core/history.js'
+import { isFatalMismatch } from '../../core/severity.js'
+import {
+  buildInconclusive,
+  type Mismatch,
+  mismatchesIn,
+  type Verdict,
+  verdictOf,
+} from '../../core/verdict.js'
+import { isAllowedRejection } from './permitted-rejections.js'
+import { isExcusable } from './shared-mismatches.js'
+
+/** An error that is no bug of the subject, but after which the two sides may differ. */
+export interface Disruption {
+  readonly stepIndex: number
+  readonly because: string
+}
+
+/** Finds the first rejection that the reference could not follow. */
+export function findDisruption({ reference, subject }: Evidence): Disruption | undefined {
+  const describeEnd = (record: StepRecord | undefined) =>
+    record?.outcomes.map((one) => one.kind === 'error' && one.errorClass).join()
+  const record = subject.records.find(
+    (one) =>
+      isAllowedRejection(one, subject) &&
+      describeEnd(one) !== describeEnd(reference.records[one.stepIndex]),
+  )
+  const because = 'the server rejected a statement, as it may, and the reference cannot follow that'
+  return record && { stepIndex: record.stepIndex, because }
+}
+
+/** Keeps the mismatches that a disruption cannot have caused. Without any, a mismatch becomes inconclusive. */
+export function maskAfterDisruption(verdict: Verdict, { stepIndex, because }: Disruption): Verdict {
+  if (verdict.kind !== 'mismatch') return verdict
+  const own = mismatchesIn(verdict).filter(
+    (one) => (one.stepIndex ?? Infinity) < stepIndex || isIndependent(one),
+  )
+  const ignored = [...verdict.ignored, buildGap('masked', 'case', 'the rest of a case', because)]
+  return own.length > 0 ? verdictOf(own, ignored) : buildInconclusive(because, ignored)
+}
+
+/** These are wrong whatever the reference did. */
+const WRONG_BY_ITSELF: readonly string[] = ['nodes', 'lost-commit', 'double-commit', 'stray-commit']
+
+function isIndependent(one: Mismatch): boolean {
+  return !isExcusable(one) || isFatalMismatch(one) || WRONG_BY_ITSELF.includes(one.mismatch)
+}

@@ -1,0 +1,126 @@
+import type { PgNode } from '../../pg-node.js'
+import type { WaitLimit } from '../wait-limit.js'
+import { type ObjectReader, UNREADABLE } from './object-reader.js'
+import type { WriteBarrier } from './write-barrier.js'
+import type { WrittenObject } from './written-objects.js'
+
+export interface ObjectBarrierOptions {
+  readonly objects: ObjectReader
+  readonly writer: PgNode
+  /** The nodes that may serve the sessions of the writer's address. */
+  readonly readers: readonly PgNode[]
+  /** All nodes that are up. One of them has applied each write by the time it is acknowledged. */
+  readonly nodes: readonly PgNode[]
+  readonly limit: WaitLimit
+  /** The writers whose readers were ever behind. It outlives the case. */
+  readonly lagging: Set<PgNode>
+}
+
+/** An object's quick reading on each reader. */
+type Readings = readonly (string | undefined)[]
+
+interface PendingWrite {
+  readonly object: WrittenObject
+  /** Set if this write is the only one that can change the object. */
+  readonly before?: Readings
+}
+
+/**
+ * The barrier of one case on a cluster that promises no order between tables. A reader has a write
+ * once the written object has changed there, or is the same on all nodes.
+ */
+export class ObjectBarrier implements WriteBarrier {
+  private readonly pending = new Map<string, PendingWrite>()
+  private prepared = new Map<string, Readings>()
+  /** The readings that ended the last wait. They save a query if the next write has the same object. */
+  private readonly latest = new Map<string, Readings>()
+  private written = 0
+  private visible = 0
+  private advancing: Promise<void> | undefined
+
+  constructor(private options: ObjectBarrierOptions) {}
+
+  get hasLagged(): boolean {
+    return this.options.lagging.has(this.options.writer)
+  }
+
+  /** Call it when a fault has changed which nodes are up. */
+  reconfigure(options: ObjectBarrierOptions): void {
+    this.options = options
+    for (const known of [this.pending, this.prepared, this.latest]) known.clear()
+  }
+
+  async prepare(objects: readonly WrittenObject[]): Promise<void> {
+    this.prepared = new Map()
+    if (this.options.writer.mayFail || objects.some(({ kind }) => kind === 'everything')) return
+    for (const [key, object] of new Map(objects.map((one) => [one.key, one])))
+      this.prepared.set(key, this.latest.get(key) ?? (await this.readQuickly(object)))
+  }
+
+  recordWrite(objects: readonly WrittenObject[]): void {
+    for (const object of objects) {
+      const { key } = object
+      this.pending.set(key, {
+        object,
+        before: this.pending.has(key) ? undefined : this.prepared.get(key),
+      })
+      this.latest.clear()
+      this.written += 1
+    }
+    this.prepared.clear()
+  }
+
+  /** Concurrent callers share their reads. */
+  async wait(): Promise<void> {
+    const { written } = this
+    while (this.visible < written && !this.options.writer.mayFail) {
+      this.advancing ??= this.advance().finally(() => {
+        this.advancing = undefined
+      })
+      await this.advancing
+    }
+  }
+
+  /** Waits only for the first reader. A new table may reach the others only after its hook has run. */
+  async waitForWriter(): Promise<void> {
+    const { writer, readers } = this.options
+    if (readers.length === 1 || writer.mayFail) return this.wait()
+    for (const write of [...this.pending.values()]) await this.waitFor(write, [writer])
+  }
+
+  private async advance(): Promise<void> {
+    const { written } = this
+    const writes = [...this.pending.values()]
+    this.pending.clear()
+    for (const write of writes) {
+      const after = await this.waitFor(write, this.options.readers)
+      if (after && written === this.written) this.latest.set(write.object.key, after)
+    }
+    this.visible = written
+  }
+
+  /** Returns the new readings if the object has changed. The oracles report a reader that stays behind. */
+  private async waitFor(
+    { object, before }: PendingWrite,
+    readers: readonly PgNode[],
+  ): Promise<Readings | undefined> {
+    const { objects, writer, nodes, limit, lagging } = this.options
+    let after: Readings | undefined
+    const seen = new Set<string>()
+    await limit.poll(async () => {
+      const now = before && (await this.readQuickly(object, readers))
+      // Waiting does not help if a node is unreachable.
+      if (now?.every((one, at) => !one || (one !== UNREADABLE && one !== before?.[at]))) after = now
+      if (after || writer.mayFail) return true
+      const all = await Promise.all(nodes.map((node) => objects.read(node, object)))
+      seen.add(readers.map((reader) => all[nodes.indexOf(reader)]).join())
+      return new Set(all.filter(Boolean)).size <= 1
+    }, writer.settings.over)
+    if (seen.size > (after ? 0 : 1)) lagging.add(writer)
+    return after
+  }
+
+  private readQuickly(object: WrittenObject, readers = this.options.readers): Promise<Readings> {
+    return Promise.all(readers.map((node) => this.options.objects.readQuickly(node, object)))
+  }
+}

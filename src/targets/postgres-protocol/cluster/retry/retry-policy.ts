@@ -1,0 +1,51 @@
+import { type Failure, isInternalError, type Outcome } from '../../../../core/outcome.js'
+import { type ClusterSettings, DEFAULT_RETRY_MS, matchesError } from '../../../../core/topology.js'
+import { WaitLimit } from '../wait-limit.js'
+
+const SERIALIZATION_FAILURE = '40001'
+/** How DuckDB and PostgreSQL report a conflict between transactions. It is a result, which the oracles compare. */
+const CONFLICT = /conflict|could not serialize|TransactionContext Error|Constraint Error/i
+const ELECTION = /leader|election|quorum|lease/i
+
+/** Decides which errors a client of a cluster retries, and for how long. */
+export class RetryPolicy {
+  /** One for each error, so that an error that persists does not shorten the retries of another. */
+  private readonly limits = new Map<string, WaitLimit>()
+
+  constructor(private readonly settings: Pick<ClusterSettings, 'retryable' | 'retryForMs'> = {}) {}
+
+  isRetryable(outcome: Outcome | undefined): outcome is Failure {
+    if (outcome?.kind !== 'error' || isInternalError(outcome)) return false
+    if (CONFLICT.test(outcome.message) && !/\bleader/i.test(outcome.message)) return false
+    return outcome.sqlstate === SERIALIZATION_FAILURE || this.isDeclared(outcome)
+  }
+
+  /** Whether a retryable error may also be a conflict in the server's own words. */
+  mayBeConflict(failure: Failure): boolean {
+    return !ELECTION.test(failure.message) && !this.isDeclared(failure)
+  }
+
+  /** Repeats `retry` until it returns true. Returns false if the error persists. */
+  repeat(failure: Failure, retry: () => Promise<boolean>, signal?: AbortSignal): Promise<boolean> {
+    const key = `${failure.sqlstate} ${failure.message.replaceAll(/\w*\d\w*/g, '')}`
+    const limit =
+      this.limits.get(key) ?? new WaitLimit(this.settings.retryForMs ?? DEFAULT_RETRY_MS)
+    this.limits.set(key, limit)
+    return limit.poll(retry, signal)
+  }
+
+  /** Sends one statement outside a transaction. */
+  async send(send: () => Promise<Outcome>): Promise<Outcome> {
+    let outcome = await send()
+    const retry = async (): Promise<boolean> => {
+      outcome = await send()
+      return !this.isRetryable(outcome)
+    }
+    if (this.isRetryable(outcome)) await this.repeat(outcome, retry)
+    return outcome
+  }
+
+  private isDeclared(failure: Failure): boolean {
+    return this.settings.retryable?.some((one) => matchesError(one, failure)) === true
+  }
+}

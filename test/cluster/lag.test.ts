@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import { createProject, GENEROUS, listLeftovers, toUrl, useAsyncCluster } from './project.js'
+
+const SCRIPT = `-- goldeneye case 1
+-- @via 0
+CREATE TABLE t (a INT); CREATE TABLE u (a INT);
+INSERT INTO t VALUES (1), (2); SELECT * FROM t;
+INSERT INTO u VALUES (3); UPDATE t SET a = a + 10; SELECT * FROM t, u;
+UPDATE t SET a = a; DELETE FROM u; SELECT * FROM u;
+`
+const UNREDUCED = '--reduce-budget 0'
+
+/** Node 1 leads the log of t, and node 2 that of u. */
+function groupLeader(sql: string): number | undefined {
+  const table = /^(?:INSERT INTO|UPDATE|DELETE FROM) \S+\.([tu])\b/.exec(sql)?.[1]
+  return table === undefined ? undefined : { t: 1, u: 2 }[table]
+}
+
+test('with one log per table, writes may overtake each other but must not be lost', async () => {
+  const { hosts, options, received } = await useAsyncCluster({ lagMs: 200, groupLeader })
+  const project = createProject(toUrl(hosts))
+  await project.replay(SCRIPT, 0)
+  expect(received.filter(({ sql }) => sql.includes('.marker'))).toEqual([])
+  expect(await listLeftovers(hosts)).toEqual([])
+  project.configure({ cluster: { maxLag: '1s' } })
+  options.lagMs = 0
+  options.rewrite = (sql, node) => (node === 0 ? sql.replace('+ 10', '+ 0') : sql)
+  expect(await project.replay(SCRIPT, 1, UNREDUCED)).toContain('the nodes DIFFER')
+})
+
+test('a session waits for each kind of object, and for a whole transaction', async () => {
+  const { hosts } = await useAsyncCluster({ lagMs: 60, leader: 1 })
+  await createProject(toUrl(hosts), { cluster: GENEROUS }).replay(
+    `${SCRIPT}
+    BEGIN; CREATE TABLE "W w" (a INT); INSERT INTO "W w" VALUES (1); DELETE FROM t WHERE a = 11; COMMIT;
+    SELECT * FROM t, "W w";
+    ALTER TABLE t ADD COLUMN b INT; SELECT * FROM t;
+    CREATE OR REPLACE TABLE u AS SELECT 7 AS a; SELECT * FROM u;
+    CREATE VIEW v AS FROM u; SELECT * FROM v;
+    CREATE TYPE e AS ENUM ('x'); SELECT 'x'::e::VARCHAR AS x;
+    CREATE MACRO m() AS 4; SELECT m() AS x;`,
+    0,
+  )
+})
+
+test('a declared total order is awaited with a marker row', async () => {
+  const { hosts, received } = await useAsyncCluster({ lagMs: 50, leader: 1 })
+  await createProject(toUrl(hosts), { cluster: { order: 'total', ...GENEROUS } }).replay(SCRIPT, 0)
+  expect(received.some(({ sql }) => sql.includes('.marker'))).toBe(true)
+})
+
+test('an entry URL before a lagging follower gets a hint, and passes once its nodes are listed', async () => {
+  const { hosts, options } = await useAsyncCluster()
+  const project = createProject(toUrl(hosts.slice(0, 1)))
+  // To a session, a lag without end looks the same, and does not depend on timing.
+  options.rewrite = (sql, node) => (node === 0 ? sql.replace('+ 10', '+ 0') : sql)
+  expect(await project.replay(SCRIPT, 1)).toMatch(/may be replication lag.*"cluster.nodes"/s)
+  options.rewrite = (sql) => sql.replace('+ 10', '+ 11')
+  expect(await project.replay(SCRIPT, 1)).not.toContain('cluster.nodes')
+  project.configure({ cluster: { nodes: hosts.slice(1), ...GENEROUS } })
+  await project.replay(SCRIPT, 1, UNREDUCED)
+  Object.assign(options, { rewrite: undefined, lagMs: 200, groupLeader })
+  await project.replay(SCRIPT, 0)
+})
