@@ -1,9 +1,8 @@
 import type { History, StepRecord } from '../core/history.js'
+import { STORAGE_ERROR } from '../core/lake-audit.js'
 import { isInternalError } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 
-/** How httpfs reports a request that got an error or no response. */
-const STORAGE_ERROR = /\bHTTP (?:Error|GET|PUT|POST|HEAD|DELETE|\d{3})\b|Unable to connect to URL/
 /** How the client reports that one of its catalog queries failed. */
 const CATALOG_ERROR = /\bFailed to |Unable to (?:connect to Postgres|read binary COPY)/
 /** Statements that neither read nor write a data file. */

@@ -299,12 +299,13 @@ function rebasePaths(config: Config, file: string): Config {
   if (folder === '') return config
   const from = (path: string | undefined) =>
     path === undefined || isAbsolute(path) ? path : join(folder, path)
-  const { out = 'reports', extensionDir, knownDifferences } = config
+  const { out = 'reports', extensionDir, knownDifferences, lakeStorage } = config
   const known = join(folder, KNOWN_DIFFERENCES)
   return {
     ...config,
     out: from(out),
     extensionDir: from(extensionDir),
+    ...(lakeStorage && { lakeStorage: { ...lakeStorage, caFile: from(lakeStorage.caFile) } }),
     knownDifferences: from(knownDifferences) ?? (existsSync(known) ? known : undefined),
   }
 }

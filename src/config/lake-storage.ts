@@ -1,3 +1,6 @@
+import { X509Certificate } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
 import * as z from 'zod'
 import { UsageError } from '../core/errors.js'
 import { STORAGE_NODE } from '../core/node-control.js'
@@ -35,6 +38,13 @@ export const lakeStorageSchema = z.strictObject({
     .enum(['path', 'vhost'])
     .default('path')
     .describe('Whether the bucket is part of the path or of the host name.'),
+  caFile: z
+    .string()
+    .min(1)
+    .optional()
+    .describe(
+      "A PEM file with the certificates that goldeneye and the client trust for HTTPS. Default: the system's.",
+    ),
   keyId: variable.describe('Where to read the access key id.'),
   secret: variable.describe('Where to read the secret access key.'),
   sessionToken: variable.optional().describe('Where to read the session token of temporary keys.'),
@@ -83,9 +93,23 @@ export function resolveS3Settings(config: LakeStorageConfig): S3Settings {
     prefix: parts.map((part) => `${part}/`).join(''),
     region,
     urlStyle,
+    ca: config.caFile === undefined ? undefined : readCertificates(config.caFile),
     keyId: readKey(keyId.env, 'keyId'),
     secret: readKey(secret.env, 'secret'),
     sessionToken: sessionToken && readKey(sessionToken.env, 'sessionToken'),
+  }
+}
+
+function readCertificates(file: string): S3Settings['ca'] {
+  try {
+    const pem = readFileSync(file, 'utf8')
+    new X509Certificate(pem) // Throws if there is none.
+    return { file: resolve(file), pem }
+  } catch {
+    throw new UsageError(
+      `lakeStorage.caFile is ${file}, which is not a readable PEM certificate`,
+      'check the path, which is relative to the config file',
+    )
   }
 }
 

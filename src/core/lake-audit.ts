@@ -22,3 +22,7 @@ export interface LakeRead {
   readonly question: LakeQuestion
   readonly outcome: Outcome
 }
+
+/** How httpfs reports a request that got an error or no response. */
+export const STORAGE_ERROR =
+  /\bHTTP (?:Error|GET|PUT|POST|HEAD|DELETE|\d{3})\b|Unable to connect to URL/

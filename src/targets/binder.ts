@@ -63,6 +63,8 @@ export interface FilesDirectory {
 export interface BinderOptions {
   readonly files: FilesDirectory
   readonly secrets?: SecretSource
+  /** Moves some of the case's folders elsewhere, before the placeholders are bound. */
+  readonly redirectPaths?: (text: string) => string
 }
 
 /**
@@ -104,7 +106,7 @@ export class Binder {
   /** Throws UsageError when the text names a secret that was not given. */
   bind(text: string): string {
     this.mayHaveMacros ||= mayCreateMacro(text)
-    return bindPlaceholders(text, (placeholder) => {
+    return bindPlaceholders(this.options.redirectPaths?.(text) ?? text, (placeholder) => {
       const replacement = resolvePlaceholder(placeholder, this.names)
       this.remember(replacement, placeholder)
       return replacement

@@ -10,7 +10,9 @@ import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { type OpenedSides, openSides } from '../../src/runner/open-targets/sides.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { LakeStorage } from '../../src/targets/ducklake/s3/lake-storage.js'
-import { expectUsageError, goldeneye, newPlace, runFolder } from '../e2e/cli.js'
+import { S3Client } from '../../src/targets/ducklake/s3/s3-client.js'
+import { expectUsageError, goldeneye, newPlace, runFolder, start } from '../e2e/cli.js'
+import { CERTIFIED_HOST, makeCertificate } from '../postgres/certificate.js'
 import { findExtensions } from './extensions.js'
 import { listProblems, runLakeCase } from './run-with-faults.js'
 import { KEYS, type S3Server, startS3Server, WEED } from './seaweedfs.js'
@@ -24,6 +26,8 @@ const ENV = { LAKE_ID: KEYS.keyId, LAKE_PASS: KEYS.secret }
 const ABANDONED = 'goldeneye_htkxx_3fa9b2_c1'
 const FOREIGN = [`other/${ABANDONED}/a`, 'tests/goldeneye_mine/a', 'tests/users.parquet']
 const OUTAGE = '-- @fault storage-outage\nINSERT INTO LAKE.t FROM range(30);\n-- @fault recover'
+const ATTACH = "ATTACH 'ducklake:my.ducklake' AS l (DATA_PATH 's3://lake/tests/');\n"
+const SCRIPT = `${ATTACH}CREATE TABLE l.t AS FROM range(20);\n${'INSERT INTO l.t FROM range(30);\n'.repeat(4)}FROM l.t;`
 
 describe.skipIf('missing' in extensions)('a lake on S3', () => {
   const incidents: string[] = []
@@ -31,11 +35,11 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
   let directory: string
   let opened: OpenedSides
 
-  function writeConfig(folder: string): string {
+  function writeConfig(folder: string, more: object = {}): string {
     const { endpoint, outageFile } = server
     const faults = { 'stop-storage': `touch ${outageFile}`, 'start-storage': `rm ${outageFile}` }
     const keys = { keyId: { env: 'LAKE_ID' }, secret: { env: 'LAKE_PASS' } }
-    const lakeStorage = { endpoint, prefix: 's3://lake/tests', ...keys, faults }
+    const lakeStorage = { endpoint, prefix: 's3://lake/tests', ...keys, faults, ...more }
     const extensionDir = 'folder' in extensions ? extensions.folder : ''
     const file = join(folder, 'goldeneye.config.json')
     writeFileSync(
@@ -181,6 +185,70 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
     const place = newPlace()
     writeConfig(place.folder)
     expectUsageError(place, await goldeneye(place, ['run', 'ducklake-client'], env), { says, next })
+  })
+
+  async function replay(
+    storage: object,
+    {
+      script = SCRIPT,
+      flags = [],
+      env,
+    }: { script?: string; flags?: string[]; env?: Record<string, string> } = {},
+  ) {
+    const place = newPlace()
+    writeConfig(place.folder, storage)
+    writeFileSync(join(place.folder, 'lake.sql'), script)
+    const args = ['replay', 'lake.sql', '--timeout', '5m', '--reduce-budget', '0', ...flags]
+    const { code, stdout, stderr } = await (env
+      ? start(place, args, { ...ENV, ...env }).ended
+      : goldeneye(place, args, ENV))
+    expect(await listKeys()).toEqual(FOREIGN)
+    return `exit ${code}\n${stdout}${stderr}`
+  }
+
+  test('a script survives an outage only if it used the storage', async () => {
+    const flags = ['--faults', 'storage-outage']
+    expect(await replay({}, { flags })).toMatch(/^exit 0.*survive "storage-outage": (\d) of \1/s)
+    const script = `${ATTACH}CREATE TABLE l.t (a INT);\n${'INSERT INTO l.t VALUES (1);\n'.repeat(3)}`
+    expect(await replay({}, { flags, script })).toMatch(/^exit 3.*no statement needed/s)
+  })
+
+  test.each([
+    ['PUT', 400, 'ExpiredToken', /^exit 3.*the lake storage is unreachable/s],
+    ['GET', 403, 'AccessDenied', /^exit 3.*the lake storage is unreachable/s],
+    ['GET', 404, 'NoSuchKey', /^exit 1/],
+  ])('a %s of a data file that gets %d %s', async (failing, status, code, expected) => {
+    const port = await server.useGateway({
+      reject: ({ method, url }) =>
+        method === failing && url?.includes('/data_1/') ? [status, code] : undefined,
+    })
+    expect(await replay({ endpoint: `http://127.0.0.1:${port}` })).toMatch(expected)
+  })
+
+  test('a private CA must reach the client too', async ({ skip }) => {
+    const { certificatePath: caFile, keyPath } = makeCertificate(directory) ?? skip('no openssl')
+    const port = await server.useGateway({
+      tls: { cert: readFileSync(caFile), key: readFileSync(keyPath) },
+    })
+    const endpoint = `https://${CERTIFIED_HOST}:${port}`
+    expect(await replay({ endpoint }, { env: { NODE_EXTRA_CA_CERTS: caFile } })).toMatch(
+      /^exit 2.*DuckLake client fails.*lakeStorage.caFile/s,
+    )
+    expect(await replay({ endpoint, caFile: keyPath })).toMatch(/^exit 2.*not a readable PEM/s)
+    expect(await replay({ endpoint, caFile })).toMatch(/^exit 0/)
+  })
+
+  test('a removal continues after 503 SlowDown, but not forever', async () => {
+    let rejections = 2
+    const port = await server.useGateway({
+      reject: () => (rejections-- > 0 ? [503, 'SlowDown'] : undefined),
+    })
+    const endpoint = new URL(`http://127.0.0.1:${port}`)
+    const storage = new LakeStorage(new S3Client({ ...server.bucket.settings, endpoint }, Date.now))
+    await server.bucket.request('PUT', `${ABANDONED}/a`, 'x')
+    expect([await storage.remove(ABANDONED), await listKeys()]).toEqual([undefined, FOREIGN])
+    rejections = Infinity
+    expect(await storage.remove(ABANDONED)).toBe('GET returned HTTP 503 (SlowDown)')
   })
 
   test('removes a test object whose write completes late', async () => {

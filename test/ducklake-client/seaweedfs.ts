@@ -1,10 +1,12 @@
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer, request } from 'node:http'
+import { createServer, type IncomingMessage, type RequestListener, request } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
+import { onTestFinished } from 'vitest'
 import { S3Client } from '../../src/targets/ducklake/s3/s3-client.js'
 import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 import { startSupervised } from '../../src/targets/processes/supervisor.js'
@@ -22,7 +24,15 @@ export interface S3Server {
   readonly bucket: S3Client
   /** While this file exists, `endpoint` drops every request. A restart would take much longer. */
   readonly outageFile: string
+  /** Opens another endpoint, which closes when the test ends. Returns its port. */
+  useGateway(options: GatewayOptions): Promise<number>
   stop(): Promise<void>
+}
+
+interface GatewayOptions {
+  readonly tls?: { readonly cert: Buffer; readonly key: Buffer }
+  /** Returns the status and the S3 error code, if the request must fail. */
+  readonly reject?: (asked: IncomingMessage) => readonly [number, string] | undefined
 }
 
 const SERVICES = ['s3', 'master', 'volume', 'filer']
@@ -61,6 +71,11 @@ export async function startS3Server(): Promise<S3Server> {
     endpoint: `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`,
     bucket,
     outageFile,
+    useGateway: async (options) => {
+      const other = await startGateway(endpoint, outageFile, options)
+      onTestFinished(() => other.close().closeAllConnections())
+      return (other.address() as AddressInfo).port
+    },
     stop: async () => {
       gateway.close().closeAllConnections()
       await weed.stop()
@@ -86,15 +101,25 @@ function listArguments(directory: string, ports: readonly number[]): readonly st
   ]
 }
 
-async function startGateway(endpoint: URL, outageFile: string) {
-  const gateway = createServer((asked, response) => {
+async function startGateway(
+  endpoint: URL,
+  outageFile: string,
+  { tls, reject }: GatewayOptions = {},
+) {
+  const forward: RequestListener = (asked, response) => {
+    const [status, code] = reject?.(asked) ?? []
+    if (status)
+      return void asked
+        .resume()
+        .on('end', () => response.writeHead(status).end(`<Error><Code>${code}</Code></Error>`))
     if (existsSync(outageFile)) return void response.destroy()
     const { method, url: path, headers } = asked
     const forwarded = request(endpoint, { method, path, headers }, (answer) =>
       answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
     )
     asked.pipe(forwarded.on('error', () => response.destroy()))
-  })
+  }
+  const gateway = tls ? createTlsServer(tls, forward) : createServer(forward)
   await once(gateway.listen(0, '127.0.0.1'), 'listening')
   return gateway
 }

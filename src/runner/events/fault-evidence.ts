@@ -23,8 +23,18 @@ export function explainUnverifiedFault(fault: FaultRecord, trial: Trial): string
     explainUncomparedNodes(trial) ??
     explainUncheckedData(fault, trial) ??
     explainUncheckedRecovery(trial) ??
-    explainNoObjects(fault, trial)
+    explainNoObjects(fault, trial) ??
+    explainUnusedStorage(fault, trial)
   )
+}
+
+/** A lake may keep its rows in the catalog, or in files that the client has cached. */
+function explainUnusedStorage(fault: FaultRecord, { evidence }: Trial): string | undefined {
+  if (fault.action !== 'storage-outage') return undefined
+  const isInOutage = (at: number) => at > fault.stepIndex && at < (fault.recoveredAt ?? Infinity)
+  return evidence.rejected?.some(({ stepIndex }) => isInOutage(stepIndex))
+    ? undefined
+    : 'no statement needed the storage during its outage'
 }
 
 /** Names an oracle that the faults of concurrent clients need, but that did not judge the case. */

@@ -1,3 +1,4 @@
+import { nextScope } from '../../config/surroundings.js'
 import type { LakeSpec, TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import type { DuckLakeTarget } from '../../targets/ducklake/ducklake-target.js'
@@ -7,7 +8,7 @@ import { openLakeTarget } from '../../targets/ducklake/open-lake.js'
 import { ducklake } from '../../targets/profile/ducklake.js'
 import { ensureDuckDBLibrary, reportTargetReplaced } from './duckdb-side.js'
 import { ensureLakeClient } from './lake-client.js'
-import { openLakeStorage, openStorageControl } from './lake-storage.js'
+import { buildStorageError, openLakeStorage, openStorageControl } from './lake-storage.js'
 import type { OpenedSide, SideEnvironment } from './opened-side.js'
 
 /** Opens the catalog and the real DuckLake client that uses it. Throws LakeUnavailable. */
@@ -44,8 +45,13 @@ export async function openLakeSide(
     around.onOpened(() => target.close())
     return target
   }
+  const target = await open(around.role, resolveLakeCatalog(opened))
+  if (around.lakeStorage) {
+    const reason = await target.probeStorage(nextScope())
+    if (reason) throw buildStorageError(around.lakeStorage, `the DuckLake client fails: ${reason}`)
+  }
   return {
-    target: await open(around.role, resolveLakeCatalog(opened)),
+    target,
     profile: ducklake,
     again: async (name) => {
       const again = opened && (await opened.again(name))

@@ -22,7 +22,9 @@ export function createLakeStorage(config: LakeStorageConfig): LakeStorage {
 export function buildStorageError(config: LakeStorageConfig, reason: string): UsageError {
   return new UsageError(
     `cannot use ${config.prefix} at ${config.endpoint}: ${reason}`,
-    'check "lakeStorage" in the config file: the bucket must exist, and the keys must allow listing, reading, writing and deleting under the prefix',
+    /cert|\bSSL\b|_VERIFY_/i.test(reason)
+      ? 'if the server has a private CA, name its certificate in "lakeStorage.caFile"'
+      : 'check "lakeStorage" in the config file: the bucket must exist, and the keys must allow listing, reading, writing and deleting under the prefix',
   )
 }
 

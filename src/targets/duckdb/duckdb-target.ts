@@ -14,7 +14,7 @@ import {
 } from '../../core/target.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
-import { Binder, type SecretSource } from '../binder.js'
+import { Binder, type BinderOptions, type SecretSource } from '../binder.js'
 import { Containment } from '../containment/containment.js'
 import { getSharedStatementReader } from '../containment/reader.js'
 import type { ContainmentRules } from '../containment/rules.js'
@@ -53,6 +53,7 @@ export interface DuckDBTargetOptions {
   readonly reachesEndpoint?: boolean
   /** Prefixes in object storage that the file access restrictions allow. */
   readonly remoteFolders?: readonly string[]
+  readonly redirectPaths?: BinderOptions['redirectPaths']
   /**
    * Reuses prepared statements. Off by default, because DuckDB 1.5.6 then returns wrong values with
    * ORDER BY.
@@ -312,7 +313,11 @@ export class DuckDBTarget implements Target {
       directory: resolveTargetFolder(this.options),
       copies: resolveCopiesFolder(directory),
     }
-    const binder = new Binder(schema, { files: { kind: 'shared', ...files }, secrets })
+    const binder = new Binder(schema, {
+      files: { kind: 'shared', ...files },
+      secrets,
+      redirectPaths: this.options.redirectPaths,
+    })
     const rules = this.options.containment ?? OWN_PROCESS
     const containment = new Containment(this.reader, rules)
     const scope: OpenScope = {

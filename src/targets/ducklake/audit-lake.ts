@@ -7,17 +7,20 @@ import { quoteIdentifier } from '../../sql/identifiers.js'
 
 const LAKE = '${db:lake}'
 const METADATA = `"__ducklake_metadata_${LAKE}".\${schema}`
+const ATTACHED_LAKES =
+  "SELECT database_name FROM duckdb_databases() WHERE type = 'ducklake' AND starts_with(database_name, '${schema}_')"
 
 interface AuditOptions {
   readonly node: string
-  readonly dataPath: string
+  /** Holds the data files, apart from those that a script keeps in its own folder. */
+  readonly folder: string
   readonly limits: Limits
 }
 
 /** Attaches the scope's lake anew, and reads every table at every snapshot. Throws Interrupted. */
 export async function auditLake(
   session: Session,
-  { node, dataPath, limits }: AuditOptions,
+  { node, folder, limits }: AuditOptions,
 ): Promise<readonly LakeRead[]> {
   const reads: LakeRead[] = []
   const send = async (sql: string): Promise<Outcome> => {
@@ -28,11 +31,14 @@ export async function auditLake(
   const ask = async (question: LakeQuestion): Promise<readonly Row[]> => {
     // Each further read of a node that hangs would take the whole timeout.
     if (reads.at(-1)?.outcome.kind === 'unknown') return []
-    const outcome = await send(buildQuery(question, dataPath))
+    const outcome = await send(buildQuery(question, folder))
     reads.push({ node, question, outcome })
     return outcome.kind === 'rows' ? outcome.rows : []
   }
-  await send(`DETACH DATABASE IF EXISTS ${LAKE}`)
+  // A script chooses its own aliases, and a catalog file can be attached only once.
+  const attached = await send(ATTACHED_LAKES)
+  for (const [alias] of attached.kind === 'rows' ? attached.rows : [])
+    await send(`DETACH DATABASE ${alias}`)
   const outcome = await send(`ATTACH 'ducklake:${LAKE}' AS ${LAKE} (READ_ONLY)`)
   if (!isSuccess(outcome)) return [{ node, question: { about: 'snapshots' }, outcome }]
   const snapshots = await ask({ about: 'snapshots' })
@@ -43,12 +49,12 @@ export async function auditLake(
   return reads
 }
 
-function buildQuery(question: LakeQuestion, dataPath: string): string {
+function buildQuery(question: LakeQuestion, folder: string): string {
   switch (question.about) {
     case 'snapshots':
       return `SELECT snapshot_id, snapshot_time FROM ducklake_snapshots('${LAKE}') ORDER BY 1`
     case 'missing-files':
-      return buildMissingFilesQuery(dataPath)
+      return buildMissingFilesQuery(folder)
     case 'tables':
       return `SELECT schema_name, table_name FROM ${METADATA}.ducklake_table t JOIN ${METADATA}.ducklake_schema s USING (schema_id)
         WHERE ${printIsVisible('t', question.snapshotId)} AND ${printIsVisible('s', question.snapshotId)} ORDER BY ALL`
@@ -60,14 +66,14 @@ function buildQuery(question: LakeQuestion, dataPath: string): string {
 }
 
 /** The names of the client's files contain a UUID, so their folders need not be compared. */
-function buildMissingFilesQuery(dataPath: string): string {
+function buildMissingFilesQuery(folder: string): string {
   const files = ['data', 'delete'].map(
     (kind) =>
       `SELECT path, begin_snapshot, end_snapshot FROM ${METADATA}.ducklake_${kind}_file WHERE path_is_relative`,
   )
   return `SELECT DISTINCT path FROM (${files.join(' UNION ALL ')}) f
     JOIN ${METADATA}.ducklake_snapshot ON ${printIsVisible('f', 'snapshot_id')}
-    WHERE parse_filename(path) NOT IN (SELECT parse_filename(file) FROM glob('${dataPath}**'))`
+    WHERE parse_filename(path) NOT IN (SELECT parse_filename(file) FROM (FROM glob('${folder}/**') UNION ALL FROM glob('\${dir:test}/**')))`
 }
 
 function printIsVisible(alias: string, snapshot: number | string): string {

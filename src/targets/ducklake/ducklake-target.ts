@@ -1,3 +1,4 @@
+import { firstLine } from '../../core/clip.js'
 import { TargetLost } from '../../core/errors.js'
 import type { LakeRead } from '../../core/lake-audit.js'
 import type { NodeControl } from '../../core/node-control.js'
@@ -22,7 +23,7 @@ import {
   buildDropSecrets,
   dropSchema,
   findConnectedNode,
-  formatDataPath,
+  formatLakeFolder,
   type LakeCatalog,
   listCatalogNodes,
   makeSchema,
@@ -65,7 +66,7 @@ export class DuckLakeTarget implements Target {
       catalog: server?.target.facts,
       failsOver:
         !!server && (server.endpoints.length > 1 || !!server.target.facts.topology?.hasEntry),
-      storage: storageControl && shortenRequestsInOutage(storageControl, client),
+      storage: storageControl && shortenRequestsInOutage(storageControl, parts),
       findNode: () => findConnectedNode(catalog),
       audit: (...call) => this.audit(...call),
     }
@@ -86,7 +87,7 @@ export class DuckLakeTarget implements Target {
       await client.reset(scope)
       // Ignore errors: an extension version without this setting has nothing to reset.
       await client.administer(READING_RESET, scope)
-      for (const sql of buildCreateSecrets(catalog, storage))
+      for (const sql of buildCreateSecrets(catalog, formatLakeFolder(storage)))
         await this.administerOrThrow(sql, scope)
       if (storage) await this.createStorageSecret(storage, scope)
     } catch (error) {
@@ -99,11 +100,32 @@ export class DuckLakeTarget implements Target {
     return new LakeSession(await this.parts.client.open(node, scope), this.parts.storage)
   }
 
-  state(
+  async state(
     scope: Scope,
     options?: StateOptions,
   ): Promise<readonly (StateReport | StateUnavailable)[]> {
-    return this.parts.client.state(scope, options)
+    const states = await this.parts.client.state(scope, options)
+    for (const one of states)
+      if (one.kind === 'unavailable') this.parts.storage?.throwIfFailed(one.outcome, scope.schema)
+    return states
+  }
+
+  /** Writes and reads a file through the client, which has its own TLS and HTTP code. Returns the reason if that fails. */
+  async probeStorage(scope: Scope): Promise<string | undefined> {
+    const { client, storage } = this.parts
+    if (!storage) return undefined
+    const file = `'${storage.formatUrl(scope.schema)}/probe.parquet'`
+    await this.createStorageSecret(storage, scope)
+    try {
+      for (const sql of [`COPY (SELECT 1) TO ${file}`, `FROM read_parquet(${file})`]) {
+        const outcome = await client.run(sql)
+        if (outcome.kind === 'error') return firstLine(storage.maskKeys(outcome.message))
+      }
+      return undefined
+    } finally {
+      await storage.remove(scope.schema)
+      await client.run(`DROP SECRET ${nameStorageSecret(scope)}`)
+    }
   }
 
   async clean(scope: Scope): Promise<void> {
@@ -137,10 +159,10 @@ export class DuckLakeTarget implements Target {
       await prepare('SET GLOBAL enable_external_file_cache = false')
       await prepare('RESET GLOBAL enable_external_file_cache')
       for (const [node, alone] of await listCatalogNodes(catalog, scope, options)) {
-        for (const sql of [...buildDropSecrets(catalog), ...buildCreateSecrets(alone, storage)])
+        for (const sql of [...buildDropSecrets(catalog), ...buildCreateSecrets(alone, null)])
           await prepare(sql)
         reads.push(
-          ...(await auditLake(session, { node, dataPath: formatDataPath(storage), limits })),
+          ...(await auditLake(session, { node, folder: formatLakeFolder(storage), limits })),
         )
       }
       return reads
@@ -171,9 +193,13 @@ function nameStorageSecret({ schema }: Scope): string {
 }
 
 /** By default, the client waits two minutes for a silent server, which would be reported as a hang. */
-function shortenRequestsInOutage(control: NodeControl, client: DuckDBTarget): NodeControl {
+function shortenRequestsInOutage(
+  control: NodeControl,
+  { client, storage }: LakeParts,
+): NodeControl {
   return wrapWithOverrides(control, {
     act: async (action, node) => {
+      if (storage) storage.mayFail = action === 'stop-storage'
       const settings =
         action === 'stop-storage'
           ? ['SET GLOBAL http_timeout = 2', 'SET GLOBAL http_retries = 0']

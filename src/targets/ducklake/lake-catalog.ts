@@ -21,15 +21,19 @@ export type LakeCatalog =
 const LAKE_SECRET = '${db:lake}'
 /** The secret that the lake's secret refers to, with the connection settings of the endpoint. */
 const ENDPOINT_SECRET = '${db:endpoint}'
+const LOCAL_FOLDER = '${dir:lake}'
 
 /**
  * Builds the statements that create a scope's secrets. Only the endpoint secret holds the password,
- * and it stays in memory.
+ * and it stays in memory. If `folder` is null, an existing lake keeps its data path.
  */
-export function buildCreateSecrets(catalog: LakeCatalog, storage?: LakeStorage): readonly string[] {
+export function buildCreateSecrets(
+  catalog: LakeCatalog,
+  folder: string | null = LOCAL_FOLDER,
+): readonly string[] {
   const place = [
     "METADATA_SCHEMA '${schema}'",
-    `DATA_PATH '${formatDataPath(storage)}'`,
+    ...(folder ? [`DATA_PATH '${folder}/data/'`] : []),
     ...(catalog.kind === 'file'
       ? ["METADATA_PATH '${dir:lake}/catalog.ducklake'"]
       : [
@@ -42,8 +46,8 @@ export function buildCreateSecrets(catalog: LakeCatalog, storage?: LakeStorage):
   return [buildEndpointSecret(catalog.endpoints), lake]
 }
 
-export function formatDataPath(storage: LakeStorage | undefined): string {
-  return `${storage?.formatUrl('${schema}') ?? '${dir:lake}'}/data/`
+export function formatLakeFolder(storage: LakeStorage | undefined): string {
+  return storage?.formatUrl('${schema}') ?? LOCAL_FOLDER
 }
 
 /** Waits until the nodes have caught up, and returns the catalog as each one alone serves it. The node that took the writes is first. */

@@ -16,7 +16,9 @@ export class LakeSession implements Session {
 
   async send(statement: Statement, limits: Limits): Promise<Reply> {
     const reply = await this.session.send(statement, limits)
-    return { ...reply, outcomes: reply.outcomes.map((one) => normalizeOutcome(one, this.storage)) }
+    const outcomes = reply.outcomes.map((one) => normalizeOutcome(one, this.storage))
+    for (const one of outcomes) this.storage?.throwIfFailed(one)
+    return { ...reply, outcomes }
   }
 
   cancel(): Promise<void> {
@@ -35,10 +37,7 @@ function normalizeOutcome(outcome: Outcome, storage: LakeStorage | undefined): O
       message: moveCauseFirst(storage?.maskKeys(outcome.message) ?? outcome.message),
     }
   if (outcome.kind !== 'rows' || !storage) return outcome
-  const url = storage.formatUrl('${schema}')
-  const rows = outcome.rows.map((row) =>
-    row.map((cell) => cell?.replaceAll(url, '${dir:lake}') ?? null),
-  )
+  const rows = outcome.rows.map((row) => row.map((cell) => cell && storage.restorePaths(cell)))
   return { ...outcome, rows }
 }
 

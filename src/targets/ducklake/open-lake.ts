@@ -33,7 +33,8 @@ export async function openLakeTarget(
   }
   const reachesEndpoint = catalog.kind === 'endpoint'
   const remoteFolders = storage && [storage.formatUrl('')]
-  const how = { settings, extensions, module, reachesEndpoint, remoteFolders }
+  const redirectPaths = storage && ((sql: string) => storage.redirectPaths(sql))
+  const how = { redirectPaths, settings, extensions, module, reachesEndpoint, remoteFolders }
   const client = await openDuckDBTarget({ ...others, ...how }).catch((error: Error) => {
     throw new LakeUnavailable('loaded', error.message)
   })

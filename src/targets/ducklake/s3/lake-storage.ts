@@ -1,5 +1,8 @@
 import pLimit from 'p-limit'
-import { assert } from '../../../core/errors.js'
+import { firstLine } from '../../../core/clip.js'
+import { assert, TargetLost } from '../../../core/errors.js'
+import { STORAGE_ERROR } from '../../../core/lake-audit.js'
+import { isInternalError, type Outcome } from '../../../core/outcome.js'
 import { maskEchoedSecret } from '../../../core/secret.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { OWN_PREFIX } from '../../own-names.js'
@@ -9,8 +12,15 @@ const CONCURRENT_DELETES_MAX = 8
 /** Some servers store small objects with their metadata, and accept them while their data nodes are down. */
 const PROBE_BODY = 'goldeneye'.repeat(1000)
 
+/** The catalog says which files exist and how long they are, so it may be to blame for these. */
+const WRONG_FILE = /\b(?:HTTP|code|error:) (?:404|416)\b|: (?:404|416) \(|NoSuchKey/i
+/** The data folders of imported scripts, which are the same on every side. */
+const SCRIPT_DATA = /\$\{dir:test\}(?=\/data_\d+\/)/g
+
 /** The user's S3 prefix. Each scope keeps its data files in a sub-prefix with the scope's name. */
 export class LakeStorage {
+  /** Set during an injected outage. */
+  mayFail = false
   /** The sub-prefixes that could not be removed so far. */
   private readonly unremoved = new Set<string>()
   /** A write that timed out may still complete after its sub-prefix was removed. */
@@ -25,12 +35,13 @@ export class LakeStorage {
 
   /** DuckDB settings that keep the client from using stored credentials or a default endpoint. */
   get clientSettings(): Readonly<Record<string, string>> {
-    const { endpoint, urlStyle } = this.client.settings
+    const { endpoint, urlStyle, ca } = this.client.settings
     return {
       allow_persistent_secrets: 'false',
       s3_endpoint: endpoint.host,
       s3_url_style: urlStyle,
       s3_use_ssl: String(endpoint.protocol === 'https:'),
+      ...(ca && { ca_cert_file: ca.file, enable_server_cert_verification: 'true' }),
     }
   }
 
@@ -53,6 +64,27 @@ export class LakeStorage {
       SCOPE: `${this.formatUrl(name)}/`,
     }).map(([option, value]) => `${option} ${quoteString(value)}`)
     return `TYPE s3, PROVIDER config, USE_SSL ${endpoint.protocol === 'https:'}, ${options.join(', ')}`
+  }
+
+  /** Moves the data folders of a script to the scope's sub-prefix. */
+  redirectPaths(sql: string): string {
+    return sql.replaceAll(SCRIPT_DATA, this.formatUrl('${schema}'))
+  }
+
+  /** Shows the scope's URLs as the folders of a side without this storage. */
+  restorePaths(text: string): string {
+    const url = this.formatUrl('${schema}')
+    return text.replaceAll(`${url}/data_`, '${dir:test}/data_').replaceAll(url, '${dir:lake}')
+  }
+
+  /** Throws TargetLost if the storage failed outside a fault, because that says nothing about the catalog server. */
+  throwIfFailed(outcome: Outcome | undefined, scope = '${schema}'): void {
+    if (this.mayFail || outcome?.kind !== 'error' || isInternalError(outcome)) return
+    const { message } = outcome
+    // A path outside the scope, for which the client has no keys, can only come from the catalog.
+    const isOwnPath = message.includes(`${scope}/`) || message.includes(`${scope}%2F`)
+    if (isOwnPath && STORAGE_ERROR.test(message) && !WRONG_FILE.test(message))
+      throw new TargetLost('the lake storage', firstLine(this.maskKeys(message)))
   }
 
   maskKeys(message: string): string {

@@ -1,4 +1,6 @@
 import { parseXml, XmlElement } from '@rgrove/parse-xml'
+import { pollUntil } from '../../postgres-protocol/poll.js'
+import { sendHttpRequest } from './http-request.js'
 import { encodeUrlPart, type S3Keys, type S3Request, signRequest } from './signature.js'
 
 export interface S3Settings extends S3Keys {
@@ -7,9 +9,13 @@ export interface S3Settings extends S3Keys {
   /** Empty, or ends with a slash. */
   readonly prefix: string
   readonly urlStyle: 'path' | 'vhost'
+  /** The certificates to trust instead of the system's: an absolute path, and its contents. */
+  readonly ca?: { readonly file: string; readonly pem: string }
 }
 
-const REQUEST_MS_MAX = 30_000
+/** S3 asks its clients to repeat a request after these, such as 503 SlowDown. */
+const RETRIED_STATUSES = [429, 500, 502, 503, 504]
+const RETRY_WAITS_MS = [100, 200, 400, 800, 1600]
 
 /** The requests that goldeneye itself sends. Keys are relative to the configured prefix. Every method throws on failure. */
 export class S3Client {
@@ -55,23 +61,21 @@ export class S3Client {
   }
 
   private async send(request: S3Request): Promise<string> {
-    const { method, url, body } = request
-    const response = await fetch(url, {
-      method,
-      body,
-      headers: signRequest(request, this.settings, this.nowMs()),
-      // Only the configured endpoint may receive a signed request.
-      redirect: 'manual',
-      signal: AbortSignal.timeout(REQUEST_MS_MAX),
-    }).catch((error: Error) => {
-      const { code, message } = (error.cause ?? {}) as NodeJS.ErrnoException
-      throw new Error(`${method} got no response (${code ?? message ?? error.name})`)
-    })
-    const text = await response.text()
-    if (response.ok || (method === 'DELETE' && response.status === 404)) return text
+    const { method } = request
+    const { settings, nowMs } = this
+    const { status, body: text } = await pollUntil(
+      () =>
+        sendHttpRequest(request, {
+          headers: signRequest(request, settings, nowMs()),
+          ca: settings.ca?.pem,
+        }),
+      (response) => !RETRIED_STATUSES.includes(response.status),
+      RETRY_WAITS_MS,
+    )
+    if (status < 300 || (method === 'DELETE' && status === 404)) return text
     // The rest of an error document may quote the keys.
     const code = /<Code>(\w{1,64})<\/Code>/.exec(text)?.[1]
-    throw new Error(`${method} returned HTTP ${response.status}${code ? ` (${code})` : ''}`)
+    throw new Error(`${method} returned HTTP ${status}${code ? ` (${code})` : ''}`)
   }
 }
 
