@@ -59,6 +59,8 @@ export interface Scope {
   readonly turn?: number
   /** Set if the plan has concurrent clients. */
   readonly hasClients?: boolean
+  /** Makes those clients wait for earlier commits, even on a node that has not been seen to lag. */
+  readonly clientsWait?: boolean
   /** Set while opening a session that uses the target's second login. */
   readonly tenant?: 2
 }

@@ -74,3 +74,9 @@ export function rotatesCases(topology: Topology | undefined): boolean {
   if (tables === 'local') return true
   return writes === 'all' ? reads !== 'linearizable' : writes !== 'leader' && writes.length > 1
 }
+
+/** Whether a session could miss a write that was acknowledged at the same address, although the server is correct. */
+export function needsBarrier({ tables, writes, reads, hasEntry }: Topology): boolean {
+  if (tables === 'local' || reads === 'linearizable') return false
+  return hasEntry === true || (reads === 'eventual' && writes !== 'leader')
+}

@@ -62,3 +62,32 @@ test('an entry URL before a lagging follower gets a hint, and passes once its no
   Object.assign(options, { rewrite: undefined, lagMs: 200, groupLeader })
   await project.replay(SCRIPT, 0)
 })
+
+const BURST = `-- goldeneye case 1
+-- @via 0
+-- @session s1
+-- @session r1
+-- @session home
+CREATE TABLE keyed (k BIGINT PRIMARY KEY, v INT NOT NULL); CREATE TABLE plain (k BIGINT, v INT NOT NULL);
+CREATE TABLE counters AS SELECT k::INT AS k, 0 AS n FROM range(4) r(k);
+-- @client s1 burst-writer {"number":2,"seed":1332977349,"writes":25,"keys":true,"returning":true}
+-- @close home
+-- @client r1 burst-reader {"readers":1}
+`
+
+test('the stale reads of concurrent clients count only if they recur with waiting', async () => {
+  const staleScopes = new Set<string>()
+  let staleScopesMax = 1
+  const { hosts } = await useAsyncCluster({
+    rewrite: (sql) => {
+      const [, scope] = /^SELECT count.* AS total FROM "?(goldeneye\w+)\S+ WHERE /.exec(sql) ?? []
+      if (scope && staleScopes.size < staleScopesMax) staleScopes.add(scope)
+      return staleScopes.has(scope ?? '') ? `${sql} AND false` : sql
+    },
+  })
+  const { replay } = createProject(toUrl(hosts), { cluster: GENEROUS })
+  expect(await replay(BURST, 0)).not.toContain('own writes')
+  expect(staleScopes.size).toBe(1)
+  staleScopesMax = Infinity
+  expect(await replay(BURST, 1, UNREDUCED)).toContain('does not see its own writes')
+})

@@ -122,7 +122,13 @@ function decideReplayExtent(attempt: Attempt, hasWon: boolean): ReplayExtent {
   if (hasWon) return 'wholly'
   if (attempt.statements.some(isUnanswered)) return { not: 'transactions with a missing response' }
   if (!attempt.write) return 'wholly'
+  if (attempt.statements.some(isRejected)) return 'its reads'
   return attempt.end === 'failed' && !hasLostConflict(attempt) ? 'wholly' : 'its reads'
+}
+
+/** A cluster may reject any statement of a transaction, which must then have no effect. */
+function isRejected({ rejection }: ClientStatement): boolean {
+  return rejection === 'transient' || rejection === 'declared'
 }
 
 function isUnanswered({ outcomes }: ClientStatement): boolean {
@@ -148,7 +154,9 @@ function buildTransactionSteps(
   hasWon: boolean,
 ): SerialStep[] {
   const { session, statements, readCount, endedNs, position = 0 } = attempt
-  const sent = how === 'wholly' ? statements.filter(isSaid) : statements.slice(0, readCount)
+  const replayed = how === 'wholly' ? statements.filter(isSaid) : statements.slice(0, readCount)
+  const rejectedAt = hasWon ? -1 : replayed.findIndex(isRejected)
+  const sent = rejectedAt < 0 ? replayed : replayed.slice(0, rejectedAt)
   // A failed COMMIT is not replayed, because it must not succeed on the reference.
   function isSaid(one: ClientStatement): boolean {
     return hasWon || attempt.write === undefined || !isCommit(one)

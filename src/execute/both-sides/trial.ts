@@ -2,6 +2,7 @@ import { findNondeterministicResults } from '../../compare/unrepeated.js'
 import type { Evidence, History } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
 import { isFatalMismatch } from '../../core/severity.js'
+import { needsBarrier } from '../../core/topology.js'
 import {
   buildInconclusive,
   type Mismatch,
@@ -59,11 +60,13 @@ export async function tryPlan(
   const plan = pinToNode(given, sides.subject)
   const { asReference, asSubject } = describeBothSides(sides, oracles, settings)
   if (plan.clients) {
-    const ran = await executeOnTarget(plan, sides.subject, asSubject)
-    const on = { target: sides.reference, asReference }
-    const { evidence, lost } = await buildConcurrentEvidence(plan, ran, on)
-    const trial = judgeWithOracles(evidence, sides, oracles)
-    return lost.length > 0 ? { ...trial, lost } : trial
+    const trial = await tryClients(plan, sides, { asReference, asSubject })
+    if (!showsOnlyLag(trial)) return trial
+    const again = { scope: { ...settings.nextScope(), clientsWait: true }, watch: undefined }
+    return tryClients(plan, sides, {
+      asReference: { ...asReference, ...again },
+      asSubject: { ...asSubject, ...again },
+    })
   }
   const [reference, subject] = await executeOnBoth(plan, sides, { asReference, asSubject })
   if (hasCrashed(reference)) return judgeWithOracles({ plan, reference, subject }, sides, oracles)
@@ -98,6 +101,26 @@ export async function tryPlan(
     if (showsDamage(earlier) && !showsDamage(trial)) return earlier
   }
   return commits.length > 0 ? { ...trial, commits } : trial
+}
+
+async function tryClients(
+  plan: Plan,
+  sides: Sides,
+  { asReference, asSubject }: BothSides,
+): Promise<Trial> {
+  const ran = await executeOnTarget(plan, sides.subject, asSubject)
+  const on = { target: sides.reference, asReference }
+  const { evidence, lost } = await buildConcurrentEvidence(plan, ran, on)
+  const trial = judgeWithOracles(evidence, sides, asSubject.oracles)
+  return lost.length > 0 ? { ...trial, lost } : trial
+}
+
+/** A node may lag only under load. With eventual reads, a stale read counts only if the client had waited. */
+function showsOnlyLag({ evidence: { subject, faults }, verdicts }: Trial): boolean {
+  const { topology } = subject.target
+  if (faults || !topology || topology.hasEntry || !needsBarrier(topology)) return false
+  const all = verdicts.flatMap(({ verdict }) => mismatchesIn(verdict))
+  return all.length > 0 && all.every(({ mismatch }) => mismatch === 'stale-read')
 }
 
 /** A rerun after a retryable error must hide neither a rejected write that had an effect, nor a crash. */

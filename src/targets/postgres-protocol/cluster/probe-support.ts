@@ -1,11 +1,11 @@
 import { isSuccess } from '../../../core/outcome.js'
 import type { Profile } from '../../../core/profile.js'
-import type { Topology } from '../../../core/topology.js'
+import { needsBarrier, type Topology } from '../../../core/topology.js'
 import type { PgNode } from '../pg-node.js'
 import type { PgSessionHost } from '../pg-session.js'
 import { ObjectBarrier } from './barrier/object-barrier.js'
 import { ObjectReader } from './barrier/object-reader.js'
-import { needsBarrier, SessionBarrier } from './barrier/write-barrier.js'
+import { SessionBarrier } from './barrier/write-barrier.js'
 import { CaseTransactions, SessionRetries } from './retry/session-retries.js'
 import { WaitLimit } from './wait-limit.js'
 

@@ -1,4 +1,5 @@
 import type { Scope } from '../../../core/target.js'
+import { needsBarrier } from '../../../core/topology.js'
 import type { ClusterNodes } from '../cluster-nodes.js'
 import { hasObjectHooks, ObjectHooks } from '../hooks/object-hooks.js'
 import type { PgNode } from '../pg-node.js'
@@ -6,7 +7,7 @@ import type { OpenedOptions } from '../pg-target-options.js'
 import { MarkerBarrier } from './barrier/marker-barrier.js'
 import { ObjectBarrier, type ObjectBarrierOptions } from './barrier/object-barrier.js'
 import { ObjectReader } from './barrier/object-reader.js'
-import { needsBarrier, SessionBarrier } from './barrier/write-barrier.js'
+import { SessionBarrier } from './barrier/write-barrier.js'
 import { EVERYTHING } from './barrier/written-objects.js'
 import { WaitLimit } from './wait-limit.js'
 
@@ -69,11 +70,14 @@ export class ReplicationSupport {
   }
 
   /** A session that is not on the case's home must expect stale reads. */
-  createSessionBarrier({ schema, hasClients }: Scope, node: PgNode): SessionBarrier | undefined {
+  createSessionBarrier(
+    { schema, hasClients, clientsWait }: Scope,
+    node: PgNode,
+  ): SessionBarrier | undefined {
     const { home, barrier } = this.barriers.get(schema) ?? {}
     const hasEntry = this.options.layout.topology?.hasEntry
     const own = node === home ? barrier : this.markers.get(node)
-    return own && new SessionBarrier(own, { hasEntry, hasClients })
+    return own && new SessionBarrier(own, { hasClients, clientsWait: clientsWait || hasEntry })
   }
 
   /** Returns a case's home once it shows every write that it has acknowledged. */

@@ -40,6 +40,12 @@ test('the serial replay matches a correct database under any interleaving', () =
     { numRuns: 150 },
   ))
 
+test('a cluster may reject any COMMIT with a retryable error, unless it stores it', () => {
+  const run = { seed: 1, writers: 2, commits: 4 }
+  expect(judge({ ...run, faults: { elects: true } }).kind).toBe('agree')
+  expect(judge({ ...run, faults: { elects: true, denies: true } }).kind).toBe('mismatch')
+})
+
 describe('catches each fault that takes effect', () => {
   test.each<[fault: keyof Faults, kinds: readonly string[]]>([
     ['loses', ['lost-commit', 'double-commit']],

@@ -28,6 +28,8 @@ export interface Faults {
   readonly isSilent?: boolean
   /** A read gets no response, because the connection breaks. */
   readonly breaks?: boolean
+  /** A read-only COMMIT meets an election, and every failed COMMIT has a retryable error. */
+  readonly elects?: boolean
 }
 
 interface Transaction {
@@ -86,7 +88,7 @@ class Toy {
   }
 
   private commit(session: string, { write }: Transaction): Reply {
-    if (!write) return this.end(session, done('COMMIT'))
+    if (!write) return this.end(session, this.faults.elects ? error('transaction') : done('COMMIT'))
     if (!this.isFree(write)) return this.end(session, error('transaction'))
     this.commits += 1
     const isOdd = this.commits % 4 === 3
@@ -106,7 +108,8 @@ class Toy {
 
   private end(session: string, outcome: Outcome): Reply {
     this.open.delete(session)
-    return { outcomes: [outcome], status: 'I' }
+    const isRejected = this.faults.elects && outcome.kind === 'error'
+    return { outcomes: [outcome], status: 'I', ...(isRejected && { rejection: 'transient' }) }
   }
 }
 

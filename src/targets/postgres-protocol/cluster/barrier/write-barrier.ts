@@ -1,16 +1,9 @@
 import { isSuccess, type Reply, readLeniently } from '../../../../core/outcome.js'
-import type { Limits } from '../../../../core/target.js'
-import type { Topology } from '../../../../core/topology.js'
+import type { Limits, Scope } from '../../../../core/target.js'
 import { splitStatements } from '../../../../sql/split.js'
 import { isDml } from '../../../../sql/statement-classes.js'
 import { hasTransactionKeyword, statementKind } from '../../../../sql/statement-kind.js'
 import { EVERYTHING, listWrittenObjects, type WrittenObject } from './written-objects.js'
-
-/** Whether a session could miss a write that was acknowledged at the same address, although the server is correct. */
-export function needsBarrier({ tables, writes, reads, hasEntry }: Topology): boolean {
-  if (tables === 'local' || reads === 'linearizable') return false
-  return hasEntry === true || (reads === 'eventual' && writes !== 'leader')
-}
 
 /** Makes the writes that an address has acknowledged visible to its next statement. */
 export interface WriteBarrier {
@@ -39,7 +32,7 @@ export class SessionBarrier {
 
   constructor(
     private readonly barrier: WriteBarrier,
-    private readonly options: { readonly hasEntry?: boolean; readonly hasClients?: boolean } = {},
+    private readonly options: Pick<Scope, 'hasClients' | 'clientsWait'> = {},
   ) {}
 
   /** Sends a statement once the earlier commits are visible. */
@@ -49,7 +42,7 @@ export class SessionBarrier {
   ): Promise<Reply> {
     const { barrier, options } = this
     // Waiting slows concurrent clients down, which can hide races.
-    const waits = !isConcurrent || options.hasEntry || barrier.hasLagged
+    const waits = !isConcurrent || options.clientsWait || barrier.hasLagged
     if (waits) await barrier.wait()
     if (!mayWrite) return send()
     const own = waits ? listWrittenObjects(sql) : [EVERYTHING]
