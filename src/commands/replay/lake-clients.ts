@@ -2,7 +2,7 @@ import { needsLakeClient } from '../../cases/import/duckdb/lake-script.js'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import {
-  addLakeClientsWithControl,
+  addLakeClients,
   explainMissingClients,
   removeLakeClients,
 } from '../../runner/open-targets/lake-run.js'
@@ -33,7 +33,7 @@ export async function executeWithLakeClients(
     )
   let clients: ReplaySettings
   try {
-    clients = resolveReplaySettings(addLakeClientsWithControl(settings.flags))
+    clients = resolveReplaySettings(addLakeClients(settings.flags))
   } catch (error) {
     return runWithoutClients(explainMissingClients(error))
   }

@@ -33,22 +33,16 @@ export function addLakeClients<T extends TargetFlags>(flags: T): T {
   }
 }
 
-/** Like `addLakeClientsWithControl`, with the client that `--ducklake-version` selects. */
+/**
+ * Like `addLakeClients`, but a catalog server is compared with real PostgreSQL by default, if that is installed. The client has separate
+ * code for PostgreSQL catalogs, and only such a reference shows that a bug in this code is not the server's.
+ */
 export function addLakeClientsForRun<T extends TargetFlags & SearchFlags>(flags: T): T {
   const config = loadConfig(flags.config ?? getConfigPathFromEnv())
   const version = parseDuckLakeVersion(flags.ducklakeVersion)
   const given = resolveSetting(flags.extensionDir, 'extension-dir', config.extensionDir)
   const client = version && { extensionDir: selectLakeClient(version, given) }
-  return { ...addLakeClientsWithControl(flags), ...client }
-}
-
-/**
- * Like `addLakeClients`, but a catalog server is compared with real PostgreSQL by default, if that is installed. The client has separate
- * code for PostgreSQL catalogs, and only such a reference shows that a bug in this code is not the server's.
- */
-export function addLakeClientsWithControl<T extends TargetFlags>(flags: T): T {
-  const config = loadConfig(flags.config ?? getConfigPathFromEnv())
-  const wrapped = addLakeClients(flags)
+  const wrapped = { ...addLakeClients(flags), ...client }
   const isNamed = resolveSetting(flags.reference, 'reference', config.reference) !== undefined
   if (isNamed || !extractLakeCatalogTarget(wrapped.subject ?? '')) return wrapped
   const directory = resolveSetting(flags.postgresDir, 'postgres-dir')

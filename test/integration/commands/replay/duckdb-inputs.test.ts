@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { GivenFlags } from '../../../../src/cli/definitions/flags.js'
 import { type Lab, startLab } from '../../../../src/lab/lab.js'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
-import { findPostgres } from '../../../../src/targets/postgres-server/binaries.js'
 import { createTemporaryFolder } from '../../../../src/targets/processes/managed-folder.js'
 import { findExtensions } from '../../../ducklake-client/extensions.js'
 import { dbtLine, writeFolder } from '../../../unit/cases/import/inputs.js'
@@ -238,28 +237,6 @@ describe('a script that attaches a lake', () => {
     })
     expect(run.exitCode).toBe(1)
   })
-
-  const hasPostgres =
-    findPostgres({ directory: undefined, path: process.env.PATH }).kind === 'found'
-  test.skipIf('missing' in extensions || !hasPostgres)(
-    'does not blame the server for a bug of the client',
-    async () => {
-      const script = [
-        ...LAKE.slice(0, 2),
-        'CREATE TABLE visits (detail STRUCT(seen TIMESTAMP, door VARCHAR))',
-        "INSERT INTO visits VALUES ({'seen': TIMESTAMP '2024-05-06 07:08:09', 'door': 'east'})",
-        'SELECT detail FROM visits',
-      ]
-      const extensionDir = 'folder' in extensions ? extensions.folder : ''
-      const run = await replay(script, {
-        subject: 'lab:nodes=1',
-        extensionDir,
-        timeout: '5m',
-        reduceBudget: '0',
-      })
-      expect(run).toMatchObject({ exitCode: 3, findings: [{ blame: 'upstream' }] })
-    },
-  )
 
   test('is inconclusive without the extension', async () => {
     const run = await replay(LAKE, { extensionDir: writeFolder({}) })
