@@ -70,7 +70,8 @@ test('reports a wrong candidate once, without application data', async () => {
   expect(stdout).toContain('1 finding after 1 case')
   expect(stdout).toContain('occurs in 7 application statements')
   expect(stdout).toMatch(/confirmed 2\/2/)
-  expect(stdout).not.toContain('5.5')
+  // The price must not appear, but a duration of 5.5 s may.
+  expect(stdout).not.toMatch(/5\.5(?! s\b)/)
   expect(code).toBe(1)
 })
 
