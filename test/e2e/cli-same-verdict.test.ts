@@ -309,6 +309,26 @@ describe('a server that goes down between cases', () => {
     expect(output).toContain('went down after the last case')
   })
 
+  test('is not excused by the known crash of an earlier case', async () => {
+    const place = createProject({ '0.sql': 'SELECT 12345 AS n;', 'a.sql': TRANSFER })
+    const closeSession: Rewrite = (sql, crash) => {
+      if (sql.includes('SELECT 12345')) crash.closeSession()
+      return sql
+    }
+    const relay = await startRelay(closeSession)
+    const replay = ['replay', 'files/0.sql', 'files/a.sql', '--reduce-budget', '0', ...relay.flags]
+    const [id = ''] = /GE-\w+/.exec(await expectExit(place, replay, 1)) ?? []
+    await expectExit(
+      place,
+      ['known', 'add', id, '--issue', 'https://example.org/1', '--reason', 'closes'],
+      0,
+    )
+    await expectExit(place, replay, 0)
+    const goDown = crashInCleanup('stopListening')
+    relay.rewrite = (sql, crash) => goDown(closeSession(sql, crash), crash)
+    expect(await expectExit(place, replay, 3)).toContain('went down after the last case')
+  })
+
   test('fails check if it stays down after the last case, although a closed connection was recorded', async () => {
     const place = createProject(files)
     const relay = await startRelay(crashInCleanup('restart'))

@@ -65,8 +65,8 @@ export interface RunRecord {
   within(text: string): void
   readonly withholding?: Redactor
   readonly folder: string
-  /** Summarizes the events so far. */
-  summarize(): RunSummary
+  /** The events so far. */
+  readonly events: readonly RunEvent[]
   /** Ends the event log and writes the reports. */
   finish(ending: StopReason | Extract<RunEnd, { kind: 'lost' }>): RunOutcome
 }
@@ -117,7 +117,7 @@ export function openRecord(
     withholding,
     within: (text) => observer?.onProgress(text),
     folder: log.folder,
-    summarize: () => summarizeRun(events),
+    events,
     finish: (ending) => {
       // The first call failed to write the reports and already threw.
       if (isFinished) return { exitCode: EXIT.inconclusive }
