@@ -99,6 +99,7 @@ export async function tryPlan(
       oracles,
     )
     if (showsDamage(earlier) && !showsDamage(trial)) return earlier
+    if (failsBeforeRejection(earlier) && !findFirstMismatch(trial)) return earlier
   }
   return commits.length > 0 ? { ...trial, commits } : trial
 }
@@ -128,6 +129,16 @@ function showsDamage({ verdicts }: Trial): boolean {
   return verdicts
     .flatMap(({ verdict }) => mismatchesIn(verdict))
     .some((one) => one.mismatch === 'state' || one.mismatch === 'nodes' || isFatalMismatch(one))
+}
+
+/** A rejection cannot explain a wrong result that came before it. */
+function failsBeforeRejection({ evidence, verdicts }: Trial): boolean {
+  const rejectedAt = evidence.subject.records.findIndex(
+    ({ rejection }) => rejection === 'transient',
+  )
+  return verdicts
+    .flatMap(({ verdict }) => mismatchesIn(verdict))
+    .some(({ stepIndex = Infinity }) => stepIndex < rejectedAt)
 }
 
 /** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan or to supply follow-up checks. */
