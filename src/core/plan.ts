@@ -8,6 +8,7 @@ import { type Statement, statement } from './statement.js'
  * - `follower`: any other node, or the leader if followers are read-only.
  * - `reader`: a follower even if it is read-only, because the session never writes.
  * - `writer`: for a concurrent client that tolerates stale reads, each node that accepts writes in turn.
+ *   Detecting a conflict between writes needs no fresh reads.
  * - A number: the endpoint with this zero-based index.
  */
 export type NodeChoice = 'leader' | 'follower' | 'reader' | 'writer' | 'any' | number

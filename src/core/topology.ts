@@ -10,7 +10,10 @@ import { type Failure, isInternalError, type Reply } from './outcome.js'
  */
 export const READ_CONSISTENCIES = ['eventual', 'local', 'linearizable'] as const
 
-/** The writes that every node applies in the order of their commits: those of one table, or all. */
+/**
+ * The writes that every node applies in the order of their commits: those of one table, as with one
+ * Raft group per table, or all.
+ */
 export const WRITE_ORDERS = ['per-table', 'total'] as const
 
 export const DEFAULT_MAX_LAG_MS = 5_000
