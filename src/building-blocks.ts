@@ -152,6 +152,27 @@ export { determinedBy } from './compare/determined/determine.js'
 export type { Determined } from './compare/determined/determined.js'
 export { hasOneRow } from './compare/determined/one-row.js'
 export { volatileCall } from './compare/determined/volatile.js'
+export { applyDdl, isReferenced } from './compare/introspection/apply-ddl.js'
+export {
+  CONNECTION_QUERIES,
+  CONNECTION_SETTINGS,
+} from './compare/introspection/connection-lookups.js'
+export {
+  FILTERED_DDL,
+  FILTERED_TABLE,
+  INFORMATION_SCHEMA_FILTERS,
+  PG_CATALOG_FILTERS,
+} from './compare/introspection/filter-lookups.js'
+export type { LookupGroup } from './compare/introspection/lookup.js'
+export { compareItems, type Problem, readText } from './compare/introspection/problem.js'
+export {
+  type DeclaredColumn,
+  EMPTY_TABLE,
+  type ForeignKey,
+  type Index,
+  type Relation,
+  type Relations,
+} from './compare/introspection/relations.js'
 export { findLostTransactions, listWrites } from './compare/lost-transactions.js'
 export { hasLaggingWriters, mayLeaderBeOld } from './compare/old-leader.js'
 export { hasOneSidedEffect, isSkippedSetting } from './compare/one-sided-effect.js'

@@ -126,6 +126,43 @@ test('workloads and oracles import only the public building blocks', () => {
   expect(peeking.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
 })
 
+/** The optional commands. The commands of one group share code. */
+const OPTIONAL_COMMANDS = [['shadow', 'record'], ['probe'], ['gate'], ['upgrade', 'bisect']]
+
+test.each(OPTIONAL_COMMANDS.map((names) => names.map((name) => `src/commands/${name}/`)))(
+  'only the command line imports %s',
+  (...folders) => {
+    const isInside = (path: string) => folders.some((folder) => path.startsWith(folder))
+    const incoming = all.filter(({ file, to }) => isInside(to) && !isInside(file))
+    expect(incoming).not.toEqual([])
+    const stray = incoming.filter(({ file }) => !file.startsWith('src/cli/'))
+    expect(stray.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
+  },
+)
+
+/** Imports that the layers would allow, but that tie unrelated parts together. */
+const FORBIDDEN_IMPORTS: readonly (readonly [rule: string, from: RegExp, to: RegExp])[] = [
+  ['workloads import no oracle', /^workloads\//, /^oracles\//],
+  ['oracles import no workload', /^oracles\//, /^workloads\//],
+  [
+    'in triage, only the loader of known differences imports the importers',
+    /^src\/triage\/(?!accepted\/load\.ts)/,
+    /^src\/(?:cases\/import\/|triage\/accepted\/load\.js)/,
+  ],
+  [
+    'the registry only lists workloads and oracles',
+    /^src\/runner\/registry\.ts/,
+    /^src\/(?!core\/|config\/find-config\.js)/,
+  ],
+]
+
+test.each(FORBIDDEN_IMPORTS)('%s', (_, importer, imported) => {
+  const own = all.filter(({ file }) => importer.test(file))
+  expect(own).not.toEqual([])
+  const stray = own.filter(({ to }) => imported.test(to))
+  expect(stray.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
+})
+
 test.each(Object.entries(RESTRICTED_PACKAGES))(
   '%s is imported only by the allowed folders',
   (name, folders) => {

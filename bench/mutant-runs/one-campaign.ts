@@ -7,8 +7,9 @@ import type { EventBody } from '../../src/report/events.js'
 import { runCampaign } from '../../src/runner/campaign.js'
 import { createFixedWorkers } from '../../src/runner/loop/workers.js'
 import type { OpenedSides } from '../../src/runner/open-targets/sides.js'
-import { PROGRAMS, WORKLOADS } from '../../src/runner/registry.js'
+import { WORKLOADS } from '../../src/runner/registry.js'
 import { createCapabilityChecker } from '../../src/runner/requirements.js'
+import { PROGRAMS } from '../../test/mutants/programs.js'
 import { INVESTIGATION } from '../sides.js'
 
 /** Maximum steps of a generated plan, as in `goldeneye run`. */

@@ -1,9 +1,10 @@
-import { type Cell, identifierName, significantTokens } from '../../src/building-blocks.js'
-import type { ForeignKey } from './relations.js'
-
-export function readText(cell: Cell | undefined): string {
-  return cell ?? 'NULL'
-}
+import {
+  type Cell,
+  type ForeignKey,
+  identifierName,
+  readText,
+  significantTokens,
+} from '../../src/building-blocks.js'
 
 export function readBoolean(cell: Cell | undefined): boolean {
   return /^(?:t|true|1)$/i.test(cell ?? '')

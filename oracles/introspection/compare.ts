@@ -1,16 +1,13 @@
-import { quoteIdentifier } from '../../src/building-blocks.js'
-import type { DeclaredColumn, ForeignKey, Index, Relation } from './relations.js'
+import {
+  compareItems,
+  type DeclaredColumn,
+  type ForeignKey,
+  type Index,
+  type Problem,
+  quoteIdentifier,
+  type Relation,
+} from '../../src/building-blocks.js'
 import { isSameType } from './type-names.js'
-
-/** A difference between a catalog query's result and the case's DDL. */
-export interface Problem {
-  /** Contains no name from the case, because it is part of the finding's id: `missing column`. */
-  readonly what: string
-  /** The words that follow `what` in the summary, such as the column's name. */
-  readonly about?: string
-  readonly expected: string
-  readonly actual: string
-}
 
 /** A column as a catalog lists it. */
 export interface ListedColumn {
@@ -30,25 +27,6 @@ function formatNames(names: readonly string[]): string {
 
 export function compareValues(what: string, expected: string, actual: string): readonly Problem[] {
   return expected === actual ? [] : [{ what, expected, actual }]
-}
-
-/** Compares two lists in any order. A duplicate counts as unexpected. */
-export function compareItems(
-  noun: string,
-  expected: readonly string[],
-  actual: readonly string[],
-): readonly Problem[] {
-  const missing = expected.find((item) => !actual.includes(item))
-  const extra = actual.find((item, at) => !expected.includes(item) || actual.indexOf(item) < at)
-  if (missing === undefined && extra === undefined) return []
-  const adjective = extra === undefined ? 'missing' : missing === undefined ? 'unexpected' : 'wrong'
-  return [
-    {
-      what: `${adjective} ${noun}`,
-      expected: expected.toSorted().join(', ') || 'none',
-      actual: actual.toSorted().join(', ') || 'none',
-    },
-  ]
 }
 
 export function compareNames(

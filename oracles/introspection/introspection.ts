@@ -1,20 +1,22 @@
 import {
+  applyDdl,
   type CatalogQuery,
   defineOracle,
+  EMPTY_TABLE,
   type Evidence,
   isSuccess,
   type Mismatch,
   type Outcome,
+  type Problem,
   parseCatalogQuery,
+  type Relations,
   type Row,
   STAND_IN,
   statementAt,
   statementsOf,
   verdictOf,
 } from '../../src/building-blocks.js'
-import { applyDdl } from './apply-ddl.js'
-import { formatName, type Problem } from './compare.js'
-import { EMPTY_TABLE, type Relations } from './relations.js'
+import { formatName } from './compare.js'
 import { type Expected, LOOKUP_RULES, RULES } from './rules.js'
 
 export const introspection = defineOracle({

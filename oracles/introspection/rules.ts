@@ -1,5 +1,17 @@
-import { groupBy, type Row } from '../../src/building-blocks.js'
-import { readArray, readBoolean, readForeignKey, readIndexColumns, readText } from './cells.js'
+import {
+  CONNECTION_QUERIES,
+  CONNECTION_SETTINGS,
+  groupBy,
+  INFORMATION_SCHEMA_FILTERS,
+  type Index,
+  PG_CATALOG_FILTERS,
+  type Problem,
+  type Relation,
+  type Relations,
+  type Row,
+  readText,
+} from '../../src/building-blocks.js'
+import { readArray, readBoolean, readForeignKey, readIndexColumns } from './cells.js'
 import {
   compareColumns,
   compareForeignKeys,
@@ -8,11 +20,7 @@ import {
   comparePrimaryKey,
   compareValues,
   type ListedColumn,
-  type Problem,
 } from './compare.js'
-import { CONNECTION_QUERIES, CONNECTION_SETTINGS } from './lookups/connection.js'
-import { INFORMATION_SCHEMA_FILTERS, PG_CATALOG_FILTERS } from './lookups/filters.js'
-import type { Index, Relation, Relations } from './relations.js'
 import { formatTypeOid } from './type-names.js'
 
 /** What the case has created when a query runs. */

@@ -54,13 +54,10 @@ import { types } from '../../workloads/types/types.js'
 import { replicationConcurrent } from '../../workloads/write-bursts/concurrent.js'
 import { writeBursts } from '../../workloads/write-bursts/write-bursts.js'
 import { getCustomWorkloadsAndOracles } from '../config/find-config.js'
-import { clock, nextScope } from '../config/surroundings.js'
 import { UsageError } from '../core/errors.js'
 import { unknownNameError } from '../core/nearest.js'
 import type { Oracle } from '../core/verdict.js'
 import type { Workload } from '../core/workload.js'
-import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
-import type { ClientPrograms } from '../execute/clients.js'
 
 /** Every workload of goldeneye. Only this file knows all workloads and all oracles. */
 export const WORKLOADS: readonly Workload[] = [
@@ -123,8 +120,6 @@ export const ORACLES: readonly Oracle[] = [
   wire,
 ]
 
-export const PROGRAMS: ClientPrograms = collectClientPrograms(WORKLOADS)
-
 /** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */
 export function listAllWorkloads(): readonly Workload[] {
   return concatUniqueNames(WORKLOADS, getCustomWorkloadsAndOracles().workloads, 'workload')
@@ -155,21 +150,6 @@ export function selectOracles(names: readonly string[]): readonly Oracle[] {
     names.includes(state.name) ? [...names, nodeAgreement.name] : names,
     'oracle',
   )
-}
-
-export function buildTrialSettings(timeoutMs: number, signal?: AbortSignal): TrialSettings {
-  return {
-    timeoutMs,
-    signal,
-    nowNs: clock.nowNs,
-    nextScope,
-    programs: collectClientPrograms(listAllWorkloads()),
-  }
-}
-
-function collectClientPrograms(workloads: readonly Workload[]): ClientPrograms {
-  const all = workloads.flatMap((one) => [one, ...(one.atOnce ? [one.atOnce] : [])])
-  return new Map(all.flatMap(({ programs = [] }) => programs.map((one) => [one.name, one])))
 }
 
 function concatUniqueNames<T extends { readonly name: string }>(

@@ -2,8 +2,8 @@ import { clock } from '../config/surroundings.js'
 import type { Oracle } from '../core/verdict.js'
 import { CONFIRMATION_RUNS } from '../triage/confirmation-rule.js'
 import type { Investigation } from '../triage/investigate/investigation.js'
+import { buildTrialSettings } from './build-trial-settings.js'
 import type { OpenedSides } from './open-targets/sides.js'
-import { buildTrialSettings } from './registry.js'
 
 /** The settings for triaging existing cases, without reducing them. */
 export function buildReplayInvestigation(

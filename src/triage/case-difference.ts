@@ -2,7 +2,7 @@ import type { Evidence } from '../core/history.js'
 import { statementAt } from '../core/plan.js'
 import type { Mismatch, Oracle } from '../core/verdict.js'
 import { isRead, statementKind } from '../sql/statement-kind.js'
-import type { KnownCase } from './accepted/load.js'
+import type { KnownCase } from './accepted/known-case.js'
 import type { DifferenceKey } from './identity/difference-key.js'
 
 /** A single mismatch of a trial, with the results that show it. */

@@ -5,8 +5,9 @@ import { describeSkippedFaults, runRequest } from '../../src/commands/run/run-re
 import type { Evidence } from '../../src/core/history.js'
 import { ALL_VOLATILE } from '../../src/core/replicas.js'
 import { findFirstMismatch, judgeWithOracles, tryPlan } from '../../src/execute/both-sides/trial.js'
+import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
 import { buildCaseFinishedEvent } from '../../src/runner/events/case-events.js'
-import { buildTrialSettings, selectOracles } from '../../src/runner/registry.js'
+import { selectOracles } from '../../src/runner/registry.js'
 import { expectExit } from '../e2e/check-project.js'
 import { newPlace } from '../e2e/cli.js'
 

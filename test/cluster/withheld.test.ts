@@ -4,7 +4,8 @@ import { expect, onTestFinished, test } from 'vitest'
 import { openBoth } from '../../bench/sides.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
-import { buildTrialSettings, selectOracles } from '../../src/runner/registry.js'
+import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
+import { selectOracles } from '../../src/runner/registry.js'
 import { createProject, toUrl, useLab } from './project.js'
 
 const parse = (sql: string) => parseCase(sql, 'case').plan

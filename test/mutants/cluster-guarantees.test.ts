@@ -10,8 +10,8 @@ import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { buildCaseFinishedEvent } from '../../src/runner/events/case-events.js'
-import { PROGRAMS } from '../../src/runner/registry.js'
 import { failover, generateSingleFault } from '../../workloads/failover/failover.js'
+import { PROGRAMS } from './programs.js'
 
 const ORACLES = INVESTIGATION.oracles.filter(({ name }) =>
   ['cluster-guarantees', 'acknowledged-writes', 'failover'].includes(name),

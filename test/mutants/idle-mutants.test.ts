@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { openBoth } from '../../bench/sides.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
-import { buildTrialSettings } from '../../src/runner/registry.js'
+import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
 import { createProject, toUrl, useLab } from '../cluster/project.js'
 
 const counter = (step: string) => `CREATE TABLE "pages" ("views" INTEGER);

@@ -11,8 +11,9 @@ import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
-import { PROGRAMS, WORKLOADS } from '../../src/runner/registry.js'
+import { WORKLOADS } from '../../src/runner/registry.js'
 import type { Place } from './places.js'
+import { PROGRAMS } from './programs.js'
 
 const SEED = 1n
 

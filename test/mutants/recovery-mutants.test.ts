@@ -7,8 +7,8 @@ import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
-import { PROGRAMS } from '../../src/runner/registry.js'
 import { failover, generateSingleFault } from '../../workloads/failover/failover.js'
+import { PROGRAMS } from './programs.js'
 
 /** Returns a failover plan that sends many small writes while this fault is injected. */
 function burstWith(fault: string, sides: Sides): Plan {

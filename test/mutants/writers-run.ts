@@ -5,9 +5,10 @@ import { type Trial, tryPlan } from '../../src/execute/both-sides/trial.js'
 import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { planOf } from '../../src/generate/sample.js'
 import { countClientActivity } from '../../src/runner/events/client-counts.js'
-import { ORACLES, PROGRAMS } from '../../src/runner/registry.js'
+import { ORACLES } from '../../src/runner/registry.js'
 import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import { ducklakeWriters } from '../../workloads/ducklake-writers/ducklake-writers.js'
+import { PROGRAMS } from './programs.js'
 import { retryUntilDetected } from './shown-by.js'
 
 const STATEMENT_TIMEOUT_MS = 60_000

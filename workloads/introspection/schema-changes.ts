@@ -1,13 +1,13 @@
-import { applyDdl, isReferenced } from '../../oracles/introspection/apply-ddl.js'
-import type { Relation, Relations } from '../../oracles/introspection/relations.js'
 import {
   type Actor,
+  applyDdl,
   chooseSqlDialect,
   createEmptyTable,
   createFreshName,
   createPlainWorld,
   type Dice,
   drawBlueprint,
+  isReferenced,
   type Language,
   listNames,
   listTables,
@@ -17,6 +17,8 @@ import {
   pickSome,
   planFrom,
   quoteIdentifier,
+  type Relation,
+  type Relations,
   reach,
   runSchemaChange,
   type Script,

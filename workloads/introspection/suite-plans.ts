@@ -1,18 +1,14 @@
 import {
   CONNECTION_QUERIES,
   CONNECTION_SETTINGS,
-} from '../../oracles/introspection/lookups/connection.js'
-import {
+  type Driver,
   FILTERED_DDL,
   FILTERED_TABLE,
-  INFORMATION_SCHEMA_FILTERS,
-  PG_CATALOG_FILTERS,
-} from '../../oracles/introspection/lookups/filters.js'
-import type { LookupGroup } from '../../oracles/introspection/lookups/lookup.js'
-import {
-  type Driver,
   formatStandIn,
+  INFORMATION_SCHEMA_FILTERS,
+  type LookupGroup,
   newScript,
+  PG_CATALOG_FILTERS,
   type Plan,
   planFrom,
   type Statement,

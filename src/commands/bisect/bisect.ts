@@ -20,10 +20,13 @@ import { getDuckDBCacheFolder } from '../../runner/open-targets/duckdb-side.js'
 import { getBundledDuckDBVersion } from '../../runner/open-targets/own-version.js'
 import { listAvailableVersions } from '../../targets/duckdb/other-versions.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import {
+  createChangesSearch,
+  findVersionChanges,
+} from '../replay/version-changes/report-changes.js'
+import { compareVersions } from '../replay/version-changes/silent-changes.js'
 import { loadOnlyCase } from '../shared/inputs/one-case.js'
 import type { InputOptions, RunOptions } from '../shared/options.js'
-import { createChangesSearch, findVersionChanges } from '../upgrade/changes/report-upgrade.js'
-import { compareVersions } from '../upgrade/changes/silent-changes.js'
 
 export interface BisectFlags extends RunOptions, InputOptions {
   readonly from?: string

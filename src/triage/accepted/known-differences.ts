@@ -12,7 +12,7 @@ import { WriteKind } from '../identity/write-kind.js'
 import type { Finding } from '../investigate/finding.js'
 import { suggestDiagnosis } from '../symptoms.js'
 import { coversDifference } from './covers.js'
-import { findAfterStep, type KnownCase } from './load.js'
+import { findAfterStep, type KnownCase } from './known-case.js'
 
 export interface StatementsNotSent {
   readonly known: KnownCase

@@ -3,8 +3,8 @@ import { explainUnmetConditions, type RunProperties } from '../../cases/known-co
 import type { CaseId } from '../../core/plan.js'
 import type { MismatchKind } from '../../core/verdict.js'
 import type { EventBody } from '../../report/events.js'
+import type { KnownCase } from './known-case.js'
 import { KnownDifferences, type StatementsNotSent } from './known-differences.js'
-import type { KnownCase } from './load.js'
 
 /**
  * A folder of known differences, with the run's properties and date, which decide whether each one

@@ -1,21 +1,12 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadCase } from '../../cases/import/load.js'
-import type { Case } from '../../core/case.js'
 import { UsageError } from '../../core/errors.js'
-import type { Known } from '../../core/known.js'
-import { skeleton } from '../../sql/skeleton.js'
+import { findAfterStep, type KnownCase } from './known-case.js'
 
 export const KNOWN_FOLDER = 'corpus/known'
 
 const EXTENSION = '.case.sql'
-
-export interface KnownCase {
-  readonly name: string
-  readonly file: string
-  readonly known: Known
-  readonly case: Case
-}
 
 export async function loadKnown(folder: string): Promise<readonly KnownCase[]> {
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
@@ -47,12 +38,4 @@ async function loadOne(file: string, name: string): Promise<KnownCase> {
     )
   }
   return one
-}
-
-/** Returns the index of the write that `after=` names in a known difference's case. */
-export function findAfterStep({ case: { plan }, known: { match } }: KnownCase): number | undefined {
-  const at = plan.steps.findLastIndex(
-    (step) => step.kind === 'statement' && skeleton(step.statement.sql) === match.after,
-  )
-  return at < 0 ? undefined : at
 }

@@ -1,4 +1,4 @@
-import type { KnownCase } from '../accepted/load.js'
+import type { KnownCase } from '../accepted/known-case.js'
 import { WriteKind } from '../identity/write-kind.js'
 import { attachWrongWrite, findWrongWriteOfKind, isStillWrong } from '../investigate/wrong-write.js'
 import { mayFollowWrite } from '../symptoms.js'

@@ -1,4 +1,4 @@
-import type { KnownCase } from '../accepted/load.js'
+import type { KnownCase } from '../accepted/known-case.js'
 import { findSimulatedBug } from '../attribution/diagnosis.js'
 import { listCaseDifferences } from '../differences.js'
 import { buildLiteralsPlan, buildSymptomSignature } from '../investigate/repro-templates.js'

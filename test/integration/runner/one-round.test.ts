@@ -8,8 +8,8 @@ import { type FindingSummary, groupFindings } from '../../../src/report/findings
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import type { KnownCase } from '../../../src/triage/accepted/known-case.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import type { KnownCase } from '../../../src/triage/accepted/load.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

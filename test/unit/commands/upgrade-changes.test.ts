@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { groupChangedSteps } from '../../../src/commands/upgrade/changes/changed-lines.js'
-import { listSilentChangesBetween } from '../../../src/commands/upgrade/changes/silent-changes.js'
+import { groupChangedSteps } from '../../../src/commands/replay/version-changes/changed-lines.js'
+import { listSilentChangesBetween } from '../../../src/commands/replay/version-changes/silent-changes.js'
 import type { Evidence } from '../../../src/core/history.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import type { Mismatch } from '../../../src/core/verdict.js'

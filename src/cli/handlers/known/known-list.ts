@@ -9,8 +9,8 @@ import { loadConfig } from '../../../config/config.js'
 import { EXIT } from '../../../core/exit-codes.js'
 import { printLine } from '../../../report/terminal/lines.js'
 import { escapeInvisible } from '../../../report/visible.js'
+import type { KnownCase } from '../../../triage/accepted/known-case.js'
 import { isExpired } from '../../../triage/accepted/known-events.js'
-import type { KnownCase } from '../../../triage/accepted/load.js'
 import type { GivenFlags } from '../../definitions/flags.js'
 
 /** `goldeneye known list`: prints the known differences. Returns the exit code. */

@@ -1,4 +1,4 @@
-import { findDifferingSteps } from '../../upgrade/changes/all-changes.js'
+import { findDifferingSteps } from '../../../compare/differing-steps.js'
 import { formatCheckId, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type CaseVerdict, compareRun } from './compare-run.js'

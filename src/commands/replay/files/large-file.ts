@@ -11,10 +11,10 @@ import { formatCount, formatPercent, formatRate, pluralize } from '../../../repo
 import { printStderrLine } from '../../../report/terminal/lines.js'
 import { InputLedger } from '../../../runner/input/input-ledger.js'
 import { streamWithTableSamples } from '../../../runner/input/table-samples.js'
-import { ChangedLines } from '../../upgrade/changes/changed-lines.js'
 import { FileLog } from '../streaming/file-log.js'
 import { replayWindows, type WindowsProgress } from '../streaming/replay-windows.js'
 import { Totals } from '../streaming/totals.js'
+import { ChangedLines } from '../version-changes/changed-lines.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 
 export interface LargeFile {

@@ -32,7 +32,7 @@ import type { CaseInParts } from '../../../triage/rest-of-case.js'
 import { unanswered } from '../../../triage/unanswered.js'
 import { findUpstreamBugs } from '../../../triage/upstream.js'
 import { triageCase } from '../../../triage/whole-case.js'
-import type { PlanWithoutKnown } from '../../upgrade/changes/all-changes.js'
+import type { PlanWithoutKnown } from '../version-changes/all-changes.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 
 export interface ReplayCaseOptions {

@@ -13,12 +13,12 @@ import { accountForCase } from '../../../runner/input/input-ledger.js'
 import { StepResults } from '../../../runner/input/step-results.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { listCauseMatches } from '../../../triage/accepted/cause-match.js'
-import { removeKnownDifferences } from '../../upgrade/changes/all-changes.js'
+import { removeKnownDifferences } from '../version-changes/all-changes.js'
 import {
   createChangesSearch,
   reportSpeedChanges,
   reportVersionChanges,
-} from '../../upgrade/changes/report-upgrade.js'
+} from '../version-changes/report-changes.js'
 import { type LargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
 import { executeCase, judgeExecutedCase } from './replay-case.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'

@@ -6,14 +6,14 @@ import { differential } from '../../../../../oracles/differential/differential.j
 import {
   findAllChanges,
   removeKnownDifferences,
-} from '../../../../../src/commands/upgrade/changes/all-changes.js'
+} from '../../../../../src/commands/replay/version-changes/all-changes.js'
 import type { Plan } from '../../../../../src/core/plan.js'
 import { statement } from '../../../../../src/core/statement.js'
 import { tryPlan } from '../../../../../src/execute/both-sides/trial.js'
 import { openDuckDBTarget } from '../../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
+import type { KnownCase } from '../../../../../src/triage/accepted/known-case.js'
 import { KnownDifferences } from '../../../../../src/triage/accepted/known-differences.js'
-import type { KnownCase } from '../../../../../src/triage/accepted/load.js'
 import { accepted } from '../../../../unit/triage/accepted.js'
 
 /** Two DuckDBs that differ only in the integer_division setting. */

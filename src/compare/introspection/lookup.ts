@@ -1,7 +1,6 @@
-import type { Row } from '../../../src/building-blocks.js'
-import { readText } from '../cells.js'
-import { compareItems, type Problem } from '../compare.js'
-import type { Relations } from '../relations.js'
+import type { Row } from '../../core/outcome.js'
+import { compareItems, type Problem, readText } from './problem.js'
+import type { Relations } from './relations.js'
 
 /** A short statement of a kind that many clients send. Each uses few features, so that a rejection hides little. */
 export interface Lookup {

@@ -1,4 +1,6 @@
-import { type Alteration, type Ddl, readDdl, SqlText } from '../../src/building-blocks.js'
+import type { Alteration } from '../../sql/ddl/alteration.js'
+import { type Ddl, readDdl } from '../../sql/ddl/read-ddl.js'
+import { SqlText } from '../../sql/sql-text.js'
 import { toLiteral, toName, toTable, toType, UnknownDdl } from './declared.js'
 import {
   DECOY_SCHEMA,

@@ -1,7 +1,6 @@
 import { AffectedObjects } from '../../../compare/affected-objects.js'
-import { compareOutcomes } from '../../../compare/compare-outcomes.js'
 import { hasConsequences } from '../../../compare/consequences.js'
-import { comparisonAt } from '../../../compare/unrepeated.js'
+import { findDifferingSteps } from '../../../compare/differing-steps.js'
 import { groupBy } from '../../../core/group-by.js'
 import type { Evidence } from '../../../core/history.js'
 import type { KnownMatch } from '../../../core/known.js'
@@ -167,24 +166,6 @@ function buildMismatchKey(
 ) {
   const { types } = on.search.sides.profile
   return buildDifferenceKey(oracle, mismatch, { evidence: on.trial.evidence, types })
-}
-
-/**
- * Lists the steps whose results differ, including those that may only be a consequence of an
- * earlier difference.
- */
-export function findDifferingSteps(evidence: Evidence, profile: Profile): readonly number[] {
-  const { plan, reference, subject } = evidence
-  return [...plan.steps.keys()].filter((stepIndex) => {
-    const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
-    const answers = Math.max(left?.outcomes.length ?? 0, right?.outcomes.length ?? 0)
-    return Array.from({ length: answers }).some((_, answer) => {
-      const comparison = comparisonAt(evidence, { stepIndex, answer, answers }, profile)
-      const rules = { comparison, profile }
-      const compared = compareOutcomes(left?.outcomes[answer], right?.outcomes[answer], rules)
-      return compared.kind === 'different'
-    })
-  })
 }
 
 export interface RerunContext {

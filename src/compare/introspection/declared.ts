@@ -1,10 +1,7 @@
-import {
-  type ColumnDefinition,
-  type ConstraintDefinition,
-  type Ddl,
-  identifierName,
-  significantTokens,
-} from '../../src/building-blocks.js'
+import type { ColumnDefinition, ConstraintDefinition } from '../../sql/ddl/definitions.js'
+import type { Ddl } from '../../sql/ddl/read-ddl.js'
+import { identifierName } from '../../sql/identifiers.js'
+import { significantTokens } from '../../sql/lexer.js'
 import { type DeclaredColumn, EMPTY_TABLE, type Relation } from './relations.js'
 
 /** Thrown for SQL whose effect on the catalog is not modeled. */

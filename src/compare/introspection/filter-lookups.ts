@@ -1,5 +1,5 @@
-import { DECOY_SCHEMA, type DeclaredColumn, type Relation } from '../relations.js'
 import { type Check, expectRows, type Lookup, type LookupGroup } from './lookup.js'
+import { DECOY_SCHEMA, type DeclaredColumn, type Relation } from './relations.js'
 
 export const FILTERED_TABLE = 'pond'
 
