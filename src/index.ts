@@ -8,6 +8,7 @@ export {
   checkSuite,
 } from './api/check.js'
 export { defineConfig } from './api/define-config.js'
+export { defineOracle } from './api/define-oracle.js'
 export {
   type KeptCase,
   type MinimizeOptions,
@@ -27,10 +28,10 @@ export {
   replayCases,
   runCampaign,
 } from './api/run.js'
-export { defineOracle } from './compare/define.js'
 export { comparableRows } from './compare/rows/cells.js'
 export type { ConfigFile } from './config/config.js'
 export type { Check } from './core/check.js'
+export type { Oracle } from './core/custom-oracle.js'
 export { TargetLost, UsageError } from './core/errors.js'
 export type { Evidence, History, StepRecord } from './core/history.js'
 export type { Cell, Column, Outcome, Row, Rows } from './core/outcome.js'
@@ -38,7 +39,7 @@ export type { Plan, Step } from './core/plan.js'
 export type { Evaluate, Prediction } from './core/prediction.js'
 export type { Capability, Profile } from './core/profile.js'
 export { type Parameter, type Statement, statement } from './core/statement.js'
-export { agree, type Mismatch, type Oracle, type Verdict, verdictOf } from './core/verdict.js'
+export { agree, type Mismatch, type Verdict, verdictOf } from './core/verdict.js'
 export type { Workload, WorkloadContext } from './core/workload.js'
 export { defineWorkload } from './generate/define.js'
 export type { Dice } from './generate/dice.js'

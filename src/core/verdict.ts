@@ -78,8 +78,8 @@ export interface Inconclusive {
 
 export type Verdict = Agree | Mismatch | Inconclusive
 
-/** Judges evidence. An oracle is a pure function: the same evidence gives the same verdict, and nothing is sent. */
-export interface Oracle {
+/** The members that any oracle may have, built-in or custom. */
+export interface BaseOracle {
   readonly name: string
   readonly summary: string
   /**
@@ -89,8 +89,6 @@ export interface Oracle {
   readonly requires?: readonly Capability[]
   /** The oracle needs only the subject's history, so it also works without a reference. */
   readonly judgesSubjectAlone?: boolean
-  /** The oracle also judges plans with two logins, which have no reference and no single final state. */
-  readonly judgesTenants?: boolean
   /** A mismatch that it also finds in the reference's history is a DuckDB bug, reported as upstream. Needs `judgesSubjectAlone`. */
   readonly reportsUpstream?: boolean
   /**
@@ -100,8 +98,6 @@ export interface Oracle {
   readonly standsForReference?: boolean
   /** A custom oracle receives values as the server sent them, instead of decoded to text. */
   readonly readsBytes?: boolean
-  /** The oracle judges the server's log, and is skipped if no log is monitored. */
-  readonly readsLog?: boolean
   /** The oracle compares final states. If no oracle does, the state queries are skipped. */
   readonly readsState?: boolean
   /**
@@ -116,13 +112,6 @@ export interface Oracle {
    * are then judged again.
    */
   readonly asksSubjectFirst?: boolean
-  /** With `asksSubjectFirst`: whether the reference's results could change the verdict. Default: only after a mismatch. */
-  readonly needsReferenceChecks?: (evidence: Evidence) => boolean
-  /**
-   * The checks contain none of the plan's expressions. Other checks could crash DuckDB, so a server
-   * gets them only after the reference has survived them, even with `asksSubjectFirst`.
-   */
-  readonly hasFixedChecks?: boolean
   /**
    * Computes the expected results, which are stored in the history. Not called for plans with
    * clients or for replay windows.
@@ -143,10 +132,29 @@ export interface Oracle {
   /** Whether there is anything to judge. If not, the case counts neither as agreement nor as inconclusive. */
   appliesTo?(evidence: Evidence, profile: Profile): boolean
   judge(evidence: Evidence, profile: Profile): Verdict
-  /** For the oracle that compares both sides step by step: a verdict for every step, even after a mismatch. */
-  judgeEachStep?(evidence: Evidence, profile: Profile): readonly Verdict[]
   /** Lists everything that `judge` compares, including what passes and what follows from an earlier mismatch. */
   listAssertions?(evidence: Evidence, profile: Profile): readonly Assertion<Mismatch>[]
+}
+
+/**
+ * Judges evidence. An oracle is a pure function: the same evidence gives the same verdict, and
+ * nothing is sent. Each switch below serves one built-in oracle, so the package's `Oracle`
+ * (custom-oracle.ts) does not offer it. Avoid adding more.
+ */
+export interface Oracle extends BaseOracle {
+  /** The oracle also judges plans with two logins, which have no reference and no single final state. */
+  readonly judgesTenants?: boolean
+  /** The oracle judges the server's log, and is skipped if no log is monitored. */
+  readonly readsLog?: boolean
+  /** With `asksSubjectFirst`: whether the reference's results could change the verdict. Default: only after a mismatch. */
+  readonly needsReferenceChecks?: (evidence: Evidence) => boolean
+  /**
+   * The checks contain none of the plan's expressions. Other checks could crash DuckDB, so a server
+   * gets them only after the reference has survived them, even with `asksSubjectFirst`.
+   */
+  readonly hasFixedChecks?: boolean
+  /** For the oracle that compares both sides step by step: a verdict for every step, even after a mismatch. */
+  judgeEachStep?(evidence: Evidence, profile: Profile): readonly Verdict[]
 }
 
 export function agree(ignored: readonly Ignored[] = []): Agree {
