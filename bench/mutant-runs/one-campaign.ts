@@ -31,7 +31,7 @@ export interface CampaignRequest {
   readonly workloads?: readonly Workload[]
   readonly oracles?: readonly Oracle[]
   /** Smoke checks. Default: none, so that the workloads must find the bug. */
-  readonly questions?: readonly Plan[]
+  readonly smokeChecks?: readonly Plan[]
   /** One pair of sides for each worker. Default: cases run sequentially. */
   readonly lanes?: readonly Sides[]
   /** Called with each event as soon as it happens. */

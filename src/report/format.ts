@@ -60,8 +60,12 @@ export function formatCaseNotRun(event: FactsOf<'case-not-run'>): string {
 }
 
 /** Example: `corpus/x.case.sql: agrees now (was type mismatch)`. */
-export function formatFixedCase({ workload, mended = '', runs }: EventOf<'case-finished'>): string {
-  return `${escapeInvisible(workload)}: agrees now${runs ? ` in ${runs} runs` : ''} (was ${formatMismatchKind({ mismatch: mended })})`
+export function formatFixedCase({
+  workload,
+  mended: kind = '',
+  runs,
+}: EventOf<'case-finished'>): string {
+  return `${escapeInvisible(workload)}: agrees now${runs ? ` in ${runs} runs` : ''} (was ${formatMismatchKind({ mismatch: kind })})`
 }
 
 type LeftOpen = Pick<RunSummary, 'unfollowed' | 'open' | 'finished'>

@@ -150,7 +150,7 @@ export function listRemarks(
     ['Known differences', listSeenKnownDifferences(known).map(formatKnownDifference), 'known: '],
     ['Expired', [formatExpiredDifferences(known)], '! ', 'info'],
     ['Not seen', [formatUnseenDifferences(known)]],
-    ['Fixed', summary.mended.map(formatFixedCase), '', 'ok'],
+    ['Fixed', summary.fixedCases.map(formatFixedCase), '', 'ok'],
     [`Failed${bothSides}`, formatGroups(input, 'failed', placesMax)],
     ['Failed as expected', formatGroups(input, 'failed-as-expected', placesMax)],
     [

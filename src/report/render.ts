@@ -136,7 +136,7 @@ function stringifyWithBigInts(value: unknown): string {
 
 /** Other programs must ignore fields that they do not know. The number in `schema` changes when a field's meaning does. */
 export function reportJson(summary: RunSummary, folder: string) {
-  const { started, reference, subject, findings, mended, changes } = summary
+  const { started, reference, subject, findings, fixedCases, changes } = summary
   const { verdict, exitCode, conclusion, reason, next = null, finished, elapsedMs } = summary
   const { totals, oracles, workloads, groups, open, unfollowed, known, ignored } = summary
   const { skipped, simplified, clients, loads, notRun, incidents, lost } = summary
@@ -175,7 +175,7 @@ export function reportJson(summary: RunSummary, folder: string) {
       isCounted: isCounted(one),
       replay: replayLines(started, one, folder),
     })),
-    mended: mended.map(({ workload, mended: was }) => ({ workload, was })),
+    mended: fixedCases.map(({ workload, mended: was }) => ({ workload, was })),
     changes: changes.map(({ what, because, count }) => ({ what, because, count })),
   }
 }

@@ -60,7 +60,7 @@ export function summarizeRun(events: readonly RunEvent[]) {
     unfollowed: listUntriaged(events),
     notRun,
     /** Cases that now agree although they had a mismatch when they were recorded. */
-    mended: eventsOfType(events, 'case-finished').filter((event) => event.mended !== undefined),
+    fixedCases: eventsOfType(events, 'case-finished').filter((event) => event.mended !== undefined),
     incidents: countIncidents(eventsOfType(events, 'incident').filter(({ fault }) => !fault)),
     unrepaired: listUnrepaired(
       eventsOfType(events, 'incident').flatMap(({ fault }) => fault ?? []),

@@ -23,7 +23,7 @@ type WorkloadTrack = Exclude<Track, 'smoke'>
 
 interface AgendaOptions extends CaseSelection {
   readonly workloads: readonly Workload[]
-  readonly questions?: readonly Plan[]
+  readonly smokeChecks?: readonly Plan[]
   readonly seed: bigint
   readonly budget: Budget
   readonly context?: Pick<WorkloadContext, 'faults'>
@@ -94,7 +94,7 @@ export class Agenda {
     options: AgendaOptions,
     private readonly shares: TimeShares | undefined,
   ) {
-    const { questions = [], seed, budget, shard, finished } = options
+    const { smokeChecks = [], seed, budget, shard, finished } = options
     const isShort = shares?.isShort && budget.cases === undefined
     const workloads = isShort ? options.workloads.map(limitLargeToFirstCase) : options.workloads
     const isIn =
@@ -103,7 +103,7 @@ export class Agenda {
         this.findSchedule(name) === track
     const schedule = (track: WorkloadTrack) =>
       new Schedule(workloads, seed, budget.cases, { shard, finished, includes: isIn(track) })
-    this.smokeChecks = numberSmokeChecks(questions, seed, options)
+    this.smokeChecks = numberSmokeChecks(smokeChecks, seed, options)
     this.smokeCheckCount = this.smokeChecks.length
     this.schedules = {
       main: schedule('main'),

@@ -28,7 +28,7 @@ export interface CampaignSettings extends Investigation {
   /** When resuming, the progress of the run's earlier process. */
   readonly before?: RunProgress
   /** Smoke checks: small fixed cases that expose the most common server bugs. */
-  readonly questions?: readonly Plan[]
+  readonly smokeChecks?: readonly Plan[]
   /** Accepted differences, which are not reported as findings. If absent, every difference is a finding. */
   readonly known?: KnownDifferences
   /**

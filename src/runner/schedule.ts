@@ -46,8 +46,12 @@ function isSelectedCase(
 }
 
 /** Numbers the smoke checks as cases, and returns those that this process runs. */
-export function numberSmokeChecks(questions: readonly Plan[], seed: bigint, share: CaseSelection) {
-  return questions
+export function numberSmokeChecks(
+  smokeChecks: readonly Plan[],
+  seed: bigint,
+  share: CaseSelection,
+) {
+  return smokeChecks
     .map((plan, index) => ({
       id: { workload: SMOKE_CHECK_WORKLOAD, seed: seed.toString(), index },
       plan,

@@ -38,15 +38,15 @@ test('a finding in the corpus fails while it reproduces, and is reported once it
   const junit = readFileSync(join(place.folder, 'reports', run, 'junit.xml'), 'utf8')
   expect(junit).toContain(`<testsuite name="${file}"`)
 
-  const mended = await goldeneye(place, ['replay', file, '--subject', 'duckdb', '--keep'])
-  expect(mended.code).toBe(0)
-  expect(mended.stdout).toContain(`${file}: agrees now (was value mismatch)`)
-  const kept = [...mended.stdout.matchAll(/^ +duckdb (\S+)$/gm)].map(
+  const fixed = await goldeneye(place, ['replay', file, '--subject', 'duckdb', '--keep'])
+  expect(fixed.code).toBe(0)
+  expect(fixed.stdout).toContain(`${file}: agrees now (was value mismatch)`)
+  const kept = [...fixed.stdout.matchAll(/^ +duckdb (\S+)$/gm)].map(
     ([, database]) => database ?? '',
   )
   expect(
     kept.map((database) => existsSync(join(place.folder, database)) || existsSync(database)),
   ).toEqual([true, true])
-  expect(mended.stdout.match(/^ +rm -r \S+\/kept\/(?:reference|subject)$/gm)).toHaveLength(2)
+  expect(fixed.stdout.match(/^ +rm -r \S+\/kept\/(?:reference|subject)$/gm)).toHaveLength(2)
   expect(readFileSync(join(place.folder, file), 'utf8')).toBe(text)
 })

@@ -37,7 +37,7 @@ test('the smoke checks detect one stale result in fifty', async () => {
   onTestFinished(() => opened.close())
   const { events } = await runBenchCampaign(opened, {
     seed: 3n,
-    questions: buildSmokeChecks(() => true),
+    smokeChecks: buildSmokeChecks(() => true),
     cases: 1,
     maxFindings: 1,
     reduceBudgetMs: 0,

@@ -98,7 +98,7 @@ test.each<[MutantName, RegExp]>([
   const findings = await findAll({
     workloads: [protocolRobustness],
     cases: 1,
-    questions: [plan, plan],
+    smokeChecks: [plan, plan],
   })
   expect(findings.map(buildHeadline)).toEqual([expect.stringMatching(headline)])
 })

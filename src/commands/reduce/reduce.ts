@@ -127,7 +127,7 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<Reduce
     ...investigation,
     oracles: target.oracles,
     confirm: CONFIRM,
-    patientRuns: Math.max(FLAKY_RUNS, loaded.case.header.repeat ?? 0),
+    extraConfirmRuns: Math.max(FLAKY_RUNS, loaded.case.header.repeat ?? 0),
     reduceBudgetMs: request.reduceBudgetMs,
     grammar: duckdbGrammar,
     shrinking: await buildShrinkOptions(opened, request, kept),

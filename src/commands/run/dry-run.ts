@@ -104,19 +104,19 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     counted.add(plan)
     printLine(clipLongLines(text))
   }
-  const questions = numberSmokeChecks(
+  const smokeChecks = numberSmokeChecks(
     listSmokeChecks(request, subject.profile),
     search.seed,
     search,
   )
-  for (const { id, plan } of questions) show(id, plan)
+  for (const { id, plan } of smokeChecks) show(id, plan)
   for (const { workload, id } of tickets)
     show(id, planOfCase(workload, context, { seed: search.seed, index: id.index }))
   for (const { name, missing } of unable)
     printLine(`-- ${name} is skipped: ${describeMissingCapabilities(missing)}`)
   for (const { name, because } of corpus?.skipped ?? [])
     printLine(`-- ${escapeInvisible(`${name} is skipped: ${because}`)}`)
-  printLine(counted.text(tickets.length, questions.length))
+  printLine(counted.text(tickets.length, smokeChecks.length))
   printLine(sending.rules.isOff ? UNPROTECTED : CONTAINED)
   if (subject.isAssumed) printLine(ASSUMED)
   const { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard } = flags
@@ -197,12 +197,12 @@ class StatementCounter {
     }
   }
 
-  text(cases: number, questions: number): string {
+  text(cases: number, smokeChecks: number): string {
     const most = [...this.kinds].sort(([, one], [, other]) => other - one)
     const all = most.reduce((sum, [, count]) => sum + count, 0)
     const kinds = most.map(([kind, count]) => `${count} ${kind}`).join(', ')
     const clients = `-- ${pluralize(this.clients, 'client')} not shown: their statements depend on the server's responses\n`
-    const asked = questions > 0 ? `${pluralize(questions, 'smoke check')}, ` : ''
+    const asked = smokeChecks > 0 ? `${pluralize(smokeChecks, 'smoke check')}, ` : ''
     return `${this.clients > 0 ? clients : ''}-- ${pluralize(cases, 'case')}, ${asked}${pluralize(all, 'statement')}: ${kinds}`
   }
 }

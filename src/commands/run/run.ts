@@ -190,7 +190,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
     {
       ...search,
       refusals,
-      questions: listSmokeChecks(parts, sides.profile),
+      smokeChecks: listSmokeChecks(parts, sides.profile),
       workloads: able,
       ownWorkloads: new Set(getCustomWorkloadsAndOracles().workloads.map(({ name }) => name)),
       oracles: judges,

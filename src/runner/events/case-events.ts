@@ -130,7 +130,7 @@ export function buildCaseFinishedEvent(
     readonly alone?: boolean
     readonly because?: string
     /** The kind of mismatch that the case used to reproduce and that is now fixed. */
-    readonly mended?: string
+    readonly fixedKind?: string
     /** Whether the case may contain failing statements on purpose. */
     readonly mayFail?: boolean
     readonly skipped?: readonly CountedReason[]
@@ -183,7 +183,7 @@ export function buildCaseFinishedEvent(
     ...(nodes && { nodes }),
     ...(subject.retries && { retries: subject.retries }),
     ...(subject.faults && { faultSteps: describeFaultSteps(trial) }),
-    ...(more.mended !== undefined && { mended: more.mended }),
+    ...(more.fixedKind !== undefined && { mended: more.fixedKind }),
     ...((trial.runs ?? 1) > 1 && { runs: trial.runs }),
     ...(more.hashed && { hashes: computeCaseHashes(trial.evidence, more.hashed) }),
   }

@@ -180,12 +180,12 @@ async function runOnSubject(
     })
     let trial = judgeWithOracles(followed.evidence, sides, oracles)
     // A candidate may expose a clock value that the original case rolled back or only counted.
-    const isDoubted =
+    const needsDeterminismCheck =
       !isAlone &&
       signature.mismatch !== 'nodes' &&
       isDataMismatch(signature.mismatch) &&
       findReproducedMismatch(trial, signature)
-    if (settings.repeatsReference || isDoubted) {
+    if (settings.repeatsReference || needsDeterminismCheck) {
       const twice = { settings: { ...settings, repeatsReference: true }, oracles }
       trial = judgeWithOracles(
         await markNondeterministicResults(followed.evidence, sides, twice),

@@ -67,8 +67,8 @@ export async function investigateMismatch(
   if (concurrent) return investigateConcurrentRun(asFound, { concurrent, from, sides }, asked)
   const quick = shortenRerunTimeout(asFound, asked)
   const perturbed = await quick.perturbed()
-  const isAskedLast = asFound.oracle.checksFollowPlan === true
-  const whole = isAskedLast ? asFound : await embedOracleQuery(asFound, sides, quick)
+  const embedsQueryLast = asFound.oracle.checksFollowPlan === true
+  const whole = embedsQueryLast ? asFound : await embedOracleQuery(asFound, sides, quick)
   // Do not truncate the case if there is a journal, whose entries refer to candidates of the whole case.
   const needed = asked.shrinking?.journal ? whole : truncateAtMismatch(whole, sides)
   const { found, doubt } = await checkReferenceStability(needed, sides, {
@@ -99,7 +99,9 @@ export async function investigateMismatch(
   const small =
     reduced && isOfNodes && (await isOnlyLag(reduced, sides, investigation)) ? undefined : reduced
   const shrunk =
-    small && isAskedLast ? await embedQueryAfterReduction(small, found.oracle, sides, all) : small
+    small && embedsQueryLast
+      ? await embedQueryAfterReduction(small, found.oracle, sides, all)
+      : small
   const reduceMs = all.nowMs() - startedMs
   const start = { ...found, oracle: easy?.oracle ?? found.oracle }
   const isReliable = first.seen > 0 && first.seen === first.of
@@ -340,15 +342,15 @@ async function confirmUndisturbed(
   sides: Sides,
   investigation: Investigation,
 ): Promise<ReproductionCounts> {
-  const { disturbances = () => 0, confirm: times, patientRuns, signal } = investigation
+  const { disturbances = () => 0, confirm: times, extraConfirmRuns, signal } = investigation
   const shouldStop = () => signal.aborted
   for (let series = 1; ; series += 1) {
     const before = disturbances()
     const all = await countRuns(plan, signature, sides, { ...investigation, times })
     const isClear = all.seen === 0 || all.seen === all.of || disturbances() === before
     if (!isClear && series < CONFIRM_SERIES_MAX) continue
-    if (all.seen > 0 || times === 0 || !patientRuns) return all
-    const patient = { ...investigation, times: patientRuns, shouldStop }
-    return mergeCounts(all, await countRuns(plan, signature, sides, patient))
+    if (all.seen > 0 || times === 0 || !extraConfirmRuns) return all
+    const extended = { ...investigation, times: extraConfirmRuns, shouldStop }
+    return mergeCounts(all, await countRuns(plan, signature, sides, extended))
   }
 }

@@ -86,7 +86,7 @@ export interface Investigation {
   /** Reports progress with a short description of the current phase. */
   readonly tell?: (phase: string) => void
   /** How many extra runs to try before giving up on a mismatch that did not reproduce. */
-  readonly patientRuns?: number
+  readonly extraConfirmRuns?: number
   /** Whether the run already knows the cause of a difference. */
   readonly isExplained?: (difference: CaseDifference) => boolean
 }

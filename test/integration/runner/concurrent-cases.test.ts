@@ -77,7 +77,7 @@ interface RunOptions {
   /** Whether the subject counts as a server, which gets each case after the reference. */
   readonly isServer?: boolean
   readonly seen?: string[]
-  readonly questions?: readonly Plan[]
+  readonly smokeChecks?: readonly Plan[]
   /** Awaited when a case starts on the subject. */
   readonly hold?: () => Promise<void>
   readonly onEvent?: (event: EventBody) => void
@@ -96,7 +96,7 @@ async function runWithWorkers(
     outcome: wrong,
     tell,
     hold,
-    questions,
+    smokeChecks,
   }: RunOptions = {},
 ) {
   const lying = lyingTarget(two.honest, (sql, outcome) =>
@@ -124,7 +124,7 @@ async function runWithWorkers(
     {
       seed: 1n,
       workloads,
-      questions,
+      smokeChecks,
       context: { supports: () => true, maxSteps: 10 },
       budget: { cases: 24 },
       workers: {
@@ -161,10 +161,10 @@ test('concurrent workers produce the same cases, verdicts and findings as one wo
 })
 
 test('smoke checks run concurrently, and are reported in order', async () => {
-  const questions = ['SELECT 1;', 'SELECT 2;', 'SELECT 3;', 'CHECKPOINT;', 'SELECT 4;'].map(
+  const smokeChecks = ['SELECT 1;', 'SELECT 2;', 'SELECT 3;', 'CHECKPOINT;', 'SELECT 4;'].map(
     (sql) => parseCase(sql, 'smoke').plan,
   )
-  const { cases, seen } = await runWithWorkers([databases], 3, { questions })
+  const { cases, seen } = await runWithWorkers([databases], 3, { smokeChecks })
   expect(cases.slice(0, 5)).toMatchObject(
     [0, 1, 2, 3, 4].map((index) => ({ index, workload: SMOKE_CHECK_WORKLOAD })),
   )

@@ -90,7 +90,7 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
         isAutomatic: scene.isAutomatic === true,
       },
       workloads: cases.map(toWorkload),
-      questions: checks.map((sql) => parseCase(sql, 'check').plan),
+      smokeChecks: checks.map((sql) => parseCase(sql, 'check').plan),
       context: { supports: () => false, maxSteps: 10 },
       budget: { cases: cases.length },
       pause: async () => undefined,

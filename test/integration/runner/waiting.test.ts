@@ -22,7 +22,7 @@ function constantWorkload(name: string, sql: string): Workload {
 
 /** Summarizes the events of a run against a server that returns 6 for 7, and `xx` for `x`. */
 async function summarizeRun(
-  { questions, ...budget }: Budget & { readonly questions?: readonly string[] },
+  { smokeChecks, ...budget }: Budget & { readonly smokeChecks?: readonly string[] },
   workloads = [constantWorkload('numbers', 'SELECT 7;'), constantWorkload('texts', "SELECT 'x';")],
   perturbMs = 100_000,
 ): Promise<readonly string[]> {
@@ -43,7 +43,7 @@ async function summarizeRun(
       workloads,
       context: { supports: () => true, maxSteps: 10 },
       budget,
-      questions: questions?.map((sql) => parseCase(sql, 'question').plan),
+      smokeChecks: smokeChecks?.map((sql) => parseCase(sql, 'question').plan),
       refusals: new Refusals(),
       pause: async () => undefined,
       settings: two.settings,
@@ -102,8 +102,8 @@ test('smoke checks get the first third of the time, and the main workloads at le
   const workloads = ['a', 'b', 'c', 'write-bursts', ...MAIN_WORKLOADS].map((name) =>
     constantWorkload(name, 'SELECT 1;'),
   )
-  const questions = Array<string>(13).fill('SELECT 1;')
-  const cases = (await summarizeRun({ questions, durationMs: 30_000 }, workloads)).filter((one) =>
+  const smokeChecks = Array<string>(13).fill('SELECT 1;')
+  const cases = (await summarizeRun({ smokeChecks, durationMs: 30_000 }, workloads)).filter((one) =>
     one.startsWith('case '),
   )
   const main = MAIN_WORKLOADS.map((name) => `case ${name}`)
@@ -196,8 +196,8 @@ test.each([10_000, 60_000, 3_600_000])(
 
 describe('smoke checks', () => {
   test('stop at the first severe finding with --max-findings 1', async () => {
-    const questions = ['SELECT 1;', 'SELECT 7;', 'SELECT 2;']
-    expect(await summarizeRun({ questions, maxFindings: 1 })).toEqual([
+    const smokeChecks = ['SELECT 1;', 'SELECT 7;', 'SELECT 2;']
+    expect(await summarizeRun({ smokeChecks, maxFindings: 1 })).toEqual([
       'case questions',
       'seen questions',
       'case questions',
@@ -206,8 +206,8 @@ describe('smoke checks', () => {
   })
 
   test('report how many did not fit into the duration', async () => {
-    const questions = ['SELECT 1 AS slow;', 'SELECT 2;', 'SELECT 3;']
-    expect(await summarizeRun({ questions, durationMs: 500_000 }, [])).toEqual([
+    const smokeChecks = ['SELECT 1 AS slow;', 'SELECT 2;', 'SELECT 3;']
+    expect(await summarizeRun({ smokeChecks, durationMs: 500_000 }, [])).toEqual([
       'case questions',
       '2 of 3 smoke checks did not fit into --duration',
     ])

@@ -10,10 +10,10 @@ import { detectServerBugs } from '../../../src/triage/attribution/server-bugs.js
 import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
 import { type Lie, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
-import { lookingOn } from '../../unit/triage/looked-into.js'
+import { createTriage } from '../../unit/triage/create-triage.js'
 
 const two = twoDuckDBs('shared')
-const lookedInto = lookingOn(two)
+const triageText = createTriage(two)
 
 const ANY_TAG: Lie = (_sql, outcome) =>
   outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
@@ -45,7 +45,7 @@ test.each([false, true])(
   async (isAlwaysIdle) => {
     expect(QUESTIONS).not.toEqual([])
     for (const text of QUESTIONS) {
-      const { diagnoses } = await lookedInto(text, ANY_TAG, withOneConnection(isAlwaysIdle))
+      const { diagnoses } = await triageText(text, ANY_TAG, withOneConnection(isAlwaysIdle))
       expect([...new Set(diagnoses.filter(Boolean))], text).toEqual([
         'all sessions share one connection',
       ])
@@ -64,7 +64,7 @@ SELECT * FROM t;`
   const deaf = mistakenTarget(two.honest, (sql) =>
     sql.replace(/^(?:BEGIN|ROLLBACK).*/, 'RESET VARIABLE other'),
   )
-  const { diagnoses, causes } = await lookedInto(text, ANY_TAG, deaf)
+  const { diagnoses, causes } = await triageText(text, ANY_TAG, deaf)
   expect([diagnoses[0], causes]).toEqual(['an earlier BEGIN has no effect', 2])
 })
 
@@ -88,14 +88,14 @@ test.each([
   'CREATE TABLE t (i INTEGER); BEGIN; CREATE TABLE u (i INTEGER);',
 ])('a new connection for each statement is diagnosed in %s', async (text) => {
   const oracles = [differential, state]
-  const { diagnoses } = await lookedInto(text, ANY_TAG, withNewConnections(), oracles)
+  const { diagnoses } = await triageText(text, ANY_TAG, withNewConnections(), oracles)
   expect(diagnoses[0]).toBe('each statement runs on a new connection')
 })
 
 test('an unrelated bug is not blamed on the connections of such a server', async () => {
   const text = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = i + 1; SELECT * FROM t;'
   const subject = mistakenTarget(withNewConnections(), (sql) => sql.replace('+ 1', '+ 2'))
-  expect((await lookedInto(text, ANY_TAG, subject)).diagnoses).toEqual([undefined])
+  expect((await triageText(text, ANY_TAG, subject)).diagnoses).toEqual([undefined])
 })
 
 test.each([
@@ -119,7 +119,7 @@ test('a shared connection is diagnosed if the server disconnects instead of retu
       ? { kind: 'unknown', reason: 'connection-lost', detail: '' }
       : ANY_TAG(sql, outcome)
   const text = '-- @session a\nBEGIN;\n-- @session b\nBEGIN;'
-  const { diagnoses } = await lookedInto(text, closes, withOneConnection(false))
+  const { diagnoses } = await triageText(text, closes, withOneConnection(false))
   expect(diagnoses).toEqual(['all sessions share one connection'])
 })
 
@@ -135,7 +135,7 @@ test('a later query reveals that a disconnect committed an open transaction', as
   const text =
     'CREATE TABLE t (c INTEGER); BEGIN; INSERT INTO t VALUES (0);\n-- @close a\n-- @open a\nFROM t;'
   const subject = { ...mistakenTarget(two.honest, (sql) => sql), open }
-  const { diagnoses } = await lookedInto(text, ANY_TAG, subject)
+  const { diagnoses } = await triageText(text, ANY_TAG, subject)
   expect(diagnoses).toEqual(['a transaction that is open when its client disconnects is committed'])
 })
 
@@ -158,6 +158,6 @@ SELECT * FROM t;`
     return { send, cancel: () => session.cancel(), close: () => session.close() }
   }
   const eager = { ...mistakenTarget(two.honest, (sql) => sql), open }
-  const { diagnoses } = await lookedInto(text, ANY_TAG, eager)
+  const { diagnoses } = await triageText(text, ANY_TAG, eager)
   expect(diagnoses).toEqual(['BEGIN takes the snapshot, before the first read'])
 })

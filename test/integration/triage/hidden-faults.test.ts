@@ -17,10 +17,10 @@ import {
 } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { accepted } from '../../unit/triage/accepted.js'
-import { lookingOn } from '../../unit/triage/looked-into.js'
+import { createTriage } from '../../unit/triage/create-triage.js'
 
 const two = twoDuckDBs('hidden')
-const lookedInto = lookingOn(two)
+const triageText = createTriage(two)
 const ORACLES = [differential, state]
 
 const NO_LIE: Lie = () => undefined
@@ -45,7 +45,7 @@ test.each([
   ['count', countsSeven, TWO_UPDATES],
   ['count, followed by a query,', countsSeven, `${TWO_UPDATES} SELECT * FROM t;`],
 ])('a wrong %s does not hide wrong rows, and is not their cause', async (_, lie, text) => {
-  const { causes, writes } = await lookedInto(text, lie, addsTwo(), ORACLES)
+  const { causes, writes } = await triageText(text, lie, addsTwo(), ORACLES)
   expect(causes).toBe(2)
   expect(writes.filter(Boolean)).toEqual([expect.stringMatching(/t: \(\d\) became \(\d\)/)])
 })
@@ -53,7 +53,7 @@ test.each([
 test('a wrong count that results from wrong rows is found with them', async () => {
   const text = 'CREATE TABLE t AS SELECT 1 AS i; DELETE FROM t WHERE i > 1; SELECT * FROM t;'
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(/^(DELETE .*)>/, '$1>='))
-  const { cases } = await lookedInto(text, NO_LIE, subject, ORACLES)
+  const { cases } = await triageText(text, NO_LIE, subject, ORACLES)
   expect(cases).toHaveLength(2)
 })
 
@@ -70,7 +70,7 @@ const ANY_TAG: Lie = (_sql, outcome) =>
   outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
 
 test('a transaction that does not begin is diagnosed by the row that its ROLLBACK keeps', async () => {
-  const { diagnoses } = await lookedInto(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
+  const { diagnoses } = await triageText(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
   expect(diagnoses[0]).toBe('an earlier START TRANSACTION has no effect')
 })
 
@@ -91,34 +91,34 @@ const FAILED = "BEGIN; SELECT CAST('x' AS INTEGER);"
 
 test('a wrong status of a failed transaction is a different cause than an ignored START TRANSACTION', async () => {
   const subject = reporting(withoutStart(), 'E', 'T')
-  const { cases } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
+  const { cases } = await triageText(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
   expect(cases).toContainEqual(expect.stringMatching(/^BEGIN; SELECT CAST/))
 })
 
 test('the status is still checked after an ignored transaction, if the server reports other ones', async () => {
   const subject = reporting(withoutStart(), 'E', 'I')
-  const { causes } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
+  const { causes } = await triageText(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
   expect(causes).toBe(3)
 })
 
 test('a server that supports transactions but always reports idle has one bug', async () => {
   const honest = mistakenTarget(two.honest, (sql) => sql)
   const subject = reporting(reporting(honest, 'T', 'I'), 'E', 'I')
-  const { causes } = await lookedInto(`${ROLLED_BACK} ${FAILED}`, NO_LIE, subject, ORACLES)
+  const { causes } = await triageText(`${ROLLED_BACK} ${FAILED}`, NO_LIE, subject, ORACLES)
   expect(causes).toBe(1)
 })
 
 test('a ROLLBACK that commits is not blamed on a BEGIN that only reports the wrong status', async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const subject = reporting(commits, 'T', 'I')
-  const { causes, diagnoses } = await lookedInto(ROLLED_BACK, ANY_TAG, subject, ORACLES)
+  const { causes, diagnoses } = await triageText(ROLLED_BACK, ANY_TAG, subject, ORACLES)
   expect([causes, diagnoses[0]]).toEqual([2, 'an earlier ROLLBACK has no effect'])
 })
 
 test('a wrong tag does not hide which statement has no effect', async () => {
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
   const text = "SET VARIABLE answer = 42; SELECT 1 WHERE getvariable('answer');"
-  const { diagnoses } = await lookedInto(text, misnames, deaf)
+  const { diagnoses } = await triageText(text, misnames, deaf)
   expect(diagnoses).toContain('an earlier SET has no effect')
 })
 
@@ -135,7 +135,7 @@ test.each(['T', 'I'] as const)(
     }
     const subject = reporting({ ...mistakenTarget(two.honest, (sql) => sql), open }, 'T', said)
     const text = 'CREATE TABLE t AS SELECT 1; BEGIN; DELETE FROM t;'
-    const { diagnoses } = await lookedInto(text, NO_LIE, subject, ORACLES)
+    const { diagnoses } = await triageText(text, NO_LIE, subject, ORACLES)
     expect(diagnoses.filter(Boolean)).toEqual([
       expect.stringMatching(/open when its client disconnects/),
     ])
@@ -149,7 +149,7 @@ test.each([
   ['for one statement also covers its rows', 'skeleton="UPDATE i1 SET i2 = i2 + INTEGER"', 0],
 ])('a count that is accepted %s', async (_, match, causes) => {
   const known = new KnownDifferences([accepted(`${COUNT} ${match}`, 'count')])
-  const found = await lookedInto(UPDATE, countsSeven, addsTwo(), ORACLES, known)
+  const found = await triageText(UPDATE, countsSeven, addsTwo(), ORACLES, known)
   expect([found.accepted, found.causes]).toEqual([['count'], causes])
 })
 
@@ -204,6 +204,6 @@ test('a write with a wrong count and wrong rows is reported with its rows', asyn
 CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR); INSERT INTO t VALUES (1, 'a');
 INSERT OR REPLACE INTO t VALUES (1, 'b'); SELECT * FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('OR REPLACE', 'OR IGNORE'))
-  const { writes } = await lookedInto(text, NO_LIE, subject, ORACLES)
+  const { writes } = await triageText(text, NO_LIE, subject, ORACLES)
   expect(writes).toContainEqual(expect.stringMatching(/t: .* became /))
 })

@@ -5,10 +5,10 @@ import { DIAGNOSES } from '../../../src/core/compat/diagnoses.js'
 import { statement } from '../../../src/core/statement.js'
 import { type Lie, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
-import { lookingOn } from '../../unit/triage/looked-into.js'
+import { createTriage } from '../../unit/triage/create-triage.js'
 
 const two = twoDuckDBs('older')
-const lookedInto = lookingOn(two)
+const triageText = createTriage(two)
 const HONEST: Lie = () => undefined
 const TABLE = 'CREATE TABLE t (a INTEGER, b INTEGER);\nINSERT INTO t VALUES (1, NULL), (1, 1);\n'
 const INDEXED = 'UPDATE t SET b = 2;\nCREATE INDEX x ON t (b);'
@@ -28,7 +28,7 @@ test.each([
 ])(
   "an error that another client's transaction causes is not a finding: %j",
   async (text, error) => {
-    const { cases, doubts } = await lookedInto(TABLE + text, HONEST)
+    const { cases, doubts } = await triageText(TABLE + text, HONEST)
     expect(cases).toEqual([])
     expect(doubts).toEqual([expect.stringMatching(`transaction is open: .*${error}`)])
   },
@@ -37,22 +37,22 @@ test.each([
 test('a different error at the same statement is a finding', async () => {
   const lie: Lie = (_sql, one) =>
     one.kind === 'error' ? { ...one, message: 'the disk is full' } : undefined
-  expect((await lookedInto(TABLE + INDEXED, lie)).causes).toBe(1)
+  expect((await triageText(TABLE + INDEXED, lie)).causes).toBe(1)
 })
 
 test('a wrong value after such an error is still found', async () => {
   const lie: Lie = (_sql, one) => (one.kind === 'rows' ? { ...one, rows: [] } : undefined)
-  expect((await lookedInto(`${TABLE}${INDEXED}\nSELECT 7;`, lie)).causes).toBe(1)
+  expect((await triageText(`${TABLE}${INDEXED}\nSELECT 7;`, lie)).causes).toBe(1)
 })
 
 // This is a bug in DuckDB 1.5.6. Once it is fixed, the test needs a different example.
 test('an UPDATE that DuckDB loses because of the open transaction is a finding with that diagnosis', async () => {
   const text = `${TABLE}UPDATE t SET b = 2;\nALTER TABLE t ALTER b TYPE BIGINT;\nSELECT b FROM t;`
-  const { groups, diagnoses } = await lookedInto(text, HONEST)
+  const { groups, diagnoses } = await triageText(text, HONEST)
   expect([groups, ...new Set(diagnoses)]).toEqual([1, DIAGNOSES.olderTransaction])
 })
 
 test('a wrong write before such an error is found in the end state', async () => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('b = 2', 'b = 3'))
-  expect((await lookedInto(TABLE + INDEXED, HONEST, subject, [differential, state])).causes).toBe(1)
+  expect((await triageText(TABLE + INDEXED, HONEST, subject, [differential, state])).causes).toBe(1)
 })

@@ -7,10 +7,10 @@ import { KnownDifferences } from '../../../src/triage/accepted/known-differences
 import { type Lie, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { accepted } from '../../unit/triage/accepted.js'
-import { lookingOn } from '../../unit/triage/looked-into.js'
+import { createTriage } from '../../unit/triage/create-triage.js'
 
 const two = twoDuckDBs('batch')
-const lookedInto = lookingOn(two)
+const triageText = createTriage(two)
 
 const ORACLES = [differential, state]
 
@@ -26,7 +26,7 @@ SELECT abs(1) FROM a;`
 const onlyFirst = () => mistakenTarget(two.honest, (sql) => sql.replace(/;.*/s, ''))
 
 test('a table that is missing because the server skipped its statement is not a separate finding', async () => {
-  const { cases, seen } = await lookedInto(TEXT, () => undefined, onlyFirst())
+  const { cases, seen } = await triageText(TEXT, () => undefined, onlyFirst())
   expect([cases.length, seen.length]).toEqual([1, 1])
 })
 
@@ -35,7 +35,7 @@ test.each(['abs(', 'count('])('a second bug, at %s), is still a finding', async 
     sql.includes(word) && kind === 'rows'
       ? { kind: 'error', errorClass: 'parser', message: 'no' }
       : undefined
-  const { cases, causes } = await lookedInto(TEXT, lie, onlyFirst())
+  const { cases, causes } = await triageText(TEXT, lie, onlyFirst())
   expect([causes, cases[1]]).toEqual([2, expect.stringContaining(word)])
 })
 
@@ -56,9 +56,9 @@ test.each([
   [DIAGNOSES.onlyLast, /^.*;(?=\s*\S)/s],
 ])('"%s" is diagnosed, and can be marked as known for every case', async (cause, dropped) => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(dropped, ''))
-  const { causes, diagnoses } = await lookedInto(WRITES, honestly, subject, ORACLES)
+  const { causes, diagnoses } = await triageText(WRITES, honestly, subject, ORACLES)
   expect([causes, diagnoses]).toEqual([1, [cause]])
-  const again = await lookedInto(WRITES, honestly, subject, ORACLES, accepting(cause))
+  const again = await triageText(WRITES, honestly, subject, ORACLES, accepting(cause))
   expect([again.cases, again.accepted]).toEqual([[], ['accepted']])
 })
 
@@ -68,8 +68,8 @@ test('a lost INSERT is a separate finding, even if skipped batch statements are 
   )
   const counts: Lie = (sql, outcome) =>
     sql.includes('(555)') && outcome.kind === 'done' ? { ...outcome, affected: 1 } : undefined
-  expect((await lookedInto(WRITES, counts, subject, ORACLES)).causes).toBe(2)
-  const { cases } = await lookedInto(
+  expect((await triageText(WRITES, counts, subject, ORACLES)).causes).toBe(2)
+  const { cases } = await triageText(
     WRITES,
     counts,
     subject,
@@ -88,7 +88,7 @@ test('an accepted BEGIN without effect covers several transactions and the end s
   const rolledBack = 'BEGIN; INSERT INTO t VALUES (1); ROLLBACK; SELECT sum(i) FROM t;'
   const text = `CREATE TABLE t (i INTEGER); ${rolledBack.repeat(3)}`
   const known = accepting('an earlier BEGIN has no effect')
-  const found = await lookedInto(text, tagged, subject, ORACLES, known)
+  const found = await triageText(text, tagged, subject, ORACLES, known)
   expect([found.cases, found.accepted, found.ways]).toEqual([[], ['accepted'], 1])
 })
 
@@ -105,6 +105,6 @@ test.each(['table not found', 'panic: nil pointer'])(
       const own = sql.startsWith('DELETE') && ({ errorClass: 'internal', message } as const)
       return { ...outcome, sqlstate: 'XX000', ...own }
     }
-    expect((await lookedInto('SELECT x; DELETE FROM missing;', lie)).causes).toBe(2)
+    expect((await triageText('SELECT x; DELETE FROM missing;', lie)).causes).toBe(2)
   },
 )

@@ -30,11 +30,11 @@ import {
 } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { accepted } from '../../unit/triage/accepted.js'
-import { lookingOn } from '../../unit/triage/looked-into.js'
+import { createTriage } from '../../unit/triage/create-triage.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
 const two = twoDuckDBs('several')
-const lookedInto = lookingOn(two)
+const triageText = createTriage(two)
 
 /** Simulates a server that silently returns no rows for these types. */
 const losesRowsOf =
@@ -51,7 +51,7 @@ SELECT '1'::UHUGEINT;
 SELECT '101'::BIT;
 SELECT i, i::UHUGEINT FROM range(3) AS r(i) WHERE i > 0;
 SELECT count(*), '1'::BIT FROM range(3);`
-  const { cases } = await lookedInto(text, losesRowsOf('UHUGEINT', 'BIT'))
+  const { cases } = await triageText(text, losesRowsOf('UHUGEINT', 'BIT'))
   expect(cases).toHaveLength(2)
 })
 
@@ -61,7 +61,7 @@ SELECT '1'::UHUGEINT;
 SELECT i FROM range(3) AS r(i) GROUP BY i HAVING i > 0;`
   const having: Lie = (sql, outcome) =>
     /HAVING/.test(sql) && outcome.kind === 'rows' ? { ...outcome, rows: [] } : undefined
-  const { cases, causes } = await lookedInto(text, together(losesRowsOf('UHUGEINT'), having))
+  const { cases, causes } = await triageText(text, together(losesRowsOf('UHUGEINT'), having))
   expect(causes).toBe(2)
   expect(cases.filter((sql) => sql.includes('HAVING'))).toHaveLength(1)
 })
@@ -69,7 +69,7 @@ SELECT i FROM range(3) AS r(i) GROUP BY i HAVING i > 0;`
 test('a value that is wrong by itself is also found inside a list', async () => {
   const late = (cell: string) => cell.replace('2024', '2025')
   const lie = together(wrongCells('DATE', late), wrongCells('DATE[]', late))
-  const { cases } = await lookedInto("SELECT DATE '2024-01-02'; SELECT [DATE '2024-01-02'];", lie)
+  const { cases } = await triageText("SELECT DATE '2024-01-02'; SELECT [DATE '2024-01-02'];", lie)
   expect(cases).toHaveLength(2)
 })
 
@@ -81,7 +81,7 @@ INSERT INTO t (a) VALUES (1), (2);`
     if (outcome.kind !== 'done') return undefined
     return /^CREATE/.test(sql) ? { ...outcome, tag: 'UPDATE' } : { ...outcome, affected: 7 }
   }
-  const { cases } = await lookedInto(text, lie)
+  const { cases } = await triageText(text, lie)
   expect(cases).toHaveLength(2)
   expect(cases.join()).not.toMatch(/PRIMARY|VARCHAR|DATE/)
 })
@@ -97,7 +97,7 @@ SELECT DATE '2024-01-02';`
     wrongCells('TIMESTAMP', whole),
     wrongCells('DATE', (cell) => cell.replace('2024', '2025')),
   )
-  const { cases, causes } = await lookedInto(text, lie)
+  const { cases, causes } = await triageText(text, lie)
   expect([cases.length, causes]).toEqual([2, 2])
 })
 
@@ -107,7 +107,7 @@ CREATE TABLE t (i INTEGER);
 SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema}';`
   const listsNothing: Lie = (sql, outcome) =>
     /information_schema/.test(sql) && outcome.kind === 'rows' ? { ...outcome, rows: [] } : undefined
-  const { cases } = await lookedInto(text, listsNothing)
+  const { cases } = await triageText(text, listsNothing)
   expect(cases).toEqual([expect.stringMatching(/information_schema.*WHERE.*\$\{schema\}/)])
 })
 
@@ -118,7 +118,7 @@ test('a minimal case does not deallocate a statement that it has not prepared', 
     sql.startsWith('DEALLOCATE')
       ? { kind: 'error', errorClass: 'catalog', message: 'there is no such statement' }
       : undefined
-  const { cases } = await lookedInto('SELECT 1; PREPARE p AS SELECT 1; DEALLOCATE p;', refuses)
+  const { cases } = await triageText('SELECT 1; PREPARE p AS SELECT 1; DEALLOCATE p;', refuses)
   expect(cases).toEqual([expect.stringMatching(/^PREPARE .*; DEALLOCATE/)])
 })
 
@@ -129,7 +129,7 @@ SELECT getvariable('answer');
 SET SESSION default_null_order = 'nulls_first';
 SELECT * FROM (VALUES (1), (NULL)) AS v(i) ORDER BY i;`
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
-  const { diagnoses } = await lookedInto(text, NO_LIE, deaf)
+  const { diagnoses } = await triageText(text, NO_LIE, deaf)
   expect(diagnoses).toEqual(Array(2).fill('an earlier SET has no effect'))
 })
 
@@ -137,7 +137,7 @@ test('a known diagnosis does not explain a different wrong result after the same
   const text =
     "SET VARIABLE a = 42; SELECT getvariable('a'); SELECT coalesce(getvariable('a'), 1)::DOUBLE;"
   const deaf = mistakenTarget(two.honest, (sql) => sql.replace(/^SET .*/s, 'RESET VARIABLE other'))
-  const { diagnoses } = await lookedInto(
+  const { diagnoses } = await triageText(
     text,
     wrongCells('DOUBLE', () => '7'),
     deaf,
@@ -149,7 +149,7 @@ test('an inherited temporary table is diagnosed', async () => {
   const message = 'Catalog Error: Table with name "t" already exists!'
   const pooled: Lie = (sql) =>
     sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
-  const { diagnoses } = await lookedInto('CREATE TEMP TABLE t (i INTEGER);', pooled)
+  const { diagnoses } = await triageText('CREATE TEMP TABLE t (i INTEGER);', pooled)
   expect(diagnoses).toEqual(['a new session inherits the temporary tables of a closed one'])
 })
 
@@ -206,7 +206,7 @@ UPDATE t SET c = 2;`
     outcome.kind === 'error' && outcome.errorClass === 'transaction'
       ? { kind: 'done', affected: 1 }
       : undefined
-  expect((await lookedInto(text, swallows)).diagnoses).toEqual([undefined])
+  expect((await triageText(text, swallows)).diagnoses).toEqual([undefined])
 })
 
 test('an error at ROLLBACK is blamed on BEGIN only if it reports a missing transaction', async () => {
@@ -232,7 +232,7 @@ test('an error at ROLLBACK is blamed on BEGIN only if it reports a missing trans
 
 test('a wrong result after a setting that took effect is not blamed on the setting', async () => {
   const text = "SET VARIABLE answer = 42; SELECT getvariable('answer');"
-  const { diagnoses } = await lookedInto(
+  const { diagnoses } = await triageText(
     text,
     wrongCells('INTEGER', () => '7'),
   )
@@ -247,7 +247,7 @@ test('results that can be sent only as text are diagnosed, whatever the error me
     const message = name ?? (/reverse/.test(sql) ? 'unknown function' : undefined)
     return message === undefined ? undefined : { kind: 'error', errorClass: 'binder', message }
   }
-  const { causes, diagnoses } = await lookedInto(text, lie)
+  const { causes, diagnoses } = await triageText(text, lie)
   expect([causes, diagnoses.filter((one) => one !== undefined)]).toEqual([
     3,
     Array(2).fill('the result cannot be sent'),
@@ -262,7 +262,7 @@ test('a wrong infinity is found in each type', async () => {
     wrongCells('TIMESTAMP', instead('2000-01-01 00:00:00.000000')),
     wrongCells('DOUBLE', instead('0')),
   )
-  const { cases, causes } = await lookedInto(text, lie)
+  const { cases, causes } = await triageText(text, lie)
   expect([cases.length, causes]).toEqual([3, 3])
 })
 
@@ -271,7 +271,7 @@ test('a bug in one function is found with each of its symptoms', async () => {
 SELECT reverse('ab');
 SELECT i FROM range(3) AS r(i) WHERE reverse(i || 'x') = 'x1';`
   const mistaken = mistakenTarget(two.honest, (sql) => sql.replaceAll('reverse(', 'lower('))
-  expect((await lookedInto(text, NO_LIE, mistaken)).cases).toHaveLength(2)
+  expect((await triageText(text, NO_LIE, mistaken)).cases).toHaveLength(2)
 })
 
 const SNAPSHOTS = `
@@ -282,7 +282,7 @@ test('a minimal case stays valid on the reference, even for an oracle that needs
   const commit = 'BEGIN; INSERT INTO "${schema:lake}".ducklake_snapshot VALUES (1); COMMIT;'
   const keyless = mistakenTarget(two.honest, (sql) => sql.replace('PRIMARY KEY', ''))
   const text = [SNAPSHOTS, commit, commit].join('\n')
-  const { cases } = await lookedInto(text, () => undefined, keyless, [commitProtocol])
+  const { cases } = await triageText(text, () => undefined, keyless, [commitProtocol])
   expect(cases).toEqual([expect.stringContaining('PRIMARY KEY')])
 })
 
@@ -297,7 +297,7 @@ test('a wrong value is confirmed in isolation if a rerun of its case does not re
   }
   const late = wrongCells('DATE', (cell) => cell.replace('2024', '2025'))
   const text = "CREATE TABLE t AS SELECT DATE '2024-01-02' AS d; SELECT d FROM t;"
-  const { cases } = await lookedInto(text, together(late, breaks))
+  const { cases } = await triageText(text, together(late, breaks))
   expect(cases).toEqual(["SELECT '2024-01-02'::DATE"])
 })
 
@@ -307,7 +307,7 @@ test('a valid catalog is not reported as corrupt if the server computes the chec
   const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
   const subject = mistakenTarget(two.honest, QUERIES['having-ignored'].rewrite)
   const oracles = [differential, catalogInvariants, state]
-  const { cases } = await lookedInto(text, () => undefined, subject, oracles)
+  const { cases } = await triageText(text, () => undefined, subject, oracles)
   expect(cases).toEqual([expect.stringMatching(/^(?!.*ducklake_).*SELECT.* HAVING /s)])
 })
 
@@ -328,7 +328,7 @@ INSERT INTO t VALUES (9); UPDATE t SET c = c + 1 WHERE c > 2
 ;
 SELECT sum(c) FROM t;
 UPDATE t SET c = c + 1 WHERE c < 2; DELETE FROM t WHERE c = 1;`
-  const { cases } = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH)
+  const { cases } = await triageText(text, NO_LIE, countsTwice(two.honest), BOTH)
   expect(new Set(cases.map((one) => one.includes('UPDATE')))).toEqual(new Set([true]))
 })
 
@@ -337,7 +337,7 @@ test('a query bug is still found after a known write has left wrong data', async
 UPDATE t SET c = c + 1; SELECT c FROM t;
 UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('max(', 'min('))
-  const { cases, causes, seen } = await lookedInto(text, NO_LIE, subject, BOTH)
+  const { cases, causes, seen } = await triageText(text, NO_LIE, subject, BOTH)
   expect([cases, causes]).toEqual([
     [expect.stringContaining('UPDATE'), expect.stringMatching(/^(?!.*UPDATE).*max\(/s)],
     2,
@@ -354,7 +354,7 @@ BEGIN; DELETE FROM t; ROLLBACK; SELECT count(*) FROM t;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) =>
     sql.replace('ROLLBACK', 'COMMIT'),
   )
-  const { cases } = await lookedInto(text, NO_LIE, subject, BOTH)
+  const { cases } = await triageText(text, NO_LIE, subject, BOTH)
   expect(cases).toContainEqual(expect.stringMatching(/^(?!.*UPDATE).*ROLLBACK; SELECT/s))
 })
 
@@ -366,7 +366,7 @@ UPDATE u SET s = upper(s); SELECT a + 1, s FROM u;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) =>
     sql.replace('= upper(', '= lower('),
   )
-  const { cases, causes } = await lookedInto(text, NO_LIE, subject, BOTH)
+  const { cases, causes } = await triageText(text, NO_LIE, subject, BOTH)
   expect([cases.at(-1), causes]).toEqual([expect.stringContaining('upper('), 2])
 })
 
@@ -376,14 +376,14 @@ test.each([
 ])('the wrong rows of a write are reported if %s reveals them', async (_, query) => {
   const text = `CREATE TABLE "a b" (c INTEGER); INSERT INTO "a b" VALUES (0);
 UPDATE "a b" SET c = c + 1; ${query}`
-  const { writes } = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH)
+  const { writes } = await triageText(text, NO_LIE, countsTwice(two.honest), BOTH)
   expect(writes).toEqual([expect.stringMatching(/^\$\{schema\}\..+: \(1\) became \(2\)$/)])
 })
 
 test('a table that a ROLLBACK leaves is named', async () => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const text = 'BEGIN; CREATE TABLE t (c INTEGER); ROLLBACK;'
-  const { writes } = await lookedInto(text, NO_LIE, subject, [state])
+  const { writes } = await triageText(text, NO_LIE, subject, [state])
   expect(writes).toEqual(['${schema}.t: the table should not exist'])
 })
 
@@ -398,9 +398,9 @@ test('no write is blamed if the rows are correct and only their digest is wrong'
         return { ...report, objects: new Map(objects) }
       }),
   }
-  const { writes } = await lookedInto(`${COUNTER} SELECT sum(c) FROM t;`, NO_LIE, wrongDigest, BOTH)
+  const { writes } = await triageText(`${COUNTER} SELECT sum(c) FROM t;`, NO_LIE, wrongDigest, BOTH)
   expect(writes).toEqual([undefined])
-  const { diagnoses } = await lookedInto(COUNTER, NO_LIE, wrongDigest, [state])
+  const { diagnoses } = await triageText(COUNTER, NO_LIE, wrongDigest, [state])
   expect(diagnoses).toEqual([expect.stringMatching(/^a SELECT shows the right rows/)])
 })
 
@@ -417,10 +417,10 @@ test('a known wrong write covers every statement that reads its rows, and nothin
 UPDATE t SET c = c + 3 WHERE c > 2; SELECT sum(c) FROM t; DELETE FROM t WHERE c = 8;
 SELECT max(c) FROM t;`
   const twice = countsTwice(two.honest)
-  const alone = await lookedInto(text, NO_LIE, twice, BOTH, acceptedIncrement())
+  const alone = await triageText(text, NO_LIE, twice, BOTH, acceptedIncrement())
   expect([alone.cases, alone.accepted]).toEqual([[], ['increments']])
   const subject = mistakenTarget(twice, (sql) => sql.replace('sum(', '1 + sum('))
-  const second = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  const second = await triageText(text, NO_LIE, subject, BOTH, acceptedIncrement())
   expect(second.cases).toEqual([expect.stringMatching(/^(?!.*UPDATE).*sum\(/s)])
 })
 
@@ -442,18 +442,18 @@ function countsTwiceInTransaction(): Target {
 
 test('a write that is wrong only in a transaction is reported, and its minimal case covers it', async () => {
   const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 3; SELECT sum(c) FROM t; SELECT max(c) FROM t;`
-  const found = await lookedInto(text, NO_LIE, countsTwiceInTransaction(), BOTH)
+  const found = await triageText(text, NO_LIE, countsTwiceInTransaction(), BOTH)
   expect(found.writes).toContainEqual(
     expect.stringMatching(/^\$\{schema\}\.t: \(\d\) became \(\d\)$/),
   )
   const known = acceptedIncrement('BEGIN;')
-  const again = await lookedInto(text, NO_LIE, countsTwiceInTransaction(), BOTH, known)
+  const again = await triageText(text, NO_LIE, countsTwiceInTransaction(), BOTH, known)
   expect([again.cases, again.accepted]).toEqual([[], ['increments']])
 })
 
 test('an accepted write is accepted inside of a transaction', async () => {
   const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 3; SELECT sum(c) FROM t; COMMIT;`
-  const found = await lookedInto(text, NO_LIE, countsTwice(two.honest), BOTH, acceptedIncrement())
+  const found = await triageText(text, NO_LIE, countsTwice(two.honest), BOTH, acceptedIncrement())
   expect([found.cases, found.accepted]).toEqual([[], ['increments']])
 })
 
@@ -461,7 +461,7 @@ test('a correct write of a known kind does not hide a bug in a statement that de
   // Only numbers are added twice, so this UPDATE is right.
   const text = `${COUNTER} UPDATE t SET c = c + abs(9); DELETE FROM t WHERE c = 9;`
   const subject = mistakenTarget(countsTwice(two.honest), (sql) => sql.replace('c = 9', 'c = 99'))
-  const found = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  const found = await triageText(text, NO_LIE, subject, BOTH, acceptedIncrement())
   expect([...new Set(found.cases)]).toEqual([expect.stringContaining('DELETE')])
   expect(found.accepted).toEqual([])
 })
@@ -469,7 +469,7 @@ test('a correct write of a known kind does not hide a bug in a statement that de
 test('an accepted write does not hide a ROLLBACK that keeps it', async () => {
   const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 1; ROLLBACK; SELECT c FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
-  const found = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  const found = await triageText(text, NO_LIE, subject, BOTH, acceptedIncrement())
   expect(found.cases).toContainEqual(expect.stringMatching(/ROLLBACK; SELECT/))
   expect(found.accepted).toEqual([])
 })
@@ -478,14 +478,14 @@ test('a known wrong write that is fixed does not cover a new bug in such writes'
   const text = `CREATE TABLE t (c INTEGER, d INTEGER); INSERT INTO t VALUES (0, 0);
 UPDATE t SET c = c + 1, d = 5; SELECT d FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(/(SET [^,]*), \w+ = \d+/, '$1'))
-  const found = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  const found = await triageText(text, NO_LIE, subject, BOTH, acceptedIncrement())
   expect([found.cases, found.accepted]).toEqual([[expect.stringContaining('UPDATE')], []])
 })
 
 test('the query of a known wrong write is not covered after a different write', async () => {
   const text = `${COUNTER} UPDATE t SET c = c - 1; SELECT c FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('c - ', 'c - 1 - '))
-  const { cases, accepted } = await lookedInto(text, NO_LIE, subject, BOTH, acceptedIncrement())
+  const { cases, accepted } = await triageText(text, NO_LIE, subject, BOTH, acceptedIncrement())
   expect([cases, accepted]).toEqual([[expect.stringContaining('c - ')], []])
 })
 
@@ -571,7 +571,7 @@ test('an invariant violation remains the finding if its query is wrong only when
     return mistaken.reset(scope)
   }
   const subject = { ...mistaken, reset }
-  const { cases } = await lookedInto(text, NO_LIE, subject, [
+  const { cases } = await triageText(text, NO_LIE, subject, [
     differential,
     catalogInvariants,
     state,
@@ -585,12 +585,12 @@ test('a constant affected-row count is found both when it is too high and when i
     outcome.kind === 'done' && outcome.affected !== undefined
       ? { ...outcome, affected: 1 }
       : undefined
-  expect((await lookedInto(text, alwaysOne)).causes).toBe(2)
+  expect((await triageText(text, alwaysOne)).causes).toBe(2)
 })
 
 test('duplicates of a queued mismatch are logged, so that known add covers them', async () => {
   const lie = wrongCells('INTEGER', () => '7')
-  const { cases, explained } = await lookedInto('SELECT 1; SELECT 2; SELECT 3;', lie)
+  const { cases, explained } = await triageText('SELECT 1; SELECT 2; SELECT 3;', lie)
   expect([cases.length, explained]).toEqual([1, [1, 2]])
 })
 
@@ -601,7 +601,7 @@ test('each unreadable value of a row is reduced to itself, and not to its neighb
     wrongCells('DATE', () => 'not DATE: Jan 2'),
     wrongCells('UUID', () => 'not UUID: object'),
   )
-  const { cases, causes } = await lookedInto(text, lie)
+  const { cases, causes } = await triageText(text, lie)
   expect(cases).toEqual([
     "SELECT '2000-01-01'::DATE",
     "SELECT '00000000-0000-0000-0000-000000000000'::UUID",
@@ -614,7 +614,7 @@ test('a value that was accepted in a VALUES list stays accepted without one', as
     accepted('kind=value skeleton="SELECT * FROM (VALUES (VARCHAR::DATE), (VARCHAR))"'),
   ])
   const lie = wrongCells('DATE', () => 'not DATE: Jan 2')
-  const found = await lookedInto(
+  const found = await triageText(
     "SELECT 1, DATE '2024-01-02';",
     lie,
     two.honest,
@@ -650,7 +650,7 @@ INSERT INTO t VALUES ($1), (NULL);
 SELECT d FROM t GROUP BY 1;`
   const lie = wrongCells('VARCHAR', (cell) => cell || null)
   const subject = { ...lyingTarget(two.honest, () => undefined), open: openMisreading }
-  expect((await lookedInto(text, lie, subject)).diagnoses).toContain(
+  expect((await triageText(text, lie, subject)).diagnoses).toContain(
     'a NULL parameter is taken for an empty text',
   )
 })
@@ -669,7 +669,7 @@ test.each([
     .map((value) => `-- @delivery extended\n-- @params ${param}\nSELECT ${value};`)
     .join('\n')
   const subject = { ...lyingTarget(two.honest, () => undefined), open }
-  const { diagnoses } = await lookedInto(text, () => undefined, subject)
+  const { diagnoses } = await triageText(text, () => undefined, subject)
   expect(diagnoses).toEqual([diagnosis, diagnosis])
 })
 
@@ -684,7 +684,7 @@ test.each([
       outcome.kind === 'error' && outcome.errorClass === 'catalog'
         ? { kind: 'error', errorClass: 'transaction', message }
         : undefined
-    const { causes } = await lookedInto(
+    const { causes } = await triageText(
       `${before}\n-- @delivery extended\nSELECT no_such_function();`,
       lie,
     )
@@ -707,7 +707,7 @@ BEGIN; ${insert} ${insert} COMMIT;`
 
 test('a server that finds BEGIN and COMMIT inside of names is diagnosed for both', async () => {
   const text = 'CREATE TABLE t (begin_snapshot INTEGER); CREATE TABLE u (commit_message VARCHAR);'
-  const { diagnoses } = await lookedInto(text, (sql, outcome) => {
+  const { diagnoses } = await triageText(text, (sql, outcome) => {
     const [tag] = /BEGIN|COMMIT/.exec(sql.toUpperCase()) ?? []
     return tag && outcome.kind === 'done' ? { ...outcome, tag } : undefined
   })
@@ -719,7 +719,7 @@ test('unexpected result sets after many writes are not judged one by one, and hi
   const text = ['CREATE TABLE t (i INTEGER);', ...writes, 'SELECT avg(i) FROM t;'].join('\n')
   const asRows: Lie = (_, { kind }) =>
     kind === 'done' ? { kind: 'rows', columns: [], rows: [] } : undefined
-  const { causes } = await lookedInto(
+  const { causes } = await triageText(
     text,
     together(
       asRows,
@@ -747,7 +747,7 @@ SELECT sum(i) FROM t;`
   const onlyOne = mistakenTarget(two.honest, (sql) =>
     sql.replaceAll(/(UPDATE \w+ SET [^;]*?)(?: WHERE [^;]*)?(?=;|$)/g, '$1 WHERE rowid = 0'),
   )
-  const { cases } = await lookedInto(text, NO_LIE, onlyOne, [differential, state])
+  const { cases } = await triageText(text, NO_LIE, onlyOne, [differential, state])
   expect(cases[0]).toMatch(/^CREATE [^;]*;(?: INSERT [^;]*;)? UPDATE \w+ SET \w+ = \w+; SELECT /)
   expect(cases[0]).not.toContain('range AS k')
 })

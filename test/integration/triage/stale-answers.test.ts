@@ -8,10 +8,10 @@ import type { Target } from '../../../src/core/target.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
 import { type Lie, lyingTarget, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
-import { lookingOn } from '../../unit/triage/looked-into.js'
+import { createTriage } from '../../unit/triage/create-triage.js'
 
 const two = twoDuckDBs('stale')
-const lookInto = lookingOn(two)
+const triageText = createTriage(two)
 const honest: Lie = () => undefined
 
 /** Presents DuckDB as two nodes. Each session on the follower gets its own lie. */
@@ -47,7 +47,7 @@ ${READS}
 SELECT 1.5::DOUBLE;`
 
 test('missing rows and an old value on a follower are one finding, which blames no write', async () => {
-  expect(await lookInto(CASE, honest, withFollower(behind))).toMatchObject({
+  expect(await triageText(CASE, honest, withFollower(behind))).toMatchObject({
     causes: 1,
     diagnoses: [STALE.node],
     writes: [undefined],
@@ -56,19 +56,19 @@ test('missing rows and an old value on a follower are one finding, which blames 
 
 test('stale reads do not hide a bug that the leader also has', async () => {
   const lie = wrongCells('DOUBLE', () => '7')
-  expect((await lookInto(CASE, lie, withFollower(behind))).causes).toBe(2)
+  expect((await triageText(CASE, lie, withFollower(behind))).causes).toBe(2)
 })
 
 test('a value that was never correct is not stale', async () => {
   const follower = withFollower(() => wrongCells('INTEGER', (cell) => `${Number(cell) - 1}`))
-  const { diagnoses } = await lookInto(CASE, honest, follower)
+  const { diagnoses } = await triageText(CASE, honest, follower)
   expect(new Set(diagnoses)).toEqual(new Set([undefined]))
 })
 
 test('stale results that the leader also returns are not blamed on a node', async () => {
   const cluster = withFollower(() => honest)
   const open: Target['open'] = (...where) => lyingTarget(cluster, behind()).open(...where)
-  const { diagnoses } = await lookInto(CASE, honest, { ...cluster, open })
+  const { diagnoses } = await triageText(CASE, honest, { ...cluster, open })
   expect(new Set(diagnoses)).toEqual(new Set([undefined]))
 })
 
@@ -78,7 +78,7 @@ test('a known cause covers its stale reads, but no other wrong result of the sam
   const known = { issue: 'i', reason: 'r', applies: [], match: readMatch(MATCH) as KnownMatch }
   const file = { name: 'lag', file: 'lag.sql', known, case: parseCase(CASE, 'lag.sql') }
   const on = (text: string, lie: () => Lie) =>
-    lookInto(text, honest, withFollower(lie), undefined, new KnownDifferences([file]))
+    triageText(text, honest, withFollower(lie), undefined, new KnownDifferences([file]))
   expect(await on(CASE, behind)).toMatchObject({ causes: 0, accepted: ['lag'] })
   const once = CASE.slice(0, CASE.indexOf('SELECT max'))
   expect(await on(once, () => wrongCells('INTEGER', () => '7'))).toMatchObject({
@@ -103,6 +103,6 @@ test('a stale read that an earlier version accepted by its minimal statement sta
     return (sql, outcome) => (/^SELECT \w+ FROM t/.test(sql) ? lie('any read', outcome) : undefined)
   })
   expect(
-    await lookInto(text, honest, follower, undefined, new KnownDifferences([file])),
+    await triageText(text, honest, follower, undefined, new KnownDifferences([file])),
   ).toMatchObject({ causes: 0, accepted: ['old'] })
 })

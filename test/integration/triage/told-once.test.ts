@@ -15,10 +15,10 @@ import {
   wrongCells,
 } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
-import { lookingOn } from '../../unit/triage/looked-into.js'
+import { createTriage } from '../../unit/triage/create-triage.js'
 
 const two = twoDuckDBs('once')
-const lookedInto = lookingOn(two)
+const triageText = createTriage(two)
 const HONEST: Lie = () => undefined
 
 test('a NULL parameter that loses the rows is one cause, whatever its type', async () => {
@@ -31,7 +31,7 @@ test('a NULL parameter that loses the rows is one cause, whatever its type', asy
     outcome.kind === 'rows' && sent?.params.some((one) => one.text === null)
       ? { ...outcome, rows: [] }
       : undefined
-  expect((await lookedInto(text, lie)).cases).toEqual(['SELECT $1'])
+  expect((await triageText(text, lie)).cases).toEqual(['SELECT $1'])
 })
 
 test('an error that needs a table is reduced for each clause that causes it', async () => {
@@ -41,7 +41,7 @@ UPDATE t SET i = DEFAULT;
 UPDATE t SET v = DEFAULT WHERE i > 1 RETURNING i;
 DELETE FROM t WHERE true;`
   const quoting = mistakenTarget(two.honest, (sql) => sql.replace(/DEFAULT|true/, '"$&"'))
-  const { cases } = await lookedInto(text, HONEST, quoting)
+  const { cases } = await triageText(text, HONEST, quoting)
   expect([...new Set(cases.map((one) => one.split('; ')[1]))]).toEqual([
     'UPDATE t SET c = DEFAULT',
     'UPDATE t SET c = DEFAULT RETURNING 0',
@@ -56,7 +56,7 @@ test('two unreadable cells of a row do not make a wrong value with another row',
     wrongCells('DATE', () => 'not DATE: today'),
     (_sql, one) => (one.kind === 'rows' ? { ...one, rows: one.rows.toReversed() } : undefined),
   )
-  expect((await lookedInto(text, lie)).cases.toSorted()).toEqual([
+  expect((await triageText(text, lie)).cases.toSorted()).toEqual([
     "SELECT '2000-01-01'::DATE",
     "SELECT 'true'::BOOLEAN",
   ])
@@ -70,14 +70,14 @@ test('a lost offset is reproduced with an ordinary time, so that it does not exp
     ),
     wrongCells('TIME', (cell) => cell.replace(/^24/, '00')),
   )
-  expect((await lookedInto(text, lie)).causes).toBe(2)
+  expect((await triageText(text, lie)).causes).toBe(2)
 })
 
 test('a wrong current_schema is blamed on the SET with which each session begins', async () => {
   const deaf = mistakenTarget(two.honest, (sql) =>
     sql.replace(/current_schema(?:\(\))?/, `'public' AS "$&"`),
   )
-  expect((await lookedInto('SELECT current_schema();', HONEST, deaf)).diagnoses).toEqual([
+  expect((await triageText('SELECT current_schema();', HONEST, deaf)).diagnoses).toEqual([
     'an earlier SET search_path has no effect',
   ])
 })
@@ -95,14 +95,14 @@ test('a wrong type modifier does not hide a wrong value in the same result', asy
     modifier,
     wrongCells('DATE', () => '1999-01-01'),
   )
-  const { cases } = await lookedInto(`SELECT 1::HUGEINT, DATE '2000-01-01';`, lie)
+  const { cases } = await triageText(`SELECT 1::HUGEINT, DATE '2000-01-01';`, lie)
   expect(cases).toEqual(["SELECT '2000-01-01'::DATE", 'SELECT NULL::HUGEINT'])
 })
 
 test('the text of a list keeps only the elements that matter', async () => {
   const lie = wrongCells('DATE[][]', (cell) => cell.replace('2024', '2025'))
   const text = `SELECT '[NULL, [2001-01-01, 2002-02-02], [2024-01-01], []]'::DATE[][];`
-  expect((await lookedInto(text, lie)).cases).toEqual([`SELECT '[[2024-01-01]]'::DATE[][]`])
+  expect((await triageText(text, lie)).cases).toEqual([`SELECT '[[2024-01-01]]'::DATE[][]`])
 })
 
 test('a cast that succeeds because a wrong write has changed its row is found', async () => {
@@ -113,7 +113,7 @@ SELECT * FROM t; SELECT v::INTEGER FROM t;`
     sql.replace(/^(INSERT.*), \('lost'\)/, "$1, ('2')"),
   )
   const other = text.replaceAll(/\bt\b/g, 'u').replace('SELECT * FROM u;', '')
-  const { causes } = await lookedInto(other + text, HONEST, losing, [differential, state])
+  const { causes } = await triageText(other + text, HONEST, losing, [differential, state])
   expect(causes).toBe(2)
 })
 
@@ -122,7 +122,7 @@ test('an empty string that becomes NULL before a real NULL is not a wrong order'
 -- @compare rows=ordered because k is unique
 SELECT v FROM (VALUES (1, ''), (2, 'a'), (3, NULL)) x(k, v) ORDER BY k;`
   const lie = wrongCells('VARCHAR', (cell) => cell || null)
-  expect((await lookedInto(text, lie)).cases).toEqual(["SELECT ''"])
+  expect((await triageText(text, lie)).cases).toEqual(["SELECT ''"])
 })
 
 test('the minimal case of a wrong order keeps an ORDER BY', async () => {
@@ -134,7 +134,7 @@ SELECT k FROM t ORDER BY k;`
     one.kind === 'rows' && /FROM t\b/.test(sql)
       ? { ...one, rows: one.rows.toReversed() }
       : undefined
-  expect((await lookedInto(text, lie)).cases).toEqual([expect.stringContaining('ORDER BY')])
+  expect((await triageText(text, lie)).cases).toEqual([expect.stringContaining('ORDER BY')])
 })
 
 test('elements that are lost, split or NULL because of missing quotes are each found', async () => {
@@ -144,7 +144,7 @@ test('elements that are lost, split or NULL because of missing quotes are each f
     return read(text) ?? `not VARCHAR[]: ${text}`
   })
   const text = ['', 'a,b', 'NULL', '{'].map((one) => `SELECT ['${one}'];`).join('\n')
-  expect((await lookedInto(text, joined)).cases).toHaveLength(4)
+  expect((await triageText(text, joined)).cases).toHaveLength(4)
 })
 
 test("unquoted ARRAY elements in DuckDB's text format are one group, and empty ones are valid", async () => {
@@ -154,8 +154,8 @@ test("unquoted ARRAY elements in DuckDB's text format are one group, and empty o
     return read(text) ?? `not VARCHAR[2]: ${text}`
   })
   const of = (...all: string[]) => all.map((one) => `SELECT ['${one}', '']::VARCHAR[2];`).join('\n')
-  expect((await lookedInto(of(''), cast)).cases).toEqual([])
-  expect((await lookedInto(of('a,b', 'NULL', '{'), cast)).groups).toBe(1)
+  expect((await triageText(of(''), cast)).cases).toEqual([])
+  expect((await triageText(of('a,b', 'NULL', '{'), cast)).groups).toBe(1)
 })
 
 test('a rejected binary parameter is also found on a server that treats all parameters as text', async () => {
@@ -178,7 +178,7 @@ SELECT $1;`
     }
     return { send, cancel: () => session.cancel(), close: () => session.close() }
   }
-  const { cases, causes } = await lookedInto(text, HONEST, {
+  const { cases, causes } = await triageText(text, HONEST, {
     ...lyingTarget(two.honest, HONEST),
     open,
   })
@@ -191,20 +191,20 @@ test('raw bytes are found, whatever their first byte', async () => {
     wrongCells('UUID', () => `not UUID: ${'\xff'.repeat(16)}`),
     wrongCells('BLOB', () => 'not BLOB: \x01'),
   )
-  expect((await lookedInto(text, lie)).causes).toBe(2)
+  expect((await triageText(text, lie)).causes).toBe(2)
 })
 
 test('a reduction keeps the ROLLBACK without which only the clock differs', async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const text = 'CREATE TABLE t (c TIMESTAMPTZ);\nBEGIN;\nINSERT INTO t VALUES (now());\nROLLBACK;'
-  const { cases } = await lookedInto(text, HONEST, commits, [differential, state])
+  const { cases } = await triageText(text, HONEST, commits, [differential, state])
   expect(cases).toEqual(Array(2).fill(expect.stringContaining('ROLLBACK')))
 })
 
 test('a SET without effect shows as a wrong type and a wrong value', async () => {
   const ignores = mistakenTarget(two.honest, (sql) => sql.replace(/true/, 'false'))
   const text = 'SET integer_division = true;\nSELECT 7 / 2;'
-  expect((await lookedInto(text, HONEST, ignores)).causes).toBe(2)
+  expect((await triageText(text, HONEST, ignores)).causes).toBe(2)
 })
 
 test('the text that a server sends for NULL is found in a number and in a string', async () => {
@@ -214,7 +214,7 @@ test('the text that a server sends for NULL is found in a number and in a string
     const nil = type?.kind === 'duckdb' && type.name === 'VARCHAR' ? '<nil>' : 'not INTEGER: <nil>'
     return { ...one, rows: one.rows.map((row) => row.map((cell) => cell ?? nil)) }
   }
-  expect((await lookedInto('SELECT NULL::INTEGER; SELECT NULL::VARCHAR;', lie)).causes).toBe(2)
+  expect((await triageText('SELECT NULL::INTEGER; SELECT NULL::VARCHAR;', lie)).causes).toBe(2)
 })
 
 test("JSON's null and the string NULL in a list are separate causes", async () => {
@@ -223,7 +223,7 @@ test("JSON's null and the string NULL in a list are separate causes", async () =
     wrongCells('VARCHAR[]', (cell) => cell.replace('"NULL"', '"nothing"')),
   )
   const text = "SELECT 'null'::JSON; SELECT ['NULL'];"
-  expect((await lookedInto(text, lie)).causes).toBe(2)
+  expect((await triageText(text, lie)).causes).toBe(2)
 })
 
 test('a failed transaction that is reported as committed ranks above a wrong value, and hides none', async () => {
@@ -233,7 +233,7 @@ test('a failed transaction that is reported as committed ranks above a wrong val
     wrongCells('BLOB', () => null),
     (sql, one) => (sql === 'COMMIT' && one.kind === 'done' ? { ...one, tag: 'COMMIT' } : undefined),
   )
-  const { cases } = await lookedInto(text, lie, undefined, [commitProtocol, differential])
+  const { cases } = await triageText(text, lie, undefined, [commitProtocol, differential])
   expect(cases.map((one) => one.endsWith('COMMIT'))).toEqual([true, false, false, true])
 })
 
@@ -244,7 +244,7 @@ test.each([
   const adding = mistakenTarget(two.honest, (sql) =>
     sql.replace(/^(CREATE TABLE .*VARCHAR)\)/, `$1 DEFAULT ${value})`),
   )
-  const { causes } = await lookedInto('CREATE TABLE t (v VARCHAR);', HONEST, adding, [state])
+  const { causes } = await triageText('CREATE TABLE t (v VARCHAR);', HONEST, adding, [state])
   expect(causes).toBe(count)
 })
 
@@ -253,7 +253,7 @@ test('a server that drops every primary key is still caught losing a row', async
   const losing = mistakenTarget(two.honest, (sql) =>
     sql.replace(' PRIMARY KEY', '').replace(', (7)', ''),
   )
-  const { writes, cases } = await lookedInto(text, HONEST, losing, [state])
+  const { writes, cases } = await triageText(text, HONEST, losing, [state])
   expect(writes[0]).toContain('the reference has 2 rows, the subject 1')
   expect(cases[1]).toContain('PRIMARY KEY')
 })
@@ -263,7 +263,7 @@ describe('if the results of the reference are unreadable', () => {
     sql.includes('FROM t')
       ? { kind: 'error', errorClass: 'not-sent', message: 'unread', isUnread: true }
       : undefined
-  const blind = () => lookingOn({ ...two, reference: lyingTarget(two.reference, unread) })
+  const blind = () => createTriage({ ...two, reference: lyingTarget(two.reference, unread) })
   const round = (value: string) =>
     `BEGIN;\n-- @same w\nINSERT INTO t VALUES (${value});\n-- @same q\nSELECT c FROM t;\nROLLBACK;\n`
   const text = `CREATE TABLE t (c INTEGER);\n${round('1')}${round('0 + 1')}`
@@ -287,7 +287,7 @@ SELECT '0044-03-15 (BC)'::DATE;`
   const unreadable = wrongCells('DATE', (cell) => `not DATE: day ${cell}`)
   const lie: Lie = (sql, outcome, sent) =>
     sent?.delivery === 'copy' || sql.includes('BC') ? unreadable(sql, outcome) : undefined
-  expect(await lookedInto(text, lie)).toMatchObject({
+  expect(await triageText(text, lie)).toMatchObject({
     cases: ["SELECT '2000-01-01'::DATE", "SELECT '0044-03-15 (BC)'::DATE"],
     causes: 2,
   })
@@ -300,7 +300,7 @@ ${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT IN
   const refusing = mistakenTarget(two.honest, (sql) =>
     /[\w)];\s*\w/.test(sql) ? `SELECT error('syntax error at or near "INSERT"')` : sql,
   )
-  expect((await lookedInto(text, HONEST, refusing)).cases).toHaveLength(2)
+  expect((await triageText(text, HONEST, refusing)).cases).toHaveLength(2)
 })
 
 test('an error is not blamed on the protocol mode in which the server also continues after it', async () => {
@@ -318,7 +318,7 @@ test('an error is not blamed on the protocol mode in which the server also conti
       return { ...session, send }
     },
   }
-  const { deliveries } = await lookedInto('-- @delivery extended\nFROM range(1);', HONEST, goingOn)
+  const { deliveries } = await triageText('-- @delivery extended\nFROM range(1);', HONEST, goingOn)
   expect(deliveries[0]).toBe('simple')
 })
 
@@ -333,14 +333,14 @@ test('dates and times in ISO 8601 format are found', async () => {
     ),
     wrongCells('BOOLEAN', () => 'not BOOLEAN: yes'),
   )
-  expect((await lookedInto(text, lie)).causes).toBe(3)
+  expect((await triageText(text, lie)).causes).toBe(3)
 })
 
 test('infinity that becomes a year is not explained by the spelling of all years', async () => {
   const text = `SELECT DATE '2000-01-01';\nSELECT DATE 'infinity';`
   const year = (cell: string) => (cell === 'infinity' ? '5881580-07-11' : cell)
   const lie = wrongCells('DATE', (cell) => `not DATE: ${year(cell)}T00:00:00Z`)
-  expect((await lookedInto(text, lie)).cases).toHaveLength(2)
+  expect((await triageText(text, lie)).cases).toHaveLength(2)
 })
 
 test('a write that is repeated because the server continues after an error is found', async () => {
@@ -365,7 +365,7 @@ SELECT c FROM t;`
     }
     return { send, cancel: () => session.cancel(), close: () => session.close() }
   }
-  const { cases, causes } = await lookedInto(
+  const { cases, causes } = await triageText(
     text,
     HONEST,
     {
@@ -403,6 +403,6 @@ INSERT INTO t VALUES ($1);`
       return { send, cancel: () => session.cancel(), close: () => session.close() }
     }
     const closing = { ...lyingTarget(two.honest, HONEST), open }
-    expect((await lookedInto(text, HONEST, closing)).causes).toBe(2)
+    expect((await triageText(text, HONEST, closing)).causes).toBe(2)
   },
 )

@@ -130,11 +130,11 @@ test('findings that fail the run come before unconfirmed ones', () => {
 })
 
 test('a run with only smoke checks and probes is inconclusive', () => {
-  const questions = ['probe', 'questions'].map((workload) => finishedCase(1, { workload }))
-  expect(summarizeRun(numbered([started, ...questions])).conclusion).toContain(
+  const smokeChecks = ['probe', 'questions'].map((workload) => finishedCase(1, { workload }))
+  expect(summarizeRun(numbered([started, ...smokeChecks])).conclusion).toContain(
     'after 0 cases, 2 smoke checks',
   )
-  expect(exitOf(...questions)).toEqual({ exitCode: 3, reason: 'no case was finished' })
+  expect(exitOf(...smokeChecks)).toEqual({ exitCode: 3, reason: 'no case was finished' })
 })
 
 test('the command that accepts a finding names every member of its group', () => {

@@ -41,9 +41,10 @@ export class CaseRecorder {
     const hasWrongRows = [...raw.results.values()].some(
       ({ failure }) => failure && isDataMismatch(failure.mismatch.mismatch),
     )
-    const isDoubted = hasWrongRows && !this.isDeterministic
-    const run = isDoubted ? await dropNondeterministic(raw, this.context) : raw
-    if (isDoubted) this.isDeterministic = !hasNondeterministicResults(run.trial.evidence)
+    const needsDeterminismCheck = hasWrongRows && !this.isDeterministic
+    const run = needsDeterminismCheck ? await dropNondeterministic(raw, this.context) : raw
+    if (needsDeterminismCheck)
+      this.isDeterministic = !hasNondeterministicResults(run.trial.evidence)
     const recorded = {
       checks: summarizeResults(run.results),
       accepted: listAcceptedMismatches(run, this.context.sides.profile),

@@ -109,7 +109,7 @@ export async function judgeExecutedCase(
     newFeatures: [],
     because,
     gaps: listKnownWriteGaps(trial, [...accepted, ...triaged.events], place.run.known),
-    mended: place.isNamed ? findFixedMismatchKind(trial, one) : undefined,
+    fixedKind: place.isNamed ? findFixedMismatchKind(trial, one) : undefined,
     hashed: { profile: sides.profile },
     mayFail: allowsErrorsOnBothSides(one.loaded),
     skipped: one.loaded.skipped.map(({ reason, unit, count, gap = 'not-sent' }) => ({

@@ -38,9 +38,9 @@ test('@repeat exposes a flaky mismatch, and the case of its finding reproduces i
   const found = join(folder, 'found.case.sql')
   writeFileSync(found, text)
   expect((await replayed(found)).code).toBe(1)
-  const mended = await replayed(found, 'duckdb')
-  expect(mended.code).toBe(0)
-  expect(mended.stdout).toContain('agrees now in 149 runs (was value mismatch)')
+  const fixed = await replayed(found, 'duckdb')
+  expect(fixed.code).toBe(0)
+  expect(fixed.stdout).toContain('agrees now in 149 runs (was value mismatch)')
 })
 
 test('corpus check repeats a case while other cases run in parallel', async () => {

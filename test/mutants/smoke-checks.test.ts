@@ -6,7 +6,7 @@ import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { buildSmokeChecks } from '../../workloads/smoke/smoke-checks.js'
 
-const QUESTIONS = buildSmokeChecks(() => true)
+const SMOKE_CHECKS = buildSmokeChecks(() => true)
 
 let mutants: MutantSides
 beforeAll(async () => {
@@ -25,7 +25,7 @@ async function verdictsOn(plans: readonly Plan[], mutant?: MutantName) {
 }
 
 test('every smoke check passes on a healthy lab, and none is inconclusive', async () => {
-  expect(await verdictsOn(QUESTIONS)).toEqual(['agree'])
+  expect(await verdictsOn(SMOKE_CHECKS)).toEqual(['agree'])
 })
 
 test.each<[MutantName, string]>([
@@ -62,6 +62,8 @@ test.each<[MutantName, string]>([
   ['aborted-commit-says-commit', '(i) VALUES (2)'],
   ['stale-plan-after-ddl', 'ADD COLUMN d DATE'],
 ])('a smoke check detects %s', async (mutant, text) => {
-  const asked = QUESTIONS.filter((plan) => statementsOf(plan).some(({ sql }) => sql.includes(text)))
+  const asked = SMOKE_CHECKS.filter((plan) =>
+    statementsOf(plan).some(({ sql }) => sql.includes(text)),
+  )
   expect(await verdictsOn(asked, mutant)).toContain('mismatch')
 })

@@ -15,7 +15,7 @@ import type { twoDuckDBs } from '../runner/two-duckdbs.js'
 import { FROM, Recorded } from './recorded.js'
 
 /** Returns a function that triages a case and returns the minimal cases and the number of causes. */
-export function lookingOn(two: ReturnType<typeof twoDuckDBs>) {
+export function createTriage(two: ReturnType<typeof twoDuckDBs>) {
   return async (
     text: string,
     lie: Lie,
