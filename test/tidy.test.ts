@@ -261,6 +261,11 @@ test('only core/compat/ decodes stored symptoms and outcomes', () => {
   expect(files.filter((file) => search.test(withoutComments(textOf(file))))).toEqual([])
 })
 
+test('only buildNote builds a note', () => {
+  const building = sources('src').filter((file) => /kind: 'other',\s*target\b/.test(textOf(file)))
+  expect(building).toEqual(['src/report/note.ts'])
+})
+
 function withoutComments(text: string): string {
   return text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '')
 }

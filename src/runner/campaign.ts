@@ -12,6 +12,7 @@ import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.
 import type { LostConnection } from '../execute/execute.js'
 import { isSmokeCheck, PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
+import { buildNote } from '../report/note.js'
 import { pluralize } from '../report/numbers.js'
 import { KnownDifferences } from '../triage/accepted/known-differences.js'
 import { describeKnownSkips } from '../triage/accepted/known-events.js'
@@ -62,8 +63,7 @@ export async function runCampaign(
     target: Sides['subject'],
     { restart, awayMsMax }: Pick<CampaignSettings, 'restart' | 'awayMsMax'>,
   ) => {
-    const onAway = ({ target: name, reason }: TargetLost) =>
-      emit({ type: 'incident', kind: 'other', target: name, detail: reason })
+    const onAway = ({ target: name, reason }: TargetLost) => emit(buildNote(name, reason))
     const signal = options.settings.signal ?? options.signal
     const onGone = () => gone.abort()
     return new ReconnectingTarget(target, {
@@ -263,8 +263,7 @@ class Campaign {
   private reportMaskedSteps(): void {
     const count = this.masked.untestedCount
     const detail = `skipping the steps that a failure masks in ${pluralize(count, 'case or smoke check', 'cases and smoke checks')}: no time was left to rerun them`
-    if (count > 0)
-      this.emit({ type: 'incident', kind: 'other', target: this.sides.subject.facts.name, detail })
+    if (count > 0) this.emit(buildNote(this.sides.subject.facts.name, detail))
   }
 
   private reportSkippedChecks(): void {

@@ -3,6 +3,7 @@ import type { Capability } from '../core/profile.js'
 import type { Oracle } from '../core/verdict.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../report/events.js'
+import { buildNote } from '../report/note.js'
 import { isAbsent } from '../targets/absent.js'
 import { type CapabilityRequirements, createCapabilityChecker } from './requirements.js'
 
@@ -41,7 +42,7 @@ export function filterSupported<T extends CapabilityRequirements>(
   const tell = (name: string, what: string, missing: readonly Capability[]) => {
     const detail = `the ${noun} ${name} ${what}: ${describeMissingCapabilities(missing)}`
     const optional = missing.every((one) => OPTIONAL.includes(one)) && { isOptional: true }
-    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail, ...optional })
+    emit({ ...buildNote(sides.subject.facts.name, detail), ...optional })
   }
   // Report partial skips first, because the terminal shows only the first few notes.
   for (const { name, leavesOut = {} } of able)
@@ -77,7 +78,7 @@ export function filterSupportedOracles(
   const keep = (left: readonly Oracle[], has: (oracle: Oracle) => boolean, because: string) => {
     for (const { name } of left.filter((oracle) => !has(oracle))) {
       const detail = `the oracle ${name} is skipped: ${because}`
-      emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+      emit(buildNote(sides.subject.facts.name, detail))
     }
     return left.filter(has)
   }

@@ -8,6 +8,7 @@ import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides, TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import { CatalogLock } from '../execute/sharing/catalog-lock.js'
 import type { EventBody } from '../report/events.js'
+import { buildNote } from '../report/note.js'
 import { isAbsent } from '../targets/absent.js'
 import { findEndStateLoss } from '../triage/delayed-crash.js'
 import type { CampaignSettings } from './campaign-settings.js'
@@ -97,7 +98,7 @@ export class WorkerCases {
       : this.findInterference(plan, part.trial)
     if (!trouble) return part
     const detail = `${id.workload} #${id.index} ${trouble.what} while other cases ran, so it runs again alone`
-    this.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+    this.emit(buildNote(subject.facts.name, detail))
     if (trouble.steps.length === 0) return undefined
     const rest = await ignoreLossOrInterrupt(() =>
       judgeUndisturbedSteps(part.trial, trouble.steps, { sides, settings, oracles }),

@@ -5,6 +5,7 @@ import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import type { EventBody } from '../report/events.js'
 import { formatFindingSymptom, getSingleStatementKind } from '../report/findings.js'
+import { buildNote } from '../report/note.js'
 import { buildKnownMatchedEvent, type KnownOccurrence } from './accepted/known-events.js'
 import type { CaseDifference } from './case-difference.js'
 import { buildFindingEvents } from './finding-events.js'
@@ -124,7 +125,7 @@ export class FindingsLog implements FindingsRecord {
 
   nothing(because: string, { workload, index }: CaseId): void {
     const detail = `a mismatch of ${workload} #${index} was inconclusive: ${because}`
-    this.emit({ type: 'incident', kind: 'other', target: this.target, detail, workload, index })
+    this.emit({ ...buildNote(this.target, detail), workload, index })
   }
 
   /**
@@ -137,7 +138,7 @@ export class FindingsLog implements FindingsRecord {
     const text = clipLine(getLostSql(cut), STATEMENT_SHOWN_MAX)
     if (seconds === 0) return
     const detail = `when the run ended, it had not responded for ${seconds} s: ${text}`
-    this.emit({ type: 'incident', kind: 'other', target: this.target, detail })
+    this.emit(buildNote(this.target, detail))
   }
 
   private isFirst(what: string, { workload, index }: CaseId): boolean {

@@ -4,6 +4,7 @@ import { clock } from '../../config/surroundings.js'
 import { TargetLost, UsageError } from '../../core/errors.js'
 import { shortHash } from '../../core/short-hash.js'
 import { ReconnectingTarget } from '../../execute/both-sides/reconnecting-target.js'
+import { buildNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
 import { buildTrialSettings } from '../../runner/build-trial-settings.js'
 import { describeLateCrash } from '../../runner/lifecycle/late-crash.js'
@@ -114,8 +115,7 @@ async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promi
     // If the last case crashed the server, the cleanup and the next job need it back.
     if (!subject.gone && !signal.aborted) await opened.restart?.('doubt')
     const detail = `${pluralize(loginRetries, 'attempt')} discarded unchecked, because a login failed and the case ran again`
-    if (loginRetries > 0)
-      record.emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+    if (loginRetries > 0) record.emit(buildNote(subject.facts.name, detail))
   }
   return signal.aborted ? { kind: 'interrupted' } : ALL_DONE
 }

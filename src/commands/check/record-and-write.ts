@@ -1,6 +1,7 @@
 import { join, resolve } from 'node:path'
 import { shortHash } from '../../core/short-hash.js'
 import { createMasker } from '../../report/mask.js'
+import { buildNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
 import type { JobOutput } from './check-job.js'
 import type { CheckRequest } from './check-request.js'
@@ -23,8 +24,7 @@ export async function recordAndWrite(
   write: (recorded: readonly RecordedCase[]) => void,
 ): Promise<void> {
   const { flags, output, runs } = request
-  const note = (detail: string): void =>
-    emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
+  const note = (detail: string): void => emit(buildNote(flags.expected, detail))
   const mask = createMasker(secrets)
   const file = join(output.out, 'recordings', `${shortHash(resolve(flags.expected), 12)}.ndjson`)
   const options = { settings: hashSettings(context), resumes: flags.resume === true }

@@ -2,6 +2,7 @@ import { readPackageVersion } from '../../config/surroundings.js'
 import { TargetLost, UsageError } from '../../core/errors.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
+import { buildNote } from '../../report/note.js'
 import type { CheckRequest } from './check-request.js'
 import type { CheckContext } from './expectations/run-checks.js'
 import { applyRecordedRules, type Manifest } from './expectations/suite/manifest.js'
@@ -42,8 +43,7 @@ export function applyRecordedSettings(
       'add --server-log, or record again with --update',
     )
 
-  const warn = (detail: string): void =>
-    emit({ type: 'incident', kind: 'other', target: subject.facts.name, detail })
+  const warn = (detail: string): void => emit(buildNote(subject.facts.name, detail))
   for (const [fact, now] of Object.entries(describeEnvironment(opened.sides))) {
     const before = manifest.environment?.[fact] ?? now
     if (before !== now)

@@ -5,6 +5,7 @@ import { UsageError } from '../../core/errors.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { WorkloadContext } from '../../core/workload.js'
+import { buildNote } from '../../report/note.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import { findMissingCapability } from '../../runner/required-capabilities.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
@@ -86,7 +87,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
     if (inputs.skipped.length > 0) emit(accountForFiles(inputs.skipped))
     const detail = describeRemovedFiles(request, corpus)
-    if (detail) emit({ type: 'incident', kind: 'other', target: flags.expected, detail })
+    if (detail) emit(buildNote(flags.expected, detail))
     const toRecord = runnable.cases.map((one) => addPrevious(one, request))
     await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases) => {
       // The run is inconclusive in that case, and a suite without a success could never detect a regression.

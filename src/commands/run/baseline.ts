@@ -1,6 +1,7 @@
 import { ReconnectingTarget } from '../../execute/both-sides/reconnecting-target.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
+import { buildNote } from '../../report/note.js'
 import type { CampaignSettings } from '../../runner/campaign-settings.js'
 import type { OpenedSides } from '../../runner/open-targets/sides.js'
 import { BaselineJudge } from '../check/expectations/baseline-judge.js'
@@ -20,8 +21,7 @@ export function createBaselineJudge(
   return (sides, options) => {
     const { nowMs, pause, signal, workers } = options
     const detail = 'with --baseline, cases run one at a time; use --shard instead of --workers'
-    if ((workers?.count ?? 1) > 1)
-      emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+    if ((workers?.count ?? 1) > 1) emit(buildNote(sides.subject.facts.name, detail))
     return new BaselineJudge(
       { ...options, sides, settings: { ...options.settings, opensInOrder: true } },
       new ReconnectingTarget(baseline.subject, { nowMs, pause, signal }),

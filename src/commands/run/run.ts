@@ -9,6 +9,7 @@ import { listFaultActions } from '../../core/target.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import type { EventBody } from '../../report/events.js'
+import { buildNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
 import { readEvents } from '../../report/read-events.js'
 import { formatDisplayPath } from '../../report/render.js'
@@ -175,14 +176,14 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       ? await openCaseSaver(saveCorpus, { sources, sides, settings, learned })
       : undefined
   for (const detail of describeSkippedFaults(parts))
-    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+    emit(buildNote(sides.subject.facts.name, detail))
   const able = filterSupported(fed, { noun: 'workload', sides, withoutClient }, emit)
   const judges = filterSupportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
   const sql = await probeSharedSql(sides, nextScope)
   if (sql.missingTypes.size > 0) {
     const detail = `skipping types that one side cannot return: ${[...sql.missingTypes].join(', ')}`
-    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+    emit(buildNote(sides.subject.facts.name, detail))
   }
   const workers = chooseWorkers(parts, async (count) => (await opened.lanes(count)).map(asking))
   const end = await runCampaign(
@@ -251,7 +252,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
         ? '; only passing cases are saved, so try more cases or --subject duckdb'
         : ''
     const detail = `saved ${pluralize(saver.count, 'case')} with new features in ${saveCorpus}${hint}`
-    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+    emit(buildNote(sides.subject.facts.name, detail))
   }
   if (learned) saveGuidance(learned, able, record)
   return checkForLateCrash(end, parts)

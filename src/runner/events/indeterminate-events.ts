@@ -5,6 +5,7 @@ import type { Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { isCommit, isCommitText } from '../../execute/ends-connection.js'
 import type { EventBody } from '../../report/events.js'
+import { buildNote } from '../../report/note.js'
 
 export function listLossIncidents(
   { commits = [], lost = [], evidence }: Trial,
@@ -21,12 +22,7 @@ export function listLossIncidents(
     target: reference.facts.name,
     detail: `${reason}; replaying the recorded client statements on the reference, without rerunning the clients`,
   }))
-  return [...told, ...again].map(({ target, detail }) => ({
-    type: 'incident',
-    kind: 'other',
-    target,
-    detail: `${where}: ${detail}`,
-  }))
+  return [...told, ...again].map(({ target, detail }) => buildNote(target, `${where}: ${detail}`))
 }
 
 function describeShortenedSeries({ concurrent }: Evidence): string | undefined {

@@ -3,6 +3,7 @@ import { type ClientGroup, CONNECT } from '../../core/client.js'
 import { isSuccess } from '../../core/outcome.js'
 import type { CaseId } from '../../core/plan.js'
 import type { EventBody } from '../../report/events.js'
+import { buildNote } from '../../report/note.js'
 import { roundToTenths } from '../../report/numbers.js'
 import { summarizeFailure } from './client-counts.js'
 import { collectGroupWaits, findEarliestInvokedNs, summarizeGroupLoad } from './client-load.js'
@@ -87,7 +88,7 @@ export class WaitRecorder {
   }
 
   private emitIncident(detail: string): void {
-    this.emit({ type: 'incident', kind: 'other', target: this.target, detail })
+    this.emit(buildNote(this.target, detail))
   }
 }
 

@@ -4,6 +4,7 @@ import type { Perturbation, TargetSpec } from '../../config/target-spec.js'
 import { homeDirectory } from '../../core/files/home-directory.js'
 import type { Profile } from '../../core/profile.js'
 import type { Target } from '../../core/target.js'
+import { buildNote } from '../../report/note.js'
 import { openDuckDBTarget } from '../../targets/duckdb/duckdb-target.js'
 import { findOrInstallLibrary } from '../../targets/duckdb/other-versions.js'
 import { ALL_OPTIMIZERS } from '../../targets/duckdb/protocol.js'
@@ -66,7 +67,7 @@ export async function openDuckDBSide(
   const settings = perturbation ? PERTURBATIONS[perturbation] : {}
   if (perturbation) {
     const detail = `it is perturbed with ${formatPerturbation(perturbation)}`
-    around.onIncident({ kind: 'other', target: around.role, detail })
+    around.onIncident(buildNote(around.role, detail))
   }
   const library = await ensureDuckDBLibrary(spec, around)
   const allSettings = { threads: String(threads), ...settings }
@@ -97,11 +98,7 @@ export async function ensureDuckDBLibrary(
 ): Promise<string | undefined> {
   if (version === undefined) return library
   const onInstall = (folder: string) =>
-    onIncident({
-      kind: 'other',
-      target: role,
-      detail: `installing DuckDB ${version} into ${folder} (first use only)`,
-    })
+    onIncident(buildNote(role, `installing DuckDB ${version} into ${folder} (first use only)`))
   const how = { versions: getDuckDBCacheFolder(), onInstall, msMax, flag: `--${role}` }
   return untimed(() => findOrInstallLibrary(version, how))
 }

@@ -7,6 +7,7 @@ import {
 } from '../../core/node-control.js'
 import { wrapWithOverrides } from '../../core/wrap.js'
 import { createMasker } from '../../report/mask.js'
+import { buildNote } from '../../report/note.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { formatRepair, formatUnrepaired, listUnrepaired } from '../../report/unrepaired.js'
 import {
@@ -66,7 +67,7 @@ export class FaultJournal {
       await control.act(action, node, damage)
     } catch (error) {
       const detail = `${action}: ${(error as Error).message}`
-      this.around.onIncident({ kind: 'other', target: node, detail })
+      this.around.onIncident(buildNote(node, detail))
       throw error
     }
     for (const fault of listUnrepaired(this.states))
@@ -94,7 +95,7 @@ export class FaultJournal {
 
 export function describeFault(fault: FaultState): TargetIncident & { readonly fault: FaultState } {
   const detail = `${fault.isRepaired ? 'repaired' : 'injecting'} fault: ${fault.action}`
-  return { kind: 'other', target: fault.node, detail, fault }
+  return { ...buildNote(fault.node, detail), fault }
 }
 
 /** The command always comes from the config file. An event log only selects among its nodes and repair commands. */

@@ -1,6 +1,7 @@
 import { dirname, join } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import type { DuckLakeVersion } from '../../core/workload.js'
+import { buildNote } from '../../report/note.js'
 import {
   findLakeExtensions,
   installLakeExtensions,
@@ -51,7 +52,7 @@ export async function ensureLakeClient(around: SideEnvironment): Promise<string>
       release: version && { version, library },
       repository: process.env.GOLDENEYE_EXTENSION_REPOSITORY,
       httpProxy: process.env.http_proxy ?? process.env.HTTP_PROXY,
-      onInstall: () => onIncident({ kind: 'other', target: role, detail }),
+      onInstall: () => onIncident(buildNote(role, detail)),
     }),
   )
   return folder

@@ -1,6 +1,7 @@
 import type { SideSpecs } from '../../config/side-specs.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { TargetLost, UsageError } from '../../core/errors.js'
+import { buildNote } from '../../report/note.js'
 import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
 import { listAvailableVersions, UnpublishedVersion } from '../../targets/duckdb/other-versions.js'
 import { findNearestPatch } from '../../targets/duckdb/version.js'
@@ -77,9 +78,10 @@ export async function selectMatchingReference(
     )
   const reasons = [own.missing, nearest?.missing].filter(Boolean).join(' and ')
   around.onIncident({
-    kind: 'other',
-    target: named.name,
-    detail: `the server runs DuckDB ${version} but is compared with ${spec.version ?? getBundledDuckDBVersion()}, because ${reasons}; ${LIBRARY_HINT}`,
+    ...buildNote(
+      named.name,
+      `the server runs DuckDB ${version} but is compared with ${spec.version ?? getBundledDuckDBVersion()}, because ${reasons}; ${LIBRARY_HINT}`,
+    ),
     unavailableDuckDB: version,
   })
   return spec
@@ -94,7 +96,7 @@ export async function findClosestLibrary(
   const found = own.spec || own.isFailedDownload ? own : await findNearestDuckDB(version, around)
   if (found?.spec) return ensureDuckDBLibrary(found.spec, around)
   const detail = `models evaluate with DuckDB ${getBundledDuckDBVersion()} and may report differences between the versions, because ${own.missing}`
-  around.onIncident({ kind: 'other', target: `duckdb@${version}`, detail })
+  around.onIncident(buildNote(`duckdb@${version}`, detail))
   return undefined
 }
 

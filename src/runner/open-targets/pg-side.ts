@@ -7,6 +7,7 @@ import { homeDirectory } from '../../core/files/home-directory.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import type { Profile } from '../../core/profile.js'
 import { quoteShellWord } from '../../core/shell-word.js'
+import { buildNote } from '../../report/note.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import type { FilesDirectory } from '../../targets/binder.js'
 import type { EndpointCheck } from '../../targets/postgres-protocol/check-endpoint.js'
@@ -99,8 +100,7 @@ export async function openPgSide(
   }
   const { unprotected } = around
   const target = await open(spec.profile ?? 'generic', spec.cluster, { unprotected })
-  for (const detail of target.restrictions)
-    around.onIncident({ kind: 'other', target: spec.name, detail })
+  for (const detail of target.restrictions) around.onIncident(buildNote(spec.name, detail))
   return {
     target,
     profile: restrictFileCapability(target.profile, files),

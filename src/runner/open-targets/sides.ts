@@ -19,6 +19,7 @@ import { isStandalone } from '../../execute/both-sides/reference-crash.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { findLostOutcome } from '../../execute/ends-connection.js'
 import type { Claim } from '../../report/events.js'
+import { buildNote } from '../../report/note.js'
 import { buildMutantClaims } from '../../report/run-claims.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
@@ -366,7 +367,7 @@ class Opener {
     )
     const [left, right] = facts
     for (const detail of left && right ? describeSettingDifferences(left, right) : [])
-      this.report({ kind: 'other', target: subject.facts.name, detail })
+      this.report(buildNote(subject.facts.name, detail))
     return mergeFunctions(facts)
   }
 

@@ -1,6 +1,7 @@
 import { isUsableReference } from '../../../core/history.js'
 import { findLostOutcome } from '../../../execute/ends-connection.js'
 import type { EventBody } from '../../../report/events.js'
+import { buildNote } from '../../../report/note.js'
 import { hasFailedLogin } from '../../../runner/cases/run-case.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { judgeCase, runOnSubject } from './check-case.js'
@@ -63,7 +64,7 @@ export async function checkSuite(
       for (const event of await listFileEvents(recorded, verdict.run.trial, on)) emit(event)
       for (const event of listFaultClaims(recorded.name, verdict.run.trial)) emit(event)
       const detail = describeSlowdown(recorded, run.trial.evidence)
-      if (detail) emit({ type: 'incident', kind: 'other', target: recorded.name, detail })
+      if (detail) emit(buildNote(recorded.name, detail))
       if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
       mayBeDown = mayHaveCrashed(verdict.run) || recorded.isBeforeEvidenceRules === true
       lastName = recorded.name
@@ -82,12 +83,7 @@ export async function checkSuite(
     },
   })
   if (end.kind === 'budget' && checked < selected.length)
-    emit({
-      type: 'incident',
-      kind: 'other',
-      target: context.sides.subject.facts.name,
-      detail: end.reason,
-    })
+    emit(buildNote(context.sides.subject.facts.name, end.reason))
 }
 
 async function runFirstTime(
@@ -113,7 +109,7 @@ function warnOfLossesInOlderCase(
   const detail =
     "the server closed a connection or went down outside the case's steps; after the next --update, a new outage fails the job"
   const takeInternalLoss = (): undefined => {
-    if (context.takeInternalLoss?.()) emit({ type: 'incident', kind: 'other', target, detail })
+    if (context.takeInternalLoss?.()) emit(buildNote(target, detail))
   }
   return { ...context, takeInternalLoss }
 }
@@ -137,5 +133,5 @@ function describeUnrecorded(
       because: 'none of its statements could be compared',
     }
   const detail = 'it was added or edited after the suite was recorded, so it is expected to pass'
-  return { type: 'incident', kind: 'other', target: workload, detail }
+  return buildNote(workload, detail)
 }

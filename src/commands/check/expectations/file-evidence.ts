@@ -3,6 +3,7 @@ import type { Trial } from '../../../execute/both-sides/trial.js'
 import type { EventBody } from '../../../report/events.js'
 import { listInputGaps } from '../../../report/input/input-gaps.js'
 import { summarizeInput } from '../../../report/input/input-summary.js'
+import { buildNote } from '../../../report/note.js'
 import { accountForFile } from '../../../runner/cases/account-for-file.js'
 import { StepResults } from '../../../runner/input/step-results.js'
 import { isSample } from './first-run.js'
@@ -32,7 +33,7 @@ export async function listFileEvents(
   const blocking = listInputGaps(summarizeInput([account])).filter(({ next }) => next)
   const warnings = [...blocking, ...(notRun ? [notRun] : [])].map(({ because }): EventBody => {
     const detail = `${because}; after the next --update, this makes the job inconclusive`
-    return { type: 'incident', kind: 'other', target: workload, detail }
+    return buildNote(workload, detail)
   })
   return [{ ...account, gaps: [] }, ...warnings]
 }

@@ -1,3 +1,4 @@
+import { buildNote } from '../../../report/note.js'
 import type { RunRecord } from '../../../runner/lifecycle/run-record.js'
 import type { OpenedSides } from '../../../runner/open-targets/sides.js'
 import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
@@ -14,5 +15,5 @@ export interface ReplayRun {
 /** Logs a note about the subject. */
 export function emitSubjectNote({ record, opened }: ReplayRun, detail: string): void {
   const target = opened.sides.subject.facts.name
-  record.emit({ type: 'incident', kind: 'other', target, detail })
+  record.emit(buildNote(target, detail))
 }

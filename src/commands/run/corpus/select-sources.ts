@@ -5,6 +5,7 @@ import { usesSecondLogin } from '../../../core/tenants.js'
 import type { Workload } from '../../../core/workload.js'
 import type { Sides } from '../../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../../report/events.js'
+import { buildNote } from '../../../report/note.js'
 import { buildSettingClaim } from '../../../runner/events/corpus-evidence.js'
 import { accountForFiles } from '../../../runner/input/input-ledger.js'
 import { createNeedsChecker } from '../../../runner/needs.js'
@@ -59,7 +60,7 @@ export async function selectSources(
     emit(accountForFiles(others.map(({ name, because }) => ({ path: name, skipReason: because }))))
   for (const { name, notes } of sources.filter((one) => one.notes.length > 0)) {
     const detail = `${name}: ${notes.join('; ')}`
-    emit({ type: 'incident', kind: 'other', target: sides.subject.facts.name, detail })
+    emit(buildNote(sides.subject.facts.name, detail))
   }
   for (const { name = '', reason } of sources.flatMap(({ skippedSettings }) => skippedSettings))
     emit(buildSettingClaim(name, false, reason))
