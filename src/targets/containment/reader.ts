@@ -2,7 +2,7 @@ import { UsageError } from '../../core/errors.js'
 import { addPostgresSyntax } from '../../sql/dialect-grammar.js'
 import { StatementReader } from '../../sql/names/statement-facts.js'
 import { readUsableGrammar } from '../../sql/peg/usable.js'
-import { extractDuckDBGrammarText } from '../duckdb/grammar-text.js'
+import { extractDuckDBGrammarText, VERSION_WITH_GRAMMAR } from '../duckdb/grammar-text.js'
 
 let sharedReader: Promise<StatementReader> | undefined
 
@@ -21,6 +21,6 @@ async function createReader(): Promise<StatementReader> {
   if (grammar) return new StatementReader(grammar)
   throw new UsageError(
     'The installed DuckDB does not include its SQL grammar, which goldeneye needs to tell what a statement changes.',
-    'Install the version of @duckdb/node-api listed in package-lock.json.',
+    `Pin @duckdb/node-api to ${VERSION_WITH_GRAMMAR} with an override in your package.json, and install again.`,
   )
 }
