@@ -1,8 +1,11 @@
-// `npm run docs`: regenerates the reference pages from the command definitions and the config schema.
+// `npm run docs`: regenerates the reference pages from the definitions in the code.
 import { writeFileSync } from 'node:fs'
+import { CATALOG_PATH, renderCatalogPage } from './catalog-page.js'
 import { renderReferencePages } from './reference-pages.js'
 
-for (const [path, text] of Object.entries(renderReferencePages())) {
+const pages = { ...renderReferencePages(), [CATALOG_PATH]: await renderCatalogPage() }
+
+for (const [path, text] of Object.entries(pages)) {
   writeFileSync(new URL(`../${path}`, import.meta.url), text)
   console.log(`Wrote ${path}`)
 }

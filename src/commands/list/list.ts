@@ -96,18 +96,18 @@ async function listInvariantEntries(): Promise<readonly Entry[]> {
  * By mutant area: how to trigger mutants that most workloads miss, at least with their default
  * number of sessions.
  */
-const TRIGGER_HINTS: Readonly<Record<string, string>> = {
-  session: 'shown by attach-storm --sessions 20',
-  writes: 'shown by write-bursts --sessions 20',
-  tenant: 'shown by tenants',
-  recovery: 'shown by failover',
+export const TRIGGER_HINTS: Readonly<Record<string, string>> = {
+  session: 'attach-storm --sessions 20',
+  writes: 'write-bursts --sessions 20',
+  tenant: 'tenants',
+  recovery: 'failover',
   'fault-steps':
-    'shown by typed-mutations --faults rebuild-follower,coordinator-loss,rolling-upgrade,backup-restore',
-  isolation: 'shown by transactions',
-  robustness: 'shown by protocol-robustness or protocol-states',
+    'typed-mutations --faults rebuild-follower,coordinator-loss,rolling-upgrade,backup-restore',
+  isolation: 'transactions',
+  robustness: 'protocol-robustness or protocol-states',
 }
 
-async function listMutantEntries(): Promise<readonly Entry[]> {
+export async function listMutantEntries(): Promise<readonly Entry[]> {
   const { isForAnyServer, isProxyMutant, MUTANTS } = await import('../../mutants/mutants.js')
   return MUTANTS.map((mutant) => {
     const { name } = mutant
@@ -125,8 +125,7 @@ function formatEntryTable(entries: readonly Entry[]): string {
 
 function formatEntrySummary({ summary, targets = ['url'], area = '' }: Entry): string {
   const only = targets.length > 1 ? 'not available for a URL' : 'needs the lab'
-  const marks = [targets.includes('url') ? undefined : only, TRIGGER_HINTS[area]].filter(
-    (mark) => mark,
-  )
+  const hint = TRIGGER_HINTS[area]
+  const marks = [!targets.includes('url') && only, hint && `shown by ${hint}`].filter(Boolean)
   return marks.length > 0 ? `${summary} (${marks.join('; ')})` : summary
 }
