@@ -46,7 +46,11 @@ export interface ContainmentRefusal {
   readonly because: string
 }
 
-/** Keeps a case inside its own schemas and databases by checking all SQL before it is sent. */
+/**
+ * Keeps a case inside its own schemas and databases by checking all SQL before it is sent. It
+ * qualifies every name, because some servers acknowledge `SET search_path` and then ignore it, and
+ * DuckDB falls back to the `main` schema.
+ */
 export class Containment {
   /** The database that contains the case's schemas, or undefined if the server did not report it. */
   homeDatabase: string | undefined = 'memory'

@@ -15,7 +15,7 @@ export function chooseOperators(world: World, dice: Dice): void {
   reach(world, 'operator-settings')
   for (const setting of drawSome(SETTINGS, 3, dice)) tryChange(world, `SET ${setting}`)
   if (dice.chance(1, 2)) return
-  // This selects IEJoin, which is not safe for every query.
+  // This selects IEJoin, whose outer joins can hang or crash DuckDB 1.5.6.
   tryChange(world, 'SET merge_join_threshold = 0')
   for (let left = RANGE_JOINS; left > 0; left -= 1) sendQuery(world, dice, drawRangeJoinQuery)
   tryChange(world, 'RESET merge_join_threshold')
