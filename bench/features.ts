@@ -1,12 +1,14 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import type { Workload } from '../src/core/workload.js'
 import { planOf } from '../src/generate/sample.js'
 import { caseSeed } from '../src/generate/seed.js'
-import { WORKLOADS } from '../src/runner/registry.js'
+import { selectByName, WORKLOADS } from '../src/runner/registry.js'
 import { postgres } from '../src/targets/profile/postgres.js'
+import { listWorkloadFeatures } from '../workloads/features.js'
 
 /**
  * Regenerates the list of features that each workload covers, on an endpoint with every capability
- * and on PostgreSQL.
+ * and on PostgreSQL. Arguments limit this to the named workloads.
  */
 const LIST = new URL('../workloads/features.ts', import.meta.url)
 const PLANS = 800
@@ -16,7 +18,17 @@ const contexts = [() => true, postgres.capabilities.has.bind(postgres.capabiliti
   (supports) => ({ supports, maxSteps: 80 }),
 )
 
+const selected = selectByName(WORKLOADS, process.argv.slice(2), 'workload')
+
 const lines = WORKLOADS.flatMap((workload) => {
+  const { name } = workload
+  const features = selected.includes(workload)
+    ? sampleFeatures(workload)
+    : listWorkloadFeatures(name)
+  return features.length === 0 ? [] : wrapWords([name, ...features])
+})
+
+function sampleFeatures(workload: Workload): readonly string[] {
   const { name, requires } = workload
   const plans = contexts
     .filter(({ supports }) => requires.every(supports))
@@ -25,9 +37,8 @@ const lines = WORKLOADS.flatMap((workload) => {
         planOf(workload, context, caseSeed(1n, name, index)),
       ),
     )
-  const features = new Set(plans.flatMap((plan) => plan.features))
-  return features.size === 0 ? [] : wrapWords([name, ...[...features].sort()])
-})
+  return [...new Set(plans.flatMap((plan) => plan.features))].sort()
+}
 
 function wrapWords(words: readonly string[]): readonly string[] {
   const rows = ['']
