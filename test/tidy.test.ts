@@ -318,7 +318,7 @@ test('docs/README.md links to every guide and reference page', () => {
 })
 
 test('pages for users need no checkout: only pages for contributors name sources and scripts', () => {
-  const pages = PAGES.filter((page) => !/architecture|code-map|benchmarks|CONTRIBUTING/.test(page))
+  const pages = PAGES.filter((page) => !/architecture|benchmarks|CONTRIBUTING/.test(page))
   expect(pages.filter((page) => /npm run|\b(?:src|bench|test)\/\w/.test(textOf(page)))).toEqual([])
 })
 
