@@ -139,3 +139,8 @@ export function printComparison({ table, column, pairs }: ColumnReads): string {
 ) AS results WHERE ${differs.join(' OR ')}`,
   )
 }
+
+/** Returns the column that a statement of `printComparison` reads. */
+export function findScannedColumn(sql: string): string | undefined {
+  return /\bunnest\(array_agg\("((?:[^"]|"")+)"\)\)/.exec(sql)?.[1]?.replaceAll('""', '"')
+}

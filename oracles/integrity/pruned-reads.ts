@@ -27,7 +27,13 @@ import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
 import { buildInternalError } from '../internal-errors/internal-errors.js'
 import { hasCollations } from './catalog.js'
 import { endWithCheck, listCheckRecords, listInPlan } from './in-plan.js'
-import { type ColumnReads, drawColumnReads, ORACLE, printComparison } from './pruned-queries.js'
+import {
+  type ColumnReads,
+  drawColumnReads,
+  findScannedColumn,
+  ORACLE,
+  printComparison,
+} from './pruned-queries.js'
 import { listWritePoints } from './write-points.js'
 
 const CHECKS_MAX = 40
@@ -147,8 +153,13 @@ function listOwnDisagreements(
     const rows = comparableRows(shared.values, one.values, profile?.types)
     const isSame = (at: number): boolean => rows.reference[0]?.[at] === rows.subject[0]?.[at]
     // If the scans differ because of volatile values, the same bug gives each side another result.
-    return isSame(1) ? !isSame(0) : !plan.volatileColumns?.length
+    return isSame(1) ? !isSame(0) : !readsVolatileColumn(plan, one.check)
   })
+}
+
+function readsVolatileColumn(plan: Plan, { statement: { sql } }: Check): boolean {
+  const column = findScannedColumn(sql)?.toLowerCase()
+  return (plan.volatileColumns ?? []).some((name) => name === column)
 }
 
 function judge(evidence: Evidence, profile: Profile): Verdict {

@@ -133,6 +133,24 @@ test('a wrong result that differs from the wrong result of the reference is a fi
 })
 
 test.each([
+  ['n', undefined],
+  ['other', 'pruned-differs-from-scan'],
+])(
+  'with the volatile column %s, an upstream bug excuses other results only for that column',
+  async (column, code) => {
+    const subject = lyingTarget(duckdbs.honest, (sql, outcome) =>
+      sql.includes('_by_scan') && outcome.kind === 'rows'
+        ? { ...outcome, rows: outcome.rows.map((row) => row.with(2, '77').with(3, '78')) }
+        : undefined,
+    )
+    const plan = { ...STALE_MAXIMUM, volatileColumns: [column] }
+    const sides = { reference: duckdbs.reference, subject, profile: duckdb }
+    const trial = await tryPlan(plan, sides, [prunedReads], duckdbs.settings)
+    expect(findFirstMismatch(trial)?.mismatch.code).toBe(code)
+  },
+)
+
+test.each([
   ['scan', 'array_agg', () => duckdbs.reference],
   ['sample', 'LIMIT 12', () => absentTarget],
 ])('a case is inconclusive if every %s fails, and each is a gap', async (_, text, reference) => {
