@@ -79,7 +79,7 @@ export interface Workload {
   /** The cases are slow, so a run with several workloads executes only one case of this one. */
   readonly isShownOnce?: true
   readonly plan: (context: WorkloadContext) => Arbitrary<Plan>
-  /** Smaller plans for case #0 of a run, so that a short run has time for this workload. Suites do not use them. */
+  /** Plans for case #0, which is often the only case of this workload in a short run. Suites do not use them. */
   readonly firstPlan?: (context: WorkloadContext) => Arbitrary<Plan>
   /** Replaces `plan` in a run, for a workload whose cases take turns among its inputs. */
   readonly planAt?: (context: WorkloadContext, turn: CaseTurn) => Arbitrary<Plan>

@@ -42,9 +42,9 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
     const store = (value: string) => `CREATE TABLE t (v TEXT); INSERT INTO t VALUES (${value});`
     await project.replay(store('now()'), 0)
     for (const value of ['random()', 'gen_random_uuid()']) await project.replay(store(value), 1)
-    // This seed has no COPY in the extended protocol, on which Pgpool-II also hangs.
+    // The second case of this seed has no row limit and no COPY, on which Pgpool-II also hangs.
     await project.run(
-      'run replication --cases 1 --seed 4 --max-findings 1 --oracle node-agreement --reduce-budget 10m',
+      'run replication --cases 2 --shard 2/2 --seed 1703 --max-findings 1 --oracle node-agreement --reduce-budget 10m',
       1,
     )
     const reduced = project.read(

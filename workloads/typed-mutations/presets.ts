@@ -36,6 +36,8 @@ interface Preset extends Pick<CaseOutline, 'dimensions' | 'keepsEveryWrite'> {
   /** The names of the ordinary actions to mix in. */
   readonly ordinary: readonly string[]
   readonly style: Partial<WriteStyle>
+  /** Every second table has no primary key. A replica finds the rows of such a table in another way. */
+  readonly mixesKeys?: boolean
 }
 
 export const replication = defineWorkload({
@@ -44,18 +46,32 @@ export const replication = defineWorkload({
     'Writes whose effect depends on more than their text: clocks, random values, session state, row order and failed statements.',
   requires: ['replicas', 'multi-session', 'schemas', 'transactions'],
   features: listWorkloadFeatures('replication'),
-  plan: generatePreset((dice, { supports }) => ({
+  plan: generatePreset((dice, { supports }) =>
+    buildReplicationPreset(supports('on-conflict') && dice.chance(2, 3)),
+  ),
+  // A short run has time for only one case, so that case has every move instead of a sample.
+  firstPlan: (context) =>
+    generatePreset(drawCompleteReplicationPreset)({ ...context, maxSteps: COMPLETE_STEPS_MAX }),
+})
+
+/** Enough steps for all moves of `replication`. */
+const COMPLETE_STEPS_MAX = 300
+
+function buildReplicationPreset(hasKeys: boolean): Preset {
+  return {
     dimensions: [VOLATILE_VALUES, SESSION_VALUES],
     first: [{ ...VOLATILE_WRITE, weight: 1 }, VOLATILE_DEFAULT],
     // A server that replicates row changes instead of statements needs a separate rule for each of these.
     ordinary: ['truncate', 'truncate', 'update', 'update', 'delete', 'insert-select', 'add-column'],
     keepsEveryWrite: true,
-    style: {
-      traits: new Set(supports('on-conflict') && dice.chance(2, 3) ? ['primary-key'] : []),
-      readBackPercent: 0,
-    },
-  })),
-})
+    style: { traits: new Set(hasKeys ? ['primary-key'] : []), readBackPercent: 0 },
+  }
+}
+
+function drawCompleteReplicationPreset(_: Dice, { supports }: WorkloadContext): Preset {
+  const preset = buildReplicationPreset(supports('on-conflict'))
+  return { ...preset, ordinary: [...preset.ordinary, 'truncate', 'update'], mixesKeys: true }
+}
 
 export const rareStatements = defineWorkload({
   name: 'rare-statements',
@@ -130,7 +146,7 @@ function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): Case
       { language, style, dimensions },
       dice,
     ),
-  )
+  ).map((one, at) => (preset.mixesKeys && at % 2 === 1 ? { ...one, primaryKey: [] } : one))
   const moves = actions.map((action) => ({
     ...drawMove(style, dice),
     action,
