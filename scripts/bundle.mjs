@@ -12,6 +12,7 @@ import {
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
+import { findCommit } from './commit.mjs'
 import { inlineNodeApi } from './inline-node-api.mjs'
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url))
@@ -53,8 +54,9 @@ else await locked(async () => (isOlder() ? await bundle() : undefined))
 
 async function bundle() {
   rmSync(join(ROOT, 'dist/shared'), { recursive: true, force: true })
+  const define = { BUILD_COMMIT: JSON.stringify(findCommit()) ?? 'undefined' }
   const results = await Promise.all([
-    buildPrograms({ entryPoints: PROGRAMS, splitting: true, plugins: [requireCommonJs] }),
+    buildPrograms({ entryPoints: PROGRAMS, splitting: true, define, plugins: [requireCommonJs] }),
     buildPrograms({ entryPoints: DUCKDB_PROGRAMS, plugins: [inlineNodeApi, requireCommonJs] }),
   ])
   const inputs = results.flatMap(({ metafile }) => Object.keys(metafile.inputs))

@@ -1,9 +1,10 @@
 import { Command, CommanderError } from 'commander'
-import { readPackageVersion } from '../config/surroundings.js'
+import { formatBuild } from '../core/build.js'
 import { UsageError } from '../core/errors.js'
 import { EXIT } from '../core/exit-codes.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { escapeStreamWrites } from '../report/terminal/guard.js'
+import { readOwnBuild } from '../targets/processes/own-build.js'
 import { addSubcommands } from './definitions/commands.js'
 import { expandAnonymiseFlag } from './definitions/flags.js'
 import { reportCommandError } from './exit.js'
@@ -105,7 +106,7 @@ function createProgram(): Command {
       .description(
         'Find where a DuckDB-compatible server behaves differently from standalone DuckDB.',
       )
-      .version(readPackageVersion(), '-V, --version', 'print the version')
+      .version(formatBuild(readOwnBuild()), '-V, --version', 'print the version')
       .helpOption('-h, --help', 'show help')
       .configureHelp({ subcommandTerm: (command) => command.name() })
       .exitOverride()

@@ -1,9 +1,6 @@
 import { randomBytes } from 'node:crypto'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import type { Scope } from '../core/target.js'
 import { buildScopeName } from '../targets/own-names.js'
-import { findPackageFolder } from '../targets/processes/package-folder.js'
 
 /** The only place where the clocks of this process are read. */
 export const clock = {
@@ -28,10 +25,4 @@ let count = 0
 export function nextScope(): Scope {
   count += 1
   return { schema: buildScopeName({ madeMs: clock.nowMs(), run: THIS_RUN, count }) }
-}
-
-export function readPackageVersion(): string {
-  const folder = findPackageFolder()
-  if (folder === undefined) return 'unknown'
-  return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).version
 }

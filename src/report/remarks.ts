@@ -1,3 +1,4 @@
+import { formatBuild } from '../core/build.js'
 import { clip } from '../core/clip.js'
 import { isAboutSkipping } from '../core/compat/findings.js'
 import { translateReason } from '../core/compat/wording.js'
@@ -356,7 +357,7 @@ export function buildFindingRemarks(
         attribution && `attribution: ${attribution}`,
         signature.length > 0 ? `signature: ${signature.join(' | ')}` : undefined,
         group && (group.id === id ? groupText(group) : `grouped with ${group.id}`),
-        `goldeneye ${started.tool}, node ${started.node}, ${started.platform}`,
+        `goldeneye ${formatBuild(started)}, node ${started.node}, ${started.platform}`,
       ],
     ],
   ])

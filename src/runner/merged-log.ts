@@ -1,3 +1,4 @@
+import { formatBuild, isOtherBuild } from '../core/build.js'
 import { UsageError } from '../core/errors.js'
 import { LAUNCHER } from '../core/launcher.js'
 import type { EventOf, RunEvent } from '../report/events.js'
@@ -7,7 +8,6 @@ import { buildCaseKey, type Shard } from './schedule.js'
 /** The settings that all shards of a run must share. Otherwise they would run different cases. */
 const IN_COMMON = {
   seed: ({ seed }) => seed,
-  'version of goldeneye': ({ tool }) => tool,
   'list of workloads': ({ workloads }) => workloads.join(', '),
   'number of cases': ({ budget }) => budget.cases,
   'recorded suite': ({ config }) => config.suite,
@@ -34,6 +34,7 @@ export function mergeShardLogs(logs: readonly Log[]) {
   const [first, ...others] = parts
   if (!first) throw new UsageError('there are no runs to merge', 'name the folders of the shards')
   for (const { started } of others) requireSameRun(first.started, started)
+  requireSameBuild(parts.map(({ started }) => started))
   const names = new Map<string, string>()
   const finished = new Set<string>()
   const merged = parts
@@ -70,6 +71,18 @@ function requireSameRun(first: EventOf<'run-started'>, other: EventOf<'run-start
     throw new UsageError(
       `${first.run} and ${other.run} are not shards of the same run: the ${what} differs (${one ?? 'not set'} and ${two ?? 'not set'})`,
       `name only the shards of one run; ${LAUNCHER} report history compares runs`,
+    )
+  }
+}
+
+/** Another build may generate different cases from the same seed. */
+function requireSameBuild(runs: readonly EventOf<'run-started'>[]): void {
+  for (const one of runs) {
+    const other = runs.find((run) => isOtherBuild(one, run))
+    if (!other) continue
+    throw new UsageError(
+      `${one.run} and ${other.run} are not shards of the same run: the version of goldeneye differs (${formatBuild(one)} and ${formatBuild(other)})`,
+      `run every shard with the same build; ${LAUNCHER} report history compares runs`,
     )
   }
 }

@@ -33,7 +33,7 @@ export async function recordAndWrite(
     note(
       journal.size > 0
         ? `resuming the recording, with the results of ${pluralize(journal.size, 'case')}`
-        : 'starting from the beginning, because no recording with these targets and settings was interrupted',
+        : 'starting from the beginning, because no recording with these targets and settings was interrupted in this build of goldeneye',
     )
   const recorded = await recordSuite(cases, { ...context, runs, journal }, emit).catch((error) => {
     note('the suite is unchanged; to continue the recording, repeat the command with --resume')

@@ -1,18 +1,20 @@
-import { readPackageVersion } from '../../config/surroundings.js'
 import { TargetLost, UsageError } from '../../core/errors.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
 import { buildNote } from '../../report/note.js'
+import { readOwnBuild } from '../../targets/processes/own-build.js'
 import type { CheckRequest } from './check-request.js'
 import type { CheckContext } from './expectations/run-checks.js'
-import { applyRecordedRules, type Manifest } from './expectations/suite/manifest.js'
+import { applyRecordedRules, type Manifest, OWN_COMMIT } from './expectations/suite/manifest.js'
 import { verifyRecordedCluster } from './expectations/suite/recorded-cluster.js'
 
 const SERVER_VERSION = "the server's DuckDB version"
 
 export function describeEnvironment({ subject: { facts } }: Sides): Record<string, string> {
+  const { tool, gitSha } = readOwnBuild()
   return {
-    "goldeneye's version": readPackageVersion(),
+    "goldeneye's version": tool,
+    ...(gitSha && { [OWN_COMMIT]: gitSha }),
     [SERVER_VERSION]: facts.duckdb ?? 'unknown',
     "the server's pooler": facts.server?.pooler ?? 'none',
     "the server's storage": facts.server?.storage ?? 'unknown',

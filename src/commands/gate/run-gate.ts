@@ -1,4 +1,4 @@
-import { clock, readPackageVersion } from '../../config/surroundings.js'
+import { clock } from '../../config/surroundings.js'
 import { EXIT } from '../../core/exit-codes.js'
 import {
   buildGateRecord,
@@ -7,6 +7,7 @@ import {
   type GateRecord,
 } from '../../report/gate/record.js'
 import { pickWorstExitCode } from '../../report/gate/verdicts.js'
+import { readOwnBuild } from '../../targets/processes/own-build.js'
 import type { GateContext, GateListener } from './context.js'
 import { runGoldeneyeCommand } from './goldeneye-command.js'
 import type { CheckGroup } from './groups.js'
@@ -25,7 +26,7 @@ export async function runGate(
     if (isInterrupted(done.at(-1)?.exitCode)) break
   }
   return buildGateRecord({
-    tool: readPackageVersion(),
+    ...readOwnBuild(),
     platform: `${process.platform} ${process.arch}, node ${process.version}`,
     startedAt: new Date(startedMs).toISOString(),
     elapsedMs: clock.nowMs() - startedMs,

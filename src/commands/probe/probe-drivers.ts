@@ -1,8 +1,10 @@
 import { differential } from '../../../oracles/differential/differential.js'
 import { DRIVERS, loadRecording } from '../../../workloads/drivers/recordings.js'
 import { buildRecordingPlan } from '../../../workloads/drivers/world.js'
-import { clock, nextScope, readPackageVersion } from '../../config/surroundings.js'
+import { clock, nextScope } from '../../config/surroundings.js'
+import { formatBuild } from '../../core/build.js'
 import type { CommandResult } from '../../report/command-result.js'
+import { readOwnBuild } from '../../targets/processes/own-build.js'
 import { probePage, probeText } from './document.js'
 import { DRIVER_TRAITS } from './driver-traits.js'
 import { buildDriversDocument, formatDriversJson, probeDrivers } from './drivers.js'
@@ -37,7 +39,7 @@ export async function probeDriversOf(flags: ProbeFlags): Promise<CommandResult> 
     const report = { endpoint, reference: reference.target.facts.version, date, drivers }
     const claim = buildDriversClaim(report)
     const { document, result } = concludeProbe(buildDriversDocument(report), claim)
-    write('html', () => probePage(document, readPackageVersion()))
+    write('html', () => probePage(document, formatBuild(readOwnBuild())))
     write('json', () => formatDriversJson(report))
     print(probeText(document, hasColours))
     return result

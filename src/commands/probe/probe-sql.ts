@@ -1,4 +1,5 @@
-import { nextScope, readPackageVersion } from '../../config/surroundings.js'
+import { nextScope } from '../../config/surroundings.js'
+import { formatBuild } from '../../core/build.js'
 import { EXIT } from '../../core/exit-codes.js'
 import {
   type Form,
@@ -13,6 +14,7 @@ import {
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { escapeInvisible } from '../../report/visible.js'
+import { readOwnBuild } from '../../targets/processes/own-build.js'
 import { diffContracts, formatChangeCounts, formatProbeChanges } from './changes.js'
 import { buildContractDocument, formatContractJson } from './contract/contract-document.js'
 import { buildContractFile, printContract, readContract } from './contract/contract-file.js'
@@ -44,7 +46,7 @@ export async function probeSql(flags: ProbeFlags): Promise<CommandResult> {
     const claim = buildFeaturesClaim(report)
     const { document, result } = concludeProbe(buildContractDocument(report), claim)
     const after = buildContractFile(report)
-    write('html', () => probePage(document, readPackageVersion()))
+    write('html', () => probePage(document, formatBuild(readOwnBuild())))
     write('json', () => formatContractJson(report))
     if (report.ended === undefined) write('output', () => printContract(after))
     else if (output !== undefined)

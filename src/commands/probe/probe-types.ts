@@ -6,12 +6,13 @@ import {
 import { parseCount } from '../../config/duration.js'
 import { resolveSearch } from '../../config/search-settings.js'
 import { resolveSides } from '../../config/settings.js'
-import { readPackageVersion } from '../../config/surroundings.js'
+import { formatBuild } from '../../core/build.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { unknownNameError } from '../../core/nearest.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
 import { escapeInvisible } from '../../report/visible.js'
+import { readOwnBuild } from '../../targets/processes/own-build.js'
 import { printProfileFile, readProfileFile } from '../../targets/profile/profile-file.js'
 import { getBaseTypeName } from '../../values/types/duck-type.js'
 import { diffProfiles, formatChangeCounts, formatProbeChanges } from './changes.js'
@@ -59,7 +60,7 @@ export async function probeTypes(flags: ProbeFlags): Promise<CommandResult> {
     })
     const claim = buildTypesClaim(report)
     const { document, result } = concludeProbe(buildMatrixDocument(report), claim)
-    write('html', () => probePage(document, readPackageVersion()))
+    write('html', () => probePage(document, formatBuild(readOwnBuild())))
     write('json', () => formatMatrixJson(report))
     print(probeText(document, hasColours))
     return result

@@ -1,3 +1,4 @@
+import { formatBuild } from '../../core/build.js'
 import { clip } from '../../core/clip.js'
 import { formatMismatchKind, formatOccurrence, formatTargetAndVersion } from '../format.js'
 import { formatCount, formatDuration, formatPercent, formatRate, pluralize } from '../numbers.js'
@@ -46,7 +47,7 @@ function formatHeading({ started }: LiveState, elapsedMs: number): string {
   const time = `${formatDuration(elapsedMs)}${of}`
   const budget = cases === undefined ? '' : `  up to ${pluralize(cases, 'case')}`
   const name = escapeInvisible(started.name)
-  return `goldeneye ${escapeInvisible(started.tool)}  ${name}  seed ${started.seed}  ${time}${budget}`
+  return `goldeneye ${escapeInvisible(formatBuild(started))}  ${name}  seed ${started.seed}  ${time}${budget}`
 }
 
 function formatTargets({ reference, subject }: LiveState): string {

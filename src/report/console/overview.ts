@@ -1,3 +1,4 @@
+import { formatBuild } from '../../core/build.js'
 import { formatCluster } from '../cluster/cluster-summary.js'
 import type { TargetFactsOfRun } from '../events.js'
 import { formatTargetAndVersion } from '../format.js'
@@ -14,7 +15,7 @@ import { formatRows, type SummaryRow } from './summary-layout.js'
 export function formatOverview(summary: RunSummary, layout: Layout): readonly string[] {
   const { started, subject, reference, cluster, elapsedMs } = summary
   const heading = escapeInvisible(
-    `goldeneye ${started.tool}  seed ${started.seed}  ${formatDuration(elapsedMs)}`,
+    `goldeneye ${formatBuild(started)}  seed ${started.seed}  ${formatDuration(elapsedMs)}`,
   )
   const targets: readonly SummaryRow[] = [
     ['subject', [describeSubject(subject)]],

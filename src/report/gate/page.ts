@@ -1,3 +1,4 @@
+import { formatBuild } from '../../core/build.js'
 import { sumBy } from '../case-tables.js'
 import { mapExitCodeToVerdict } from '../conclusion.js'
 import { formatTargetAndVersion } from '../format.js'
@@ -44,7 +45,7 @@ export function renderGatePage(gate: GateRecord, exitCode: number, since?: Chang
   ]
   return renderPage({
     title: 'Release gate',
-    tool: gate.tool,
+    tool: formatBuild(gate),
     about: 'release gate',
     date: gate.startedAt,
     verdict: mapExitCodeToVerdict(exitCode),

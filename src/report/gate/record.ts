@@ -94,6 +94,7 @@ const commandSchema = z.object({
 const gateSchema = z.object({
   schema: z.literal(SCHEMA),
   tool: z.string(),
+  gitSha: z.string().optional(),
   /** The version of the sentences in `refused`. */
   wording: count.default(1),
   platform: z.string(),

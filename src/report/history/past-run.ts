@@ -1,3 +1,4 @@
+import { formatBuild } from '../../core/build.js'
 import { countSmokeChecks } from '../case-tables.js'
 import { describeExternalBlame, isCounted, listAliases } from '../findings.js'
 import { buildTitle } from '../headline/headline.js'
@@ -15,13 +16,13 @@ const NAMES = /(?<=^-- finding: )\S+|(?<=^-- answers: .*)\w+/gm
 
 export function toPastRun(summary: RunSummary, link: string) {
   const { started, reference, subject, verdict, finished, elapsedMs, totals } = summary
-  const { startedAt, seed, tool, name } = started
+  const { startedAt, seed, name } = started
   return {
     link,
     name,
     startedAt,
     seed,
-    tool,
+    tool: formatBuild(started),
     verdict,
     elapsedMs,
     /** Only runs on the same subject are compared. */

@@ -1,3 +1,4 @@
+import { formatBuild } from '../../core/build.js'
 import { formatNextStep } from '../format.js'
 import type { RunSummary } from '../summary.js'
 import { escapeInvisible } from '../visible.js'
@@ -22,7 +23,7 @@ export function renderReportPage(summary: RunSummary, folder: string): string {
   const isAboutFindings = verdict === 'findings' && !checks
   return renderPage({
     title: html`${formatVerdict(summary)}${subject && ` on ${escapeInvisible(subject.name)}`}`,
-    tool: started.tool,
+    tool: formatBuild(started),
     about: renderEscapedLine(started.name),
     date: started.startedAt,
     verdict,

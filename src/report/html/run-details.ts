@@ -1,3 +1,4 @@
+import { formatBuild } from '../../core/build.js'
 import { listCheckRemarks } from '../checks/check-format.js'
 import type { TargetFactsOfRun } from '../events.js'
 import { formatEvidence, formatTargetAndVersion } from '../format.js'
@@ -44,11 +45,10 @@ function renderTarget(facts: TargetFactsOfRun | undefined): Html {
 
 function renderEnvironment({ started, reference, subject }: RunSummary): Html {
   const { config, ...rest } = started
-  const sha = started.gitSha !== undefined && ` (${started.gitSha})`
   const text = JSON.stringify({ ...rest, targets: { reference, subject }, config }, null, 2)
   return renderSection(
     'Environment',
-    renderCard(html`<p>goldeneye ${started.tool}${sha}, Node.js ${started.node}, ${renderEscapedLine(started.platform)}</p>
+    renderCard(html`<p>goldeneye ${formatBuild(started)}, Node.js ${started.node}, ${renderEscapedLine(started.platform)}</p>
 ${renderCollapsible('Targets and resolved configuration (secrets removed)', renderCodeBlock(text, CONFIG_LENGTH_MAX, 'run.json'))}`),
   )
 }

@@ -1,3 +1,4 @@
+import { formatBuild } from '../../core/build.js'
 import { clip } from '../../core/clip.js'
 import { formatScript } from '../evidence/script.js'
 import { buildFaultTable } from '../faults.js'
@@ -66,7 +67,7 @@ export function renderSummaryMarkdown(summary: RunSummary, folder: string): stri
       `subject ${escapeMarkdown(formatTargetAndVersion(summary.subject))}`,
       `seed ${started.seed}`,
       formatDuration(summary.elapsedMs),
-      `goldeneye ${escapeMarkdown(started.tool)}`,
+      `goldeneye ${escapeMarkdown(formatBuild(started))}`,
     ].join(', '),
     ...tables.map(renderMarkdownTable),
     ...listRemarks(summary).map(renderRemarkList),

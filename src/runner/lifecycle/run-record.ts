@@ -1,15 +1,18 @@
 import { randomBytes } from 'node:crypto'
 import { basename } from 'node:path'
-import { clock, readPackageVersion, THIS_RUN } from '../../config/surroundings.js'
+import { clock, THIS_RUN } from '../../config/surroundings.js'
+import { formatBuild, isOtherBuild } from '../../core/build.js'
 import { EXIT } from '../../core/exit-codes.js'
 import type { TargetFacts } from '../../core/target.js'
 import { decideExitCode, type StopReason } from '../../report/conclusion.js'
 import { EventLog } from '../../report/event-log.js'
 import { buildTargetDescribedEvent, type EventBody, type RunEvent } from '../../report/events.js'
 import { createMasker } from '../../report/mask.js'
+import { buildNote } from '../../report/note.js'
 import { type FileReporter, writeLastRunFile, writeReports } from '../../report/render.js'
 import type { RunObserver } from '../../report/run-observer.js'
 import { type RunSummary, summarizeRun } from '../../report/summary.js'
+import { readOwnBuild } from '../../targets/processes/own-build.js'
 import { Redactor } from '../events/redact-events.js'
 import type { RunEnd } from '../loop/pipeline.js'
 import type { Budget } from '../schedule.js'
@@ -108,6 +111,7 @@ export function openRecord(
   const shown = { ...facts, reference: description.reference ?? facts.reference }
   // A resumed run's log already has its `run-started` event.
   for (const event of buildRunStartEvents(run, shown).slice(resumed ? 1 : 0)) log.append(event)
+  for (const event of describeBuildChange(resumed?.events[0])) log.append(event)
   const withholding = output.isDigested ? new Redactor(randomBytes(KEY_BYTES)) : undefined
   const append = (event: EventBody) => log.append(withholding?.event(event) ?? event)
   let isFinished = false
@@ -133,6 +137,14 @@ export function openRecord(
   }
 }
 
+/** The log names only the build that started the run, so a run that another build resumes must say so. */
+function describeBuildChange(first: RunEvent | undefined): readonly EventBody[] {
+  const own = readOwnBuild()
+  if (first?.type !== 'run-started' || !isOtherBuild(first, own)) return []
+  const detail = `version ${formatBuild(first)} started this run, and ${formatBuild(own)} continues it, so the seed may now generate different cases`
+  return [buildNote('goldeneye', detail)]
+}
+
 /** Writes the reports of a finished run, and tells the observer. */
 export function reportRun(
   folder: string,
@@ -148,12 +160,12 @@ export function reportRun(
 type RunStarted = Extract<EventBody, { readonly type: 'run-started' }>
 
 export function buildRunStartEvents(
-  run: Omit<RunStarted, 'type' | 'tool' | 'node' | 'platform'>,
+  run: Omit<RunStarted, 'type' | 'tool' | 'gitSha' | 'node' | 'platform'>,
   facts: Readonly<Record<'reference' | 'subject', TargetFacts>>,
 ): readonly EventBody[] {
   const platform = `${process.platform} ${process.arch}`
   return [
-    { type: 'run-started', ...run, tool: readPackageVersion(), node: process.version, platform },
+    { type: 'run-started', ...run, ...readOwnBuild(), node: process.version, platform },
     buildTargetDescribedEvent('reference', facts.reference),
     { type: 'target-described', role: 'subject', facts: facts.subject, owner: THIS_RUN },
   ]

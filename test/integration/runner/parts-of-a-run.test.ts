@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
+import type { Build } from '../../../src/core/build.js'
 import type { Workload } from '../../../src/core/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { isCounted } from '../../../src/report/findings.js'
@@ -142,4 +143,17 @@ test('merged shards match a single run, even if one shard ran twice', async () =
   expect(shown(all).causes).toHaveLength(shown(numbered(whole)).causes.length)
   const other = numbered([{ ...started, seed: '7' }])
   expect(() => mergeShardLogs([one, other])).toThrow(/not shards of the same run: the seed differs/)
+})
+
+test('shards merge unless their builds are known to differ', () => {
+  const merge = (...builds: readonly Build[]) =>
+    mergeShardLogs(builds.map((build) => numbered([{ ...started, gitSha: undefined, ...build }])))
+  const unknown = { tool: '0.2.0' }
+  const [one, other] = [
+    { ...unknown, gitSha: 'a' },
+    { ...unknown, gitSha: 'b' },
+  ]
+  expect(() => merge(unknown, one, one)).not.toThrow()
+  expect(() => merge(unknown, one, other)).toThrow('goldeneye differs (0.2.0 (a) and 0.2.0 (b))')
+  expect(() => merge({ tool: '0.1.0' }, unknown)).toThrow('goldeneye differs (0.1.0 and 0.2.0)')
 })

@@ -45,7 +45,7 @@ describe('the live block', () => {
       color: false,
     })
     expect(lines.join('\n')).toMatchInlineSnapshot(`
-      "goldeneye 0.1.0  main  seed 42  1m00s of 1m00s
+      "goldeneye 0.1.0 (1f2e3d4)  main  seed 42  1m00s of 1m00s
       reference  duckdb 1.5.6   subject lab 0.1.0 (3 nodes)
       cases      30  0.5/s   statements 1,200  20/s
       quality    executed on both 83%   rejected by both 15%   features 30, last new 28 s ago
@@ -155,7 +155,7 @@ describe('the final summary', () => {
     const lines = formatFinalSummary(summarizeRun(syntheticRun()), { color: false, folder })
     expect(lines.filter((line) => line.length > 100 && !line.includes('npx '))).toEqual([])
     expect(lines.join('\n')).toMatchInlineSnapshot(`
-      "goldeneye 0.1.0  seed 42  47 s
+      "goldeneye 0.1.0 (1f2e3d4)  seed 42  47 s
         subject  lab, 3 nodes, 0.1.0
       reference  duckdb 1.5.6
 

@@ -50,7 +50,7 @@ test('a healthy default run counts its routine skips, and only --verbose explain
   const print = (isVerbose: boolean) =>
     formatFinalSummary(summary, { color: false, folder: 'reports/a', isVerbose }).join('\n')
   expect(print(false)).toMatchInlineSnapshot(`
-    "goldeneye 0.1.0  seed 42  10 s
+    "goldeneye 0.1.0 (1f2e3d4)  seed 42  10 s
       subject  lab, 3 nodes, 0.1.0
     reference  duckdb 1.5.6
 

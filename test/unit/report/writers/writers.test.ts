@@ -291,7 +291,7 @@ describe('Markdown', () => {
       - seen in 1 case: typed-mutations \\#2001
       - reduced from 41 to 4 steps with 120 executions in 38 s
       - attribution: the reference agrees with itself; every node of the subject differs: genuine
-      - goldeneye 0.1.0, node v20.20.2, linux x64
+      - goldeneye 0.1.0 (1f2e3d4), node v20.20.2, linux x64
       "
     `)
   })

@@ -38,6 +38,9 @@ const rulesSchema = z.object({
   types: z.record(z.string(), typeSchema),
 })
 
+/** The key of goldeneye's commit in `environment`. It is absent if the build did not know its commit. */
+export const OWN_COMMIT = "goldeneye's commit"
+
 /** A case's name is its path in the suite, so it must not be able to leave the folder. */
 const CASE_NAME = /^[\w-]+\/[\w-]+$/
 
@@ -112,6 +115,15 @@ export function printManifest(settings: SuiteSettings, cases: Manifest['cases'])
     cases,
   })
   return `${printByLine(JSON.parse(JSON.stringify(manifest)), 2)}\n`
+}
+
+/** Whether two manifests are the same, apart from the commit of goldeneye that recorded them. */
+export function isSameRecording(one: Omit<Manifest, 'goldeneye'>, other: Manifest): boolean {
+  const print = (manifest: typeof one): string => {
+    const { [OWN_COMMIT]: _, ...environment } = manifest.environment ?? {}
+    return printManifest({ ...manifest, environment }, manifest.cases)
+  }
+  return print(one) === print(other)
 }
 
 export function extractRules(profile: Profile): Manifest['rules'] {

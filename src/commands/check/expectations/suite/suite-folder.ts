@@ -10,7 +10,13 @@ import type { SkippedSteps } from '../../../../runner/cases/run-file.js'
 import type { Expectations } from '../expectation.js'
 import type { CheckContext } from '../run-checks.js'
 import { parseExpectations, printExpectations } from './expectation-file.js'
-import { type Manifest, printManifest, readManifest, type SuiteSettings } from './manifest.js'
+import {
+  isSameRecording,
+  type Manifest,
+  printManifest,
+  readManifest,
+  type SuiteSettings,
+} from './manifest.js'
 import { replaceSuiteFiles, writeToSuite } from './suite-lock.js'
 
 export interface SuiteCase {
@@ -141,13 +147,26 @@ export function writeSuite(
     }
   }
   if (profileText !== undefined) files.set(PROFILE_COPY, profileText)
-  files.set(SUITE_MANIFEST, printManifest(settings, entries))
+  // A new commit of goldeneye alone must not cause a change in the user's repository.
+  const isUnchanged =
+    previous &&
+    isSameRecording({ ...settings, cases: entries }, previous) &&
+    [...files].every(([name, text]) => hasText(join(folder, name), text))
+  files.set(SUITE_MANIFEST, printManifest(isUnchanged ? previous : settings, entries))
   replaceSuiteFiles(folder, files)
   writeToSuite(folder, () => {
     for (const name of Object.keys(previous?.cases ?? {}).filter((old) => !entries[old]))
       for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX])
         rmSync(join(folder, name + suffix), { force: true })
   })
+}
+
+function hasText(file: string, text: string): boolean {
+  try {
+    return readFileSync(file, 'utf8') === text
+  } catch {
+    return false
+  }
 }
 
 /** The hash that the manifest stores for a case. */
