@@ -1,5 +1,5 @@
 name: goldeneye
-description: Runs generated SQL on a server and on DuckDB, and fails if the results differ
+description: Compares a server with DuckDB. The default command is run, but CI usually wants check, which fails only on regressions
 inputs:
   subject:
     description: The server to test, such as postgres://me@127.0.0.1:5432/db. Required unless GOLDENEYE_SUBJECT, the command or the config file names one
@@ -8,7 +8,7 @@ inputs:
     description: The last release as a target, or the reports of an earlier run. Findings that the baseline also has do not fail the job. The check command does not accept it
     default: ""
   command:
-    description: The command and its flags. Use check to fail only on regressions. Quotes keep words together, and nothing is expanded
+    description: The command and its flags. The default is run, which fails on every finding. CI usually wants check, which fails only on regressions from a recorded suite. Quotes keep words together, and nothing is expanded
     default: run --seed 1 --cases 26
   artifact:
     description: The name under which the reports are kept. Each job of a matrix needs its own

@@ -104,7 +104,7 @@ async function measureRound({ production, candidate }: Servers, load: Load): Pro
   await Promise.all([production, candidate].map(resetDatabase))
   const running = startCommand(
     [
-      ...['shadow', '--to', buildUrl(production), '--compare', buildUrl(candidate)],
+      ...['shadow', '--to', buildUrl(production), '--subject', buildUrl(candidate)],
       ...['--listen', '127.0.0.1:0', '--reference', 'none'],
     ],
     createFolder(),

@@ -52,7 +52,7 @@ function renderCliPage(): readonly string[] {
     names.map((name, at) => [
       at === 0 ? title : '',
       renderLink(`\`${name}\``, name),
-      formatHelp(VERBS[name]?.says ?? ''),
+      formatHelp(VERBS[name]?.description ?? ''),
     ]),
   )
   const exitCodes = Object.entries(EXIT_MEANINGS).map(([name, meaning]) => [
@@ -75,7 +75,7 @@ function renderCliPage(): readonly string[] {
   ]
 }
 
-function renderCommand(name: string, { says, takes = {}, flags = {}, run }: Subcommand) {
+function renderCommand(name: string, { description, takes = {}, flags = {}, run }: Subcommand) {
   const shared = Object.entries(SHARED_FLAGS).filter(([, group]) =>
     listFlags(group).every(([syntax]) => syntax in flags),
   )
@@ -88,7 +88,7 @@ function renderCommand(name: string, { says, takes = {}, flags = {}, run }: Subc
   const links = shared.map(([title]) => renderLink(title.toLowerCase(), title))
   return [
     `### ${name}`,
-    `${formatHelp(says)}.`,
+    `${formatHelp(description)}.`,
     ...(run ? [`\`\`\`\ngoldeneye ${usage.join(' ')}\n\`\`\``] : []),
     ...(rows.length > 0 ? [renderFlags(rows)] : []),
     ...(links.length > 0 ? [`Also accepts: ${links.join(', ')}.`] : []),
@@ -102,13 +102,16 @@ function listFlags(flags: FLAGS.Flags) {
 
 function renderFlags(flags: readonly (readonly [string, FLAGS.FlagText])[]): string {
   const rows = flags.map(([syntax, text]) => {
-    const { says, choices, usual, isNeeded } = expandFlagText(text)
+    const { description, choices, default: value, isRequired } = expandFlagText(text)
     const notes = [
-      isNeeded && 'required',
+      isRequired && 'required',
       choices && `choices: ${choices.join(', ')}`,
-      usual && `default: ${usual}`,
+      value && `default: ${value}`,
     ].filter(Boolean)
-    return [`\`${syntax}\``, formatHelp(notes.length > 0 ? `${says} (${notes.join('; ')})` : says)]
+    return [
+      `\`${syntax}\``,
+      formatHelp(notes.length > 0 ? `${description} (${notes.join('; ')})` : description),
+    ]
   })
   return renderTable(['Name', 'Description'], rows)
 }
@@ -173,6 +176,7 @@ function renderSettings(schema: Schema): string {
 /** Lists one row for each key, followed by rows such as `faults.kill` for its nested keys. */
 function listSettings({ properties = {}, required = [] }: Schema, prefix: string): string[][] {
   return Object.entries(properties as Record<string, Schema>).flatMap(([key, setting]) => {
+    if (setting.deprecated) return []
     const hasDefault = setting.default !== undefined && setting.type !== 'object'
     const sentences = [
       required.includes(key) && 'Required.',

@@ -280,14 +280,18 @@ export function loadConfig(path: string | undefined): Config {
 function suggestKey(issue: z.core.$ZodIssue): string | undefined {
   if (issue.code !== 'unrecognized_keys') return undefined
   const { path, keys } = issue
-  const sections = new Map<unknown, object>([
+  const sections = new Map<unknown, Readonly<Record<string, z.ZodType>>>([
     ['faults', faultsSchema.shape],
     ['cluster', clusterSchema.shape],
     ['hooks', hooksSchema.shape],
     ['lakeStorage', lakeStorageSchema.shape],
   ])
   const known = path.length === 0 ? configSchema.shape : sections.get(path[2] ?? path[0])
-  return findNearestWord(keys[0] ?? '', Object.keys(known || {}))
+  const current = Object.entries(known ?? {}).filter(([, schema]) => !schema.meta()?.deprecated)
+  return findNearestWord(
+    keys[0] ?? '',
+    current.map(([key]) => key),
+  )
 }
 
 /**

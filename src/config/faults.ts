@@ -121,9 +121,10 @@ export const faultsSchema = z
     unreadyWithin: duration.describe(
       'How long `ready` may still succeed after a fault. Default: `10s`.',
     ),
-    maxLag: duration.describe(
+    maxReadyLag: duration.describe(
       'How far a ready follower may be behind, unless reads are linearizable. Default: no limit.',
     ),
+    maxLag: duration.meta({ description: 'The former name of `maxReadyLag`.', deprecated: true }),
     takeoverWithin: duration.describe(
       'How long to wait for a new leader. Default: `60s`, or `resumeWithin` if that is longer.',
     ),
@@ -172,6 +173,9 @@ export const faultsSchema = z
       if (new Set(texts).size < texts.length)
         wrong(key, 'is the same for several nodes: use {node}, {host} or {port} in the command')
     }
+    const { maxLag, maxReadyLag = maxLag } = faults
+    if (maxLag !== undefined && maxLag !== maxReadyLag)
+      wrong('maxLag', 'is the former name of "maxReadyLag", but the two have different values')
     for (const [key, message] of listIncompleteSettings(faults)) wrong(key, message)
   })
 
@@ -185,6 +189,7 @@ const NEEDS: readonly (readonly [keyof NodeCommands, readonly (keyof NodeCommand
   ['backup', ['restore']],
   ['restore', ['backup', 'restoreAddress']],
   ['unreadyWithin', ['ready']],
+  ['maxReadyLag', ['ready']],
   ['maxLag', ['ready']],
 ]
 

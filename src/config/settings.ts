@@ -364,8 +364,12 @@ export function listTargetFlags(flags: TargetFlags, config?: Config): readonly s
 
 /** Converts `{ subjectFiles: 'x' }` to `--subject-files x`. Undefined values are omitted. */
 export function toCommandLineArgs(flags: Readonly<Record<string, unknown>>): readonly string[] {
-  return Object.entries(flags).flatMap(([name, value]) => {
-    const typed = name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
-    return value === undefined ? [] : [`--${typed}`, String(value)]
-  })
+  return Object.entries(flags).flatMap(([name, value]) =>
+    value === undefined ? [] : [toFlagName(name), String(value)],
+  )
+}
+
+/** Converts `subjectFiles` to `--subject-files`. */
+export function toFlagName(name: string): string {
+  return `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
 }

@@ -146,8 +146,8 @@ test.each([
 })
 
 test.each([
-  ['run corpus', 'needs --corpus'],
-  ['run --save-corpus found', 'needs --corpus'],
+  ['run corpus', 'needs --mutate'],
+  ['run --save-corpus found', 'needs --mutate'],
   [`${RUN} --unprotected memory`, '--unprotected'],
   [`${RUN} --save-corpus sql/a.sql`, '--save-corpus'],
 ])('%s is a usage error', async (command, says) => {
@@ -155,7 +155,7 @@ test.each([
 })
 
 test('most generated writes succeed on a realistic schema, which a file of queries borrows', async () => {
-  const corpus = await loadRunCorpus({ corpus: [join(import.meta.dirname, 'shop-corpus')] }, 1n)
+  const corpus = await loadRunCorpus({ mutate: [join(import.meta.dirname, 'shop-corpus')] }, 1n)
   const [borrowed, own] = corpus?.sources.map((source) => source.schema) ?? []
   expect(borrowed).toBe(own)
   const source = corpus?.sources.find(({ name }) => name.endsWith('schema.sql')) as CorpusSource
@@ -211,7 +211,7 @@ test('names the tables that a file uses but nothing creates', async () => {
       FROM information_schema.tables LIMIT 0; FROM pg_class LIMIT 0;`,
     'incomplete.sql': 'FROM t, pg_class, orders; DELETE FROM items;',
   })
-  const corpus = await loadRunCorpus({ corpus: [join(place.folder, 'sql')] }, 1n)
+  const corpus = await loadRunCorpus({ mutate: [join(place.folder, 'sql')] }, 1n)
   const note = 'no CREATE statement for orders, items runs before this file'
   expect(corpus?.sources.flatMap(({ notes }) => notes)).toEqual([expect.stringContaining(note)])
   const { stdout } = await expectExit(place, `${RUN} --cases 3`, 3)
@@ -228,7 +228,7 @@ test.each([
   'CREATE TABLE summary AS SELECT * FROM orders',
 ])('a file gets its schema without a warning: %s', async (sql) => {
   const place = createProject({ 'a.sql': `${sql};`, 'schema.sql': 'CREATE TABLE orders (id INT);' })
-  const corpus = await loadRunCorpus({ corpus: [join(place.folder, 'sql')] }, 1n)
+  const corpus = await loadRunCorpus({ mutate: [join(place.folder, 'sql')] }, 1n)
   const expected = { notes: [], schema: { tables: [{ bareName: 'orders' }] } }
   expect(corpus?.sources).toMatchObject([expected, expected])
 })

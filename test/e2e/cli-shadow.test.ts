@@ -1,5 +1,7 @@
 import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
+import { join } from 'node:path'
 import pg from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { startPostgres } from '../postgres/server.js'
@@ -78,6 +80,19 @@ test('reports a wrong candidate once, without application data', async () => {
   expect(code).toBe(1)
 })
 
+test('never takes the candidate from the environment or the config file', async () => {
+  const place = newPlace()
+  const { port } = await startServer()
+  const to = `postgres://app@127.0.0.1:${port}/shop`
+  const shadow = ['shadow', '--to', to, '--listen', '127.0.0.1:0', '--duration', '1s']
+  const missing = { says: "required option '--subject <target>'", next: '--help' }
+  expectUsageError(place, await goldeneye(place, shadow, { GOLDENEYE_SUBJECT: 'lab' }), missing)
+  writeFileSync(join(place.folder, 'goldeneye.config.json'), '{ "subject": "lab" }')
+  expectUsageError(place, await goldeneye(place, shadow), missing)
+  const empty = await goldeneye(place, [...shadow, '--subject', ''], { GOLDENEYE_SUBJECT: 'lab' })
+  expectUsageError(place, empty, { says: '--subject is empty', next: 'URL' })
+})
+
 test('rejects the production database as the candidate, a busy port and an invalid --sample', async () => {
   const place = newPlace()
   const { port } = await startServer()
@@ -85,10 +100,10 @@ test('rejects the production database as the candidate, a busy port and an inval
   const shadow = (...more: readonly string[]) =>
     goldeneye(place, ['shadow', '--to', to, '--listen', '127.0.0.1:0', ...more])
   const same = await shadow('--compare', to)
-  expect(same.stderr).toContain('--compare and --to are the same database')
+  expect(same.stderr).toContain('--subject and --to are the same database')
   expect(same.code).toBe(2)
   const alias = await shadow('--compare', `postgres://app@localhost:${port}/alias`)
-  expect(alias.stderr).toContain('--compare and --to are the same database')
+  expect(alias.stderr).toContain('--subject and --to are the same database')
   // The busy port is reported because shadow listens first, so that applications can connect during
   // the table comparison.
   const taken = await shadow('--compare', to, '--listen', `${port}`)

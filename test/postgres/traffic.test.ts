@@ -139,7 +139,7 @@ else {
         shadowArgs(url('postgres'), pooled),
       ]) {
         const { code, stderr } = await start(newPlace(), [...args, '--listen', '0']).ended
-        expect(stderr).toContain('--compare and --to are the same database')
+        expect(stderr).toContain('--subject and --to are the same database')
         expect(code).toBe(2)
       }
     })

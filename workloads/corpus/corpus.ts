@@ -8,7 +8,7 @@ import {
   mutateSource,
 } from '../../src/building-blocks.js'
 
-/** Runs only with `--corpus`, which supplies its files. */
+/** Runs only with `--mutate`, which supplies its files. */
 export const corpusWorkload = defineWorkload({
   name: 'corpus',
   summary: 'Mutations of your own schemas, queries, logs and test files.',

@@ -53,7 +53,7 @@ export interface LoadOptions extends StreamOptions {
   readonly setup?: readonly string[]
   /** Leaves clocks and random values as they are (`Origin.keepsVolatile`). */
   readonly keepsVolatile?: boolean
-  /** Reads scripts for `run --corpus`, which binds their placeholders and restores their foreign keys. */
+  /** Reads scripts for `run --mutate`, which binds their placeholders and restores their foreign keys. */
   readonly isFuzzed?: boolean
   /** The DuckDB library that decides a script's dialect. Default: the bundled one. */
   readonly library?: string

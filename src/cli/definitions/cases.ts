@@ -1,7 +1,7 @@
 import type { SearchFlags } from '../../config/search-settings.js'
 import type { TargetFlags } from '../../config/settings.js'
 import {
-  ANONYMISE,
+  ANONYMIZE,
   CONFIG,
   EXECUTION,
   type Flags,
@@ -18,8 +18,8 @@ import { CASE_OR_ID, type Subcommands, summarize } from './verb.js'
 /** Flags of the proxy commands, `record` and `shadow`. */
 const PROXY_FLAGS: Flags = {
   '--listen <address>': {
-    says: 'accept application connections on this address',
-    usual: '127.0.0.1:6543',
+    description: 'accept application connections on this address',
+    default: '127.0.0.1:6543',
   },
   '--cert <file>': 'offer TLS to the application with this PEM certificate',
   '--key <file>': 'read the private key for --cert from this file',
@@ -32,7 +32,8 @@ const TEST_DATA: Flags = {
 
 export const RUN: Subcommands = {
   run: {
-    says: 'search for bugs: run generated SQL on the subject and the reference, and compare the results',
+    description:
+      'search for bugs: run generated SQL on the subject and the reference, and compare the results',
     takes: {
       '[workload...]':
         'the workloads to run (default: all except protocol-robustness, ducklake-client and those that the subject cannot run)',
@@ -43,10 +44,10 @@ export const RUN: Subcommands = {
       '--seed <number>':
         'generate the cases from this seed (default: a random seed, which is printed)',
       '--workload <name>': {
-        says: 'run this workload, same as the argument; may be repeated',
+        description: 'run this workload, same as the argument; may be repeated',
         many: true,
       },
-      '--oracle <name>': { says: 'use only this oracle; may be repeated', many: true },
+      '--oracle <name>': { description: 'use only this oracle; may be repeated', many: true },
       '--guidance <file>':
         'favor what an earlier run did not cover, using its guidance.json; pass none to start learning from scratch',
       '--workers <n>': 'run this many cases concurrently (default: automatic, 1 to 4)',
@@ -60,7 +61,7 @@ export const RUN: Subcommands = {
       '--sessions <n>':
         'open this many concurrent sessions, 2 to 500 (attach-storm, write-bursts, transactions)',
       '--last-failed': {
-        says: "rerun only the reduced cases of the last run's findings",
+        description: "rerun only the reduced cases of the last run's findings",
         excludes: [
           'dryRun',
           'resume',
@@ -69,12 +70,13 @@ export const RUN: Subcommands = {
           'cases',
           'duration',
           'guidance',
-          'corpus',
+          'mutate',
           'saveCorpus',
         ],
       },
       '--dry-run': {
-        says: 'print the SQL without connecting to the subject (default: one case per workload)',
+        description:
+          'print the SQL without connecting to the subject (default: one case per workload)',
         excludes: ['resume'],
       },
       '--shard <part>':
@@ -82,12 +84,14 @@ export const RUN: Subcommands = {
       '--resume [run]':
         'resume an interrupted run (default: the last one, or start a new run if there is none)',
       Corpus: '',
-      '--corpus <path>': {
-        says: 'mutate the SQL in this file or folder, instead of running the default workloads; may be repeated',
+      '--mutate <path>': {
+        description:
+          'mutate the SQL in this file or folder, instead of running the default workloads; may be repeated',
         many: true,
+        formerName: '--corpus',
       },
       '--save-corpus <folder>': {
-        says: 'save the mutated cases that cover new features in this folder',
+        description: 'save the mutated cases that cover new features in this folder',
         excludes: ['dryRun'],
       },
       ...TEST_DATA,
@@ -116,7 +120,8 @@ export const RUN: Subcommands = {
 
 export const CASES: Subcommands = {
   replay: {
-    says: 'run SQL files, cases, traces or logs on the subject and the reference, and compare the results',
+    description:
+      'run SQL files, cases, traces or logs on the subject and the reference, and compare the results',
     takes: {
       '<file...>':
         'case files, .sql or .test files, traces (.jsonl), server logs, folders, finding ids (GE-...), case tokens (ge1:...), or - for stdin',
@@ -124,7 +129,7 @@ export const CASES: Subcommands = {
     flags: {
       ...TARGETS,
       ...EXECUTION,
-      ...ANONYMISE,
+      ...ANONYMIZE,
       '--digest': 'keep data out of the reports: anonymize the cases, and store results as digests',
       '--faults <names>':
         'run each file through these faults in turn, such as kill-leader,rebuild-follower',
@@ -139,7 +144,7 @@ export const CASES: Subcommands = {
       (await import('../handlers/replay/replay.js')).runReplayCommand(files, options),
   },
   upgrade: {
-    says: 'show how a different DuckDB version changes the results of your queries',
+    description: 'show how a different DuckDB version changes the results of your queries',
     takes: {
       '[file...]':
         '.sql or .test files, server logs, traces or folders (default: generated queries)',
@@ -148,8 +153,9 @@ export const CASES: Subcommands = {
       Versions: '',
       '--from <version>': 'upgrade from this version, such as 1.4.4 (default: the bundled DuckDB)',
       '--to <version>': {
-        says: 'upgrade to this version, path/to/libduckdb.so, or any target such as a server URL',
-        isNeeded: true,
+        description:
+          'upgrade to this version, path/to/libduckdb.so, or any target such as a server URL',
+        isRequired: true,
       },
       ...CONFIG,
       '--duration <time>': 'run generated queries for this long (default: 60s)',
@@ -165,7 +171,7 @@ export const CASES: Subcommands = {
       (await import('../../commands/upgrade/upgrade.js')).runUpgradeCommand(files, options),
   },
   bisect: {
-    says: 'find the first DuckDB version that returns a different result',
+    description: 'find the first DuckDB version that returns a different result',
     takes: { '<case>': CASE_OR_ID },
     flags: {
       '--from <version>':
@@ -183,31 +189,41 @@ export const CASES: Subcommands = {
     },
   },
   record: {
-    says: "record an application's SQL as a trace, through a proxy in front of its server",
+    description: "record an application's SQL as a trace, through a proxy in front of its server",
     flags: {
       '--to <url>': {
-        says: 'forward connections to this server, such as postgres://host:5432',
-        isNeeded: true,
+        description: 'forward connections to this server, such as postgres://host:5432',
+        isRequired: true,
       },
       ...PROXY_FLAGS,
-      '--out <file>': 'write the trace to this file (default: recorded-<time>.jsonl)',
+      '--output <file>': {
+        description: 'write the trace to this file (default: recorded-<time>.jsonl)',
+        formerName: '--out',
+      },
     },
     run: async (options) =>
       summarize((await import('../../commands/record/record.js')).recordTraffic(options)),
   },
   shadow: {
-    says: "mirror an application's live traffic to a candidate server, and compare the results",
+    description:
+      "mirror an application's live traffic to a candidate server, and compare the results",
     flags: {
       '--to <url>': {
-        says: 'forward connections to this production server, such as postgres://me@host:5432/db',
-        isNeeded: true,
+        description:
+          'forward connections to this production server, such as postgres://me@host:5432/db',
+        isRequired: true,
       },
-      '--compare <target>': {
-        says: 'send the same statements to this candidate: the URL of a copy, duckdb@VERSION, lab or postgres',
-        isNeeded: true,
+      '--subject <target>': {
+        description:
+          'send the same statements to this candidate: the URL of a copy, duckdb@VERSION, lab or postgres',
+        isRequired: true,
+        formerName: '--compare',
       },
       ...PROXY_FLAGS,
-      '--for <time>': 'stop after this time, such as 24h (default: run until Ctrl-C)',
+      '--duration <time>': {
+        description: 'stop after this time, such as 24h (default: run until Ctrl-C)',
+        formerName: '--for',
+      },
       '--reads': 'send only reads to the candidate',
       '--sample <share>':
         'compare reads for only this share of the sessions, such as 10% (default: all)',
@@ -224,14 +240,15 @@ export const CASES: Subcommands = {
       (await import('../../commands/shadow/shadow.js')).runShadowCommand(options),
   },
   reduce: {
-    says: 'reduce a case to a minimal one that reproduces the same mismatch',
+    description: 'reduce a case to a minimal one that reproduces the same mismatch',
     takes: { '<case>': CASE_OR_ID },
     flags: {
       ...READING,
       ...TARGETS,
       Execution: '',
       '--oracle <name>': {
-        says: 'use only this oracle; may be repeated (default: the oracle whose queries are in the case, otherwise all)',
+        description:
+          'use only this oracle; may be repeated (default: the oracle whose queries are in the case, otherwise all)',
         many: true,
       },
       ...TIMEOUT,
@@ -243,27 +260,27 @@ export const CASES: Subcommands = {
       ...REPORTS,
       '--output <file>': 'write the case to this new file instead of stdout',
       ...QUIET,
-      ...ANONYMISE,
+      ...ANONYMIZE,
     },
     run: async (file, options) =>
       (await import('../handlers/reduce/reduce.js')).runReduceCommand(file, options),
   },
   export: {
-    says: 'convert a case to SQL, a DuckDB test, a script, a bug report or a token',
+    description: 'convert a case to SQL, a DuckDB test, a script, a bug report or a token',
     takes: { '<case>': CASE_OR_ID },
     flags: {
       '--format <format>': {
-        says: 'write this format',
+        description: 'write this format',
         choices: ['case', 'sql', 'test', 'script', 'issue', 'blob'],
-        usual: 'case',
+        default: 'case',
       },
       '--output <file>': 'write to this new file instead of stdout',
       '--check':
-        'verify that the anonymized case still reproduces the mismatch (needs --anonymise)',
+        'verify that the anonymized case still reproduces the mismatch (needs --anonymize)',
       ...TIMEOUT,
       ...REPORTS,
       ...READING,
-      ...ANONYMISE,
+      ...ANONYMIZE,
       ...TARGETS,
     },
     run: async (word, options) =>

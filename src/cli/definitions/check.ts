@@ -3,7 +3,7 @@ import type { Subcommands } from './verb.js'
 
 export const CHECK: Subcommands = {
   check: {
-    says: 'run a recorded suite, and fail only if something got worse',
+    description: 'run a recorded suite, and fail only if something got worse',
     takes: {
       '[case...]':
         'run only these cases: names such as smoke/012, folders of the suite, or corpus files',
@@ -14,8 +14,8 @@ export const CHECK: Subcommands = {
         'test this server: a URL, a name from the config file or any other target (required unless it is configured)',
       Checking: '',
       '--expected <folder>': {
-        says: 'keep the recorded suite in this folder',
-        usual: 'corpus/expected',
+        description: 'keep the recorded suite in this folder',
+        default: 'corpus/expected',
       },
       '--last-failed':
         'run only the cases that failed when they were last checked; with --update, also those with fixes',
@@ -31,13 +31,15 @@ export const CHECK: Subcommands = {
       '--resume': 'continue an interrupted recording; the server must not have changed since',
       '--runs <n>': 'run each case this many times to detect unstable checks (default: 3)',
       '--corpus <path>': {
-        says: 'use these files or folders as the whole corpus; may be repeated (default: corpus, if it exists)',
+        description:
+          'use these files or folders as the whole corpus; may be repeated (default: corpus, if it exists)',
         many: true,
       },
       '--regenerate': 'replace the stored cases with newly generated ones',
       '--accept-divergence': 'record a cluster although its nodes differ after most cases',
       '--workload <name>': {
-        says: 'generate only this workload, or the smoke checks for "smoke"; may be repeated',
+        description:
+          'generate only this workload, or the smoke checks for "smoke"; may be repeated',
         many: true,
       },
       '--cases <n>': 'generate this many cases for each workload (default: about 300 statements)',

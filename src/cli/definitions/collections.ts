@@ -19,16 +19,16 @@ const CORPUS: Flags = { '[folder...]': 'folders and case files (default: corpus)
 
 export const COLLECTIONS: Subcommands = {
   corpus: {
-    says: 'manage saved cases: add, check, list and minimize',
+    description: 'manage saved cases: add, check, list and minimize',
   },
   'corpus add': {
-    says: 'save the reduced case of a finding, named after its symptom',
+    description: 'save the reduced case of a finding, named after its symptom',
     takes: { '<case>': CASE_OR_ID },
     flags: {
       '--to <folder>': 'save the case in this folder (default: corpus/regressions or corpus/seeds)',
       ...CASE_NAME,
       '--kind <kind>': {
-        says: 'save the case as this kind (default: regression for a finding)',
+        description: 'save the case as this kind (default: regression for a finding)',
         choices: ['regression', 'seed'],
       },
       ...REPORTS,
@@ -38,7 +38,7 @@ export const COLLECTIONS: Subcommands = {
       (await import('../../commands/corpus/corpus-add.js')).runCorpusAddCommand(word, options),
   },
   'corpus check': {
-    says: 'replay the corpus, and fail if a seed or regression case has a mismatch',
+    description: 'replay the corpus, and fail if a seed or regression case has a mismatch',
     takes: CORPUS,
     flags: {
       ...TARGETS,
@@ -51,7 +51,7 @@ export const COLLECTIONS: Subcommands = {
       (await import('../handlers/corpus/corpus-check.js')).runCorpusCheckCommand(names, options),
   },
   'corpus list': {
-    says: 'list the cases in the corpus, without connecting to a database',
+    description: 'list the cases in the corpus, without connecting to a database',
     takes: CORPUS,
     flags: {
       '--grep <pattern>': 'list only cases whose summary or SQL matches, ignoring case',
@@ -61,7 +61,8 @@ export const COLLECTIONS: Subcommands = {
       (await import('../handlers/corpus/corpus-list.js')).runCorpusListCommand(names, options),
   },
   'corpus minimize': {
-    says: 'find the cheapest set of cases that covers every feature of the corpus; changes nothing by default',
+    description:
+      'find the cheapest set of cases that covers every feature of the corpus; changes nothing by default',
     takes: CORPUS,
     flags: {
       Actions: '',
@@ -86,9 +87,9 @@ export const COLLECTIONS: Subcommands = {
         options,
       ),
   },
-  known: { says: 'manage known differences: add, list and check' },
+  known: { description: 'manage known differences: add, list and check' },
   'known add': {
-    says: 'mark findings as known differences, so that they no longer fail a run',
+    description: 'mark findings as known differences, so that they no longer fail a run',
     takes: { '<case...>': 'finding ids (GE-...), case files or case tokens (ge1:...)' },
     flags: {
       Details: '',
@@ -112,7 +113,7 @@ export const COLLECTIONS: Subcommands = {
       (await import('../../commands/known/known-add.js')).addKnownDifferences(words, options),
   },
   'known list': {
-    says: 'list the known differences, without connecting to a database',
+    description: 'list the known differences, without connecting to a database',
     flags: {
       ...KNOWN_FOLDER,
       ...JSON_TEXT,
@@ -122,11 +123,15 @@ export const COLLECTIONS: Subcommands = {
       (await import('../handlers/known/known-list.js')).runKnownListCommand(options),
   },
   'known check': {
-    says: 'find known differences that are stale, expired, unused, too broad, or cannot run on the subject',
+    description:
+      'find known differences that are stale, expired, unused, too broad, or cannot run on the subject',
     flags: {
       '--strict': 'exit with code 3 if any is stale, expired, unused or too broad',
-      '--runs <n>':
-        'report a difference as unused if this many recent runs did not see it (default: 10)',
+      '--last-runs <n>': {
+        description:
+          'report a difference as unused if this many recent runs did not see it (default: 10)',
+        formerName: '--runs',
+      },
       ...KNOWN_FOLDER,
       ...REPORTS,
       ...JSON_TEXT,

@@ -17,17 +17,17 @@ export function addSubcommands(program: Command, done: (exitCode: number) => voi
 /** Adds a top-level command with its nested commands, such as `corpus` and `corpus add`. */
 function addCommand(program: Command, top: string, done: (exitCode: number) => void): void {
   const parent = program.command(top)
-  for (const [name, { says, takes = {}, flags = {}, run }] of Object.entries(VERBS)) {
+  for (const [name, { description, takes = {}, flags = {}, run }] of Object.entries(VERBS)) {
     const [first, second] = name.split(' ')
     if (first !== top) continue
     if (!run) parent.helpCommand(...HELP_COMMAND)
-    const command = (second ? parent.command(second) : parent).description(says)
+    const command = (second ? parent.command(second) : parent).description(description)
     for (const [typed, text] of Object.entries(takes)) {
-      const { says: about, usual } = expandFlagText(text)
-      command.argument(typed, about, usual)
+      const { description, default: value } = expandFlagText(text)
+      command.argument(typed, description, value)
     }
     for (const [typed, text] of Object.entries(flags)) {
-      if (typed.startsWith('-')) command.addOption(createOption(typed, text))
+      if (typed.startsWith('-')) addFlag(command, typed, text)
       else command.optionsGroup(typed)
     }
     if (run) command.action(async (...given) => done(await run(...given)))
@@ -35,13 +35,38 @@ function addCommand(program: Command, top: string, done: (exitCode: number) => v
 }
 
 export function expandFlagText(text: FlagText): Exclude<FlagText, string> {
-  return typeof text === 'string' ? { says: text } : text
+  return typeof text === 'string' ? { description: text } : text
+}
+
+/** Adds a flag. Its former name becomes a hidden flag that sets the same value. */
+function addFlag(command: Command, syntax: string, text: FlagText): void {
+  const option = createOption(syntax, text)
+  command.addOption(option)
+  const { formerName, many } = expandFlagText(text)
+  if (formerName === undefined) return
+  const former = new Option(syntax.replace(/^\S+/, formerName)).hideHelp()
+  const key = option.attributeName()
+  former.attributeName = () => key
+  command.addOption(former.argParser(option.parseArg ?? ((value) => value)))
+  if (many) return
+  const values = new Map<Option, unknown>()
+  for (const one of [option, former])
+    command.on(`option:${one.name()}`, (value: unknown) => {
+      if (new Set(values.set(one, value).values()).size === 1) return
+      throw new UsageError(
+        `${formerName} is the former name of ${option.long}, but the two have different values`,
+        `pass only ${option.long}`,
+      )
+    })
 }
 
 function createOption(typed: string, text: FlagText): Option {
-  const { says, isNeeded = false, usual, choices, many, excludes = [] } = expandFlagText(text)
-  const option = new Option(typed, says).makeOptionMandatory(isNeeded).conflicts([...excludes])
-  if (usual !== undefined) option.default(usual)
+  const flag = expandFlagText(text)
+  const { description, isRequired = false, choices, many, excludes = [] } = flag
+  const option = new Option(typed, description)
+    .makeOptionMandatory(isRequired)
+    .conflicts([...excludes])
+  if (flag.default !== undefined) option.default(flag.default)
   if (choices) option.choices(choices)
   if (many) option.argParser((value: string, before: readonly string[] = []) => [...before, value])
   // `--mutant a --mutant b` means `--mutant a+b`.

@@ -3,11 +3,13 @@ import type { InputOptions, SearchOptions } from '../../commands/shared/options.
 export type FlagText =
   | string
   | {
-      readonly says: string
+      readonly description: string
       readonly many?: true
       readonly choices?: readonly string[]
-      readonly usual?: string
-      readonly isNeeded?: true
+      readonly default?: string
+      readonly isRequired?: true
+      /** A name from an earlier release, such as `--out`. It still works, but is not documented. */
+      readonly formerName?: string
       /**
        * Flags that conflict with this one because they would have no effect, by their names in
        * GivenFlags.
@@ -27,7 +29,7 @@ export interface GivenFlags extends SearchOptions, InputOptions {
   readonly grep?: string
   readonly json?: boolean
   readonly keep?: boolean
-  readonly runs?: string
+  readonly lastRuns?: string
   readonly step?: boolean
   readonly strict?: boolean
 }
@@ -88,7 +90,7 @@ export const EXECUTION: Flags = {
   Execution: '',
   ...TIMEOUT,
   '--reduce-budget <time>': 'limit the time spent reducing each finding (default: 20s)',
-  '--oracle <name>': { says: 'use only this oracle; may be repeated', many: true },
+  '--oracle <name>': { description: 'use only this oracle; may be repeated', many: true },
 }
 
 export const READING: Flags = {
@@ -118,20 +120,24 @@ export const OUTPUT: Flags = {
   ...QUIET,
   ...VERBOSE,
   '--log-level <level>': {
-    says: 'log messages of this level and above (info if omitted); without a terminal, debug and info also print raw events',
+    description:
+      'log messages of this level and above (info if omitted); without a terminal, debug and info also print raw events',
     choices: ['debug', 'info', 'warn', 'error'],
   },
 }
 
-export const ANONYMISE: Flags = {
-  '--anonymise [what]':
-    'replace values with others of the same type and length; pass names to replace identifiers too (default: values)',
+export const ANONYMIZE: Flags = {
+  '--anonymize [what]': {
+    description:
+      'replace values with others of the same type and length; pass names to replace identifiers too (default: values)',
+    formerName: '--anonymise',
+  },
 }
 
 /**
- * Expands a bare `--anonymise` to its default value. Commander would otherwise take the next
+ * Expands a bare `--anonymize` to its default value. Commander would otherwise take the next
  * argument as the value.
  */
 export function expandAnonymiseFlag(argv: readonly string[]): readonly string[] {
-  return argv.map((word) => (word === '--anonymise' ? '--anonymise=values' : word))
+  return argv.map((word) => (/^--anonymi[sz]e$/.test(word) ? `${word}=values` : word))
 }

@@ -16,11 +16,11 @@ const WRITES: Flags = {
 }
 const PAGES: Flags = {
   '--html <file>': 'write the report as HTML',
-  '--json <file>': 'write the report as JSON',
+  '--json-file <file>': { description: 'write the report as JSON', formerName: '--json' },
 }
 const ONLY_TYPE: Flags = {
   '--type <name>': {
-    says: 'probe only this type, such as DATE or LIST; may be repeated',
+    description: 'probe only this type, such as DATE or LIST; may be repeated',
     many: true,
   },
 }
@@ -28,10 +28,11 @@ const ONLY_TYPE: Flags = {
 /** The reference of a probe is always standalone DuckDB. */
 export const PROBES: Subcommands = {
   probe: {
-    says: 'find out what a server supports: types, SQL, drivers and DuckLake catalogs',
+    description: 'find out what a server supports: types, SQL, drivers and DuckLake catalogs',
   },
   'probe types': {
-    says: 'compare every type with DuckDB, as a result and as a parameter, in text and binary format',
+    description:
+      'compare every type with DuckDB, as a result and as a parameter, in text and binary format',
     flags: {
       ...PROBED,
       ...ONLY_TYPE,
@@ -46,11 +47,12 @@ export const PROBES: Subcommands = {
       summarize((await import('../../commands/probe/probe-types.js')).probeTypes(options)),
   },
   'probe sql': {
-    says: 'test which DuckDB statements, clauses, types and functions the server supports (its SQL contract)',
+    description:
+      'test which DuckDB statements, clauses, types and functions the server supports (its SQL contract)',
     flags: {
       ...PROBED,
       '--feature <name>': {
-        says: 'probe only this feature, such as PIVOT or list_sum; may be repeated',
+        description: 'probe only this feature, such as PIVOT or list_sum; may be repeated',
         many: true,
       },
       ...PAGES,
@@ -62,13 +64,15 @@ export const PROBES: Subcommands = {
       summarize((await import('../../commands/probe/probe-sql.js')).probeSql(options)),
   },
   'probe drivers': {
-    says: 'test which drivers work with the server: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy and others',
+    description:
+      'test which drivers work with the server: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy and others',
     flags: { ...PROBED, ...PAGES, ...WRITES },
     run: async (options) =>
       summarize((await import('../../commands/probe/probe-drivers.js')).probeDriversOf(options)),
   },
   'probe profile': {
-    says: "write a profile of the server's capabilities and type formats, for use with --profile",
+    description:
+      "write a profile of the server's capabilities and type formats, for use with --profile",
     flags: {
       ...PROBED,
       ...ONLY_TYPE,
@@ -83,7 +87,7 @@ export const PROBES: Subcommands = {
       ),
   },
   'probe ducklake': {
-    says: 'test whether the server meets each requirement of a DuckLake catalog',
+    description: 'test whether the server meets each requirement of a DuckLake catalog',
     flags: PROBED,
     run: async (options) =>
       summarize((await import('../../commands/probe/probe.js')).probeDucklake(options)),

@@ -4,7 +4,7 @@ import type { Flags } from './flags.js'
 
 /** A subcommand. Its module is loaded only when it runs, so that `--help` is fast. */
 export interface Subcommand {
-  readonly says: string
+  readonly description: string
   readonly takes?: Flags
   readonly flags?: Flags
   /** Takes the arguments and flags, and returns the exit code. Undefined for a group such as `corpus`. */

@@ -8,7 +8,8 @@ import type { Subcommands } from './verb.js'
 
 const INIT: Subcommands = {
   init: {
-    says: 'set up a project: test the connection, then write a config file and a GitHub workflow',
+    description:
+      'set up a project: test the connection, then write a config file and a GitHub workflow',
     flags: {
       '--subject <url>': 'test this server, such as postgres://me@host:5432/db (required)',
       '--wait <time>': 'wait this long for the server to accept connections (default: 0s)',
@@ -19,7 +20,8 @@ const INIT: Subcommands = {
 
 const OTHERS: Subcommands = {
   gate: {
-    says: 'run the groups of commands that must pass before a release, and record the results',
+    description:
+      'run the groups of commands that must pass before a release, and record the results',
     takes: {
       '[group...]':
         'groups from "gates" in the config file (default: all, or built-in groups if none are configured)',
@@ -39,21 +41,22 @@ const OTHERS: Subcommands = {
       (await import('../handlers/gate/gate.js')).runGateCommand(groups, options, VERBS),
   },
   report: {
-    says: 'regenerate the reports of a run from its event log',
-    takes: { '[run]': { says: 'the folder of the run', usual: 'reports/latest' } },
+    description: 'regenerate the reports of a run from its event log',
+    takes: { '[run]': { description: 'the folder of the run', default: 'reports/latest' } },
     flags: VERBOSE,
     run: async (folder, options) =>
       (await import('../handlers/report/report.js')).runReportCommand(folder, options),
   },
   'report history': {
-    says: 'summarize many runs on one page: new, disappeared and flaky findings, speed and coverage',
+    description:
+      'summarize many runs on one page: new, disappeared and flaky findings, speed and coverage',
     takes: { '[folder]': 'the folder that contains the runs (default: reports)' },
     flags: CONFIG,
     run: async (folder, options) =>
       (await import('../../commands/report/report-history.js')).reportHistory(folder, options),
   },
   'report merge': {
-    says: 'merge shard results into one report and exit code',
+    description: 'merge shard results into one report and exit code',
     takes: { '<folder...>': 'the folders of the shards, or a folder that contains them' },
     flags: {
       '--out <folder>': 'write the merged run to this folder (default: reports)',
@@ -65,26 +68,27 @@ const OTHERS: Subcommands = {
         .exitCode,
   },
   list: {
-    says: 'list the available workloads, oracles, mutants, profiles, types, features or invariants',
+    description:
+      'list the available workloads, oracles, mutants, profiles, types, features or invariants',
     takes: { '[what]': 'workloads | oracles | mutants | profiles | types | features | invariants' },
     flags: JSON_TEXT,
     run: async (what, options) =>
       (await import('../../commands/list/list.js')).runListCommand(what, options),
   },
   lab: {
-    says: 'start or stop a local test cluster, or inject faults into its nodes',
+    description: 'start or stop a local test cluster, or inject faults into its nodes',
     takes: {
       '<action>':
         'up | down | status | kill | stop | restart | pause | continue | isolate | reconnect | upgrade | wipe | promote',
       '[node]': 'the node to act on: n1, n2, ...',
     },
     flags: {
-      '--nodes <n>': { says: 'start this many nodes (up only)', usual: '3' },
+      '--nodes <n>': { description: 'start this many nodes (up only)', default: '3' },
       '--mutant <name>': 'inject this deliberate bug (up only)',
       '--duckdb <version>': 'use this DuckDB version, such as 1.4.4, or library (up only)',
       '--directory <folder>': {
-        says: "keep the cluster's files in this folder",
-        usual: '.goldeneye/lab',
+        description: "keep the cluster's files in this folder",
+        default: '.goldeneye/lab',
       },
       '--json': 'print JSON (status only)',
     },
@@ -92,7 +96,7 @@ const OTHERS: Subcommands = {
       (await import('../../commands/lab/lab.js')).runLabCommand(action, node, options),
   },
   clean: {
-    says: 'remove the objects that killed runs left on a server',
+    description: 'remove the objects that killed runs left on a server',
     flags: {
       '--subject <target>': 'clean this server: a URL or a name from the config file',
       '--older-than <time>':

@@ -64,12 +64,12 @@ export async function exportCase(word: string, flags: ExportFlags): Promise<numb
 }
 
 async function resolveExportRequest(word: string, asked: ExportFlags) {
-  const { anonymise } = asked
+  const { anonymize } = asked
   const format = asked.format as ExportFormat
-  checkAnonymise(anonymise)
-  if (asked.check && anonymise === undefined)
-    throw new UsageError('--check requires --anonymise', 'add --anonymise')
-  const one = await loadSingleCase(word, { ...asked, anonymise: undefined })
+  checkAnonymise(anonymize)
+  if (asked.check && anonymize === undefined)
+    throw new UsageError('--check requires --anonymize', 'add --anonymize')
+  const one = await loadSingleCase(word, { ...asked, anonymize: undefined })
   const { file, loaded } = one
   const { plan } = loaded.case
   if ((plan.clients || usesSecondLogin(plan)) && !LOSSLESS_FORMATS.has(format))
@@ -77,7 +77,7 @@ async function resolveExportRequest(word: string, asked: ExportFlags) {
       `${file} has ${plan.clients ? 'concurrent clients' : 'two logins'}, which the ${format} format cannot express`,
       `export it as case or blob; ${LAUNCHER} replay runs it`,
     )
-  const flags = { ...one.flags, anonymise }
+  const flags = { ...one.flags, anonymize }
   return { ...one, flags, format, name: deriveExportName(file, loaded.case), case: loaded.case }
 }
 
@@ -89,19 +89,19 @@ function deriveExportName(file: string, { header }: Case): string {
   return header.finding ?? (stem === '' ? 'case' : stem)
 }
 
-/** Anonymizes the case if --anonymise is given, and reports on stderr which values were kept. */
+/** Anonymizes the case if --anonymize is given, and reports on stderr which values were kept. */
 async function anonymiseIfRequested(
   request: ExportRequest,
 ): Promise<{ readonly whole: Case; readonly exitCode: number }> {
   const { flags, case: whole } = request
-  if (flags.anonymise === undefined) return { whole, exitCode: EXIT.agree }
+  if (flags.anonymize === undefined) return { whole, exitCode: EXIT.agree }
   const say = (text: string | undefined) => void (text && printStderrLine(text))
   if (!flags.check) {
-    const other = applyAnonymiseFlag(whole, flags.anonymise)
+    const other = applyAnonymiseFlag(whole, flags.anonymize)
     say(formatKeptValues(other))
     return { whole: other.case, exitCode: EXIT.agree }
   }
-  const checked = await anonymiseAndVerify(whole, flags.anonymise, request)
+  const checked = await anonymiseAndVerify(whole, flags.anonymize, request)
   say(formatKeptValues(checked.anonymised))
   say(checked.says)
   const exitCode = checked.isSame ? EXIT.agree : EXIT.inconclusive
@@ -132,7 +132,7 @@ async function renderExport(request: ExportRequest): Promise<string | undefined>
 async function exportIssue(request: ExportRequest): Promise<string | undefined> {
   const { flags } = request
   // The run's record contains the original values, so it must not be used for an anonymized case.
-  const file = flags.anonymise === undefined ? request.file : undefined
+  const file = flags.anonymize === undefined ? request.file : undefined
   const { text, because } = await buildIssueText({ ...request, file })
   if (text === undefined) printStderrLine(because)
   return text

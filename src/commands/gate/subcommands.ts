@@ -12,6 +12,7 @@ export interface GoldeneyeCommand {
   readonly words: readonly string[]
   /** Such as `run` or `corpus check`. */
   readonly subcommand: string
+  /** The flags that the gate may add. A required flag, such as the subject of `shadow`, is never inherited. */
   readonly supportedFlags: ReadonlySet<string>
 }
 
@@ -32,6 +33,7 @@ export function resolveGoldeneyeCommand(
       `the group ${group} contains "${words.join(' ')}", which is not a command that a gate can run`,
       `write a goldeneye command without the ${LAUNCHER} prefix, as in "run types --cases 40", or your own as { "shell": "make test" }`,
     )
-  const supportedFlags = new Set(Object.keys(flags).map((flag) => flag.replace(/ .*/, '')))
+  const optional = Object.entries(flags).filter(([, flag]) => !flag.isRequired)
+  const supportedFlags = new Set(optional.map(([syntax]) => syntax.replace(/ .*/, '')))
   return { kind: 'goldeneye', words, subcommand, supportedFlags }
 }

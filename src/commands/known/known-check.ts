@@ -14,7 +14,7 @@ export interface KnownCheckOutcome extends CommandResult {
  * --strict, the exit code is 3 if any do.
  */
 export async function checkKnownDifferences(
-  flags: RunOptions & { readonly runs?: string; readonly strict?: boolean },
+  flags: RunOptions & { readonly lastRuns?: string; readonly strict?: boolean },
 ): Promise<KnownCheckOutcome> {
   const { checked, replayedCount: verified } = await reviewKnownDifferences(flags)
   const isClean = checked.every(({ complaints }) => complaints.length === 0)

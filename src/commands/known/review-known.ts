@@ -50,10 +50,10 @@ export interface KnownReview {
 
 /** Replays each known difference, and looks up how often the latest runs matched it. Throws UsageError. */
 export async function reviewKnownDifferences(
-  options: RunOptions & { readonly runs?: string },
+  options: RunOptions & { readonly lastRuns?: string },
 ): Promise<KnownReview> {
   const { config } = resolveSides(options)
-  const wanted = parseCount(options.runs ?? RUNS_DEFAULT, '--runs', { min: 1 })
+  const wanted = parseCount(options.lastRuns ?? RUNS_DEFAULT, '--last-runs', { min: 1 })
   const all = await loadKnownIfPresent(resolveKnownFolder(options, config.knownDifferences))
   const uses = countKnownUses(resolveReportsFolder(options), wanted)
   const replayed =

@@ -25,7 +25,7 @@ export function buildFeaturesClaim({ endpoint, features }: ContractReport): Clai
     asked: features.length,
     verified: features.length - countBehaviours(features)['not asked'],
     because: 'not sent to the server',
-    next: 'choose other features with --feature; --json lists why each one was skipped',
+    next: 'choose other features with --feature; --json-file lists why each one was skipped',
   }
 }
 

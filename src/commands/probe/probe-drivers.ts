@@ -40,7 +40,7 @@ export async function probeDriversOf(flags: ProbeFlags): Promise<CommandResult> 
     const claim = buildDriversClaim(report)
     const { document, result } = concludeProbe(buildDriversDocument(report), claim)
     write('html', () => probePage(document, formatBuild(readOwnBuild())))
-    write('json', () => formatDriversJson(report))
+    write('jsonFile', () => formatDriversJson(report))
     print(probeText(document, hasColours))
     return result
   })

@@ -47,7 +47,7 @@ export async function probeSql(flags: ProbeFlags): Promise<CommandResult> {
     const { document, result } = concludeProbe(buildContractDocument(report), claim)
     const after = buildContractFile(report)
     write('html', () => probePage(document, formatBuild(readOwnBuild())))
-    write('json', () => formatContractJson(report))
+    write('jsonFile', () => formatContractJson(report))
     if (report.ended === undefined) write('output', () => printContract(after))
     else if (output !== undefined)
       printStderrLine(`${output} was not written, because the probe is incomplete`)

@@ -61,7 +61,7 @@ export async function probeTypes(flags: ProbeFlags): Promise<CommandResult> {
     const claim = buildTypesClaim(report)
     const { document, result } = concludeProbe(buildMatrixDocument(report), claim)
     write('html', () => probePage(document, formatBuild(readOwnBuild())))
-    write('json', () => formatMatrixJson(report))
+    write('jsonFile', () => formatMatrixJson(report))
     print(probeText(document, hasColours))
     return result
   })

@@ -1,4 +1,4 @@
-import { resolveSides, type TargetFlags } from '../../config/settings.js'
+import { resolveSides, type TargetFlags, toFlagName } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
@@ -22,7 +22,7 @@ export interface ProbeFlags extends RunOptions {
   readonly values?: string
   readonly against?: string
   readonly html?: string
-  readonly json?: string
+  readonly jsonFile?: string
   readonly output?: string
   readonly force?: boolean
 }
@@ -36,7 +36,7 @@ export interface Probe {
   readonly hasColours: boolean
   readonly progress: ProgressPrinter
   print(text: string): void
-  write(flag: 'html' | 'json' | 'output', text: () => string): void
+  write(flag: 'html' | 'jsonFile' | 'output', text: () => string): void
 }
 
 type Ask = (opened: Probe) => Promise<CommandResult>
@@ -55,9 +55,9 @@ async function runProbeOnSides(
   signal: AbortSignal,
 ): Promise<CommandResult> {
   const { config: _, ...specs } = resolveSides({ ...flags, reference: 'duckdb' })
-  const files = (['html', 'json', 'output'] as const).flatMap((name) => {
+  const files = (['html', 'jsonFile', 'output'] as const).flatMap((name) => {
     const path = flags[name]
-    return typeof path === 'string' ? [{ name, path, flag: `--${name}` }] : []
+    return typeof path === 'string' ? [{ name, path, flag: toFlagName(name) }] : []
   })
   const isForced = flags.force === true
   refuseToOverwrite(files, isForced)

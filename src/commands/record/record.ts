@@ -28,7 +28,7 @@ export interface RecordFlags {
   readonly listen?: string
   readonly cert?: string
   readonly key?: string
-  readonly out?: string
+  readonly output?: string
 }
 
 /**
@@ -39,8 +39,8 @@ export async function recordTraffic(flags: RecordFlags): Promise<CommandResult> 
   const address = parseListenAddress(listen)
   const endpoints = resolveUpstreamEndpoints(to)
   const certificate = loadTlsCertificate(flags)
-  const path = flags.out ?? findUnusedPath(`recorded-${formatFileNameTimestamp()}.jsonl`)
-  refuseToOverwrite([{ path, flag: '--out' }])
+  const path = flags.output ?? findUnusedPath(`recorded-${formatFileNameTimestamp()}.jsonl`)
+  refuseToOverwrite([{ path, flag: '--output' }])
   await requireReachableServer(endpoints)
   if (!isLoopback(address.host))
     printStderrLine(
@@ -54,7 +54,7 @@ export async function recordTraffic(flags: RecordFlags): Promise<CommandResult> 
     )
   }
   const open = () => new TraceFile(path, onFailure)
-  const file = writeOrThrowUsageError(path, 'choose a different file with --out', open)
+  const file = writeOrThrowUsageError(path, 'choose a different file with --output', open)
   const log = new TraceLog((line) => file.write(line), clock.microseconds())
   try {
     const follow = (startup: Readonly<Record<string, string>>) => recordSession(log, startup)

@@ -166,8 +166,8 @@ async function buildShrinkOptions(
   return {
     maxExecutions,
     lanes: await opened.lanes(why === undefined ? request.workers : 1),
-    // With --anonymise each run uses different values, so earlier results cannot be reused.
-    ...(flags.anonymise === undefined && {
+    // With --anonymize each run uses different values, so earlier results cannot be reused.
+    ...(flags.anonymize === undefined && {
       journal: (signature) => {
         kept.journal ??= openReduceJournal(opened, request)
         return kept.journal.about(serializeSignature(signature))

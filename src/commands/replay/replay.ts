@@ -34,7 +34,7 @@ export async function replayInputs(
 ): Promise<RunOutcome> {
   // Inspecting, anonymizing and faults need the whole case in memory, so large files are not streamed.
   const isWhole =
-    prepareInspection !== undefined || given.anonymise !== undefined || given.faults !== undefined
+    prepareInspection !== undefined || given.anonymize !== undefined || given.faults !== undefined
   const {
     cases: entries,
     streamed,
@@ -60,9 +60,9 @@ export async function replayInputs(
   const cases = entries.flatMap(({ file, loaded }): readonly NamedCase[] => {
     if (!loaded) return []
     // A volatile variant is read from the file again, so it would not be anonymized.
-    const path = options.anonymise === undefined ? file : undefined
+    const path = options.anonymize === undefined ? file : undefined
     const name = getCaseDisplayName(file)
-    return [{ name, path, loaded: anonymiseLoadedCase(loaded, options.anonymise) }]
+    return [{ name, path, loaded: anonymiseLoadedCase(loaded, options.anonymize) }]
   })
   const large: LargeFile[] = []
   for (const file of streamed) {

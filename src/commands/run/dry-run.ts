@@ -123,7 +123,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   const shape = { writers, commits, sessions, ducklakeVersion, faults, guidance: file, shard }
   const again = [
     ...toCommandLineArgs({ seed: search.seed, cases, ...shape, ...pickCorpusFlags(flags) }),
-    ...(flags.corpus ?? []).flatMap((path) => ['--corpus', path]),
+    ...(flags.mutate ?? []).flatMap((path) => ['--mutate', path]),
     ...listTargetFlags(asked),
   ]
   const names = flags.workload ?? []

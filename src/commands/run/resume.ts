@@ -122,6 +122,8 @@ function reconstructRunFlags({
   const text = (name: string) => (name in config ? String(config[name]) : undefined)
   const time = (name: string) => (name in config ? `${config[name]}ms` : undefined)
   const shard = config.shard as RunRequest['search']['shard']
+  const { corpus, ...corpusFlags }: SearchOptions & { readonly corpus?: readonly string[] } =
+    config.corpusFlags ?? {}
   return {
     ...parseTargetFlags(targetFlags),
     ...{ workload: workloads, oracle: oracles, seed },
@@ -138,7 +140,8 @@ function reconstructRunFlags({
     sessions: text('sessions'),
     ducklakeVersion: text('ducklake'),
     faults: text('faults'),
-    ...(config.corpusFlags as SearchOptions | undefined),
+    mutate: corpus,
+    ...corpusFlags,
     guidance: text('guidance'),
     known: config.known === false ? false : text('known'),
     baseline: getBaselineName(config.baseline),

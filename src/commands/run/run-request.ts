@@ -41,7 +41,7 @@ export type RunRequest = ReturnType<typeof runRequest>
 
 export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   const { workloads: configured = [] } = loadConfig(asked.config ?? getConfigPathFromEnv())
-  const names = asked.workload?.length || asked.corpus?.length ? (asked.workload ?? []) : configured
+  const names = asked.workload?.length || asked.mutate?.length ? (asked.workload ?? []) : configured
   const named = selectWithCorpus(names, asked)
   const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
@@ -72,10 +72,10 @@ export function pickCorpusFlags(flags: SearchOptions): SearchOptions {
   return { saveCorpus, testData, encoding, fromDatabase, logLinePrefix }
 }
 
-/** `--corpus` replaces the default workloads, and joins the named ones. Throws UsageError. */
+/** `--mutate` replaces the default workloads, and joins the named ones. Throws UsageError. */
 function selectWithCorpus(names: readonly string[], flags: SearchOptions): readonly Workload[] {
   const others = names.filter((name) => name !== corpusWorkload.name)
-  if (flags.corpus?.length)
+  if (flags.mutate?.length)
     return [...(others.length > 0 ? selectWorkloads(others) : []), corpusWorkload]
   const [flag] = toCommandLineArgs({ ...pickCorpusFlags(flags) })
   // A config file may define its own workload with this name.
@@ -84,8 +84,8 @@ function selectWithCorpus(names: readonly string[], flags: SearchOptions): reado
     !listAllWorkloads().some(({ name }) => name === corpusWorkload.name)
   if (flag === undefined && !isNamed) return selectWorkloads(names)
   throw new UsageError(
-    `${flag ?? 'the workload corpus'} needs --corpus`,
-    'name the SQL to mutate, such as --corpus schema.sql',
+    `${flag ?? 'the workload corpus'} needs --mutate`,
+    'name the SQL to mutate, such as --mutate schema.sql',
   )
 }
 
@@ -94,9 +94,9 @@ export type LoadedRequest = RunRequest & { readonly corpus: RunCorpus | undefine
 /** Reads the request's corpus. If all of its files attach a lake, both sides get a DuckLake client. Throws UsageError. */
 export async function loadRequest(request: RunRequest): Promise<LoadedRequest> {
   const { flags, search, workloads, resumed } = request
-  if (flags.corpus?.length && request.specs.unprotected !== undefined)
+  if (flags.mutate?.length && request.specs.unprotected !== undefined)
     throw new UsageError(
-      '--corpus cannot be used with --unprotected, because mutated writes would change your real tables',
+      '--mutate cannot be used with --unprotected, because mutated writes would change your real tables',
       'omit --unprotected, and add the CREATE TABLE statements to the corpus',
     )
   const corpus = await loadRunCorpus(flags, search.seed)

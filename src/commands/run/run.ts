@@ -116,7 +116,8 @@ export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
       ...search,
       guidance: flags.guidance,
       ...(request.corpus && {
-        corpusFlags: { corpus: flags.corpus, ...pickCorpusFlags(flags) },
+        // Stored runs have the paths of --mutate under the key `corpus`.
+        corpusFlags: { corpus: flags.mutate, ...pickCorpusFlags(flags) },
         corpusDigest: request.corpus.digest,
       }),
       known: flags.known,

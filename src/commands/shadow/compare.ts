@@ -55,7 +55,7 @@ export async function compareShadowTraffic(
     const reference =
       flags.reference ?? (today.link ? chooseReferenceTarget(today.facts.duckdb) : 'none')
     const oracle = ['differential']
-    const shown = { ...flags, subject: flags.compare, reference, oracle }
+    const shown = { ...flags, reference, oracle }
     const settings = resolveReplaySettings({ ...shown, ...candidate.flags })
     const { specs } = settings
     // Opening the sides already writes to the candidate, so first prove that it is a different database.
@@ -67,7 +67,7 @@ export async function compareShadowTraffic(
     // Passwords are keyed by spec identity, so only copy and rename the spec of a candidate that
     // goldeneye started.
     const subject = candidate.isOwn
-      ? renamePgTarget(specs.subject, flags.compare ?? '')
+      ? renamePgTarget(specs.subject, flags.subject ?? '')
       : specs.subject
     const output = { ...resolveOutput(shown, settings.config), hidesSql: true }
     const told = { ...settings, output, flags: shown, specs: { ...specs, subject } }
@@ -104,8 +104,9 @@ function chooseReferenceTarget(duckdb: string | undefined): string {
 
 /** If the candidate is a DuckDB version, starts it as an empty one-node lab server. */
 async function prepareCandidate(flags: ShadowOptions) {
-  const text = flags.compare ?? ''
-  const spec = /^duckdb[@:]/.test(text) ? parseTargetSpec(text, '--compare') : undefined
+  // The candidate receives writes, so it never comes from GOLDENEYE_SUBJECT or the config file.
+  const text = flags.subject ?? ''
+  const spec = /^duckdb[@:]/.test(text) ? parseTargetSpec(text, '--subject') : undefined
   if (spec?.kind !== 'duckdb')
     return { isOwn: false, flags: { subject: text }, close: async () => undefined }
   const library = await ensureDuckDBLibrary(spec, {
@@ -128,7 +129,7 @@ async function compareTraffic(
   const candidate = host ?? opened.endpoints?.[0]
   if (!candidate)
     throw new UsageError(
-      `--compare ${flags.compare} is not a server that applications can connect to`,
+      `--subject ${flags.subject} is not a server that applications can connect to`,
       'name a URL, lab, postgres, duckdb@VERSION or duckdb:path/to/libduckdb.so',
     )
   const link = await openOwnLink(candidate).catch(throwAsUsageError)

@@ -81,7 +81,7 @@ export async function openProduction(url: string): Promise<Production> {
   return { hosts: listHosts(endpoints), host, facts, link }
 }
 
-/** The one host of --compare that receives the traffic; undefined if goldeneye starts the candidate. */
+/** The one host of --subject that receives the traffic; undefined if goldeneye starts the candidate. */
 export async function findCandidateHost(specs: SideSpecs): Promise<ConnectionSettings | undefined> {
   const spec = getLoginTarget(specs.subject)
   if (spec.kind !== 'pg') return undefined
@@ -90,7 +90,7 @@ export async function findCandidateHost(specs: SideSpecs): Promise<ConnectionSet
   return first && selectHost(first)
 }
 
-/** Throws UsageError unless the databases of --to and --compare are proven to be different. */
+/** Throws UsageError unless the databases of --to and --subject are proven to be different. */
 export async function openGuard(
   { hosts, host }: Production,
   candidate: ConnectionSettings | undefined,
@@ -100,13 +100,13 @@ export async function openGuard(
   const proof = await guard.prove({ server: formatAddress(host), database: host.database })
   if (proof.kind === 'unproven')
     throw new UsageError(
-      `--compare is not proven to be a different database from --to, so writes could be applied twice: ${proof.because}`,
-      'give both URLs a working login, and name an independent, writable copy with --compare',
+      `--subject is not proven to be a different database from --to, so writes could be applied twice: ${proof.because}`,
+      'give both URLs a working login, and name an independent, writable copy with --subject',
     )
   if (proof.kind === 'same')
     throw new UsageError(
-      '--compare and --to are the same database, so every write would be applied twice',
-      'point --compare at a copy of the database',
+      '--subject and --to are the same database, so every write would be applied twice',
+      'point --subject at a copy of the database',
     )
   return guard
 }

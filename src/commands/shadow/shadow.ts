@@ -33,7 +33,6 @@ export interface ShadowFlags extends ShadowOptions {
   readonly listen?: string
   readonly cert?: string
   readonly key?: string
-  readonly for?: string
   readonly disk?: string
 }
 
@@ -53,7 +52,8 @@ export async function runShadowCommand(flags: ShadowFlags): Promise<number> {
   const address = parseListenAddress(listen)
   const endpoints = resolveUpstreamEndpoints(to)
   const certificate = loadTlsCertificate(flags)
-  const forMs = flags.for === undefined ? undefined : parseDuration(flags.for, '--for', 1)
+  const forMs =
+    flags.duration === undefined ? undefined : parseDuration(flags.duration, '--duration', 1)
   const bytesMax = parseDiskSize(flags.disk ?? DISK_DEFAULT)
   parseSampleShare(flags.sample)
   await requireReachableServer(endpoints)

@@ -29,9 +29,9 @@ export interface RunOptions extends TargetFlags, SearchFlags, OutputOptions, Sto
   readonly known?: string | boolean
 }
 
-export interface SearchOptions extends RunOptions, Omit<InputOptions, 'anonymise'> {
+export interface SearchOptions extends RunOptions, Omit<InputOptions, 'anonymize'> {
   /** The files and folders to mutate. */
-  readonly corpus?: readonly string[]
+  readonly mutate?: readonly string[]
   /** The folder for the mutated cases that cover new features. */
   readonly saveCorpus?: string
   readonly workload?: readonly string[]
@@ -44,7 +44,7 @@ export interface SearchOptions extends RunOptions, Omit<InputOptions, 'anonymise
 
 /** How case files are read. */
 export interface InputOptions {
-  readonly anonymise?: string
+  readonly anonymize?: string
   readonly encoding?: string
   readonly fromDatabase?: string
   readonly logLinePrefix?: string
@@ -54,8 +54,6 @@ export interface InputOptions {
 export interface ShadowOptions extends RunOptions {
   /** The URL of the production server. */
   readonly to?: string
-  /** The candidate. */
-  readonly compare?: string
   /** Sends only read statements to the candidate. */
   readonly reads?: boolean
   readonly sample?: string

@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { count } from '../event-schemas/common.js'
 
-/** The files of `run --corpus`. Each process of a resumed or sharded run may log them again. */
+/** The files of `run --mutate`. Each process of a resumed or sharded run may log them again. */
 export const corpusListed = z.object({
   type: z.literal('corpus-listed'),
   files: z.array(

@@ -19,7 +19,7 @@ export interface FileEvidence {
   readonly problem: string | undefined
 }
 
-/** Empty unless the run had `--corpus`. */
+/** Empty unless the run had `--mutate`. */
 export function summarizeCorpus(events: readonly RunEvent[]): readonly FileEvidence[] {
   const { files = [] } = events.findLast((event) => event.type === 'corpus-listed') ?? {}
   const byFile = groupBy(
@@ -69,7 +69,7 @@ export function listCorpusGaps(files: readonly FileEvidence[] = []): readonly Ru
     because: escapeInvisible(`no statement of ${file} succeeded${problem ? ` (${problem})` : ''}`),
     count: 1,
     ...(!isTest && {
-      next: 'fix or remove that file; if its tables are missing, add their schema to --corpus',
+      next: 'fix or remove that file; if its tables are missing, add their schema to --mutate',
     }),
   }))
 }

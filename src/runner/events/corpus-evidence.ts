@@ -105,7 +105,7 @@ function buildMutationClaim(results: readonly Result[]): EventBody {
     asked: counted.length,
     verified: counted.filter(({ hasRun }) => hasRun).length,
     shareMin: SUCCESS_SHARE_MIN,
-    next: 'replay the files to see why they fail; if tables are missing, add their schema with another --corpus',
+    next: 'replay the files to see why they fail; if tables are missing, add their schema with another --mutate',
   }
 }
 

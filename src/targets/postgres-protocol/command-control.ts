@@ -38,6 +38,8 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   /** This and the following durations are in milliseconds. `Guarantees` explains them. */
   readonly resumeWithin?: number
   readonly unreadyWithin?: number
+  readonly maxReadyLag?: number
+  /** The former name of `maxReadyLag`. */
   readonly maxLag?: number
   /** These are not promises, only how long goldeneye waits. */
   readonly takeoverWithin?: number
@@ -102,12 +104,13 @@ export function readGuarantees({
   resumeWithin,
   unreadyWithin,
   maxLag,
+  maxReadyLag = maxLag,
 }: NodeCommands): Guarantees {
   return {
     hasQuorum: quorum,
     resumeWithinMs: resumeWithin ?? (quorum ? DEFAULT_RESUME_WITHIN_MS : undefined),
     unreadyWithinMs: unreadyWithin ?? DEFAULT_UNREADY_WITHIN_MS,
-    lagMsMax: maxLag,
+    lagMsMax: maxReadyLag,
   }
 }
 

@@ -4,6 +4,10 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { loadConfig } from '../../../src/config/config.js'
 import { UsageError } from '../../../src/core/errors.js'
+import {
+  type NodeCommands,
+  readGuarantees,
+} from '../../../src/targets/postgres-protocol/command-control.js'
 
 const NODES = { n1: 'a:5432', n2: 'b:5432' }
 
@@ -82,4 +86,16 @@ test.each([
   [{ nodes: NODES, ready: 'r {node}', maxLag: 'soon' }, 'faults.maxLag: must be a duration'],
 ])('rejects the faults %j', (faults, says) => {
   expect(refusal(faults)).toContain(says)
+})
+
+test('maxReadyLag also works under its former name, maxLag', () => {
+  const ready = { nodes: NODES, ready: 'r {node}' }
+  const [current, former] = [{ maxReadyLag: '1m' }, { maxLag: '60s' }]
+  for (const lag of [current, former, { ...current, ...former }]) {
+    const { faults } = read({ ...ready, ...lag }) as { readonly faults: NodeCommands }
+    expect(readGuarantees(faults).lagMsMax).toBe(60_000)
+  }
+  expect(refusal({ ...ready, ...current, maxLag: '1s' })).toContain('have different values')
+  expect(refusal({ nodes: NODES, ...current })).toContain('needs the setting "ready"')
+  expect(refusal({ ...ready, maxlag: '1s' })).not.toContain('maxLag')
 })

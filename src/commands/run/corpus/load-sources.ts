@@ -44,12 +44,12 @@ export interface RunCorpus {
   readonly digest: string
 }
 
-/** Loads the files of `--corpus`. Throws UsageError if a named file is broken, or if none has a statement. */
+/** Loads the files of `--mutate`. Throws UsageError if a named file is broken, or if none has a statement. */
 export async function loadRunCorpus(
   flags: SearchOptions,
   seed: bigint,
 ): Promise<RunCorpus | undefined> {
-  const { corpus: paths = [] } = flags
+  const { mutate: paths = [] } = flags
   if (paths.length === 0) return undefined
   const inputs = await loadInputs(paths, {
     ...flags,
@@ -170,7 +170,7 @@ async function loadBeginning(file: string, flags: SearchOptions): Promise<Loaded
 function buildEmptyCorpusError(skipped: readonly SkippedFile[]): UsageError {
   const last = skipped.at(-1)
   return new UsageError(
-    `--corpus has no statement to mutate${last ? ` (${last.name}: ${last.because})` : ''}`,
+    `--mutate has no statement to mutate${last ? ` (${last.name}: ${last.because})` : ''}`,
     'name SQL files, cases, .test files, traces or logs that goldeneye replay can run',
   )
 }

@@ -111,6 +111,6 @@ function findTables(
     .sort((a, b) => a.count - b.count)
     .map(({ one }) => one)
   const missing = listMissing(schema)
-  const note = `no CREATE statement for ${formatNameList(missing)} runs before this file; add its schema to --corpus`
+  const note = `no CREATE statement for ${formatNameList(missing)} runs before this file; add its schema to --mutate`
   return { ...source, schema, notes: missing.length > 0 ? [...source.notes, note] : source.notes }
 }

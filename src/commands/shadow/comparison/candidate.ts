@@ -144,7 +144,7 @@ export class Candidate {
     exchange: Exchange,
   ): Promise<CandidateAnswer> {
     const { answer, texts } = exchange
-    // Sequences are set through a connection to the database of --compare only.
+    // Sequences are set through a connection to the database of --subject only.
     const isThere = session.database === this.options.copied
     if (!answer || !isThere || !texts.some(GeneratedKeys.isIn)) return this.send(session, exchange)
     // Sequences can be set only while the candidate is reachable.

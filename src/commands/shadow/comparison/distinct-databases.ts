@@ -42,7 +42,7 @@ export async function proveDistinct(
     )
   } catch (error) {
     if (!(error instanceof ConnectFailure)) throw error
-    const because = `goldeneye cannot log in at ${left ? '--compare' : '--to'}: ${error.message}`
+    const because = `goldeneye cannot log in at ${left ? '--subject' : '--to'}: ${error.message}`
     return { kind: 'unproven', because }
   } finally {
     await Promise.all([left?.close(), right?.close()])
@@ -102,7 +102,7 @@ async function checkMarker(
   try {
     await candidate.query(`CREATE SCHEMA ${marker}`, LIMITS)
     if (!((await countOn(candidate)) > 0))
-      return { kind: 'unproven', because: 'goldeneye cannot create a marker schema at --compare' }
+      return { kind: 'unproven', because: 'goldeneye cannot create a marker schema at --subject' }
     await pause(REPLICATION_MS)
     const count = await countOn(production)
     if (Number.isNaN(count))

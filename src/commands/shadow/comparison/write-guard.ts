@@ -66,7 +66,7 @@ export class WriteGuard {
   }
 }
 
-/** The database of --to (`copied`) maps to that of --compare. Other databases keep their names. */
+/** The database of --to (`copied`) maps to that of --subject. Other databases keep their names. */
 export function locateCopy(
   candidate: ConnectionSettings,
   copied: string,

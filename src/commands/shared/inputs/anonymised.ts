@@ -12,8 +12,8 @@ const KEY_BYTES = 32
 export function checkAnonymise(flag: string | undefined): void {
   if (flag === undefined || flag === 'values' || flag === 'names') return
   throw new UsageError(
-    `--anonymise=${flag} is not a valid mode`,
-    'use --anonymise for values, or --anonymise=names for names too',
+    `--anonymize=${flag} is not a valid mode`,
+    'use --anonymize for values, or --anonymize=names for names too',
   )
 }
 

@@ -115,11 +115,11 @@ export function parseTargetFlags(words: readonly string[]): TargetFlags {
 }
 
 /**
- * Loads the case that an argument names, anonymized if --anonymise is given. Opens no target.
+ * Loads the case that an argument names, anonymized if --anonymize is given. Opens no target.
  * Throws UsageError.
  */
 export async function loadSingleCase<T extends RunOptions & InputOptions>(word: string, asked: T) {
-  checkAnonymise(asked.anonymise)
+  checkAnonymise(asked.anonymize)
   const { file, loaded } = await loadOnlyCase(word, {
     ...asked,
     reports: resolveReportsFolder(asked),
@@ -129,7 +129,7 @@ export async function loadSingleCase<T extends RunOptions & InputOptions>(word: 
   const flags = needsLakeClient(loaded.case.plan) ? addLakeClients(targets) : targets
   const { config, ...specs } = resolveSides(flags)
   const { timeoutMs } = resolveSearch({ timeout: flags.timeout, seed: '0' }, config)
-  const other = anonymiseLoadedCase(loaded, flags.anonymise)
+  const other = anonymiseLoadedCase(loaded, flags.anonymize)
   return { file, name: getCaseDisplayName(file), loaded: other, flags, specs, timeoutMs }
 }
 

@@ -15,7 +15,7 @@ async function load(files: Readonly<Record<string, string>>): Promise<LoadedSour
   try {
     for (const [name, text] of Object.entries(files))
       writeFileSync(join(folder, `${name}.sql`), text)
-    const corpus = await loadRunCorpus({ corpus: [folder] }, 1n)
+    const corpus = await loadRunCorpus({ mutate: [folder] }, 1n)
     return corpus?.sources.find(({ name }) =>
       name.endsWith(`${Object.keys(files).at(-1)}.sql`),
     ) as LoadedSource
