@@ -1,6 +1,8 @@
 // Records what drivers send to PostgreSQL, for the workload `drivers`:
 //   npm run build && node scripts/drivers/record.mjs FOLDER postgres://user@127.0.0.1:5432/db [driver ...]
 // The drivers are installed in FOLDER. The script creates and drops a table `duck` in the database.
+// Depending on the driver, it needs Python, Node, Maven, Go or cargo. Clients repeat a query up to
+// eight times, because pgjdbc and psycopg prepare it on the fifth or sixth execution.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -31,8 +31,9 @@ const WAITING_MAX = 2_000
 const WAITING_BYTES_MAX = 64 << 20
 
 /**
- * Schedules the replay in the order of production's responses. Writes run one at a time, and reads
- * run concurrently. If a task blocks on a lock, the others continue, as they did on production.
+ * Schedules the replay in the order of production's responses, so that the same transactions win
+ * conflicts. Writes run one at a time, and reads run concurrently. If a task blocks on a lock, the
+ * others continue, as they did on production.
  */
 export class ReplayScheduler {
   /** Each session's queue. */

@@ -21,7 +21,11 @@ interface TopologySources {
   readonly probeName: string | undefined
 }
 
-/** Takes each setting from the config file, or else from the profile. Throws UsageError if a declared writer rejects writes. */
+/**
+ * Takes each setting from the config file, or else from the profile. A guarantee is never inferred
+ * from the cluster's behavior, because a broken cluster would then pass. Throws UsageError if a
+ * declared writer rejects writes.
+ */
 export async function resolveTopology(
   hosts: readonly PgNode[],
   { declared, profile, probeName }: TopologySources,
