@@ -11,9 +11,9 @@ interface StoredCommand {
   readonly flags: readonly string[]
 }
 
-const COMMANDS: readonly StoredCommand[] = storedText('ba236bae/commands.ndjson')
-  .trimEnd()
-  .split('\n')
+const COMMANDS: readonly StoredCommand[] = ['ba236bae', '2a03b633']
+  .flatMap((commit) => storedText(`${commit}/commands.ndjson`).trimEnd().split('\n'))
+  .filter((line, at, lines) => lines.indexOf(line) === at)
   .map((line) => JSON.parse(line))
 
 /** Parses a command line without running it. Returns the command's name and arguments. */
