@@ -3,13 +3,19 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { MAIN } from './built.js'
-import { environment, newPlace } from './cli.js'
+import { environment, NETWORK_SETTINGS, newPlace } from './cli.js'
 
 const ROOT = join(import.meta.dirname, '../..')
 const PAGE = readFileSync(join(ROOT, 'docs/tutorial.md'), 'utf8')
 
 /** The first section installs dependencies from the network, so `installPackage` replaces it. */
 const [INSTALLATION = '', STEPS = ''] = PAGE.split(/^(?=## 2\. )/m)
+
+/**
+ * With `packed` or `git`, the test follows that part of the first section with the real npm and npx,
+ * for the committed sources. That takes several minutes, so CI does not do it.
+ */
+const REAL_INSTALL = process.env.TUTORIAL_INSTALL
 
 const SETTINGS = {
   // A slow machine must not cut a reduction short or cause a timeout.
@@ -64,6 +70,30 @@ function installPackage(project: string): string {
   return file
 }
 
+/** Runs the npm commands of the first section. */
+function installWithNpm(project: string, env: NodeJS.ProcessEnv): void {
+  const [packed = '', fromGit = ''] = [...INSTALLATION.matchAll(/^```sh\n(.*?)^# pnpm/gms)].map(
+    ([, commands]) => commands,
+  )
+  const [, pack, file] = /Run `(.+?)` in a checkout.*?copy `(.+?)`/s.exec(INSTALLATION) ?? []
+  const script =
+    REAL_INSTALL === 'git'
+      ? fromGit.replace(/git\+https\S+/, 'git+file://$ROOT#$(git -C "$ROOT" rev-parse HEAD)')
+      : `git clone "$ROOT" ../checkout\n(cd ../checkout && ${pack})\ncp ../checkout/${file} .\n${packed}`
+  mkdirSync(project)
+  execFileSync('sh', ['-ec', script], { cwd: project, env: { ...env, ...NETWORK_SETTINGS, ROOT } })
+}
+
+/** The `--version` that the installed package must print. */
+function getExpectedVersion(): string {
+  const run = (program: string, ...words: string[]): string =>
+    execFileSync(program, words, { cwd: ROOT, encoding: 'utf8' }).trim()
+  const own = run(process.execPath, MAIN, '--version')
+  return REAL_INSTALL
+    ? own.replace(/\(.*\)/, `(${run('git', 'rev-parse', 'HEAD').slice(0, 8)})`)
+    : own
+}
+
 /** Replaces npx, which is slow to start. printed-commands.test.ts tests the real one. */
 const NPX =
   'npx() { test "$1" = --no-install && shift && PATH="$PWD/node_modules/.bin:$PATH" "$@"; }'
@@ -74,7 +104,7 @@ const END_OF_STEP = 'end of step, exit code'
 function expectStepsToWork(steps: readonly Step[], cwd: string, env: NodeJS.ProcessEnv): void {
   onTestFinished(() => void spawnSync(process.execPath, [MAIN, 'lab', 'down'], { cwd, env }))
   const lines = steps.flatMap(({ command }) => [command, `echo "${END_OF_STEP} $?"`])
-  const script = ['exec 2>&1', NPX, ...lines].join('\n')
+  const script = ['exec 2>&1', REAL_INSTALL ? '' : NPX, ...lines].join('\n')
   const { stdout } = spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8' })
   const results = [...stdout.matchAll(new RegExp(`(.*?)${END_OF_STEP} (\\d+)\n`, 'gs'))]
   for (const [at, { command, code, output }] of steps.entries()) {
@@ -88,12 +118,19 @@ test('the commands in the tutorial have the documented exit codes and output', (
   const place = newPlace()
   const env = environment(place, SETTINGS)
   const project = join(place.folder, 'project')
-  expect(INSTALLATION).toContain(`npm install --save-dev ./${installPackage(project)}\n`)
+  if (REAL_INSTALL) installWithNpm(project, env)
+  else expect(INSTALLATION).toContain(`npm install --save-dev ./${installPackage(project)}\n`)
 
   const steps = parseSteps(STEPS)
   const failing = steps.filter(({ code }) => code === 1)
   expect(failing.map(({ command }) => command.split(' ')[3])).toEqual(['run', 'replay', 'check'])
-  expectStepsToWork(steps, project, env)
+  // By then, the package is inside the reader's repository, which has a commit of its own.
+  const version = {
+    command: 'npx --no-install goldeneye --version',
+    code: 0,
+    output: [getExpectedVersion()],
+  }
+  expectStepsToWork([...steps, version], project, env)
 
   // Imitate the CI job: a fresh clone, the tutorial's workflow step, then the generated `check` step.
   const clone = join(place.folder, 'clone')
