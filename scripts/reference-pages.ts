@@ -1,9 +1,9 @@
 import type * as z from 'zod'
-import { expandFlagText } from '../src/cli/definitions/commands.js'
-import * as FLAGS from '../src/cli/definitions/flags.js'
-import type { Subcommand } from '../src/cli/definitions/verb.js'
-import { listCommandGroups, VERBS } from '../src/cli/definitions/verbs.js'
+import { listCommandGroups } from '../src/cli/definitions/verbs.js'
 import { buildConfigJsonSchema } from '../src/config/config.js'
+import { COMMANDS } from '../src/config/options/commands.js'
+import { type Commands, type Flags, listFlags, toVariableName } from '../src/config/options/flag.js'
+import * as FLAGS from '../src/config/options/shared.js'
 import { EXIT } from '../src/core/exit-codes.js'
 
 type Schema = z.core.JSONSchema.JSONSchema
@@ -39,7 +39,7 @@ const EXIT_MEANINGS: Readonly<Record<keyof typeof EXIT, string>> = {
 }
 
 /** Flag groups that many commands share. The page lists each of them once. */
-const SHARED_FLAGS: Readonly<Record<string, FLAGS.Flags>> = {
+const SHARED_FLAGS: Readonly<Record<string, Flags>> = {
   'Target flags': FLAGS.TARGETS,
   'Input flags': FLAGS.READING,
   'Known difference flags': FLAGS.KNOWN,
@@ -47,18 +47,24 @@ const SHARED_FLAGS: Readonly<Record<string, FLAGS.Flags>> = {
 }
 
 function renderCliPage(): readonly string[] {
-  const commands = Object.entries(VERBS)
+  const commands = Object.entries(COMMANDS)
   const summaries = listCommandGroups().flatMap(([title, names]) =>
     names.map((name, at) => [
       at === 0 ? title : '',
       renderLink(`\`${name}\``, name),
-      formatHelp(VERBS[name]?.description ?? ''),
+      formatHelp(COMMANDS[name]?.description ?? ''),
     ]),
   )
   const exitCodes = Object.entries(EXIT_MEANINGS).map(([name, meaning]) => [
     String(EXIT[name as keyof typeof EXIT]),
     meaning,
   ])
+  const variables = new Map(
+    commands
+      .flatMap(([, { flags }]) => listFlags(flags))
+      .filter(({ hasVariable }) => hasVariable)
+      .map(({ long, name }) => [`\`${long}\``, `\`${toVariableName(name)}\``]),
+  )
   return [
     '# Command line reference',
     'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags. The *subject* is the target that you test,\nand the *reference* is the target whose results count as correct. [Config file reference](config.md) lists the settings.',
@@ -72,37 +78,34 @@ function renderCliPage(): readonly string[] {
       `### ${title}`,
       renderFlags(listFlags(flags)),
     ]),
+    '## Environment variables',
+    'A flag overrides its variable, and a variable overrides the [config file](config.md).',
+    renderTable(['Flag', 'Variable'], [...variables]),
   ]
 }
 
-function renderCommand(name: string, { description, takes = {}, flags = {}, run }: Subcommand) {
+function renderCommand(name: string, { description, takes = {}, flags = {} }: Commands[string]) {
   const shared = Object.entries(SHARED_FLAGS).filter(([, group]) =>
-    listFlags(group).every(([syntax]) => syntax in flags),
+    listFlags(group).every(({ syntax }) => syntax in flags),
   )
   // A command may override the description of a shared flag, and then lists the flag itself.
-  const own = listFlags(flags).filter(([syntax, text]) =>
-    shared.every(([, group]) => group[syntax] !== text),
+  const own = listFlags(flags).filter(({ syntax }) =>
+    shared.every(([, group]) => group[syntax] !== flags[syntax]),
   )
-  const rows = [...Object.entries(takes), ...own]
-  const usage = [name, ...Object.keys(takes), ...(listFlags(flags).length > 0 ? ['[flags]'] : [])]
+  const rows = [...listFlags(takes), ...own]
+  const usage = [name, ...Object.keys(takes), '[flags]']
   const links = shared.map(([title]) => renderLink(title.toLowerCase(), title))
   return [
     `### ${name}`,
     `${formatHelp(description)}.`,
-    ...(run ? [`\`\`\`\ngoldeneye ${usage.join(' ')}\n\`\`\``] : []),
+    ...(listFlags(flags).length > 0 ? [`\`\`\`\ngoldeneye ${usage.join(' ')}\n\`\`\``] : []),
     ...(rows.length > 0 ? [renderFlags(rows)] : []),
     ...(links.length > 0 ? [`Also accepts: ${links.join(', ')}.`] : []),
   ]
 }
 
-/** Lists the flags without the titles of their help groups. */
-function listFlags(flags: FLAGS.Flags) {
-  return Object.entries(flags).filter(([syntax]) => syntax.startsWith('-'))
-}
-
-function renderFlags(flags: readonly (readonly [string, FLAGS.FlagText])[]): string {
-  const rows = flags.map(([syntax, text]) => {
-    const { description, choices, default: value, isRequired } = expandFlagText(text)
+function renderFlags(flags: ReturnType<typeof listFlags>): string {
+  const rows = flags.map(({ syntax, description, choices, default: value, isRequired }) => {
     const notes = [
       isRequired && 'required',
       choices && `choices: ${choices.join(', ')}`,

@@ -1,44 +1,10 @@
+import type { FlagTable } from '../config/options/commands.js'
+import type { ApiOptions } from '../config/options/flag.js'
 import { UsageError } from '../core/errors.js'
-import {
-  CALL_TYPES,
-  type CallOptions,
-  type CallResult,
-  finishCall,
-  prepareOptions,
-  toDurationFlag,
-} from './call.js'
-import {
-  BOOLEAN,
-  COUNT,
-  checkOptions,
-  checkType,
-  type OptionTypes,
-  TEXT,
-  TEXTS,
-} from './check-options.js'
+import { type CallOptions, type CallResult, finishCall } from './call.js'
 
 /** Options of `goldeneye corpus minimize`. Without `to` or `delete`, no case is copied or deleted. */
-export interface MinimizeOptions extends CallOptions {
-  /** A new folder to which the kept cases are copied. */
-  readonly to?: string
-  /** Deletes the redundant cases, without a prompt, if a second run confirms that no feature is lost. */
-  readonly delete?: boolean
-  /** How many DuckDB instances run concurrently. */
-  readonly workers?: number
-  /** The time limit for each statement. */
-  readonly timeoutMs?: number
-  /** The folder with the DuckLake extensions, for the cases that need them. */
-  readonly extensionDir?: string
-}
-
-const MINIMIZE_TYPES: OptionTypes<MinimizeOptions> = {
-  ...CALL_TYPES,
-  to: TEXT,
-  delete: BOOLEAN,
-  workers: COUNT,
-  timeoutMs: COUNT,
-  extensionDir: TEXT,
-}
+export interface MinimizeOptions extends CallOptions, ApiOptions<FlagTable<'corpus minimize'>> {}
 
 export interface KeptCase {
   readonly file: string
@@ -63,8 +29,9 @@ export async function minimizeCorpus(
   paths: readonly string[],
   options: MinimizeOptions = {},
 ): Promise<MinimizeResult> {
-  checkType('the list of paths', paths, TEXTS)
-  checkOptions(options, MINIMIZE_TYPES)
+  const { readOptions, requireList } = await import('./read-options.js')
+  requireList('the list of paths', paths)
+  const flags = await readOptions('corpus minimize', options)
   // A glob without matches must not fall back to deleting from the default folder.
   if (paths.length === 0)
     throw new UsageError('the list of paths is empty', "name a folder, such as ['corpus']")
@@ -73,16 +40,7 @@ export async function minimizeCorpus(
     selection,
     deleted = [],
     ...result
-  } = await minimizeFolders(paths, {
-    ...(await prepareOptions(options)),
-    ignoresProcessSignals: true,
-    to: options.to ?? undefined,
-    delete: options.delete,
-    yes: options.delete,
-    workers: options.workers?.toString(),
-    timeout: toDurationFlag(options.timeoutMs),
-    extensionDir: options.extensionDir,
-  })
+  } = await minimizeFolders(paths, { ...flags, ignoresProcessSignals: true, yes: flags.delete })
   const { kept = [], gone = [], broken = [], features } = selection ?? {}
   return {
     ...(await finishCall(result, options.isPrinted ? 'stdout' : undefined)),

@@ -1,36 +1,10 @@
 import { printCase } from '../cases/case-file.js'
-import {
-  type CallResult,
-  finishCall,
-  prepareOptions,
-  SIDES_TYPES,
-  type SidesOptions,
-  toDurationFlag,
-} from './call.js'
-import { COUNT, checkOptions, checkType, type OptionTypes, TEXT } from './check-options.js'
+import type { FlagTable } from '../config/options/commands.js'
+import type { ApiOptions } from '../config/options/flag.js'
+import { type CallResult, finishCall, type SidesOptions } from './call.js'
 
 /** Options of `goldeneye reduce`. The targets of a finding default to those of its run. */
-export interface ReduceOptions extends SidesOptions {
-  /** The time limit for the reduction. Defaults to one minute. */
-  readonly reduceBudgetMs?: number
-  /** How many candidates may run in total. */
-  readonly maxExecutions?: number
-  /** How many candidates run concurrently. */
-  readonly workers?: number
-  /** The time limit for each statement. */
-  readonly timeoutMs?: number
-  /** A new file to which the reduced case is written. */
-  readonly output?: string
-}
-
-const REDUCE_TYPES: OptionTypes<ReduceOptions> = {
-  ...SIDES_TYPES,
-  reduceBudgetMs: COUNT,
-  maxExecutions: COUNT,
-  workers: COUNT,
-  timeoutMs: COUNT,
-  output: TEXT,
-}
+export interface ReduceOptions extends SidesOptions, ApiOptions<FlagTable<'reduce'>> {}
 
 export interface ReducedCase {
   /** The finding id, which is computed from the reduced case. */
@@ -53,18 +27,11 @@ export async function reduceCase(
   input: string,
   options: ReduceOptions = {},
 ): Promise<ReduceResult> {
-  checkType('the case', input, TEXT)
-  checkOptions(options, REDUCE_TYPES)
+  const { readOptions, requireText } = await import('./read-options.js')
+  requireText('the case', input)
+  const flags = await readOptions('reduce', options)
   const { reduceInput } = await import('../commands/reduce/reduce.js')
-  const { finding, ...result } = await reduceInput(input, {
-    ...(await prepareOptions(options)),
-    ignoresProcessSignals: true,
-    reduceBudget: toDurationFlag(options.reduceBudgetMs),
-    maxExecutions: options.maxExecutions?.toString(),
-    workers: options.workers?.toString(),
-    timeout: toDurationFlag(options.timeoutMs),
-    output: options.output ?? undefined,
-  })
+  const { finding, ...result } = await reduceInput(input, { ...flags, ignoresProcessSignals: true })
   const reduced = finding && {
     id: finding.id,
     oracle: finding.oracle,

@@ -1,32 +1,11 @@
+import type { FlagTable } from '../config/options/commands.js'
+import type { ApiOptions } from '../config/options/flag.js'
 import type { FindingSummary } from '../report/findings.js'
 import type { RunOutcome } from '../runner/lifecycle/run-record.js'
-import { type CallResult, prepareOptions, SIDES_TYPES, type SidesOptions } from './call.js'
-import { checkOptions, checkType, type OptionTypes, TEXTS } from './check-options.js'
+import type { CallResult, SidesOptions } from './call.js'
 
 /** Options of `goldeneye run`. Without `cases` or `durationMs`, a campaign runs for one minute. */
-export interface CampaignOptions extends SidesOptions {
-  readonly workloads?: readonly string[]
-  /** Restricts the `failover` workload to these scenarios, like `--faults`. */
-  readonly faults?: readonly string[]
-  readonly seed?: bigint | number
-  readonly cases?: number
-  readonly durationMs?: number
-  readonly maxFindings?: number
-  /** How many cases run concurrently. By default, goldeneye chooses. */
-  readonly workers?: number
-}
-
-/** Numbers are validated later, together with their range. */
-const CAMPAIGN_TYPES: OptionTypes<CampaignOptions> = {
-  ...SIDES_TYPES,
-  workloads: TEXTS,
-  faults: TEXTS,
-  seed: undefined,
-  cases: undefined,
-  durationMs: undefined,
-  maxFindings: undefined,
-  workers: undefined,
-}
+export interface CampaignOptions extends SidesOptions, ApiOptions<FlagTable<'run'>> {}
 
 /** A mismatch that was confirmed and reduced. */
 export interface RunFinding
@@ -47,13 +26,9 @@ export interface RunResult extends CallResult {
 
 /** Runs a campaign. Throws UsageError for invalid options and TargetLost if a target becomes unreachable. */
 export async function runCampaign(options: CampaignOptions = {}): Promise<RunResult> {
-  const { workloads: workload, seed, cases, durationMs, maxFindings, workers } = options
-  const numbers = { seed, cases, durationMs, maxFindings, workers }
+  const flags = await (await import('./read-options.js')).readOptions('run', options)
   const { searchForBugs } = await import('../commands/run/run.js')
-  checkOptions(options, CAMPAIGN_TYPES)
-  const prepared = await prepareOptions(options)
-  const faults = options.faults?.join(',')
-  return toRunResult(await searchForBugs({ ...prepared, workload, faults, numbers }))
+  return toRunResult(await searchForBugs(flags))
 }
 
 /** Runs case files, SQL files, traces or findings on both sides. Throws as `runCampaign` does. */
@@ -61,10 +36,12 @@ export async function replayCases(
   files: readonly string[],
   options: SidesOptions = {},
 ): Promise<RunResult> {
-  checkType('the list of files', files, TEXTS)
-  checkOptions(options, CAMPAIGN_TYPES)
+  const { readOptions, requireList } = await import('./read-options.js')
+  requireList('the list of files', files)
+  // A program may pass the options of its campaign.
+  const flags = await readOptions('replay', options, 'run')
   const { replayInputs } = await import('../commands/replay/replay.js')
-  return toRunResult(await replayInputs(files, await prepareOptions(options)))
+  return toRunResult(await replayInputs(files, flags))
 }
 
 export function toRunResult({ exitCode, report }: RunOutcome): RunResult {

@@ -13,21 +13,12 @@ import { faultsSchema } from './faults.js'
 import { findNearestConfigFile, getImportedSettings, isCodeConfig } from './find-config.js'
 import { hooksSchema } from './hooks.js'
 import { lakeStorageSchema } from './lake-storage.js'
+import { buildConfigShape } from './options/resolve.js'
+import { textOrNumber } from './options/value-types.js'
 import { serverFactsSchema } from './server-facts.js'
 import { LAB_NODES_MAX, POSTGRES_READS, QUACK_ADDRESS, REPLICATIONS } from './target-spec.js'
 
 const KNOWN_DIFFERENCES = 'corpus/known'
-
-/**
- * Accepts `42` and `"42"` alike. A number beyond the safe integer range is rejected, because it
- * would be rounded.
- */
-const text = z
-  .union([z.string(), z.number()])
-  .refine((value) => typeof value === 'string' || Math.abs(value) <= Number.MAX_SAFE_INTEGER, {
-    message: 'is too large for a JSON number: write it in quotes',
-  })
-  .transform(String)
 
 /** Names an environment variable, because a password must not be stored in the file. */
 const password = z
@@ -77,7 +68,7 @@ const targetSchema = z.discriminatedUnion('kind', [
         'A folder in which the server may create database files. Same as `--subject-files`.',
       ),
     scratch,
-    wait: text
+    wait: textOrNumber
       .optional()
       .describe(
         'How long to wait for the server to accept connections, such as `60s`. Same as `--wait`.',
@@ -174,8 +165,6 @@ const commandSchema = z.union([
   z.record(z.string(), z.union([z.string(), z.number(), z.literal(true), z.array(z.string())])),
 ])
 
-const positiveInteger = z.number().int().positive().optional()
-
 /** The descriptions appear in editors and in docs/reference/config.md. */
 const configSchema = z.strictObject({
   $schema: z
@@ -188,52 +177,12 @@ const configSchema = z.strictObject({
     .describe(
       'Named targets, for use as the subject, reference or baseline. The `kind` of a target determines its settings.',
     ),
-  reference: z
-    .string()
-    .optional()
-    .describe(
-      'The target whose results count as correct. Default: the DuckDB version that the server runs.',
-    ),
-  subject: z
-    .string()
-    .optional()
-    .describe(
-      'The target to test: a name from `targets`, a URL or any other value of `--subject`.',
-    ),
-  workloads: z
-    .array(z.string())
-    .optional()
-    .describe(
-      'The workloads that `run` uses if you name none. Default: all except `protocol-robustness`, `ducklake-client` and those that the subject cannot run.',
-    ),
-  seed: text
-    .optional()
-    .describe('The seed from which cases are generated. Default: a random seed for `run`.'),
-  cases: positiveInteger.describe('The number of cases after which `run` stops.'),
-  workers: positiveInteger.describe(
-    'The number of cases that `run` executes concurrently. Default: automatic, 1 to 4.',
-  ),
-  duration: text
-    .optional()
-    .describe(
-      'The time after which `run` stops, such as `90s` or `10m`. A number means seconds. Default: `60s`, or no limit if `cases` is set.',
-    ),
-  maxFindings: positiveInteger.describe('The number of distinct findings after which `run` stops.'),
-  timeout: text.optional().describe('The time limit for each statement. Default: `30s`.'),
-  out: z.string().optional().describe('The folder for reports. Default: `reports`.'),
-  extensionDir: z
-    .string()
-    .optional()
-    .describe('The folder with DuckDB extensions, for Quack and DuckLake targets.'),
+  ...buildConfigShape(),
   lakeStorage: lakeStorageSchema
     .optional()
     .describe(
       "The S3 location for the data files of the subject's DuckLake client. Default: a temporary folder.",
     ),
-  knownDifferences: z
-    .string()
-    .optional()
-    .describe('The folder of known differences. Default: `corpus/known`, if it exists.'),
   gates: z
     .record(z.string().min(1), z.array(commandSchema).min(1))
     .optional()

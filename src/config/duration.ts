@@ -26,18 +26,28 @@ const PART = /(\d+(?:\.\d+)?)\s*([a-z]*)\s*/gy
 const DURATION_DAYS_MAX = 24
 export const DURATION_MS_MAX = DURATION_DAYS_MAX * 24 * 3_600_000
 
+/** A duration from the API. A printed command shows it as `500ms`, because a bare number means seconds. */
+export interface Milliseconds {
+  readonly ms: number
+  readonly toString: () => string
+}
+
+export function toMilliseconds(ms: number): Milliseconds {
+  return { ms, toString: () => `${ms}ms` }
+}
+
 /** Parses `90s`, `10 min`, `1h30m`, `1d` or `500ms` into whole milliseconds. A bare number means seconds. */
-export function parseDuration(text: string, flag: string, minMs = 0): number {
-  const sum = parseMilliseconds(text.trim().toLowerCase())
+export function parseDuration(given: string | Milliseconds, flag: string, minMs = 0): number {
+  const sum = typeof given === 'string' ? parseMilliseconds(given.trim().toLowerCase()) : given.ms
   if (sum === undefined)
     throw new UsageError(
-      `${flag} "${text}" is not a duration`,
+      `${flag} "${given}" is not a duration`,
       `write it like 90s, 10m or 1h: ${flag} 10m`,
     )
   const ms = Math.round(sum)
   if (ms >= minMs && ms <= DURATION_MS_MAX) return ms
   throw new UsageError(
-    `${flag} "${text}" is not between ${minMs} ms and ${DURATION_DAYS_MAX} days`,
+    `${flag} "${given}" is not between ${minMs} ms and ${DURATION_DAYS_MAX} days`,
     `for example ${flag} 60s`,
   )
 }
@@ -56,37 +66,24 @@ function parseMilliseconds(text: string): number | undefined {
   return sum
 }
 
-/** Validates a positive integer option of the API. Throws UsageError. */
-export function checkCount(
-  given: number | undefined,
-  option: string,
-  max = Number.MAX_SAFE_INTEGER,
-): number | undefined {
-  // JavaScript callers may pass the text of an environment variable.
-  const count = Number(given)
-  if (given === undefined || given === null) return undefined
-  if (Number.isInteger(count) && count >= 1 && count <= max) return count
-  throw new UsageError(
-    `the option ${option} must be a whole number from 1 to ${max}, got ${given}`,
-    `correct ${option}, or omit it`,
-  )
-}
-
 /** Parses an integer such as `1000` or `1_000` between `min` and an optional `max`. Throws UsageError. */
 export function parseCount(
-  text: string,
+  given: string | number,
   flag: string,
   { min, max = Number.MAX_SAFE_INTEGER }: { readonly min: number; readonly max?: number },
 ): number {
-  const isCount = /^\d+(?:_\d+)*$/.test(text.trim())
-  const count = isCount ? Number(text.replaceAll('_', '')) : Number.NaN
+  const count = typeof given === 'number' ? given : parseDigits(given)
   if (count >= min && count <= max) return count
   const isUnlimited = max === Number.MAX_SAFE_INTEGER
   if (isUnlimited && count > max)
-    throw new UsageError(`${flag} "${text}" is more than ${max}`, `for example ${flag} 10`)
+    throw new UsageError(`${flag} "${given}" is more than ${max}`, `for example ${flag} 10`)
   const limit = isUnlimited ? `of at least ${min}` : `from ${min} to ${max}`
   throw new UsageError(
-    `${flag} "${text}" is not a whole number ${limit}`,
+    `${flag} "${given}" is not a whole number ${limit}`,
     `for example ${flag} ${Math.min(max, Math.max(min, 10))}`,
   )
+}
+
+function parseDigits(text: string): number {
+  return /^\d+(?:_\d+)*$/.test(text.trim()) ? Number(text.replaceAll('_', '')) : Number.NaN
 }

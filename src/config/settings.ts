@@ -9,6 +9,10 @@ import { type Config, loadConfig } from './config.js'
 import { parseDuration } from './duration.js'
 import { getConfigPathFromEnv } from './find-config.js'
 import { listConfiguredLogins } from './logins.js'
+import type { FlagsOf } from './options/commands.js'
+import { type GivenFlags, toFlagName } from './options/flag.js'
+import { createOptionReader, resolveSetting } from './options/resolve.js'
+import type { TARGETS } from './options/shared.js'
 import { listLogins } from './second-login.js'
 import type { SideSpecs } from './side-specs.js'
 import {
@@ -20,52 +24,12 @@ import {
   type TargetSpec,
 } from './target-spec.js'
 
-export interface TargetFlags {
-  readonly reference?: string
-  readonly subject?: string
-  readonly profile?: string
-  readonly mutant?: string
-  readonly subjectFiles?: string
-  readonly postgresDir?: string
-  readonly extensionDir?: string
-  readonly unprotected?: string
-  readonly scratch?: string
-  readonly referenceCrashes?: string
-  readonly wait?: string
-  readonly restart?: string
-  readonly serverLog?: string
-  readonly faults?: string
-  readonly config?: string
-  /** A target, or the folder of an earlier run (see findBaselineRun). */
-  readonly baseline?: string
-  readonly out?: string
-}
+export type TargetFlags = GivenFlags<typeof TARGETS> &
+  Pick<FlagsOf<'run'>, 'faults' | 'baseline' | 'out'>
 
-/**
- * Resolves a setting. The flag takes precedence over the environment, and the environment over the
- * config file.
- */
-export function resolveSetting(
-  flag: string | undefined,
-  name: string,
-  configured?: unknown,
-): string | undefined {
-  const variable = `GOLDENEYE_${name.toUpperCase().replaceAll('-', '_')}`
-  // A value that was read from a file often has a trailing newline.
-  const fromEnvironment = process.env[variable]?.trim()
-  return (
-    flag ??
-    (fromEnvironment || undefined) ??
-    (configured === undefined ? undefined : String(configured))
-  )
-}
-
-export function resolveReportsFolder(flags: {
-  readonly out?: string
-  readonly config?: string
-}): string {
+export function resolveReportsFolder(flags: TargetFlags): string {
   const config = loadConfig(flags.config ?? getConfigPathFromEnv())
-  return resolveSetting(flags.out, 'out', config.out) ?? 'reports'
+  return createOptionReader('run', flags, config)('out')
 }
 
 /**
@@ -73,7 +37,7 @@ export function resolveReportsFolder(flags: {
  * names a target.
  */
 export function findBaselineRun(flags: TargetFlags): string | undefined {
-  const named = resolveSetting(flags.baseline, 'baseline')
+  const named = resolveSetting('baseline', flags)
   if (named === undefined) return undefined
   return [named, join(resolveReportsFolder(flags), named)]
     .flatMap((folder) => findNewestRun(folder) ?? [])
@@ -106,7 +70,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     }
     return spec
   }
-  const referenceText = resolveSetting(flags.reference, 'reference', config.reference)
+  const referenceText = resolveSetting('reference', flags, config)
   const isReferenceOpen = referenceText === undefined
   const reference = applyPostgresDir(resolve(referenceText ?? 'duckdb', '--reference'), flags)
   const subjectText = chooseSubject(flags, config)
@@ -116,19 +80,13 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const configured = findTarget(subjectText)
   const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
   const refined = applyPostgresDir(applyTargetFlags(subject, flags), flags)
-  const baselineText = findBaselineRun(flags)
-    ? undefined
-    : resolveSetting(flags.baseline, 'baseline')
+  const baselineText = findBaselineRun(flags) ? undefined : resolveSetting('baseline', flags)
   const baseline = baselineText && applyPostgresDir(resolve(baselineText, '--baseline'), flags)
   const all = [reference, refined, ...(baseline ? [baseline] : [])]
   all.forEach(checkSpec)
   const password = passwords.get(getLoginTarget(subject))
   if (password !== undefined) passwords.set(getLoginTarget(refined), password)
-  const extensionDirectory = resolveSetting(
-    flags.extensionDir,
-    'extension-dir',
-    config.extensionDir,
-  )
+  const extensionDirectory = resolveSetting('extensionDir', flags, config)
   const { unprotected } = flags
   if (unprotected !== undefined && flags.mutant !== undefined)
     throw new UsageError(
@@ -196,7 +154,7 @@ function checkScratch({ scratch }: TargetFlags, subject: TargetSpec): string | u
 
 /** An empty subject usually comes from a missing secret in CI. Falling back to the lab would pass without testing the server. */
 function chooseSubject(flags: TargetFlags, config: Config): string {
-  const text = resolveSetting(flags.subject, 'subject', config.subject)
+  const text = resolveSetting('subject', flags, config)
   if (text === undefined && process.env.GOLDENEYE_SUBJECT === undefined) return 'lab'
   if (text?.trim()) return text
   throw new UsageError(
@@ -211,7 +169,7 @@ function resolveServerLog(
   { kind, name }: TargetSpec,
 ): string | undefined {
   if (serverLog === undefined || kind !== 'duckdb')
-    return resolveSetting(serverLog, 'server-log', configured)
+    return resolveSetting('serverLog', { serverLog }) ?? configured
   throw new UsageError(
     `--server-log needs a server, but ${name} is not a server`,
     'remove it, or give --subject a URL',
@@ -237,7 +195,7 @@ function waitOf(
   configured: string | undefined,
   specs: readonly TargetSpec[],
 ): number | undefined {
-  const text = resolveSetting(flags.wait, 'wait', configured)
+  const text = resolveSetting('wait', flags) ?? configured
   if (text === undefined) return undefined
   if (specs.some(isByUrl)) return parseDuration(text, '--wait', 0)
   // The environment variable may be set for other commands, so it is ignored here.
@@ -326,8 +284,8 @@ function applyTargetFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   }
   return {
     ...spec,
-    profile: resolveSetting(flags.profile, 'profile') ?? spec.profile,
-    files: resolveSetting(flags.subjectFiles, 'subject-files') ?? spec.files,
+    profile: resolveSetting('profile', flags) ?? spec.profile,
+    files: resolveSetting('subjectFiles', flags) ?? spec.files,
     mutant: flags.mutant,
   }
 }
@@ -340,24 +298,24 @@ function applyPostgresDir(spec: TargetSpec, flags: TargetFlags): TargetSpec {
   if (spec.kind === 'ducklake' && spec.catalog)
     return buildLakeSpec(applyPostgresDir(spec.catalog, flags), '--subject')
   if (spec.kind !== 'postgres') return spec
-  return { ...spec, directory: resolveSetting(flags.postgresDir, 'postgres-dir', spec.directory) }
+  return { ...spec, directory: resolveSetting('postgresDir', flags) ?? spec.directory }
 }
 
 /** Lists the target flags that a printed command needs to repeat the run, without passwords. */
 export function listTargetFlags(flags: TargetFlags, config?: Config): readonly string[] {
   const { mutant, unprotected } = flags
   return toCommandLineArgs({
-    reference: resolveSetting(flags.reference, 'reference', config?.reference),
-    subject: resolveSetting(flags.subject, 'subject', config?.subject),
-    profile: resolveSetting(flags.profile, 'profile'),
+    reference: resolveSetting('reference', flags, config),
+    subject: resolveSetting('subject', flags, config),
+    profile: resolveSetting('profile', flags),
     mutant,
-    subjectFiles: resolveSetting(flags.subjectFiles, 'subject-files'),
-    extensionDir: resolveSetting(flags.extensionDir, 'extension-dir'),
-    postgresDir: resolveSetting(flags.postgresDir, 'postgres-dir'),
+    subjectFiles: resolveSetting('subjectFiles', flags),
+    extensionDir: resolveSetting('extensionDir', flags),
+    postgresDir: resolveSetting('postgresDir', flags),
     unprotected,
     scratch: flags.scratch,
     referenceCrashes: flags.referenceCrashes,
-    serverLog: resolveSetting(flags.serverLog, 'server-log'),
+    serverLog: resolveSetting('serverLog', flags),
     config: flags.config,
   }).map(stripUrlPassword)
 }
@@ -367,9 +325,4 @@ export function toCommandLineArgs(flags: Readonly<Record<string, unknown>>): rea
   return Object.entries(flags).flatMap(([name, value]) =>
     value === undefined ? [] : [toFlagName(name), String(value)],
   )
-}
-
-/** Converts `subjectFiles` to `--subject-files`. */
-export function toFlagName(name: string): string {
-  return `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
 }

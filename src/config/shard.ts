@@ -1,7 +1,7 @@
 import { UsageError } from '../core/errors.js'
 
 /** Parses `3/8`, the third of eight shards. Throws UsageError. */
-export function parseShard(text: string, seed: string | undefined) {
+export function parseShard(text: string, seed: bigint | undefined) {
   const [, part = '', of = ''] = /^\s*(\d+)\s*\/\s*(\d+)\s*$/.exec(text) ?? []
   const shard = { part: Number(part), of: Number(of) }
   if (of === '' || shard.of === 0 || shard.part > shard.of)

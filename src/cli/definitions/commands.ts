@@ -1,7 +1,9 @@
 import { type Command, Option } from 'commander'
+import { COMMANDS } from '../../config/options/commands.js'
+import { expandFlag, type Flag } from '../../config/options/flag.js'
+import { LIST } from '../../config/options/value-types.js'
 import { UsageError } from '../../core/errors.js'
-import type { FlagText } from './flags.js'
-import { listCommandGroups, VERBS } from './verbs.js'
+import { HANDLERS, listCommandGroups } from './verbs.js'
 
 const HELP_COMMAND = ['help [command]', 'show help for a command'] as const
 
@@ -17,38 +19,35 @@ export function addSubcommands(program: Command, done: (exitCode: number) => voi
 /** Adds a top-level command with its nested commands, such as `corpus` and `corpus add`. */
 function addCommand(program: Command, top: string, done: (exitCode: number) => void): void {
   const parent = program.command(top)
-  for (const [name, { description, takes = {}, flags = {}, run }] of Object.entries(VERBS)) {
+  for (const [name, { description, takes = {}, flags = {} }] of Object.entries(COMMANDS)) {
     const [first, second] = name.split(' ')
     if (first !== top) continue
+    const run = HANDLERS[name]
     if (!run) parent.helpCommand(...HELP_COMMAND)
     const command = (second ? parent.command(second) : parent).description(description)
     for (const [typed, text] of Object.entries(takes)) {
-      const { description, default: value } = expandFlagText(text)
+      const { description, default: value } = expandFlag(text)
       command.argument(typed, description, value)
     }
     for (const [typed, text] of Object.entries(flags)) {
-      if (typed.startsWith('-')) addFlag(command, typed, text)
+      if (typed.startsWith('-')) addFlag(command, typed, expandFlag(text))
       else command.optionsGroup(typed)
     }
     if (run) command.action(async (...given) => done(await run(...given)))
   }
 }
 
-export function expandFlagText(text: FlagText): Exclude<FlagText, string> {
-  return typeof text === 'string' ? { description: text } : text
-}
-
 /** Adds a flag. Its former name becomes a hidden flag that sets the same value. */
-function addFlag(command: Command, syntax: string, text: FlagText): void {
-  const option = createOption(syntax, text)
+function addFlag(command: Command, syntax: string, flag: Flag): void {
+  const option = createOption(syntax, flag)
   command.addOption(option)
-  const { formerName, many } = expandFlagText(text)
+  const { formerName, type } = flag
   if (formerName === undefined) return
   const former = new Option(syntax.replace(/^\S+/, formerName)).hideHelp()
   const key = option.attributeName()
   former.attributeName = () => key
   command.addOption(former.argParser(option.parseArg ?? ((value) => value)))
-  if (many) return
+  if (type === LIST) return
   const values = new Map<Option, unknown>()
   for (const one of [option, former])
     command.on(`option:${one.name()}`, (value: unknown) => {
@@ -60,15 +59,17 @@ function addFlag(command: Command, syntax: string, text: FlagText): void {
     })
 }
 
-function createOption(typed: string, text: FlagText): Option {
-  const flag = expandFlagText(text)
-  const { description, isRequired = false, choices, many, excludes = [] } = flag
-  const option = new Option(typed, description)
+function createOption(syntax: string, flag: Flag): Option {
+  const { description, type, hasVariable, isRequired = false, choices, excludes = [] } = flag
+  const option = new Option(syntax, description)
     .makeOptionMandatory(isRequired)
     .conflicts([...excludes])
-  if (flag.default !== undefined) option.default(flag.default)
+  // `createOptionReader` applies the default of a parsed or configurable flag, after its other sources.
+  const isReadLater = type !== undefined || hasVariable || flag.config !== undefined
+  if (flag.default !== undefined && isReadLater) option.description += ` (default: ${flag.default})`
+  else if (flag.default !== undefined) option.default(flag.default)
   if (choices) option.choices(choices)
-  if (many) option.argParser((value: string, before: readonly string[] = []) => [...before, value])
+  if (type === LIST) option.argParser(appendOptionValue)
   // `--mutant a --mutant b` means `--mutant a+b`.
   if (option.long === '--mutant')
     option.argParser((name: string, before?: string) => (before ? `${before}+${name}` : name))

@@ -1,5 +1,5 @@
 import { getCaseDisplayName } from '../../cases/import/load.js'
-import { parseDuration } from '../../config/duration.js'
+import { createOptionReader } from '../../config/options/resolve.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { parseTargetSpec, type TargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
 import { translateVersionChange } from '../../core/compat/wording.js'
@@ -26,16 +26,11 @@ import {
 } from '../replay/version-changes/report-changes.js'
 import { compareVersions } from '../replay/version-changes/silent-changes.js'
 import { loadOnlyCase } from '../shared/inputs/one-case.js'
-import type { InputOptions, RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 
-export interface BisectFlags extends RunOptions, InputOptions {
-  readonly from?: string
-  readonly to?: string
-}
+export type BisectFlags = CommandOptions<'bisect'>
 
 type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
-
-const TIMEOUT = '30s'
 
 /**
  * `goldeneye bisect <case>`: finds the first DuckDB version whose results differ from --from.
@@ -47,7 +42,7 @@ export async function bisectVersions(word: string, flags: BisectFlags): Promise<
     reports: resolveReportsFolder(flags),
   })
   const { case: whole, lines } = loaded
-  const timeoutMs = parseDuration(flags.timeout ?? TIMEOUT, '--timeout', 1)
+  const timeoutMs = createOptionReader('bisect', flags)('timeout')
   const versions = await listVersionRange(flags)
   const [from] = versions as [DuckDBSpec]
   const say = createPrinter(flags).progress

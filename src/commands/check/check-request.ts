@@ -1,8 +1,9 @@
 import { join } from 'node:path'
-import { parseCount } from '../../config/duration.js'
+import { toMilliseconds } from '../../config/duration.js'
+import { createOptionReader, resolveSetting } from '../../config/options/resolve.js'
 import { resolveSearch } from '../../config/search-settings.js'
 import { requireSecondLogin } from '../../config/second-login.js'
-import { getLoginTarget, resolveSetting, resolveSides } from '../../config/settings.js'
+import { getLoginTarget, resolveSides } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
 import { UsageError } from '../../core/errors.js'
 import { addLakeClients, allNeedLakeClient } from '../../runner/open-targets/lake-run.js'
@@ -13,31 +14,19 @@ import {
   selectOracles,
   selectWorkloads,
 } from '../../runner/registry.js'
-import type { SearchOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { resolveOutput } from '../shared/output.js'
-import { DEFAULT_RUNS } from './expectations/record-case.js'
 import type { Manifest } from './expectations/suite/manifest.js'
 import { applyRecordedCluster } from './expectations/suite/recorded-cluster.js'
 import { findManifest, PROFILE_COPY } from './expectations/suite/suite-folder.js'
 
-export const DEFAULT_SUITE_FOLDER = 'corpus/expected'
-
 /** The name under which `--workload` selects the smoke checks. */
 export const SMOKE = 'smoke'
 
-export interface CheckFlags extends SearchOptions {
-  readonly runs?: string
-  readonly strict?: boolean
+export interface CheckFlags extends CommandOptions<'check'> {
   readonly expected: string
-  readonly update?: boolean
-  readonly regenerate?: boolean
-  readonly resume?: boolean
-  readonly acceptDivergence?: boolean
-  readonly corpus?: readonly string[]
   /** The cases that the user named. */
   readonly only?: readonly string[]
-  readonly lastFailed?: boolean
-  readonly bail?: boolean
 }
 
 /** Whether only some cases run. An update then keeps the suite's settings and all other cases. */
@@ -50,9 +39,6 @@ export function isFullUpdate(flags: CheckFlags): boolean {
 }
 
 export type CheckRequest = ReturnType<typeof resolveCheckRequest>
-
-const RUNS_MAX = 100
-const CASES_MAX = 1_000
 
 /** Validates the flags and combines them with the recorded settings. Opens no target. Throws UsageError. */
 export function resolveCheckRequest(given: CheckFlags) {
@@ -77,13 +63,14 @@ export function resolveCheckRequest(given: CheckFlags) {
       'remove --reference none',
     )
   // The default subject is the built-in lab, which would pass in place of the user's server.
-  if (resolveSetting(given.subject, 'subject', config.subject) === undefined)
+  if (resolveSetting('subject', given, config) === undefined)
     throw new UsageError(
       'check needs a subject',
       'name your server with --subject URL, or try it with --subject lab',
     )
   const seed = kept?.seed ?? flags.seed ?? '1'
-  const timeout = flags.timeout ?? (kept && `${kept.timeoutMs}ms`)
+  const timeout = flags.timeout ?? (kept && toMilliseconds(kept.timeoutMs))
+  const read = createOptionReader('check', flags)
   return {
     output: resolveOutput(needsClient ? flags : given, config),
     flags,
@@ -97,11 +84,8 @@ export function resolveCheckRequest(given: CheckFlags) {
     workloads,
     oracles: kept && !isFullUpdate(flags) ? selectOracles(kept.oracles) : listAllOracles(),
     search: resolveSearch({ ...flags, seed, timeout }, config),
-    runs: parseCount(flags.runs ?? `${DEFAULT_RUNS}`, '--runs', { min: 1, max: RUNS_MAX }),
-    count:
-      flags.cases === undefined
-        ? undefined
-        : parseCount(flags.cases, '--cases', { min: 1, max: CASES_MAX }),
+    runs: read('runs'),
+    count: read('cases'),
   }
 }
 
@@ -150,7 +134,7 @@ function readPreviousManifest(flags: CheckFlags): Manifest | undefined {
 }
 
 function rejectConflicts(flags: CheckFlags): void {
-  if (resolveSetting(flags.baseline, 'baseline'))
+  if (resolveSetting('baseline', flags))
     throw new UsageError(
       'check cannot use a baseline, because it compares with its recorded suite',
       'remove the baseline (GOLDENEYE_BASELINE, or the input of the action), or use run --baseline',
@@ -193,8 +177,7 @@ function applyRecordedTargets(flags: CheckFlags, manifest: Manifest | undefined)
   const { subject, isReferenceOpen } = resolveSides(flags)
   const endpoint = getLoginTarget(subject)
   const { profile, reference } = manifest
-  const needsProfile =
-    endpoint.kind === 'pg' && resolveSetting(endpoint.profile, 'profile') === undefined
+  const needsProfile = endpoint.kind === 'pg' && resolveSetting('profile', endpoint) === undefined
   const isPinned = isReferenceOpen && !isFullUpdate(flags) && reference.kind === 'duckdb'
   return {
     ...flags,

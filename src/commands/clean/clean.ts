@@ -1,11 +1,11 @@
 import { type Dirent, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseDuration } from '../../config/duration.js'
 import { type LakeStorageConfig, mergeRepairCommands } from '../../config/lake-storage.js'
+import type { FlagsOf } from '../../config/options/commands.js'
+import { createOptionReader, resolveSetting } from '../../config/options/resolve.js'
 import {
   getLoginTarget,
   resolveReportsFolder,
-  resolveSetting,
   resolveSides,
   type TargetFlags,
 } from '../../config/settings.js'
@@ -51,13 +51,13 @@ interface Leftover {
 
 /** Removes objects that killed runs left on an endpoint, and passes a line about each to `print`. Returns the exit code. */
 export async function cleanLeftovers(
-  flags: TargetFlags & { readonly olderThan?: string; readonly dryRun?: boolean },
+  flags: FlagsOf<'clean'>,
   print: (line: string) => void,
 ): Promise<number> {
-  const { olderThan, dryRun = false } = flags
+  const { dryRun = false } = flags
   const rules: CleaningRules = {
     nowMs: clock.nowMs(),
-    olderThanMs: olderThan === undefined ? undefined : parseDuration(olderThan, '--older-than'),
+    olderThanMs: createOptionReader('clean', flags)('olderThan'),
     runNamed: lookUpRunState,
   }
   // Print the repair commands first, because connecting to a paused node would hang.
@@ -193,7 +193,7 @@ function resolveEndpointToClean(flags: TargetFlags): {
     reference: 'none',
   })
   const next = `pass the server: ${LAUNCHER} clean --subject postgres://user@host:5432/db`
-  if (resolveSetting(flags.subject, 'subject', config.subject) === undefined)
+  if (resolveSetting('subject', flags, config) === undefined)
     throw new UsageError('no server to clean was given', next)
   const spec = subject.kind === 'ducklake' ? (subject.catalog ?? subject) : subject
   if (spec.kind === 'pg' || spec.kind === 'quack')

@@ -10,13 +10,10 @@ import { pluralize } from '../../report/numbers.js'
 import { printLine, printStderrLine } from '../../report/terminal/lines.js'
 import { buildCaseSlug, slugify } from '../../triage/identity/case-name.js'
 import { loadOnlyCase, readConfirmedMismatch } from '../shared/inputs/one-case.js'
-import type { RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { CORPUS, loadCorpusIfAny, writeCase } from './corpus-folder.js'
 
-export interface CorpusAddFlags extends RunOptions {
-  readonly to?: string
-  readonly kind?: string
-}
+export type CorpusAddFlags = CommandOptions<'corpus add'>
 
 /**
  * `goldeneye corpus add`: saves a case under a descriptive name. Never adds a finding twice or

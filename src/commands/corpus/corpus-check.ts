@@ -1,19 +1,17 @@
 import { availableParallelism } from 'node:os'
-import { parseCount } from '../../config/duration.js'
-import { resolveSetting } from '../../config/settings.js'
+import { createOptionReader } from '../../config/options/resolve.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import type { RunOutcome } from '../../runner/lifecycle/run-record.js'
 import { executeWithLakeClients } from '../replay/lake-clients.js'
 import { resolveReplaySettings } from '../replay/replay-run.js'
 import { describeBrokenFile } from '../shared/inputs/case-files.js'
 import type { InputCase } from '../shared/inputs/load-inputs.js'
-import type { RunOptions } from '../shared/options.js'
+import type { CommandOptions, RunOptions } from '../shared/options.js'
 import { type CorpusCaseResult, type CorpusFile, checkCases } from './check-cases.js'
 import { loadCorpus } from './corpus-folder.js'
 
 /** With more workers, contention between cases outweighs the time saved. */
 const WORKERS_DEFAULT_MAX = 4
-const WORKERS_MAX = 64
 
 export interface CorpusCheckOutcome extends RunOutcome {
   /** The results of the cases that the run reached. */
@@ -48,8 +46,7 @@ export function toCorpusFile({ file, loaded, broken }: InputCase): CorpusFile {
   return loaded ? { file, loaded } : { file, ...describeBrokenFile(file, broken) }
 }
 
-function resolveWorkerCount(flags: RunOptions): number {
-  const text = resolveSetting(flags.workers, 'workers')
-  if (text === undefined) return Math.min(WORKERS_DEFAULT_MAX, availableParallelism())
-  return parseCount(text, '--workers', { min: 1, max: WORKERS_MAX })
+function resolveWorkerCount(flags: CommandOptions<'corpus check'>): number {
+  const workers = createOptionReader('corpus check', flags)('workers')
+  return workers ?? Math.min(WORKERS_DEFAULT_MAX, availableParallelism())
 }

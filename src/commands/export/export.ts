@@ -35,13 +35,9 @@ import {
   formatKeptValues,
 } from '../shared/inputs/anonymised.js'
 import { loadSingleCase, readFindingRecord } from '../shared/inputs/one-case.js'
-import type { InputOptions, RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 
-export interface ExportFlags extends RunOptions, InputOptions {
-  readonly format?: string
-  readonly output?: string
-  readonly check?: boolean
-}
+export type ExportFlags = CommandOptions<'export'>
 
 type ExportFormat = 'case' | 'sql' | 'test' | 'script' | 'issue' | 'blob'
 

@@ -1,16 +1,11 @@
 import type { Config } from '../../config/config.js'
-import {
-  listTargetFlags,
-  resolveReportsFolder,
-  resolveSetting,
-  type TargetFlags,
-} from '../../config/settings.js'
+import type { FlagsOf } from '../../config/options/commands.js'
+import { COMMANDS } from '../../config/options/commands.js'
+import { listFlags, toVariableName } from '../../config/options/flag.js'
+import { resolveSetting } from '../../config/options/resolve.js'
+import { listTargetFlags, resolveReportsFolder } from '../../config/settings.js'
 import { parseSeed } from '../../generate/seed.js'
 import { listTargetPasswords } from './shell/secrets.js'
-
-export interface GateFlags extends TargetFlags {
-  readonly seed?: string
-}
 
 export interface GateListener {
   readonly onCommand: (group: string, commandLine: string) => void
@@ -29,12 +24,12 @@ export interface GateContext {
 
 /** Throws UsageError for an invalid seed, so that it is rejected before anything runs. */
 export function buildGateContext(
-  flags: GateFlags,
+  flags: FlagsOf<'gate'>,
   config: Config,
   env: NodeJS.ProcessEnv,
 ): GateContext {
   const out = resolveReportsFolder(flags)
-  const seed = resolveSetting(flags.seed, 'seed', config.seed) ?? '1'
+  const seed = String(resolveSetting('seed', flags, config) ?? 1)
   parseSeed(seed)
   return {
     out,
@@ -49,11 +44,9 @@ export function buildGateContext(
  * Passes the gate's flags as environment variables, so that a command's own flags win and passwords
  * stay out of its arguments.
  */
-function toEnvironmentVariables(flags: GateFlags): NodeJS.ProcessEnv {
-  const { subject, reference, profile, config, wait, serverLog, out, seed } = flags
-  const given = { subject, reference, profile, config, wait, server_log: serverLog, out, seed }
-  const entries = Object.entries(given).filter(([, value]) => value !== undefined)
-  return Object.fromEntries(
-    entries.map(([name, value]) => [`GOLDENEYE_${name.toUpperCase()}`, value]),
+function toEnvironmentVariables(flags: Readonly<Record<string, unknown>>): NodeJS.ProcessEnv {
+  const entries = listFlags(COMMANDS.run?.flags).flatMap(({ name, hasVariable }) =>
+    hasVariable && flags[name] !== undefined ? [[toVariableName(name), flags[name]]] : [],
   )
+  return Object.fromEntries(entries)
 }

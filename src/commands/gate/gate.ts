@@ -1,4 +1,5 @@
 import { join } from 'node:path'
+import type { FlagsOf } from '../../config/options/commands.js'
 import { resolveSides } from '../../config/settings.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { mapExitCodeToVerdict, VERDICT_STYLES } from '../../report/conclusion.js'
@@ -8,27 +9,20 @@ import type { GateRecord } from '../../report/gate/record.js'
 import { listTestLines } from '../../report/gate/shell-text.js'
 import { formatGateConclusion } from '../../report/gate/verdicts.js'
 import { formatDisplayPath, writeFileAtomically } from '../../report/render.js'
-import { buildGateContext, type GateFlags, type GateListener } from './context.js'
+import { buildGateContext, type GateListener } from './context.js'
 import { selectGroups } from './groups.js'
 import { runImageCommands } from './images.js'
 import { runGate } from './run-gate.js'
 import { buildCommandsClaim, pickGateExitCode, readEarlierGate } from './verdict.js'
 
-export interface GateOptions extends GateFlags {
-  readonly against?: string
-}
-
-/** The parts of the command line that a gate needs: its subcommands, and a place for their output. */
-export type GateHost = GateListener & Pick<Parameters<typeof selectGroups>[0], 'subcommands'>
-
 /** `goldeneye gate`: runs groups of commands and records their results. The exit code is the worst one. */
 export async function runReleaseGate(
   names: readonly string[],
-  flags: GateOptions,
-  { subcommands, ...listener }: GateHost,
+  flags: FlagsOf<'gate'>,
+  listener: GateListener,
 ): Promise<CommandResult> {
   const { config, ...specs } = resolveSides(flags)
-  const groups = selectGroups({ gates: config.gates, specs, subcommands }, names)
+  const groups = selectGroups({ gates: config.gates, specs }, names)
   const { against } = flags
   const before = against === undefined ? undefined : readEarlierGate(against, names)
   const context = buildGateContext(flags, config, process.env)

@@ -6,11 +6,7 @@ import { UsageError } from '../../core/errors.js'
 import { unknownNameError } from '../../core/nearest.js'
 import { WORKLOADS } from '../../runner/registry.js'
 import { parseShellCommand, type ShellCommand } from './shell/definition.js'
-import {
-  type GoldeneyeCommand,
-  resolveGoldeneyeCommand,
-  type SubcommandTable,
-} from './subcommands.js'
+import { type GoldeneyeCommand, resolveGoldeneyeCommand } from './subcommands.js'
 
 /** A named group of commands that must all pass. */
 export interface CheckGroup {
@@ -21,14 +17,13 @@ export interface CheckGroup {
 export interface GroupSources {
   readonly gates: Config['gates']
   readonly specs: Pick<SideSpecs, 'subject' | 'faults'>
-  readonly subcommands: SubcommandTable
 }
 
 type Command = NonNullable<Config['gates']>[string][number]
 
 /** Selects groups from the config file, or from defaults that suit any server. Throws UsageError. */
 export function selectGroups(
-  { gates, specs, subcommands }: GroupSources,
+  { gates, specs }: GroupSources,
   names: readonly string[],
 ): readonly CheckGroup[] {
   const all = Object.entries<readonly Command[]>(gates ?? buildDefaultGroups(specs))
@@ -46,7 +41,7 @@ export function selectGroups(
     commands: commands.map((command) =>
       typeof command !== 'string' && 'shell' in command
         ? parseShellCommand(command, name)
-        : resolveGoldeneyeCommand(toArguments(command), name, subcommands),
+        : resolveGoldeneyeCommand(toArguments(command), name),
     ),
   }))
 }

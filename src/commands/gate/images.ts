@@ -1,5 +1,6 @@
 import type { Config } from '../../config/config.js'
-import { resolveSetting, type TargetFlags } from '../../config/settings.js'
+import { resolveSetting } from '../../config/options/resolve.js'
+import type { TargetFlags } from '../../config/settings.js'
 import { runCommand } from '../../targets/processes/user-command.js'
 
 /**
@@ -11,8 +12,8 @@ export async function runImageCommands(
   flags: TargetFlags,
 ): Promise<Readonly<Record<string, string>>> {
   const sides = {
-    reference: resolveSetting(flags.reference, 'reference', config.reference),
-    subject: resolveSetting(flags.subject, 'subject', config.subject),
+    reference: resolveSetting('reference', flags, config),
+    subject: resolveSetting('subject', flags, config),
   }
   const images: Record<string, string> = {}
   for (const [side, name = ''] of Object.entries(sides)) {

@@ -1,5 +1,5 @@
 import { parseDuration } from '../../config/duration.js'
-import { resolveSetting } from '../../config/settings.js'
+import { resolveSetting } from '../../config/options/resolve.js'
 import { parseTargetSpec, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
@@ -20,7 +20,7 @@ const REVIEW_CLUSTER =
 /** `goldeneye init`: tests the connection, then creates the project files that are missing. Throws UsageError. */
 export async function runInitCommand(flags: RunOptions): Promise<number> {
   const subject = resolveSubject(flags)
-  const waitMs = parseDuration(resolveSetting(flags.wait, 'wait') ?? '0', '--wait')
+  const waitMs = parseDuration(resolveSetting('wait', flags) ?? '0', '--wait')
   const passwords = new Map<TargetSpec, string>()
   const endpoints = resolveEndpoints(subject, { passwords, onSecret: () => undefined })
   const { url, omitted } = toStorableUrl(subject.url)
@@ -51,7 +51,7 @@ export async function runInitCommand(flags: RunOptions): Promise<number> {
 }
 
 function resolveSubject(flags: RunOptions): Extract<TargetSpec, { kind: 'pg' }> {
-  const text = resolveSetting(flags.subject, 'subject')?.trim()
+  const text = resolveSetting('subject', flags)?.trim()
   const hint = `${LAUNCHER} init --subject postgres://user@host:5432/db`
   if (!text) throw new UsageError('init needs the URL of the server to test', hint)
   const spec = /^postgres(?:ql)?:\/\//i.test(text) ? parseTargetSpec(text, '--subject') : undefined

@@ -22,19 +22,12 @@ import {
   readConfirmedMismatch,
   readFindingRecord,
 } from '../shared/inputs/one-case.js'
-import type { RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { buildKnownCase, type KnownMetadata, readRecordedDifference } from './known-case.js'
 import { getTodayIsoDate, resolveKnownFolder } from './known-folder.js'
 import { observeNewDifference } from './observe-difference.js'
 
-export interface KnownAddFlags extends RunOptions {
-  readonly issue?: string
-  readonly reason?: string
-  readonly owner?: string
-  readonly expires?: string
-  readonly applies?: string
-  readonly anyTypes?: boolean
-}
+export type KnownAddFlags = CommandOptions<'known add'>
 
 /** Marks several differences as known with the same reason. Returns the highest exit code. */
 export async function addKnownDifferences(

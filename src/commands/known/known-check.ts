@@ -2,7 +2,7 @@ import { EXIT } from '../../core/exit-codes.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
 import type { ReviewReason } from '../../triage/accepted/health.js'
-import type { RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { type Checked, reviewKnownDifferences } from './review-known.js'
 
 export interface KnownCheckOutcome extends CommandResult {
@@ -14,7 +14,7 @@ export interface KnownCheckOutcome extends CommandResult {
  * --strict, the exit code is 3 if any do.
  */
 export async function checkKnownDifferences(
-  flags: RunOptions & { readonly lastRuns?: string; readonly strict?: boolean },
+  flags: CommandOptions<'known check'>,
 ): Promise<KnownCheckOutcome> {
   const { checked, replayedCount: verified } = await reviewKnownDifferences(flags)
   const isClean = checked.every(({ complaints }) => complaints.length === 0)

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
-import { findBaselineRun, resolveSetting } from '../../config/settings.js'
+import { resolveSetting } from '../../config/options/resolve.js'
+import { findBaselineRun } from '../../config/settings.js'
 import { clock } from '../../config/surroundings.js'
 import type { Oracle } from '../../core/verdict.js'
 import type { EventBody } from '../../report/events.js'
@@ -14,8 +15,8 @@ import { readRunAsKnownCases } from './known-case.js'
 export type KnownFolder = Awaited<ReturnType<typeof readKnownFolder>>
 
 export function resolveKnownFolder(flags: RunOptions, configured: string | undefined): string {
-  const named = typeof flags.known === 'string' ? flags.known : undefined
-  return resolveSetting(named, 'known', configured) ?? KNOWN_FOLDER
+  const named = resolveSetting('known', typeof flags.known === 'string' ? flags : {})
+  return typeof named === 'string' ? named : (configured ?? KNOWN_FOLDER)
 }
 
 /**

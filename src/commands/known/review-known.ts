@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseCount } from '../../config/duration.js'
+import { createOptionReader } from '../../config/options/resolve.js'
 import { resolveReportsFolder, resolveSides } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
@@ -10,7 +10,7 @@ import { readEvents } from '../../report/read-events.js'
 import { listReviewReasons } from '../../triage/accepted/health.js'
 import type { KnownCase } from '../../triage/accepted/known-case.js'
 import { isExpired } from '../../triage/accepted/known-events.js'
-import type { RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { getTodayIsoDate, loadKnownIfPresent, resolveKnownFolder } from './known-folder.js'
 import { type KnownReplayResult, replayKnown } from './replay-known.js'
 
@@ -36,8 +36,6 @@ function* readEventLogs(logs: readonly string[]): Iterable<readonly RunEvent[]> 
   }
 }
 
-const RUNS_DEFAULT = '10'
-
 export type Checked = ReturnType<typeof reviewKnownDifference>
 
 const NEVER: KnownUse = { counted: 0, seen: 0, shows: [] }
@@ -50,10 +48,10 @@ export interface KnownReview {
 
 /** Replays each known difference, and looks up how often the latest runs matched it. Throws UsageError. */
 export async function reviewKnownDifferences(
-  options: RunOptions & { readonly lastRuns?: string },
+  options: CommandOptions<'known check'>,
 ): Promise<KnownReview> {
   const { config } = resolveSides(options)
-  const wanted = parseCount(options.lastRuns ?? RUNS_DEFAULT, '--last-runs', { min: 1 })
+  const wanted = createOptionReader('known check', options)('lastRuns')
   const all = await loadKnownIfPresent(resolveKnownFolder(options, config.knownDifferences))
   const uses = countKnownUses(resolveReportsFolder(options), wanted)
   const replayed =

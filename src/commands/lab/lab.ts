@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
-import { parseCount } from '../../config/duration.js'
-import { LAB_NODES_MAX, parseTargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
+import type { FlagsOf } from '../../config/options/commands.js'
+import { createOptionReader } from '../../config/options/resolve.js'
+import { parseTargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { unknownNameError } from '../../core/nearest.js'
@@ -18,13 +19,7 @@ import { pluralize } from '../../report/numbers.js'
 import { printLine, printStderrLine } from '../../report/terminal/lines.js'
 import { ensureDuckDBLibrary } from '../../runner/open-targets/duckdb-side.js'
 
-export interface LabFlags {
-  readonly nodes?: string
-  readonly mutant?: string
-  readonly duckdb?: string
-  readonly directory?: string
-  readonly json?: boolean
-}
+export type LabFlags = FlagsOf<'lab'>
 
 /** `goldeneye lab <action> [node]`: controls a lab cluster that runs in the background until `lab down`. */
 export async function runLabCommand(
@@ -34,7 +29,7 @@ export async function runLabCommand(
 ): Promise<number> {
   switch (action) {
     case 'up': {
-      const nodes = parseCount(flags.nodes ?? '3', '--nodes', { min: 1, max: LAB_NODES_MAX })
+      const nodes = createOptionReader('lab', flags)('nodes')
       const mutants = flags.mutant === undefined ? [] : parseMutants(flags.mutant)
       const library =
         flags.duckdb === undefined ? undefined : await resolveLibraryFlag(flags.duckdb)

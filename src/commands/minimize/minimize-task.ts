@@ -1,28 +1,19 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../config/config.js'
-import { parseCount, parseDuration } from '../../config/duration.js'
 import { getConfigPathFromEnv } from '../../config/find-config.js'
-import { resolveReportsFolder, resolveSetting } from '../../config/settings.js'
+import { createOptionReader, resolveSetting } from '../../config/options/resolve.js'
+import { resolveReportsFolder } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
 import { isBelow, isFolder } from '../../core/files/file-tree.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { createPrinter } from '../../report/terminal/printer.js'
 import { CORPUS } from '../corpus/corpus-folder.js'
-import type { RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 
-export interface MinimizeFlags extends RunOptions {
-  readonly to?: string
-  readonly delete?: boolean
-  readonly yes?: boolean
-  readonly merge?: readonly string[]
-  readonly index?: string
-  readonly json?: boolean
-}
+export type MinimizeFlags = CommandOptions<'corpus minimize'>
 
 export type MinimizeTask = ReturnType<typeof resolveMinimizeTask>
-
-const WORKERS_MAX = 64
 
 export function resolveMinimizeTask(folders: readonly string[], flags: MinimizeFlags) {
   const roots = folders.length > 0 ? folders : [CORPUS]
@@ -34,16 +25,17 @@ export function resolveMinimizeTask(folders: readonly string[], flags: MinimizeF
       '--delete needs a terminal to ask for confirmation',
       'run without --delete to see what would be deleted, then pass --delete --yes',
     )
+  const read = createOptionReader('corpus minimize', flags)
   return {
     flags,
     roots,
     index: flags.index ?? join(resolveReportsFolder(flags), 'corpus-features.ndjson'),
-    workers: parseCount(flags.workers ?? '2', '--workers', { min: 1, max: WORKERS_MAX }),
-    timeoutMs: parseDuration(flags.timeout ?? '30s', '--timeout', 1),
+    workers: read('workers'),
+    timeoutMs: read('timeout'),
     extensionDirectory: resolveSetting(
-      flags.extensionDir,
-      'extension-dir',
-      loadConfig(flags.config ?? getConfigPathFromEnv()).extensionDir,
+      'extensionDir',
+      flags,
+      loadConfig(flags.config ?? getConfigPathFromEnv()),
     ),
     isQuiet: flags.quiet === true || flags.isSilent === true,
     print: createPrinter(flags),

@@ -3,7 +3,7 @@ import {
   PROBED_TYPES,
   type ProbedType,
 } from '../../../workloads/smoke/values/types.js'
-import { parseCount } from '../../config/duration.js'
+import { createOptionReader } from '../../config/options/resolve.js'
 import { resolveSearch } from '../../config/search-settings.js'
 import { resolveSides } from '../../config/settings.js'
 import { formatBuild } from '../../core/build.js'
@@ -35,14 +35,12 @@ function resolveProbedTypes({ type: names }: ProbeFlags): readonly ProbedType[] 
   return found && [...new Set(found)]
 }
 
-const VALUES_DEFAULT = '20'
-
 /**
  * `goldeneye probe types`: compares every type with DuckDB, as a result and as a parameter.
  */
 export async function probeTypes(flags: ProbeFlags): Promise<CommandResult> {
   requireWireProtocol(flags)
-  const values = parseCount(flags.values ?? VALUES_DEFAULT, '--values', { min: 0 })
+  const values = createOptionReader('probe types', flags)('values')
   const { seed } = resolveSearch({ seed: flags.seed }, resolveSides(flags).config)
   const types = resolveProbedTypes(flags)
   return runProbeCommand(flags, async ({ progress, print, write, hasColours, ...sides }) => {

@@ -1,4 +1,6 @@
-import { resolveSides, type TargetFlags, toFlagName } from '../../config/settings.js'
+import type { FlagsOf } from '../../config/options/commands.js'
+import { toFlagName } from '../../config/options/flag.js'
+import { resolveSides, type TargetFlags } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
@@ -12,20 +14,15 @@ import { printStderrLine } from '../../report/terminal/lines.js'
 import { type ProgressPrinter, probeProgress } from '../../report/terminal/progress.js'
 import { runToResult } from '../../runner/lifecycle/interrupt.js'
 import { openSides } from '../../runner/open-targets/sides.js'
-import type { RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { formatFitnessReport, probeDuckLakeFitness, summarizeFitness } from './ducklake/fitness.js'
 import { ProbeSession } from './session.js'
 
-export interface ProbeFlags extends RunOptions {
-  readonly type?: readonly string[]
-  readonly feature?: readonly string[]
-  readonly values?: string
-  readonly against?: string
-  readonly html?: string
-  readonly jsonFile?: string
-  readonly output?: string
-  readonly force?: boolean
-}
+export type ProbeFlags = CommandOptions<'probe types'> &
+  FlagsOf<'probe sql'> &
+  FlagsOf<'probe drivers'> &
+  FlagsOf<'probe profile'> &
+  FlagsOf<'probe ducklake'>
 
 export interface Probe {
   readonly reference: ProbeSession

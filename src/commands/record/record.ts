@@ -1,3 +1,4 @@
+import type { FlagsOf } from '../../config/options/commands.js'
 import { clock } from '../../config/surroundings.js'
 import { stripUrlPassword } from '../../config/target-spec.js'
 import { EXIT } from '../../core/exit-codes.js'
@@ -23,13 +24,7 @@ import { recordSession } from './proxy/session-recorder.js'
 import { TraceFile } from './proxy/trace-file.js'
 import { TraceLog } from './proxy/trace-log.js'
 
-export interface RecordFlags {
-  readonly to?: string
-  readonly listen?: string
-  readonly cert?: string
-  readonly key?: string
-  readonly output?: string
-}
+export type RecordFlags = FlagsOf<'record'>
 
 /**
  * `goldeneye record`: runs a proxy that writes application traffic to a trace file until Ctrl-C.

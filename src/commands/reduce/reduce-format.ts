@@ -10,7 +10,7 @@ import { splitStatements } from '../../sql/split.js'
 import { isAgreement } from '../../targets/absent.js'
 import type { Finding } from '../../triage/investigate/finding.js'
 import type { ShrinkProgress } from '../../triage/investigate/investigation.js'
-import type { ReduceFlags } from './reduce-flags.js'
+import type { CommandOptions } from '../shared/options.js'
 
 const MATTERED_SHOWN_MAX = 6
 
@@ -70,7 +70,7 @@ export function formatUnconfirmedReason({ of, instead }: Pick<Finding, 'of' | 'i
 }
 
 /** The command that continues a reduction. `--output` gets the name of a file that does not exist yet. */
-export function resumeCommand(name: string, flags: ReduceFlags): string {
+export function resumeCommand(name: string, flags: CommandOptions<'reduce'>): string {
   const { timeout, reduceBudget, maxExecutions, workers, journal, out } = flags
   const output = flags.output === undefined ? undefined : findUnusedPath(flags.output)
   const given = { timeout, reduceBudget, maxExecutions, workers, journal, out, output }
@@ -81,7 +81,7 @@ export function resumeCommand(name: string, flags: ReduceFlags): string {
 export function formatCaseCommand(
   verb: string,
   name: string,
-  flags: ReduceFlags,
+  flags: CommandOptions<'reduce'>,
   more = {},
 ): string {
   const words = [name, ...listTargetFlags(flags), ...toCommandLineArgs(more)].map(quoteShellWord)

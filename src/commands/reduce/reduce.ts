@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { printCase } from '../../cases/case-file.js'
 import { questionIn } from '../../compare/oracle-query-header.js'
-import { parseCount, parseDuration } from '../../config/duration.js'
+import { createOptionReader } from '../../config/options/resolve.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { clock } from '../../config/surroundings.js'
 import { stripUrlPassword, type TargetSpec } from '../../config/target-spec.js'
@@ -38,7 +38,7 @@ import { type IsolatedMismatch, isolateDifference } from '../../triage/isolate.j
 import { hashCandidatePlan } from '../../triage/reduce/search.js'
 import { findRecordedMismatch } from '../../triage/unreduced.js'
 import { loadSingleCase, requireSecrets } from '../shared/inputs/one-case.js'
-import type { ReduceFlags } from './reduce-flags.js'
+import type { CommandOptions } from '../shared/options.js'
 import {
   formatCaseCommand,
   formatUnconfirmedReason,
@@ -70,7 +70,10 @@ export interface ReduceOutcome extends CommandResult {
  * `goldeneye reduce <case>`: finds the minimal case that reproduces the same mismatch. The exit code
  * is 3 if there is none. Throws UsageError and TargetLost.
  */
-export async function reduceInput(word: string, flags: ReduceFlags): Promise<ReduceOutcome> {
+export async function reduceInput(
+  word: string,
+  flags: CommandOptions<'reduce'>,
+): Promise<ReduceOutcome> {
   const request = await resolveReduceRequest(word, flags)
   const { specs, timeoutMs, loaded } = request
   const oracles = selectOracles(flags.oracle ?? listQueryingOracles(loaded.case.plan))
@@ -84,14 +87,14 @@ export async function reduceInput(word: string, flags: ReduceFlags): Promise<Red
   return runToResult((signal) => useBothSides(options, signal, reduce), flags)
 }
 
-async function resolveReduceRequest(word: string, flags: ReduceFlags) {
+async function resolveReduceRequest(word: string, flags: CommandOptions<'reduce'>) {
   const cores = Math.min(WORKERS_MAX, availableParallelism())
-  const most = flags.maxExecutions ?? String(EXECUTIONS_MAX)
+  const read = createOptionReader('reduce', flags)
   const request = {
     word,
-    reduceBudgetMs: parseDuration(flags.reduceBudget ?? '60s', '--reduce-budget', 1),
-    maxExecutions: parseCount(most, '--max-executions', { min: 1 }),
-    workers: parseCount(flags.workers ?? String(cores), '--workers', { min: 1, max: 64 }),
+    reduceBudgetMs: read('reduceBudget'),
+    maxExecutions: read('maxExecutions') ?? EXECUTIONS_MAX,
+    workers: read('workers') ?? cores,
     say: createPrinter(flags).progress,
   }
   if (flags.output !== undefined) refuseToOverwrite([{ path: flags.output, flag: '--output' }])

@@ -9,14 +9,14 @@ import { anonymiseLoadedCase } from '../shared/inputs/anonymised.js'
 import { describeBrokenFile } from '../shared/inputs/case-files.js'
 import { loadInputs } from '../shared/inputs/load-inputs.js'
 import { applyOriginalTargets, requireSecrets } from '../shared/inputs/one-case.js'
-import type { InputOptions, RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { addFaultsToCases } from './add-faults.js'
 import { type LargeFile, openLargeFile, type WindowOptions } from './files/large-file.js'
 import { type ReplayFilesOptions, replayFiles } from './files/replay-files.js'
 import { executeWithLakeClients } from './lake-clients.js'
 import { resolveReplaySettings } from './replay-run.js'
 
-export interface ReplayOptions extends RunOptions, InputOptions {}
+export type ReplayOptions = CommandOptions<'replay'>
 
 export interface ReplayHooks extends WindowOptions {
   /** Validates that the cases can be inspected on these sides, before anything is opened. Throws UsageError. */

@@ -1,12 +1,8 @@
 import { printCase } from '../../cases/case-file.js'
 import { toStorageCommands } from '../../config/lake-storage.js'
+import { resolveSetting } from '../../config/options/resolve.js'
 import { hasSecondLogin } from '../../config/second-login.js'
-import {
-  getLoginTarget,
-  listTargetFlags,
-  resolveSetting,
-  toCommandLineArgs,
-} from '../../config/settings.js'
+import { getLoginTarget, listTargetFlags, toCommandLineArgs } from '../../config/settings.js'
 import { nextScope } from '../../config/surroundings.js'
 import { clip } from '../../core/clip.js'
 import { EXIT } from '../../core/exit-codes.js'
@@ -84,8 +80,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   }
   // Without --cases, print one case per workload. The count in the config file is meant for real
   // runs and is too many to read.
-  const cases =
-    resolveSetting(flags.cases, 'cases') === undefined ? able.length : (search.cases ?? 0)
+  const cases = resolveSetting('cases', flags) === undefined ? able.length : (search.cases ?? 0)
 
   const sending = {
     subject,

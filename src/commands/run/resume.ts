@@ -2,7 +2,8 @@ import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../config/config.js'
 import { getConfigPathFromEnv } from '../../config/find-config.js'
-import { resolveReportsFolder, resolveSetting } from '../../config/settings.js'
+import { resolveSetting } from '../../config/options/resolve.js'
+import { resolveReportsFolder } from '../../config/settings.js'
 import { stripUrlPassword, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { isSmokeCheck } from '../../report/case-tables.js'
@@ -93,11 +94,11 @@ export function buildResumeRequest(resumed: ResumedRun, given: SearchOptions): R
  * uses that one.
  */
 function restorePasswords(had: SearchOptions, given: SearchOptions): SearchOptions {
-  const { reference, subject } = loadConfig(given.config ?? had.config ?? getConfigPathFromEnv())
+  const config = loadConfig(given.config ?? had.config ?? getConfigPathFromEnv())
   const current = {
-    reference: resolveSetting(undefined, 'reference', reference),
-    subject: resolveSetting(undefined, 'subject', subject),
-    baseline: resolveSetting(undefined, 'baseline'),
+    reference: resolveSetting('reference', {}, config),
+    subject: resolveSetting('subject', {}, config),
+    baseline: resolveSetting('baseline', {}),
   }
   const names = (['reference', 'subject', 'baseline'] as const).filter(
     (name) => stripUrlPassword(current[name] ?? '') === had[name],

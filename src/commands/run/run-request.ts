@@ -45,7 +45,7 @@ export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   const named = selectWithCorpus(names, asked)
   const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
-  const search = resolveSearch(flags, config, flags.numbers)
+  const search = resolveSearch(flags, config)
   const oracles = selectOracles(flags.oracle ?? [])
   rejectIneffectiveFlags(search, named)
   // A resumed run lists all its workloads, including those that it skipped.

@@ -19,7 +19,7 @@ import { emitSubjectNote, type ReplayRun } from '../replay/files/replay-run.js'
 import { executeReplayRun, resolveReplaySettings } from '../replay/replay-run.js'
 import { FileLog } from '../replay/streaming/file-log.js'
 import { Totals } from '../replay/streaming/totals.js'
-import type { ShadowOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { resolveOutput } from '../shared/output.js'
 import { Doubts } from './comparison/doubts.js'
 import { Footprints } from './comparison/footprints.js'
@@ -103,7 +103,7 @@ function chooseReferenceTarget(duckdb: string | undefined): string {
 }
 
 /** If the candidate is a DuckDB version, starts it as an empty one-node lab server. */
-async function prepareCandidate(flags: ShadowOptions) {
+async function prepareCandidate(flags: CommandOptions<'shadow'>) {
   // The candidate receives writes, so it never comes from GOLDENEYE_SUBJECT or the config file.
   const text = flags.subject ?? ''
   const spec = /^duckdb[@:]/.test(text) ? parseTargetSpec(text, '--subject') : undefined

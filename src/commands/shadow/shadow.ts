@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { parseDuration } from '../../config/duration.js'
+import { createOptionReader } from '../../config/options/resolve.js'
 import { clock } from '../../config/surroundings.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
@@ -14,7 +14,7 @@ import { formatAddress } from '../../targets/postgres-protocol/settings/connecti
 import { createManagedFolder, type ManagedFolder } from '../../targets/processes/managed-folder.js'
 import { resolveCompiledProgram } from '../../targets/processes/package-folder.js'
 import { type ProxyOptions, SessionProxy } from '../record/proxy/session-proxy.js'
-import type { ShadowOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { setGroupPriority } from './priority.js'
 import {
   buildListenError,
@@ -29,13 +29,6 @@ import { SERVER_KEY } from './stream/format.js'
 import { TrafficWriter } from './stream/writer.js'
 import { BEGUN, parseSampleShare, type ShadowTask, STOPPING } from './task.js'
 
-export interface ShadowFlags extends ShadowOptions {
-  readonly listen?: string
-  readonly cert?: string
-  readonly key?: string
-  readonly disk?: string
-}
-
 const DISK_DEFAULT = '1GB'
 const UNITS: Readonly<Record<string, number>> = { KB: 1 << 10, MB: 1 << 20, GB: 1 << 30 }
 /** The comparing process is started at most this many times. After that, traffic is only forwarded. */
@@ -47,13 +40,12 @@ const TICK_MS = 250
  * `goldeneye shadow`: forwards application traffic to its server. A separate process compares the
  * candidate, so that the comparison can never block an application. Returns the exit code.
  */
-export async function runShadowCommand(flags: ShadowFlags): Promise<number> {
+export async function runShadowCommand(flags: CommandOptions<'shadow'>): Promise<number> {
   const { to = '', listen = '' } = flags
   const address = parseListenAddress(listen)
   const endpoints = resolveUpstreamEndpoints(to)
   const certificate = loadTlsCertificate(flags)
-  const forMs =
-    flags.duration === undefined ? undefined : parseDuration(flags.duration, '--duration', 1)
+  const forMs = createOptionReader('shadow', flags)('duration')
   const bytesMax = parseDiskSize(flags.disk ?? DISK_DEFAULT)
   parseSampleShare(flags.sample)
   await requireReachableServer(endpoints)
@@ -122,7 +114,7 @@ class Comparison {
 
   constructor(
     private readonly folder: ManagedFolder,
-    private readonly flags: ShadowFlags,
+    private readonly flags: CommandOptions<'shadow'>,
     private readonly options: { readonly bytesMax: number; readonly signal: AbortSignal },
   ) {}
 

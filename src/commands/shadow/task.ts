@@ -1,10 +1,10 @@
 import { UsageError } from '../../core/errors.js'
-import type { ShadowOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import type { TrafficSpool } from './stream/format.js'
 
 /** The first message from the forwarding process to the comparing process. */
 export interface ShadowTask {
-  readonly flags: ShadowOptions
+  readonly flags: CommandOptions<'shadow'>
   readonly traffic: TrafficSpool
   /** Whether this is a restart after a crash, which lost the queued traffic. */
   readonly isAgain: boolean

@@ -1,5 +1,6 @@
 import type { Config } from '../../config/config.js'
-import { listTargetFlags, resolveSetting, toCommandLineArgs } from '../../config/settings.js'
+import { createOptionReader, resolveSetting } from '../../config/options/resolve.js'
+import { listTargetFlags, toCommandLineArgs } from '../../config/settings.js'
 import { unknownNameError } from '../../core/nearest.js'
 import { FILE_REPORTERS } from '../../report/render.js'
 import { createConsoleReporter } from '../../report/terminal/console-reporter.js'
@@ -15,9 +16,9 @@ export function resolveOutput(options: RunOptions, config: Config): RunOutput {
     : resolveReporters(options.reporter)
   const isQuiet = options.quiet === true || options.isSilent === true
   const printsEvents = options.logLevel === 'info' || options.logLevel === 'debug'
-  const timeout = resolveSetting(options.timeout, 'timeout', config.timeout)
+  const timeout = resolveSetting('timeout', options, config)
   return {
-    out: resolveSetting(options.out, 'out', config.out) ?? 'reports',
+    out: createOptionReader('run', options, config)('out'),
     name: options.name,
     reporters: FILE_REPORTERS.filter((name) => names.includes(name)),
     observer: names.includes('console')
@@ -32,8 +33,8 @@ export function resolveOutput(options: RunOptions, config: Config): RunOutput {
   }
 }
 
-function resolveReporters(given: string | undefined): readonly string[] {
-  const list = resolveSetting(given, 'reporter')
+function resolveReporters(reporter: string | undefined): readonly string[] {
+  const list = resolveSetting('reporter', { reporter })
   const names = list === undefined ? REPORTERS : list.split(',').map((name) => name.trim())
   const unknown = names.find((name) => !REPORTERS.includes(name))
   if (unknown === undefined) return names

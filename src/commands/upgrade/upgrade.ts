@@ -2,14 +2,10 @@ import { toDuckDBTargetName } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { getBundledDuckDBVersion } from '../../runner/open-targets/own-version.js'
-import type { InputOptions, RunOptions } from '../shared/options.js'
+import type { CommandOptions } from '../shared/options.js'
 import { withVersionFlagNames } from './own-flags.js'
 
-export interface UpgradeFlags extends RunOptions, InputOptions {
-  readonly from?: string
-  readonly to?: string
-  readonly speed?: boolean
-}
+export type UpgradeFlags = CommandOptions<'upgrade'>
 
 /**
  * `goldeneye upgrade [file...]`: replays files, or runs generated cases, on two DuckDB versions.

@@ -1,8 +1,9 @@
 import { tmpdir } from 'node:os'
 import { loadConfig } from '../../config/config.js'
 import { getConfigPathFromEnv } from '../../config/find-config.js'
-import { parseDuckLakeVersion, type SearchFlags } from '../../config/search-settings.js'
-import { findBaselineRun, resolveSetting, type TargetFlags } from '../../config/settings.js'
+import type { FlagsOf } from '../../config/options/commands.js'
+import { createOptionReader, resolveSetting } from '../../config/options/resolve.js'
+import { findBaselineRun, type TargetFlags } from '../../config/settings.js'
 import type { SideSpecs } from '../../config/side-specs.js'
 import { extractLakeCatalogTarget, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
@@ -30,12 +31,10 @@ export function addLakeClients<T extends TargetFlags>(
   { prefersPostgres = true } = {},
 ): T {
   const config = loadConfig(flags.config ?? getConfigPathFromEnv())
-  const baseline = findBaselineRun(flags) ? undefined : resolveSetting(flags.baseline, 'baseline')
-  const subject = prefixWithLakeClient(
-    resolveSetting(flags.subject, 'subject', config.subject) ?? 'lab',
-  )
+  const baseline = findBaselineRun(flags) ? undefined : resolveSetting('baseline', flags)
+  const subject = prefixWithLakeClient(resolveSetting('subject', flags, config) ?? 'lab')
   const reference =
-    resolveSetting(flags.reference, 'reference', config.reference) ??
+    resolveSetting('reference', flags, config) ??
     (prefersPostgres && extractLakeCatalogTarget(subject) && canStartPostgres(flags)
       ? 'postgres'
       : 'duckdb')
@@ -48,10 +47,10 @@ export function addLakeClients<T extends TargetFlags>(
 }
 
 /** Like `addLakeClients`, with the client that `--ducklake-version` selects. */
-export function addLakeClientsForRun<T extends TargetFlags & SearchFlags>(flags: T): T {
+export function addLakeClientsForRun<T extends FlagsOf<'run'>>(flags: T): T {
   const config = loadConfig(flags.config ?? getConfigPathFromEnv())
-  const version = parseDuckLakeVersion(flags.ducklakeVersion)
-  const given = resolveSetting(flags.extensionDir, 'extension-dir', config.extensionDir)
+  const version = createOptionReader('run', flags)('ducklakeVersion')
+  const given = resolveSetting('extensionDir', flags, config)
   const client = version && { extensionDir: selectLakeClient(version, given) }
   return { ...addLakeClients(flags), ...client }
 }
@@ -60,7 +59,7 @@ export function addLakeClientsForRun<T extends TargetFlags & SearchFlags>(flags:
 const startable = new Map<string, boolean>()
 
 function canStartPostgres({ postgresDir }: TargetFlags): boolean {
-  const directory = resolveSetting(postgresDir, 'postgres-dir')
+  const directory = resolveSetting('postgresDir', { postgresDir })
   const found = findPostgres({ directory, path: process.env.PATH })
   if (found.kind !== 'found') return false
   const key = JSON.stringify([found.directory, tmpdir()])

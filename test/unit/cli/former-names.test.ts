@@ -2,7 +2,6 @@ import { Command, type OptionValues } from 'commander'
 import { describe, expect, test } from 'vitest'
 import { addSubcommands } from '../../../src/cli/definitions/commands.js'
 import { expandAnonymiseFlag } from '../../../src/cli/definitions/flags.js'
-import { VERBS } from '../../../src/cli/definitions/verbs.js'
 import { resolveGoldeneyeCommand } from '../../../src/commands/gate/subcommands.js'
 import { UsageError } from '../../../src/core/errors.js'
 
@@ -69,7 +68,7 @@ test('check keeps --corpus and --runs', () => {
 
 test('a gate does not pass its subject to shadow', () => {
   const inherits = (line: string) =>
-    resolveGoldeneyeCommand(line.split(' '), 'release', VERBS).supportedFlags.has('--subject')
+    resolveGoldeneyeCommand(line.split(' '), 'release').supportedFlags.has('--subject')
   expect(inherits('run')).toBe(true)
   expect(inherits('shadow --to url --compare lab')).toBe(false)
 })

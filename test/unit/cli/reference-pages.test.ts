@@ -4,7 +4,7 @@ import { Command } from 'commander'
 import { expect, test } from 'vitest'
 import { renderReferencePages } from '../../../scripts/reference-pages.js'
 import { addSubcommands } from '../../../src/cli/definitions/commands.js'
-import { VERBS } from '../../../src/cli/definitions/verbs.js'
+import { COMMANDS } from '../../../src/config/options/commands.js'
 import { OPT_IN_WORKLOADS } from '../../../src/runner/registry.js'
 
 test.each(Object.entries(renderReferencePages()))('%s is up to date', (path, text) => {
@@ -20,7 +20,7 @@ test('the help lists every command, the three main uses first', () => {
     /CI: init run check Replay.*: replay record Reduce.*: reduce corpus export Other commands: [a-z ]+ help$/,
   )
   expect(words).toEqual(
-    expect.arrayContaining(Object.keys(VERBS).map((name) => name.split(' ')[0])),
+    expect.arrayContaining(Object.keys(COMMANDS).map((name) => name.split(' ')[0])),
   )
 })
 

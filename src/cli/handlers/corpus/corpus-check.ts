@@ -1,13 +1,13 @@
 import type { CorpusCaseResult } from '../../../commands/corpus/check-cases.js'
 import { checkCorpus } from '../../../commands/corpus/corpus-check.js'
+import type { CommandOptions } from '../../../commands/shared/options.js'
 import { formatCount } from '../../../report/numbers.js'
 import { printLine } from '../../../report/terminal/lines.js'
-import type { GivenFlags } from '../../definitions/flags.js'
 
 /** `goldeneye corpus check`. Returns the exit code. */
 export async function runCorpusCheckCommand(
   names: readonly string[],
-  flags: GivenFlags,
+  flags: CommandOptions<'corpus check'>,
 ): Promise<number> {
   const { exitCode, results, caseCount } = await checkCorpus(names, flags)
   printLine(formatCheckTotals(results, caseCount))

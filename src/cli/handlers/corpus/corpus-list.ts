@@ -1,8 +1,8 @@
 import { buildCaseTableRow, type Listed, listCorpus } from '../../../commands/corpus/corpus-list.js'
 import { printSkippedFiles } from '../../../commands/shared/inputs/load-inputs.js'
+import type { CommandOptions } from '../../../commands/shared/options.js'
 import { EXIT } from '../../../core/exit-codes.js'
 import { printStderrLine } from '../../../report/terminal/lines.js'
-import type { GivenFlags } from '../../definitions/flags.js'
 
 /**
  * `goldeneye corpus list`: prints one line per case and needs no database. Returns 3 if a file
@@ -10,7 +10,7 @@ import type { GivenFlags } from '../../definitions/flags.js'
  */
 export async function runCorpusListCommand(
   names: readonly string[],
-  { json, grep }: GivenFlags,
+  { json, grep }: CommandOptions<'corpus list'>,
 ): Promise<number> {
   const { listed, skipped, broken } = await listCorpus(names, grep)
   printSkippedFiles(skipped)

@@ -1,16 +1,14 @@
-import { type GateOptions, runReleaseGate } from '../../../commands/gate/gate.js'
+import { runReleaseGate } from '../../../commands/gate/gate.js'
+import type { FlagsOf } from '../../../config/options/commands.js'
 import { printStderrLine } from '../../../report/terminal/lines.js'
 import { printSummary } from '../../../report/terminal/summary.js'
-import type { Subcommands } from '../../definitions/verb.js'
 
 /** `goldeneye gate`. Returns the exit code. */
 export async function runGateCommand(
   names: readonly string[],
-  flags: GateOptions,
-  subcommands: Subcommands,
+  flags: FlagsOf<'gate'>,
 ): Promise<number> {
   const result = await runReleaseGate(names, flags, {
-    subcommands,
     onCommand: (group, commandLine) => printStderrLine(`\n${group}: ${commandLine}`),
     onOutput: (text) => void process.stdout.write(text),
   })

@@ -1,14 +1,14 @@
 import { checkKnownDifferences, REVIEW_MESSAGES } from '../../../commands/known/known-check.js'
 import type { Checked } from '../../../commands/known/review-known.js'
+import type { CommandOptions } from '../../../commands/shared/options.js'
 import type { KnownUse } from '../../../report/known.js'
 import { pluralize } from '../../../report/numbers.js'
 import { printSummary } from '../../../report/terminal/summary.js'
 import { escapeInvisible } from '../../../report/visible.js'
 import type { ReviewReason } from '../../../triage/accepted/health.js'
-import type { GivenFlags } from '../../definitions/flags.js'
 
 /** `goldeneye known check`. Returns the exit code. */
-export async function runKnownCheckCommand(flags: GivenFlags): Promise<number> {
+export async function runKnownCheckCommand(flags: CommandOptions<'known check'>): Promise<number> {
   const { checked, ...result } = await checkKnownDifferences(flags)
   process.stdout.write(
     flags.json ? `${JSON.stringify(checked, null, 2)}\n` : formatKnownCheckReport(checked),

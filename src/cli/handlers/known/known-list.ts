@@ -5,16 +5,16 @@ import {
   loadKnownIfPresent,
   resolveKnownFolder,
 } from '../../../commands/known/known-folder.js'
+import type { CommandOptions } from '../../../commands/shared/options.js'
 import { loadConfig } from '../../../config/config.js'
 import { EXIT } from '../../../core/exit-codes.js'
 import { printLine } from '../../../report/terminal/lines.js'
 import { escapeInvisible } from '../../../report/visible.js'
 import type { KnownCase } from '../../../triage/accepted/known-case.js'
 import { isExpired } from '../../../triage/accepted/known-events.js'
-import type { GivenFlags } from '../../definitions/flags.js'
 
 /** `goldeneye known list`: prints the known differences. Returns the exit code. */
-export async function runKnownListCommand(flags: GivenFlags): Promise<number> {
+export async function runKnownListCommand(flags: CommandOptions<'known list'>): Promise<number> {
   const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const all = await loadKnownIfPresent(folder)
   const text = flags.json

@@ -1,12 +1,12 @@
 import type { WindowOptions } from '../../../commands/replay/files/large-file.js'
 import { type ReplayHooks, replayInputs } from '../../../commands/replay/replay.js'
 import { inspectCase, validateInspectionFlags } from '../../../commands/replay/step/watches.js'
-import type { GivenFlags } from '../../definitions/flags.js'
+import type { CommandOptions } from '../../../commands/shared/options.js'
 
 /** `goldeneye replay <file...>`. Returns the exit code. */
 export async function runReplayCommand(
   words: readonly string[],
-  flags: GivenFlags,
+  flags: CommandOptions<'replay'>,
   windows: WindowOptions = {},
 ): Promise<number> {
   const { step = false, keep = false } = flags

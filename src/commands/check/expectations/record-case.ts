@@ -12,8 +12,6 @@ import {
 } from './run-checks.js'
 import { listSlowSteps } from './slow-steps.js'
 
-export const DEFAULT_RUNS = 3
-
 /** A case with one unstable check probably has more, so it is run this many times as often. */
 const UNSTABLE_RUNS_FACTOR = 3
 

@@ -5,6 +5,7 @@ import { formatMissingSecretHint } from '../../../cases/file-secrets.js'
 import { needsLakeClient } from '../../../cases/import/duckdb/lake-script.js'
 import { getCaseDisplayName } from '../../../cases/import/load.js'
 import type { LoadedCase } from '../../../cases/import/loaded-case.js'
+import { toOptionName } from '../../../config/options/flag.js'
 import { resolveSearch } from '../../../config/search-settings.js'
 import { lookUpSecret } from '../../../config/secret.js'
 import { resolveReportsFolder, resolveSides, type TargetFlags } from '../../../config/settings.js'
@@ -107,10 +108,9 @@ function readRunTargetFlags(file: string): TargetFlags | undefined {
 
 /** Parses the target flags that a run recorded, such as `--subject lab`. */
 export function parseTargetFlags(words: readonly string[]): TargetFlags {
-  // Convert to camel case: `--subject-files` becomes `subjectFiles`.
-  const named = (typed: string) =>
-    typed.slice(2).replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase())
-  const flags = words.flatMap((word, at) => (at % 2 === 0 ? [[named(word), words[at + 1]]] : []))
+  const flags = words.flatMap((word, at) =>
+    at % 2 === 0 ? [[toOptionName(word), words[at + 1]]] : [],
+  )
   return Object.fromEntries(flags)
 }
 

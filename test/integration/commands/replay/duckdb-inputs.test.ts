@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:
 import { join } from 'node:path'
 import { DuckDBInstance } from '@duckdb/node-api'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { GivenFlags } from '../../../../src/cli/definitions/flags.js'
+import type { CommandOptions } from '../../../../src/commands/shared/options.js'
 import { type Lab, startLab } from '../../../../src/lab/lab.js'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
 import { createTemporaryFolder } from '../../../../src/targets/processes/managed-folder.js'
@@ -29,7 +29,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true })
 })
 
-function replay(statements: readonly string[], flags: GivenFlags = {}) {
+function replay(statements: readonly string[], flags: CommandOptions<'replay'> = {}) {
   return replayInput(writeFolder({ 'a.sql': statements.join(';\n') }), flags)
 }
 

@@ -12,12 +12,12 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { encodeBlob } from '../../../../src/cases/blob.js'
 import { parseCase } from '../../../../src/cases/case-file.js'
-import type { GivenFlags } from '../../../../src/cli/definitions/flags.js'
 import { runCorpusListCommand } from '../../../../src/cli/handlers/corpus/corpus-list.js'
 import {
   type CorpusAddFlags,
   runCorpusAddCommand,
 } from '../../../../src/commands/corpus/corpus-add.js'
+import type { CommandOptions } from '../../../../src/commands/shared/options.js'
 import { UsageError } from '../../../../src/core/errors.js'
 import { renderRun } from '../../../../src/report/render.js'
 import { findingEvents, finishedCase, numbered, started } from '../../report/synthetic-run.js'
@@ -174,7 +174,9 @@ test('explains why a case cannot be added, and writes nothing', async () => {
   expect(readdirSync(folder).sort()).toEqual(['reports', 'x.sql'])
 })
 
-async function list(flags: GivenFlags = {}): Promise<{ code: number; text: string }> {
+async function list(
+  flags: CommandOptions<'corpus list'> = {},
+): Promise<{ code: number; text: string }> {
   printed = ''
   const code = await runCorpusListCommand([at('corpus')], flags)
   return { code, text: printed }

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest'
-import { VERBS } from '../../../../src/cli/definitions/verbs.js'
 import { selectGroups } from '../../../../src/commands/gate/groups.js'
 import type { Config } from '../../../../src/config/config.js'
 
 type Command = NonNullable<Config['gates']>[string][number]
 
 const specs = { subject: { kind: 'lab', name: 'lab', nodes: 1, mutant: undefined } } as const
-const select = (gates: Config['gates']) => selectGroups({ gates, specs, subcommands: VERBS }, [])
+const select = (gates: Config['gates']) => selectGroups({ gates, specs }, [])
 const parse = (command: Command) => select({ release: [command] })[0]?.commands[0]
 
 test('rejects a gate without groups instead of passing it', () => {

@@ -1,13 +1,13 @@
-import type { GivenFlags } from '../../../../src/cli/definitions/flags.js'
 import type { WindowOptions } from '../../../../src/commands/replay/files/large-file.js'
 import { replayInputs } from '../../../../src/commands/replay/replay.js'
+import type { CommandOptions } from '../../../../src/commands/shared/options.js'
 import { readRun } from '../../../../src/report/render.js'
 import { writeFolder } from '../../cases/import/inputs.js'
 
 /** Replays a file or folder, by default against DuckDB, and returns the summary with the report's folder. */
 export async function replayInput(
   path: string,
-  flags: GivenFlags = {},
+  flags: CommandOptions<'replay'> = {},
   windows: WindowOptions = {},
 ) {
   const defaults = {

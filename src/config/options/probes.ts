@@ -1,32 +1,32 @@
-import { CONFIG, EXTENSIONS, type Flags, QUIET, WAIT } from './flags.js'
-import type { Subcommands } from './verb.js'
-import { summarize } from './verb.js'
+import type { Commands, Flags } from './flag.js'
+import { CONFIG, EXTENSIONS, QUIET, WAIT } from './shared.js'
+import { countType, LIST } from './value-types.js'
 
-const PROBED: Flags = {
+const PROBED = {
   '--subject <target>':
     'probe this target: lab, a URL or a name from the config file (default: lab)',
   '--profile <name>': 'use this server profile: a name, or a file from probe profile',
   ...EXTENSIONS,
   ...CONFIG,
   ...WAIT,
-}
-const WRITES: Flags = {
+} satisfies Flags
+const WRITES = {
   '--force': 'overwrite files that exist',
   ...QUIET,
-}
-const PAGES: Flags = {
+} satisfies Flags
+const PAGES = {
   '--html <file>': 'write the report as HTML',
   '--json-file <file>': { description: 'write the report as JSON', formerName: '--json' },
-}
-const ONLY_TYPE: Flags = {
+} satisfies Flags
+const ONLY_TYPE = {
   '--type <name>': {
     description: 'probe only this type, such as DATE or LIST; may be repeated',
-    many: true,
+    type: LIST,
   },
-}
+} satisfies Flags
 
 /** The reference of a probe is always standalone DuckDB. */
-export const PROBES: Subcommands = {
+export const PROBES = {
   probe: {
     description: 'find out what a server supports: types, SQL, drivers and DuckLake catalogs',
   },
@@ -36,15 +36,16 @@ export const PROBES: Subcommands = {
     flags: {
       ...PROBED,
       ...ONLY_TYPE,
-      '--values <n>':
-        'test this many random values per type, besides its edge values (default: 20)',
+      '--values <n>': {
+        description: 'test this many random values per type, besides its edge values',
+        default: '20',
+        type: countType({ min: 0 }),
+      },
       '--seed <number>':
         'generate the values from this seed (default: a random seed, which is printed)',
       ...PAGES,
       ...WRITES,
     },
-    run: async (options) =>
-      summarize((await import('../../commands/probe/probe-types.js')).probeTypes(options)),
   },
   'probe sql': {
     description:
@@ -53,22 +54,18 @@ export const PROBES: Subcommands = {
       ...PROBED,
       '--feature <name>': {
         description: 'probe only this feature, such as PIVOT or list_sum; may be repeated',
-        many: true,
+        type: LIST,
       },
       ...PAGES,
       '--output <file>': 'write the contract to this file, for use with --against',
       '--against <file>': 'print what changed since that contract was written',
       ...WRITES,
     },
-    run: async (options) =>
-      summarize((await import('../../commands/probe/probe-sql.js')).probeSql(options)),
   },
   'probe drivers': {
     description:
       'test which drivers work with the server: psycopg, pgjdbc, pgx, node-postgres, SQLAlchemy and others',
     flags: { ...PROBED, ...PAGES, ...WRITES },
-    run: async (options) =>
-      summarize((await import('../../commands/probe/probe-drivers.js')).probeDriversOf(options)),
   },
   'probe profile': {
     description:
@@ -80,16 +77,9 @@ export const PROBES: Subcommands = {
       '--against <file>': 'print what changed since that profile was written',
       ...WRITES,
     },
-    run: async (options) =>
-      summarize(
-        (await import('../../commands/probe/probe-types.js')).probeProfile(options),
-        options.against === undefined ? 'stderr' : 'stdout',
-      ),
   },
   'probe ducklake': {
     description: 'test whether the server meets each requirement of a DuckLake catalog',
     flags: PROBED,
-    run: async (options) =>
-      summarize((await import('../../commands/probe/probe.js')).probeDucklake(options)),
   },
-}
+} satisfies Commands

@@ -1,8 +1,10 @@
+import { type Commands, type Flags, override } from './flag.js'
 import {
   CASE_NAME,
+  CASE_OR_ID,
   CONFIG,
   EXECUTION,
-  type Flags,
+  EXTENSIONS,
   JSON_TEXT,
   KNOWN,
   KNOWN_FOLDER,
@@ -11,13 +13,13 @@ import {
   REPORTS,
   TARGETS,
   TIMEOUT,
-} from './flags.js'
+  WORKERS_MAX,
+} from './shared.js'
+import { countType, LIST } from './value-types.js'
 
-import { CASE_OR_ID, type Subcommands } from './verb.js'
+const CORPUS = { '[folder...]': 'folders and case files (default: corpus)' } satisfies Flags
 
-const CORPUS: Flags = { '[folder...]': 'folders and case files (default: corpus)' }
-
-export const COLLECTIONS: Subcommands = {
+export const COLLECTIONS = {
   corpus: {
     description: 'manage saved cases: add, check, list and minimize',
   },
@@ -34,8 +36,6 @@ export const COLLECTIONS: Subcommands = {
       ...REPORTS,
       ...CONFIG,
     },
-    run: async (word, options) =>
-      (await import('../../commands/corpus/corpus-add.js')).runCorpusAddCommand(word, options),
   },
   'corpus check': {
     description: 'replay the corpus, and fail if a seed or regression case has a mismatch',
@@ -43,12 +43,14 @@ export const COLLECTIONS: Subcommands = {
     flags: {
       ...TARGETS,
       ...EXECUTION,
-      '--workers <n>': 'run this many cases concurrently (default: one per core, at most 4)',
+      '--workers <n>': {
+        description: 'run this many cases concurrently (default: one per core, at most 4)',
+        type: countType({ max: WORKERS_MAX }),
+        hasVariable: true,
+      },
       ...KNOWN,
       ...OUTPUT,
     },
-    run: async (names, options) =>
-      (await import('../handlers/corpus/corpus-check.js')).runCorpusCheckCommand(names, options),
   },
   'corpus list': {
     description: 'list the cases in the corpus, without connecting to a database',
@@ -57,8 +59,6 @@ export const COLLECTIONS: Subcommands = {
       '--grep <pattern>': 'list only cases whose summary or SQL matches, ignoring case',
       ...JSON_TEXT,
     },
-    run: async (names, options) =>
-      (await import('../handlers/corpus/corpus-list.js')).runCorpusListCommand(names, options),
   },
   'corpus minimize': {
     description:
@@ -66,26 +66,55 @@ export const COLLECTIONS: Subcommands = {
     takes: CORPUS,
     flags: {
       Actions: '',
-      '--to <folder>': 'copy the selected cases into a new folder',
-      '--delete': 'delete the redundant cases, after confirmation',
+      '--to <folder>': {
+        description: 'copy the selected cases into a new folder',
+        api: {
+          /** A new folder to which the kept cases are copied. */
+          to: true,
+        },
+      },
+      '--delete': {
+        description: 'delete the redundant cases, after confirmation',
+        api: {
+          /** Deletes the redundant cases, without a prompt, if a second run confirms that no feature is lost. */
+          delete: true,
+        },
+      },
       '--yes': 'skip the confirmation',
-      '--merge <folder...>': 'add the cases from these folders that cover new features',
+      '--merge <folder...>': {
+        description: 'add the cases from these folders that cover new features',
+        type: LIST,
+      },
       Execution: '',
-      '--workers <n>': 'run this many DuckDB instances concurrently (default: 2)',
-      ...TIMEOUT,
-      '--extension-dir <folder>':
-        'load DuckLake from this folder, to analyze the cases that need it',
+      '--workers <n>': {
+        description: 'run this many DuckDB instances concurrently',
+        default: '2',
+        type: countType({ max: WORKERS_MAX }),
+        api: {
+          /** How many DuckDB instances run concurrently. */
+          workers: true,
+        },
+      },
+      ...override(TIMEOUT, {
+        hasVariable: false,
+        api: {
+          /** The time limit for each statement. */
+          timeoutMs: true,
+        },
+      }),
+      ...override(EXTENSIONS, {
+        description: 'load DuckLake from this folder, to analyze the cases that need it',
+        api: {
+          /** The folder with the DuckLake extensions, for the cases that need them. */
+          extensionDir: true,
+        },
+      }),
       '--index <file>':
         'cache the features of each case in this file (default: reports/corpus-features.ndjson)',
       Output: '',
       '--json': 'print the full result as JSON',
       ...QUIET,
     },
-    run: async (folders, options) =>
-      (await import('../handlers/corpus/corpus-minimize.js')).runCorpusMinimizeCommand(
-        folders,
-        options,
-      ),
   },
   known: { description: 'manage known differences: add, list and check' },
   'known add': {
@@ -109,8 +138,6 @@ export const COLLECTIONS: Subcommands = {
       ...TARGETS,
       ...TIMEOUT,
     },
-    run: async (words, options) =>
-      (await import('../../commands/known/known-add.js')).addKnownDifferences(words, options),
   },
   'known list': {
     description: 'list the known differences, without connecting to a database',
@@ -119,8 +146,6 @@ export const COLLECTIONS: Subcommands = {
       ...JSON_TEXT,
       ...CONFIG,
     },
-    run: async (options) =>
-      (await import('../handlers/known/known-list.js')).runKnownListCommand(options),
   },
   'known check': {
     description:
@@ -128,9 +153,10 @@ export const COLLECTIONS: Subcommands = {
     flags: {
       '--strict': 'exit with code 3 if any is stale, expired, unused or too broad',
       '--last-runs <n>': {
-        description:
-          'report a difference as unused if this many recent runs did not see it (default: 10)',
+        description: 'report a difference as unused if this many recent runs did not see it',
         formerName: '--runs',
+        default: '10',
+        type: countType(),
       },
       ...KNOWN_FOLDER,
       ...REPORTS,
@@ -139,7 +165,5 @@ export const COLLECTIONS: Subcommands = {
       ...TARGETS,
       ...TIMEOUT,
     },
-    run: async (options) =>
-      (await import('../handlers/known/known-check.js')).runKnownCheckCommand(options),
   },
-}
+} satisfies Commands
