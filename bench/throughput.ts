@@ -5,6 +5,7 @@ import { EVENTS_FILE } from '../src/report/event-log.js'
 import { readEvents } from '../src/report/read-events.js'
 import { createManagedFolder } from '../src/targets/processes/managed-folder.js'
 import { benchmark, count } from './parts/arguments.js'
+import { measureBareRate } from './parts/bare-rate.js'
 import { exitOnSignals, startCommand } from './parts/command.js'
 import { startDelayingProxy } from './parts/delaying-proxy.js'
 import { openBoth } from './sides.js'
@@ -24,6 +25,7 @@ interface Measurement {
 }
 
 const TICKS_PER_SECOND = 100
+const SEED = 1n
 
 const command = benchmark('throughput', 'Statements per second of the run command, with startup.')
   .argument('[workload]', 'as of goldeneye run', 'typed-mutations')
@@ -72,6 +74,10 @@ async function printRuns(subject: string): Promise<void> {
     ]
     console.log(`| ${[workers, statements, ...rates, exitCode].join(' | ')} |`)
   }
+  if (subject !== 'duckdb') return
+  const bare = await measureBareRate(command.processedArgs[0], SEED, options.cases)
+  // A comparison must execute each statement twice.
+  console.log(`\nThe limit is ${(bare / 2).toFixed(0)} statements per CPU second.`)
 }
 
 async function measureRun(subject: string, workers: number): Promise<Measurement> {
@@ -81,7 +87,7 @@ async function measureRun(subject: string, workers: number): Promise<Measurement
       subject,
       workers,
       cases: options.cases,
-      seed: 1,
+      seed: SEED,
       confirm: 1,
       'reduce-budget': 0,
     }
