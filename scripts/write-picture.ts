@@ -1,5 +1,4 @@
-// Regenerates docs/output.svg from the output of a real run. Run `npm run build` first, and then
-// `npx tsx scripts/write-picture.ts`.
+// `npm run picture`: regenerates docs/output.svg from the output of a real run.
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

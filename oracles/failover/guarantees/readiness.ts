@@ -31,7 +31,7 @@ type Check = TimedNote<'ready'>
 const RETRYABLE_SQLSTATE = '40001'
 
 const EXPECTED_WRITES =
-  'every write that was acknowledged before the read, less any lag that "maxLag" allows a follower'
+  'every write that was acknowledged before the read, less any lag that "maxReadyLag" allows a follower'
 
 const PROBLEMS = {
   missing: 'lacks acknowledged writes',
