@@ -252,7 +252,7 @@ export { TRIGGER_ACTIONS } from './generate/writes/triggers.js'
 export { readAttach } from './sql/attach.js'
 export { type CopyFormat, type CopyFromStdin, knownCopyFromStdin } from './sql/copy-from-stdin.js'
 export type { Alteration } from './sql/ddl/alteration.js'
-export type { ColumnDefinition, ConstraintDefinition } from './sql/ddl/definitions.js'
+export type { ConstraintDefinition } from './sql/ddl/definitions.js'
 export { type Ddl, listDdl, readDdl } from './sql/ddl/read-ddl.js'
 export {
   identifierName,

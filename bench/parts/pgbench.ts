@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { omitVariables } from './command.js'
 
 /** Transactions that end this early in a round are not measured, because connections and the JIT compiler are still cold. */
-export const WARM_UP_SECONDS = 1
+const WARM_UP_SECONDS = 1
 
 export interface Load {
   /** A built-in script of pgbench. */

@@ -3,7 +3,7 @@ import { closeSync, openSync, writeSync } from 'node:fs'
 /** The formats in which a generated log can be written. */
 export const LOG_FORMATS = ['csv', 'json', 'log', 'jsonl'] as const
 
-export type LogFormat = (typeof LOG_FORMATS)[number]
+type LogFormat = (typeof LOG_FORMATS)[number]
 
 export interface LogShape {
   readonly statements: number

@@ -21,7 +21,7 @@ export interface BenchCase {
   readonly statements: readonly CaseStatement[]
 }
 
-export interface CaseStatement {
+interface CaseStatement {
   readonly stepIndex: number
   /** The line on which its step begins. */
   readonly line: number

@@ -37,23 +37,23 @@ export interface LatestRead {
 }
 
 /** A COMMIT that was acknowledged although its transaction had failed. */
-export interface FalselyAcknowledgedCommit {
+interface FalselyAcknowledgedCommit {
   readonly stepIndex: number
   readonly because: Failure
   readonly tag: string | undefined
 }
 
 /** A query in a transaction that probed for a table and failed because the table does not exist. */
-export interface FailedProbe {
+interface FailedProbe {
   readonly stepIndex: number
   readonly failure: Failure
   readonly isTransactionAlive: boolean
 }
 
-export type RejectedCopy = FailedStep
+type RejectedCopy = FailedStep
 
 /** A COMMIT that was acknowledged with a warning that it may be lost. */
-export interface CommitAtRisk {
+interface CommitAtRisk {
   readonly stepIndex: number
   readonly warning: Notice
 }

@@ -13,7 +13,7 @@ import {
 export const ORACLE = 'pruned-reads'
 
 /** Two ways to compute one value of a table. */
-export interface ReadPair {
+interface ReadPair {
   readonly name: string
   /** A query that an engine can answer from statistics, from an index, or by skipping data. */
   readonly pruned: string

@@ -56,7 +56,7 @@ export function isRefused({ record }: DeliveredStatement): boolean {
   return last?.kind === 'error' && last.sqlstate === FEATURE_NOT_SUPPORTED
 }
 
-export interface DeliveryPair {
+interface DeliveryPair {
   readonly first: DeliveredStatement
   readonly other: DeliveredStatement
   /** The index of the result within a multi-statement text. */

@@ -1,6 +1,6 @@
 import { UsageError } from '../core/errors.js'
 
-export interface Setting {
+interface Setting {
   /**
    * The allowed values, as shown in messages: `1..9`, `async|sync`, `VERSION`, or `NAME (...)` if they are
    * validated elsewhere.

@@ -43,7 +43,7 @@ export const CLIENT_CAPABILITIES = ['ducklake-client'] as const
 
 export type EndpointCapability = (typeof CAPABILITIES)[number]
 /** Capabilities that follow from the URL and the config file. Only the subject needs them. */
-export type DeclaredCapability = 'second-login' | 'replicas'
+type DeclaredCapability = 'second-login' | 'replicas'
 export type Capability =
   | EndpointCapability
   | (typeof CLIENT_CAPABILITIES)[number]

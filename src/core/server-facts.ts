@@ -1,7 +1,7 @@
 export const POOL_MODES = ['none', 'session', 'transaction'] as const
 export const STORAGE_KINDS = ['memory', 'file', 'ducklake'] as const
 
-export type PoolMode = (typeof POOL_MODES)[number]
+type PoolMode = (typeof POOL_MODES)[number]
 export type StorageKind = (typeof STORAGE_KINDS)[number]
 
 /** The facts that goldeneye detects about a server, and that the config file can override. */

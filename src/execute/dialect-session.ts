@@ -114,7 +114,7 @@ async function sendEach(batch: Statement, send: StatementSender): Promise<Reply>
 }
 
 /** Whether a text holds several statements that are sent in one message or before one Sync. */
-export function isBatch({ sql, params, delivery, wire }: Statement): boolean {
+function isBatch({ sql, params, delivery, wire }: Statement): boolean {
   if (wire?.describeOnly) return false
   const isOneMessage = delivery === 'simple' && params.length === 0
   const isOneSync = delivery === 'pipeline' && wire?.sync !== 'each'

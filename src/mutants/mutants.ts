@@ -43,7 +43,7 @@ const AREAS = {
   intermittent: INTERMITTENT,
 }
 
-export type MutantArea = keyof typeof AREAS
+type MutantArea = keyof typeof AREAS
 export type MutantName = { [Area in MutantArea]: keyof (typeof AREAS)[Area] }[MutantArea]
 
 /** A deliberately injected bug. */

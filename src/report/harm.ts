@@ -18,7 +18,7 @@ export const HARMS = [
   'Types and formats',
 ] as const
 
-export type Harm = (typeof HARMS)[number]
+type Harm = (typeof HARMS)[number]
 
 interface Judged {
   readonly oracle: string

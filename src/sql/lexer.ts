@@ -1,7 +1,7 @@
 import { memoizeByText } from './cached-by-text.js'
 
 /** DuckDB's lexical rules, which are PostgreSQL's, with `?` as a parameter and placeholders `${kind:name}`. */
-export type TokenKind =
+type TokenKind =
   | 'whitespace'
   | 'comment'
   | 'word'

@@ -31,7 +31,7 @@ export interface QueryShape {
 }
 
 /** `count` is infinite for OFFSET without LIMIT, and undefined if it is not a plain number. */
-export interface LimitClause {
+interface LimitClause {
   readonly count: number | undefined
   readonly hasOffset: boolean
   /** The number of skipped rows. Undefined if it is not a plain number. */

@@ -3,7 +3,7 @@ import type { Profile } from '../core/profile.js'
 import type { Session, Target, TargetFacts } from '../core/target.js'
 
 /** The name of a side that does not exist: `--reference none`. */
-export const ABSENT = 'none'
+const ABSENT = 'none'
 
 const FACTS: TargetFacts = { name: ABSENT, version: '', profile: ABSENT, address: '', nodes: [] }
 

@@ -13,7 +13,7 @@ import { isTextual } from './types/opaque-types.js'
  * The kind of value that contains an element. DuckDB writes JSON unquoted in a list and quoted
  * everywhere else.
  */
-export type ElementContainer = 'list' | 'other'
+type ElementContainer = 'list' | 'other'
 
 /** Functions that build a new text from the texts of a value's parts. */
 export interface CanonicalValueFold {

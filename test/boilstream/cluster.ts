@@ -9,7 +9,7 @@ import { RaftGroup } from './raft-group.js'
 import { TlsProxy, type TlsProxyOptions } from './tls-proxy.js'
 
 /** Temporary credentials, like those that the server's web page issues. */
-export const USER = 'user_8f3a'
+const USER = 'user_8f3a'
 export const PASSWORD = 'temporary-password'
 
 const CONNECTIONS_MAX = 100

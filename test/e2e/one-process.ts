@@ -13,7 +13,7 @@ export interface CommandLine {
   readonly env: Readonly<Record<string, string>>
 }
 
-export interface Output {
+interface Output {
   stdout: string
   stderr: string
 }

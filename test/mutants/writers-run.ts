@@ -25,7 +25,7 @@ export interface WritersRequest {
 }
 
 /** A mismatch and the oracle that reported it. */
-export interface FoundBy extends Pick<Mismatch, 'summary'> {
+interface FoundBy extends Pick<Mismatch, 'summary'> {
   readonly oracle: string
   readonly kind: Mismatch['mismatch']
 }

@@ -6,7 +6,7 @@ import type { RacePlan, RaceWriter } from './races/writer.js'
 import type { SessionOperation } from './scenes.js'
 import type { CommitDelivery, PlanFragment } from './steps.js'
 
-export interface Stage {
+interface Stage {
   readonly catalog: Catalog
   readonly sessions: readonly string[]
   /** The number to give to the next operation. */

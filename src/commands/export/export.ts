@@ -192,7 +192,7 @@ function describeTrialResult(trial: Trial): string {
   return `${mismatch} mismatch ${where} (oracle ${found.oracle.name})`
 }
 
-export interface IssueSource {
+interface IssueSource {
   readonly case: Case
   readonly name: string
   /** The case file, possibly in a finding's folder. Undefined if the case was changed after loading. */

@@ -24,7 +24,7 @@ export type ProbeFlags = CommandOptions<'probe types'> &
   FlagsOf<'probe profile'> &
   FlagsOf<'probe ducklake'>
 
-export interface Probe {
+interface Probe {
   readonly reference: ProbeSession
   readonly subject: ProbeSession
   readonly profile: Profile

@@ -33,7 +33,7 @@ export interface Nondeterminism {
   readonly whole?: Determined
 }
 
-export interface NondeterministicColumn extends Hazard {
+interface NondeterministicColumn extends Hazard {
   readonly index: number
 }
 

@@ -85,7 +85,7 @@ function alterTable(schema: Schema, name: string, ddl: Ddl): void {
 }
 
 /** Whether an index, a view or a foreign key involves the table. The effects of an ALTER on these are not modeled. */
-export function hasDependents(relations: Relations, name: string): boolean {
+function hasDependents(relations: Relations, name: string): boolean {
   const { indexes, foreignKeys } = relations.get(name) ?? EMPTY_TABLE
   return indexes.length + foreignKeys.length > 0 || isReferenced(relations, name)
 }

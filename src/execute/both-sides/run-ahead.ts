@@ -6,7 +6,7 @@ import { type BatchEntry, type BatchRules, BatchRun, type CaseWatchers } from '.
 import { describeBothSides } from './one-side.js'
 import type { Sides, TrialSettings } from './trial-settings.js'
 
-export interface UpcomingCase {
+interface UpcomingCase {
   readonly plan: Plan
   readonly watchers?: CaseWatchers
 }

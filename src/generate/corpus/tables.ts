@@ -13,7 +13,7 @@ import type { Dice } from '../dice.js'
 import { pickAny } from '../swarm.js'
 import { getSql, isExpectedToFail, listIdlePositions, type Steps } from './steps.js'
 
-export interface DeclaredColumn {
+interface DeclaredColumn {
   /** The name as SQL. */
   readonly text: string
   /** Columns of one family can usually replace each other in a statement. */

@@ -6,7 +6,8 @@ import { createQueryDraft, type QueryTable } from './draft.js'
 import { QUERY_TYPES } from './functions/types.js'
 import { drawScanQuery } from './statements/scans.js'
 import { drawColumnFunctionQuery, drawRandomQuery } from './statements/selects.js'
-export interface GivenColumn {
+
+interface GivenColumn {
   /** The name as SQL, with quotes if it needs them. */
   readonly name: string
   /** The type as DuckDB prints it. Append the collation, if there is one: `VARCHAR COLLATE NOCASE`. */
@@ -15,7 +16,7 @@ export interface GivenColumn {
   readonly values?: readonly string[]
 }
 
-export interface GivenTable {
+interface GivenTable {
   /** SQL that can be followed by an alias: `app."T"`, `read_parquet('f')` or `(FROM t AT (VERSION => 3))`. */
   readonly name: string
   /** At least one column. */

@@ -15,8 +15,9 @@ import {
   type Turn,
   usesTrait,
 } from './world.js'
+
 /** A relation named `s` from which a write reads. */
-export interface Source {
+interface Source {
   readonly relation: Expression<unknown>
   readonly columns: Scope
   /** The join column. Unless duplicates were allowed, it matches each target row at most once. */

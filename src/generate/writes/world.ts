@@ -35,7 +35,7 @@ export interface Column extends SmallType {
   readonly usedBy?: 'check' | 'foreign-key'
 }
 
-export interface Index {
+interface Index {
   readonly name: string
   readonly columns: readonly string[]
   readonly isUnique: boolean

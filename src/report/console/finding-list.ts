@@ -86,7 +86,7 @@ export function formatFindingList(
 }
 
 /** Formats a finding's title, with its id at the right. `?` marks one that no rerun has confirmed. */
-export function formatTitle(
+function formatTitle(
   finding: FindingSummary,
   { paint, columns, isVerbose }: Omit<Layout, 'folder'>,
 ): readonly string[] {

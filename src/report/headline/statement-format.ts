@@ -161,7 +161,7 @@ export function getMismatchSql(finding: TypedFinding): string {
 }
 
 /** Returns the SQL that the subject got. A driver session sends the PostgreSQL form, not the reference's. */
-export function getSqlSentToSubject({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
+function getSqlSentToSubject({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
   const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
   return escapeSignificantWhitespace(sent.trim().replace(/^;$/, ''))
 }

@@ -31,7 +31,7 @@ export interface Pipeline<Case, Run = never> {
 }
 
 /** Mismatches that wait for triage, which takes turns with testing. */
-export interface TriageQueue {
+interface TriageQueue {
   /** Whether triage goes before the next case. Called before every turn. */
   isDue(): boolean
   /** Triages one mismatch. Returns false if none is waiting. */

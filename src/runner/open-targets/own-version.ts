@@ -24,7 +24,7 @@ export function getBundledDuckDBVersion(): string {
   return readBundledDuckDBVersion().split('-')[0] ?? ''
 }
 
-export type OwnVersion =
+type OwnVersion =
   | {
       readonly spec: DuckDBSpec
       readonly missing?: undefined

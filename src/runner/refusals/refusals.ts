@@ -28,7 +28,7 @@ const LOSSES_PER_MODE_MAX = 3
 
 const DELIVERY_FORM = /^delivery:([a-z]+)( with parameters| of several)?$/
 
-export type RefusalReasons = readonly { readonly because: string; readonly count: number }[]
+type RefusalReasons = readonly { readonly because: string; readonly count: number }[]
 
 export interface SupportedPlan {
   readonly plan: Plan

@@ -30,7 +30,7 @@ export function isRefusedAt(evidence: Evidence, stepIndex: number): boolean {
  * Whether the subject misinterpreted a step that the reference executed. For example, it responds
  * to only one of several statements, or mistakes a table with a `begin_time` column for a BEGIN.
  */
-export function isMisreadAt({ plan, reference, subject }: Evidence, stepIndex: number): boolean {
+function isMisreadAt({ plan, reference, subject }: Evidence, stepIndex: number): boolean {
   const ours = reference.records[stepIndex]?.outcomes ?? []
   const theirs = subject.records[stepIndex]?.outcomes ?? []
   if (ours.length === 0 || !ours.every(isSuccess)) return false

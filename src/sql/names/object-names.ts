@@ -17,7 +17,7 @@ export type ObjectKind =
   | 'owner'
 
 /** How a statement uses an object. The guard checks `creates` and `changes`; dropping counts as a change. */
-export type ObjectUse = 'reads' | 'creates' | 'changes'
+type ObjectUse = 'reads' | 'creates' | 'changes'
 
 /** `start` and `end` are indices of tokens; the name consists of identifiers and the dots between them. */
 export interface ObjectName {

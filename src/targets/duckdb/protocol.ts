@@ -34,7 +34,7 @@ export interface StatementAnswer {
 }
 
 /** Stops a batch. With `index`, it does so only if that statement is still running. */
-export interface Interruption {
+interface Interruption {
   readonly id: number
   readonly index?: number
 }
@@ -43,7 +43,7 @@ export interface Interruption {
 export const ALL_OPTIMIZERS = 'all'
 
 /** Where the files of an instance are made, and the storage version that they have, such as `v1.0.0`. */
-export interface DatabaseFile {
+interface DatabaseFile {
   readonly folder: string
   readonly storage: string
 }

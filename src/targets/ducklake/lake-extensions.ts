@@ -86,7 +86,7 @@ function readRelease(file: string): string | undefined {
   return /^v(\d+\.\d+\.\d+)/.exec(field.toString('latin1'))?.[1]
 }
 
-export interface ReleaseToLoad {
+interface ReleaseToLoad {
   readonly version: string
   /** Undefined for the bundled release. */
   readonly library: string | undefined

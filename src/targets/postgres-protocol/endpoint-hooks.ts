@@ -6,7 +6,7 @@ import type { RestartReason } from '../retry-until-back.js'
  * Internal statements of goldeneye. The last one got no response, a response that violated the
  * protocol, or one of DuckDB's internal errors.
  */
-export interface UnansweredStatements {
+interface UnansweredStatements {
   /** All statements on that connection that may matter for the failure. */
   readonly statements: readonly Statement[]
   readonly outcome: Unknown | Violation | Failure

@@ -40,7 +40,7 @@ export interface Reduction {
   readonly mattered: readonly FailedRemoval[]
 }
 
-export interface FailedRemoval {
+interface FailedRemoval {
   /** Example: `without DELETE FROM t0`. */
   readonly what: string
   /** Example: `both sides agree`. */

@@ -1,7 +1,7 @@
 import { TooLarge, WireViolation } from './wire-violation.js'
 
 /** 256 MiB. A longer message ends the connection: it would take too much memory, and no oracle needs it. */
-export const MESSAGE_BYTES_MAX = 256 << 20
+const MESSAGE_BYTES_MAX = 256 << 20
 
 /** The longest message that PostgreSQL can create (its MaxAllocSize). A greater length is a protocol violation. */
 const PROTOCOL_LENGTH_MAX = 0x3fff_ffff

@@ -43,7 +43,7 @@ const geometry = fc.constantFrom(
 )
 
 /** A DuckDB type, and SQL expressions of that type with random values. */
-export interface Typed {
+interface Typed {
   readonly type: string
   readonly value: fc.Arbitrary<string>
 }

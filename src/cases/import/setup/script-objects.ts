@@ -8,7 +8,7 @@ import { getSharedStatementReader } from '../../../targets/containment/reader.js
 
 /** The ways in which a script can add to another script's table, in the order in which they run. */
 export const ADDITIONS = ['columns', 'rows', 'index'] as const
-export type Addition = (typeof ADDITIONS)[number]
+type Addition = (typeof ADDITIONS)[number]
 
 /** What a script does to named objects. Names are in lower case, as `orders` or `sales.orders`. */
 export interface ScriptObjects {

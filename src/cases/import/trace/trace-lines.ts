@@ -12,7 +12,7 @@ export interface TracedParameter {
   readonly oid?: number
 }
 
-export interface TracedForm {
+interface TracedForm {
   readonly delivery?: 'extended' | 'prepared'
   readonly params?: readonly TracedParameter[]
   readonly parameters?: 'binary'
@@ -45,7 +45,7 @@ export interface StatementLine extends TracedForm {
 }
 
 /** Information about statement number `of` that arrived after its line was written. */
-export type FollowUpLine =
+type FollowUpLine =
   | {
       readonly kind: 'error'
       readonly session: string

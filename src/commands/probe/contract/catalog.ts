@@ -114,7 +114,7 @@ function buildFunctionExample(
   return isUnstable ? { sql, looseBecause: `it is ${stability}` } : { sql }
 }
 
-export interface CatalogFunction {
+interface CatalogFunction {
   readonly kind: Extract<FeatureKind, 'function' | 'aggregate' | 'table function'>
   readonly name: string
   /** The parameter types of each overload; null for the parameters of a macro, which have no type. */
@@ -153,7 +153,7 @@ function listCandidateCalls(
 /** Type names that PostgreSQL also has, with a value that means the same in both. */
 const SHARED: Readonly<Record<string, string>> = { bytea: 'duck', oid: '42' }
 
-export interface CatalogType {
+interface CatalogType {
   readonly name: string
   readonly logical: string
 }

@@ -168,7 +168,7 @@ function buildMismatchKey(
   return buildDifferenceKey(oracle, mismatch, { evidence: on.trial.evidence, types })
 }
 
-export interface RerunContext {
+interface RerunContext {
   readonly sides: Sides
   readonly oracles: readonly Oracle[]
   readonly settings: TrialSettings
@@ -188,7 +188,7 @@ const RUNS_MAX = 60
  * One run of a case. `indexOf` maps a step index to the original case, and returns undefined for a
  * replacement step.
  */
-export interface MappedRun {
+interface MappedRun {
   readonly trial: Trial
   readonly indexOf: (stepIndex: number) => number | undefined
 }

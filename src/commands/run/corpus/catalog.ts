@@ -2,7 +2,7 @@ import { toStep } from '../../../generate/corpus/steps.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { PRIVATE_SCHEMA, type RunStep } from '../../../targets/duckdb/private-database.js'
 
-export interface Constraint {
+interface Constraint {
   readonly type: string
   readonly columns: readonly string[]
   readonly expression: string | null

@@ -3,7 +3,7 @@ import type { ForeignKey } from '../../../generate/corpus/schema.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import type { DescribedTable } from './catalog-tables.js'
 
-export interface LinkedKey extends ForeignKey {
+interface LinkedKey extends ForeignKey {
   /** Translation removed it from the table's definition. */
   readonly isOmitted: boolean
 }

@@ -29,7 +29,7 @@ import { markStatements, selectEvidence } from './own-statements.js'
 import { addSchemas } from './schemas.js'
 import { addPatterns } from './source-patterns.js'
 
-export interface SkippedFile {
+interface SkippedFile {
   readonly name: string
   readonly because: string
   readonly line?: number

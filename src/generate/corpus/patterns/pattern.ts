@@ -45,14 +45,14 @@ export interface Comparison {
 }
 
 /** A slot that must have one of some values, such as a literal in an INSERT. */
-export interface Choice {
+interface Choice {
   readonly kind: 'choice'
   readonly slot: Slot
   readonly matches: readonly (string | null)[]
 }
 
 /** Several matches must have the same values in these slots, as for `HAVING count(*) > 5`. */
-export interface Group {
+interface Group {
   readonly kind: 'group'
   readonly slots: readonly Slot[]
   readonly size: number

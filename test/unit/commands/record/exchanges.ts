@@ -13,7 +13,8 @@ const copyFail = (reason: string) => message('f', (writer) => writer.cstring(rea
 export const error = (sqlstate: string) =>
   message('E', (writer) => writer.uint8(67).cstring(sqlstate).uint8(0))
 
-export const { query, sync } = serialize
+export const { query } = serialize
+const { sync } = serialize
 const parse = (name: string, text: string, types: number[]) =>
   serialize.parse({ name, text, types })
 const bind = (statement: string, values: Buffer[], results: 'text' | 'binary') =>

@@ -22,7 +22,7 @@ export type WrittenObject = { readonly key: string } & (
 
 export const EVERYTHING: WrittenObject = { kind: 'everything', key: '*' }
 
-export function nameDefinition(type: string, name?: string): WrittenObject {
+function nameDefinition(type: string, name?: string): WrittenObject {
   return { kind: 'definition', type, name, key: `${type} ${name}` }
 }
 
