@@ -122,7 +122,7 @@ export const faultsSchema = z
       'How long `ready` may still succeed after a fault. Default: `10s`.',
     ),
     maxReadyLag: duration.describe(
-      'How far a ready follower may be behind, unless reads are linearizable. Default: no limit.',
+      'How far a ready follower may be behind, unless reads are linearizable. Needs `ready`. Default: no limit.',
     ),
     maxLag: duration.meta({ description: 'The former name of `maxReadyLag`.', deprecated: true }),
     takeoverWithin: duration.describe(

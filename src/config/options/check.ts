@@ -108,7 +108,7 @@ export const CHECK = {
       },
       '--corpus <path>': {
         description:
-          'use these files or folders as the whole corpus; may be repeated (default: corpus, if it exists)',
+          'with --update, use these files or folders as the whole corpus; may be repeated (default: corpus, if it exists)',
         type: LIST,
         api: {
           /** With `update`, the files and folders that make up the whole corpus. */

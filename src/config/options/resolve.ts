@@ -1,5 +1,5 @@
 import type * as z from 'zod'
-import { assert } from '../../core/errors.js'
+import { assert, UsageError } from '../../core/errors.js'
 import { COMMANDS, type CommandName, type FlagsOf, type FlagTable } from './commands.js'
 import { listFlags, type ParsedFlags, type ShapeOf, toVariableName } from './flag.js'
 
@@ -17,8 +17,14 @@ export function createOptionReader<Command extends CommandName>(
   type Parsed = ParsedFlags<FlagTable<Command>>
   return <Name extends keyof Parsed & string>(name: Name): Parsed[Name] => {
     const flag = findFlag(command, name)
-    const given = findValue(flag, flags, config) ?? flag.default
-    return (given === undefined ? given : flag.type.parse(given as never, flag.long)) as never
+    const { value, source } = findValue(flag, flags, config)
+    const given = value ?? flag.default
+    try {
+      return (given === undefined ? given : flag.type.parse(given as never, flag.long)) as never
+    } catch (error) {
+      if (!source || !(error instanceof UsageError)) throw error
+      throw new UsageError(`${source}: ${error.message}`, error.hint)
+    }
   }
 }
 
@@ -28,7 +34,7 @@ export function resolveSetting<Name extends keyof FlagsOf<'run'>>(
   flags: NoInfer<Pick<FlagsOf<'run'>, Name>>,
   config: Values = {},
 ): FlagsOf<'run'>[Name] {
-  return findValue(findFlag('run', name), flags, config) as never
+  return findValue(findFlag('run', name), flags, config).value as never
 }
 
 function findFlag(command: CommandName, name: string) {
@@ -37,11 +43,20 @@ function findFlag(command: CommandName, name: string) {
   return flag
 }
 
-function findValue(flag: ReturnType<typeof findFlag>, flags: Values, config: Values): unknown {
+/** `source` says where the value is from, unless that is the flag itself. */
+function findValue(
+  flag: ReturnType<typeof findFlag>,
+  flags: Values,
+  config: Values,
+): { readonly value: unknown; readonly source?: string } {
+  const value = flags[flag.name]
+  if (value !== undefined && value !== null) return { value }
+  const name = toVariableName(flag.name)
   // A value that was read from a file often has a trailing newline.
-  const variable = flag.hasVariable && process.env[toVariableName(flag.name)]?.trim()
+  const variable = flag.hasVariable && process.env[name]?.trim()
+  if (variable) return { value: variable, source: name }
   const [key] = Object.keys(flag.config ?? {})
-  return flags[flag.name] ?? (variable || undefined) ?? (key && config[key])
+  return { value: key && config[key], source: `"${key}" in the config file` }
 }
 
 type ConfigShape = ShapeOf<FlagTable<CommandName>, 'config'>

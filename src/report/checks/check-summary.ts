@@ -75,7 +75,7 @@ export function listCheckClaims(
       unit: 'statement',
       asked: totals.statements,
       verified: totals.executedOnBoth,
-      because: 'they failed on at least one side',
+      because: 'they were skipped, or failed on at least one side',
       // A single case may consist only of statements that must fail.
       ...(isPartial && counts.passed > 0 && { isOptional: true }),
     },

@@ -93,7 +93,7 @@ export interface DiskSpace {
 
 const NO_SCHEMA = {
   kind: 'refuse',
-  because: 'it needs a schema for the case, but this user cannot create schemas',
+  because: 'it needs a schema for the case, but CREATE SCHEMA fails on this server',
 } as const
 
 /**

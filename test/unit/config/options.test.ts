@@ -53,6 +53,15 @@ test('a flag with a meaning of its own ignores the variable and the config key o
   expect(createOptionReader('corpus check', {})('workers')).toBe(7)
 })
 
+test('an error names the variable or config key of a wrong value', () => {
+  const read = (flags: object) => () =>
+    createOptionReader('run', flags, { timeout: 'soon' })('timeout')
+  expect(read({})).toThrow(/^"timeout" in the config file: --timeout "soon"/)
+  vi.stubEnv('GOLDENEYE_TIMEOUT', 'late')
+  expect(read({})).toThrow(/^GOLDENEYE_TIMEOUT: --timeout "late"/)
+  expect(read({ timeout: 'now' })).toThrow(/^--timeout "now"/)
+})
+
 test('a gate passes its flags on as variables', () => {
   const flags = { subject: 'lab', serverLog: 'log', config: undefined, against: 'gate.json' }
   expect(buildGateContext(flags, config, {}).env).toEqual({
