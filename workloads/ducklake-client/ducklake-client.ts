@@ -29,7 +29,7 @@ import { CHANGES, drawChange, drawFeatures, listEnabled, ROW_CHANGES } from './f
 import { LAKE_LANGUAGE } from './language.js'
 import { LAYOUTS } from './layouts.js'
 import { setOption } from './maintenance.js'
-import { addBookmark, READS, readBookmark } from './reads.js'
+import { addBookmark, listHistoryReads, READS, readBookmark } from './reads.js'
 import {
   type Actions,
   emitStatement,
@@ -149,6 +149,5 @@ function runEnabled(actions: Actions, turn: LakeTurn): void {
 }
 
 function maybeBookmarkSnapshot(world: LakeState, dice: Dice): void {
-  const isRead = world.enabled.has('time-travel') || world.enabled.has('table-changes')
-  if (isRead && dice.chance(3, 4)) addBookmark({ world, dice })
+  if (listHistoryReads(world).length > 0 && dice.chance(3, 4)) addBookmark({ world, dice })
 }

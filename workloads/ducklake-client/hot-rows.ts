@@ -8,6 +8,7 @@ import {
   type WriteColumn,
 } from '../../src/building-blocks.js'
 import { COMPACTION } from './maintenance.js'
+import { addBookmark, listHistoryReads, READS } from './reads.js'
 import { type Actions, emitStatement, type LakeTurn, runAction } from './state.js'
 
 /** The hot rows have numbers from here on, which few other writes use. */
@@ -29,6 +30,7 @@ export function changeHotRows(first: LakeTurn, alters: Actions): void {
   if (!counter) return
   world.hotTableId = turn.table.id
   if (!hot) insertRows(turn, counter, [FIRST_NUMBER, FIRST_NUMBER + ROW_COUNT - 1])
+  const historyReads = listHistoryReads(world)
   for (let left = WRITES_PER_ACTION; left > 0; left -= 1) {
     const size = dice.pick(WRITE_SIZES)
     const start = FIRST_NUMBER + dice.below(ROW_COUNT - size + 1)
@@ -36,7 +38,10 @@ export function changeHotRows(first: LakeTurn, alters: Actions): void {
       start,
       start + size - 1,
     ])
+    if (historyReads.length > 0) addBookmark(turn)
   }
+  // Successive deletes from one file share a delete file, which must still tell their snapshots apart.
+  for (const name of historyReads) runAction(READS, name, turn)
   const canCompact = world.open.size === 0 || world.enabled.has('compaction-in-transaction')
   if (dice.chance(1, 4)) runAction(alters, dice.pick(Object.keys(alters)), turn)
   else if (canCompact && dice.chance(2, 3))

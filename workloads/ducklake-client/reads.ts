@@ -34,6 +34,11 @@ function mayReadHistory(turn: LakeTurn): boolean {
   return !turn.world.open.has('a') || shouldUseFeature(turn, 'history-in-transaction')
 }
 
+/** The reads that need bookmarks, if the case has them. */
+export function listHistoryReads({ enabled }: LakeTurn['world']): readonly string[] {
+  return ['time-travel', 'table-changes'].filter((name) => enabled.has(name))
+}
+
 /** Remembers the newest snapshot in session `a`. */
 export function addBookmark(turn: Pick<LakeTurn, 'world' | 'dice'>): void {
   const { world } = turn
