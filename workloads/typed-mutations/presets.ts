@@ -70,7 +70,12 @@ function buildReplicationPreset(hasKeys: boolean): Preset {
 
 function drawCompleteReplicationPreset(_: Dice, { supports }: WorkloadContext): Preset {
   const preset = buildReplicationPreset(supports('on-conflict'))
-  return { ...preset, ordinary: [...preset.ordinary, 'truncate', 'update'], mixesKeys: true }
+  return {
+    ...preset,
+    ordinary: [...preset.ordinary, 'truncate', 'update'],
+    mixesKeys: true,
+    style: { ...preset.style, definesWithUsualCalls: true },
+  }
 }
 
 export const rareStatements = defineWorkload({

@@ -26,12 +26,12 @@ const DUCKDB_CLOCKS = [
 const DUCKDB_RANDOM = [...SHARED_RANDOM, 'uuid()', 'uuidv4()', 'uuidv7()', 'txid_current()']
 
 /** Draws one clock and one random value, because servers usually treat the two differently. */
-export function drawVolatileCalls({ world, dice }: Actor): readonly string[] {
+export function drawVolatileCalls({ world, dice }: Actor, isUsual = false): readonly string[] {
   const lists = world.language.isShared
     ? [SHARED_CLOCKS, SHARED_RANDOM]
     : [DUCKDB_CLOCKS, DUCKDB_RANDOM]
   // The first two are the usual spellings, which a server may handle in some positions only.
-  return lists.map((calls) => dice.pick(dice.chance(1, 2) ? calls.slice(0, 2) : calls))
+  return lists.map((calls) => dice.pick(isUsual || dice.chance(1, 2) ? calls.slice(0, 2) : calls))
 }
 
 /** In some clauses, DuckDB takes a keyword such as CURRENT_TIME for a column. */
