@@ -30,14 +30,14 @@ import { listWorkloadFeatures } from '../features.js'
 import { buildWritePlan, type CaseOutline, CHECK_FEATURES, ORDINARY_ACTIONS } from './write-plan.js'
 
 /** A `typed-mutations` case that always has certain dimensions, and consists mostly of their moves. */
-interface Preset extends Pick<CaseOutline, 'dimensions' | 'keepsEveryWrite'> {
+interface Preset extends Pick<CaseOutline, 'dimensions' | 'keepsEveryWrite' | 'alternatesKeys'> {
   /** The moves that every case starts with. */
   readonly first?: Dimension['actions']
+  /** The moves that every case ends with. */
+  readonly last?: Dimension['actions']
   /** The names of the ordinary actions to mix in. */
   readonly ordinary: readonly string[]
   readonly style: Partial<WriteStyle>
-  /** Every second table has no primary key. A replica finds the rows of such a table in another way. */
-  readonly mixesKeys?: boolean
 }
 
 export const replication = defineWorkload({
@@ -72,8 +72,10 @@ function drawCompleteReplicationPreset(_: Dice, { supports }: WorkloadContext): 
   const preset = buildReplicationPreset(supports('on-conflict'))
   return {
     ...preset,
-    ordinary: [...preset.ordinary, 'truncate', 'update'],
-    mixesKeys: true,
+    ordinary: ['insert-select', 'add-column'],
+    // Each runs on a table with a key and on one without, where a replica finds its rows in another way.
+    last: ['truncate', 'truncate', 'update', 'update', 'delete', 'delete'],
+    alternatesKeys: true,
     style: { ...preset.style, definesWithUsualCalls: true },
   }
 }
@@ -132,7 +134,7 @@ function keepOwnFeatures(plan: Plan, { dimensions, moves }: CaseOutline): Plan {
 }
 
 function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): CaseOutline {
-  const { dimensions, first = [], ordinary, keepsEveryWrite } = preset
+  const { dimensions, first = [], last = [], ordinary, keepsEveryWrite, alternatesKeys } = preset
   const language = chooseSqlDialect(context)
   const base = {
     ...drawWriteStyle(language, filterAllowedActions(ORDINARY_ACTIONS, dimensions), dice),
@@ -144,6 +146,7 @@ function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): Case
   const actions = [
     ...resolveActions(first, ORDINARY_ACTIONS, language),
     ...shuffle(dice, resolveActions(rest, ORDINARY_ACTIONS, language)),
+    ...resolveActions(last, ORDINARY_ACTIONS, language),
   ]
   const blueprints = Array.from({ length: keepsEveryWrite ? 4 : 1 }, () =>
     addDimensionColumns(
@@ -151,7 +154,7 @@ function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): Case
       { language, style, dimensions },
       dice,
     ),
-  ).map((one, at) => (preset.mixesKeys && at % 2 === 1 ? { ...one, primaryKey: [] } : one))
+  )
   const moves = actions.map((action) => ({
     ...drawMove(style, dice),
     action,
@@ -159,5 +162,5 @@ function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): Case
     finishes: true,
     finishesWith: 'COMMIT' as const,
   }))
-  return { style, blueprints, moves, dimensions, keepsEveryWrite, isScratch: false }
+  return { style, blueprints, moves, dimensions, keepsEveryWrite, alternatesKeys, isScratch: false }
 }
