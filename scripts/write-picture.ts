@@ -44,11 +44,12 @@ function runGoldeneye(): string {
   }
 }
 
-/** goldeneye does not wrap commands, so this wraps them as a terminal does. They have no color. */
+/** goldeneye does not wrap commands, so this wraps them as a terminal does, without their color. */
 function wrapLine(line: string): readonly string[] {
-  return line.length <= COLUMNS || line.includes(ESCAPE)
+  const plain = stripVTControlCharacters(line)
+  return plain.length <= COLUMNS
     ? [line]
-    : [line.slice(0, COLUMNS), ...wrapLine(line.slice(COLUMNS))]
+    : [plain.slice(0, COLUMNS), ...wrapLine(plain.slice(COLUMNS))]
 }
 
 function renderLine(line: string, index: number): string {
