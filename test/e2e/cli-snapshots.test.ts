@@ -13,7 +13,7 @@ async function print(place: Place, args: readonly string[], exitCode: number): P
     [],
   )
   return stdout
-    .replace(/seed \d+ {2}.*/, 'seed SEED  TIME')
+    .replace(/(?: \([\da-f]{8}(?:-dirty)?\))? {2}seed \d+ {2}.*/, '  seed SEED  TIME')
     .replaceAll(/127\.0\.0\.1:\d+/g, 'ADDRESS_OF_NODE')
     .replaceAll(/\d+\.\d+\.\d+/g, 'X.Y.Z')
     .replaceAll(/reports\/[\w-]+/g, 'reports/RUN')
