@@ -40,7 +40,7 @@ export function changeHotRows(first: LakeTurn, alters: Actions): void {
     ])
     if (historyReads.length > 0) addBookmark(turn)
   }
-  // Successive deletes from one file share a delete file, which must still tell their snapshots apart.
+  // DuckLake merges successive deletes from one file, so check that each still belongs to its own snapshot.
   for (const name of historyReads) runAction(READS, name, turn)
   const canCompact = world.open.size === 0 || world.enabled.has('compaction-in-transaction')
   if (dice.chance(1, 4)) runAction(alters, dice.pick(Object.keys(alters)), turn)

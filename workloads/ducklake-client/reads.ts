@@ -34,7 +34,7 @@ function mayReadHistory(turn: LakeTurn): boolean {
   return !turn.world.open.has('a') || shouldUseFeature(turn, 'history-in-transaction')
 }
 
-/** The reads that need bookmarks, if the case has them. */
+/** Lists the reads of earlier snapshots that this case enables. They need bookmarks. */
 export function listHistoryReads({ enabled }: LakeTurn['world']): readonly string[] {
   return ['time-travel', 'table-changes'].filter((name) => enabled.has(name))
 }

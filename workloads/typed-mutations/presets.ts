@@ -73,7 +73,8 @@ function drawCompleteReplicationPreset(_: Dice, { supports }: WorkloadContext): 
   return {
     ...preset,
     ordinary: ['insert-select', 'add-column'],
-    // Each runs on a table with a key and on one without, where a replica finds its rows in another way.
+    // Each statement runs on a table with a primary key and on one without, because a replica
+    // locates the changed rows differently in the two.
     last: ['truncate', 'truncate', 'update', 'update', 'delete', 'delete'],
     alternatesKeys: true,
     style: { ...preset.style, definesWithUsualCalls: true },

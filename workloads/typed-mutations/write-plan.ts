@@ -53,7 +53,7 @@ export interface CaseOutline extends Outline {
   readonly isScratch: boolean
   /** Later writes could hide a difference between nodes, so each UPDATE or DELETE gets a new table. */
   readonly keepsEveryWrite?: boolean
-  /** Of those new tables, every second one has a primary key, if the style allows keys. */
+  /** With `keepsEveryWrite`, every second new table has a primary key, if the style allows keys. */
   readonly alternatesKeys?: boolean
 }
 

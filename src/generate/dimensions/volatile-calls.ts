@@ -25,7 +25,10 @@ const DUCKDB_CLOCKS = [
 ]
 const DUCKDB_RANDOM = [...SHARED_RANDOM, 'uuid()', 'uuidv4()', 'uuidv7()', 'txid_current()']
 
-/** Draws one clock and one random value, because servers usually treat the two differently. */
+/**
+ * Draws one clock and one random value, because servers usually treat the two differently. With
+ * `isUsual`, it draws only the most common spellings, such as `now()` and `random()`.
+ */
 export function drawVolatileCalls({ world, dice }: Actor, isUsual = false): readonly string[] {
   const lists = world.language.isShared
     ? [SHARED_CLOCKS, SHARED_RANDOM]
