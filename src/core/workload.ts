@@ -25,6 +25,8 @@ export interface WorkloadContext {
     readonly commits: number | undefined
     readonly sessions?: number
   }
+  /** The user named `large-writes`, and so asked for sizes that can stall an ordinary server. */
+  readonly hasExtremeSizes?: boolean
   /** The version for all DuckLake catalogs, if the user set one. Otherwise the seed decides. */
   readonly ducklake?: DuckLakeVersion
   /** The actions that goldeneye may perform on the subject's nodes. */

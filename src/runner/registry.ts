@@ -136,6 +136,11 @@ export function selectWorkloads(names: readonly string[]): readonly Workload[] {
   return selectByName(listNameableWorkloads(), names, 'workload')
 }
 
+/** Sizes that can stall an ordinary server are sent only if the user names `large-writes`. */
+export function allowsExtremeSizes(names: readonly string[] = []): boolean {
+  return names.includes(largeWrites.name)
+}
+
 export function listAllOracles(): readonly Oracle[] {
   return concatUniqueNames(ORACLES, getCustomWorkloadsAndOracles().oracles, 'oracle')
 }

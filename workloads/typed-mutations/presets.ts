@@ -104,15 +104,17 @@ export const largeWrites = defineWorkload({
   isLarge: true,
   requires: ['multi-session', 'schemas'],
   features: listWorkloadFeatures('large-writes'),
-  plan: generatePreset((dice) => buildLargePreset(dice.pick(SIZES))),
-  firstPlan: generatePreset((dice) => buildLargePreset(dice.pick([LONG_VALUES, ROW_GROUPS]))),
+  plan: generatePreset((dice, context) => buildLargePreset(dice.pick(SIZES), context)),
+  firstPlan: generatePreset((dice, context) =>
+    buildLargePreset(dice.pick([LONG_VALUES, ROW_GROUPS]), context),
+  ),
 })
 
-function buildLargePreset(size: Dimension): Preset {
+function buildLargePreset(dimension: Dimension, { hasExtremeSizes }: WorkloadContext): Preset {
   return {
-    dimensions: [size],
+    dimensions: [dimension],
     ordinary: ['update'],
-    style: { isHuge: true, beginPercent: 0, traits: new Set() },
+    style: { size: hasExtremeSizes ? 'extreme' : 'large', beginPercent: 0, traits: new Set() },
   }
 }
 

@@ -31,8 +31,8 @@ const MOVE_COUNT = 70
 const SCRATCH_PERCENT = 55
 /** The percentage of narrow cases in a scratch database, and without dimensions, that are migrations. */
 const MIGRATION_PERCENT = 60
-/** The percentage of cases whose size dimension, if they have one, uses its largest sizes. */
-const HUGE_PERCENT = 10
+/** The percentage of cases whose size dimension, if they have one, uses its large sizes. */
+const LARGE_PERCENT = 10
 /** About how many steps a move takes. */
 const STEPS_PER_MOVE = 3
 
@@ -72,7 +72,7 @@ function drawOutline(language: Language, dimensions: readonly Dimension[], dice:
   const allowsObjects = filterAllowedActions(OBJECT_ACTIONS, dimensions).length > 0
   const base = allowsObjects ? maybeFocusOnObjects(language, plain, dice) : plain
   const style = applyDimensionsToStyle(
-    { ...base, isHuge: dice.chance(HUGE_PERCENT, 100) },
+    { ...base, size: dice.chance(LARGE_PERCENT, 100) ? 'large' : 'usual' },
     dimensions,
     dice,
   )

@@ -7,6 +7,7 @@ import { usesSecondLogin } from '../../core/tenants.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import { buildNote } from '../../report/note.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
+import { allowsExtremeSizes } from '../../runner/registry.js'
 import { findMissingCapability } from '../../runner/required-capabilities.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
@@ -197,7 +198,11 @@ async function selectGenerated(
   const { has, divide } = createCapabilityChecker(profile)
   const { able, unable } = divide(workloads)
   // With --faults, only the cases that need that flag touch the nodes.
-  const context = { ...(await buildWorkloadContext(on)), ...(!faults && describeNodes(subject)) }
+  const context = {
+    ...(await buildWorkloadContext(on)),
+    ...(!faults && describeNodes(subject)),
+    hasExtremeSizes: allowsExtremeSizes(flags.workload),
+  }
   const hasSmoke = flags.workload?.includes(SMOKE) ?? true
   const smoke = nameSmokeCases(!hasSmoke ? [] : buildSmokeChecks(has), seed)
   const generated = workloads.flatMap((workload) => {

@@ -67,6 +67,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     corpus: corpus?.sources,
     maxSteps: STEPS_MAX,
     clients: search,
+    hasExtremeSizes: search.hasExtremeSizes,
     ducklake: search.ducklake,
     faults: search.faults,
     hasQuorum: server.kind === 'lab' || specs.faults?.quorum,

@@ -27,6 +27,7 @@ import {
   allNeedLakeClient,
 } from '../../runner/open-targets/lake-run.js'
 import {
+  allowsExtremeSizes,
   listAllWorkloads,
   OPT_IN_WORKLOADS,
   selectOracles,
@@ -45,7 +46,11 @@ export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   const named = selectWithCorpus(names, asked)
   const flags = allNeedLakeClient(named) ? addLakeClientsForRun(asked) : asked
   const { config, ...specs } = resolveSides(flags)
-  const search = resolveSearch(flags, config)
+  // A resumed run lists all its workloads, so only its log knows which ones the user named.
+  const hasExtremeSizes = resumed
+    ? resumed.started.config.hasExtremeSizes === true
+    : allowsExtremeSizes(names)
+  const search = { ...resolveSearch(flags, config), ...(hasExtremeSizes && { hasExtremeSizes }) }
   const oracles = selectOracles(flags.oracle ?? [])
   rejectIneffectiveFlags(search, named)
   // A resumed run lists all its workloads, including those that it skipped.

@@ -209,6 +209,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
         corpus: sources,
         maxSteps: STEPS_MAX,
         clients: search,
+        hasExtremeSizes: search.hasExtremeSizes,
         ducklake: search.ducklake,
         faults: search.faults,
         nodeActions: listFaultActions(sides.subject),

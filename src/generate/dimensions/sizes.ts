@@ -11,24 +11,32 @@ import { type Action, listStored, type Turn, type WriteStyle } from '../writes/w
 import type { Dimension } from './dimension.js'
 import { drawPlainInsert, printInsertOf } from './ordinary-writes.js'
 
-/** Sizes at common thresholds. Only one case in ten draws from `huge`, because those take seconds. */
+/** Sizes at common thresholds. */
 interface Thresholds {
   readonly usual: readonly number[]
-  readonly huge: readonly number[]
+  /** Only one case in ten draws from these, because they take seconds. */
+  readonly large: readonly number[]
+  /** These can stall an ordinary server, so they replace `large` only if the user asks for them. */
+  readonly extreme?: readonly number[]
 }
 
 /** DuckDB's overflow strings, socket buffers, storage blocks, and the usual limit of a log entry. */
-const VALUE_BYTES: Thresholds = { usual: [4096, 8192, 16_384, 65_536, 262_144], huge: [1_048_576] }
+const VALUE_BYTES: Thresholds = { usual: [4096, 8192, 16_384, 65_536, 262_144], large: [1_048_576] }
 /** Counts that overflow one byte, the limit of 999 in some libraries, and a signed 16-bit count. */
-const PARAMETERS: Thresholds = { usual: [130, 260, 1030], huge: [32_770] }
-const COLUMNS: Thresholds = { usual: [33, 65], huge: [129, 257] }
-const COPY_ROWS: Thresholds = { usual: [1025, 2049], huge: [10_001] }
-const BATCH_STATEMENTS: Thresholds = { usual: [33, 65, 129], huge: [1025] }
+const PARAMETERS: Thresholds = { usual: [130, 260, 1030], large: [1030], extreme: [32_770] }
+const COLUMNS: Thresholds = { usual: [33, 65], large: [129, 257] }
+const COPY_ROWS: Thresholds = { usual: [1025, 2049], large: [10_001] }
+/** A cluster may commit each statement of a batch separately, and the batch has one timeout. */
+const BATCH_STATEMENTS: Thresholds = { usual: [33, 65, 129], large: [257], extreme: [1025] }
 /** DuckDB's row groups have 122,880 rows. */
-const TABLE_ROWS: Thresholds = { usual: [65_537, 122_881], huge: [122_881, 245_761] }
+const TABLE_ROWS: Thresholds = {
+  usual: [65_537, 122_881],
+  large: [122_881],
+  extreme: [122_881, 245_761],
+}
 
-function drawSize({ usual, huge }: Thresholds, { isHuge }: WriteStyle, dice: Dice): number {
-  return dice.pick(isHuge ? huge : usual)
+function drawSize(sizes: Thresholds, { size = 'usual' }: WriteStyle, dice: Dice): number {
+  return dice.pick(sizes[size] ?? sizes.large)
 }
 
 /** Actions whose cost is linear in the size of their table, and whose results are small. */

@@ -281,8 +281,8 @@ export interface WriteStyle {
   readonly readBackPercent?: number
   /** Columns without a tiny domain get only the boundary values of their type. */
   readonly hasOnlyExtremes?: boolean
-  /** The case's size dimension uses its largest sizes. */
-  readonly isHuge?: boolean
+  /** The sizes that the case's size dimension draws from. Default: `usual`. */
+  readonly size?: 'usual' | 'large' | 'extreme'
   /** Definitions of tables use only the usual volatile calls, such as `now()`, so that one case tries those in every position. */
   readonly definesWithUsualCalls?: boolean
   /** Set if tables get too large to fetch or join. These counts then replace those of `write-many`. */

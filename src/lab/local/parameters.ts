@@ -2,22 +2,23 @@ import type { DuckDBConnection, DuckDBPreparedStatement } from '@duckdb/node-api
 import { canMake } from '../../targets/duckdb/bind-parameters.js'
 import {
   castTexts,
-  findParameterIndex,
   getResolvedParameterType,
+  mapParameterIndexes,
   type TypedText,
   type TypedValue,
 } from '../../targets/duckdb/parameters.js'
 import type { EngineParameter } from '../engine.js'
 
-/** Binds text parameters. DuckDB casts them all in one statement, so conversion errors are DuckDB's own. */
+/** Binds text parameters. DuckDB casts them, so conversion errors are DuckDB's own. */
 export async function bindParameters(
   connection: DuckDBConnection,
   prepared: DuckDBPreparedStatement,
   parameters: readonly EngineParameter[],
 ): Promise<void> {
+  const indexes = mapParameterIndexes(prepared)
   const casts: Cast[] = []
   for (const [at, { type, text }] of parameters.entries()) {
-    const index = findParameterIndex(prepared, at + 1)
+    const index = indexes.get(at + 1)
     if (index === undefined) continue
     const wanted = type ?? getResolvedParameterType(prepared, index) ?? 'VARCHAR'
     if (text === null) prepared.bindNull(index)
@@ -68,9 +69,10 @@ export function inferNumericTypes(
   prepared: DuckDBPreparedStatement,
   parameters: readonly EngineParameter[],
 ): readonly EngineParameter[] | undefined {
+  const indexes = mapParameterIndexes(prepared)
   let changed = false
   const typed = parameters.map((parameter, at) => {
-    const index = findParameterIndex(prepared, at + 1)
+    const index = indexes.get(at + 1)
     const known = parameter.type ?? (index && getResolvedParameterType(prepared, index))
     const type = known === undefined ? inferNumberType(parameter.text) : undefined
     if (type === undefined) return parameter

@@ -8,7 +8,7 @@ import { readLeadingWords, tokenize } from '../../sql/lexer.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'
 import { describeByQuery } from './describe-by-query.js'
 import { hasFunction } from './library-functions.js'
-import { findParameterIndex, getResolvedParameterType } from './parameters.js'
+import { getResolvedParameterType, mapParameterIndexes } from './parameters.js'
 import { NOT_PREPARED, prepareStatement } from './prepare.js'
 import { type ResultColumn, readResultColumns } from './result-columns.js'
 
@@ -99,12 +99,10 @@ function resolveParameterTypes(
   prepared: DuckDBPreparedStatement,
   declared: readonly (string | undefined)[],
 ): readonly (string | undefined)[] {
-  const names = Array.from({ length: prepared.parameterCount }, (_, index) =>
-    Number(prepared.parameterName(index + 1)),
-  )
-  const count = Math.max(0, declared.length, ...names.filter(Number.isSafeInteger))
+  const indexes = mapParameterIndexes(prepared)
+  const count = [...indexes.keys()].reduce((max, one) => Math.max(max, one), declared.length)
   return Array.from({ length: count }, (_, at) => {
-    const index = findParameterIndex(prepared, at + 1)
+    const index = indexes.get(at + 1)
     return (
       declared[at] ?? (index === undefined ? undefined : getResolvedParameterType(prepared, index))
     )

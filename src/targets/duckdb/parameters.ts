@@ -21,15 +21,16 @@ export function getResolvedParameterType(
   return WITH_PARTS.has(id) ? undefined : DuckDBTypeId[id]?.replace(/_TZ$/, ' WITH TIME ZONE')
 }
 
-/** Maps `$n` to DuckDB's parameter index, which skips numbers that the statement does not use. */
-export function findParameterIndex(
+/** Maps the `n` of each `$n` to DuckDB's parameter index, which skips numbers that the statement does not use. */
+export function mapParameterIndexes(
   prepared: DuckDBPreparedStatement,
-  position: number,
-): number | undefined {
-  for (let index = 1; index <= prepared.parameterCount; index += 1) {
-    if (prepared.parameterName(index) === String(position)) return index
+): ReadonlyMap<number, number> {
+  const indexes = new Map<number, number>()
+  for (let index = prepared.parameterCount; index >= 1; index -= 1) {
+    const position = Number(prepared.parameterName(index))
+    if (Number.isSafeInteger(position)) indexes.set(position, index)
   }
-  return undefined
+  return indexes
 }
 
 const WITH_PARTS = new Set([
@@ -52,8 +53,23 @@ export interface TypedValue {
   readonly type: DuckDBType
 }
 
-/** Casts text to typed values in one DuckDB statement, so cast errors are DuckDB's own. */
+/** Each cast is a result column, for which DuckDB allocates a whole vector. */
+const CASTS_PER_STATEMENT_MAX = 200
+
+/** Casts text to typed values with DuckDB, so cast errors are DuckDB's own. */
 export async function castTexts(
+  connection: DuckDBConnection,
+  texts: readonly TypedText[],
+): Promise<TypedValue[]> {
+  const values: TypedValue[] = []
+  for (let at = 0; at < texts.length; at += CASTS_PER_STATEMENT_MAX) {
+    const part = texts.slice(at, at + CASTS_PER_STATEMENT_MAX)
+    values.push(...(await castInOneStatement(connection, part)))
+  }
+  return values
+}
+
+async function castInOneStatement(
   connection: DuckDBConnection,
   texts: readonly TypedText[],
 ): Promise<TypedValue[]> {

@@ -96,3 +96,17 @@ function run(program: string, parameters: readonly string[]): Promise<string> {
     execFile(program, [...parameters], (error, stdout) => (error ? reject(error) : resolve(stdout)))
   })
 }
+
+test('pg: more parameters than a signed 16-bit count holds, each in its own place', async () => {
+  const values = Array.from({ length: 32_770 }, (_, at) => at / 2)
+  const rows = Array.from(
+    { length: values.length / 2 },
+    (_, at) => `($${2 * at + 1}, $${2 * at + 2})`,
+  )
+  await connected({ port: server.port }, async (client) => {
+    await client.query('CREATE TEMP TABLE pairs (a INTEGER, b DOUBLE)')
+    await client.query(`INSERT INTO pairs VALUES ${rows.join()}`, values)
+    const read = 'SELECT count(DISTINCT a)::INTEGER AS n FROM pairs WHERE b = a + 0.5'
+    expect((await client.query(read)).rows).toEqual([{ n: rows.length }])
+  })
+})
