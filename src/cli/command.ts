@@ -1,4 +1,5 @@
 import { Command, CommanderError } from 'commander'
+import { forgetImportedConfigs } from '../config/find-config.js'
 import { formatBuild } from '../core/build.js'
 import { UsageError } from '../core/errors.js'
 import { EXIT } from '../core/exit-codes.js'
@@ -28,6 +29,7 @@ Exit codes:
 /** Runs the command line, prints an error as one sentence, and sets the exit code of this process. */
 export async function runCommandLine(argv: readonly string[]): Promise<void> {
   guardOutput()
+  forgetImportedConfigs()
   process.on('beforeExit', exitOnStall)
   const top = createProgram()
   try {

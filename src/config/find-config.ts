@@ -101,6 +101,11 @@ async function importConfig(file: string): Promise<void> {
   imported.set(path, { settings: { ...settings, ...named }, additions })
 }
 
+/** A command must not inherit the workloads and oracles of an earlier command in the same process. */
+export function forgetImportedConfigs(): void {
+  imported.clear()
+}
+
 export function getImportedSettings(file: string): unknown {
   return imported.get(resolve(file))?.settings
 }

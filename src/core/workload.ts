@@ -80,6 +80,8 @@ export interface Workload {
   readonly makesLakes?: boolean
   /** The cases are slow, so a run with several workloads executes only one case of this one. */
   readonly isShownOnce?: true
+  /** Its statements are sent as generated, without varied protocol modes and spelling. */
+  readonly isVerbatim?: true
   readonly plan: (context: WorkloadContext) => Arbitrary<Plan>
   /** Plans for case #0, which is often the only case of this workload in a short run. Suites do not use them. */
   readonly firstPlan?: (context: WorkloadContext) => Arbitrary<Plan>

@@ -34,6 +34,7 @@ export function planOf(
     randomType: 'xoroshiro128plus',
     unbiased: true,
   })
+  if (workload.isVerbatim) return plan as Plan
   // Both tenants must send the same text, and give their named statements the same numbers.
   if (usesSecondLogin(plan as Plan)) return plan as Plan
   // Recorded catalog queries are sent exactly as their client sends them.

@@ -38,6 +38,8 @@ export type NodeCalls = {
   readonly start: (
     start: NodeStart,
   ) => Promise<{ readonly failure?: string; readonly duckdb?: string }>
+  /** Disconnects the clients and closes the database, so that the process can be started again. */
+  readonly stop: () => Promise<true>
   readonly execute: (entries: readonly Entry[]) => void
   /** Reports that this session's statement was not logged, because there is no majority. */
   readonly refuse: (session: string) => void

@@ -289,10 +289,10 @@ export class Lab implements LabOfNodes {
     await this.assign()
   }
 
-  /** Kills every node. The data is kept if the caller supplied the directory. */
+  /** Ends every node. The data is kept if the caller supplied the directory. */
   async close(): Promise<void> {
     this.isClosing = true
-    await Promise.all(this.nodes.map((node) => node.kill()))
+    await Promise.all(this.nodes.map((node) => node.close()))
     await this.discardRestored()
     if (this.temporary) await this.temporary.close()
     else this.history.save()

@@ -6,22 +6,36 @@ import { Channel } from '../targets/processes/channel.js'
 import { delayOptimizingCompiler } from '../targets/processes/compile-less.js'
 import type { LabCalls, NodeDuties, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
-import { type CurrentDuties, type StartingNode, startNode } from './node.js'
+import { type CurrentDuties, type LabLink, type StartingNode, startNode } from './node.js'
 
 delayOptimizingCompiler()
-const duties: CurrentDuties = { leads: false, readsEarly: false, mutants: new Set() }
+const createDuties = (): CurrentDuties => ({ leads: false, readsEarly: false, mutants: new Set() })
+let duties = createDuties()
 let node: Promise<StartingNode>
+
+/** After `stop`, the process may serve another lab, which must not hear from the old node. */
+function linkToLab(own: CurrentDuties): LabLink {
+  return {
+    tell: (...call) => (own === duties ? lab.tell(...call) : undefined),
+    ask: (...call) => (own === duties ? lab.ask(...call) : Promise.resolve(undefined)),
+  }
+}
 
 const lab: Channel<LabCalls> = new Channel(process, {
   start: async (start: NodeStart) => {
     setDuckDBLibrary(start.library)
-    node = startNode(start, lab, duties)
+    node = startNode(start, linkToLab(duties), duties)
     try {
       await (await node).open()
       return { duckdb: (await node).duckdb }
     } catch (error) {
       return { failure: error instanceof Error ? error.message : String(error) }
     }
+  },
+  stop: async () => {
+    await (await node).close()
+    duties = createDuties()
+    return true
   },
   execute: async (entries: readonly Entry[]) => (await node).machine.push(entries),
   refuse: async (session: string) => (await node).machine.refuse(session),

@@ -6,6 +6,11 @@ import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { prepareLibraryEnvironment } from '../targets/duckdb/other-versions.js'
 import { Channel } from '../targets/processes/channel.js'
 import {
+  canKeepIdleProcess,
+  keepIdleProcess,
+  takeIdleProcess,
+} from '../targets/processes/idle-processes.js'
+import {
   buildYarnPnpArguments,
   resolveCompiledProgram,
 } from '../targets/processes/package-folder.js'
@@ -19,6 +24,9 @@ import type { Snapshot } from './snapshot.js'
  */
 const THREADS = '32'
 const STDERR_LENGTH_MAX = 4_000
+const NODE_KIND = 'lab node'
+/** A node that takes longer to stop is killed instead of being kept. */
+const STOP_MS_MAX = 1_000
 
 export interface LabOfNodes {
   log(entry: Entry, from: NodeProcess): void
@@ -53,6 +61,7 @@ export class NodeProcess {
   private child: ChildProcess | undefined
   private channel: Channel<NodeCalls> | undefined
   private hasStarted = false
+  private hasBundledDuckDB = true
 
   constructor(
     readonly name: string,
@@ -83,16 +92,13 @@ export class NodeProcess {
     this.failure = undefined
     if (start.entries.some(isAltered)) this.lab.acted()
     let said = ''
-    const child = forkNode(start)
+    this.hasBundledDuckDB = start.library === undefined
+    const child = (this.hasBundledDuckDB && takeIdleProcess(NODE_KIND)) || forkNode(start)
     child.stderr?.on('data', (chunk) => {
       said = (said + String(chunk)).slice(-STDERR_LENGTH_MAX)
     })
     child.once('exit', () => {
-      this.child = undefined
-      this.channel = undefined
-      this.hasStarted = false
-      this.isPaused = false
-      this.withheld = undefined
+      this.forgetProcess()
       this.hasFailed = true
       this.lab.ended(this)
     })
@@ -148,6 +154,27 @@ export class NodeProcess {
   continue(): void {
     if (canPause()) this.child?.kill('SIGCONT')
     this.isPaused = false
+  }
+
+  /** Ends the node for good. Kills the process, unless it can be kept for another lab. */
+  async close(): Promise<void> {
+    const { child } = this
+    if (!child || !this.isUp || !this.hasBundledDuckDB || !canKeepIdleProcess(NODE_KIND))
+      return this.kill()
+    const late = setTimeout(() => child.kill('SIGKILL'), STOP_MS_MAX)
+    const isStopped = await this.ask('stop')
+    clearTimeout(late)
+    if (!isStopped || child.killed) return this.kill()
+    keepIdleProcess(NODE_KIND, child)
+    this.forgetProcess()
+  }
+
+  private forgetProcess(): void {
+    this.child = undefined
+    this.channel = undefined
+    this.hasStarted = false
+    this.isPaused = false
+    this.withheld = undefined
   }
 
   /** Resolves when the process is gone. */

@@ -7,7 +7,7 @@ import type { LabCalls, NodeStart } from './calls.js'
 import type { Engine } from './engine.js'
 import { openLocalEngine } from './local-engine.js'
 import { Machine, NO_MAJORITY } from './machine.js'
-import { startPgServer } from './pgwire/server.js'
+import { type PgServer, startPgServer } from './pgwire/server.js'
 import { ReadGate } from './read-gate.js'
 import { ClusterSession } from './session.js'
 import { chooseStorageVersion, type Snapshot, SnapshotTaker } from './snapshot.js'
@@ -27,11 +27,15 @@ export interface StartingNode {
   readonly copyState: (folder: string) => Promise<Snapshot | undefined>
   /** Starts accepting clients once all entries received so far have been executed. */
   readonly open: () => Promise<void>
+  readonly close: () => Promise<void>
 }
+
+/** A node's connection to the lab that started it. */
+export type LabLink = Pick<Channel<LabCalls>, 'tell' | 'ask'>
 
 export async function startNode(
   start: NodeStart,
-  lab: Channel<LabCalls>,
+  lab: LabLink,
   duties: CurrentDuties,
 ): Promise<StartingNode> {
   const { name, directory, snapshots, snapshot, snapshotEvery, copies, unvalidatedFolder } = start
@@ -91,9 +95,10 @@ export async function startNode(
       })
     },
   }
+  let server: PgServer | undefined
   const open = async () => {
     await machine.done
-    await startPgServer({
+    server = await startPgServer({
       host: '127.0.0.1',
       port: start.port,
       engine,
@@ -104,5 +109,10 @@ export async function startNode(
   }
   const copyState = (folder: string) =>
     machine.betweenEntries(() => gate.exclusively(() => taker.copyState(machine.index, folder)))
-  return { machine, duckdb, copyState, open }
+  const close = async () => {
+    await server?.close()
+    await machine.done
+    await local.close()
+  }
+  return { machine, duckdb, copyState, open, close }
 }

@@ -9,6 +9,9 @@ const EVENTS = ['uncaughtException', 'SIGINT', 'SIGTERM', 'error']
 /** Node's exit code for a top-level await that never settles. */
 const UNSETTLED = 13
 
+// The commands also share their DuckDB processes: see src/targets/processes/idle-processes.ts.
+globalThis[Symbol.for('goldeneye.idleProcesses')] = new Map()
+
 let count = 0
 let running
 

@@ -3,6 +3,11 @@ import type { Socket } from 'node:net'
 import { homeDirectory } from '../../core/files/home-directory.js'
 import type { Outcome } from '../../core/outcome.js'
 import { Channel } from '../processes/channel.js'
+import {
+  canKeepIdleProcess,
+  keepIdleProcess,
+  takeIdleProcess,
+} from '../processes/idle-processes.js'
 import { buildYarnPnpArguments, resolveCompiledProgram } from '../processes/package-folder.js'
 import { THREAD_POOL_SIZE, WAKING_FD } from './idle-threads.js'
 import type {
@@ -44,6 +49,33 @@ Module._resolveFilename = (name, ...more) =>
   return ['--import', `data:text/javascript,${encodeURIComponent(code)}`]
 }
 
+function forkChild({ module, environment }: InstanceSettings): NodeProcess {
+  const child = fork(resolveCompiledProgram('src/targets/duckdb/child.ts'), [], {
+    execArgv: [
+      ...buildYarnPnpArguments(),
+      ...(module === undefined ? [] : buildRedirectArguments(module)),
+    ],
+    // Use a separate process group, so that Ctrl-C reaches only the parent, which flushes its
+    // output and then ends this process.
+    detached: true,
+    env: {
+      UV_THREADPOOL_SIZE: String(THREAD_POOL_SIZE),
+      TZ: 'UTC',
+      HOME: homeDirectory(),
+      ...environment,
+    },
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
+  })
+  child.stdio[WAKING_FD]?.on('error', () => undefined) // The exit handler reports that the process ended.
+  return child
+}
+
+/** Another library stays loaded in a process, and an extension may keep connections to servers. */
+function describeProcessKind(settings: InstanceSettings): string | undefined {
+  const { module, library, environment, extensions } = settings
+  return (module ?? library ?? environment ?? extensions) ? undefined : `duckdb ${homeDirectory()}`
+}
+
 /** A process with one DuckDB instance. Requests are answered in any order; all fail with ChildDied when it dies. */
 export class DuckDBChild {
   private readonly process: NodeProcess
@@ -57,25 +89,17 @@ export class DuckDBChild {
   /** Describes how the process ended; undefined while it runs. */
   death: string | undefined
 
-  private constructor({ module, environment, workingDirectory }: InstanceSettings) {
-    this.process = fork(resolveCompiledProgram('src/targets/duckdb/child.ts'), [], {
-      cwd: workingDirectory,
-      execArgv: [
-        ...buildYarnPnpArguments(),
-        ...(module === undefined ? [] : buildRedirectArguments(module)),
-      ],
-      // Use a separate process group, so that Ctrl-C reaches only the parent, which flushes its
-      // output and then ends this process.
-      detached: true,
-      env: {
-        UV_THREADPOOL_SIZE: String(THREAD_POOL_SIZE),
-        TZ: 'UTC',
-        HOME: homeDirectory(),
-        ...environment,
-      },
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc', 'pipe'],
-    })
-    this.waker.on('error', () => undefined) // The exit handler reports that the process ended.
+  /** The requests and batches that are waiting for their answer. */
+  private requestCount = 0
+  private isClosed = false
+  /** The process is idle, or belongs to another target by now. */
+  private isKept = false
+  /** Undefined if the process cannot serve another target. */
+  private readonly kind: string | undefined
+
+  private constructor(settings: InstanceSettings) {
+    this.kind = describeProcessKind(settings)
+    this.process = (this.kind && takeIdleProcess(this.kind)) || forkChild(settings)
     const calls: ParentCalls = { answered: (answer) => this.batches.get(answer.id)?.(answer) }
     this.channel = new Channel(this.process, calls)
     this.ended = new Promise((resolve) => {
@@ -96,7 +120,8 @@ export class DuckDBChild {
   static async start(settings: InstanceSettings): Promise<DuckDBChild> {
     const child = new DuckDBChild(settings)
     try {
-      await child.request({ op: 'start', settings })
+      const directory = settings.workingDirectory ?? process.cwd()
+      await child.request({ op: 'start', settings, directory })
       return child
     } catch (error) {
       await child.kill()
@@ -147,11 +172,29 @@ export class DuckDBChild {
         if ('failed' in answer) throw new Error(answer.failed)
         return answer
       })
-    return { last, interrupt: (index) => this.channel.tell('interrupt', { id, index }) }
+    return {
+      last,
+      interrupt: (index) => this.batches.has(id) && this.channel.tell('interrupt', { id, index }),
+    }
+  }
+
+  /** Ends the instance. Kills the process, unless it is idle and can be kept for another target. */
+  async close(reason = 'it was closed'): Promise<void> {
+    const { kind } = this
+    if (this.isClosed) return
+    if (!kind || this.requestCount > 0 || !canKeepIdleProcess(kind)) return this.kill(reason)
+    const stopped = this.exchange({ op: 'stop' }).catch(() => undefined)
+    this.isClosed = true
+    const answer = await stopped
+    if (!answer || 'failed' in answer) return this.kill(reason)
+    this.death = reason
+    this.isKept = true
+    keepIdleProcess(kind, this.process)
   }
 
   /** Kills the process. Pending requests fail with ChildDied and `reason`. */
   async kill(reason?: string): Promise<void> {
+    if (this.isKept) return
     this.death ??= reason
     this.process.kill('SIGKILL')
     await this.ended
@@ -165,9 +208,12 @@ export class DuckDBChild {
   }
 
   private async call<T>(ask: () => Promise<T | undefined>): Promise<T> {
-    if (this.death !== undefined) throw new ChildDied(this.death)
+    if (this.death !== undefined || this.isClosed)
+      throw new ChildDied(this.death ?? 'it was closed')
     if (this.batches.size >= this.threads) this.wakeThread()
+    this.requestCount += 1
     const answer = await ask()
+    this.requestCount -= 1
     if (answer) return answer
     await this.ended
     throw new ChildDied(this.death ?? 'it ended')

@@ -46,7 +46,16 @@ function requireSession(number: number): ChildSession {
 async function executeRequest(request: DuckDBProcessRequest): Promise<Reply> {
   switch (request.op) {
     case 'start':
+      process.chdir(request.directory)
       instance = await ChildInstance.create(request.settings)
+      return DONE
+    case 'stop':
+      for (const session of sessions.values()) session.close()
+      sessions.clear()
+      requireInstance().close()
+      instance = undefined
+      idle.wait()
+      memory.collectIfDue()
       return DONE
     case 'open':
       sessions.set(request.session, await requireInstance().open(request.schema))

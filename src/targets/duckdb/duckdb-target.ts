@@ -300,7 +300,7 @@ export class DuckDBTarget implements Target {
   }
 
   async close(): Promise<void> {
-    await this.child.kill('the target was closed')
+    await this.child.close('the target was closed')
     for (const { binder } of this.scopes.values()) binder.removeDirectories()
     this.statementLog.close()
   }

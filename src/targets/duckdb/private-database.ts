@@ -68,7 +68,7 @@ export async function withPrivateDatabase<T>(
     }
     return await work(createStepRunner(host, mode === 'guarded' ? PRIVATE_SCHEMA : 'main'))
   } finally {
-    await child?.kill()
+    await child?.close()
     await folder.close()
   }
 }
