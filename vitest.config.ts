@@ -1,13 +1,20 @@
 import { defineConfig } from 'vitest/config'
-import { ClosingLine } from './test/closing-line.js'
-import { LongestFirst } from './test/longest-first.js'
+import { ClosingLine } from './test/harness/closing-line.js'
+import { CostReport } from './test/harness/cost-report.js'
+import { LongestFirst } from './test/harness/longest-first.js'
+import { listOmittedFiles } from './test/harness/slices.js'
 
 const UNIT = 'test/unit/**/*.test.ts'
 const MUTANTS = 'test/mutants/**/*.test.ts'
+const OMITTED = listOmittedFiles(process.env.TEST_SLICE)
 
 /** The options that all projects share. */
 const COMMON = {
-  setupFiles: ['test/property-seed.ts', 'test/reset-line-count.ts'],
+  setupFiles: [
+    'test/harness/record-cost.ts',
+    'test/harness/property-seed.ts',
+    'test/harness/reset-line-count.ts',
+  ],
   pool: 'forks',
   // Files share the modules that a worker has loaded: loading them takes longer than most tests.
   isolate: false,
@@ -22,11 +29,15 @@ const COMMON = {
 }
 
 /** Child processes run the compiled code, so the projects that start them need a current build. */
-const WITH_BUILD = { ...COMMON, globalSetup: 'test/compile-first.ts' }
+const WITH_BUILD = {
+  ...COMMON,
+  setupFiles: [...COMMON.setupFiles, 'test/harness/reuse-processes.ts'],
+  globalSetup: 'test/harness/compile-first.ts',
+}
 
 export default defineConfig({
   test: {
-    reporters: ['default', new ClosingLine()],
+    reporters: ['default', new CostReport(), new ClosingLine()],
     // The long tests often wait for servers, so a third worker keeps two cores busy.
     maxWorkers: process.env.ALL_TESTS ? 3 : 2,
     sequence: { sequencer: LongestFirst },
@@ -36,7 +47,7 @@ export default defineConfig({
           ...COMMON,
           name: 'unit',
           include: [UNIT],
-          setupFiles: [...COMMON.setupFiles, 'test/unit-guard.ts'],
+          setupFiles: [...COMMON.setupFiles, 'test/harness/unit-guard.ts'],
         },
       },
       {
@@ -44,10 +55,10 @@ export default defineConfig({
           ...WITH_BUILD,
           name: 'integration',
           include: ['test/**/*.test.ts'],
-          exclude: [UNIT, MUTANTS],
+          exclude: [UNIT, MUTANTS, ...OMITTED],
         },
       },
-      { test: { ...WITH_BUILD, name: 'mutants', include: [MUTANTS] } },
+      { test: { ...WITH_BUILD, name: 'mutants', include: [MUTANTS], exclude: [...OMITTED] } },
     ],
   },
 })

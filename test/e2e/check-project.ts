@@ -8,7 +8,9 @@ INSERT INTO t VALUES ('nan', 'a'), ('inf', ''), (1.5, 'b');
 SELECT d, v FROM t;
 SELECT 'last statement';
 `
-export const SMALL = ['--update', '--workload', 'types', '--cases', '1', '--runs', '2']
+/** Records no generated case, because a single server skips this workload. The suite has only the corpus. */
+export const CORPUS_ONLY = ['--workload', 'replication', '--cases', '1']
+export const SMALL = ['--update', ...CORPUS_ONLY, '--runs', '2']
 export const OLD = 'nan-as-null+empty-text-as-null'
 
 export const lab = (mutants: string) => ['--subject', `lab:nodes=1,mutant=${mutants}`]

@@ -1,0 +1,55 @@
+import type { SerializedError } from 'vitest'
+import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node'
+
+/**
+ * Ends a test run with the names of the failures and one summary line, such as
+ * `412 passed, 0 failed, 3 skipped`. CI logs are often cut to their last lines.
+ *
+ * A test skips itself if a program or extension that it needs is missing. If `CI` or `NO_SKIPS` is
+ * set, every skipped test is a failure.
+ */
+export class ClosingLine implements Reporter {
+  private forbidsSkips = false
+
+  onInit({ config }: Vitest): void {
+    // `-t NAME` skips the other tests on purpose.
+    this.forbidsSkips = Boolean(process.env.CI || process.env.NO_SKIPS) && !config.testNamePattern
+  }
+
+  onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
+    const tests = modules.flatMap((module) => [...module.children.allTests()])
+    const withState = (state: string) => tests.filter((test) => test.result().state === state)
+    const skipped = withState('skipped')
+    const forbidden = this.forbidsSkips ? skipped.splice(0) : []
+    const failures = [
+      ...forbidden.map(describeSkip),
+      ...modules.flatMap(listSetupFailures),
+      ...withState('failed').map(formatName),
+      ...unhandled.map(({ message }) => `Unhandled error: ${message.split('\n')[0]}`),
+    ]
+    if (forbidden.length > 0) process.exitCode = 1
+    const counts = [`${withState('passed').length} passed`, `${failures.length} failed`]
+    if (skipped.length > 0) counts.push(`${skipped.length} skipped`)
+    const lines = [...failures.map((failure) => `FAILED ${failure}`), counts.join(', ')]
+    process.stdout.write(`\n${lines.join('\n')}\n`)
+  }
+}
+
+function formatName({ module, fullName }: Pick<TestCase, 'module' | 'fullName'>): string {
+  return `${module.relativeModuleId} > ${fullName}`
+}
+
+function describeSkip(test: TestCase): string {
+  const result = test.result()
+  const note = result.state === 'skipped' && result.note ? `: ${result.note.split('\n')[0]}` : ''
+  return `${formatName(test)} (skipped, which CI does not allow${note})`
+}
+
+/** A file that fails to load or a hook that throws fails no test, so each counts as one failure. */
+function listSetupFailures(module: TestModule): readonly string[] {
+  const suites = [...module.children.allSuites()].filter((suite) => suite.errors().length > 0)
+  return [
+    ...(module.errors().length > 0 ? [module.relativeModuleId] : []),
+    ...suites.map(formatName),
+  ]
+}
