@@ -37,7 +37,7 @@ const lab: Channel<LabCalls> = new Channel(process, {
     duties = createDuties()
     return true
   },
-  execute: async (entries: readonly Entry[]) => (await node).machine.push(entries),
+  execute: async (entries: readonly Entry[]) => (await node).execute(entries),
   refuse: async (session: string) => (await node).machine.refuse(session),
   copyState: async (folder: string) => (await node).copyState(folder),
   progress: async () => (await node).machine.index,

@@ -62,6 +62,7 @@ export class NodeProcess {
   private channel: Channel<NodeCalls> | undefined
   private hasStarted = false
   private hasBundledDuckDB = true
+  private closing: Promise<void> | undefined
 
   constructor(
     readonly name: string,
@@ -121,8 +122,9 @@ export class NodeProcess {
 
   tell: Channel<NodeCalls>['tell'] = (...call) => this.channel?.tell(...call)
 
+  /** A closing node is not asked, because its process may have another owner before it responds. */
   ask: Channel<NodeCalls>['ask'] = (...call) =>
-    this.channel?.ask(...call) ?? Promise.resolve(undefined)
+    (this.closing ? undefined : this.channel?.ask(...call)) ?? Promise.resolve(undefined)
 
   /** Sends log entries to the node, or keeps them until it is reconnected. */
   replicate(entries: readonly Entry[]): void {
@@ -157,12 +159,19 @@ export class NodeProcess {
   }
 
   /** Ends the node for good. Kills the process, unless it can be kept for another lab. */
-  async close(): Promise<void> {
+  close(): Promise<void> {
+    this.closing ??= this.keepOrKill().finally(() => {
+      this.closing = undefined
+    })
+    return this.closing
+  }
+
+  private async keepOrKill(): Promise<void> {
     const { child } = this
     if (!child || !this.isUp || !this.hasBundledDuckDB || !canKeepIdleProcess(NODE_KIND))
       return this.kill()
     const late = setTimeout(() => child.kill('SIGKILL'), STOP_MS_MAX)
-    const isStopped = await this.ask('stop')
+    const isStopped = await this.channel?.ask('stop')
     clearTimeout(late)
     if (!isStopped || child.killed) return this.kill()
     keepIdleProcess(NODE_KIND, child)

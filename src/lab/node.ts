@@ -5,6 +5,7 @@ import { getClusterFault, type MutantName } from '../mutants/mutants.js'
 import type { Channel } from '../targets/processes/channel.js'
 import type { LabCalls, NodeStart } from './calls.js'
 import type { Engine } from './engine.js'
+import type { Entry } from './entry.js'
 import { openLocalEngine } from './local-engine.js'
 import { Machine, NO_MAJORITY } from './machine.js'
 import { type PgServer, startPgServer } from './pgwire/server.js'
@@ -24,6 +25,8 @@ export interface CurrentDuties {
 export interface StartingNode {
   readonly machine: Machine
   readonly duckdb: string
+  /** Ignores entries after `close`: the other nodes may still log the end of their sessions. */
+  readonly execute: (entries: readonly Entry[]) => void
   readonly copyState: (folder: string) => Promise<Snapshot | undefined>
   /** Starts accepting clients once all entries received so far have been executed. */
   readonly open: () => Promise<void>
@@ -109,10 +112,15 @@ export async function startNode(
   }
   const copyState = (folder: string) =>
     machine.betweenEntries(() => gate.exclusively(() => taker.copyState(machine.index, folder)))
+  let isClosed = false
+  const execute = (entries: readonly Entry[]) => {
+    if (!isClosed) machine.push(entries)
+  }
   const close = async () => {
     await server?.close()
+    isClosed = true
     await machine.done
     await local.close()
   }
-  return { machine, duckdb, copyState, open, close }
+  return { machine, duckdb, execute, copyState, open, close }
 }

@@ -78,7 +78,6 @@ function describeProcessKind(settings: InstanceSettings): string | undefined {
 
 /** A process with one DuckDB instance. Requests are answered in any order; all fail with ChildDied when it dies. */
 export class DuckDBChild {
-  private readonly process: NodeProcess
   private readonly channel: Channel<DuckDBProcessCalls>
   private readonly ended: Promise<void>
   /** How many statements the process can run concurrently; its other threads are parked. */
@@ -94,12 +93,12 @@ export class DuckDBChild {
   private isClosed = false
   /** The process is idle, or belongs to another target by now. */
   private isKept = false
-  /** Undefined if the process cannot serve another target. */
-  private readonly kind: string | undefined
 
-  private constructor(settings: InstanceSettings) {
-    this.kind = describeProcessKind(settings)
-    this.process = (this.kind && takeIdleProcess(this.kind)) || forkChild(settings)
+  private constructor(
+    private readonly process: NodeProcess,
+    /** Undefined if the process cannot serve another target. */
+    private readonly kind: string | undefined,
+  ) {
     const calls: ParentCalls = { answered: (answer) => this.batches.get(answer.id)?.(answer) }
     this.channel = new Channel(this.process, calls)
     this.ended = new Promise((resolve) => {
@@ -118,9 +117,12 @@ export class DuckDBChild {
 
   /** Throws ChildDied, or an Error with DuckDB's message if it rejects the settings. */
   static async start(settings: InstanceSettings): Promise<DuckDBChild> {
-    const child = new DuckDBChild(settings)
+    const kind = describeProcessKind(settings)
+    const idle = kind === undefined ? undefined : takeIdleProcess(kind)
+    const child = new DuckDBChild(idle ?? forkChild(settings), kind)
     try {
-      const directory = settings.workingDirectory ?? process.cwd()
+      // A new process inherits the working directory, even one that it could not enter.
+      const directory = settings.workingDirectory ?? (idle && process.cwd())
       await child.request({ op: 'start', settings, directory })
       return child
     } catch (error) {
@@ -130,7 +132,7 @@ export class DuckDBChild {
   }
 
   get pid(): number | undefined {
-    return this.process.pid
+    return this.isKept ? undefined : this.process.pid
   }
 
   async request(
@@ -181,12 +183,12 @@ export class DuckDBChild {
   /** Ends the instance. Kills the process, unless it is idle and can be kept for another target. */
   async close(reason = 'it was closed'): Promise<void> {
     const { kind } = this
-    if (this.isClosed) return
+    if (this.isClosed) return this.kill(reason)
     if (!kind || this.requestCount > 0 || !canKeepIdleProcess(kind)) return this.kill(reason)
     const stopped = this.exchange({ op: 'stop' }).catch(() => undefined)
     this.isClosed = true
     const answer = await stopped
-    if (!answer || 'failed' in answer) return this.kill(reason)
+    if (!answer || 'failed' in answer || this.process.killed) return this.kill(reason)
     this.death = reason
     this.isKept = true
     keepIdleProcess(kind, this.process)

@@ -46,7 +46,7 @@ function requireSession(number: number): ChildSession {
 async function executeRequest(request: DuckDBProcessRequest): Promise<Reply> {
   switch (request.op) {
     case 'start':
-      process.chdir(request.directory)
+      if (request.directory !== undefined) process.chdir(request.directory)
       instance = await ChildInstance.create(request.settings)
       return DONE
     case 'stop':

@@ -4,7 +4,7 @@ import type { BatchConditions } from '../../core/target.js'
 
 /** Requests from the parent to the child process. The parent numbers the sessions; each has one request at a time. */
 export type DuckDBProcessRequest =
-  | { readonly op: 'start'; readonly settings: InstanceSettings; readonly directory: string }
+  | { readonly op: 'start'; readonly settings: InstanceSettings; readonly directory?: string }
   /** Closes the sessions and the instance, so that the process can be started again. */
   | { readonly op: 'stop' }
   | { readonly op: 'open'; readonly session: number; readonly schema: string }
