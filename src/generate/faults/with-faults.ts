@@ -1,8 +1,9 @@
 import fc from 'fast-check'
 import type { Fault } from '../../core/fault-kinds.js'
 import { DAMAGES } from '../../core/node-control.js'
+import type { Plan } from '../../core/plan.js'
 import type { Capability } from '../../core/profile.js'
-import type { Workload } from '../../core/workload.js'
+import type { Workload, WorkloadContext } from '../../core/workload.js'
 import { type Dice, diceOf } from '../dice.js'
 import { insertFaults } from './insert-faults.js'
 import { attachesLake, insertLakeFaults } from './lake-faults.js'
@@ -39,29 +40,32 @@ export function withFaults(workload: Workload, names: readonly string[]): Worklo
   const isClient = workload.requires.includes('ducklake-client')
   const needsReplicas = !isClient && workload.requires.some(isAttach)
   const more: readonly Capability[] = needsReplicas ? ['replicas'] : []
+  const addFaults = (given: WorkloadContext, generate: Workload['plan']): fc.Arbitrary<Plan> => {
+    const keepsAttached = isClient || given.supports('replicas')
+    const supports = (one: Capability): boolean =>
+      given.supports(one) && (keepsAttached || !isAttach(one))
+    const context = { ...given, supports }
+    const scenarios = names.map((name) => resolveScenario(name, context))
+    const repeatable = scenarios.filter((_, at) => isRepeatable(names[at] ?? ''))
+    // In a DuckLake client, these objects would never reach the server.
+    const objects = isClient ? undefined : listPersistedObjects(context.supports)
+    return fc.tuple(generate(context), fc.integer()).map(([plan, seed]) => {
+      const dice = diceOf(seed)
+      const first = dice.pick(scenarios)
+      const isSeries = repeatable.includes(first) && !attachesLake(plan)
+      const faults = (isSeries ? drawSeries(first, repeatable, dice) : first).map((fault) =>
+        fault.action === 'corrupt' ? { ...fault, damage: dice.pick(DAMAGES) } : fault,
+      )
+      if (attachesLake(plan)) return insertLakeFaults(plan, faults, dice)
+      return insertFaults(plan, faults, drawPositions(plan, faults.length, dice), objects)
+    })
+  }
+  const { planAt } = workload
   return {
     ...workload,
     firstPlan: undefined,
     requires: [...new Set([...workload.requires, 'multi-session', 'schemas', ...more] as const)],
-    plan: (given) => {
-      const keepsAttached = isClient || given.supports('replicas')
-      const supports = (one: Capability): boolean =>
-        given.supports(one) && (keepsAttached || !isAttach(one))
-      const context = { ...given, supports }
-      const scenarios = names.map((name) => resolveScenario(name, context))
-      const repeatable = scenarios.filter((_, at) => isRepeatable(names[at] ?? ''))
-      // In a DuckLake client, these objects would never reach the server.
-      const objects = isClient ? undefined : listPersistedObjects(context.supports)
-      return fc.tuple(workload.plan(context), fc.integer()).map(([plan, seed]) => {
-        const dice = diceOf(seed)
-        const first = dice.pick(scenarios)
-        const isSeries = repeatable.includes(first) && !attachesLake(plan)
-        const faults = (isSeries ? drawSeries(first, repeatable, dice) : first).map((fault) =>
-          fault.action === 'corrupt' ? { ...fault, damage: dice.pick(DAMAGES) } : fault,
-        )
-        if (attachesLake(plan)) return insertLakeFaults(plan, faults, dice)
-        return insertFaults(plan, faults, drawPositions(plan, faults.length, dice), objects)
-      })
-    },
+    plan: (given) => addFaults(given, (context) => workload.plan(context)),
+    planAt: planAt && ((given, turn) => addFaults(given, (context) => planAt(context, turn))),
   }
 }
