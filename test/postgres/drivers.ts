@@ -8,7 +8,7 @@ import { drivers } from '../../workloads/drivers/drivers.js'
 import { DRIVERS, loadRecording } from '../../workloads/drivers/recordings.js'
 import { buildRecordingPlan } from '../../workloads/drivers/world.js'
 import type { Postgres } from './server.js'
-import { openWithDuckDB, settingsOf } from './workload.js'
+import { hitsUpstreamBug, openWithDuckDB, settingsOf } from './workload.js'
 
 const CASES = 5
 
@@ -19,8 +19,9 @@ export function recordedDrivers(postgres: Postgres): void {
   const context = { supports, maxSteps: 60 }
 
   async function mismatchIn(plan: Plan) {
-    const { verdicts } = await tryPlan(plan, opened(), [differential], settingsOf(CASES))
-    return verdicts.find(({ verdict }) => verdict.kind === 'mismatch')?.verdict
+    const trial = await tryPlan(plan, opened(), [differential], settingsOf(CASES))
+    if (hitsUpstreamBug(trial)) return undefined
+    return trial.verdicts.find(({ verdict }) => verdict.kind === 'mismatch')?.verdict
   }
 
   test.each(DRIVERS)('%s', async (name) => {

@@ -18,7 +18,9 @@ import {
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgresCluster } from '../../src/targets/postgres-server/cluster.js'
 import { postgres } from '../../src/targets/profile/postgres.js'
-import { eventsOf, newPlace, type Place, runFolder, start, until } from '../e2e/cli.js'
+import { buildTableSetupSql } from '../../workloads/write-bursts/texts.js'
+import { eventsOf, goldeneye, newPlace, type Place, runFolder, start, until } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
 import { OWN_SERVER } from './session.js'
 
 const programs = findPostgres({ path: process.env.PATH })
@@ -69,16 +71,26 @@ async function inject({ endpoints, nodes }: Cluster, action: NodeAction, command
   return outcome.kind === 'error' ? outcome.message : outcome.kind
 }
 
+/** One client writes while the leader is killed or paused, and another then reads the rows. */
+function buildFaultCase(schedule: string): string {
+  return `-- goldeneye case 1
+${['f1', 's1', 'r1', 'home'].map((name) => `-- @session ${name}`).join('\n')}
+${buildTableSetupSql({ hasKeys: false }).join(';\n')};
+-- @client f1 faults {"schedule":"${schedule}","before":3,"between":2}
+-- @client s1 burst-writer {"number":2}
+-- @close home
+-- @client r1 burst-reader {"readers":1}
+`
+}
+
 function configure(place: Place, { last, nodes }: Cluster, commands: Commands): void {
   const url = `postgres://${last.user}@${formatAddress(last)}/postgres`
   const db = { kind: 'pg', url, profile: 'postgres', faults: { nodes, ...commands } }
-  writeFileSync(
-    join(place.folder, 'goldeneye.config.json'),
-    JSON.stringify({ subject: 'db', targets: { db } }),
-  )
+  const writes = buildFaultCase(commands.kill ? 'kill-leader' : 'pause-leader')
+  writeFixedWorkloads(place, { writes }, { subject: 'db', targets: { db } })
 }
 
-const RUN = 'run failover --cases 1 --seed 2 --reference none --faults'.split(' ')
+const RUN = 'run writes --cases 1 --reference none'.split(' ')
 
 describe.skipIf(programs.kind === 'none')('fault commands', () => {
   test('a pause and a kill count once the node stops responding', async () => {
@@ -111,12 +123,7 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
   test('a run whose kill command does nothing exits 3, also with guidance', async () => {
     const place = newPlace()
     configure(place, await startCluster(), { kill: 'true {node}', start: 'true {node}' })
-    const { code, stdout, stderr } = await start(place, [
-      ...RUN,
-      'kill-leader',
-      '--guidance',
-      'none',
-    ]).ended
+    const { code, stdout, stderr } = await goldeneye(place, [...RUN, '--guidance', 'none'])
     expect(stdout).toMatch(
       /^ *verdict {2}inconclusive: could not verify .*the node still responds/m,
     )
@@ -134,7 +141,8 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
     const env = {
       GOLDENEYE_SUBJECT: `postgres://tester:k3y-of-tester@${formatAddress(last)}/postgres`,
     }
-    const command = 'run typed-mutations --duration 1h --profile postgres --resume'.split(' ')
+    writeFixedWorkloads(place, { reads: 'SELECT 1 AS a;' })
+    const command = 'run reads --duration 1h --profile postgres --resume'.split(' ')
     const countStarts = () => eventsOf(place).filter(({ role }) => role === 'subject').length
     for (const count of [1, 2]) {
       const running = start(place, command, env)
@@ -150,7 +158,7 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
       pause: `${cluster.signal('STOP')}; touch paused`,
       continue: repair,
     })
-    const running = start(place, [...RUN, 'pause-leader'])
+    const running = start(place, RUN)
     await until(running, () => existsSync(join(place.folder, 'paused')) || undefined)
     return running
   }
@@ -191,7 +199,7 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
     cleaning.kill('SIGKILL')
 
     configure(place, cluster, { pause: 'false', continue: repair })
-    const { stderr } = await start(place, ['run', '--resume']).ended
+    const { stderr } = await goldeneye(place, ['run', '--resume'])
     expect(stderr).toContain('ran the repair command for n1')
     expect(states()[1]).toEqual({ action: 'pause', node: 'n1', isRepaired: true })
     const left = "SELECT count(*) FROM pg_namespace WHERE nspname LIKE 'goldeneye%'"

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { commitOrder } from '../../oracles/commit-order/commit-order.js'
 import type { NodeChoice } from '../../src/core/plan.js'
 import { DELIVERIES, type Delivery } from '../../src/core/statement.js'
 import type { Session } from '../../src/core/target.js'
@@ -13,7 +12,7 @@ import {
   startPostgresCluster,
 } from '../../src/targets/postgres-server/cluster.js'
 import { postgres } from '../../src/targets/profile/postgres.js'
-import { foundByWriters } from '../mutants/writers-run.js'
+import { findCommitOrderMismatch } from './lake-writers.js'
 import { lineOf, send } from './session.js'
 
 const found = findPostgres({ path: process.env.PATH })
@@ -265,10 +264,10 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
   })
 
   test.each([
-    ['commit-lost', 'commit-order: lost-commit'],
-    ['lost-race-answered-ok', 'commit-order: lost-commit'],
-    ['older-snapshot-served', 'commit-order: stale-read'],
-  ] as const)('writers find %s as %s', async (mutant, told) => {
+    ['commit-lost', 'lost-commit'],
+    ['lost-race-answered-ok', 'lost-commit'],
+    ['older-snapshot-served', 'stale-read'],
+  ] as const)('writers find %s as %s', async (mutant, kind) => {
     const fault = await startFaultProxies(cluster.endpoints, mutant, (at) => at > 0)
     const { endpoints } = fault
     const subject = await openPgTarget({ name: 'subject', endpoints, profile, files: undefined })
@@ -277,7 +276,6 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
       await fault.stop()
     })
     const sides = { reference: absentTarget, subject, profile }
-    const request = { seed: 1n, writers: 4, commits: 12 }
-    expect(await foundByWriters(sides, { ...request, oracles: [commitOrder] })).toEqual([told])
+    expect(await findCommitOrderMismatch(sides)).toBe(kind)
   })
 }

@@ -5,7 +5,7 @@ import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { planOf } from '../../src/generate/sample.js'
 import { nodePostgres } from '../../workloads/node-postgres/node-postgres.js'
 import type { Postgres } from './server.js'
-import { openWithDuckDB, settingsOf } from './workload.js'
+import { hitsUpstreamBug, openWithDuckDB, settingsOf } from './workload.js'
 
 const CASES = 5
 
@@ -16,7 +16,8 @@ export function realNodePostgres(postgres: Postgres): void {
 
   test.each(Array.from({ length: CASES }, (_, seed) => seed))('seed %i', async (seed) => {
     const plan = planOf(nodePostgres, { supports, maxSteps: 60 }, BigInt(seed))
-    const { verdicts } = await tryPlan(plan, opened(), [differential], settingsOf(seed))
-    expect(verdicts).toMatchObject([{ verdict: { kind: 'agree' } }])
+    const trial = await tryPlan(plan, opened(), [differential], settingsOf(seed))
+    if (hitsUpstreamBug(trial)) return
+    expect(trial.verdicts).toMatchObject([{ verdict: { kind: 'agree' } }])
   })
 }

@@ -23,11 +23,13 @@ const toUrl = (ports: unknown[]) => `postgres://goldeneye@${ports.map(toAddress)
 describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool-II', () => {
   test('asynchronous standbys agree with their primary, which is last in the URL', async () => {
     const project = createProject(toUrl((await usePostgres(2)).reverse()), { cluster: GENEROUS })
-    const output = await project.run(
-      'run replication replication-concurrent ducklake-metadata large-writes --cases 8 --seed 1 --verbose',
+    const output = await project.replay(
+      `CREATE TABLE t (k INTEGER PRIMARY KEY, v TEXT);
+      INSERT INTO t VALUES (1, random()), (2, now()); DELETE FROM t WHERE k = 2; SELECT k FROM t;`,
       0,
+      '--verbose',
     )
-    expect(output.match(/: 0 writes, 8 comparisons/g)).toHaveLength(2)
+    expect(output.match(/: 0 writes, 1 comparison/g)).toHaveLength(2)
   })
 
   test('statement replication agrees on an inserted now(), and other volatile writes are found and reduced', async () => {
@@ -41,11 +43,13 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
     })
     const store = (value: string) => `CREATE TABLE t (v TEXT); INSERT INTO t VALUES (${value});`
     await project.replay(store('now()'), 0)
-    for (const value of ['random()', 'gen_random_uuid()']) await project.replay(store(value), 1)
-    // The second case of this seed has no row limit and no COPY, on which Pgpool-II also hangs.
-    await project.run(
-      'run replication --cases 2 --shard 2/2 --seed 1703 --max-findings 1 --oracle node-agreement --reduce-budget 10m',
+    for (const value of ['random()', 'gen_random_uuid()'])
+      await project.replay(store(value), 1, '--reduce-budget 0')
+    await project.replay(
+      `CREATE TABLE other (a INTEGER); CREATE TABLE t (k INTEGER); INSERT INTO t VALUES (1);
+      INSERT INTO other VALUES (2); ALTER TABLE t ADD COLUMN v TEXT DEFAULT now(); SELECT k FROM t;`,
       1,
+      '--oracle node-agreement --reduce-budget 10m',
     )
     const reduced = project.read(
       `reports/latest/findings/${project.report().findings[0].id}/case.sql`,

@@ -10,7 +10,7 @@ import { planOf } from '../../src/generate/sample.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import type { Postgres } from './server.js'
-import { openWithDuckDB, settingsOf } from './workload.js'
+import { hitsUpstreamBug, openWithDuckDB, settingsOf } from './workload.js'
 
 const CASES = 12
 const MAX_STEPS = 80
@@ -55,12 +55,9 @@ export function typedChanges(postgres: Postgres): void {
     const sides = opened()
     const supports = sides.profile.capabilities.has.bind(sides.profile.capabilities)
     const plan = planOf(typedMutations, { supports, maxSteps: MAX_STEPS }, BigInt(seed))
-    const { verdicts, evidence } = await tryPlan(
-      plan,
-      sides,
-      [wire, differential],
-      settingsOf(seed),
-    )
+    const trial = await tryPlan(plan, sides, [wire, differential], settingsOf(seed))
+    if (hitsUpstreamBug(trial)) return
+    const { verdicts, evidence } = trial
     expect(verdicts.map(({ verdict: { ignored, ...said } }) => said)).toEqual([
       { kind: 'agree' },
       { kind: 'agree' },

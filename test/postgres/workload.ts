@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { differential } from '../../oracles/differential/differential.js'
 import { wire } from '../../oracles/wire/wire.js'
-import { tryPlan } from '../../src/execute/both-sides/trial.js'
+import { isCrashOrInternalError } from '../../src/execute/both-sides/reference-crash.js'
+import { type Trial, tryPlan } from '../../src/execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../src/execute/both-sides/trial-settings.js'
 import { planOf } from '../../src/generate/sample.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
@@ -57,6 +58,7 @@ export function workload(postgres: Postgres): void {
     const supports = sides.profile.capabilities.has.bind(sides.profile.capabilities)
     const plan = planOf(protocolStates, { supports, maxSteps: MAX_STEPS }, BigInt(seed))
     const trial = await tryPlan(plan, sides, [wire, differential], settingsOf(seed))
+    if (hitsUpstreamBug(trial)) return
     expect(trial.evidence.subject.records).toHaveLength(plan.steps.length)
     for (const { oracle, verdict } of trial.verdicts) {
       const { ignored, ...said } = verdict
@@ -65,6 +67,11 @@ export function workload(postgres: Postgres): void {
       else expect(said).toEqual(UNDECIDED)
     }
   })
+}
+
+/** Any generated case may hit a bug of standalone DuckDB, whose results then prove nothing. */
+export function hitsUpstreamBug({ evidence }: Trial): boolean {
+  return evidence.reference.records.some(({ outcomes }) => outcomes.some(isCrashOrInternalError))
 }
 
 export function settingsOf(seed: number): TrialSettings {
