@@ -13,7 +13,7 @@ import {
   type PostgresCluster,
   startPostgresCluster,
 } from '../../src/targets/postgres-server/cluster.js'
-import { newPlace, type Place, start, until } from '../e2e/cli.js'
+import { goldeneye, newPlace, type Place, start, until } from '../e2e/cli.js'
 import { makeCertificate } from './certificate.js'
 import { PGBOUNCER, startPgBouncer } from './pgbouncer.js'
 import { startPostgres } from './server.js'
@@ -112,11 +112,11 @@ else {
   describe('shadow never applies a write twice', () => {
     test('if the login of --to fails', async () => {
       const to = `postgres://nobody@localhost:${settings.port}/postgres`
-      const { code, stderr } = await start(newPlace(), [
+      const { code, stderr } = await goldeneye(newPlace(), [
         ...shadowArgs(to, url('postgres')),
         '--listen',
         '0',
-      ]).ended
+      ])
       expect(stderr).toContain('not proven to be a different database')
       expect(code).toBe(2)
     })
@@ -138,7 +138,7 @@ else {
         shadowArgs(pooled, url('postgres')),
         shadowArgs(url('postgres'), pooled),
       ]) {
-        const { code, stderr } = await start(newPlace(), [...args, '--listen', '0']).ended
+        const { code, stderr } = await goldeneye(newPlace(), [...args, '--listen', '0'])
         expect(stderr).toContain('--subject and --to are the same database')
         expect(code).toBe(2)
       }
@@ -190,8 +190,12 @@ CREATE SCHEMA other; BEGIN; SET LOCAL search_path = other; COMMIT; SELECT v FROM
       .split(';')
       .map((sql) => `2026-01-01 00:00:00.000 UTC [7] LOG:  statement: ${sql.trim()}\n`)
     writeFileSync(join(place.folder, 'app.log'), lines.join(''))
-    const { code, stdout } = await start(place, ['replay', 'app.log', '--subject', url('postgres')])
-      .ended
+    const { code, stdout } = await goldeneye(place, [
+      'replay',
+      'app.log',
+      '--subject',
+      url('postgres'),
+    ])
     expect(stdout).toContain('14 statements: 13 compared, 1 skipped')
     expect(stdout).toMatch(/not executed: 1 statement, .*savepoint/i)
     expect(stdout).toMatch(/verdict {2}0 findings.*93% executed on both/)
