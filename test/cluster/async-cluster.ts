@@ -18,6 +18,8 @@ export interface AsyncClusterOptions {
   /** How long a follower waits before it applies a statement. */
   lagMs: number
   leader: number
+  /** Acknowledges a statement only when every node has executed it, so that a short `maxLag` is safe on a slow machine. */
+  isSynchronous?: boolean
   /** Otherwise a follower forwards writes, and acknowledges them before it has applied them itself. */
   isReadOnly?: boolean
   /**
@@ -111,6 +113,7 @@ export async function startAsyncCluster(options: AsyncClusterOptions) {
       const results = onEveryNode(run(status() === 'E' ? sql : await bindVolatile(sql, evaluate)))
       // A local read must find the session's own connection with its settings, and outside a transaction.
       if (!isWrite) inTransactionUntil = queues[origin]
+      if (options.isSynchronous) await Promise.allSettled(results)
       return results[options.leader] as (typeof results)[number]
     }
     const admit = async (sql: string) => {

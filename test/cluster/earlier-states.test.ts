@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync } from 'node:fs'
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openBoth } from '../../bench/sides.js'
@@ -8,6 +8,8 @@ import { findFinalDrops } from '../../src/execute/earlier-states.js'
 import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
 import { explainUnverifiedFault } from '../../src/runner/events/fault-evidence.js'
 import { selectOracles } from '../../src/runner/registry.js'
+import { expectExit } from '../e2e/check-project.js'
+import { newPlace } from '../e2e/cli.js'
 import { createProject, toUrl, useLab } from './project.js'
 
 const VIEW = 'CREATE TABLE t (i INT); CREATE VIEW v AS FROM t; INSERT INTO t VALUES (1);'
@@ -78,9 +80,10 @@ test('nodes that replicate nothing differ before the final DROPs', async () => {
 })
 
 test('replay repeats a restart before the final DROPs', async () => {
-  const project = createProject('postgres://unused')
-  const flags = '--subject lab:nodes=1 --faults kill-all'
-  expect(await project.replay(`${VIEW} FROM v; ${DROPS}`, 0, flags)).toContain('2 of 2 faults')
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.sql'), `${VIEW} FROM v; ${DROPS}`)
+  const command = 'replay a.sql --subject lab:nodes=1 --faults kill-all'
+  expect(await expectExit(place, command.split(' '), 0)).toContain('2 of 2 faults')
 })
 
 test('a wrong write before a DROP fails replay and check, but only warns in an older suite', async () => {
@@ -88,7 +91,7 @@ test('a wrong write before a DROP fails replay and check, but only warns in an o
   const project = createProject(toUrl(hosts))
   mkdirSync(join(project.place.folder, 'corpus'))
   project.write('corpus/counter.sql', COUNTER)
-  await project.run('check --update --workload typed-mutations --cases 1 --runs 1', 0)
+  await project.record('SELECT 1;')
   await project.run('check corpus/counter.sql', 0)
   await lab.mutate(new Set(['update-applied-twice']))
   await project.run('replay corpus/counter.sql --reduce-budget 0s', 1)

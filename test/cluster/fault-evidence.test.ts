@@ -10,6 +10,8 @@ import { buildCaseFinishedEvent } from '../../src/runner/events/case-events.js'
 import { selectOracles } from '../../src/runner/registry.js'
 import { expectExit } from '../e2e/check-project.js'
 import { newPlace } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
+import { buildFaultCase } from './client-cases.js'
 
 const ALL = ['differential', 'state', 'failover']
 const UNCOMPARED = 'the oracle state did not compare the final state with a reference'
@@ -65,30 +67,29 @@ test('a failed takeover is either a finding or no evidence', async () => {
     expect(findFirstMismatch(judge(ALL, { plan, subject }))?.mismatch.code).toBe('no-takeover')
 })
 
-const run = (flags: string, code: number): Promise<string> =>
-  expectExit(newPlace(), `run failover ${flags} --seed 1`.split(' '), code)
-
 test('lost writes do not pass because their oracle was not selected', async () => {
-  const flags = '--subject lab:mutant=log-end-lost --faults kill-all --oracle failover --cases 1'
-  expect(await run(flags, 3)).toContain('checked the writes')
+  const place = newPlace()
+  writeFixedWorkloads(place, { fixed: buildFaultCase({ schedule: 'kill-all' }) })
+  const command = 'run --subject lab:nodes=1,mutant=log-end-lost --oracle failover --cases 1'
+  expect(await expectExit(place, command.split(' '), 3)).toContain('checked the writes')
 })
 
 test('a run that ends before its first fault does not pass', async () => {
-  const command = 'run transactions failover --subject lab:nodes=1 --faults kill-all --cases 1'
-  expect(await expectExit(newPlace(), command.split(' '), 3)).toContain(
-    'no case with a fault was finished',
-  )
+  const flags = '--subject lab:nodes=1 --faults kill-all --writers 2 --commits 4 --cases 1'
+  expect(
+    await expectExit(newPlace(), `run transactions failover ${flags}`.split(' '), 3),
+  ).toContain('no case with a fault was finished')
 })
 
 test('a run names the oracles that a fault needs, and the workload that skips it', async () => {
-  const oracles = '--oracle acknowledged-writes --oracle differential'
-  const output = await run(
-    `typed-mutations --subject lab --faults split-brain ${oracles} --cases 2`,
-    3,
-  )
+  // Every plan with this fault has the writers that acknowledged-writes judges. The run ends after that case.
+  const flags =
+    '--faults split-brain --oracle acknowledged-writes --oracle differential --writers 2'
+  const command = `run failover rare-statements --subject lab ${flags} --cases 1`
+  const output = await expectExit(newPlace(), command.split(' '), 3)
   expect(output).toContain('the oracle failover did not check')
   expect(output).toContain('the oracle cluster-guarantees was not selected')
-  expect(output).toContain('the workload typed-mutations skips --faults split-brain')
+  expect(output).toContain('the workload rare-statements skips --faults split-brain')
 })
 
 test.each([

@@ -1,39 +1,35 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
-import { MAIN } from '../e2e/built.js'
-import { start } from '../e2e/cli.js'
+import { expect, test } from 'vitest'
+import { nameNodes, useLabCommands } from './fault-commands.js'
 import { createProject, GENEROUS, listLeftovers, toUrl, useLab } from './project.js'
 
-const LAB = `'${process.execPath}' '${MAIN}' lab`
 const MIGRATION = `CREATE TABLE t (a INT); CREATE VIEW v AS FROM t; BEGIN; INSERT INTO t VALUES (1); COMMIT;
 ALTER TABLE t RENAME a TO b; INSERT INTO t VALUES (2); FROM t;`
 
-const nameNodes = (hosts: readonly string[]) =>
-  Object.fromEntries(hosts.map((host, at) => [`n${at + 1}`, host]))
-
-test('the main workloads and a migration pass through faults by plain URL, and leave nothing behind', async () => {
-  const project = createProject('postgres://unused')
-  const output = await project.run('lab up', 0)
-  onTestFinished(async () => void (await start(project.place, ['lab', 'down']).ended))
-  const hosts = [...new Set(output.match(/127\.0\.0\.1:\d+/g))]
+test('a workload and a migration pass through faults by plain URL, and leave nothing behind', async () => {
+  const { lab, hosts, directory } = await useLab()
+  const command = await useLabCommands(lab)
   const faults = {
     nodes: nameNodes(hosts),
-    ...Object.fromEntries(
-      ['kill', 'wipe', 'isolate', 'reconnect'].map((one) => [one, `${LAB} ${one} {node}`]),
-    ),
+    kill: command('kill'),
+    wipe: command('wipe'),
+    isolate: command('isolate'),
+    reconnect: command('reconnect'),
+    start: command('restart'),
     compactionAfter: 20,
-    start: `${LAB} restart {node}`,
     verify: {
-      wipe: 'test ! -e .goldeneye/lab/{node}',
-      isolate: `${LAB} status | grep -q isolated`,
+      wipe: `test ! -e '${directory}'/{node}`,
+      isolate: `${command('status')} | grep -q isolated`,
     },
   }
-  project.configure({ url: toUrl(hosts), cluster: GENEROUS, faults })
-  const workloads = 'ducklake-metadata attach-storm typed-mutations'
-  expect(
-    await project.run(`run ${workloads} --faults rebuild-follower --cases 3 --seed 1`, 0),
-  ).toContain('rows and objects survive "rebuild": 9 of 9 faults')
+  const project = createProject(toUrl(hosts), { cluster: GENEROUS, faults })
+  const config = project.addFixedWorkload(
+    'CREATE TABLE t (a INT); INSERT INTO t VALUES (1); FROM t;',
+  )
+  expect(await project.run(`run ${config} --faults rebuild-follower --cases 1`, 0)).toMatch(
+    /rows and objects survive "rebuild": (\d+) of \1 fault/,
+  )
   const replayed = await project.replay(MIGRATION, 0, '--faults kill-leader,isolate-follower')
   expect(replayed).toContain('"kill": 2 of 2 faults')
   expect(replayed).toContain('"isolate": 1 of 1 fault')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { startServer } from '../unit/targets/lab-server.js'
+import { EVENTS, useLoggingHooks } from './logging-hooks.js'
 import {
   createProject,
   GENEROUS,
@@ -8,30 +8,6 @@ import {
   toUrl,
   useAsyncCluster,
 } from './project.js'
-
-const EVENTS = ['afterCreate', 'beforeDrop'].flatMap((when) =>
-  ['Database', 'Schema', 'Table'].map((what) => when + what),
-)
-
-/** Starts one server whose hooks log their calls. The table hooks fail unless the table exists. */
-async function useLoggingHooks() {
-  const host = `127.0.0.1:${(await startServer()).port}`
-  await queryNode(host, 'CREATE TABLE calls (call VARCHAR)')
-  const hooks = Object.fromEntries(
-    EVENTS.map((event) => [
-      event,
-      [
-        ...(event.endsWith('Table') ? ['SELECT count(*) FROM {name}'] : []),
-        `INSERT INTO memory.main.calls VALUES ('${event} {name}')`,
-      ],
-    ]),
-  )
-  const listCalls = async () =>
-    (await queryNode(host, 'FROM calls'))
-      ?.map((call) => call.replaceAll(/goldeneye_\w{5}_\w{6}_c\d+/g, 'case'))
-      .filter((call) => !call.endsWith('Schema "case"'))
-  return { host, listCalls, project: createProject(toUrl([host]), { hooks }) }
-}
 
 test('hooks run once for each object that exists, with quoted names', async () => {
   const { project, listCalls } = await useLoggingHooks()
@@ -59,23 +35,6 @@ BEGIN; DROP TABLE t; ROLLBACK; ALTER TABLE t RENAME TO u; USE memory; DETACH crm
   ])
 })
 
-test('the main workloads pass with hooks, and every created object is released', async () => {
-  const { project, listCalls } = await useLoggingHooks()
-  await project.run(
-    'run ducklake-metadata attach-storm typed-mutations attach-storm-concurrent --cases 8 --seed 1 --oracle differential',
-    0,
-  )
-  const calls = (await listCalls()) ?? []
-  const [created, dropped] = ['afterCreate', 'beforeDrop'].map((when) =>
-    calls
-      .filter((call) => call.startsWith(when))
-      .map((call) => call.slice(when.length))
-      .sort(),
-  )
-  expect(created?.length).toBeGreaterThan(50)
-  expect(dropped).toEqual(created)
-})
-
 test('clean runs the hooks for leftovers', async () => {
   const { host, project, listCalls } = await useLoggingHooks()
   await queryNode(
@@ -94,7 +53,10 @@ test.each(['afterConnect', ...EVENTS])(
       cluster: GENEROUS,
       hooks: { [event]: "SELECT error('hunter2')" },
     })
-    const output = await project.run('run attach-storm --cases 2 --seed 1', 2)
+    const config = project.addFixedWorkload(
+      "ATTACH ':memory:' AS ${db:a}; CREATE SCHEMA ${db:a}.s; CREATE TABLE ${db:a}.s.t (a INT);",
+    )
+    const output = await project.run(`run ${config} --cases 2`, 2)
     expect(output).toContain(`hook ${event} failed`)
     expect(output).not.toMatch(/hunter2|GE-|\n\s+at /)
     expect(await listLeftovers(hosts)).toEqual([])

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { RACING_WORKLOAD } from '../../src/runner/time-shares.js'
+import { RACING } from './client-cases.js'
 import { createProject, GENEROUS, listLeftovers, toUrl, useAsyncCluster } from './project.js'
 
 const SCRIPT = `-- goldeneye case 1
@@ -64,6 +64,7 @@ test('an entry URL before a lagging follower gets a hint, and passes once its no
   await project.replay(SCRIPT, 0)
 })
 
+/** The writer reads its own rows after one write in 25, so it needs this many to do so with every seed. */
 const BURST = `-- goldeneye case 1
 -- @via 0
 -- @session s1
@@ -71,7 +72,7 @@ const BURST = `-- goldeneye case 1
 -- @session home
 CREATE TABLE keyed (k BIGINT PRIMARY KEY, v INT NOT NULL); CREATE TABLE plain (k BIGINT, v INT NOT NULL);
 CREATE TABLE counters AS SELECT k::INT AS k, 0 AS n FROM range(4) r(k);
--- @client s1 burst-writer {"number":2,"seed":1332977349,"writes":25,"keys":true,"returning":true}
+-- @client s1 burst-writer {"number":2,"writes":250,"kinds":"insert"}
 -- @close home
 -- @client r1 burst-reader {"readers":1}
 `
@@ -105,7 +106,7 @@ test('a lost update between nodes is found with only the URL', async () => {
       return last === origin ? sql : sql.replace('n = n + 1', 'n = n')
     },
   })
-  const { run, report } = createProject(toUrl(hosts))
-  await run(`run ${RACING_WORKLOAD} --cases 1 --seed 1 --confirm 1 ${UNREDUCED}`, 1)
+  const { run, report, addFixedWorkload } = createProject(toUrl(hosts))
+  await run(`run ${addFixedWorkload(RACING)} --cases 1 --confirm 1 ${UNREDUCED}`, 1)
   expect(JSON.stringify(report().findings)).toContain('lost-commit')
 })

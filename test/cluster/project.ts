@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
@@ -6,6 +6,7 @@ import { expect, onTestFinished } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { goldeneye, newPlace } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
 import { type AsyncClusterOptions, startAsyncCluster } from './async-cluster.js'
 
 export const toUrl = (hosts: readonly string[]) => `postgres://me@${hosts.join()}/lab`
@@ -18,7 +19,7 @@ export async function useLab(...mutants: MutantName[]) {
     await lab.close()
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 })
   })
-  return { lab, hosts: lab.endpoints.map(({ host, port }) => `${host}:${port}`) }
+  return { lab, directory, hosts: lab.endpoints.map(({ host, port }) => `${host}:${port}`) }
 }
 
 export async function useAsyncCluster(options: Partial<AsyncClusterOptions> = {}) {
@@ -52,6 +53,21 @@ export function createProject(url: string, settings: object = {}) {
     write('script.sql', sql)
     return run(`replay script.sql ${flags}`.trim(), code)
   }
+  let configCount = 0
+  /** Copies the config file, and adds the workload `fixed` with this case. Returns the flag that selects the copy. */
+  const addFixedWorkload = (text: string) => {
+    writeFixedWorkloads(place, { fixed: text }, JSON.parse(read('goldeneye.config.json')))
+    // The shared process imports each path only once.
+    const file = `fixed-${++configCount}.mjs`
+    renameSync(join(place.folder, 'goldeneye.config.mjs'), join(place.folder, file))
+    return `--config ${file}`
+  }
+  /** Records a suite whose only case besides the corpus is this one. */
+  const record = (text: string, flags = '') =>
+    run(
+      `check --update ${addFixedWorkload(text)} --workload fixed --cases 1 --runs 1 ${flags}`.trim(),
+      0,
+    )
   return {
     place,
     write,
@@ -59,6 +75,8 @@ export function createProject(url: string, settings: object = {}) {
     configure,
     run,
     replay,
+    addFixedWorkload,
+    record,
     report: () => JSON.parse(read('reports/latest/report.json')),
   }
 }

@@ -114,7 +114,7 @@ test('a declared rejection passes if it has no effect, and if enough else was te
 })
 
 test('a known or recorded difference hides no other one in a rejected run', async () => {
-  const { options, place, write, replay, run } = await useProject(GENEROUS)
+  const { options, place, write, replay, run, record } = await useProject(GENEROUS)
   const script = `${overlap('INSERT INTO t VALUES (3)')}SELECT 41 AS known;\n`.replace(
     'BEGIN;',
     'SELECT 1 AS early; BEGIN;',
@@ -124,7 +124,7 @@ test('a known or recorded difference hides no other one in a rejected run', asyn
   const [id] = /GE-\w+/.exec(await replay(script, 1)) ?? []
   mkdirSync(join(place.folder, 'files'))
   write('files/script.sql', script)
-  await run('check --update --corpus files --workload replication --cases 1 --runs 1', 0)
+  await record('SELECT 1;', '--corpus files')
   await run(`known add ${id} --issue https://example.org/1 --reason miscounts`, 0)
   // Each run has one mismatch: the rejected run has the new one, and the last run the known one.
   let isRejectedRun = false

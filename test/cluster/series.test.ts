@@ -18,14 +18,15 @@ import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target
 import { parsePgUrl } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { transactions } from '../../workloads/transactions/transactions.js'
 import { replicationConcurrent } from '../../workloads/write-bursts/concurrent.js'
-import { buildTableSetupSql } from '../../workloads/write-bursts/texts.js'
 import { newPlace } from '../e2e/cli.js'
+import { buildFaultCase, LISTS, RACING } from './client-cases.js'
+import { nameNodes } from './fault-commands.js'
 import { createProject, GENEROUS, toUrl, useAsyncCluster } from './project.js'
 
 /** The commands only write to a file. The cluster's hooks read it, and decide what the fault does. */
 function buildCommands(hosts: readonly string[], log: string) {
   return {
-    nodes: Object.fromEntries(hosts.map((host, at) => [`n${at + 1}`, host])),
+    nodes: nameNodes(hosts),
     kill: `echo kill {node} >> '${log}'`,
     start: `echo start {node} >> '${log}'`,
     verify: { kill: 'true' },
@@ -75,26 +76,24 @@ async function openCluster() {
   }
 }
 
-function buildSeries(series: string): Plan {
-  const text = `-- goldeneye case 1
-${['f1', 'ddl', 's1', 'r1', 'home'].map((name) => `-- @session ${name}`).join('\n')}
-${buildTableSetupSql({ hasKeys: false }).join(';\n')};
--- @client f1 faults {"series":"${series}","before":3,"between":2}
--- @client ddl schema-writer {}
--- @client s1 burst-writer {"number":2}
--- @close home
--- @client r1 burst-reader {"readers":1}
-`
-  return parseCase(text, 'case').plan
-}
+const parse = (text: string): Plan => parseCase(text, 'case').plan
+const buildSeries = (series: string): Plan => parse(buildFaultCase({ series }))
+
+test.each([replicationConcurrent, transactions])(
+  'the writers of $name use every writable node',
+  (workload) => {
+    const { sessions, clients = [] } = planOf(workload, { supports: () => true, maxSteps: 80 }, 1n)
+    const nodes = clients
+      .filter(({ program }) => program.endsWith('-writer'))
+      .map(({ session }) => sessions.find(({ name }) => name === session)?.node)
+    expect(nodes.length).toBeGreaterThan(1)
+    expect(new Set(nodes)).toEqual(new Set(['writer']))
+  },
+)
 
 test('writers meet across nodes, and a write that all nodes lose is found', async () => {
   const { run, options } = await openCluster()
-  const context = { supports: () => true, maxSteps: 80, clients: { writers: 3, commits: 30 } }
-  const [racing, lists] = [
-    planOf(replicationConcurrent, context, 1n),
-    planOf(transactions, context, 1n),
-  ]
+  const [racing, lists] = [parse(RACING), parse(LISTS)]
   options.lagMs = 20
   expect([...(await run(racing)), ...(await run(lists))]).toEqual([])
   options.lagMs = 0
@@ -157,16 +156,18 @@ test('check runs the cases with faults only if it is asked to', async () => {
   const project = createProject(toUrl(hosts))
   const log = join(project.place.folder, 'commands')
   project.configure({ cluster: GENEROUS, faults: buildCommands(hosts, log) })
-  await project.run('check --update --workload typed-mutations --cases 1 --runs 1', 0)
-  expect(await project.run('check --faults kill-follower', 2)).toContain('no recorded case')
+  const config = project.addFixedWorkload('CREATE TABLE t (a INT); INSERT INTO t VALUES (1);')
+  const run = (command: string, code: number) => project.run(`${command} ${config}`, code)
+  await run('check --update --workload fixed --cases 1 --runs 1', 0)
+  expect(await run('check --faults kill-follower', 2)).toContain('no recorded case')
   expect(existsSync(log)).toBe(false)
-  await project.run('check --update --faults kill-follower --runs 1', 0)
+  await run('check --update --faults kill-follower --runs 1', 0)
   expect(project.read('corpus/expected/goldeneye-suite.json')).not.toContain('echo')
   project.write('commands', '')
   options.rewrite = (sql) =>
     project.read('commands') ? sql.replace('added INTEGER DEFAULT 5', 'added INTEGER') : sql
   for (const command of ['check', 'check --update --runs 1'])
-    expect(await project.run(command, 0)).toContain('left out 1 case with faults')
+    expect(await run(command, 0)).toContain('left out 1 case with faults')
   expect(project.read('commands')).toBe('')
-  await project.run('check faults --faults kill-follower --reduce-budget 0', 1)
+  await run('check faults --faults kill-follower --reduce-budget 0', 1)
 })

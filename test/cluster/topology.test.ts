@@ -4,12 +4,15 @@ import { expect, test } from 'vitest'
 import { EngineError } from '../../src/lab/engine.js'
 import { type Crash, startRewritingServer } from '../e2e/rewriting-server.js'
 import { startServer } from '../unit/targets/lab-server.js'
+import { RACING } from './client-cases.js'
 import { createProject, GENEROUS, listLeftovers, toUrl, useAsyncCluster } from './project.js'
 
 const SCRIPT =
   'CREATE TABLE t (a INT); INSERT INTO t VALUES (1), (2); UPDATE t SET a = a + 10; SELECT * FROM t;'
 const via = (node: number, sql = SCRIPT) => `-- goldeneye case 1\n-- @via ${node}\n${sql}\n`
 const UNREDUCED = '--reduce-budget 0'
+/** A node that differs is given the whole lag to catch up. Only for a synchronous cluster. */
+const BRIEF = { maxLag: '200ms' }
 
 /** Makes the last node add 11 instead of 10. */
 const miscount = (sql: string, node: number) => (node === 2 ? sql.replace('+ 10', '+ 11') : sql)
@@ -32,8 +35,8 @@ test('a lagging follower passes by default, and a wrong row on it is still found
   expect(await project.replay(via(0), 0, '--verbose')).toContain(
     `${hosts[0]}: 3 writes, 1 comparison`,
   )
-  options.rewrite = miscount
-  project.configure({})
+  Object.assign(options, { rewrite: miscount, lagMs: 0, isSynchronous: true })
+  project.configure({ cluster: BRIEF })
   const output = await project.replay(via(0), 1, UNREDUCED)
   expect(output).toContain(`Nodes ${hosts[0]} and ${hosts[2]} differ in the rows of t`)
   expect(output).toMatch(/table t: .*\(11\b.*\n(?:.*\n)?.*table t: .*\(13\b/)
@@ -77,9 +80,9 @@ test.each([
   const { hosts, received, options } = await useAsyncCluster()
   const [inUrl, cluster] = declare(hosts)
   const project = createProject(toUrl(inUrl), { cluster: { ...cluster, ...GENEROUS } })
-  await project.run('run replication-concurrent --cases 1 --seed 1', 0)
-  project.configure({ cluster })
-  options.rewrite = miscount
+  await project.run(`run ${project.addFixedWorkload(RACING)} --cases 1`, 0)
+  project.configure({ cluster: { ...cluster, ...BRIEF } })
+  Object.assign(options, { rewrite: miscount, isSynchronous: true })
   expect(await project.replay(SCRIPT, 1, UNREDUCED)).toContain(`and ${hosts[2]} differ`)
   expect(
     received.filter(({ node, sql }) => node > 0 && !/^(?:SELECT|SET|SHOW|RESET)/.test(sql)),
@@ -88,8 +91,8 @@ test.each([
 
 test("rows are compared on servers without DuckDB's catalog functions", async () => {
   const hide = (sql: string) => sql.replaceAll('duckdb_tables()', 'no_such_function()')
-  const { hosts, options } = await useAsyncCluster({ rewrite: hide })
-  const project = createProject(toUrl(hosts))
+  const { hosts, options } = await useAsyncCluster({ rewrite: hide, isSynchronous: true })
+  const project = createProject(toUrl(hosts), { cluster: BRIEF })
   const large = 'CREATE TABLE big AS SELECT i + 10 AS a FROM range(20000) r(i);'
   expect(await project.replay(SCRIPT + large, 0)).toContain('the nodes agree: 1 of 1 case')
   options.rewrite = (sql, node) => miscount(hide(sql), node)
@@ -130,13 +133,14 @@ test('a wrong final state shows the rows, without the volatile column and withou
 test('a permitted rejection passes only if it has no effect', async () => {
   let isApplied = false
   const { hosts } = await useAsyncCluster({
+    isSynchronous: true,
     rewrite: (sql, node) => {
       if (sql.includes('(7)') && !(isApplied && node > 0))
         throw new EngineError('cannot be replicated', 'other', 'XX000')
       return sql
     },
   })
-  const project = createProject(toUrl(hosts))
+  const project = createProject(toUrl(hosts), { cluster: BRIEF })
   const script = via(
     0,
     'CREATE TABLE t (a INT);\n-- @may-reject\nINSERT INTO t VALUES (7); SELECT * FROM t;',
@@ -158,7 +162,7 @@ test('init writes the topology, and a suite keeps it', async () => {
     reads: 'eventual',
     maxLag: '5s',
   })
-  await project.run('check --update --workload replication-concurrent --runs 1', 0)
+  await project.record(RACING)
   await project.run('check', 0)
   project.configure({ cluster: { tables: 'local' } })
   expect(await project.run('check', 2)).toContain('tables = replicated, got local')
@@ -170,13 +174,18 @@ test('init writes the topology, and a suite keeps it', async () => {
 test.each([
   [{ cluster: { maxlag: '1s' } }, 'did you mean maxLag?'],
   [{ cluster: { writes: 'some' } }, 'must be "detect", "all", "leader" or a list'],
-  [{ cluster: { nodes: ['postgres://me@db:5432'] } }, 'must have only a host and a port'],
-  [{ cluster: { tables: 'local', nodes: ['127.0.0.1:1'] } }, 'needs replicated tables'],
+  [{ cluster: { nodes: ['postgres://me@HOST'] } }, 'must have only a host and a port'],
+  [{ cluster: { tables: 'local', nodes: ['HOST'] } }, 'needs replicated tables'],
   [{ cluster: { retryable: [{}] } }, 'needs "sqlstate", "message" or both'],
   [{ cluster: { rejections: [{ sqlstate: '40' }] } }, 'must be five digits'],
   [{ hooks: { afterCreateSchema: 'SELECT {table}' } }, 'cannot use {table}'],
 ])('%j is a usage error', async (settings, message) => {
-  expect(await createProject(toUrl(['127.0.0.1:1']), settings).run('run', 2)).toContain(message)
+  const host = `127.0.0.1:${(await startServer()).port}`
+  const project = createProject(
+    toUrl([host]),
+    JSON.parse(JSON.stringify(settings).replace('HOST', host)),
+  )
+  expect(await project.run('run', 2)).toContain(message)
 })
 
 test('settings that cannot test the cluster are usage errors, and the summary admits missing evidence', async () => {
@@ -193,14 +202,11 @@ test('settings that cannot test the cluster are usage errors, and the summary ad
     project.configure(settings)
     expect(await project.replay(SCRIPT, 2)).toContain(message)
   }
-  options.rewrite = miscount
-  project.configure({})
-  expect(
-    await project.run(
-      'check --update --workload replication-concurrent --runs 1 --corpus script.sql --accept-divergence',
-      0,
-    ),
-  ).toContain('the nodes DIFFER after')
+  Object.assign(options, { rewrite: miscount, isSynchronous: true })
+  project.configure({ cluster: BRIEF })
+  expect(await project.record('SELECT 1;', '--corpus script.sql --accept-divergence')).toContain(
+    'the nodes DIFFER after',
+  )
 })
 
 test.each(['in the URL', 'behind it'])(

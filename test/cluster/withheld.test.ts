@@ -6,6 +6,7 @@ import { parseCase } from '../../src/cases/case-file.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
 import { selectOracles } from '../../src/runner/registry.js'
+import { nameNodes } from './fault-commands.js'
 import { createProject, toUrl, useLab } from './project.js'
 
 const parse = (sql: string) => parseCase(sql, 'case').plan
@@ -53,13 +54,13 @@ test('a server gets only those queries of ours that the reference has finished',
 test('the corrupt command runs only with --faults corrupt-follower', async () => {
   const { hosts } = await useLab()
   const faults = {
-    nodes: Object.fromEntries(hosts.map((host, at) => [`n${at + 1}`, host])),
+    nodes: nameNodes(hosts),
     ...{ kill: 'touch killed #{node}', start: 'true {node}', reseed: 'true {node}' },
     ...{ corrupt: 'touch damaged #{node}', verify: { kill: 'true', corrupt: 'true' } },
   }
   const project = createProject(toUrl(hosts), { faults })
   const hasRun = (file: string) => existsSync(join(project.place.folder, file))
-  await project.run('check --update --workload typed-mutations --cases 1 --runs 1', 0)
+  await project.record('SELECT 1;')
   mkdirSync(join(project.place.folder, 'corpus'), { recursive: true })
   project.write('corpus/saved.case.sql', 'CREATE VIEW v AS SELECT 1;\n-- @fault corrupt n3\n')
   for (const command of [
