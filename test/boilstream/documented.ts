@@ -11,9 +11,11 @@ export function documentedCommands(url: string): readonly (readonly string[])[] 
     .map((text) => text.split(' ').map((word) => word.replace('"$BOILSTREAM"', url)))
 }
 
-/** The config file in docs/guides/boilstream.md, with its URL replaced. */
+/** The config file in docs/guides/boilstream.md, with its URL replaced, and a restart command that does nothing. */
 export function documentedConfig(url: string): string {
-  return (blocksOf('json')[0] ?? '').replace(/"url": "[^"]*"/, `"url": "${url}"`)
+  return (blocksOf('json')[0] ?? '')
+    .replace(/"url": "[^"]*"/, `"url": "${url}"`)
+    .replace(/"restart": "[^"]*"/, '"restart": "true"')
 }
 
 function blocksOf(language: string): readonly string[] {

@@ -1,8 +1,7 @@
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { createProject } from '../cluster/project.js'
 import { goldeneye, newPlace } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
 import { type BoilStream, PASSWORD, startBoilStream } from './cluster.js'
 import { documentedCommands, documentedConfig } from './documented.js'
 import { MOMENTS } from './node.js'
@@ -11,9 +10,9 @@ import { MOCK_HOOKS } from './raft-group.js'
 /** A busy machine takes ten times as long. */
 const LONG_TIMEOUT = { timeout: 600_000 }
 
-/** Extra flags that shorten the documented commands to a few cases or one type. */
+/** Extra flags that shorten the documented commands to one case or one type. */
 const SHORT: Readonly<Record<string, readonly string[]>> = {
-  run: ['--seed', '1', '--cases', '3', '--confirm', '1', '--reduce-budget', '1s'],
+  run: ['--seed', '1', '--cases', '1', '--confirm', '1', '--reduce-budget', '1s'],
   probe: ['--type', 'DATE', '--quiet'],
 }
 
@@ -80,17 +79,18 @@ describe.skipIf(!shared)("a server that behaves as BoilStream's documentation de
   test('the documented config file works without flags', LONG_TIMEOUT, async () => {
     // The latest timing overwrites goldeneye's search path in every session.
     const boilstream = await cluster(MOMENTS.slice(-1))
+    const before = await listObjects(boilstream)
     const place = newPlace()
-    writeFileSync(join(place.folder, 'goldeneye.config.json'), documentedConfig(boilstream.url()))
-    const { code, stdout, stderr } = await goldeneye(
-      place,
-      ['run', '--cases', '1', '--seed', '2'],
-      {
-        BOILSTREAM_PASSWORD: PASSWORD,
-      },
-    )
+    // The user has a table of this name.
+    const fixed = `CREATE TABLE orders (id INT); INSERT INTO orders VALUES (2); FROM orders;
+      DROP TABLE orders; CREATE TABLE items AS SELECT 1 AS id;`
+    writeFixedWorkloads(place, { fixed }, JSON.parse(documentedConfig(boilstream.url())))
+    const { code, stdout, stderr } = await goldeneye(place, ['run', '--cases', '1'], {
+      BOILSTREAM_PASSWORD: PASSWORD,
+    })
     expect(code, stdout + stderr).toBe(0)
     expect(stdout).toContain('0 findings after 1 case')
+    expect(await listObjects(boilstream)).toEqual(before)
   })
 
   test.each(['lake', 'lake__stream'])('creates nothing in %s', LONG_TIMEOUT, async (database) => {

@@ -1,78 +1,52 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
-import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-invariants.js'
 import { differential } from '../../oracles/differential/differential.js'
-import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { state } from '../../oracles/state/state.js'
 import type { Outcome } from '../../src/core/outcome.js'
-import type { Plan } from '../../src/core/plan.js'
 import { statement } from '../../src/core/statement.js'
 import type { Target } from '../../src/core/target.js'
-import { tryPlan } from '../../src/execute/both-sides/trial.js'
-import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
-import { planOf } from '../../src/generate/sample.js'
-import { caseSeed } from '../../src/generate/seed.js'
-import type { LakeCatalog } from '../../src/targets/ducklake/lake-catalog.js'
-import { openLakeTarget } from '../../src/targets/ducklake/open-lake.js'
-import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { ducklake } from '../../src/targets/profile/ducklake.js'
-import { ducklakeClient } from '../../workloads/ducklake-client/ducklake-client.js'
-import { startPostgres } from '../postgres/server.js'
 import { findExtensions } from './extensions.js'
+import {
+  buildLakePlan,
+  listDisagreements,
+  RACES,
+  TIMEOUT_MS,
+  TRAVELS,
+  tryLakePlan,
+  WRITES_FILES,
+} from './lake-cases.js'
+import { openLakeOnPostgres, PASSWORD } from './lake-sides.js'
 
-const CASES = 3
-/** A busy machine may need half a minute to attach a new lake. */
-const TIMEOUT_MS = 300_000
-const ORACLES = [differential, lakeModel, state, catalogInvariants]
 const extensions = findExtensions()
-const extensionDirectory = 'folder' in extensions ? extensions.folder : ''
+const lake = 'missing' in extensions ? extensions : await openLakeOnPostgres(extensions.folder)
 
-const postgres = extensionDirectory ? await startPostgres() : { reason: 'nobody needs one' }
-const missing =
-  'missing' in extensions ? extensions.missing : 'reason' in postgres ? postgres.reason : undefined
-
-if (missing !== undefined || 'reason' in postgres) {
-  process.stderr.write(`SKIPPED: the real DuckLake client; ${missing}\n`)
-  test.skip(`the real DuckLake client: ${missing}`)
+if ('missing' in lake) {
+  process.stderr.write(`SKIPPED: the real DuckLake client; ${lake.missing}\n`)
+  test.skip(`the real DuckLake client: ${lake.missing}`)
 } else {
-  describe('the real DuckLake client', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'goldeneye-lake-'))
-    const endpoint = await openPgTarget({
-      name: 'endpoint',
-      endpoints: [postgres.settings],
-      profile: 'postgres',
-      files: undefined,
-    })
-    const open = (name: string, catalog: LakeCatalog) =>
-      openLakeTarget({ name, directory, extensionDirectory }, catalog)
-    const endpoints = [{ ...postgres.settings, password: 'swordfish' }]
-    const reference = await open('reference', { kind: 'file' })
-    const subject = await open('subject', { kind: 'endpoint', target: endpoint, endpoints })
-    afterAll(async () => {
-      await reference.close()
-      await subject.close()
-      await endpoint.close()
-      await postgres.stop()
-      rmSync(directory, { recursive: true, force: true })
-    })
+  describe('the real DuckLake client', () => {
+    const { reference, subject, endpoint } = lake
+    afterAll(lake.close)
 
     test('reports the DuckDB and extension versions', () => {
       expect(reference.facts.version).toMatch(/^v\d\S* with ducklake \S+$/)
     })
 
-    test(`${CASES} cases: a PostgreSQL catalog matches a file catalog and passes every oracle`, async () => {
-      for (let index = 0; index < CASES; index += 1) {
-        const { verdicts } = await tried(caseAt(index), { reference, subject })
-        const kinds = verdicts.map(({ oracle, verdict }) => [oracle.name, verdict.kind])
-        expect(kinds, JSON.stringify(verdicts)).toEqual(kinds.map(([name]) => [name, 'agree']))
-      }
+    test('a PostgreSQL catalog matches a file catalog and passes every oracle', async () => {
+      for (const plan of [WRITES_FILES, RACES, TRAVELS])
+        expect(listDisagreements(await tryLakePlan(plan, lake))).toEqual([])
     })
 
     test('detects a row that only one side has', async () => {
-      const evidence = await tried(hand('(1), (2)'), { reference, subject })
-      const other = await tried(hand('(1), (3)'), { reference, subject })
+      const store = (values: string) =>
+        tryLakePlan(
+          buildLakePlan(`CREATE TABLE LAKE.main.t (k BIGINT)
+            INSERT INTO LAKE.main.t VALUES ${values}
+            SELECT * FROM LAKE.main.t`),
+          lake,
+        )
+      const evidence = await store('(1), (2)')
+      const other = await store('(1), (3)')
       const mixed = { ...evidence.evidence, subject: other.evidence.subject }
       expect(differential.judge(mixed, ducklake)).toMatchObject({ kind: 'mismatch', stepIndex: 3 })
       expect(state.judge(mixed, ducklake)).toMatchObject({ kind: 'mismatch' })
@@ -94,44 +68,12 @@ if (missing !== undefined || 'reason' in postgres) {
         JSON.stringify((await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })).outcomes)
       await say("ATTACH 'ducklake:${db:lake}' AS ${db:lake}")
       expect(Number(await tables())).toBeGreaterThan(20)
-      expect(await say('FROM duckdb_secrets()')).not.toContain('swordfish')
-      expect(await say('FROM duckdb_databases()')).not.toContain('swordfish')
+      expect(await say('FROM duckdb_secrets()')).not.toContain(PASSWORD)
+      expect(await say('FROM duckdb_databases()')).not.toContain(PASSWORD)
       await session.close()
       await subject.clean(scope)
       expect(await tables()).toBe('0')
     })
-  })
-}
-
-function caseAt(index: number): Plan {
-  const context = { supports: () => true, maxSteps: 80 }
-  return planOf(ducklakeClient, context, caseSeed(1n, ducklakeClient.name, index))
-}
-
-function hand(values: string): Plan {
-  const texts = [
-    "ATTACH 'ducklake:${db:lake}' AS ${db:lake}",
-    'CREATE TABLE ${db:lake}.main.t (k BIGINT)',
-    `INSERT INTO \${db:lake}.main.t VALUES ${values}`,
-    'SELECT * FROM ${db:lake}.main.t',
-  ]
-  const steps = texts.map((sql) => ({
-    kind: 'statement' as const,
-    session: 'a',
-    statement: statement(sql),
-  }))
-  return { sessions: [{ name: 'a', node: 'any' }], steps, features: [] }
-}
-
-let scopeCount = 0
-function tried(plan: Plan, sides: Pick<Sides, 'reference' | 'subject'>) {
-  return tryPlan(plan, { ...sides, profile: ducklake }, ORACLES, {
-    timeoutMs: TIMEOUT_MS,
-    nowNs: () => process.hrtime.bigint(),
-    nextScope: () => {
-      scopeCount += 1
-      return { schema: `goldeneye_lake_${scopeCount}` }
-    },
   })
 }
 

@@ -12,6 +12,7 @@ import { absentTarget } from '../../src/targets/absent.js'
 import { LakeStorage } from '../../src/targets/ducklake/s3/lake-storage.js'
 import { S3Client } from '../../src/targets/ducklake/s3/s3-client.js'
 import { expectUsageError, goldeneye, newPlace, runFolder, start } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
 import { CERTIFIED_HOST, makeCertificate } from '../postgres/certificate.js'
 import { findExtensions } from './extensions.js'
 import { listProblems, runLakeCase } from './run-with-faults.js'
@@ -35,17 +36,18 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
   let directory: string
   let opened: OpenedSides
 
-  function writeConfig(folder: string, more: object = {}): string {
+  function buildConfig(more: object = {}): object {
     const { endpoint, outageFile } = server
     const faults = { 'stop-storage': `touch ${outageFile}`, 'start-storage': `rm ${outageFile}` }
     const keys = { keyId: { env: 'LAKE_ID' }, secret: { env: 'LAKE_PASS' } }
     const lakeStorage = { endpoint, prefix: 's3://lake/tests', ...keys, faults, ...more }
     const extensionDir = 'folder' in extensions ? extensions.folder : ''
+    return { subject: 'ducklake', reference: 'ducklake', extensionDir, lakeStorage }
+  }
+
+  function writeConfig(folder: string, more: object = {}): string {
     const file = join(folder, 'goldeneye.config.json')
-    writeFileSync(
-      file,
-      JSON.stringify({ subject: 'ducklake', reference: 'ducklake', extensionDir, lakeStorage }),
-    )
+    writeFileSync(file, JSON.stringify(buildConfig(more)))
     return file
   }
 
@@ -158,9 +160,10 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
 
   test('run --faults storage-outage passes, and writes no key', async () => {
     const place = newPlace()
-    writeConfig(place.folder)
-    // The case of this seed hits no bug of DuckLake, which would make the run inconclusive.
-    const args = 'run ducklake-client --faults storage-outage --cases 1 --seed 4 --timeout 5m'
+    const fixed =
+      "ATTACH 'ducklake:${db:lake}' AS ${db:lake};\nCREATE TABLE ${db:lake}.t AS FROM range(20);"
+    writeFixedWorkloads(place, { fixed }, buildConfig())
+    const args = 'run --faults storage-outage --cases 1 --timeout 5m'
     const { code, stdout, stderr } = await goldeneye(place, args.split(' '), ENV)
     expect(stdout).toContain('survive "storage-outage": 1 of 1 fault')
     expect(code).toBe(0)

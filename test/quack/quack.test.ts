@@ -8,10 +8,27 @@ import { findLoadableExtensions } from '../../src/targets/duckdb/extension-files
 import { openQuackTarget } from '../../src/targets/quack/open-quack.js'
 import { findExtensions } from '../ducklake-client/extensions.js'
 import { goldeneye, newPlace } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
 import { startQuack } from './server.js'
 
 const TOKEN = 'swordfish-4711'
 const LIMITS = { timeoutMs: 60_000 }
+
+const CASES = [
+  `CREATE TABLE t (k INTEGER PRIMARY KEY, d DECIMAL(18, 2), z TIMESTAMPTZ, l VARCHAR[], b BLOB);
+INSERT INTO t VALUES (1, 1.5, '2024-01-31 12:00:00+02', ['a', NULL], 'x'), (2, NULL, NULL, [], '');
+-- @delivery prepared
+-- @params INTEGER '2'
+UPDATE t SET d = 0 WHERE k = $1 RETURNING k, d;
+INSERT INTO t (k) VALUES (1);
+FROM t;`,
+  `CREATE TABLE t AS SELECT 'nan'::DOUBLE AS d;
+BEGIN; DELETE FROM t;
+-- @session b
+FROM t;
+-- @session a
+ROLLBACK; FROM t;`,
+]
 
 const extensions = findExtensions(['httpfs', 'quack'])
 const program =
@@ -111,10 +128,11 @@ if (program.kind === 'missing' || 'missing' in extensions) {
 
     test('a run compares Quack with in-process DuckDB and never reveals the token', async () => {
       const place = newPlace()
-      const args = ['run', 'typed-mutations', '--subject', server.address, '--cases', '2']
+      writeFixedWorkloads(place, { fixed: CASES })
+      const args = ['run', '--subject', server.address, '--cases', '2']
       const env = { GOLDENEYE_QUACK_TOKEN: TOKEN, GOLDENEYE_EXTENSION_DIR: extensions.folder }
-      const { code, stdout, stderr } = await goldeneye(place, [...args, '--seed', '1'], env)
-      expect(code, stdout + stderr).toBeLessThan(2)
+      const { code, stdout, stderr } = await goldeneye(place, args, env)
+      expect(code, stdout + stderr).toBe(0)
       expect(stdout).toMatch(/after 2 cases/)
       expect(spawnSync('grep', ['-rl', TOKEN, place.folder], { encoding: 'utf8' }).stdout).toBe('')
     })
