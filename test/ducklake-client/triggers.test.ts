@@ -4,7 +4,7 @@ import { planOfCase } from '../../src/generate/sample.js'
 import { ducklakeClient } from '../../workloads/ducklake-client/ducklake-client.js'
 
 /** The search stops at the first match, so the limit costs time only if the test fails. */
-const CASES_MAX = 5_000
+const CASES_MAX = 20_000
 const CONTEXT = { supports: () => true, maxSteps: 80 }
 
 function printSteps({ steps }: Plan): string {
@@ -13,7 +13,7 @@ function printSteps({ steps }: Plan): string {
     .join('\n')
 }
 
-// These are the triggers of the mutants in lab.test.ts.
+// These are the triggers of the mutants in lab.rotating.test.ts.
 test.each([
   ['writes a data file', /INSERT .* FROM generate_series/],
   ['reads the catalog', /INSERT .*c1.* FROM generate_series[\s\S]*ducklake_snapshot_changes/],
