@@ -1,4 +1,5 @@
 import { readdirSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
@@ -35,13 +36,43 @@ async function listener(port: number): Promise<{ port: number; heard: () => stri
   return { port: own, heard: () => Buffer.concat(heard).toString('utf8') }
 }
 
-test('prints the statements that a run with the same seed sends', {
-  timeout: 900_000,
-}, async () => {
+const FAST_CHECK = createRequire(import.meta.url).resolve('fast-check')
+
+/**
+ * Two workloads whose statements depend on the seed and on the context. Unlike a built-in one, they
+ * cannot end a case early by crashing DuckDB.
+ */
+const SEEDED = `import { createRequire } from 'node:module'
+const { nat } = createRequire(import.meta.url)(${JSON.stringify(FAST_CHECK)})
+const workload = (name, setup, table) => ({
+  name,
+  isVerbatim: true,
+  plan: ({ supports, maxSteps }) => nat().map((drawn) => {
+    const known = ['attach-memory', 'binary-results', 'transactions', 'ducklake-client'].filter(supports)
+    const texts = [
+      setup,
+      \`CREATE TABLE \${table} AS SELECT '\${known}' AS v, \${maxSteps} AS steps\`,
+      ...Array.from({ length: 20 }, (_, at) => \`SELECT v, \${drawn + at} AS n FROM \${table}\`),
+    ]
+    const forms = [{}, { spelling: ['lower-keywords', 'quote:t', 'leading-comment'] }, { delivery: 'extended' }]
+    const steps = texts.map((sql, at) => ({ kind: 'statement', session: 'a', statement: { sql, ...forms[at % 3] } }))
+    return { sessions: [{ name: 'a', node: 'leader' }], steps }
+  }),
+})
+export default {
+  workloads: [
+    workload('schemas', 'CREATE SCHEMA \${schema:other}', '\${schema:other}.t'),
+    workload('databases', "ATTACH ':memory:' AS \${db:store}", '\${db:store}.main.t'),
+  ],
+}
+`
+
+test('prints the statements that a run with the same seed sends', async () => {
   const place = newPlace()
   const { port } = await startServer()
   const between = await listener(port)
-  const search = ['typed-mutations', 'attach-storm', '--seed', '7', '--cases', '2']
+  writeFileSync(join(place.folder, 'goldeneye.config.mjs'), SEEDED)
+  const search = ['schemas', 'databases', '--seed', '7', '--cases', '2']
   const run = ['run', ...search, '--profile', 'duckgres', '--reference', 'none']
   const dry = await goldeneye(place, [...run, '--subject', NOWHERE, '--dry-run'])
   expect([dry.code, dry.stderr]).toEqual([0, ''])
@@ -49,7 +80,8 @@ test('prints the statements that a run with the same seed sends', {
   await goldeneye(place, [...run, ...wet, '--no-known'])
   const heard = withoutScope(between.heard())
   const shown = casesIn(dry.stdout).flatMap((text) => statementsOf(parseCase(text, 'dry').plan))
-  expect(shown.length).toBeGreaterThan(40)
+  expect(shown).toHaveLength(44)
+  expect(dry.stdout).toContain('-- 2 cases, 44 statements: 40 SELECT, 2 CREATE TABLE, ')
   const missing = shown.map(({ sql }) => withoutScope(sql)).filter((sql) => !heard.includes(sql))
   expect(missing).toEqual([])
 })
@@ -61,7 +93,7 @@ test('prints one case per workload without connecting, writing files or showing 
   expect([code, stderr]).toEqual([0, ''])
   expect(casesIn(stdout)).toHaveLength(2)
   expect(stdout).toContain('-- these are the plans for --profile duckdb')
-  expect(stdout).toMatch(/^-- 2 cases, \d+ statements: \d+ SELECT, /m)
+  expect(stdout).toMatch(/^-- 2 cases, [\d,]+ statements: [\d,]+ [A-Z]/m)
   expect(stdout).toContain('names begin with goldeneye_')
   expect(stdout).toMatch(
     /npx --no-install goldeneye run queries types --seed 1 --cases 2 --subject postgres:/,
@@ -109,10 +141,15 @@ test('rejects a URL that a real run would reject', async () => {
 test('prints the smoke checks only if a real run would send them', async () => {
   const shown = async (...more: readonly string[]) =>
     (await goldeneye(newPlace(), ['run', ...more, '--dry-run', '--cases', '1'])).stdout
-  const all = await shown()
+  const listSmokeChecks = (stdout: string) =>
+    casesIn(stdout)
+      .filter((text) => text.includes('-- from: questions'))
+      .join('')
+  const [all, reads] = [await shown(), await shown('--reference', 'none')]
   expect(all).toMatch(/^-- 1 case, \d+ smoke checks, \d[\d,]* statements: /m)
-  expect(all).toMatch(/^CREATE SEQUENCE "?goldeneye_/m)
-  expect(await shown('--reference', 'none')).toMatch(/smoke checks, \d+ statements: \d+ SELECT/)
-  expect(await shown('--reference', 'none')).not.toContain('CREATE SEQUENCE')
+  expect(listSmokeChecks(all)).toMatch(/^CREATE SEQUENCE "?goldeneye_/m)
+  expect(reads).toMatch(/smoke checks, [\d,]+ statements: [\d,]+ SELECT/)
+  expect(listSmokeChecks(reads)).toContain('SELECT')
+  expect(listSmokeChecks(reads)).not.toContain('CREATE SEQUENCE')
   expect(await shown('types')).not.toMatch(/questions|smoke check/)
 })

@@ -10,6 +10,7 @@ import {
   restrictFileCapability,
 } from '../../runner/open-targets/pg-side.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
+import { applySpellings } from '../../sql/spelling.js'
 import { Binder, type FilesDirectory } from '../../targets/binder.js'
 import { Containment } from '../../targets/containment/containment.js'
 import type { ContainmentRules } from '../../targets/containment/rules.js'
@@ -64,7 +65,7 @@ export function simulateSentPlan(
     const { delivery, wire, copyData } = one
     return [{ sql, params, delivery, wire, copyData }]
   }
-  const steps = plan.steps.flatMap((step): readonly Step[] => {
+  const steps = applySpellings(plan).steps.flatMap((step): readonly Step[] => {
     if (step.kind === 'open') guards.set(step.session, newGuard())
     if (step.kind !== 'statement') return [step]
     const sent = bound(step.statement, guards.get(step.session) ?? newGuard())
