@@ -2,31 +2,29 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { goldeneye, newPlace } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
-const TIMEOUT = { timeout: 600_000 }
+test('a job passes once its findings are marked as known, and fails for a new bug', async () => {
+  const place = newPlace()
+  writeFixedWorkloads(place, {
+    times: "SELECT '24:00:00'::TIME;\nSELECT '2024-01-02 03:04:05'::TIMESTAMP;",
+  })
+  const run = (mutant: string, ...more: readonly string[]) => {
+    const subject = ['--subject', `lab:mutant=${mutant},nodes=1`]
+    return goldeneye(place, ['run', '--cases', '1', ...subject, ...more])
+  }
+  const first = await run('time-24-wraps')
+  expect(first.code).toBe(1)
+  const [, command = ''] =
+    /npx --no-install goldeneye (known add (?:GE-\w+ )+)/.exec(first.stdout) ?? []
+  const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
+  expect((await goldeneye(place, [...command.trim().split(' '), ...why])).code).toBe(0)
+  const second = await run('time-24-wraps')
+  expect([second.code, second.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
+  expect((await run('timestamp-with-t', '--reduce-budget', '0')).code).toBe(1)
+})
 
-test(
-  'a job passes once its findings are marked as known, and fails for a new bug',
-  TIMEOUT,
-  async () => {
-    const place = newPlace()
-    const run = (mutant: string, ...more: readonly string[]) => {
-      const subject = ['--subject', `lab:mutant=${mutant},nodes=1`]
-      return goldeneye(place, ['run', 'types', '--seed', '1', '--cases', '1', ...subject, ...more])
-    }
-    const first = await run('time-24-wraps')
-    expect(first.code).toBe(1)
-    const [, command = ''] =
-      /npx --no-install goldeneye (known add (?:GE-\w+ )+)/.exec(first.stdout) ?? []
-    const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
-    expect((await goldeneye(place, [...command.trim().split(' '), ...why])).code).toBe(0)
-    const second = await run('time-24-wraps')
-    expect([second.code, second.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
-    expect((await run('timestamp-with-t', '--max-findings', '1')).code).toBe(1)
-  },
-)
-
-test('known add accepts only the findings that it is given', TIMEOUT, async () => {
+test('known add accepts only the findings that it is given', async () => {
   const place = newPlace()
   const file = join(place.folder, 'case.sql')
   writeFileSync(file, "SELECT 'inf'::DOUBLE;\nSELECT '-inf'::DOUBLE;\nSELECT ['inf'::FLOAT];")
@@ -63,37 +61,33 @@ SELECT sum(c) FROM t;
 SELECT string_agg(c::VARCHAR, ',' ORDER BY c) FROM t;
 `
 
-test(
-  'a known wrong write is also accepted in other files, but a different write is not',
-  TIMEOUT,
-  async () => {
-    const place = newPlace()
-    const replay = (text: string, mutant = 'update-applied-twice') => {
-      const file = join(place.folder, 'increments.sql')
-      writeFileSync(file, text)
-      return goldeneye(place, ['replay', file, '--subject', `lab:mutant=${mutant},nodes=1`])
-    }
-    const first = await replay(INCREMENTS)
-    const [id = ''] = suggestedIds(first.stdout)
-    const headline = 'Wrong rows in t after UPDATE t SET c = c + 1: expected 1, got 2'
-    expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
-    const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
-    expect(page).toContain(`<span class="title">${headline}</span>`)
-    const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
-    const added = await goldeneye(place, ['known', 'add', id, ...why])
-    expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('every write like')])
-    expect((await replay(INCREMENTS)).code).toBe(0)
-    const table = 'CREATE TABLE u (n INTEGER DEFAULT 7); INSERT INTO u VALUES (3), (4);'
-    expect((await replay(`${table} UPDATE u SET n = n + 2; SELECT avg(n) FROM u;`)).code).toBe(0)
-    const other = `${table} UPDATE u SET n = DEFAULT; SELECT n FROM u;`
-    expect((await replay(other, 'update-default-keeps-value')).code).toBe(1)
+test('a known wrong write is also accepted in other files, but a different write is not', async () => {
+  const place = newPlace()
+  const replay = (text: string, mutant = 'update-applied-twice') => {
+    const file = join(place.folder, 'increments.sql')
+    writeFileSync(file, text)
+    return goldeneye(place, ['replay', file, '--subject', `lab:mutant=${mutant},nodes=1`])
+  }
+  const first = await replay(INCREMENTS)
+  const [id = ''] = suggestedIds(first.stdout)
+  const headline = 'Wrong rows in t after UPDATE t SET c = c + 1: expected 1, got 2'
+  expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
+  const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
+  expect(page).toContain(`<span class="title">${headline}</span>`)
+  const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
+  const added = await goldeneye(place, ['known', 'add', id, ...why])
+  expect([added.code, added.stderr]).toEqual([0, expect.stringContaining('every write like')])
+  expect((await replay(INCREMENTS)).code).toBe(0)
+  const table = 'CREATE TABLE u (n INTEGER DEFAULT 7); INSERT INTO u VALUES (3), (4);'
+  expect((await replay(`${table} UPDATE u SET n = n + 2; SELECT avg(n) FROM u;`)).code).toBe(0)
+  const other = `${table} UPDATE u SET n = DEFAULT; SELECT n FROM u;`
+  expect((await replay(other, 'update-default-keeps-value')).code).toBe(1)
 
-    const file = join(place.folder, added.stdout.trim())
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/^UPDATE.*\n/m, ''))
-    const broken = await replay(INCREMENTS)
-    expect([broken.code, broken.stderr]).toEqual([
-      2,
-      expect.stringContaining('the skeleton in `after`'),
-    ])
-  },
-)
+  const file = join(place.folder, added.stdout.trim())
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/^UPDATE.*\n/m, ''))
+  const broken = await replay(INCREMENTS)
+  expect([broken.code, broken.stderr]).toEqual([
+    2,
+    expect.stringContaining('the skeleton in `after`'),
+  ])
+})

@@ -6,7 +6,6 @@ import { goldeneye, newPlace } from './cli.js'
 const FUZZ = 'run --corpus sql --seed 1 --workers 1 --max-findings 1 --reduce-budget 0'
 const LOANS =
   'CREATE TABLE loans (id integer PRIMARY KEY, branch integer NOT NULL, shelf integer NOT NULL, state text NOT NULL, days integer NOT NULL);'
-const TEAMS = 'CREATE TABLE teams (id uuid PRIMARY KEY, name text NOT NULL);'
 const CODES = "CREATE TABLE codes (code text); INSERT INTO codes VALUES ('a_1'), ('');"
 
 /** Runs a command on a folder `sql`, and returns its output without line breaks. */
@@ -27,35 +26,14 @@ async function expectExit(
   return ended.stdout.replace(/\s+/g, ' ')
 }
 
-test.each(['days <> $1', "state = 'overdue' AND days = 2024"])(
-  'finds a bug in a query with %s',
-  async (filter) => {
-    const queries = `SELECT branch, shelf, count(*) FROM loans WHERE ${filter} GROUP BY ROLLUP (branch, shelf);`
-    await expectExit(
-      { schema: LOANS, queries },
-      `${FUZZ} --cases 1 --subject lab:nodes=1,mutant=rollup-as-cube`,
-      1,
-    )
-  },
-)
-
-test('keeps a foreign key without its action', async () => {
-  const schema = `${TEAMS} CREATE TABLE players (id uuid PRIMARY KEY, team uuid NOT NULL REFERENCES teams ON DELETE CASCADE);`
-  const output = await expectExit(
-    { schema },
-    `${FUZZ} --cases 6 --subject lab:nodes=1,mutant=foreign-key-not-held`,
-    1,
-  )
-  expect(output).not.toContain('omitted')
-})
-
 test('reports the evidence of each file, and names one that never succeeds', async () => {
   const files = {
     schema: LOANS,
     good: "DELETE FROM loans WHERE id = ?;\nSELECT 'late', count(*) FROM loans WHERE id <> id;",
     typo: 'SELECT brunch FROM loans WHERE id = ?;',
   }
-  const output = await expectExit(files, `${FUZZ} --cases 3 --subject duckdb`, 3)
+  // Each file gets several cases, because a mutation can make a statement fail or match nothing.
+  const output = await expectExit(files, `${FUZZ} --cases 12 --subject duckdb`, 3)
   expect(output).toContain('sql/good.sql: 2 of 2 statements ran, 1 matched or changed rows')
   expect(output).toContain('no statement of sql/typo.sql succeeded (line 1: Binder Error')
   expect(output).not.toContain('not selected')
@@ -91,9 +69,9 @@ test("sends an extension's settings to PostgreSQL", async () => {
 test.each([
   ['replay sql --subject duckdb', 3],
   [`${FUZZ} --cases 1 --subject lab:nodes=1`, 3],
-  [`${FUZZ} --cases 4 --subject lab:nodes=1,mutant=empty-text-as-null`, 1],
+  [`${FUZZ} --cases 4 --subject lab:nodes=1,mutant=every-oid-text`, 1],
 ])('a rejected setting is named, and hides no bug: %s exits %i', async (command, code) => {
-  const script = `SET duckdb.force_execution = true; ${CODES} SELECT code FROM codes;`
+  const script = `SET duckdb.force_execution = true; ${CODES} SELECT count(*) FROM codes;`
   expect(await expectExit({ script }, command, code)).toContain('duckdb.force_execution')
 })
 

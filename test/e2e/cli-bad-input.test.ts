@@ -2,6 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { eventsOf, expectUsageError, goldeneye, newPlace, runFolder } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
 test.each([
   [['runn'], "unknown command 'runn'", 'did you mean run?'],
@@ -167,14 +168,8 @@ test('reduce names a missing secret and its line', async () => {
 
 test('report regenerates reports from the event log, and rejects a damaged log', async () => {
   const place = newPlace()
-  const ran = await goldeneye(place, [
-    'run',
-    'typed-mutations',
-    '--cases',
-    '1',
-    '--quiet',
-    ...ON_ITSELF,
-  ])
+  writeFixedWorkloads(place, { one: 'SELECT 1;' })
+  const ran = await goldeneye(place, ['run', '--cases', '1', '--quiet', ...ON_ITSELF])
   expect(ran.code).toBe(0)
   const folder = runFolder(place) ?? ''
   const again = await goldeneye(place, ['report'])

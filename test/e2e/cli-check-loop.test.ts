@@ -4,8 +4,17 @@ import { expect, onTestFinished, test } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
 import { findBindingsPackage } from '../../src/targets/duckdb/installed.js'
 import { LIBRARY_NAME } from '../other-library.js'
-import { expectExit, lab, newProject, OLD, readSuite, SCRIPT, SMALL } from './check-project.js'
-import { goldeneye, NETWORK_SETTINGS, newPlace } from './cli.js'
+import {
+  CORPUS_ONLY,
+  expectExit,
+  lab,
+  newProject,
+  OLD,
+  readSuite,
+  SCRIPT,
+  SMALL,
+} from './check-project.js'
+import { goldeneye, NETWORK_SETTINGS } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
 
 test('a regression can be rerun, fixed and accepted case by case', async () => {
@@ -52,7 +61,7 @@ test('a corpus file or statement that was never recorded is expected to pass', a
   await expectExit(place, [...check, ...SMALL], 0)
   writeFileSync(join(place.folder, 'corpus/new.sql'), 'SELECT 1;\n')
   appendFileSync(join(place.folder, 'corpus/a.sql'), 'SELECT 2;\n')
-  expect(await expectExit(place, check, 0)).toContain('no regressions; 3 cases')
+  expect(await expectExit(place, check, 0)).toContain('no regressions; 2 cases')
   for (const file of ['corpus/new.sql', 'corpus/a.sql'])
     appendFileSync(join(place.folder, file), "SELECT '';\n")
   const red = await expectExit(place, check, 1)
@@ -73,25 +82,35 @@ test('a corpus file or statement that was never recorded is expected to pass', a
   ).toMatch(/removes recorded cases, because --corpus .*\): corpus\/corpus-new-sql-\w+$/m)
 })
 
+const CLIENT_ARGS = '"keys":4,"lists":8,"serializable":false'
+const WRITERS = [1, 2, 3, 4]
+
+/** One transaction in eight rolls back, so these 140 transactions have many rollbacks. */
+const TRANSACTIONS = `-- goldeneye case 1
+${WRITERS.map((n) => `-- @session s${n}`).join('\n')}
+-- @session v1
+-- @session r1
+-- @session home
+CREATE TABLE lists (k INTEGER PRIMARY KEY, v VARCHAR);
+CREATE TABLE registers (k INTEGER PRIMARY KEY, v INTEGER);
+CREATE TABLE accounts (k INTEGER PRIMARY KEY, v INTEGER, balance INTEGER);
+INSERT INTO lists SELECT range, '0' FROM range(8);
+INSERT INTO registers VALUES (0, 0), (1, 0), (2, 0), (3, 0);
+INSERT INTO accounts VALUES (0, 0, 100), (1, 0, 100), (2, 0, 100), (3, 0, 100);
+${WRITERS.map((n) => `-- @client s${n} transactions-writer {"seed":${n},"transactions":35,${CLIENT_ARGS}}`).join('\n')}
+-- @client v1 transactions-reader {"writers":${WRITERS.length},"waitMs":200,${CLIENT_ARGS}}
+-- @close home
+-- @client r1 transactions-reader {"writers":0,"waitMs":28,${CLIENT_ARGS}}
+`
+
 test('a worse anomaly fails the job, although it displaces a recorded one', async () => {
-  const place = newPlace()
-  await expectExit(
-    place,
-    [
-      'check',
-      '--update',
-      '--workload',
-      'transactions',
-      '--cases',
-      '1',
-      ...lab('snapshot-per-statement'),
-    ],
-    0,
-  )
-  await expectExit(
-    place,
-    ['check', ...lab('snapshot-per-statement+rollback-ignored'), '--reduce-budget', '0'],
-    1,
+  const place = newProject(TRANSACTIONS)
+  const record = ['check', '--update', ...CORPUS_ONLY, '--runs', '1', '--reduce-budget', '0']
+  await expectExit(place, [...record, ...lab('snapshot-per-statement')], 0)
+  expect(JSON.stringify(readSuite(place))).toMatch(/fail (?:state|lost-commit)\//)
+  const worse = lab('snapshot-per-statement+rollback-ignored')
+  expect(await expectExit(place, ['check', ...worse, '--reduce-budget', '0'], 1)).toContain(
+    'rolled back',
   )
 })
 

@@ -8,8 +8,7 @@ import { startRewritingServer } from './rewriting-server.js'
 
 /** A single server skips this workload, so the suite has only the corpus. */
 const RECORD = ['check', '--update', '--regenerate', '--workload', 'replication']
-const ENDLESS =
-  'SELECT count(*) FROM range(1000000000) a, range(1000000) b WHERE a.range + b.range = 0'
+const ENDLESS = 'SELECT sleep_ms(3600000)'
 
 /** The server has a bug in `a.sql`, and counts how often each file runs. */
 async function createProject() {

@@ -12,11 +12,21 @@ import {
   SMALL,
 } from './check-project.js'
 import { expectUsageError, goldeneye, newPlace } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { unrulyServer } from './unruly-server.js'
 
+/** A project whose suite will have a case of a workload, beside the corpus file. */
+function newProjectWithWorkload(script: string, settings = {}) {
+  const place = newProject(script)
+  writeFixedWorkloads(place, { numbers: 'SELECT 1 AS n;' }, settings)
+  return place
+}
+
+const WITH_WORKLOAD = ['--update', '--workload', 'numbers', '--cases', '1', '--runs', '2']
+
 test('check passes with old bugs and fixes, and fails for a new bug in the same column', async () => {
-  const place = newProject()
-  await expectExit(place, ['check', ...lab(OLD), ...SMALL], 0)
+  const place = newProjectWithWorkload(SCRIPT)
+  await expectExit(place, ['check', ...lab(OLD), ...WITH_WORKLOAD], 0)
   const recorded = readSuite(place)
   expect(await expectExit(place, ['check', ...lab(OLD), '--strict'], 0)).toMatch(
     /^ *verdict {2}no regressions; 2 cases, .* failed as expected/m,
@@ -54,9 +64,11 @@ test('check passes with old bugs and fixes, and fails for a new bug in the same 
 })
 
 test('shards add up, a gate can run check, and a damaged suite is a usage error', async () => {
-  const place = newProject(`${SCRIPT}GRANT ALL ON t TO somebody;\n`)
+  const place = newProjectWithWorkload(`${SCRIPT}GRANT ALL ON t TO somebody;\n`, {
+    gates: { regressions: ['check'] },
+  })
   const check = ['check', '--subject', 'duckdb']
-  expect(await expectExit(place, [...check, ...SMALL], 0)).toContain(
+  expect(await expectExit(place, [...check, ...WITH_WORKLOAD], 0)).toContain(
     'not executed: 1 statement, only PostgreSQL has GRANT (corpus/a.sql:5)',
   )
   await expectExit(place, [...check, '--shard', '1/2', '--out', 'shards'], 0)
@@ -66,10 +78,6 @@ test('shards add up, a gate can run check, and a damaged suite is a usage error'
     /^ *verdict {2}no regressions; 2 cases/m,
   )
   await expectExit(place, [...check, '--shard', '3/3'], 3)
-  writeFileSync(
-    join(place.folder, 'goldeneye.config.json'),
-    '{"gates": {"regressions": ["check"]}}',
-  )
   expect(await expectExit(place, ['gate', '--subject', 'duckdb'], 0)).toMatch(
     /regressions +no regressions; 2 cases/,
   )
@@ -132,18 +140,11 @@ test('an update lists unstable checks, and they do not fail the job', async () =
 
 test('run --baseline fails only for a check that passes on the baseline', async () => {
   const place = newPlace()
-  const run = [
-    'run',
-    'typed-mutations',
-    '--seed',
-    '1',
-    '--cases',
-    '2',
-    '--reduce-budget',
-    '0',
-    '--baseline',
-    'lab:nodes=1,mutant=every-oid-text',
-  ]
+  writeFixedWorkloads(place, {
+    writes: 'CREATE TABLE t (i INTEGER);\nINSERT INTO t VALUES (1), (2);\nSELECT i FROM t;',
+  })
+  const baseline = ['--baseline', 'lab:nodes=1,mutant=every-oid-text']
+  const run = ['run', '--cases', '1', '--reduce-budget', '0', ...baseline]
   expect(await expectExit(place, [...run, ...lab('every-oid-text')], 0)).toContain(
     'also in the baseline',
   )

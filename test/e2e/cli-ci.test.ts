@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { findRunFolders } from '../../src/report/runs.js'
 import { MAIN } from './built.js'
-import { type Ended, environment, goldeneye, newPlace, type Place, start } from './cli.js'
+import { expectExit, newProject, SMALL } from './check-project.js'
+import { type Ended, environment, goldeneye, newPlace, type Place } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
 const ROOT = join(import.meta.dirname, '../..')
-
-const TIMEOUT = { timeout: 600_000 }
 
 /** Runs commands like a CI shell does, stopping at the first failure. */
 function job(
@@ -29,53 +29,47 @@ function linesOf(file: string, line: RegExp): readonly string[] {
   return [...readFileSync(join(ROOT, file), 'utf8').matchAll(line)].map(([, text = '']) => text)
 }
 
-test(
-  'the GitHub action fails for a bug, and passes if the baseline has it too',
-  TIMEOUT,
-  async () => {
-    const place = newPlace()
-    const steps = linesOf('action.yml', /^ +run: (.+)$/gm)
-    const subject = 'lab:mutant=time-24-wraps,nodes=1'
-    const act = (baseline: string, page: string) =>
-      job(place, steps, {
-        GITHUB_ACTIONS: 'true',
-        GITHUB_ACTION_PATH: ROOT,
-        GITHUB_STEP_SUMMARY: join(place.folder, page),
-        COMMAND: 'run types --seed 1 --cases 1 --name "two $(touch executed) words"',
-        INPUT_SUBJECT: subject,
-        INPUT_BASELINE: baseline,
-      })
-    const pageOf = (name: string) => readFileSync(join(place.folder, name), 'utf8')
+test('the GitHub action fails for a bug, and passes if the baseline has it too', async () => {
+  const place = newPlace()
+  writeFixedWorkloads(place, { times: "SELECT '24:00:00'::TIME;" })
+  const steps = linesOf('action.yml', /^ +run: (.+)$/gm)
+  const subject = 'lab:mutant=time-24-wraps,nodes=1'
+  const act = (baseline: string, page: string) =>
+    job(place, steps, {
+      GITHUB_ACTIONS: 'true',
+      GITHUB_ACTION_PATH: ROOT,
+      GITHUB_STEP_SUMMARY: join(place.folder, page),
+      COMMAND: 'run --cases 1 --name "two $(touch executed) words"',
+      INPUT_SUBJECT: subject,
+      INPUT_BASELINE: baseline,
+    })
+  const pageOf = (name: string) => readFileSync(join(place.folder, name), 'utf8')
 
-    const red = await act('', 'red.md')
-    expect([red.code, red.stdout]).toEqual([1, expect.stringMatching(/^::error file=reports\//m)])
-    expect(existsSync(join(place.folder, 'executed'))).toBe(false)
-    expect(pageOf('red.md')).toMatch(/^# 1 finding after .*\n\n## GE-.*\n\n```sql\nSELECT .*24:00/)
+  const red = await act('', 'red.md')
+  expect([red.code, red.stdout]).toEqual([1, expect.stringMatching(/^::error file=reports\//m)])
+  expect(existsSync(join(place.folder, 'executed'))).toBe(false)
+  expect(pageOf('red.md')).toMatch(/^# 1 finding after .*\n\n## GE-.*\n\n```sql\nSELECT .*24:00/)
 
-    const again = await goldeneye(place, ['run', '--last-failed', '--reduce-budget', '0'])
-    expect([again.code, again.stdout]).toEqual([
-      1,
-      expect.stringMatching(/^ *verdict {2}1 finding after 1 case/m),
-    ])
+  const again = await goldeneye(place, ['run', '--last-failed', '--reduce-budget', '0'])
+  expect([again.code, again.stdout]).toEqual([
+    1,
+    expect.stringMatching(/^ *verdict {2}1 finding after 1 case/m),
+  ])
 
-    const green = await act(subject, 'green.md')
-    expect([green.code, green.stdout]).toEqual([
-      0,
-      expect.stringContaining('1 also in the baseline'),
-    ])
-    expect(pageOf('green.md')).toMatch(/^# 0 findings .*\n\n\*\*Not counted\*\*\n\n- GE-/)
+  const green = await act(subject, 'green.md')
+  expect([green.code, green.stdout]).toEqual([0, expect.stringContaining('1 also in the baseline')])
+  expect(pageOf('green.md')).toMatch(/^# 0 findings .*\n\n\*\*Not counted\*\*\n\n- GE-/)
 
-    const known = await act('reports', 'known.md')
-    expect([known.code, known.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
-    const history = await goldeneye(place, ['report', 'history'])
-    expect(history.stdout).toContain('findings: 1 accepted in 4 runs')
-    const none = await goldeneye(place, ['run', '--last-failed'])
-    expect([none.code, none.stdout]).toEqual([
-      0,
-      expect.stringMatching(/verdict {2}nothing to run: /),
-    ])
-  },
-)
+  const known = await act('reports', 'known.md')
+  expect([known.code, known.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
+  const history = await goldeneye(place, ['report', 'history'])
+  expect(history.stdout).toContain('findings: 1 accepted in 4 runs')
+  const none = await goldeneye(place, ['run', '--last-failed'])
+  expect([none.code, none.stdout]).toEqual([
+    0,
+    expect.stringMatching(/verdict {2}nothing to run: /),
+  ])
+})
 
 test("the GitHub action rejects an empty subject, and keeps the job's own", async () => {
   const place = newPlace()
@@ -104,12 +98,11 @@ test.each([
   ['action.yml', /^ +run: (.+)$/gm],
   ['examples/ci/gitlab.yml', /^ {4}- (if .*)$/gm],
 ])('%s suggests check once a suite exists', async (file, line) => {
-  const place = newPlace()
+  const place = newProject()
   const env = { GITHUB_ACTION_PATH: ROOT, COMMAND: 'run --help', GOLDENEYE_COMMAND: 'run' }
   const run = async () => (await job(place, linesOf(file, line), env)).stdout
   expect(await run()).not.toContain('run ignores the suite')
-  const suite = ['--workload', 'types', '--cases', '1', '--runs', '1']
-  await goldeneye(place, ['check', '--update', '--subject', 'duckdb', ...suite])
+  await expectExit(place, ['check', '--subject', 'duckdb', ...SMALL], 0)
   expect(await run()).toMatch(/run ignores the suite.* to check/)
 })
 
@@ -124,7 +117,7 @@ test('the GitLab template merges the code quality reports of several runs', asyn
   expect((await job(place, [...merge, `cat ${file}`], {})).stdout).toBe('["2026-a","2026-b"]\n')
 })
 
-test('the GitLab template runs and writes its declared artifacts', TIMEOUT, async () => {
+test('the GitLab template runs and writes its declared artifacts', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a $(session).sql'), 'SELECT 1 AS one;\n')
   mkdirSync(join(place.folder, 'node_modules/.bin'), { recursive: true })
@@ -143,57 +136,38 @@ test('the GitLab template runs and writes its declared artifacts', TIMEOUT, asyn
  * One bug causes a result mismatch, which masks a second mismatch in the final state: the text of
  * the view.
  */
-const CONFIG = `
-import { defineWorkload, newScript, planFrom, send, story } from '${ROOT}/dist/src/index.js'
-const act = (script) => {
-  send(script, 'a', 'SELECT * FROM (VALUES (NULL), (0)) ORDER BY 1')
-  send(script, 'a', 'CREATE VIEW v AS SELECT 0 AS c ORDER BY 1')
-}
-const plan = () =>
-  story({
-    begin: () => newScript([{ name: 'a', node: 'leader' }]),
-    intents: [{ weight: 1, act }],
-    length: { min: 1, max: 1 },
-    full: () => false,
-    end: planFrom,
-  })
-export default {
-  subject: 'lab:mutant=nulls-order-swapped,nodes=1',
-  workloads: [defineWorkload({ name: 'ordered', plan })],
-}
+const ORDERED = `SELECT * FROM (VALUES (NULL), (0)) ORDER BY 1;
+CREATE VIEW v AS SELECT 0 AS c ORDER BY 1;
 `
 
 function placeWithConfig(): Place {
   const place = newPlace()
-  writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
+  writeFixedWorkloads(
+    place,
+    { ordered: ORDERED },
+    { subject: 'lab:mutant=nulls-order-swapped,nodes=1' },
+  )
   return place
 }
 
-/** Runs in a fresh process, because a process keeps the workloads that a config file added. */
-const alone = (place: Place, args: readonly string[]) => start(place, args).ended
+const RUN = ['run', '--seed', '1', '--cases', '1']
 
-const RUN = ['run', '--config', 'goldeneye.config.mjs', '--seed', '1', '--cases', '1']
-
-test(
-  'a run passes with an identical run as its baseline, including mismatches that a finding masked',
-  TIMEOUT,
-  async () => {
-    const place = placeWithConfig()
-    expect((await alone(place, RUN)).code).toBe(1)
-    const again = await alone(place, [...RUN, '--baseline', 'reports'])
-    expect([again.code, again.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
-  },
-)
-
-test('a resumed run does not use itself as its baseline', TIMEOUT, async () => {
+test('a run passes with an identical run as its baseline, including mismatches that a finding masked', async () => {
   const place = placeWithConfig()
-  expect((await alone(place, [...RUN, '--subject', 'duckdb'])).code).toBe(0)
+  expect((await goldeneye(place, RUN)).code).toBe(1)
+  const again = await goldeneye(place, [...RUN, '--baseline', 'reports'])
+  expect([again.code, again.stdout]).toEqual([0, expect.stringContaining('1 known difference')])
+})
+
+test('a resumed run does not use itself as its baseline', async () => {
+  const place = placeWithConfig()
+  expect((await goldeneye(place, [...RUN, '--subject', 'duckdb'])).code).toBe(0)
   const command = [...RUN, '--baseline', 'reports']
-  expect((await alone(place, command)).code).toBe(1)
+  expect((await goldeneye(place, command)).code).toBe(1)
   const log = join(findRunFolders(join(place.folder, 'reports')).at(-1) ?? '', 'events.ndjson')
   // Truncate the log as if the run was killed right after its finding.
   writeFileSync(log, readFileSync(log, 'utf8').replace(/(?<="finding-closed".*\n)[\s\S]*/, ''))
-  const resumed = await alone(place, [...command, '--resume'])
+  const resumed = await goldeneye(place, [...command, '--resume'])
   expect([resumed.code, resumed.stdout]).toEqual([
     1,
     expect.not.stringContaining('known difference'),
@@ -201,6 +175,10 @@ test('a resumed run does not use itself as its baseline', TIMEOUT, async () => {
 })
 
 test.each(['merge', 'history'])('report %s rejects a file in place of a folder', async (verb) => {
-  const { code, stderr } = await alone(placeWithConfig(), ['report', verb, 'goldeneye.config.mjs'])
+  const { code, stderr } = await goldeneye(placeWithConfig(), [
+    'report',
+    verb,
+    'goldeneye.config.mjs',
+  ])
   expect([code, stderr]).toEqual([2, expect.stringContaining('there are no runs')])
 })

@@ -36,9 +36,7 @@ async function connected(url: string): Promise<Endpoint['ask']> {
 
 const NAMES = "SELECT schema_name FROM information_schema.schemata WHERE schema_name LIKE 'golden%'"
 
-/** Takes DuckDB hours to run. */
-const ENDLESS =
-  'SELECT count(*) FROM range(100000000) a, range(100000) b WHERE (a.range * b.range) % 7 = 3'
+const ENDLESS = 'SELECT sleep_ms(3600000)'
 
 const IN_MID_CASE =
   "SELECT table_schema FROM information_schema.tables WHERE table_name = 't' AND table_schema LIKE 'golden%'"
@@ -60,12 +58,9 @@ async function inMidCase(place: Place, { url, profile, endless, ask }: Endpoint)
 }
 
 async function expectRunning({ ended, printed }: Running): Promise<void> {
-  const isOver = await Promise.race([ended.then(() => true), pause(20)])
+  const isOver = await Promise.race([ended.then(() => true), pause(200)])
   if (isOver) throw new Error(`it has ended:\n${printed()}`)
 }
-
-/** Enough for two runs and five commands on a busy machine. */
-const TIMEOUT_MS = 600_000
 
 const EARLIER = 'goldeneye_3fa9b2_c1'
 const HOUR_MS = 3_600_000
@@ -107,9 +102,7 @@ async function expectOnlyTheDead(endpoint: Endpoint): Promise<void> {
   await expectRunning(alive.running)
 }
 
-test('on the lab, removes only the leftovers of a killed run', {
-  timeout: TIMEOUT_MS,
-}, async () => {
+test('on the lab, removes only the leftovers of a killed run', async () => {
   const lab = await startLab({ nodes: 2 })
   onTestFinished(() => lab.close())
   const hosts = lab.endpoints.map(({ host, port }) => `${host}:${port}`)
@@ -118,9 +111,7 @@ test('on the lab, removes only the leftovers of a killed run', {
   await expectOnlyTheDead({ url, profile: 'lab', endless: ENDLESS, ask })
 })
 
-test('prints the clean command once if the server goes down during a run', {
-  timeout: TIMEOUT_MS,
-}, async () => {
+test('prints the clean command once if the server goes down during a run', async () => {
   const lab = await startLab({ nodes: 1 })
   const [{ host, port } = { host: '', port: 0 }] = lab.endpoints
   const url = `postgres://u@${host}:${port}/lab`
@@ -143,7 +134,7 @@ if (found.kind === 'none') {
     })
     afterAll(() => cluster.stop())
 
-    test('removes only the leftovers of a killed run', { timeout: TIMEOUT_MS }, async () => {
+    test('removes only the leftovers of a killed run', async () => {
       const [{ user, host, port, database, password }] = cluster.endpoints
       const url = `postgres://${user}:${password ?? ''}@${host}:${port}/${database}`
       const endless = 'SELECT 1 FROM pg_sleep(3600)'

@@ -4,50 +4,34 @@ import pg from 'pg'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 import { type Event, eventsOf, goldeneye, newPlace, type Place, start, until } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { type UnrulyOptions, unrulyServer } from './unruly-server.js'
 
 /** Matches only the first INSERT of the case, so that reduction cannot switch to another. */
 const INSERT = /INSERT INTO \S*\bt0 .*VALUES \(0, 4\), \(1, 3\)/
 
 const CASES = {
-  writes: [
-    "ATTACH ':memory:' AS ${db:store}",
-    'USE ${db:store}.main',
-    'CREATE TABLE t0 (a INTEGER, b INTEGER)',
-    'SELECT count(*) FROM t0',
-    'INSERT INTO ${db:store}.main.t0 (a, b) VALUES (0, 4), (1, 3), (2, 2)',
-    'UPDATE t0 SET b = b + 1 WHERE a > 0',
-    'SELECT a, b FROM t0',
-    'DELETE FROM t0 WHERE a = 1',
-    'SELECT no_such_column FROM t0',
-    'SELECT count(*) FROM t0',
-  ],
-  'one-error': ['CREATE TABLE t0 (i INTEGER)', "SELECT 'x'::INTEGER AS x"],
+  writes: `ATTACH ':memory:' AS \${db:store};
+USE \${db:store}.main;
+CREATE TABLE t0 (a INTEGER, b INTEGER);
+SELECT count(*) FROM t0;
+INSERT INTO \${db:store}.main.t0 (a, b) VALUES (0, 4), (1, 3), (2, 2);
+UPDATE t0 SET b = b + 1 WHERE a > 0;
+SELECT a, b FROM t0;
+DELETE FROM t0 WHERE a = 1;
+SELECT no_such_column FROM t0;
+SELECT count(*) FROM t0;
+`,
+  'one-error': "CREATE TABLE t0 (i INTEGER);\nSELECT 'x'::INTEGER AS x;\n",
 }
-
-const ROOT = join(import.meta.dirname, '../..')
-const CONFIG = `import { defineWorkload, newScript, planFrom, send, story } from '${ROOT}/dist/src/index.js'
-const plan = (texts) => () =>
-  story({
-    begin: () => newScript([{ name: 'a', node: 'leader' }]),
-    intents: [{ weight: 1, act: (script) => texts.forEach((sql) => send(script, 'a', sql)) }],
-    length: { min: 1, max: 1 },
-    end: planFrom,
-  })
-const cases = Object.entries(${JSON.stringify(CASES)})
-export default { workloads: cases.map(([name, texts]) => defineWorkload({ name, plan: plan(texts) })) }
-`
 
 /** Runs a command with `CASES` as workloads, so that no test depends on a generator. */
 function runFixedCase(place: Place, args: readonly string[]) {
-  writeFileSync(join(place.folder, 'goldeneye.config.mjs'), CONFIG)
-  return start(place, [...args, '--config', 'goldeneye.config.mjs']).ended
+  writeFixedWorkloads(place, CASES)
+  return goldeneye(place, args)
 }
 
-const SEARCH = [
-  ...['run', 'writes', '--seed', '128', '--cases', '1'],
-  ...['--reduce-budget', '2s', '--wait', '1s'],
-]
+const SEARCH = ['run', 'writes', '--cases', '1', '--reduce-budget', '0', '--wait', '1s']
 
 /** Long enough for a server to come back, even on a busy machine. */
 const LONG_WAIT = ['--wait', '5m']
@@ -58,9 +42,7 @@ function ofType(place: Place, type: string) {
   return eventsOf(place).filter((event) => event.type === type)
 }
 
-test('reports the statement at which a server crashes and stays down', {
-  timeout: 900_000,
-}, async () => {
+test('reports the statement at which a server crashes and stays down', async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at: INSERT })
   const { code, stdout } = await runFixedCase(place, [...SEARCH, '--subject', server.url])
@@ -71,7 +53,7 @@ test('reports the statement at which a server crashes and stays down', {
   expect(ofType(place, 'finding-closed')).toHaveLength(1)
 })
 
-test('reports a server crash in a replay without a reference', { timeout: 900_000 }, async () => {
+test('reports a server crash in a replay without a reference', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a.sql'), 'SELECT 1;\nSELECT 42;\n')
   const server = await unrulyServer({ does: 'ends', at: /SELECT 42/ })
@@ -91,9 +73,7 @@ ALTER TABLE t ADD COLUMN l INTEGER[] DEFAULT [0];
 SELECT * FROM t;
 `
 
-test('reports the statement that invalidates the database, with a case that reproduces it', {
-  timeout: 900_000,
-}, async () => {
+test('reports the statement that invalidates the database, with a case that reproduces it', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a.sql'), INVALIDATING)
   const replayed = async (file: string) => {
@@ -112,9 +92,7 @@ test('reports the statement that invalidates the database, with a case that repr
   expect(again.stdout).toMatch(new RegExp(`CRASHES AND HANGS .*\n[✗?] .* ${first?.id}\n`))
 })
 
-test('a case that crashes the reference is reported as upstream and not sent', {
-  timeout: 900_000,
-}, async () => {
+test('a case that crashes the reference is reported as upstream and not sent', async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a.sql'), INVALIDATING)
   const { port } = await startServer()
@@ -132,9 +110,7 @@ test('a case that crashes the reference is reported as upstream and not sent', {
   expect(ofType(place, 'target-lost')).toEqual([])
 })
 
-test('confirms and reduces a crash if the server comes back', {
-  timeout: 900_000,
-}, async () => {
+test('confirms and reduces a crash if the server comes back', async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at: INSERT, backAfterMs: 100 })
   // The reduction must finish, or the case would depend on the speed of the machine.
@@ -155,9 +131,6 @@ test.each([
   ['comes back', LONG_WAIT, 100, /\nCRASHES AND HANGS .*\n[✗?] .* after SELECT 4\b/],
 ])(
   'names the statement if a server crashes after responding to it and %s',
-  {
-    timeout: 900_000,
-  },
   async (_, more, backAfterMs, headline) => {
     const place = newPlace()
     const server = await unrulyServer({ does: 'answers and ends', at: LAST_OF_CASE, backAfterMs })
@@ -165,6 +138,7 @@ test.each([
       'run',
       ...SEARCH.slice(2),
       ...more,
+      ...['--seed', '1', '--reduce-budget', '2s'],
       '--max-findings',
       '1',
       '--subject',
@@ -190,9 +164,7 @@ test('reports the line if a server crashes after the last response of a file', a
   expect(code).toBe(1)
 })
 
-test('a delayed crash has the same id whichever statement it hits, and accepting it hides no other crash', {
-  timeout: 900_000,
-}, async () => {
+test('a delayed crash has the same id whichever statement it hits, and accepting it hides no other crash', async () => {
   const place = newPlace()
   const replayed = async (options: UnrulyOptions, after: string) => {
     const server = await unrulyServer({ ...options, backAfterMs: 100 })
@@ -232,7 +204,7 @@ async function runUntilInsertHangs(does: UnrulyOptions['does']) {
   for (let seconds = 1; ; seconds *= 2) {
     const place = newPlace()
     const server = await unrulyServer({ does, at: INSERT })
-    const args = [...SEARCH, '--timeout', `${seconds}s`, '--subject', server.url]
+    const args = [...SEARCH, '--timeout', `${seconds}s`, '--confirm', '1', '--subject', server.url]
     const { code } = await runFixedCase(place, args)
     const [seen] = ofType(place, 'mismatch-seen')
     if (INSERT.test(String(seen?.statement)) || seconds >= HANG_TIMEOUT_SECONDS_MAX)
@@ -240,18 +212,14 @@ async function runUntilInsertHangs(does: UnrulyOptions['does']) {
   }
 }
 
-test('reports a hang if only the reference responds to a statement', {
-  timeout: 900_000,
-}, async () => {
+test('reports a hang if only the reference responds to a statement', async () => {
   const { place, code } = await runUntilInsertHangs('does not answer')
   expect(code).toBe(1)
   const [closed] = ofType(place, 'finding-closed')
   expect(closed).toMatchObject({ status: 'confirmed', mismatch: { mismatch: 'hang' } })
 })
 
-test('reports a hang if a server stops responding altogether', {
-  timeout: 900_000,
-}, async () => {
+test('reports a hang if a server stops responding altogether', async () => {
   const { place, code } = await runUntilInsertHangs('falls silent')
   expect(code).toBe(1)
   const [closed] = ofType(place, 'finding-closed')
@@ -287,9 +255,7 @@ test.each([
   expect(ofType(place, 'finding-closed')).toHaveLength(1)
 })
 
-test('confirms a crash during the probe with --restart', {
-  timeout: 900_000,
-}, async () => {
+test('confirms a crash during the probe with --restart', async () => {
   const place = newPlace()
   const backWithFile = join(place.folder, 'start')
   const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/, backWithFile })
@@ -302,9 +268,7 @@ test('confirms a crash during the probe with --restart', {
   expect(closed?.case).toContain('RETURNING')
 })
 
-test('restarts a server that is listening but unresponsive after a probe statement', {
-  timeout: 900_000,
-}, async () => {
+test('restarts a server that is listening but unresponsive after a probe statement', async () => {
   const place = newPlace()
   const backWithFile = join(place.folder, 'start')
   const at = /VALUES \(1\) RETURNING/
@@ -333,9 +297,7 @@ async function restartedAt42({ folder }: Place, before = 'true') {
   return { server, args: [...LONG_WAIT, '--subject', server.url, ...restart] }
 }
 
-test('replay confirms a crash with --restart, and leaves the server up and clean', {
-  timeout: 900_000,
-}, async () => {
+test('replay confirms a crash with --restart, and leaves the server up and clean', async () => {
   const place = newPlace()
   const { server, args } = await restartedAt42(place)
   const { code } = await goldeneye(place, ['replay', 'a.sql', ...args])
@@ -350,9 +312,7 @@ test('replay confirms a crash with --restart, and leaves the server up and clean
   expect(left.rows).toEqual([])
 })
 
-test('after SIGINT during a restart, replay does not crash the server again', {
-  timeout: 900_000,
-}, async () => {
+test('after SIGINT during a restart, replay does not crash the server again', async () => {
   const place = newPlace()
   const [asked, go] = [join(place.folder, 'asked'), join(place.folder, 'go')]
   const waiting = `touch ${asked}; until test -e ${go}; do sleep 0.1; done`
@@ -370,7 +330,7 @@ test('after SIGINT during a restart, replay does not crash the server again', {
   expect(ofType(place, 'finding-closed').filter(isCrash)).toHaveLength(1)
 })
 
-test('reduce minimizes a crash with --restart', { timeout: 900_000 }, async () => {
+test('reduce minimizes a crash with --restart', async () => {
   const place = newPlace()
   const { args } = await restartedAt42(place)
   const { code, stdout } = await goldeneye(place, [
@@ -385,9 +345,7 @@ test('reduce minimizes a crash with --restart', { timeout: 900_000 }, async () =
   expect(stdout).not.toContain('CREATE TABLE')
 })
 
-test('points to the --restart command if it fails', {
-  timeout: 900_000,
-}, async () => {
+test('points to the --restart command if it fails', async () => {
   const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/ })
   const args = [...SEARCH, '--restart', 'exit 7', '--subject', server.url]
   const { stdout } = await runFixedCase(newPlace(), args)
@@ -428,26 +386,17 @@ function runOneError(place: Place, args: readonly string[]) {
   ])
 }
 
-test.each(PHASES)(
-  'reports a permanent crash during the %s of another finding',
-  {
-    timeout: 900_000,
-  },
-  async (_, when) => {
-    const place = newPlace()
-    const server = await unrulyServer({ does: 'ends', lacksSqlstate: true, ...when })
-    const { code, stderr } = await runOneError(place, ['--subject', server.url])
-    expect(code, stderr).toBe(1)
-    const crash = ofType(place, 'finding-closed').find(isCrash)
-    expect(String(crash?.case)).toMatch(when.at)
-  },
-)
+test.each(PHASES)('reports a permanent crash during the %s of another finding', async (_, when) => {
+  const place = newPlace()
+  const server = await unrulyServer({ does: 'ends', lacksSqlstate: true, ...when })
+  const { code, stderr } = await runOneError(place, ['--subject', server.url])
+  expect(code, stderr).toBe(1)
+  const crash = ofType(place, 'finding-closed').find(isCrash)
+  expect(String(crash?.case)).toMatch(when.at)
+})
 
 test.each(PHASES)(
   'confirms a crash during the %s of another finding with --restart',
-  {
-    timeout: 900_000,
-  },
   async (_, when) => {
     const place = newPlace()
     const backWithFile = join(place.folder, 'start')

@@ -1,5 +1,15 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import {
+  expectFailedLogin,
+  expectTimeouts,
+  FAILING,
+  MUTE,
+  QUERY,
+  STALLING,
+  WITHOUT_DURATION,
+} from './broken-logins.js'
 import { eventsOf, goldeneye, newPlace, type Place, start, until } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import {
   type Misbehavior,
   type UnrulyOptions,
@@ -9,8 +19,13 @@ import {
 
 const INSERT = /INSERT INTO \S*\bt0\b/
 
-/** Generous, so that a busy machine passes and only a run that never ends fails. */
-const TIMEOUT = { timeout: 600_000 }
+function newProject(): Place {
+  const place = newPlace()
+  writeFixedWorkloads(place, {
+    writes: 'CREATE TABLE t0 (i INTEGER);\nINSERT INTO t0 VALUES (1);\nFROM t0;',
+  })
+  return place
+}
 
 /** A server that never finishes its response proves nothing. One that breaks the protocol is a finding. */
 const IN_A_CASE: readonly (readonly [does: Misbehavior, code: number])[] = [
@@ -22,7 +37,6 @@ const IN_A_CASE: readonly (readonly [does: Misbehavior, code: number])[] = [
 
 test.each(IN_A_CASE)(
   'a run ends on time if, in the middle of a case, the server %s, and exits %i',
-  TIMEOUT,
   async (does, expected) => {
     const server = await unrulyServer({ does, at: INSERT })
     const { place, code, stdout, stderr } = await runUntil(
@@ -40,19 +54,9 @@ test.each(IN_A_CASE)(
  * statement timeout is longer than any duration, so silence never counts as a hang.
  */
 async function runUntil(server: UnrulyServer, isFarEnough: (place: Place) => boolean) {
-  for (let seconds = 2; ; seconds *= 2) {
-    const place = newPlace()
-    // With more cases, a smaller one would finish before the server misbehaves.
-    const args = [
-      'run',
-      'typed-mutations',
-      '--seed',
-      '48',
-      '--cases',
-      '1',
-      '--duration',
-      `${seconds}s`,
-    ]
+  for (let seconds = 1; ; seconds *= 2) {
+    const place = newProject()
+    const args = ['run', '--cases', '1', '--duration', `${seconds}s`, '--reduce-budget', '0']
     const ended = await goldeneye(place, [...args, '--timeout', '10m', '--subject', server.url])
     if (server.times > 0 && isFarEnough(place)) return { place, ...ended }
   }
@@ -62,63 +66,33 @@ function hasMismatch(place: Place): boolean {
   return eventsOf(place).some(({ type }) => type === 'mismatch-seen')
 }
 
-const LOGIN = /\0user\0/
-const QUERY = /^Q/
-const ANYTHING = /^/
-
-/**
- * Servers that misbehave from the start: at the client's first bytes, at the login, or at the first
- * statement. Nothing can run on them, so every command treats them like a failed login.
- */
-const FROM_THE_START: readonly UnrulyOptions[] = [
-  { does: 'closes its half', at: ANYTHING },
-  { does: 'closes its half', at: LOGIN },
-  { does: 'closes its half', at: QUERY },
-  { does: 'agrees to TLS and falls silent', at: ANYTHING },
-  { does: 'falls silent', at: ANYTHING },
-  { does: 'falls silent', at: LOGIN },
-  { does: 'falls silent', at: QUERY },
-  { does: 'drips', at: ANYTHING },
-  { does: 'refuses the login', at: LOGIN },
-  { does: 'hangs up', at: ANYTHING },
-  { does: 'hangs up', at: QUERY },
-  { does: 'notices without end', at: ANYTHING },
-  { does: 'rows without end', at: QUERY },
-]
-
 /** This server responds eventually, so only --duration can cut the run short. */
 const SLOW: UnrulyOptions = { does: 'drips', at: QUERY }
 
-/** Far more than a two-second run needs, including cleanup, but far less than an unbounded wait. */
-const LAST_HEARD_MS_MAX = 180_000
-
-test.each([
-  { command: 'run --seed 1 --duration 2s', servers: [...FROM_THE_START, SLOW] },
-  { command: 'clean', servers: FROM_THE_START },
-  { command: 'probe types', servers: FROM_THE_START },
-])(
-  '$command exits 2 and names the server if that misbehaves from the start',
-  TIMEOUT,
-  async ({ command, servers }) => {
-    const startedMs = Date.now()
-    const endings = servers.map(async ({ does, at }) => {
-      const server = await unrulyServer({ does, at })
-      // Only a separate process shows whether an open socket prevents the exit.
-      const running = start(newPlace(), [...command.split(' '), '--subject', server.url])
-      const { code, stdout, stderr } = await running.ended
-      expect(stderr, does).not.toMatch(/\n\s+at /)
-      expect(code, `${does} at ${at}`).toBe(2)
-      expect(`${stdout}${stderr}`, does).toMatch(/127\.0\.0\.1:\d+/)
-      expect(server.heardMs - startedMs, does).toBeLessThan(LAST_HEARD_MS_MAX)
-    })
-    await Promise.all(endings)
-  },
+// The shared process finishes a command only after it has closed every socket.
+test.each([...FAILING, ...STALLING, MUTE, SLOW])(
+  'run exits 2 and names a server that $does at $at',
+  (server) =>
+    expectFailedLogin(server, (place, subject) =>
+      goldeneye(place, ['run', '--duration', '1s', ...subject]),
+    ),
 )
 
-test('writes the reports on SIGTERM while the server is unresponsive', TIMEOUT, async () => {
-  const place = newPlace()
+describe.each(WITHOUT_DURATION)('%s', (command) => {
+  test.each(FAILING)('exits 2 and names a server that $does at $at', (server) =>
+    expectFailedLogin(server, (place, subject) =>
+      goldeneye(place, [...command.split(' '), ...subject]),
+    ),
+  )
+})
+
+test('clean and probe exit 2 and name a server that ignores every statement', () =>
+  expectTimeouts([MUTE]))
+
+test('writes the reports on SIGTERM while the server is unresponsive', async () => {
+  const place = newProject()
   const server = await unrulyServer({ does: 'falls silent', at: INSERT })
-  const args = ['run', 'typed-mutations', '--seed', '48', '--duration', '10m']
+  const args = ['run', '--duration', '10m']
   const running = start(place, [...args, '--subject', server.url])
   await until(running, () => (server.times > 0 ? true : undefined))
   running.kill('SIGTERM')
@@ -127,7 +101,7 @@ test('writes the reports on SIGTERM while the server is unresponsive', TIMEOUT, 
   expect(stdout).toContain('it had not responded')
 })
 
-test('clean does not take a slow response for a failed transaction', TIMEOUT, async () => {
+test('clean does not take a slow response for a failed transaction', async () => {
   const rollbacks = await unrulyServer({ does: 'hangs up', at: /ROLLBACK/ })
   const server = await unrulyServer({
     does: 'does not answer',

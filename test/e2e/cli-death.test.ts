@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import {
   type Event,
   eventsOf,
+  goldeneye,
   newPlace,
   type Place,
   runFolder,
@@ -11,11 +12,26 @@ import {
   until,
   untilCases,
 } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { duckdbChildren, labNodes, type Process } from './processes.js'
 
 const CASES = 9
-/** Each case takes about a second, which leaves time to kill a process well before the run ends. */
-const RUN = ['run', 'typed-mutations', 'protocol-states', 'queries', 'attach-storm', '--seed', '1']
+const RUN = ['run', '--cases', `${CASES}`, '--workers', '1']
+
+/** The pause leaves time to kill a process in the middle of a case, well before the run ends. */
+const WRITES = `-- goldeneye case 1
+CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR);
+INSERT INTO t VALUES (1, 'a'), (2, 'b');
+-- @delivery simple idle=700
+UPDATE t SET v = 'c' WHERE i = 1;
+SELECT i, v FROM t;
+`
+
+function startRun(subject: string) {
+  const place = newPlace()
+  writeFixedWorkloads(place, { writes: WRITES })
+  return { place, running: start(place, [...RUN, '--subject', subject]) }
+}
 
 /** Asserts that every case ran, that the kill caused no finding, and that the last event gives a reason. */
 function expectRunContinued(place: Place, code: number): void {
@@ -43,9 +59,7 @@ function incidents(place: Place, kind: string): readonly Event[] {
 }
 
 test('replaces the reference after kill -9 and continues the run', async () => {
-  const place = newPlace()
-  const args = [...RUN, '--cases', `${CASES}`, '--subject', 'duckdb']
-  const running = start(place, args)
+  const { place, running } = startRun('duckdb')
   await untilCases(place, running, 2)
   const [reference] = duckdbChildren(running.pid)
   kill(reference)
@@ -59,9 +73,7 @@ test('replaces the reference after kill -9 and continues the run', async () => {
 })
 
 test('restarts the leader and then a follower after kill -9, and continues the run', async () => {
-  const place = newPlace()
-  const args = [...RUN, '--cases', `${CASES}`, '--subject', 'lab']
-  const running = start(place, args)
+  const { place, running } = startRun('lab')
   await untilCases(place, running, 1)
   // The nodes of a new lab have identical logs, so the first one is the leader.
   const [leader] = labNodes(running.pid)
@@ -83,7 +95,12 @@ test('restarts the leader and then a follower after kill -9, and continues the r
 async function killedAtMismatch(): Promise<Place> {
   const place = newPlace()
   writeFileSync(join(place.folder, 'blob.sql'), "SELECT 'a'::BLOB;\n")
-  const running = start(place, ['replay', 'blob.sql', '--subject', 'lab:mutant=blob-as-raw-text'])
+  const running = start(place, [
+    'replay',
+    'blob.sql',
+    '--subject',
+    'lab:nodes=1,mutant=blob-as-raw-text',
+  ])
   await until(running, () => eventsOf(place).find(({ type }) => type === 'mismatch-seen'))
   running.kill('SIGKILL')
   await running.ended
@@ -92,7 +109,7 @@ async function killedAtMismatch(): Promise<Place> {
 
 test('reports the logged mismatch after kill -9 of a replay during triage', async () => {
   const place = await killedAtMismatch()
-  const { stdout, code } = await start(place, ['report', runFolder(place) ?? '']).ended
+  const { stdout, code } = await goldeneye(place, ['report', runFolder(place) ?? ''])
   expect(code).toBe(0)
   expect(stdout).toContain('the run was killed during triage of a mismatch')
   expect(stdout).toMatch(
