@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { expectUsageError, goldeneye, newPlace } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
 test('an empty --subject is a usage error', async () => {
   const place = newPlace()
@@ -13,8 +14,8 @@ test('an empty --subject is a usage error', async () => {
 
 test('a gate whose commands test nothing exits 3', async () => {
   const place = newPlace()
-  const config = { gates: { all: ['run types --cases 1 --dry-run'] } }
-  writeFileSync(join(place.folder, 'goldeneye.config.json'), JSON.stringify(config))
+  const gates = { all: ['run query --cases 1 --dry-run'] }
+  writeFixedWorkloads(place, { query: 'SELECT 1;' }, { gates })
   const { code, stdout } = await goldeneye(place, ['gate', '--subject', 'duckdb'])
   expect([code, stdout]).toEqual([3, expect.stringContaining('0 of 1 command')])
 })

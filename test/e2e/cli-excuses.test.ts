@@ -2,8 +2,9 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectExit, newProject, read } from './check-project.js'
+import { expectExit, newProject, read, SMALL } from './check-project.js'
 import { eventsOf, type Place } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { startRewritingServer } from './rewriting-server.js'
 
 const QUICK = ['--reduce-budget', '0s']
@@ -24,7 +25,7 @@ async function createProject(script: string) {
 
 const REPLAY = ['replay', 'corpus/a.sql']
 const CHECK = ['check']
-const RECORD = ['check', '--update', '--workload', 'types', '--cases', '1', '--runs', '2']
+const RECORD = ['check', ...SMALL]
 
 /** Turns the recording into what format 2 had, which knew neither `stable` checks nor columns. */
 function downgrade(place: Place): void {
@@ -89,8 +90,15 @@ test('a recorded random result does not excuse a result that was constant', asyn
 })
 
 test('a syntax error after a rewrite of now() is not a permitted rejection', async () => {
-  const { run } = await createProject('SELECT 1;')
-  const args = ['run', 'ducklake-metadata', '--seed', '1', '--cases', '1', '--workers', '1']
-  const output = await run(args, 1, { ', NOW()': ', 2024-01-01 00:00:00' })
+  const { place, run } = await createProject('SELECT 1;')
+  const snapshots = `-- goldeneye case 1
+-- @volatile made
+CREATE TABLE snapshots (id INT, made TIMESTAMPTZ);
+INSERT INTO snapshots VALUES (1, NULL);
+-- @may-reject
+INSERT INTO snapshots VALUES (2, NOW());
+SELECT id FROM snapshots;`
+  writeFixedWorkloads(place, { snapshots })
+  const output = await run(['run', '--cases', '1'], 1, { ', NOW()': ', 2024-01-01 00:00:00' })
   expect(output).toContain('syntax error')
 })

@@ -10,7 +10,7 @@ test('file names and values cannot control a terminal or a GitHub Actions job', 
   const name = 'red\u001b[31m\n::error::name.sql'
   const value = 'x\u009b2J\n::error::value\n##[warning]value'
   writeFileSync(join(place.folder, name), `SELECT '${value}' AS "${value}", 'a'::BLOB;\n`)
-  const flags = ['--subject', 'lab:mutant=blob-as-raw-text', '--reduce-budget', '0']
+  const flags = ['--subject', 'lab:nodes=1,mutant=blob-as-raw-text', '--reduce-budget', '0']
   const job = { GITHUB_ACTIONS: 'true' }
   const shown = await goldeneye(place, ['replay', name, ...flags], job)
   expect(shown.code).toBe(1)

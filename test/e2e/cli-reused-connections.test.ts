@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { CORPUS_ONLY } from './check-project.js'
 import { goldeneye, newPlace } from './cli.js'
 import { startReusingServer } from './reusing-server.js'
 
@@ -40,7 +41,7 @@ test('a session also leaves that database if a protocol violation ends it', asyn
 
 test('a login that fails because of an earlier case is not a regression', async () => {
   const place = createProject()
-  const small = ['--workload', 'types', '--cases', '1', '--runs', '1']
+  const small = [...CORPUS_ONLY, '--runs', '1']
   const clean = await startReusingServer()
   const recorded = await goldeneye(place, ['check', '--subject', clean.url, '--update', ...small])
   expect(recorded.code, recorded.stdout + recorded.stderr).toBe(0)

@@ -5,6 +5,7 @@ import pg from 'pg'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import { cancelUntil } from '../cancel-until.js'
+import { useFreshProcesses } from '../harness/reuse-processes.js'
 import { parse, query, RawClient, sync } from '../unit/lab/pgwire/harness.js'
 
 const NAMES = ['n1', 'n2', 'n3']
@@ -12,10 +13,13 @@ let directory: string
 let lab: Lab
 const clients: pg.Client[] = []
 
+// Nodes are killed and restarted, and must recover from their files alone.
+useFreshProcesses()
+
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'goldeneye-lab-e2e-'))
   lab = await startLab({ directory, snapshotEvery: 25 })
-}, 120_000)
+})
 
 afterEach(async () => {
   await Promise.all(clients.splice(0).map((client) => client.end().catch(() => undefined)))
