@@ -2,10 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileS
 import { join } from 'node:path'
 import { DuckDBInstance } from '@duckdb/node-api'
 import { expect, test } from 'vitest'
+import { DUCKDB_CACHE, installDuckDB } from '../install-duckdb.js'
 import { goldeneye, newPlace } from './cli.js'
 
-/** A busy machine takes ten times as long, and one of the versions is installed first. */
-const PATIENT = { timeout: 600_000 }
 const TARGETS = ['lab', 'duckdb', 'duckdb@1.4.4', 'duckdb@1.1.3']
 
 /** Creates user files: CSV data, a database, a symbolic link to it, and an exported database. */
@@ -56,7 +55,9 @@ const CHANGES = (folder: string) => `
   COPY (SELECT 1) TO ('${folder}/' || 'a.csv');
   SELECT 2;`
 
-test.each(TARGETS)("%s leaves the user's files unchanged", PATIENT, async (subject) => {
+test.for(TARGETS)("%s leaves the user's files unchanged", async (subject, { skip }) => {
+  const [, version] = subject.split('@')
+  if (version) await installDuckDB(version, skip)
   const place = newPlace()
   const folder = join(place.folder, 'mine')
   await userFiles(folder)
@@ -64,14 +65,13 @@ test.each(TARGETS)("%s leaves the user's files unchanged", PATIENT, async (subje
   const script = join(place.folder, 'changes.sql')
   writeFileSync(script, CHANGES(folder))
   const args = ['replay', script, '--subject', subject, '--reduce-budget', '1s']
-  const { code, stdout, stderr } = await goldeneye(place, args)
+  const { code, stdout, stderr } = await goldeneye(place, args, DUCKDB_CACHE)
   expect(everythingIn(folder)).toEqual(before)
-  if (/cannot be installed/.test(stderr)) return
   expect([0, 1, 3], stdout + stderr).toContain(code)
   expect(stdout).toContain('not executed: ')
 })
 
-test('both sides read files by relative and absolute paths', PATIENT, async () => {
+test('both sides read files by relative and absolute paths', async () => {
   const place = newPlace()
   await userFiles(join(place.folder, 'mine'))
   const script = join(place.folder, 'reads.sql')

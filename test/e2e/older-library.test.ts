@@ -4,19 +4,14 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { type Statement, statement } from '../../src/core/statement.js'
 import { openDuckDBTarget } from '../../src/targets/duckdb/duckdb-target.js'
-import { findOrInstallLibrary } from '../../src/targets/duckdb/other-versions.js'
+import { installDuckDB } from '../install-duckdb.js'
 
-const TIMEOUT_MS = 180_000
-
-test('describes and binds statements on an old DuckDB that lacks newer API functions', {
-  timeout: TIMEOUT_MS,
-}, async ({ skip }) => {
+test('describes and binds statements on an old DuckDB that lacks newer API functions', async ({
+  skip,
+}) => {
+  const library = await installDuckDB('1.1.3', skip)
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-older-'))
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }))
-  const versions = { versions: directory, onInstall: () => undefined }
-  const library = await findOrInstallLibrary('1.1.3', versions).catch((error: Error) =>
-    skip(error.message),
-  )
   const target = await openDuckDBTarget({ name: 'old', directory, library })
   onTestFinished(() => target.close())
   const scope = { schema: 'goldeneye_old' }
