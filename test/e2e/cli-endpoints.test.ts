@@ -5,6 +5,7 @@ import { findFreePorts } from '../../src/targets/processes/free-ports.js'
 import { passwordsOf } from '../unit/lab/pgwire/scram.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectUsageError, goldeneye, newPlace, start } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
 const PASSWORD = 'wr0ng-horse-staple'
 
@@ -43,7 +44,9 @@ test('--wait waits for a server that is not up yet', async () => {
   })
   const [port = 0] = await findFreePorts(1)
   const args = ['--subject', `postgres://u@127.0.0.1:${port}/db`, '--wait', '10m']
-  const running = start(newPlace(), ['run', 'queries', '--seed', '1', '--cases', '1', ...args])
+  const place = newPlace()
+  writeFixedWorkloads(place, { query: 'SELECT 1;' })
+  const running = start(place, ['run', '--cases', '1', ...args])
   await expect.poll(running.printed, { timeout: 600_000 }).toContain('Waiting up to')
   server.listen(port, '127.0.0.1')
   onTestFinished(() => void server.close())
@@ -113,22 +116,12 @@ test('reports a server that never responds, and one that stops after its first r
   ])
 })
 
-test('the wire oracle finds a bug without a reference', {
-  timeout: 900_000,
-}, async () => {
+test('the wire oracle finds a bug without a reference', async () => {
   const place = newPlace()
-  const search = [
-    'run',
-    'deliveries',
-    '--reference',
-    'none',
-    '--seed',
-    '1',
-    '--reduce-budget',
-    '1s',
-  ]
-  const subject = ['--subject', 'lab:mutant=tag-count-off,nodes=1', '--max-findings', '1']
-  const { code, stdout } = await goldeneye(place, [...search, ...subject, '--cases', '6'])
+  writeFixedWorkloads(place, { query: 'SELECT * FROM range(3);' })
+  const run = ['run', '--reference', 'none', '--cases', '1', '--reduce-budget', '0']
+  const subject = ['--subject', 'lab:mutant=tag-count-off,nodes=1']
+  const { code, stdout } = await goldeneye(place, [...run, ...subject])
   expect(stdout).toContain('the oracle differential is skipped: there is no reference')
   expect(stdout).toMatch(/GE-[0-9a-f]{8}/)
   expect(code).toBe(1)

@@ -2,8 +2,9 @@ import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { writeFolder } from '../unit/cases/import/inputs.js'
-import { expectExit, lab, read, SMALL } from './check-project.js'
+import { expectExit, lab, read } from './check-project.js'
 import { newPlace, type Place } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
 const TEAM = {
   'migrations/V1__create.sql':
@@ -28,7 +29,9 @@ function newTeam(more = {}): Place {
 
 test('check finds regressions in migrations and .slt files, and names what it skips', async () => {
   const place = newTeam({ 'map.test': 'require spatial\n\nstatement ok\nSELECT 1\n' })
-  const recorded = await expectExit(place, ['check', ...HEALTHY, '--corpus', 'team', ...SMALL], 0)
+  writeFixedWorkloads(place, { query: 'SELECT 1;' })
+  const record = ['--update', '--workload', 'query', '--cases', '1', '--runs', '2']
+  const recorded = await expectExit(place, ['check', ...HEALTHY, '--corpus', 'team', ...record], 0)
   const checked = await expectExit(
     place,
     ['check', ...lab('update-applied-twice'), '--reduce-budget', '0'],

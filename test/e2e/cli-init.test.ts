@@ -10,8 +10,10 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { buildConfigJsonSchema } from '../../src/config/config.js'
+import { startServer as startLabServer } from '../unit/targets/lab-server.js'
+import { CORPUS_ONLY, newProject } from './check-project.js'
 import { expectUsageError, goldeneye, newPlace, type Place, start } from './cli.js'
-import { serverWithPoolOfOne, sharedServer } from './shared-server.js'
+import { sharedServer } from './shared-server.js'
 
 const CONFIG = 'goldeneye.config.json'
 const SCHEMA = 'goldeneye.schema.json'
@@ -56,9 +58,9 @@ test('init writes a config, its schema and a workflow, and sends no statement', 
 })
 
 test("the workflow's command passes once a suite is recorded", async () => {
-  const [place, url] = [newPlace(), await serverWithPoolOfOne()]
-  await init(place, url)
-  const record = ['check', '--update', '--workload', 'types', '--cases', '1', '--runs', '1']
+  const [place, { port }] = [newProject(), await startLabServer()]
+  await init(place, `postgres://u@127.0.0.1:${port}/db`)
+  const record = ['check', '--update', ...CORPUS_ONLY, '--runs', '1']
   expect(await goldeneye(place, record)).toMatchObject({ code: 0 })
   expect(await goldeneye(place, ['check'], { GOLDENEYE_WAIT: '60s' })).toMatchObject({ code: 0 })
 })

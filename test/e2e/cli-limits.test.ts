@@ -3,15 +3,37 @@ import { DuckDBInstance } from '@duckdb/node-api'
 import pg from 'pg'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { eventsOf, goldeneye, newPlace } from './cli.js'
+import { eventsOf, goldeneye, newPlace, type Place } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { narrowServer } from './narrow-server.js'
 import { unrulyServer } from './unruly-server.js'
 
-const ONE = ['--seed', '1', '--cases', '1']
-const TWO = ['--seed', '1', '--cases', '2']
+const ONE = ['--cases', '1']
+const TWO = ['--cases', '2']
+
+const WORKLOADS = {
+  reads: `-- goldeneye case 1
+SELECT * FROM (VALUES (1, 'a'), (2, NULL)) AS v(k, s) ORDER BY k;
+-- @delivery prepared results=binary
+-- @params INTEGER '7'
+SELECT $1::INTEGER + 1 AS n;`,
+  temporary: `CREATE TEMP TABLE t0 (i INTEGER);
+INSERT INTO t0 VALUES (1), (2);
+SELECT * FROM t0;`,
+  writes: `CREATE TABLE t0 (i INTEGER);
+INSERT INTO t0 VALUES (1), (2);
+UPDATE t0 SET i = i + 1;
+SELECT * FROM t0;`,
+}
+
+function createProject(): Place {
+  const place = newPlace()
+  writeFixedWorkloads(place, WORKLOADS)
+  return place
+}
 
 /** The details of all logged incidents, one per line. */
-function incidentsOf(place: ReturnType<typeof newPlace>): string {
+function incidentsOf(place: Place): string {
   return eventsOf(place)
     .filter(({ type }) => type === 'incident')
     .map(({ detail }) => detail)
@@ -19,20 +41,17 @@ function incidentsOf(place: ReturnType<typeof newPlace>): string {
 }
 
 test('runs on a server that rejects connections while another client logs in', async () => {
-  const place = newPlace()
+  const place = createProject()
   const subject = await narrowServer('while one logs in')
-  const { code, stdout } = await goldeneye(place, ['run', 'queries', ...ONE, '--subject', subject])
-  // A few generated queries fail on some row, whatever the server.
-  expect(stdout).toMatch(
-    /^ *verdict {2}0 findings after 1 case, .* \((?:98|99|100)% executed on both\)/m,
-  )
+  const { code, stdout } = await goldeneye(place, ['run', 'writes', ...ONE, '--subject', subject])
+  expect(stdout).toMatch(/^ *verdict {2}0 findings after 1 case, .* \(100% executed on both\)/m)
   expect(code).toBe(0)
 })
 
 test('runs on a server that accepts only one client at a time', async () => {
-  const place = newPlace()
+  const place = createProject()
   const subject = await narrowServer('while one is there')
-  const args = ['run', 'types', 'queries', ...TWO, '--subject', subject]
+  const args = ['run', 'reads', 'writes', ...TWO, '--subject', subject]
   const { code, stdout } = await goldeneye(place, args)
   expect(stdout).toMatch(/^ *verdict {2}0 findings after 2 cases, /m)
   expect(code).toBe(0)
@@ -40,16 +59,14 @@ test('runs on a server that accepts only one client at a time', async () => {
 })
 
 test('runs with a read-only login', async () => {
-  const place = newPlace()
+  const place = createProject()
   const path = join(place.folder, 'orders.duckdb')
   ;(await DuckDBInstance.create(path)).closeSync()
   const { port } = await startServer(undefined, { path, access: 'READ_ONLY' })
   const subject = `postgres://u@127.0.0.1:${port}/orders`
-  const args = ['run', 'types', 'queries', ...TWO, '--subject', subject]
+  const args = ['run', 'reads', 'temporary', ...TWO, '--subject', subject]
   const { code, stdout } = await goldeneye(place, args)
-  expect(stdout).toMatch(
-    /^ *verdict {2}0 findings after 2 cases, .* \((?:98|99|100)% executed on both\)/m,
-  )
+  expect(stdout).toMatch(/^ *verdict {2}0 findings after 2 cases, .* \(100% executed on both\)/m)
   expect(code).toBe(0)
   expect(incidentsOf(place)).toMatch(
     /does not allow user "u" to create schemas \(.*read-only mode.*\)/,
@@ -57,12 +74,12 @@ test('runs with a read-only login', async () => {
 })
 
 test('leaves no schema behind on a server that creates it but returns an error', async () => {
-  const place = newPlace()
+  const place = createProject()
   const { url } = await unrulyServer({
     does: 'fails when it is done',
     at: /(CREATE|DROP) SCHEMA ["g]/,
   })
-  const { code, stdout } = await goldeneye(place, ['run', 'types', ...ONE, '--subject', url])
+  const { code, stdout } = await goldeneye(place, ['run', 'reads', ...ONE, '--subject', url])
   expect(stdout).toMatch(/^\? CREATE SCHEMA own fails: no result .*verdict {2}1 finding /ms)
   expect(code).toBe(1)
   expect(incidentsOf(place)).toContain(
@@ -82,12 +99,13 @@ test('reports DDL that fails only as a simple query, although the run avoids it'
     sqlstate: '42601',
   })
   const flags = ['--reduce-budget', '0', '--subject', url]
-  const { code, stdout } = await goldeneye(newPlace(), ['run', 'types', ...ONE, ...flags])
+  const { code, stdout } = await goldeneye(createProject(), ['run', 'reads', ...ONE, ...flags])
   expect(stdout).toMatch(/^✗ CREATE TABLE t \(i INTEGER\) fails.*: no result/m)
   expect(code).toBe(1)
 })
 
 test('reports a crash under a read-only login as one finding with its statement', async () => {
+  // Without workloads of its own, a run begins with the smoke checks, one of which crashes the server.
   const place = newPlace()
   const path = join(place.folder, 'db.duckdb')
   ;(await DuckDBInstance.create(path)).closeSync()
@@ -101,7 +119,7 @@ test('reports a crash under a read-only login as one finding with its statement'
 })
 
 test('runs on a server with many user tables, and leaves them in place', async () => {
-  const place = newPlace()
+  const place = createProject()
   const path = join(place.folder, 'orders.duckdb')
   const database = await DuckDBInstance.create(path)
   const connection = await database.connect()
@@ -111,7 +129,7 @@ test('runs on a server with many user tables, and leaves them in place', async (
   database.closeSync()
   const { port } = await startServer(undefined, { path })
   const subject = `postgres://u@127.0.0.1:${port}/orders`
-  const args = ['run', 'queries', 'typed-mutations', ...TWO, '--subject', subject]
+  const args = ['run', 'reads', 'writes', ...TWO, '--subject', subject]
   const { code, stdout } = await goldeneye(place, args)
   expect(stdout).toMatch(/^ *verdict {2}0 findings after 2 cases, /m)
   expect(code).toBe(0)

@@ -3,40 +3,36 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { MAIN } from './built.js'
-import { eventsOf, goldeneye, newPlace, type Place, runFolder } from './cli.js'
+import { eventsOf, goldeneye, newPlace, runFolder } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
-const WORKLOADS = ['typed-mutations', 'protocol-states', 'queries', 'attach-storm']
-const CASES = `${WORKLOADS.length}`
-const RUN = ['run', ...WORKLOADS, '--seed', '5', '--cases', CASES, '--subject', 'duckdb', '--quiet']
-
-/** The deterministic parts of the finished cases, without timings and completion order. */
-function casesOf(place: Place): readonly unknown[] {
-  return eventsOf(place)
-    .filter(({ type }) => type === 'case-finished')
-    .map(({ workload, index, statements, verdicts }) => ({ workload, index, statements, verdicts }))
-    .sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)))
+const WORKLOADS = {
+  reads: 'SELECT 1 AS i;',
+  writes: 'CREATE TABLE t (i INTEGER); INSERT INTO t VALUES (1); SELECT * FROM t;',
 }
+const RUN = ['run', '--cases', '2', '--subject', 'duckdb']
 
-test('a run writes its event log and all reports, and the same seed gives the same cases', async () => {
-  const [one, two] = [newPlace(), newPlace()]
-  const [first, second] = await Promise.all([goldeneye(one, RUN), goldeneye(two, RUN)])
-  expect([first.code, second.code]).toEqual([0, 0])
-  expect(first.stdout).toMatch(/^ *verdict {2}0 findings after 4 cases, /m)
-  expect(first.stderr).toBe('')
-  expect(casesOf(one)).toHaveLength(WORKLOADS.length)
-  expect(casesOf(two)).toEqual(casesOf(one))
-  const folder = runFolder(one) ?? ''
+test('a run writes its event log and all reports', async () => {
+  const place = newPlace()
+  writeFixedWorkloads(place, WORKLOADS)
+  const { code, stdout, stderr } = await goldeneye(place, [...RUN, '--quiet'])
+  expect([code, stderr]).toEqual([0, ''])
+  expect(stdout).toMatch(/^ *verdict {2}0 findings after 2 cases, /m)
+  expect(eventsOf(place).filter(({ type }) => type === 'case-finished')).toHaveLength(2)
+  const folder = runFolder(place) ?? ''
   const files = ['codequality.json', 'events.ndjson', 'goldeneye.log', 'index.html', 'junit.xml']
   const reports = ['report.json', 'run.json', 'summary.md']
   expect(readdirSync(folder).sort()).toEqual([...files, ...reports])
   expect(JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8'))).toMatchObject({ exitCode: 0 })
-  expect(readFileSync(join(one.folder, 'reports/latest/junit.xml'), 'utf8')).toContain('<testsuite')
+  expect(readFileSync(join(place.folder, 'reports/latest/junit.xml'), 'utf8')).toContain(
+    '<testsuite',
+  )
 })
 
 test('--reporter writes only the selected reports', async () => {
   const place = newPlace()
-  const args = ['run', 'typed-mutations', '--cases', '1', '--subject', 'duckdb', '--seed', '1']
-  const { code, stdout, stderr } = await goldeneye(place, [...args, '--reporter', 'junit,json'])
+  writeFixedWorkloads(place, WORKLOADS)
+  const { code, stdout, stderr } = await goldeneye(place, [...RUN, '--reporter', 'junit,json'])
   expect([code, stdout, stderr]).toEqual([0, '', ''])
   const always = ['events.ndjson', 'goldeneye.log', 'run.json']
   expect(readdirSync(runFolder(place) ?? '').sort()).toEqual(

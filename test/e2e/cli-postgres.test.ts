@@ -13,6 +13,7 @@ import {
   start,
   untilCases,
 } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
 const found = findPostgres({ path: process.env.PATH })
 
@@ -33,14 +34,25 @@ if (found.kind === 'none') process.stderr.write(`SKIPPED: --subject postgres; ${
 
 cluster('a PostgreSQL cluster is started for a run, and is gone however the run ends', async () => {
   const place = reachablePlace()
-  const args = ['run', 'protocol-states', '--seed', '1', '--subject', 'postgres']
-  const running = start(place, [...args, '--duration', '10m'])
+  writeFixedWorkloads(place, { query: 'SELECT 1 AS i;' })
+  const running = start(place, ['run', '--subject', 'postgres', '--duration', '10m'])
   await untilCases(place, running, 2)
   expect(servers(place)).toHaveLength(1)
   running.kill('SIGKILL')
   await running.ended
   while (servers(place).length > 0) await pause(20)
 })
+
+/** Two writers and 40 sessions, which all connect at the same time. */
+const STORM = [
+  '-- goldeneye case 1',
+  'CREATE TABLE ${schema}.home (i INTEGER);',
+  '-- @client clock storm-clock {"sessions":40,"timeMs":20000}',
+  ...[1, 2].map((n) => `-- @client w${n} storm-writer {"number":${n},"commits":1000}`),
+  ...Array.from({ length: 40 }, (_, at) => at + 1).map(
+    (n) => `-- @client s${n} storm-session {"number":${n},"cycles":2,"schemas":true}`,
+  ),
+].join('\n')
 
 cluster(
   'counts rejected connections in a storm above max_connections, without a finding',
@@ -51,15 +63,14 @@ cluster(
     const place = newPlace()
     const { user, port } = postgres.settings
     const subject = `postgres://${user}@127.0.0.1:${port}/postgres?sslmode=disable`
-    // With this seed, all sessions connect at the same time.
-    const storm = ['run', 'attach-storm', '--sessions', '40', '--cases', '1', '--seed', '1']
-    const { code, stdout } = await goldeneye(place, [...storm, '--subject', subject])
+    writeFixedWorkloads(place, { storm: STORM })
+    const { code, stdout } = await goldeneye(place, ['run', '--cases', '1', '--subject', subject])
     expect(stdout).toMatch(/^ *verdict {2}0 findings after 1 case, /m)
     expect(code).toBe(0)
     const refused = '53300: sorry, too many clients already'
     const counted = new RegExp(`connections: .*\\b(\\d+) not opened \\(${refused}\\)`)
     const incident = new RegExp(
-      `attach-storm #0 (\\d+) of \\d+ connection attempts failed, so there were fewer than 42 concurrent sessions: ${refused}`,
+      `storm #0 (\\d+) of \\d+ connection attempts failed, so there were fewer than 42 concurrent sessions: ${refused}`,
     )
     const summary = readFileSync(join(place.folder, 'reports/latest/summary.md'), 'utf8')
     expect(Number(counted.exec(summary.replaceAll('\\', ''))?.[1])).toBeGreaterThan(0)
@@ -68,6 +79,15 @@ cluster(
     expect(seen).toEqual([])
   },
 )
+
+test('--sessions sets the number of clients in a storm', async () => {
+  const countClients = async (sessions: string) => {
+    const storm = ['run', 'attach-storm', '--sessions', sessions, '--seed', '1', '--dry-run']
+    const { stdout } = await goldeneye(newPlace(), storm)
+    return stdout.match(/^-- @client /gm)?.length ?? 0
+  }
+  expect((await countClients('60')) - (await countClients('40'))).toBe(20)
+})
 
 test('rejects a --postgres-dir without PostgreSQL', async () => {
   const place = newPlace()

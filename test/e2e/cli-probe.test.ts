@@ -4,12 +4,13 @@ import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectUsageError, goldeneye, newPlace } from './cli.js'
 
-const FEW = ['--type', 'TIME', '--type', 'UUID', '--values', '3', '--seed', '1']
+const TYPES = ['probe', 'types', '--type', 'TIME', '--type', 'UUID']
 
 test('reports no differences for the healthy lab on the console, in HTML and in JSON', async () => {
   const place = newPlace()
   const files = ['--html', 'matrix.html', '--json', 'matrix.json']
-  const { code, stdout } = await goldeneye(place, ['probe', 'types', ...FEW, ...files])
+  const random = ['--values', '3', '--seed', '1']
+  const { code, stdout } = await goldeneye(place, [...TYPES, ...random, ...files])
   expect(stdout).toMatch(/^TIME +1083 +(?:[=·] +)+[=·]$/m)
   expect(stdout).toMatch(
     /verdict {2}0 differences in \d+ cell comparisons: 2 types, 18 cells right/,
@@ -22,7 +23,7 @@ test('reports no differences for the healthy lab on the console, in HTML and in 
 
 test('marks the cells that a mutant breaks, and shows an example with both values', async () => {
   const mutant = ['--subject', 'lab:mutant=microseconds-dropped,nodes=1']
-  const { code, stdout } = await goldeneye(newPlace(), ['probe', 'types', ...FEW, ...mutant])
+  const { code, stdout } = await goldeneye(newPlace(), [...TYPES, '--values', '0', ...mutant])
   expect(stdout).toMatch(/^TIME +1083 +(?:[✗·] +)+[✗·]$/m)
   expect(stdout).toMatch(/^UUID +2950 +(?:[=·] +)+[=·]$/m)
   const [, reference = '', subject = ''] =
@@ -60,7 +61,6 @@ test.each([
   expect(code).toBe(1)
 })
 
-const URL = 'postgres://u@127.0.0.1:1/d'
 const NEWER = '{"goldeneye": "profile 9"}'
 
 test.each([
@@ -80,15 +80,18 @@ test.each([
     'regenerate the file',
   ],
   [['probe', 'profile', '--output', 'newer.json'], 'newer.json already exists', '--output'],
-  [
-    ['run', '--subject', URL, '--profile', './broken.json'],
-    'broken.json is not valid JSON',
-    '--output',
-  ],
   [['probe', 'type'], "unknown command 'type'", 'did you mean types?'],
 ])('%j is a usage error', async (args, says, next) => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'broken.json'), '{')
   writeFileSync(join(place.folder, 'newer.json'), NEWER)
   expectUsageError(place, await goldeneye(place, args), { says, next })
+})
+
+test('run rejects an invalid --profile file', async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'broken.json'), '{')
+  const subject = `postgres://u@127.0.0.1:${(await startServer()).port}/d`
+  const ended = await goldeneye(place, ['run', '--subject', subject, '--profile', './broken.json'])
+  expectUsageError(place, ended, { says: 'broken.json is not valid JSON', next: '--output' })
 })

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { newPlace, start, until } from './cli.js'
+import { goldeneye, newPlace, start, until } from './cli.js'
 
 /** Reads a setting that only the subject has, which always produces a mismatch. */
 const SHOWS = "SELECT current_setting('debug_verify_vector')"
@@ -40,7 +40,7 @@ test('reduce names the previous finding id, and counts the statements of a batch
   const header = '-- goldeneye case 1\n-- finding: GE-00c0ffee\n'
   const batch = `-- @batch\nBEGIN; ${SHOWS}; COMMIT\n-- @end\n;\n`
   writeFileSync(join(place.folder, 'a.case.sql'), header + batch)
-  const { stderr } = await start(place, ['reduce', 'a.case.sql', ...ON_VECTORS]).ended
+  const { stderr } = await goldeneye(place, ['reduce', 'a.case.sql', ...ON_VECTORS])
   expect(stderr).toContain('1 → 1 step, 3 → 1 statement')
   expect(stderr).toContain('the input file has the id GE-00c0ffee')
 })
@@ -61,7 +61,7 @@ test.each([
   const place = newPlace()
   writeFileSync(join(place.folder, 'a.case.sql'), REJECTED_WRITE + last)
   const words = ['reduce', 'a.case.sql', ...ON_VECTORS, '--max-executions', '1']
-  const { stdout, stderr } = await start(place, words).ended
+  const { stdout, stderr } = await goldeneye(place, words)
   expect(stdout).toContain(`kind: ${kind}`)
   expect(stderr).toContain(note)
 })

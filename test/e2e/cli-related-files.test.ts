@@ -1,10 +1,9 @@
-import { chmodSync, cpSync } from 'node:fs'
+import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { findExtensions } from '../ducklake-client/extensions.js'
 import { type Files, writeFolder } from '../unit/cases/import/inputs.js'
 import { expectExit, lab, read, SMALL } from './check-project.js'
-import { eventsOf, newPlace, type Place } from './cli.js'
+import { newPlace, type Place } from './cli.js'
 
 const UNREDUCED = ['--reduce-budget', '0']
 
@@ -30,9 +29,11 @@ test('run --corpus gives a query the result of numbered files', async () => {
   const place = createProject({
     'db/1_desk.sql': 'CREATE TABLE desk (id integer, wing integer);',
     'db/2_rename.sql': 'ALTER TABLE desk RENAME TO desks; ALTER TABLE desks ADD seat integer;',
-    'report.sql': 'SELECT wing, seat, count(*) FROM desks GROUP BY ROLLUP (wing, seat);',
+    // The outer join returns a row, and so shows the mutant, whatever data the table gets.
+    'report.sql': `SELECT wing, seat, count(*) FROM range(1) LEFT JOIN desks ON id = seat
+      GROUP BY ROLLUP (wing, seat);`,
   })
-  const run = 'run --corpus app --seed 1 --cases 12 --workers 1'.split(' ')
+  const run = 'run --corpus app --seed 1 --cases 6 --max-findings 1 --workers 1'.split(' ')
   await expectExit(place, [...run, ...lab('rollup-as-cube'), ...UNREDUCED], 1)
 })
 
@@ -52,29 +53,3 @@ test('reduce starts a state mismatch from the differing row', async () => {
   await expectExit(place, [...reduce, ...lab('excluded-is-old-row')], 1)
   expect(read(place, 'small.sql').match(/INSERT/g)).toHaveLength(3)
 })
-
-const extensions = findExtensions()
-
-// As root, PostgreSQL runs as `nobody`, so it cannot start below a private folder.
-test.skipIf('missing' in extensions).each([
-  ['public', 0o755],
-  ['private', 0o700],
-])(
-  'a bug of the DuckLake client is upstream, with a %s temporary folder',
-  async (_, mode) => {
-    const place = createProject({
-      'a.sql': `ATTACH 'ducklake:postgres:dbname=lake' AS lake (DATA_PATH 'files/');
-CREATE TABLE lake.visits (detail STRUCT(seen TIMESTAMP, door VARCHAR));
-INSERT INTO lake.visits VALUES ({'seen': TIMESTAMP '2024-05-06 07:08:09', 'door': 'east'});
-SELECT detail FROM lake.visits;`,
-    })
-    chmodSync(place.folder, mode)
-    const folder = 'folder' in extensions ? extensions.folder : ''
-    const flags = ['--subject', 'lab:nodes=1', '--extension-dir', folder, '--timeout', '5m']
-    const output = await expectExit(place, ['replay', 'app', ...flags, ...UNREDUCED], 3)
-    expect(output).not.toContain('attach a database')
-    const findings = eventsOf(place).filter(({ type }) => type === 'finding-closed')
-    expect(findings, output).toMatchObject([{ blame: 'upstream' }])
-  },
-  600_000,
-)

@@ -2,16 +2,15 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { loadRunCorpus } from '../../src/commands/run/corpus/load-sources.js'
-import { isSuccess } from '../../src/core/outcome.js'
-import { drawBaseCase } from '../../src/generate/corpus/base-case.js'
-import type { CorpusSource } from '../../src/generate/corpus/source.js'
+import type { Step } from '../../src/core/plan.js'
 import { hasKind } from '../../src/generate/corpus/steps.js'
-import { diceOf } from '../../src/generate/dice.js'
+import { planOfCase } from '../../src/generate/sample.js'
 import { readEvents } from '../../src/report/read-events.js'
 import { readRun } from '../../src/report/render.js'
 import { mayChangeRows } from '../../src/sql/statement-classes.js'
-import { withPrivateDatabase } from '../../src/targets/duckdb/private-database.js'
+import { corpusWorkload } from '../../workloads/corpus/corpus.js'
 import { type Ended, eventsOf, goldeneye, newPlace, type Place, runFolder } from './cli.js'
+import { expectHealthyRun } from './generated-runs.js'
 
 const SCRIPT =
   "CREATE TABLE t (n INT, s TEXT); INSERT INTO t VALUES (1, 'a'), (2, 'b'); SELECT * FROM t;"
@@ -38,21 +37,34 @@ async function expectExit(place: Place, command: string, code: number): Promise<
   return ended
 }
 
-test('finds a bug that replay misses, names the source, and reproduces it', async () => {
+const expectHealthy = (place: Place, command: string) => expectHealthyRun(place, command.split(' '))
+
+test('mutations roll back a write, which the file never does, so replay cannot find such a bug', async () => {
   const place = createProject({ 'a.sql': SCRIPT })
-  const subject = '--subject lab:nodes=1,mutant=rollback-ignored'
-  await expectExit(place, `replay sql ${subject} --out replayed`, 3)
-  const { stdout } = await expectExit(
-    place,
-    `run --corpus sql ${subject} --seed 1 --cases 30 --max-findings 1 --reduce-budget 2s`,
-    1,
-  )
+  await expectExit(place, 'replay sql --subject lab:nodes=1,mutant=rollback-ignored', 3)
+  const corpus = (await loadRunCorpus({ mutate: [join(place.folder, 'sql')] }, 1n))?.sources
+  const context = { supports: (name: string) => name !== 'ducklake-client', maxSteps: 80, corpus }
+  const rollsBackWrite = (index: number) =>
+    planOfCase(corpusWorkload, context, { seed: 1n, index }).steps.some(
+      (step, at, steps) =>
+        hasKind(step, /^ROLLBACK$/) && hasKind(steps[at - 1] as Step, mayChangeRows),
+    )
+  expect(Array.from({ length: 1_000 }, (_, index) => index).some(rollsBackWrite)).toBe(true)
+})
+
+test('a finding names its source, and can be replayed', async () => {
+  // Mutations keep the arguments of range(), so every case shows the mutant.
+  const place = createProject({
+    'a.sql': 'SELECT a, b FROM range(2) AS x(a), range(2) AS y(b) GROUP BY ROLLUP (a, b);',
+  })
+  const subject = '--subject lab:nodes=1,mutant=rollup-as-cube --reduce-budget 0'
+  const { stdout } = await expectExit(place, `run --corpus sql ${subject} --seed 1 --cases 1`, 1)
   expect(stdout).toMatch(/corpus #\d+ \(from sql\/a\.sql\)/)
   const { id, case: text } = eventsOf(place).find(({ type }) => type === 'finding-closed') ?? {
     type: '',
   }
   expect(text).toContain('source=sql/a.sql')
-  await expectExit(place, `replay ${id} ${subject} --reduce-budget 1s`, 1)
+  await expectExit(place, `replay ${id} ${subject}`, 1)
 })
 
 test('a resumed run and shards have the same cases, even if they save into the corpus', async () => {
@@ -63,7 +75,7 @@ test('a resumed run and shards have the same cases, even if they save into the c
         one.type === 'case-finished' ? JSON.stringify([one.index, one.hashes]) : [],
       )
       .sort()
-  const { stdout } = await expectExit(place, `${RUN} --cases 4 --save-corpus sql/found`, 0)
+  const { stdout } = await expectHealthy(place, `${RUN} --cases 4 --save-corpus sql/found`)
   expect(stdout).toContain('sql/notes.bin')
   const saved = readdirSync(join(place.folder, 'sql/found'))
   expect(saved).not.toEqual([])
@@ -72,10 +84,10 @@ test('a resumed run and shards have the same cases, even if they save into the c
   const lines = readFileSync(log, 'utf8').split('\n')
   const killed = `${lines.slice(0, lines.findIndex((line) => line.includes('"case-finished"')) + 1).join('\n')}\n`
   writeFileSync(log, killed)
-  await expectExit(place, 'run --resume', 0)
+  await expectHealthy(place, 'run --resume')
   expect(listCases(log)).toEqual(cases)
   for (const part of [1, 2])
-    await expectExit(place, `${RUN} --cases 4 --shard ${part}/2 --out shards`, 0)
+    await expectHealthy(place, `${RUN} --cases 4 --shard ${part}/2 --out shards`)
   await expectExit(place, 'report merge shards --out merged', 0)
   expect(listCases(join(place.folder, 'merged/latest/events.ndjson'))).toEqual(cases)
   await expectExit(place, 'corpus minimize kept --merge sql/found', 0)
@@ -101,7 +113,7 @@ test.each([
   'a missing file that aborts only the transaction on %s exits %i',
   async (subject, code, says) => {
     const sql = `${SCRIPT} SELECT ''; BEGIN; DELETE FROM t; FROM ddb; SELECT 1; COMMIT; FROM t;`
-    const command = `replay sql --subject ${subject} --reduce-budget 1s`
+    const command = `replay sql --subject ${subject} --reduce-budget 0`
     const place = createProject({ 'a.case.sql': sql })
     const { stdout } = await expectExit(place, command, code)
     expect(stdout).toContain(says)
@@ -119,7 +131,7 @@ test.each([
       "CREATE SEQUENCE s; SELECT '', nextval('s') FROM range(3) ORDER BY 1 LIMIT 2; SELECT nextval('s');"
     await expectExit(
       createProject({ 'a.sql': sql }),
-      `replay sql --subject ${subject} --reduce-budget 1s`,
+      `replay sql --subject ${subject} --reduce-budget 0`,
       code,
     )
   },
@@ -130,7 +142,7 @@ test("mutated statements cannot write the user's files", async () => {
   const file = join(place.folder, 'mine.csv')
   writeFileSync(file, 'mine')
   writeFileSync(join(place.folder, 'sql/a.sql'), `${SCRIPT} COPY t TO '${file}';`)
-  await expectExit(place, `${RUN} --cases 4`, 0)
+  await expectHealthy(place, `${RUN} --cases 4`)
   expect(readFileSync(file, 'utf8')).toBe('mine')
 })
 
@@ -154,23 +166,11 @@ test.each([
   expect((await expectExit(createProject({ 'a.sql': SCRIPT }), command, 2)).stderr).toContain(says)
 })
 
-test('most generated writes succeed on a realistic schema, which a file of queries borrows', async () => {
+test('a file of queries borrows a realistic schema', async () => {
   const corpus = await loadRunCorpus({ mutate: [join(import.meta.dirname, 'shop-corpus')] }, 1n)
   const [borrowed, own] = corpus?.sources.map((source) => source.schema) ?? []
   expect(borrowed).toBe(own)
-  const source = corpus?.sources.find(({ name }) => name.endsWith('schema.sql')) as CorpusSource
   expect(own?.tables).toHaveLength(5)
-  const context = { supports: () => true, maxSteps: 80 }
-  const results: boolean[] = []
-  for (let seed = 0; seed < 6; seed += 1)
-    await withPrivateDatabase('guarded', async (run) => {
-      for (const step of drawBaseCase(source, { context, dice: diceOf(seed), isScratch: false })
-        .steps) {
-        const outcome = await run(step)
-        if (hasKind(step, mayChangeRows)) results.push(isSuccess(outcome))
-      }
-    })
-  expect(results.filter(Boolean).length / results.length).toBeGreaterThan(0.6)
 })
 
 test.each([

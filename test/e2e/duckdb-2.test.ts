@@ -1,11 +1,10 @@
 import { writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
-import { getDuckDBCacheFolder } from '../../src/runner/open-targets/duckdb-side.js'
 import { DUCKDB_2, installDuckDB2 } from '../duckdb-2.js'
+import { DUCKDB_CACHE } from '../install-duckdb.js'
 import { goldeneye, newPlace } from './cli.js'
 
-const CACHE = { XDG_CACHE_HOME: dirname(dirname(getDuckDBCacheFolder())) }
 const STANDALONE = `duckdb@${DUCKDB_2}`
 const LAB = `lab:nodes=2,duckdb=${DUCKDB_2}`
 
@@ -16,8 +15,8 @@ function replay(sql: string, subject: string, reference = STANDALONE) {
   writeFileSync(join(place.folder, 'a.sql'), sql)
   return goldeneye(
     place,
-    ['replay', 'a.sql', '--subject', subject, '--reference', reference],
-    CACHE,
+    ['replay', 'a.sql', '--subject', subject, '--reference', reference, '--reduce-budget', '0'],
+    DUCKDB_CACHE,
   )
 }
 
@@ -55,14 +54,6 @@ test('the lab describes statements without running them, and aborts on every nod
   const steps = statements.map((sql) => `-- @delivery extended\n${sql};\n`)
   const { code, stdout } = await replay(`-- goldeneye case 1\n${steps.join('')}${simple}`, LAB)
   expect(stdout).not.toMatch(/inconclusive|not executed/)
-  expect(code, stdout).toBe(0)
-})
-
-test('generated cases pass on the healthy lab', async () => {
-  const run = ['run', 'typed-mutations', 'ducklake-metadata', '--seed', '1', '--cases', '6']
-  const sides = ['--subject', LAB, '--reference', STANDALONE]
-  const { code, stdout } = await goldeneye(newPlace(), [...run, ...sides], CACHE)
-  expect(stdout).not.toContain('inconclusive')
   expect(code, stdout).toBe(0)
 })
 

@@ -1,26 +1,40 @@
 import { execFileSync, spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { API } from 'typescript/unstable/sync'
-import { expect, onTestFinished, test } from 'vitest'
+import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import { checkSuite } from '../../src/index.js'
 import { newPlace } from './cli.js'
 
 const ROOT = join(import.meta.dirname, '../..')
 
+let archive: string
+
+beforeAll(() => {
+  const folder = mkdtempSync(join(tmpdir(), 'goldeneye-packed-'))
+  const pack = ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder]
+  archive = join(folder, execFileSync('npm', pack, { cwd: ROOT, encoding: 'utf8' }).trim())
+  return () => rmSync(folder, { recursive: true, force: true })
+})
+
 /** Copies examples/money and installs the packed package into it, as `npm install` would. */
 function installed(): string {
   const project = newPlace().folder
   cpSync(join(ROOT, 'examples/money'), project, { recursive: true })
-  const packed = execFileSync(
-    'npm',
-    ['pack', '--ignore-scripts', '--silent', '--pack-destination', project],
-    { cwd: ROOT, encoding: 'utf8' },
-  ).trim()
   const modules = join(project, 'node_modules')
   const own = join(modules, 'goldeneye')
   mkdirSync(own, { recursive: true })
-  execFileSync('tar', ['xzf', join(project, packed), '-C', own, '--strip-components=1'])
+  execFileSync('tar', ['xzf', archive, '-C', own, '--strip-components=1'])
   for (const name of readdirSync(join(ROOT, 'node_modules')))
     if (!name.startsWith('.')) symlinkSync(join(ROOT, 'node_modules', name), join(modules, name))
   return project
@@ -43,9 +57,10 @@ test('a custom workload and oracle work in a separate project', () => {
   expect(clean.stdout).toMatch(/^ *verdict {2}0 findings after 5 cases, /m)
   expect(clean.code).toBe(0)
 
+  // Three in four cases roll back a transfer, so every seed has one among 20.
   const mutant = 'lab:mutant=rollback-ignored,nodes=1'
   const only = ['--oracle', 'no-money-lost', '--max-findings', '1', '--seed', '1', '--cases', '20']
-  const found = goldeneye('run', 'money', '--subject', mutant, ...only)
+  const found = goldeneye('run', 'money', '--subject', mutant, ...only, '--reduce-budget', '0')
   expect(found.stdout).toMatch(/LOST OR CORRUPTED DATA .*\n✗ The accounts hold \d+, and not 1000/)
   expect(found.code).toBe(1)
 
@@ -68,7 +83,8 @@ test("the API page's example passes in a user's Vitest suite, and fails on a reg
   const [expected, out] = [join(project, 'corpus/expected'), join(project, 'reports')]
   const recording = {
     update: true,
-    workloads: ['types'],
+    // A single server skips this workload, so the suite has only the corpus.
+    workloads: ['replication'],
     cases: 1,
     runs: 1,
     corpus: [join(project, 'blob.sql')],

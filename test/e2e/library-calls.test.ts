@@ -18,7 +18,10 @@ function createProject(): string {
   return folder
 }
 
-/** Its only output is the last line, and it must end without `process.exit`. */
+/**
+ * Its only output is the last line, and it must end without `process.exit`. A single server skips
+ * `replication`, so the suite has only the corpus.
+ */
 const PROGRAM = `
 import { subscribe } from 'node:diagnostics_channel'
 import { checkSuite, minimizeCorpus, reduceCase } from '${PACKAGE}'
@@ -28,7 +31,7 @@ process.on('newListener', (name) => /^SIG(INT|TERM)$/.test(name) && signals.push
 const listListeners = () => process.eventNames().flatMap((name) => process.listeners(name))
 const before = listListeners()
 const results = {
-  recorded: await checkSuite({ subject: 'lab:nodes=1', update: true, workloads: ['types'], cases: 1, runs: 1 }),
+  recorded: await checkSuite({ subject: 'lab:nodes=1', update: true, workloads: ['replication'], cases: 1, runs: 1 }),
   checked: await checkSuite({ subject: 'lab:nodes=1' }),
   reduction: await reduceCase('cases/a.sql', { subject: '${SUBJECT}', workers: 1 }),
   agreement: await reduceCase('cases/b.sql', { subject: 'duckdb' }),
@@ -42,6 +45,8 @@ console.log(JSON.stringify({ ...results, signals, listeners, running, hadChildre
 
 test('the calls return results, print nothing, and leave no listener or child process', () => {
   const cwd = createProject()
+  mkdirSync(join(cwd, 'corpus'))
+  writeFileSync(join(cwd, 'corpus/query.sql'), 'SELECT 1 AS i;\n')
   writeFileSync(join(cwd, 'program.mjs'), PROGRAM)
   const ended = spawnSync(process.execPath, ['program.mjs'], { cwd, encoding: 'utf8' })
   expect(ended).toMatchObject({ status: 0, stderr: '' })
