@@ -84,9 +84,9 @@ test('run and check both fail exactly if the rows differ', () => {
     const sql = `SELECT c0, c1 FROM t${isOrdered ? ' ORDER BY c0, c1' : ''}`
     const sorted = expected.toSorted()
     const differs = `${sorted}` !== `${isOrdered ? actual : actual.toSorted()}`
-    const { results } = checkStatement(table(sorted), table(actual), sql)
+    const { results, trial } = checkStatement(table(sorted), table(actual), sql)
     expect([...results.values()].some(({ failure }) => failure)).toBe(differs)
-    expect(listMismatches(table(sorted), table(actual), sql).length > 0).toBe(differs)
+    expect(mismatchesIn(differential.judge(trial.evidence, generic)).length > 0).toBe(differs)
   })
   fc.assert(property, { numRuns: 2_000 })
 })

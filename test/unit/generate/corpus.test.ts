@@ -8,19 +8,22 @@ import { findSourceOfTurn } from '../../../src/generate/corpus/source-order.js'
 import { diceOf } from '../../../src/generate/dice.js'
 import { planOf } from '../../../src/generate/sample.js'
 import { corpusWorkload } from '../../../workloads/corpus/corpus.js'
+import { checkOnGrowingSample, Sample } from '../workloads/samples.js'
 
 const TABLE = "CREATE TABLE t (n INTEGER, s TEXT); INSERT INTO t VALUES (7, 'seven');"
 
-/** Mutates the first script many times. The others only donate statements. */
-function mutate(...scripts: readonly string[]): readonly Plan[] {
+/** Mutations of the first script. The others only donate statements. */
+function sampleMutations(...scripts: readonly string[]): Sample {
   const corpus = scripts.map((text) => ({
     name: 'a.sql',
     plan: prepareForMutation(parseCase(text, 'a.sql').plan),
   }))
   const context = { supports: (name: string) => name !== 'ducklake-client', maxSteps: 80, corpus }
-  return Array.from({ length: 150 }, (_, seed) =>
-    mutateSource(corpus[0] as CorpusSource, context, diceOf(seed)),
-  )
+  return new Sample((seed) => mutateSource(corpus[0] as CorpusSource, context, diceOf(seed)))
+}
+
+function mutate(...scripts: readonly string[]): readonly Plan[] {
+  return sampleMutations(...scripts).take(150)
 }
 
 function listSql(plans: readonly Plan[], part = ''): readonly string[] {
@@ -29,10 +32,9 @@ function listSql(plans: readonly Plan[], part = ''): readonly string[] {
 
 test('applies every mutation, repeatably, and removes expectations', () => {
   const script = `${TABLE}\n-- @expect conversion\nSELECT 'x'::INT;`
-  const plans = mutate(script)
-  expect(plans.flatMap(({ features }) => features)).toEqual(
-    expect.arrayContaining([...MUTATION_FEATURES, 'reopen']),
-  )
+  const sample = sampleMutations(script)
+  expect(sample.findMissingFeatures([...MUTATION_FEATURES, 'reopen'])).toEqual([])
+  const plans = sample.take(150)
   expect(plans.flatMap(statementsOf).filter((one) => one.expect)).toEqual([])
   expect(mutate(script)).toEqual(plans)
 })
@@ -61,10 +63,13 @@ test.each([
 })
 
 test('the snapshot reader asks PostgreSQL for a snapshot too', () => {
-  const plan = mutate(TABLE).find(
-    ({ features }) => features.includes('snapshot-reader') && !features.includes(SCRATCH_DATABASE),
-  )
-  expect(plan?.steps.find(({ session }) => session === 'snapshot')).toMatchObject({
+  const plan = sampleMutations(TABLE)
+    .filter(
+      ({ features }) =>
+        features.includes('snapshot-reader') && !features.includes(SCRATCH_DATABASE),
+    )
+    .at(0)
+  expect(plan.steps.find(({ session }) => session === 'snapshot')).toMatchObject({
     statement: { postgres: 'BEGIN ISOLATION LEVEL REPEATABLE READ' },
   })
 })
@@ -81,11 +86,14 @@ test.each([
   "CREATE MACRO pad(n) AS repeat('x', n)",
   'WITH RECURSIVE r(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r, t WHERE i < n) FROM r',
 ])('%s runs only on the original values', (sql) => {
-  const plans = mutate(`${TABLE} ${sql};`)
-  const kept = plans.filter((plan) => listSql([plan]).includes(sql))
-  expect(kept.length).toBeGreaterThan(10)
-  for (const insert of listSql(kept, 'INSERT')) expect(insert).toContain("(7, 'seven')")
-  expect(new Set(listSql(plans, 'INSERT')).size).toBeGreaterThan(10)
+  const sample = sampleMutations(`${TABLE} ${sql};`)
+  return checkOnGrowingSample(150, (count) => {
+    const plans = sample.take(count)
+    const kept = plans.filter((plan) => listSql([plan]).includes(sql))
+    expect(kept.length).toBeGreaterThan(count / 15)
+    for (const insert of listSql(kept, 'INSERT')) expect(insert).toContain("(7, 'seven')")
+    expect(new Set(listSql(plans, 'INSERT')).size).toBeGreaterThan(10)
+  })
 })
 
 test.each([
@@ -99,17 +107,16 @@ test.each([
 
 const DONOR =
   'CREATE TABLE u (label TEXT, k BIGINT); DELETE FROM u WHERE k > length(label); FROM u a, u b;'
+const WITH_DONOR = sampleMutations(TABLE, DONOR)
 
 test('splices statements with the names of the host, and joins only small tables', () => {
-  expect(listSql(mutate(TABLE, DONOR))).toEqual(
-    expect.arrayContaining(['DELETE FROM t WHERE n > length(s)', 'FROM t a, t b']),
-  )
+  const spliced = ['DELETE FROM t WHERE n > length(s)', 'FROM t a, t b']
+  expect(WITH_DONOR.findMissing(spliced, (plan) => listSql([plan]))).toEqual([])
   expect(listSql(mutate('CREATE TABLE t AS FROM range(5000) r(n);', DONOR), 't a, t b')).toEqual([])
 })
 
 test('indexes deleted rows only in a scratch database', () => {
-  const late = mutate(TABLE, DONOR).filter((plan) => /DELETE.*INDEX/.test(listSql([plan]).join()))
-  expect(late.length).toBeGreaterThan(0)
+  const late = WITH_DONOR.filter((plan) => /DELETE.*INDEX/.test(listSql([plan]).join())).take(10)
   for (const { features } of late) expect(features).toContain(SCRATCH_DATABASE)
 })
 
@@ -118,20 +125,20 @@ test('a long file gives short cases that keep its setup and reach its end', () =
     { length: 150 },
     (_, at) => `CREATE OR REPLACE TABLE w (i INT); SELECT n AS c${at} FROM t;`,
   )
-  const plans = mutate(TABLE + rounds.join('\n')).filter(
+  const unspliced = sampleMutations(TABLE + rounds.join('\n')).filter(
     ({ features }) => !features.includes('spliced-statement'),
   )
-  for (const plan of plans) {
+  for (const plan of unspliced.take(30)) {
     expect(plan.steps.length).toBeLessThan(140)
     expect(listSql([plan], 'CREATE TABLE t')).not.toEqual([])
   }
-  expect(listSql(plans, 'c149')).not.toEqual([])
+  expect(unspliced.findMissingForms([/c149/])).toEqual([])
 })
 
 test('varies the protocol mode, but uses binary results only where the file does', () => {
   const { plan } = parseCase('SELECT a;\n-- @delivery extended results=binary\nSELECT b;', 'a.sql')
   const context = { supports: () => true, maxSteps: 80, corpus: [{ name: 'a.sql', plan }] }
-  const sent = Array.from({ length: 40 }, (_, seed) =>
+  const sent = Array.from({ length: 150 }, (_, seed) =>
     planOf(corpusWorkload, context, BigInt(seed)),
   ).flatMap(statementsOf)
   expect(sent.map(({ delivery }) => delivery)).toContain('prepared')

@@ -15,7 +15,8 @@ function planOf(...statements: readonly Statement[]): Plan {
 }
 
 const params = [{ type: 'INTEGER', text: '1' }]
-const MANY = 400
+/** The rarest combination of options has a chance of about 1 in 100. */
+const MANY = 2000
 
 /** Returns MANY protocol variants of one statement. */
 function forms(one: Statement, supports: (capability: Capability) => boolean = everything) {

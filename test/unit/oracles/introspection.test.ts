@@ -11,10 +11,11 @@ import type { Outcome, Row } from '../../../src/core/outcome.js'
 import { planOfStatements, statementsOf } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
 import { mismatchesIn } from '../../../src/core/verdict.js'
-import { planOf } from '../../../src/generate/sample.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { lab } from '../../../src/targets/profile/lab.js'
 import { introspection as workload } from '../../../workloads/introspection/introspection.js'
+import { testFeatures, testStatementKinds } from '../workloads/plan-rules.js'
+import { EVERYTHING, sampleOf } from '../workloads/samples.js'
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
 const STAND_IN: Outcome = { kind: 'rows', columns: [], rows: [['0', 'stand-in']] }
@@ -120,13 +121,13 @@ test('an internal error is a mismatch', () => {
   expect(differential.judge(failed, lab).kind).toBe('mismatch')
 })
 
-const CONTEXT = { supports: () => true, maxSteps: 80 }
-const plans = Array.from({ length: 100 }, (_, seed) => planOf(workload, CONTEXT, BigInt(seed)))
+const plans = sampleOf(workload).take(30)
 
-test('plans reach every declared feature and stay within the step limit', () => {
-  const reached = new Set(plans.flatMap(({ features }) => features))
-  expect([...reached].sort()).toEqual([...workload.features].sort())
-  expect(Math.max(...plans.map(({ steps }) => steps.length))).toBeLessThanOrEqual(CONTEXT.maxSteps)
+testStatementKinds(workload)
+testFeatures(workload)
+
+test('plans stay within the step limit', () => {
+  for (const { steps } of plans) expect(steps.length).toBeLessThanOrEqual(EVERYTHING.maxSteps)
 })
 
 test('plans survive a case file', () => {

@@ -146,13 +146,16 @@ test('a standby may show commits in a different order than the leader, and may l
   ])
 })
 
-const SEEDS = Array.from({ length: 20 }, (_, seed) => seed)
+const SEEDS = Array.from({ length: 8 }, (_, seed) => seed)
+const COMMITS = 400
+
+function judgeRun(engine: Engine, sight: Visibility, seed: number, commits = COMMITS) {
+  const events = runInMemory(engine, { seed, sessions: 8, commits })
+  return judgeTransactions(transactionsIn(events), sight)[0]?.mismatch
+}
 
 function shown(engine: Engine, sight: Visibility): readonly (string | undefined)[] {
-  return SEEDS.map((seed) => {
-    const events = runInMemory(engine, { seed, sessions: 8, commits: 400 })
-    return judgeTransactions(transactionsIn(events), sight)[0]?.mismatch
-  })
+  return SEEDS.map((seed) => judgeRun(engine, sight, seed))
 }
 
 test('an engine that provides its isolation level is never flagged', () => {
@@ -176,7 +179,11 @@ test.each<readonly [Engine, shownAs: string, sight: Visibility]>([
   ['dirty-rollback', 'stray-commit', SNAPSHOT],
   ['stale-replica', 'stale-read', SNAPSHOT],
 ])('the engine %s is always flagged as %s', (engine, shownAs, sight) => {
-  expect(shown(engine, sight)).toEqual(SEEDS.map(() => shownAs))
+  for (const seed of SEEDS) {
+    // The bug is occasional, so a short run may not trigger it.
+    const kind = judgeRun(engine, sight, seed) ?? judgeRun(engine, sight, seed, 16 * COMMITS)
+    expect(kind, `seed ${seed}`).toBe(shownAs)
+  }
 })
 
 const KILL: ClientEvent = {

@@ -54,7 +54,7 @@ test('the workload is selected only by its name', () => {
 
 test('the workload reaches every invalid message, with amounts in their ranges', () => {
   const context = { supports: () => true, maxSteps: 20 }
-  const plans = Array.from({ length: 150 }, (_, seed) =>
+  const plans = Array.from({ length: 400 }, (_, seed) =>
     planOf(protocolRobustness, context, BigInt(seed)),
   )
   const known = new Set(ALL_INVALID.map((one) => JSON.stringify(one)))

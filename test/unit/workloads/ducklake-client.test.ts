@@ -1,33 +1,41 @@
 import { describe, expect, test } from 'vitest'
 import { settings } from '../../../oracles/settings/settings.js'
 import { type Plan, statementsOf } from '../../../src/core/plan.js'
-import { planOf } from '../../../src/generate/sample.js'
-import { caseSeed } from '../../../src/generate/seed.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { ducklakeClient } from '../../../workloads/ducklake-client/ducklake-client.js'
+import { listForeignSchemas, testFeatures, testStatementKinds } from './plan-rules.js'
+import { checkOnGrowingSample, EVERYTHING, listSql, sampleOf } from './samples.js'
 
-const STEPS_MAX = 80
-const PLAN_COUNT = 400
-const everything = { supports: () => true, maxSteps: STEPS_MAX }
-const planAt = (index: number) =>
-  planOf(ducklakeClient, everything, caseSeed(7n, 'ducklake-client', index))
-const plans = Array.from({ length: PLAN_COUNT }, (_, index) => planAt(index))
-const texts = plans.map((plan) => statementsOf(plan).map(({ sql }) => sql))
+const PLAN_COUNT = 200
+const sample = sampleOf(ducklakeClient)
+const plans = sample.take(PLAN_COUNT)
+const texts = plans.map(listSql)
 
 describe('plans for the real DuckLake client', () => {
+  testStatementKinds(ducklakeClient)
+  testFeatures(ducklakeClient)
+
   test('a seed gives the same plans', () => {
-    expect(plans.slice(0, 5).map((_, index) => planAt(index))).toEqual(plans.slice(0, 5))
+    expect(sampleOf(ducklakeClient, { ...EVERYTHING }).take(5)).toEqual(plans.slice(0, 5))
   })
 
-  test('every declared feature is reached, and no other', () => {
-    const reached = new Set(plans.flatMap(({ features }) => features))
-    expect([...reached].sort()).toEqual([...ducklakeClient.features].sort())
+  test.each([
+    /^BEGIN\nCREATE SCHEMA/m,
+    /^DROP SCHEMA .* CASCADE/m,
+    /'per_thread_output', true/,
+    /BETWEEN 2\d\d .*\n.*ducklake_flush.*\n(?:.*\n)*.*BETWEEN 2\d\d/,
+  ])('cases contain %s', (form) => {
+    expect(sample.findMissingForms([form])).toEqual([])
+  })
+
+  test('every schema belongs to its case, even without the guard', () => {
+    expect(plans.flatMap(listForeignSchemas)).toEqual([])
   })
 
   test('plans stay within the step limit', () => {
     const lengths = plans.map(({ steps }) => steps.length).sort((a, b) => a - b)
     expect(lengths[PLAN_COUNT / 2]).toBeGreaterThan(30)
-    expect(lengths.at(-1)).toBeLessThanOrEqual(STEPS_MAX)
+    expect(lengths.at(-1)).toBeLessThanOrEqual(EVERYTHING.maxSteps)
   })
 
   test('plans attach the lake by its secret, and contain no path or password', () => {
@@ -35,18 +43,21 @@ describe('plans for the real DuckLake client', () => {
     expect(JSON.stringify(texts)).not.toMatch(/\$\{dir:|\$\{secret:|postgres:|password/i)
   })
 
-  test('oracles repeat two reads of a generated case, every read of other SQL, and no maintenance', () => {
-    const some = plans.slice(0, 40)
-    const listChecks = (plan: Plan) => settings.checks?.(plan, 1, true) ?? []
-    const countReads = (plan: Plan) => new Set(listChecks(plan).map(({ after }) => after)).size
-    const replayed = some.map((plan) => ({ ...plan, features: [] }))
-    expect(Math.max(...some.map(countReads))).toBe(2)
-    expect(Math.max(...replayed.map(countReads))).toBeGreaterThan(10)
-    const maintains = ({ sql }: { sql: string }) =>
-      /ducklake_(?:flush|merge|rewrite|expire|cleanup|delete_orphaned)_/.test(sql)
-    expect(some.flatMap(statementsOf).some(maintains)).toBe(true)
-    expect(replayed.flatMap(listChecks).filter(({ statement }) => maintains(statement))).toEqual([])
-  })
+  test('oracles repeat two reads of a generated case, every read of other SQL, and no maintenance', () =>
+    checkOnGrowingSample(40, (count) => {
+      const some = sample.take(count)
+      const listChecks = (plan: Plan) => settings.checks?.(plan, 1, true) ?? []
+      const countReads = (plan: Plan) => new Set(listChecks(plan).map(({ after }) => after)).size
+      const replayed = some.map((plan) => ({ ...plan, features: [] }))
+      expect(Math.max(...some.map(countReads))).toBe(2)
+      expect(Math.max(...replayed.map(countReads))).toBeGreaterThan(10)
+      const maintains = ({ sql }: { sql: string }) =>
+        /ducklake_(?:flush|merge|rewrite|expire|cleanup|delete_orphaned)_/.test(sql)
+      expect(some.flatMap(statementsOf).some(maintains)).toBe(true)
+      expect(replayed.flatMap(listChecks).filter(({ statement }) => maintains(statement))).toEqual(
+        [],
+      )
+    }))
 
   test('each step is one statement', () => {
     const several = texts.flat().filter((sql) => splitStatements(sql).length !== 1)

@@ -1,8 +1,5 @@
 import { type DuckDBConnection, DuckDBInstance } from '@duckdb/node-api'
-import fc from 'fast-check'
 import type { Parameter, Plan, Statement } from '../../../src/index.js'
-import { postgres } from '../../../src/targets/profile/postgres.js'
-import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-metadata.js'
 
 /** The result of one step in a comparable form: its rows as text, or its error class. */
 export interface Answer {
@@ -17,26 +14,12 @@ export interface Answer {
 const SCHEMA = 'ge_0_lake'
 const DATABASE = 'ge_0_meta'
 
-/** Generates `count` plans from a fixed seed. */
-export function somePlans(count: number, attach: boolean, maxSteps = 80): readonly Plan[] {
-  const supports = (capability: string) => capability !== 'attach-memory' || attach
-  const plans = ducklakeMetadata.plan({ supports, maxSteps })
-  return fc.sample(plans, { numRuns: count, seed: 20261122, unbiased: true })
-}
-
-/** Generates plans for PostgreSQL, which also run on the reference. */
-export function plansForPostgres(count: number): readonly Plan[] {
-  const supports = postgres.capabilities.has.bind(postgres.capabilities)
-  const plans = ducklakeMetadata.plan({ supports, maxSteps: 80 })
-  return fc.sample(plans, { numRuns: count, seed: 20261122, unbiased: true })
-}
-
 /** Runs a plan on a new in-process DuckDB and hands the open connection to `inspect`. */
 export async function runPlan(
   plan: Plan,
   inspect?: (connection: DuckDBConnection, schema: string) => Promise<void>,
 ): Promise<readonly Answer[]> {
-  const instance = await DuckDBInstance.create(':memory:')
+  const instance = await DuckDBInstance.create(':memory:', { threads: '1' })
   const connections = new Map<string, DuckDBConnection>()
   try {
     for (const { name } of plan.sessions) connections.set(name, await instance.connect())

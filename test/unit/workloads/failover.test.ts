@@ -13,7 +13,7 @@ function chosenFor(nodeCount: number, more: Partial<WorkloadContext> = {}): read
   const nodeActions = new Set(['kill', 'wipe', 'drain'] as const)
   const context = { supports: () => true, maxSteps: 60, nodeActions, nodeCount, ...more }
   const features = Array.from(
-    { length: 150 },
+    { length: 400 },
     (_, index) => planOf(failover, context, caseSeed(7n, failover.name, index)).features,
   ).flat()
   return Object.keys(SCHEDULES).filter((name) => features.includes(name))

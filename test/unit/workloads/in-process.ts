@@ -136,7 +136,8 @@ class Runner {
     if (isCopyFromStdin(sql)) return JSON.stringify(await copyIn(connection, sql, copyData))
     const texts = params.map(({ text }) => text)
     const result =
-      delivery === 'prepared'
+      // DuckDB expands COPY FROM DATABASE to several statements, which cannot be prepared as one.
+      delivery === 'prepared' && !sql.startsWith('COPY FROM DATABASE')
         ? await runBound(await this.named(name, sql), texts)
         : await (texts.length > 0 ? connection.run(sql, texts) : connection.run(sql))
     const rows = (await result.getRowsJson()).map((row) => JSON.stringify(row))

@@ -4,7 +4,8 @@ import type { Evidence, StepRecord } from '../../../../src/core/history.js'
 import type { Outcome, Reply } from '../../../../src/core/outcome.js'
 import type { NodeChoice, Plan } from '../../../../src/core/plan.js'
 import { statement } from '../../../../src/core/statement.js'
-import { type Dice, diceOf } from '../../../../src/generate/dice.js'
+import type { Dice } from '../../../../src/generate/dice.js'
+import { fixedDiceOf } from '../../fixed-dice.js'
 
 /** A commit in the toy database: a key at a position. */
 interface Kept {
@@ -285,8 +286,8 @@ export interface ToyRun {
 /** Runs writers on a toy database and returns the evidence, including a serial replay on a fault-free one. */
 export function toyEvidence(run: ToyRun): Evidence {
   const { seed, writers = 3, commits = 5, faults = {}, node = 'any', bend = (same) => same } = run
-  const dice = diceOf(seed)
-  const toy = new Toy(faults, diceOf(seed + 1))
+  const dice = fixedDiceOf(seed)
+  const toy = new Toy(faults, fixedDiceOf(seed + 1))
   const names = Array.from({ length: writers }, (_, i) => `w${i + 1}`)
   const crowd = new Scheduler(toy, dice)
   const first = crowd.run(new Map(names.map((name) => [name, writer(name, commits)]))).slice()
@@ -314,7 +315,7 @@ export function toyEvidence(run: ToyRun): Evidence {
 const TARGET = { name: 'toy', version: '1', profile: 'duckdb', address: '', nodes: ['toy'] }
 
 function replay({ steps }: Plan): readonly StepRecord[] {
-  const toy = new Toy({}, diceOf(0))
+  const toy = new Toy({}, fixedDiceOf(0))
   return steps.flatMap((step, stepIndex) => {
     if (step.kind !== 'statement') return []
     const reply = toy.answer(step.session, step.statement.sql)

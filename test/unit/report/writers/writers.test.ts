@@ -81,11 +81,11 @@ describe('rendering a run', () => {
     `)
     const before = files
       .filter((file) => file.includes('.'))
-      .map((file) => readFileSync(join(folder, file)))
+      .map((file) => readFileSync(join(folder, file), 'latin1'))
     renderRun(folder)
     const after = files
       .filter((file) => file.includes('.'))
-      .map((file) => readFileSync(join(folder, file)))
+      .map((file) => readFileSync(join(folder, file), 'latin1'))
     expect(after).toEqual(before)
   })
 

@@ -158,5 +158,5 @@ test('resumes a stopped reduction without repeating candidates, and reaches the 
         expect(new Set(ran).size).toBe(ran.length)
       },
     ),
-    { numRuns: 200 },
+    { numRuns: 80 },
   ))

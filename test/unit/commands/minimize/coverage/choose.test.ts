@@ -9,7 +9,7 @@ import {
   chooseCases,
 } from '../../../../../src/commands/minimize/coverage/choose.js'
 import { completeCover } from '../../../../../src/commands/minimize/coverage/cover.js'
-import { diceOf } from '../../../../../src/generate/dice.js'
+import { fixedDiceOf } from '../../../fixed-dice.js'
 import { exactWeight } from './exact-cover.js'
 
 function candidate(
@@ -69,7 +69,7 @@ describe('selection', () => {
   test('the order of the candidates does not matter', () =>
     fc.assert(
       fc.property(anyCorpus, fc.integer(), (corpus, salt) => {
-        const dice = diceOf(salt)
+        const dice = fixedDiceOf(salt)
         const shuffled = corpus
           .map((one) => ({ one, at: dice.below(1000) }))
           .sort((a, b) => a.at - b.at)
@@ -195,7 +195,7 @@ function randomCorpus(
   salt: number,
   size?: { readonly cases: number; readonly features: number },
 ): readonly Candidate[] {
-  const dice = diceOf(salt)
+  const dice = fixedDiceOf(salt)
   const featureCount = size?.features ?? 10 + dice.below(30)
   return Array.from({ length: size?.cases ?? 8 + dice.below(14) }, (_, at) => {
     const most = 1 + dice.below(2 + Math.floor(featureCount / 4))

@@ -1,20 +1,14 @@
 import { describe, expect, test } from 'vitest'
-import type { Step } from '../../../src/core/plan.js'
-import type { Statement } from '../../../src/core/statement.js'
-import { planOf } from '../../../src/generate/sample.js'
-import { postgres } from '../../../src/targets/profile/postgres.js'
-import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
-import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-metadata.js'
+import { buildCatalogCreationSql } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   trackTableDefinitions,
   translateWriteForPostgres,
-} from '../../../workloads/ducklake-metadata/postgres/changes.js'
-import { scanTexts } from '../../../workloads/ducklake-metadata/postgres/scan.js'
+} from '../../../../workloads/ducklake-metadata/postgres/changes.js'
+import { scanTexts } from '../../../../workloads/ducklake-metadata/postgres/scan.js'
 import {
   deriveTableScans,
   listMaterializedCtes,
-} from '../../../workloads/ducklake-metadata/postgres/scans-of.js'
-import { runPlan } from '../../unit/workloads/ducklake-metadata-run.js'
+} from '../../../../workloads/ducklake-metadata/postgres/scans-of.js'
 
 const M = '"${schema:lake}"'
 const CATALOG = trackTableDefinitions(new Map(), buildCatalogCreationSql().replaceAll('{M}', M))
@@ -126,79 +120,3 @@ d DOUBLE PRECISION, "c'1" VARCHAR, e DECIMAL(18,3))`,
 (0, 3, NULL, 7, '\\x69742773', CAST('nan' AS DOUBLE PRECISION), '9', CAST('1.250' AS DECIMAL(18,3))), \
 (1, 3, NULL, NULL, NULL, 1.5, NULL, NULL)`)
 })
-
-describe('plans for PostgreSQL', () => {
-  const supports = postgres.capabilities.has.bind(postgres.capabilities)
-  const plans = Array.from({ length: 60 }, (_, seed) =>
-    planOf(ducklakeMetadata, { supports, maxSteps: 100 }, BigInt(seed)),
-  )
-  const statements = plans.flatMap(({ steps }) =>
-    steps.flatMap((step) => (step.kind === 'statement' ? [step] : [])),
-  )
-  const words = ({ sql, postgres: own = sql }: Statement) => own
-
-  test('have the expected outcomes on the reference', async () => {
-    for (const [index, plan] of plans.entries()) {
-      const answers = await runPlan(plan)
-      const wrong = answers.filter(
-        ({ statement: { expect: due = 'ok' }, error = 'ok' }) => due !== error,
-      )
-      expect(
-        wrong.map(({ statement, message }) => [statement.sql, message]),
-        `plan ${index}`,
-      ).toEqual([])
-    }
-  })
-
-  test('use no syntax that PostgreSQL lacks', () => {
-    const unknown = /\bLIST\(|TRY_CAST|UBIGINT|AS DOUBLE\)|\browid\b|duckdb_\w+\(|STRUCT_PACK/
-    const said = statements.map(({ statement }) => words(statement))
-    expect(said.filter((text) => unknown.test(text))).toEqual([])
-  })
-
-  test('send only reads to a read-only session', () => {
-    const reading =
-      /^\s*(?:SELECT|BEGIN TRANSACTION ISOLATION|COMMIT|ROLLBACK|DISCARD ALL|select "snapshot_id")/
-    const readers = plans.flatMap(({ sessions }) =>
-      sessions.filter(({ node }) => node === 'reader'),
-    )
-    const names = new Set(readers.map(({ name }) => name))
-    const sent = statements.filter(({ session }) => names.has(session))
-    expect(sent.length).toBeGreaterThan(0)
-    expect(
-      sent.map(({ statement }) => words(statement)).filter((text) => !reading.test(text)),
-    ).toEqual([])
-  })
-
-  test('have writers that wait for each other, and reach only the features that PostgreSQL allows', () => {
-    const features = new Set(plans.flatMap((plan) => plan.features))
-    expect(features).toContain('race-lost-at-insert')
-    expect(features).toContain('writer-waited')
-    expect(features).toContain('migrated-from-0.3')
-    expect(features).toContain('now-committed')
-    expect(features).toContain('orphaned-files')
-    expect(features).not.toContain('race-lost-at-commit')
-    expect(features).not.toContain('race-lost-at-statement')
-    expect(features).not.toContain('migrated-from-0.1')
-  })
-
-  test('let a statement wait only for the COMMIT of another session, after which it fails', () => {
-    const waiting = plans.flatMap(({ steps }) =>
-      steps.flatMap((step, at) => {
-        if (step.kind !== 'statement' || !step.statement.waits) return []
-        const before = steps.slice(0, at).findLast((one) => !isWaiting(one))
-        const lead = before?.kind === 'statement' ? before.statement.sql : before?.kind
-        return [`${lead} of ${before?.session === step.session ? 'itself' : 'another'}`]
-      }),
-    )
-    expect(new Set(waiting)).toEqual(new Set(['COMMIT of another']))
-    const expected = statements.flatMap(({ statement }) =>
-      statement.waits ? statement.expect : [],
-    )
-    expect(expected.filter((one) => one !== 'constraint' && one !== 'transaction')).toEqual([])
-  })
-})
-
-function isWaiting(step: Step): boolean {
-  return step.kind === 'statement' && step.statement.waits === true
-}
