@@ -32,7 +32,11 @@ test.each(VALUE_KINDS)(
     )
     const list = drawn.map((sql, at) => `${sql} AS x${at}`).join(', ')
     const result = await connection.run(`SELECT ${list} FROM t ORDER BY ALL`)
-    const types = new Set(result.columnTypes().map(String))
+    const names = await connection.run(`SELECT ${drawn.map((sql) => `typeof(${sql})`)} FROM t`)
+    const [bound = []] = await names.getRowsJson()
+    // DuckDB folds some calls with a NULL argument to an untyped NULL, which it returns as INTEGER.
+    const typed = result.columnTypes().filter((_, at) => bound[at] !== '"NULL"')
+    const types = new Set(typed.map(String))
     expect([...types].filter((type) => !TYPES[kind]?.includes(type))).toEqual([])
     expect(new Set(drawn).size).toBeGreaterThan(EXPRESSION_COUNT / 3)
     instance.closeSync()

@@ -17,6 +17,7 @@ import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { reduceCase } from '../../../src/triage/reduce/reduce.js'
 import { findUpstreamBugs } from '../../../src/triage/upstream.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { Sample } from '../../unit/workloads/samples.js'
 
 const two = twoDuckDBs('storage')
 const context = { supports: () => true, maxSteps: 80 }
@@ -29,11 +30,28 @@ const plain = planOfSessions([
   ['a', 'UPDATE t SET k = k + 2 WHERE v IS NULL'],
   ['b', 'SELECT k, {k: v} AS v FROM t ORDER BY k'],
 ])
-const seeds = [...Array(60).keys()]
-const stored = seeds.map((seed) => addStorage(plain, context, diceOf(seed)))
-const replayed = stored.find(
-  ({ features }) => features.join() === 'scratch-database,wal-replay',
-) as Plan
+const stored = new Sample((seed) => addStorage(plain, context, diceOf(seed)))
+
+const copyFile = (suffix: string) =>
+  `COPY (SELECT coalesce(first(content), ''::BLOB) FROM read_blob('\${dir:files}/store${suffix}')) TO '\${dir:files}/copy${suffix}' (FORMAT blob)`
+/** Attaches a copy of a database whose only row is in the WAL. */
+const replayed = planOfSessions(
+  [
+    "ATTACH '${dir:files}/store.duckdb' AS ${db:store}",
+    'CREATE TABLE ${db:store}.main.t (k INTEGER)',
+    'CHECKPOINT ${db:store}',
+    'INSERT INTO ${db:store}.main.t VALUES (1)',
+    'SELECT * FROM ${db:store}.main.t',
+    ...['BEGIN', copyFile('.duckdb'), copyFile('.duckdb.wal'), 'COMMIT'],
+    'DETACH ${db:store}',
+    "ATTACH '${dir:files}/copy.duckdb' AS ${db:store}",
+    'SELECT * FROM ${db:store}.main.t',
+  ].map((sql) => ['storage', sql]),
+)
+/** Generated steps with the same effect. */
+const generated = stored
+  .filter(({ features }) => features.join() === 'scratch-database,wal-replay')
+  .at(0)
 
 function runAlone(plan: Plan, subject: Target = two.honest) {
   return tryPlan(
@@ -60,9 +78,7 @@ function loseWal(target: Target): Target {
 test.each(['checkpoint', 'reopen', 'wal-replay', 'parquet-round-trip'])(
   'contents survive %s',
   async (feature) => {
-    const { evidence, verdicts } = await runAlone(
-      stored.find((one) => one.features.includes(feature)) as Plan,
-    )
+    const { evidence, verdicts } = await runAlone(stored.withFeatures(feature).at(0))
     expect(
       evidence.subject.records.flatMap(({ outcomes }) => outcomes).filter((one) => !isSuccess(one)),
     ).toEqual([])
@@ -70,14 +86,17 @@ test.each(['checkpoint', 'reopen', 'wal-replay', 'parquet-round-trip'])(
   },
 )
 
-test('the oracle catches a lost WAL without a reference', async () => {
-  expect(findFirstMismatch(await runAlone(replayed, loseWal(two.honest)))?.oracle).toBe(reopening)
+test.each([
+  ['fixed', replayed],
+  ['generated', generated],
+])('the oracle catches a lost WAL without a reference, after %s steps', async (_, plan) => {
+  expect(findFirstMismatch(await runAlone(plan, loseWal(two.honest)))?.oracle).toBe(reopening)
 })
 
 test('removing any step, as the reducer does, causes no false mismatch', async () => {
-  for (const at of replayed.steps.keys())
+  for (const at of generated.steps.keys())
     expect(
-      findFirstMismatch(await runAlone({ ...replayed, steps: replayed.steps.toSpliced(at, 1) })),
+      findFirstMismatch(await runAlone({ ...generated, steps: generated.steps.toSpliced(at, 1) })),
     ).toBeUndefined()
 })
 
@@ -95,10 +114,9 @@ test('spellings keep results, and survive a case file', async () => {
   const run = async (plan: Plan) =>
     (await runAlone(plan)).evidence.subject.records.map(({ outcomes }) => outcomes)
   const expected = await run(plain)
-  const varied = seeds
-    .map((seed) => varySpelling(plain, context.supports, diceOf(seed)))
+  const varied = new Sample((seed) => varySpelling(plain, context.supports, diceOf(seed)))
     .filter((plan) => plan !== plain)
-  expect(varied.length).toBeGreaterThan(5)
+    .take(12)
   for (const plan of varied) {
     expect(await run(plan)).toEqual(expected)
     for (const one of [plan, applySpellings(plan)])
@@ -156,6 +174,9 @@ test.each([
   ['ROLLBACK', 't'],
 ])('after a rename and %s, storage steps read the table %s', (end, name) => {
   const texts = ['CREATE TABLE t (k INTEGER)', 'BEGIN', 'ALTER TABLE t RENAME TO u', end]
-  const plan = addStorage(planOfSessions(texts.map((sql) => ['a', sql])), context, diceOf(1))
-  expect(statementsOf(plan).at(-1)?.sql).toMatch(new RegExp(`^SELECT .*\\.${name}$`))
+  const given = planOfSessions(texts.map((sql) => ['a', sql]))
+  for (let seed = 0; seed < 100; seed += 1) {
+    const reads = statementsOf(addStorage(given, context, diceOf(seed)))
+    expect(reads.at(-1)?.sql).toMatch(new RegExp(`^SELECT .*\\.${name}$`))
+  }
 })

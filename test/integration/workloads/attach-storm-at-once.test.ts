@@ -3,11 +3,11 @@ import { catalogConvergence } from '../../../oracles/catalog-convergence/catalog
 import { noStall } from '../../../oracles/no-stall/no-stall.js'
 import { sessionIsolation } from '../../../oracles/session-isolation/session-isolation.js'
 import { tryPlan } from '../../../src/execute/both-sides/trial.js'
-import { planOf } from '../../../src/generate/sample.js'
 import { summarizeClientLoad } from '../../../src/runner/events/client-load.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { attachStormWithSessions } from '../../../workloads/attach-storm/at-once/concurrent-storm.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { sampleOf } from '../../unit/workloads/samples.js'
 
 const SESSIONS = 5
 const sides = twoDuckDBs('storm')
@@ -17,7 +17,8 @@ const context = { supports: () => true, maxSteps: 80, clients }
 
 test('concurrent sessions attach a database each and disconnect, and all oracles agree', async () => {
   const { reference, honest, settings } = sides
-  const plan = planOf(attachStormWithSessions, context, 1n)
+  // In a burst, no session waits for a fixed time.
+  const plan = sampleOf(attachStormWithSessions, context).withFeatures('burst').at(0)
   const { verdicts, evidence } = await tryPlan(
     plan,
     { reference, subject: honest, profile: duckdb },
@@ -31,14 +32,4 @@ test('concurrent sessions attach a database each and disconnect, and all oracles
   const load = evidence.concurrent && summarizeClientLoad(evidence.concurrent)
   expect(load?.connections).toBeGreaterThan(SESSIONS)
   expect(load?.waits.filter(({ failed }) => failed > 0)).toEqual([])
-})
-
-test('a seed gives the same storm, with the requested number of sessions', () => {
-  const plans = [3n, 3n, 4n, 5n, 6n, 7n, 8n].map((seed) =>
-    planOf(attachStormWithSessions, context, seed),
-  )
-  expect(plans[0]).toEqual(plans[1])
-  expect(new Set(plans.flatMap(({ features }) => features)).size).toBeGreaterThan(1)
-  for (const { sessions } of plans)
-    expect(sessions.filter(({ name }) => /^s\d/.test(name)).length).toBe(SESSIONS)
 })

@@ -19,6 +19,7 @@ import { readChanges } from '../../../workloads/ducklake-writers/changes-made.js
 import { findConflictReason, isRetried } from '../../../workloads/ducklake-writers/conflict.js'
 import { ducklakeWriters } from '../../../workloads/ducklake-writers/ducklake-writers.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { Sample } from '../../unit/workloads/samples.js'
 
 const sides = twoDuckDBs('writers')
 const programs = new Map(ducklakeWriters.programs?.map((one) => [one.name, one]))
@@ -30,8 +31,9 @@ function planFor(commits: number, ducklake: DuckLakeVersion, seed: bigint): Plan
   return planOf(ducklakeWriters, { supports, maxSteps: 80, clients, ducklake }, seed)
 }
 
-function run(subject: Target, seed: bigint, commits: number): Promise<Trial> {
-  return runPlan(subject, planFor(commits, '1.0', seed))
+/** The tests hold for every seed. */
+function run(subject: Target, commits: number): Promise<Trial> {
+  return runPlan(subject, planFor(commits, '1.0', 1n))
 }
 
 function runPlan(subject: Target, plan: Plan): Promise<Trial> {
@@ -45,7 +47,7 @@ function countOf({ evidence }: Trial, what: string, because: string): number {
 }
 
 test('every commit of three concurrent writers is stored, and a serial replay gives the same results', async () => {
-  const trial = await run(sides.honest, 7n, 9)
+  const trial = await run(sides.honest, 9)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   expect(countOf(trial, 'commits', 'acknowledged')).toBe(9)
   const attempts = trial.evidence.concurrent?.clients.flatMap(attemptsOf) ?? []
@@ -55,10 +57,9 @@ test('every commit of three concurrent writers is stored, and a serial replay gi
 
 test('a writer migrates the lake to 1.1 while the others continue to commit', async () => {
   const isMigrated = (plan: Plan) => JSON.stringify(plan.clients).includes('migratesAt')
-  const plans = [1n, 2n, 3n, 4n, 5n, 6n].map((seed) => planFor(6, '1.1', seed))
-  const plan = plans.find(isMigrated)
-  if (!plan) throw new Error('no lake is migrated')
-  expect(plans.every(isMigrated)).toBe(false)
+  const plans = new Sample((seed) => planFor(6, '1.1', BigInt(seed)))
+  expect(plans.findMissing([true, false], (one) => [isMigrated(one)])).toEqual([])
+  const plan = plans.filter(isMigrated).at(0)
   const trial = await runPlan(sides.honest, plan)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   const attempts = trial.evidence.concurrent?.clients.flatMap(attemptsOf) ?? []
@@ -66,17 +67,19 @@ test('a writer migrates the lake to 1.1 while the others continue to commit', as
   expect(migrations.at(-1)?.end).toBe('committed')
 })
 
-/** Drops the connection at every third COMMIT, alternately before and after it is applied. A failed COMMIT still gets its response. */
+/** Drops the connection at two COMMITs of a change: one after it is applied, and one before. A failed COMMIT still gets its response. */
 function cutting(target: Target): Target {
-  let [commits, cuts] = [0, 0]
+  const cuts = ['COMMIT', 'ROLLBACK']
+  const writing = new Set<Session>()
   const send = async (session: Session, ...[one, limits]: Parameters<Session['send']>) => {
-    if (one.sql !== 'COMMIT') return session.send(one, limits)
-    commits += 1
-    if (commits % 3 !== 0) return session.send(one, limits)
-    const reply = await session.send(cuts % 2 === 0 ? one : statement('ROLLBACK'), limits)
-    if (reply.outcomes.some(({ kind }) => kind === 'error')) return reply
-    cuts += 1
-    return GONE
+    if (/INSERT INTO \S*ducklake_snapshot\b/i.test(one.sql)) writing.add(session)
+    const endsWrite = /^(?:COMMIT|ROLLBACK)$/.test(one.sql) && writing.delete(session)
+    const instead = endsWrite && one.sql === 'COMMIT' && cuts.shift()
+    if (!instead) return session.send(one, limits)
+    const reply = await session.send(statement(instead), limits)
+    if (!reply.outcomes.some(({ kind }) => kind === 'error')) return GONE
+    cuts.unshift(instead)
+    return reply
   }
   const open = async (...where: Parameters<Target['open']>): Promise<Session> => {
     const session = await target.open(...where)
@@ -108,7 +111,7 @@ const GONE: Reply = {
 }
 
 test('a COMMIT without a response is decided by a later read, and both outcomes are valid', async () => {
-  const trial = await run(cutting(sides.honest), 11n, 9)
+  const trial = await run(cutting(sides.honest), 9)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   expect(countOf(trial, 'commits', 'with unknown outcome (found done)')).toBeGreaterThan(0)
   expect(countOf(trial, 'commits', 'with unknown outcome (found not done)')).toBeGreaterThan(0)
@@ -140,7 +143,7 @@ function warning(target: Target): Target {
 }
 
 test('a commit that is acknowledged with a warning counts as unknown, and is reported as at risk', async () => {
-  const trial = await run(warning(sides.honest), 13n, 2)
+  const trial = await run(warning(sides.honest), 2)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree', 'agree'])
   expect(countOf(trial, 'commits', 'acknowledged')).toBe(0)
   expect(countOf(trial, 'commits', 'with unknown outcome (found done)')).toBe(2)

@@ -10,6 +10,7 @@ import {
 } from '../../../src/generate/queries/expressions.js'
 import { getSharedVocabulary } from '../../../src/generate/queries/functions/forms.js'
 import { formatCastLiteral, QUERY_TYPES } from '../../../src/generate/queries/functions/types.js'
+import { checkOnGrowingSample } from '../../unit/workloads/samples.js'
 
 const types = [...QUERY_TYPES.values()]
 const EXPRESSION_COUNT = 25
@@ -50,16 +51,18 @@ test.each(types.map(({ key }) => key))(
     const scope = buildScope(
       types.map((type, at) => ({ sql: `t.c${at}`, type: type.key, hasEdges: false })),
     )
-    const dice = diceOf(11)
-    const drawn = Array.from({ length: EXPRESSION_COUNT }, (_, at) => {
-      return wrapInTry(drawTypedExpression(key, scope, at % 4, dice))
-    })
-    expect(drawn.filter((sql) => /^TRY\(.*(?:coalesce|ifnull)\(/.test(sql))).toEqual([])
     const expected = await typeOf(`NULL::${QUERY_TYPES.get(key)?.sql}`)
-    const found = await Promise.all(drawn.map(typeOf))
-    const others = drawn.filter((_, at) => found[at] !== expected)
-    expect(others.length, others.join('\n')).toBeLessThanOrEqual(1)
-    expect(new Set(drawn).size).toBeGreaterThan(EXPRESSION_COUNT / 5)
+    await checkOnGrowingSample(EXPRESSION_COUNT, async (length) => {
+      const dice = diceOf(11)
+      const drawn = Array.from({ length }, (_, at) =>
+        wrapInTry(drawTypedExpression(key, scope, at % 4, dice)),
+      )
+      expect(drawn.filter((sql) => /^TRY\(.*(?:coalesce|ifnull)\(/.test(sql))).toEqual([])
+      const found = await Promise.all(drawn.map(typeOf))
+      const others = drawn.filter((_, at) => found[at] !== expected)
+      expect(others.length, others.join('\n')).toBeLessThanOrEqual(length / EXPRESSION_COUNT)
+      expect(new Set(drawn).size).toBeGreaterThan(length / 5)
+    })
   },
 )
 
@@ -86,7 +89,7 @@ test('functions that crash DuckDB on computed arguments get only columns and con
   )
   const dice = diceOf(5)
   const calls = forms.flatMap((form) =>
-    Array.from({ length: 20 }, () => drawFormCall(form, scope, 3, dice).sql),
+    Array.from({ length: 200 }, () => drawFormCall(form, scope, 3, dice).sql),
   )
   expect(new Set(calls)).toEqual(
     new Set([

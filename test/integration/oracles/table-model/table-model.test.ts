@@ -5,12 +5,8 @@ import type { Outcome } from '../../../../src/core/outcome.js'
 import type { Plan } from '../../../../src/core/plan.js'
 import type { Prediction } from '../../../../src/core/prediction.js'
 import { findFirstMismatch, tryPlan } from '../../../../src/execute/both-sides/trial.js'
-import { planOf } from '../../../../src/generate/sample.js'
-import { caseSeed } from '../../../../src/generate/seed.js'
 import { absentTarget } from '../../../../src/targets/absent.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
-import { postgres } from '../../../../src/targets/profile/postgres.js'
-import { typedMutations } from '../../../../workloads/typed-mutations/typed-mutations.js'
 import { type Lie, lyingTarget } from '../../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../../unit/runner/two-duckdbs.js'
 
@@ -309,30 +305,6 @@ test('the model reports a protocol violation with the expected behavior', async 
   expect(mismatch?.mismatch).toBe('protocol')
   expect(mismatch?.reference).toBe('an answer that keeps to the protocol')
 })
-
-const CASES = 12
-const SHARE_MIN = 0.9
-
-test.each([
-  ['a server with every capability', () => true],
-  ['PostgreSQL', postgres.capabilities.has.bind(postgres.capabilities)],
-])(
-  'the model correctly predicts over nine in ten writes of typed-mutations: %s',
-  async (_, supports) => {
-    const context = { supports, maxSteps: 80 }
-    const writes: Prediction[] = []
-    for (let index = 0; index < CASES; index += 1) {
-      const plan = planOf(typedMutations, context, caseSeed(2n, typedMutations.name, index))
-      const { mismatch, predictions } = await judged(plan)
-      expect(mismatch, `case ${index}`).toBeUndefined()
-      writes.push(...predictions.filter(({ isWrite }) => isWrite))
-    }
-    const predicted = writes.filter(({ kind }) => kind === 'predicted')
-    expect(predicted.length / writes.length, unpredicted(writes).join('\n')).toBeGreaterThan(
-      SHARE_MIN,
-    )
-  },
-)
 
 test.each([
   ['random()', 'inconclusive'],

@@ -8,6 +8,7 @@ import type { Capability } from '../../../../../src/core/profile.js'
 import { WORKLOADS } from '../../../../../src/runner/registry.js'
 import { MAIN_WORKLOADS } from '../../../../../src/runner/time-shares.js'
 import { DRIVERS } from '../../../../../workloads/drivers/recordings.js'
+import { listExtremeSizes } from '../../../../unit/workloads/sizes.js'
 
 const NEEDS_SETUP: readonly Capability[] = ['replicas', 'second-login', 'ducklake-client']
 
@@ -27,4 +28,5 @@ test('the default suite gives the main workloads half of its statements, and con
   )
   expect(drivers).toEqual(expect.arrayContaining([...DRIVERS]))
   expect(new Set(cases.map(({ name }) => name)).size).toBe(cases.length)
-}, 300_000)
+  expect(cases.flatMap(({ plan }) => listExtremeSizes(plan))).toEqual([])
+})

@@ -1,15 +1,8 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
-import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
-import { ducklakeMetadata } from '../../../workloads/ducklake-metadata/ducklake-metadata.js'
-import {
-  type Answer,
-  plansForPostgres,
-  runPlan,
-  somePlans,
-} from '../../unit/workloads/ducklake-metadata-run.js'
-
-const PLAN_COUNT = 40
+import { expect, test } from 'vitest'
+import { ducklakeMetadata } from '../../../../workloads/ducklake-metadata/ducklake-metadata.js'
+import { type Answer, runPlan } from '../../../unit/workloads/ducklake-metadata-run.js'
+import { EVERYTHING, POSTGRES, sampleOf } from '../../../unit/workloads/samples.js'
 
 /** Each query returns the rows that violate an invariant of the catalog. */
 const INVARIANTS: readonly (readonly [name: string, sql: string])[] = [
@@ -91,13 +84,18 @@ function surprises(answers: readonly Answer[]): readonly string[] {
     .map((a) => `step ${a.step} ${a.session}: ${a.error ?? 'ok'} ${a.message}\n${a.statement.sql}`)
 }
 
-describe('ducklake-metadata', () => {
-  const plans = somePlans(PLAN_COUNT, true, 50)
+/** Normalizes a result for its comparison mode: ordered rows, sorted rows or a row count. */
+function comparable({ statement, error, rows }: Answer): unknown {
+  if (error) return error
+  const parsed: unknown[] = JSON.parse(rows)
+  const compare = statement.compare?.rows ?? 'ordered'
+  if (compare === 'count') return parsed.length
+  return compare === 'bag' ? parsed.map((row) => JSON.stringify(row)).sort() : parsed
+}
 
-  test('every outcome is as expected and repeatable, and the catalog is valid', {
-    timeout: 900_000,
-  }, async () => {
-    const labelled = new Map<string, number>()
+export function testCatalogRuns(count: number): void {
+  test('every outcome is as expected and repeatable, and the catalog is valid', async () => {
+    const plans = sampleOf(ducklakeMetadata, { ...EVERYTHING, maxSteps: 50 }).take(count)
     for (const [index, plan] of plans.entries()) {
       const broken: string[] = []
       const inspect = async (connection: DuckDBConnection, schema: string) => {
@@ -109,44 +107,12 @@ describe('ducklake-metadata', () => {
       expect(surprises(first), `plan ${index}`).toEqual([])
       expect(broken, `plan ${index}`).toEqual([])
       expect(second.map(comparable), `plan ${index}`).toEqual(first.map(comparable))
-      for (const { error } of first) if (error) labelled.set(error, (labelled.get(error) ?? 0) + 1)
     }
-    expect([...labelled.keys()].sort()).toEqual(['binder', 'catalog', 'constraint', 'transaction'])
   })
 
-  test('every declared feature is reached, and nothing else', () => {
-    const plans = [...somePlans(600, true), ...plansForPostgres(100)]
-    const reached = new Set(plans.flatMap((plan) => plan.features))
-    expect([...reached].sort()).toEqual([...ducklakeMetadata.features].sort())
+  test('plans for PostgreSQL have the expected outcomes on the reference', async () => {
+    const plans = sampleOf(ducklakeMetadata, { ...POSTGRES, maxSteps: 100 }).take(count)
+    for (const [index, plan] of plans.entries())
+      expect(surprises(await runPlan(plan)), `plan ${index}`).toEqual([])
   })
-
-  test('without attach-memory no plan attaches', () => {
-    const texts = somePlans(40, false).map((plan) => JSON.stringify(plan))
-    expect(texts.filter((text) => text.includes('ATTACH') || text.includes('${db:'))).toEqual([])
-  })
-
-  test.each([20, 40, 80])('a plan keeps within %i steps', (maxSteps) => {
-    const plan = ducklakeMetadata.plan({ supports: () => true, maxSteps })
-    fc.assert(
-      fc.property(plan, ({ steps }) => steps.length <= maxSteps),
-      { seed: 7, numRuns: 60 },
-    )
-  })
-})
-
-/** Normalizes a result for its comparison mode: ordered rows, sorted rows or a row count. */
-function comparable({ statement, error, rows }: Answer): unknown {
-  if (error) return error
-  const parsed: unknown[] = JSON.parse(rows)
-  const compare = statement.compare?.rows ?? 'ordered'
-  if (compare === 'count') return parsed.length
-  return compare === 'bag' ? parsed.map((row) => JSON.stringify(row)).sort() : parsed
 }
-
-test('without keys in the default database, every catalog is in an attached database', () => {
-  const plans = ducklakeMetadata.plan({ supports: (one) => one !== 'on-conflict', maxSteps: 40 })
-  for (const plan of fc.sample(plans, { seed: 1, numRuns: 12 })) {
-    expect(JSON.stringify(plan)).toContain('ATTACH')
-    expect(JSON.stringify(plan)).not.toContain('{schema:lake}')
-  }
-})

@@ -1,0 +1,3 @@
+import { testCatalogRuns } from './catalog-runs.js'
+
+testCatalogRuns(30)
