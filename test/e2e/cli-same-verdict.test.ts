@@ -6,6 +6,7 @@ import { findExtensions } from '../ducklake-client/extensions.js'
 import { startServer } from '../unit/targets/lab-server.js'
 import { expectExit, lab, read, readSuite } from './check-project.js'
 import { goldeneye, newPlace, type Place } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { startReusingServer } from './reusing-server.js'
 import { type Crash, type Rewrite, startRewritingServer } from './rewriting-server.js'
 
@@ -234,8 +235,10 @@ test('run is inconclusive if the server rejects every UPDATE and DELETE', async 
     Infinity,
     true,
   )
-  const args = ['run', 'typed-mutations', '--seed', '1', '--cases', '3', '--subject', url]
-  expect(await expectExit(newPlace(), args, 3)).toMatch(
+  const place = newPlace()
+  const extended = TRANSFER.replaceAll(/^(?=UPDATE|DELETE)/gm, '-- @delivery extended\n')
+  writeFixedWorkloads(place, { transfers: [TRANSFER, extended] })
+  expect(await expectExit(place, ['run', '--cases', '2', '--subject', url], 3)).toMatch(
     /generated (?:UPDATE|DELETE) statements? succeeded/,
   )
 })
@@ -372,7 +375,9 @@ test.each([
   const relay = await startRelay((sql) =>
     sql.startsWith('ATTACH') ? `SELECT error('${message}')` : sql,
   )
-  const flags = ['--cases', '1', '--seed', '1', '--reduce-budget', '0', ...relay.flags]
-  const output = await expectExit(newPlace(), ['run', 'deliveries', ...flags], code)
+  const place = newPlace()
+  writeFixedWorkloads(place, { reads: 'SELECT 1 AS n;' })
+  const flags = ['--cases', '1', '--reduce-budget', '0', ...relay.flags]
+  const output = await expectExit(place, ['run', ...flags], code)
   expect(output.includes(message)).toBe(code === 1)
 })

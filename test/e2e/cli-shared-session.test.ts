@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { goldeneye, newPlace, start, until } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import {
   type ErrorManner,
   type SharedServer,
@@ -32,19 +33,33 @@ async function expectUsable(server: SharedServer): Promise<void> {
   expect(await ask(server, 'SELECT 42 AS answer')).toEqual([{ answer: 42 }])
 }
 
+/** Transactions that commit, fail, overlap with another session's, and lose their connection. */
+const TRANSACTIONS = [
+  'CREATE TABLE t (i INTEGER);\nBEGIN;\nINSERT INTO t VALUES (1);\nCOMMIT;\nSELECT i FROM t;',
+  'CREATE TABLE t (i INTEGER PRIMARY KEY);\nBEGIN;\nINSERT INTO t VALUES (1), (1);\nROLLBACK;',
+  `CREATE TABLE t (i INTEGER);
+BEGIN;
+INSERT INTO t VALUES (1);
+-- @session b
+BEGIN;
+INSERT INTO t VALUES (2);
+-- @close a
+SELECT i FROM t;`,
+]
+
 test.each(MANNERS)(
   'a server whose clients share one session and that %s is usable after a run',
   TIMEOUT,
   async (manner) => {
     const server = await sharedServer(manner)
-    // On a slow machine, the duration may expire before the first transaction.
-    for (let seconds = 5; !server.sent.some(({ sql }) => /^\s*BEGIN/i.test(sql)); seconds *= 2) {
-      const limits = ['--seed', '1', '--duration', `${seconds}s`, '--subject', server.url]
-      const { code, stderr } = await start(newPlace(), ['run', ...limits]).ended
-      expect(stderr).not.toMatch(/\n\s+at /)
-      expect([0, 1, 3]).toContain(code)
-      await expectUsable(server)
-    }
+    const place = newPlace()
+    writeFixedWorkloads(place, { unended: TRANSACTIONS })
+    const limits = ['--cases', '3', '--confirm', '1', '--reduce-budget', '0']
+    const { code, stderr } = await goldeneye(place, ['run', ...limits, '--subject', server.url])
+    expect(stderr).not.toMatch(/\n\s+at /)
+    expect([0, 1, 3]).toContain(code)
+    expect(server.sent.map(({ sql }) => sql)).toContainEqual(expect.stringContaining('(1), (1)'))
+    await expectUsable(server)
   },
 )
 
@@ -162,10 +177,18 @@ test.each(MANNERS)(
   TIMEOUT,
   async (manner) => {
     const server = await sharedServer(manner)
-    const killed = start(newPlace(), ['run', '--seed', '1', '--subject', server.url])
-    await until(killed, () => server.isInTransaction() || undefined)
+    const place = newPlace()
+    const waiting = `CREATE TABLE t (i INTEGER);
+BEGIN;
+INSERT INTO t VALUES (12345);
+-- @delivery simple idle=600000
+COMMIT;`
+    writeFixedWorkloads(place, { waiting })
+    const killed = start(place, ['run', '--duration', '1h', '--subject', server.url])
+    await until(killed, () => server.sent.find(({ sql }) => sql.includes('12345')))
     killed.kill('SIGKILL')
     await killed.ended
+    expect(server.isInTransaction()).toBe(true)
     const { code, stdout, stderr } = await clean(server)
     expect([code, stderr], stdout).toEqual([0, ''])
     await expectUsable(server)
@@ -177,8 +200,10 @@ test(
   TIMEOUT,
   async () => {
     const subject = ['--subject', await serverWithPoolOfOne()]
-    const run = ['run', 'types', 'transactions', '--seed', '1', '--cases', '1', ...subject]
-    const { code, stdout, stderr } = await goldeneye(newPlace(), run)
+    const place = newPlace()
+    writeFixedWorkloads(place, { reads: 'SELECT 1 AS n;' })
+    const run = ['run', 'reads', 'transactions', '--cases', '1', ...subject]
+    const { code, stdout, stderr } = await goldeneye(place, run)
     expect(code, stdout + stderr).toBe(0)
     expect(stdout).toContain('0 findings after 1 case')
     expect(stdout + stderr).toMatch(/transactions.* concurrent sessions are not supported/)

@@ -8,6 +8,7 @@ import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgres } from '../postgres/server.js'
 import { startTestServer } from '../unit/lab/pgwire/harness.js'
 import { goldeneye, newPlace } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import {
   changes,
   createUserData,
@@ -20,19 +21,37 @@ import {
 /** Scripts that name the user's objects. Together they try every kind of change to such an object. */
 const FILES = join(import.meta.dirname, 'user-files')
 const SHORT = ['--seed', '1', '--confirm', '1', '--reduce-budget', '1s']
-/** A case of every workload. */
+/** The smoke checks and generated cases. No seed may change the user's data. */
 const SEARCH = ['run', '--cases', '9', ...SHORT]
-/** Each ignored ROLLBACK causes many later mismatches. The time limit bounds their triage. */
-const SEARCH_IN_TRANSACTIONS = [
-  'run',
-  'attach-storm',
-  'typed-mutations',
-  '--cases',
-  '2',
-  '--duration',
-  '90s',
-  ...SHORT,
+/** Cases that roll back changes to tables, schemas and databases with the names of the user's. */
+const ROLLBACKS = [
+  `CREATE TABLE t0 (id INTEGER PRIMARY KEY);
+BEGIN;
+INSERT INTO t0 VALUES (1);
+DROP TABLE t0;
+ROLLBACK;
+DELETE FROM t0;
+DROP TABLE t0;
+BEGIN;
+CREATE TABLE t (id INTEGER PRIMARY KEY);
+INSERT INTO t VALUES (1), (1);
+ROLLBACK;
+DROP TABLE IF EXISTS t;`,
+  `-- goldeneye case 1
+CREATE TABLE t (id INTEGER);
+BEGIN;
+ATTACH ':memory:' AS \${db:crm};
+CREATE TABLE \${db:crm}.orders (id INTEGER);
+USE \${db:crm};
+ROLLBACK;
+-- @session b
+BEGIN;
+CREATE SCHEMA \${schema:sales};
+DELETE FROM t;
+ROLLBACK;
+SELECT id FROM t;`,
 ]
+const SEARCH_IN_TRANSACTIONS = ['run', '--cases', '2', ...SHORT]
 const SEARCH_ON_POSTGRES = ['run', '--cases', '2', ...SHORT]
 const REPLAY = ['replay', '--reduce-budget', '1s']
 /**
@@ -78,12 +97,9 @@ const FILE_GROUPS = await groupUnrelatedFiles()
 async function expectLeftAlone({ args, url, dialect, codes = DONE }: Asked): Promise<void> {
   const before = await snapshotEndpoint(url, dialect)
   for (const files of args === REPLAY ? FILE_GROUPS : [[]]) {
-    const { code, stdout, stderr } = await goldeneye(newPlace(), [
-      ...args,
-      ...files,
-      '--subject',
-      url,
-    ])
+    const place = newPlace()
+    if (args === SEARCH_IN_TRANSACTIONS) writeFixedWorkloads(place, { rollbacks: ROLLBACKS })
+    const { code, stdout, stderr } = await goldeneye(place, [...args, ...files, '--subject', url])
     const after = await snapshotEndpoint(url, dialect)
     expect(changes(before, after)).toEqual({ gone: [], left: [] })
     expect(codes, stdout + stderr).toContain(code)
@@ -109,7 +125,7 @@ if (found.kind === 'none') process.stderr.write(`SKIPPED: a user's PostgreSQL; $
 
 test.each([
   { args: SEARCH, mutants: IGNORES_PLACES, codes: DONE },
-  { args: SEARCH_IN_TRANSACTIONS, mutants: ['rollback-ignored'], codes: DONE },
+  { args: SEARCH_IN_TRANSACTIONS, mutants: ['rollback-ignored'], codes: [1] },
   { args: SEARCH, mutants: ['create-schema-ignored'], codes: REFUSED },
   { args: REPLAY, mutants: [], codes: DONE },
   { args: REPLAY, mutants: IGNORES_PLACES, codes: DONE },
@@ -155,7 +171,7 @@ test('a statement that goldeneye does not send is named, with the reason', PATIE
   const place = newPlace()
   const script = join(place.folder, 'grant.sql')
   writeFileSync(script, 'CREATE TABLE t (a INTEGER); GRANT ALL ON t TO bob; SELECT a FROM t;')
-  const { code, stdout } = await goldeneye(place, ['replay', script])
+  const { code, stdout } = await goldeneye(place, ['replay', script, '--subject', 'lab:nodes=1'])
   expect(stdout).toContain('not executed: 1 statement, only PostgreSQL has GRANT')
   expect(code).toBe(0)
 })

@@ -1,8 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { expectExit, newProject, read, readSuite } from './check-project.js'
+import { CORPUS_ONLY, expectExit, newProject, read, readSuite } from './check-project.js'
 import { newPlace, type Place } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 
 const { version: VERSION } = JSON.parse(
   readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
@@ -24,7 +25,8 @@ function edit(place: Place, file: string, change: (text: string) => string): voi
 test('reports name the build, and a resumed run names both builds', async () => {
   const place = newPlace()
   const { build, commit } = await readBuild(place)
-  const run = ['run', 'types', '--subject', 'duckdb', '--seed', '1', '--cases', '1']
+  writeFixedWorkloads(place, { reads: 'SELECT 1 AS n;' })
+  const run = ['run', '--subject', 'duckdb', '--seed', '1', '--cases', '1']
   expect(await expectExit(place, run, 0)).toContain(`goldeneye ${build}  seed 1`)
   expect(read(place, 'reports/latest/index.html')).toContain(`goldeneye ${build},`)
   for (const text of [read(place, 'reports/latest/run.json'), read(place, EVENTS).split('\n')[0]])
@@ -44,7 +46,7 @@ test('check names a changed build, and an update does not rewrite a suite for a 
   const { commit } = await readBuild(place)
   const check = ['check', '--subject', 'duckdb', '--strict']
   const update = ['check', '--subject', 'duckdb', '--update', '--runs', '2']
-  await expectExit(place, [...update, '--workload', 'drivers', '--cases', '1'], 0)
+  await expectExit(place, [...update, ...CORPUS_ONLY], 0)
   const recorded = readSuite(place)
 
   edit(place, MANIFEST, (text) => text.replace(`"${commit}"`, '"other"'))
