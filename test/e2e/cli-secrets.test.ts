@@ -1,20 +1,23 @@
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { setTimeout as pause } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { passwordsOf } from '../unit/lab/pgwire/scram.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { eventsOf, newPlace, type Place, type Running, start, until } from './cli.js'
+import { eventsOf, newPlace, start } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { descendants } from './processes.js'
+import { startRewritingServer } from './rewriting-server.js'
 
 const PASSWORD = 'correct-h0rse/staple'
 const IN_A_URL = encodeURIComponent(PASSWORD)
+
+const READS = 'SELECT 12345 AS n;\n-- @delivery simple client=node-postgres\nSELECT 12345 AS n;'
 
 interface Way {
   readonly name: string
   readonly args: (address: string) => readonly string[]
   readonly env?: Readonly<Record<string, string>>
-  readonly config?: (address: string) => unknown
+  readonly config?: (address: string) => object
 }
 
 const url = (address: string) => ['--subject', `postgres://u@${address}/db`]
@@ -47,18 +50,19 @@ const WAYS: readonly Way[] = [
 
 test.each(WAYS)('a password $name never leaks', async ({ args, env, config }) => {
   const { port } = await startServer(passwordsOf({ u: PASSWORD }))
-  const address = `127.0.0.1:${port}`
+  const titles: string[] = []
+  // The processes wait for this statement, so they are all running.
+  const relay = await startRewritingServer(port, (sql) => {
+    if (sql.includes('12345')) titles.push(...readTitles(running.pid))
+    return sql
+  })
+  const address = new URL(relay).host
   const place = newPlace()
-  if (config) {
-    writeFileSync(join(place.folder, 'goldeneye.config.json'), JSON.stringify(config(address)))
-  }
-  const running = start(
-    place,
-    ['run', 'typed-mutations', '--cases', '1', '--seed', '1', ...args(address)],
-    env,
-  )
-  const titles = await titlesWhileRunning(place, running)
-  const { stdout, stderr } = await running.ended
+  writeFixedWorkloads(place, { reads: READS }, config?.(address))
+  const run = ['run', '--cases', '1', ...args(address)]
+  const running = start(place, run, { ...env, PGSSLMODE: 'disable' })
+  const { code, stdout, stderr } = await running.ended
+  expect(code, stdout + stderr).toBe(0)
   expect(eventsOf(place).some(({ type }) => type === 'case-finished')).toBe(true)
   expect(titles.join('\n')).toContain('goldeneye')
   for (const text of [stdout, stderr, ...titles, ...textsBelow(place.folder)]) {
@@ -68,16 +72,17 @@ test.each(WAYS)('a password $name never leaks', async ({ args, env, config }) =>
 })
 
 test('a password that is an ordinary word is masked only in the URL', async () => {
-  const { port } = await startServer(passwordsOf({ u: 'queries' }))
+  const { port } = await startServer(passwordsOf({ u: 'lookups' }))
   const place = newPlace()
-  const url = `postgres://u:queries@127.0.0.1:${port}/db`
-  const args = ['run', 'queries', '--cases', '1', '--seed', '1', '--subject', url]
+  writeFixedWorkloads(place, { lookups: 'SELECT 1 AS n;' })
+  const url = `postgres://u:lookups@127.0.0.1:${port}/db`
+  const args = ['run', 'lookups', '--cases', '1', '--subject', url]
   const { stdout, stderr } = await start(place, args).ended
-  expect(readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')).toContain('queries')
+  expect(readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')).toContain('lookups')
   for (const text of [stdout, stderr, ...textsBelow(place.folder)])
-    expect(text).not.toContain('u:queries')
+    expect(text).not.toContain('u:lookups')
   expect(eventsOf(place).find(({ type }) => type === 'run-started')).toMatchObject({
-    workloads: ['queries'],
+    workloads: ['lookups'],
   })
 })
 
@@ -91,26 +96,13 @@ test('a misplaced URL argument is printed without its password', async () => {
   }
 })
 
-/**
- * Samples the command lines of the command and its children, and the children's environments, from
- * the first event until exit.
- */
-async function titlesWhileRunning(place: Place, running: Running): Promise<readonly string[]> {
-  await until(running, () => eventsOf(place)[0])
-  const seen = new Set<string>()
-  let isOver = false
-  void running.ended.then(() => {
-    isOver = true
-  })
-  while (!isOver) {
-    seen.add(readProcess(running.pid, 'cmdline'))
-    for (const { pid } of descendants(running.pid)) {
-      seen.add(readProcess(pid, 'cmdline'))
-      seen.add(readProcess(pid, 'environ'))
-    }
-    await pause(50)
-  }
-  return [...seen]
+/** Reads the command lines of a command and its children, and the children's environments. */
+function readTitles(command: number): readonly string[] {
+  const children = descendants(command).flatMap(({ pid }) => [
+    readProcess(pid, 'cmdline'),
+    readProcess(pid, 'environ'),
+  ])
+  return [readProcess(command, 'cmdline'), ...children]
 }
 
 function readProcess(pid: number, what: string): string {

@@ -13,6 +13,7 @@ import {
   until,
   untilCases,
 } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
 import { descendants, duckdbChildren, labNodes, untilGone } from './processes.js'
 
 const ON_ITSELF = ['--subject', 'duckdb']
@@ -21,6 +22,11 @@ const REPORTS = ['events.ndjson', 'run.json', 'report.json', 'index.html', 'juni
 /** Runs for minutes on any machine, so it ends only if it is cancelled or killed. */
 const ENDLESS =
   'SELECT count(*) FROM range(100000000) a, range(100000) b WHERE (a.range * b.range) % 7 = 3;'
+
+const WRITES = 'CREATE TABLE t (i INTEGER);\nINSERT INTO t VALUES (1);\nSELECT i FROM t;'
+
+/** The loader of the config file would keep its cache in the temporary directory. */
+const NO_CACHE = { JITI_FS_CACHE: 'false' }
 
 function writeEndlessCase(place: Place): void {
   writeFileSync(join(place.folder, 'endless.sql'), ENDLESS)
@@ -31,15 +37,8 @@ test.each([
   ['SIGTERM', 143, ON_ITSELF],
 ] as const)('%s during a run writes the reports and exits with %i', async (signal, code, side) => {
   const place = newPlace()
-  const running = start(place, [
-    'run',
-    'typed-mutations',
-    '--seed',
-    '1',
-    '--duration',
-    '10m',
-    ...side,
-  ])
+  writeFixedWorkloads(place, { writes: WRITES })
+  const running = start(place, ['run', '--duration', '10m', ...side], NO_CACHE)
   await untilCases(place, running, 1)
   const children = descendants(running.pid)
   running.kill(signal)
@@ -56,7 +55,8 @@ test.each([
 
 test('SIGINT while the lab starts leaves no process or folder behind', async () => {
   const place = newPlace()
-  const running = start(place, ['run', '--duration', '10m'])
+  writeFixedWorkloads(place, { writes: WRITES })
+  const running = start(place, ['run', '--duration', '10m'], NO_CACHE)
   const nodes = await until(running, () => {
     const found = labNodes(running.pid)
     return found.length > 0 ? found : undefined

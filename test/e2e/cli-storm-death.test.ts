@@ -2,15 +2,43 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { startLab } from '../../src/lab/lab.js'
-import { eventsOf, newPlace, start, until } from './cli.js'
+import { eventsOf, newPlace, type Place, start, until } from './cli.js'
+import { writeFixedWorkloads } from './fixed-workloads.js'
+
+/** A short baseline, after which the tests kill a server, and a storm that lasts at least five seconds. */
+const STORM = `-- goldeneye case 1
+-- @session home
+-- @node leader
+${['clock1', 'c1', 'd1', 'clock2', 'w1', 'w2', 's1', 's2', 's3', 's4'].map((name) => `-- @session ${name}`).join('\n')}
+-- @session home
+CREATE TABLE \${schema}.home (i INTEGER);
+-- @close home
+-- @client clock1 storm-clock {"sessions":2,"timeMs":10000}
+-- @client c1 storm-session {"number":501,"cycles":4,"patient":true}
+-- @client d1 storm-writer {"number":3,"commits":4}
+-- @close home
+-- @client clock2 storm-clock {"sessions":4,"timeMs":20000}
+-- @client w1 storm-writer {"number":1,"commits":20}
+-- @client w2 storm-writer {"number":2,"commits":20}
+-- @client s1 storm-session {"number":1,"cycles":4,"startMs":0,"pauseMs":800}
+-- @client s2 storm-session {"number":2,"cycles":4,"startMs":900,"pauseMs":800}
+-- @client s3 storm-session {"number":3,"cycles":4,"startMs":1800,"pauseMs":800}
+-- @client s4 storm-session {"number":4,"cycles":4,"startMs":2700,"pauseMs":800}
+`
+
+function newProject(): Place {
+  const place = newPlace()
+  writeFixedWorkloads(place, { storm: STORM })
+  return place
+}
 
 test('reports a server that crashes in a storm and stays down, along with the wait times', async () => {
   const lab = await startLab({ nodes: 1 })
   try {
-    const place = newPlace()
+    const place = newProject()
     const url = `postgres://goldeneye@127.0.0.1:${lab.endpoints[0]?.port}/lab`
-    const args = ['run', 'attach-storm', '--sessions', '4', '--cases', '1', '--seed', '1']
-    const running = start(place, [...args, '--subject', url, '--profile', 'lab', '--wait', '1s'])
+    const args = ['run', '--cases', '1', '--profile', 'lab', '--wait', '1s']
+    const running = start(place, [...args, '--subject', url])
     const groups = () => eventsOf(place).filter(({ type }) => type === 'clients-waited')
     await until(running, () => groups()[0])
     await lab.kill('n1')
@@ -20,7 +48,7 @@ test('reports a server that crashes in a storm and stays down, along with the wa
       /CRASHES AND HANGS \(1\)\n. The server exits under concurrent clients +GE-\w+\n.*\n *verdict {2}1 finding /s,
     )
     const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
-    expect(page).toMatch(/attach-storm #0: 6 sessions in /)
+    expect(page).toMatch(/storm #0: 6 sessions in /)
     expect(stdout).toMatch(
       /the server stopped responding to all clients: .*(?:refused|closed|RESET)/,
     )
@@ -33,16 +61,16 @@ test('reports a server that crashes in a storm and stays down, along with the wa
 test('names the one of three servers that dies in a storm, and does not blame the others', async () => {
   const lab = await startLab({ nodes: 3 })
   try {
-    const place = newPlace()
+    const place = newProject()
     const addresses = lab.endpoints.map(({ port }) => `127.0.0.1:${port}`)
-    const args = ['run', 'attach-storm', '--sessions', '4', '--cases', '1', '--seed', '1']
+    const args = ['run', '--cases', '1', '--profile', 'lab', '--wait', '1s']
     const subject = `postgres://goldeneye@${addresses.join(',')}/lab`
-    const running = start(place, [...args, '--subject', subject, '--profile', 'lab'])
+    const running = start(place, [...args, '--subject', subject])
     await until(running, () => eventsOf(place).find(({ type }) => type === 'clients-waited'))
     await lab.kill('n2')
     const { stdout } = await running.ended
     expect(stdout).toContain('0 findings after 1 case')
-    expect(stdout).toMatch(/in attach-storm #0 \d+ of \d+ connection attempts failed/)
+    expect(stdout).toMatch(/in storm #0 \d+ of \d+ connection attempts failed/)
     expect(stdout).toContain(`Nothing listens on ${addresses[1]}`)
   } finally {
     await lab.close()

@@ -41,7 +41,7 @@ test('a wrong update after ALTER TABLE on an indexed table is found', async () =
   onTestFinished(() => lab.close())
   await lab.mutate(new Set(['update-applied-twice']))
   const url = `postgres://u@127.0.0.1:${lab.endpoints[0]?.port}/lab`
-  const flags = ['--profile', 'lab', '--subject', url, '--reduce-budget', '1s']
+  const flags = ['--profile', 'lab', '--subject', url, '--reduce-budget', '0']
   expect((await runOn(MIGRATION, ['replay', 'boats.sql', ...flags])).code).toBe(1)
 })
 
