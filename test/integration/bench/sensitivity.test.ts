@@ -5,11 +5,11 @@ import { expect, test } from 'vitest'
 import { type BenchCase, buildScriptCase } from '../../../bench/sensitivity/cases.js'
 import { classify } from '../../../bench/sensitivity/classify.js'
 import { runCommand } from '../../../bench/sensitivity/commands.js'
-import { type Attack, measure, runAttacks, withBench } from '../../../bench/sensitivity/measure.js'
+import { type Attack, runAttacks, withBench } from '../../../bench/sensitivity/measure.js'
 import { findEffects, runPlain } from '../../../bench/sensitivity/plain-duckdb.js'
-import { describeOutcome } from '../../../bench/sensitivity/report.js'
 import type { SabotageKind } from '../../../bench/sensitivity/sabotage.js'
 import { MAIN } from '../../e2e/built.js'
+import { CORPUS_ONLY, expectExit } from '../../e2e/check-project.js'
 import { newPlace } from '../../e2e/cli.js'
 
 const SETUP = [
@@ -18,25 +18,48 @@ const SETUP = [
 ]
 
 /** Sabotages the first statement after the tag and the setup. */
-async function attack(target: BenchCase, kind: SabotageKind): Promise<Attack> {
+async function attack(target: BenchCase, kind: SabotageKind, hasBugs = false): Promise<Attack> {
   const at = SETUP.length + 1
-  const honest = await runPlain(target, { hasBugs: false })
+  const honest = await runPlain(target, { hasBugs })
   const sabotage = { kind, at, salt: 1, honest: honest.results[at] }
   return {
     target,
     sabotage,
-    effects: await findEffects(target, honest, { hasBugs: false, sabotage }),
+    effects: await findEffects(target, honest, { hasBugs, sabotage }),
   }
 }
 
-test('no sabotage of a seeded sample passes silently', async () => {
-  const rounds = { replay: 1, check: 1 }
-  const found = await measure({ cli: MAIN, folder: newPlace().folder, seed: 1, cases: 3, rounds })
-  const { outcomes, failingControls } = found
-  expect(failingControls).toEqual([])
-  expect(outcomes).toHaveLength(6)
-  expect(new Set(outcomes.map(({ command, hasBugs }) => `${command} ${hasBugs}`)).size).toBe(4)
-  expect(outcomes.filter(({ result }) => result === 'silent').map(describeOutcome)).toEqual([])
+/** Each script ends by reading empty text, which the buggy server returns as NULL. */
+const SABOTAGES = [
+  ['wrong cell', 'SELECT id, n FROM t'],
+  ['lost row', 'SELECT id, made FROM t'],
+  ['lost write', 'UPDATE t SET n = n + 1'],
+  ['write applied twice', 'INSERT INTO t VALUES (2, 20, now())'],
+  ['internal error', 'DELETE FROM t'],
+  ['dropped connection', 'SELECT count(*) FROM t'],
+] as const
+
+test.each([
+  ['replay', 'healthy', SABOTAGES.filter((_, at) => at % 2 === 1)],
+  ['check', 'buggy', SABOTAGES.filter((_, at) => at % 2 === 0)],
+] as const)('a sabotage fails %s on the %s server', async (command, server, sabotages) => {
+  const hasBugs = server === 'buggy'
+  const place = newPlace()
+  const attacks = await Promise.all(
+    sabotages.map(([kind, sql], at) =>
+      attack(buildScriptCase(at, [...SETUP, sql, "SELECT '' AS note"]), kind, hasBugs),
+    ),
+  )
+  const cases = attacks.map(({ target }) => target)
+  await withBench({ cli: MAIN, folder: place.folder, hasBugs }, cases, async (bench) => {
+    const subject = ['--subject', bench.project.url]
+    const record = ['check', '--update', '--corpus', 'cases', '--runs', '2', ...CORPUS_ONLY]
+    if (command === 'check') await expectExit(place, [...record, ...subject], 0)
+    // Without a sabotage, the command passes.
+    await expectExit(place, [command, 'cases', ...subject], 0)
+    const outcomes = await runAttacks(attacks, bench, command)
+    expect(outcomes.map(({ result }) => result)).toEqual(['failed', 'failed', 'failed'])
+  })
 })
 
 test('a silent pass is noticed, even if another file fails the same command', async () => {
