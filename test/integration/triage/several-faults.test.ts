@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 import { catalogInvariants } from '../../../oracles/catalog-invariants/catalog-invariants.js'
+import { CATALOG_INVARIANTS } from '../../../oracles/catalog-invariants/invariants/all.js'
+import { buildInvariantQuery } from '../../../oracles/catalog-invariants/query.js'
 import { commitProtocol } from '../../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
+import { questionText } from '../../../src/compare/oracle-query-header.js'
 import { Interrupted, TargetLost } from '../../../src/core/errors.js'
 import type { StepRecord } from '../../../src/core/history.js'
 import type { Target } from '../../../src/core/target.js'
@@ -20,7 +23,6 @@ import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { WriteKind } from '../../../src/triage/identity/write-kind.js'
 import { findWrongWriteOfKind } from '../../../src/triage/investigate/wrong-write.js'
-import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,
   lyingTarget,
@@ -33,7 +35,7 @@ import { accepted } from '../../unit/triage/accepted.js'
 import { createTriage } from '../../unit/triage/create-triage.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
-const two = twoDuckDBs('several')
+const two = twoDuckDBs('several', 1)
 const triageText = createTriage(two)
 
 /** Simulates a server that silently returns no rows for these types. */
@@ -301,13 +303,21 @@ test('a wrong value is confirmed in isolation if a rerun of its case does not re
   expect(cases).toEqual(["SELECT '2024-01-02'::DATE"])
 })
 
+/** The invariant that snapshot ids are unique. Its query needs a HAVING clause, and only one table. */
+const UNIQUE_SNAPSHOTS = buildInvariantQuery(
+  CATALOG_INVARIANTS.filter(({ id }) => id === 'S1'),
+  { prefix: '', spec: '1.0' },
+)
+
+/** A valid catalog, followed by the oracle's query as triage embeds it. */
+const ONE_SNAPSHOT = `CREATE TABLE ducklake_snapshot (snapshot_id BIGINT);
+INSERT INTO ducklake_snapshot VALUES (0);
+${questionText({ oracle: catalogInvariants.name, rule: 'S1' }, [], UNIQUE_SNAPSHOTS)};`
+
 test('a valid catalog is not reported as corrupt if the server computes the check query incorrectly', async () => {
-  const lake = '"${schema:lake}"'
-  const made = buildCatalogCreationSql({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
-  const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
   const subject = mistakenTarget(two.honest, QUERIES['having-ignored'].rewrite)
   const oracles = [differential, catalogInvariants, state]
-  const { cases } = await triageText(text, () => undefined, subject, oracles)
+  const { cases } = await triageText(ONE_SNAPSHOT, () => undefined, subject, oracles)
   expect(cases).toEqual([expect.stringMatching(/^(?!.*ducklake_).*SELECT.* HAVING /s)])
 })
 
@@ -558,9 +568,6 @@ test.each([
 })
 
 test('an invariant violation remains the finding if its query is wrong only when tables exist', async () => {
-  const lake = '"${schema:lake}"'
-  const made = buildCatalogCreationSql({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
-  const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
   let hasTable = false
   const mistaken = mistakenTarget(two.honest, (sql) => {
     hasTable ||= sql.includes('CREATE TABLE')
@@ -571,7 +578,7 @@ test('an invariant violation remains the finding if its query is wrong only when
     return mistaken.reset(scope)
   }
   const subject = { ...mistaken, reset }
-  const { cases } = await triageText(text, NO_LIE, subject, [
+  const { cases } = await triageText(ONE_SNAPSHOT, NO_LIE, subject, [
     differential,
     catalogInvariants,
     state,
