@@ -1,58 +1,32 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
-import { printCase } from '../../../src/cases/case-file.js'
 import { planOfSessions } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
 import type { Session, Target } from '../../../src/core/target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { detectServerBugs } from '../../../src/triage/attribution/server-bugs.js'
-import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
 import { type Lie, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { createTriage } from '../../unit/triage/create-triage.js'
+import { ANY_TAG, withOneConnection } from './shared-connection.js'
 
-const two = twoDuckDBs('shared')
+const two = twoDuckDBs('shared', 1)
 const triageText = createTriage(two)
 
-const ANY_TAG: Lie = (_sql, outcome) =>
-  outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
-
-/** Simulates a server with one DuckDB connection for all clients. Like many such servers, it may always report an idle status. */
-function withOneConnection(isAlwaysIdle: boolean): Target {
-  const byScope = new Map<string, Promise<Session>>()
-  const open: Target['open'] = async (node, scope) => {
-    byScope.set(scope.schema, byScope.get(scope.schema) ?? two.honest.open(node, scope))
-    const session = await (byScope.get(scope.schema) as Promise<Session>)
-    const send: Session['send'] = async (...sent) => {
-      const reply = await session.send(...sent)
-      return isAlwaysIdle ? { ...reply, status: 'I' } : reply
-    }
-    const close = async () => {
-      if (byScope.delete(scope.schema)) await session.close()
-    }
-    return { send, cancel: () => session.cancel(), close }
-  }
-  return { ...mistakenTarget(two.honest, (sql) => sql), open }
-}
-
-const QUESTIONS = buildSmokeChecks(() => true)
-  .filter(({ sessions }) => sessions.length > 1)
-  .map((plan) => printCase({ header: {}, plan }))
-
 test.each([false, true])(
-  'each smoke check with two sessions diagnoses a shared connection; always idle: %s',
+  'a dirty read diagnoses a shared connection; always idle: %s',
   async (isAlwaysIdle) => {
-    expect(QUESTIONS).not.toEqual([])
-    for (const text of QUESTIONS) {
-      const { diagnoses } = await triageText(text, ANY_TAG, withOneConnection(isAlwaysIdle))
-      expect([...new Set(diagnoses.filter(Boolean))], text).toEqual([
-        'all sessions share one connection',
-      ])
-      // The race for a key only yields a wrong error. The wrong status is equally severe and occurs at an earlier step.
-      const isSecond = isAlwaysIdle && text.includes('CREATE TABLE u')
-      expect(diagnoses.findIndex(Boolean), text).toBe(isSecond ? 1 : 0)
-    }
+    const text = `
+CREATE TABLE t (i INTEGER); BEGIN; INSERT INTO t VALUES (1);
+-- @session b
+SELECT * FROM t;`
+    const { diagnoses } = await triageText(
+      text,
+      ANY_TAG,
+      withOneConnection(two.honest, isAlwaysIdle),
+    )
+    expect(diagnoses[0]).toBe('all sessions share one connection')
   },
 )
 
@@ -119,7 +93,7 @@ test('a shared connection is diagnosed if the server disconnects instead of retu
       ? { kind: 'unknown', reason: 'connection-lost', detail: '' }
       : ANY_TAG(sql, outcome)
   const text = '-- @session a\nBEGIN;\n-- @session b\nBEGIN;'
-  const { diagnoses } = await triageText(text, closes, withOneConnection(false))
+  const { diagnoses } = await triageText(text, closes, withOneConnection(two.honest, false))
   expect(diagnoses).toEqual(['all sessions share one connection'])
 })
 

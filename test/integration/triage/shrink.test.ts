@@ -1,81 +1,15 @@
 import { expect, test } from 'vitest'
-import { differential } from '../../../oracles/differential/differential.js'
-import { wire } from '../../../oracles/wire/wire.js'
-import { parseCase } from '../../../src/cases/case-file.js'
-import { statementsOf } from '../../../src/core/plan.js'
-import type { Target } from '../../../src/core/target.js'
-import { findFirstMismatch, tryPlan } from '../../../src/execute/both-sides/trial.js'
-import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
-import type { Grammar } from '../../../src/sql/peg/grammar.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
-import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { buildMismatchSignature } from '../../../src/triage/identity/signature.js'
-import {
-  computeRequiredAttempts,
-  countRuns,
-  isOftenEnough,
-} from '../../../src/triage/investigate/confirm.js'
-import type {
-  ConfirmedReduction,
-  ShrinkOptions,
-} from '../../../src/triage/investigate/investigation.js'
-import { reduceAndConfirmCase } from '../../../src/triage/investigate/shrink.js'
-import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
+import { computeRequiredAttempts, isOftenEnough } from '../../../src/triage/investigate/confirm.js'
+import { type Lie, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { A_BLOB, BLOB, createShrinker, everyFifth, textsOf } from './shrinker.js'
 
-const duckdbs = twoDuckDBs('shrink')
-const { settings } = duckdbs
+const { shrunk, sidesWith } = createShrinker(twoDuckDBs('shrink', 1))
 
-const oracles = [wire, differential]
-
-function sidesWith(lie: Lie, left: Target = duckdbs.reference): Sides {
-  return { reference: left, subject: lyingTarget(duckdbs.honest, lie), profile: duckdb }
-}
-
-/** Reduces a case, starting from its first mismatch. */
-async function shrunk(
-  text: string,
-  sides: Sides,
-  more: ShrinkOptions & { confirm?: number; grammar?: Grammar; shouldStop?: () => boolean } = {},
-) {
-  const { plan } = parseCase(text, 'a.sql')
-  let shown = findFirstMismatch(await tryPlan(plan, sides, oracles, settings))
-  let trial = await tryPlan(plan, sides, oracles, settings)
-  for (let tries = 0; !shown || !findFirstMismatch(trial); tries += 1) {
-    expect(tries).toBeLessThan(50)
-    trial = await tryPlan(plan, sides, oracles, settings)
-    shown = findFirstMismatch(trial)
-  }
-  const signature = buildMismatchSignature(
-    { trial, ...(findFirstMismatch(trial) ?? shown) },
-    sides.profile,
-  )
-  const seen = await countRuns(plan, signature, sides, {
-    settings,
-    oracles,
-    times: more.confirm ?? 2,
-  })
-  const task = {
-    original: { header: {}, plan },
-    signature,
-    runs: seen,
-    oracles,
-    settings,
-    grammar: more.grammar,
-    shouldStop: more.shouldStop ?? (() => false),
-  }
-  return reduceAndConfirmCase(task, sides, more)
-}
-
-function textsOf(result: ConfirmedReduction | undefined): readonly string[] {
-  return result ? statementsOf(result.reduction.case.plan).map(({ sql }) => sql) : []
-}
-
-const BLOB = wrongCells('BLOB', () => '\\x')
 const DATE = wrongCells('DATE', (cell) => `1${cell}`)
 
-const A_BLOB = "'a'::BLOB"
 const A_DATE = "'2020-01-01'::DATE"
 
 test.each([
@@ -194,27 +128,6 @@ test('a flaky mismatch reduces to the same case, and its reproduction rate is re
   expect(result?.runs.seen).toBeGreaterThan(0)
   expect(result?.runs.seen).toBeLessThan(20)
 })
-
-/** Applies the bug to every fifth result, so any five consecutive queries hit it. */
-function everyFifth(lie: Lie, first: number): Lie {
-  let answers = first
-  return (sql, outcome) => {
-    answers += 1
-    return answers % 5 === 0 ? lie(sql, outcome) : undefined
-  }
-}
-
-test.each([0, 3])(
-  'a case that hits a flaky bug by chance is not reported as reliable (from result %i)',
-  async (first) => {
-    const text = `SELECT ${A_BLOB};`.repeat(5)
-    const result = await shrunk(text, sidesWith(everyFifth(BLOB, first)), { confirm: 3 })
-    const { seen = 0, of = 1 } = result?.runs ?? {}
-    const count = textsOf(result).filter((sql) => sql.includes('::BLOB')).length
-    expect(count).toBeGreaterThanOrEqual(3)
-    expect(seen / of).toBe(count / 5)
-  },
-)
 
 test('a case that cannot be reduced is rerun, and is minimal even if it is flaky', async () => {
   let answers = 0
