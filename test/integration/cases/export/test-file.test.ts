@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -10,14 +10,11 @@ import type { Case } from '../../../../src/core/case.js'
 import type { StepRecord } from '../../../../src/core/history.js'
 import { type Plan, statementsOf } from '../../../../src/core/plan.js'
 import { executePlan } from '../../../../src/execute/execute.js'
-import { planOf } from '../../../../src/generate/sample.js'
 import {
   type DuckDBTarget,
   openDuckDBTarget,
 } from '../../../../src/targets/duckdb/duckdb-target.js'
 import { collectReferenceResults } from '../../../../src/triage/reference-answers.js'
-import { queries } from '../../../../workloads/queries/queries.js'
-import { typedMutations } from '../../../../workloads/typed-mutations/typed-mutations.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-export-'))
 let target: DuckDBTarget
@@ -213,15 +210,11 @@ SELECT * FROM t;
     `)
   })
 
-  test.each([
-    ['typed-mutations', typedMutations],
-    ['queries', queries],
-  ])('%s: reads back as the same statements, and passes on DuckDB', async (_, workload) => {
-    // The format cannot hold the data of COPY FROM STDIN.
-    const supports = (capability: string) => !capability.startsWith('copy-from-stdin')
-    const context = { supports, maxSteps: 60 }
-    for (const seed of [3n, 4n]) {
-      const plan = planOf(workload, context, seed)
+  test.each(['writes', 'queries'])(
+    'a long case of %s reads back as the same statements, and passes on DuckDB',
+    async (name) => {
+      const file = new URL(`./${name}.case.sql`, import.meta.url)
+      const { plan } = parseCase(readFileSync(file, 'utf8'), name)
       const text = await exported({ header: {}, plan })
       const read = convertSqlLogicTest(text, 'x.test')
       expect(read.skipped).toEqual([])
@@ -229,8 +222,8 @@ SELECT * FROM t;
       expect(wrongIn(text, history.records)).toEqual([])
       const found = statementsOf(read.case.plan).length
       expect(found).toBeGreaterThan(0.8 * statementsOf(plan).length)
-    }
-  })
+    },
+  )
 })
 
 describe('the SQL of a record', () => {
