@@ -21,7 +21,7 @@ import { investigateMismatch } from '../../../src/triage/investigate/investigate
 import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const both = twoDuckDBs('checks')
+const both = twoDuckDBs('checks', 1)
 const everywhere = { ...both.settings, checkpointsMax: CHECKPOINTS_EVERYWHERE }
 const M = '"${schema:lake}"'
 

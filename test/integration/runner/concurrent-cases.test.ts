@@ -1,4 +1,3 @@
-import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Outcome } from '../../../src/core/outcome.js'
@@ -13,35 +12,25 @@ import { runCampaign } from '../../../src/runner/campaign.js'
 import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('together')
+const two = twoDuckDBs('together', 1)
 
 /** A second statement for which the subject returns a wrong value. */
 const UNRELATED = 'SELECT 7 AS k'
 
-const numbers: Workload = {
-  name: 'numbers',
-  summary: '',
-  requires: [],
-  features: [],
-  plan: () =>
-    fc
-      .nat(3)
-      .map((n) => parseCase(`CREATE TABLE t AS SELECT ${n} AS i;\nSELECT i FROM t;`, 'n').plan),
-}
+const storeAndRead = (n: number) => `CREATE TABLE t AS SELECT ${n} AS i;\nSELECT i FROM t;`
+
+/** The subject gets every fourth case wrong: the one that reads 2. */
+const numbers = defineFixedWorkload('numbers', storeAndRead(0), ...[1, 2, 3].map(storeAndRead))
 
 /** Lists the server's databases, so it must run alone. */
-const databases: Workload = {
-  ...numbers,
-  name: 'databases',
-  plan: () =>
-    fc.constant(
-      parseCase("ATTACH ':memory:' AS ${db:x};\nSELECT count(*) FROM duckdb_databases();", 'x')
-        .plan,
-    ),
-}
+const databases = defineFixedWorkload(
+  'databases',
+  "ATTACH ':memory:' AS ${db:x};\nSELECT count(*) FROM duckdb_databases();",
+)
 
 /** Records, for each session that is opened, whether other cases are running on the target. */
 function counting(target: Target, seen: string[], hold: RunOptions['hold']): Target {
@@ -191,8 +180,7 @@ test('a mismatch that only appears during concurrent cases is a flaky finding', 
 
 test('an automatic worker reports a failed login, and its case runs again alone', async () => {
   const incidents: string[] = []
-  const { plan } = parseCase('SELECT i FROM (VALUES (2)) AS t(i);', 'n')
-  const oneRead = { ...numbers, plan: () => fc.constant(plan) }
+  const oneRead = defineFixedWorkload('numbers', 'SELECT i FROM (VALUES (2)) AS t(i);')
   const { findings, cases } = await runWithWorkers([oneRead], 3, {
     isRightAlone: true,
     isAutomatic: true,
@@ -219,7 +207,7 @@ test('the progress line lists all running cases', async () => {
 test('a case is reported while later ones run', async () => {
   const seen: string[] = []
   const begunBefore: number[] = []
-  const constant = { ...numbers, plan: () => fc.constant(parseCase('SELECT 1;', 'n').plan) }
+  const constant = defineFixedWorkload('numbers', 'SELECT 1;')
   // Each case continues once the next has started, so the workers alternate regardless of scheduling.
   let release = () => {}
   const hold = () =>
@@ -238,11 +226,8 @@ test('a case is reported while later ones run', async () => {
   expect(new Set(begunBefore).size).toBeGreaterThan(24 / 2)
 })
 
-const withPrivateDatabase = (sql: string): Workload => ({
-  ...numbers,
-  plan: () =>
-    fc.constant(parseCase(`ATTACH ':memory:' AS \${db:x};\nUSE \${db:x};\n${sql}`, 'x').plan),
-})
+const withPrivateDatabase = (sql: string): Workload =>
+  defineFixedWorkload('numbers', `ATTACH ':memory:' AS \${db:x};\nUSE \${db:x};\n${sql}`)
 
 test.each([
   [false, true],

@@ -11,7 +11,7 @@ import { findUpstreamBugs } from '../../../src/triage/upstream.js'
 import { INVALIDATING } from '../../unit/invalidating.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const sides = twoDuckDBs('internal')
+const sides = twoDuckDBs('internal', 1)
 
 const { plan } = parseCase(`${[...INVALIDATING, 'SELECT * FROM t'].join(';\n')};\n`, 'a.sql')
 

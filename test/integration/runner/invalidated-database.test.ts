@@ -18,7 +18,7 @@ import { INVALIDATING } from '../../unit/invalidating.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { startServer } from '../../unit/targets/lab-server.js'
 
-const two = twoDuckDBs('invalidated')
+const two = twoDuckDBs('invalidated', 1)
 
 const { plan } = parseCase(`${[...INVALIDATING, 'SELECT * FROM t'].join(';\n')};\n`, 'a.sql')
 
@@ -27,6 +27,7 @@ const invalidating: Omit<Workload, 'plan'> = {
   summary: '',
   requires: [],
   features: [],
+  isVerbatim: true,
 }
 
 const client = defineProgram({

@@ -31,7 +31,7 @@ import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { startServer } from '../../unit/targets/lab-server.js'
 
-const two = twoDuckDBs('faults')
+const two = twoDuckDBs('faults', 1)
 const oracles = ORACLES.filter(({ name }) => name === 'differential' || name === 'state')
 
 /** Opens a real server behind a relay with this fault, as an unknown subject. */

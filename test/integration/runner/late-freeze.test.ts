@@ -1,16 +1,14 @@
-import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
-import { parseCase } from '../../../src/cases/case-file.js'
 import { lateAnswer } from '../../../src/core/outcome.js'
 import type { Session, Target } from '../../../src/core/target.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('freeze')
-const { plan } = parseCase('SELECT 1; SELECT 2;', 'a.sql')
+const two = twoDuckDBs('freeze', 1)
 
 test.each([
   { answerMs: 1, silentMs: 15_000, cleans: false, kind: 'lost' },
@@ -39,9 +37,7 @@ test.each([
       { reference: two.reference, subject: { ...honest, open }, profile: duckdb },
       {
         seed: 1n,
-        workloads: [
-          { name: 'two', summary: '', requires: [], features: [], plan: () => fc.constant(plan) },
-        ],
+        workloads: [defineFixedWorkload('two', 'SELECT 1; SELECT 2;')],
         context: { supports: () => true, maxSteps: 10 },
         budget: { durationMs: 5_000 },
         pause: async () => undefined,

@@ -57,12 +57,9 @@ const settings: TrialSettings = {
   },
 }
 
-async function run(
-  seed: bigint,
-  ofReference: ExecutionObserver,
-): Promise<{ trial: Trial; clients: number }> {
+async function run(ofReference: ExecutionObserver): Promise<{ trial: Trial; clients: number }> {
   const context = { supports: () => true, maxSteps: 80, clients: { writers: 2, commits: 2 } }
-  const plan = planOf(ducklakeWriters, context, seed)
+  const plan = planOf(ducklakeWriters, context, 1n)
   started = 0
   const trial = await tryPlan(
     plan,
@@ -86,7 +83,8 @@ function killing(...steps: readonly number[]): ExecutionObserver {
 }
 
 test('retries a reference that dies twice, without rerunning the clients', async () => {
-  const { trial, clients } = await run(7n, killing(30, 20))
+  // Every seed reaches these steps: the first two create the lake, and the clients' follow.
+  const { trial, clients } = await run(killing(4, 3))
   expect(trial.lost).toHaveLength(2)
   expect(trial.lost?.[0]).toMatch(/^step \d+ of \d+: /)
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree'])

@@ -1,8 +1,6 @@
-import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import { buildKnownCase, readRecordedDifference } from '../../../src/commands/known/known-case.js'
-import type { Workload } from '../../../src/core/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
@@ -10,10 +8,11 @@ import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import type { KnownCase } from '../../../src/triage/accepted/known-case.js'
 import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
+import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('rounds')
+const two = twoDuckDBs('rounds', 1)
 
 const CASE = `CREATE TABLE t (i INTEGER, s VARCHAR, d DATE);
 INSERT INTO t VALUES (1, 'x', DATE '2024-02-29');
@@ -21,14 +20,6 @@ SELECT i FROM t;
 SELECT s FROM t;
 SELECT i, s FROM t;
 SELECT d FROM t;`
-
-const workloadOf = (text: string): Workload => ({
-  name: 'faults',
-  summary: '',
-  requires: [],
-  features: [],
-  plan: () => fc.constant(parseCase(text, 'faults').plan),
-})
 
 const wrongInteger = wrongCells('INTEGER', (cell) => `${cell}0`)
 const wrongText = wrongCells('VARCHAR', () => 'wrong')
@@ -39,7 +30,7 @@ async function run(lie: Lie, known: readonly KnownCase[] = [], text = CASE) {
     { reference: two.reference, subject: lyingTarget(two.honest, lie), profile: duckdb },
     {
       seed: 1n,
-      workloads: [workloadOf(text)],
+      workloads: [defineFixedWorkload('faults', text)],
       context: { supports: () => true, maxSteps: 10 },
       budget: { cases: 1 },
       known: new KnownDifferences(known),

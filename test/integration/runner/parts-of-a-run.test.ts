@@ -1,8 +1,5 @@
-import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { parseCase } from '../../../src/cases/case-file.js'
 import type { Build } from '../../../src/core/build.js'
-import type { Workload } from '../../../src/core/workload.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { isCounted } from '../../../src/report/findings.js'
 import { eventsOfType, summarizeRun } from '../../../src/report/summary.js'
@@ -12,30 +9,28 @@ import { ORACLES } from '../../../src/runner/registry.js'
 import { type RunProgress, readRunProgress } from '../../../src/runner/run-progress.js'
 import type { Shard } from '../../../src/runner/schedule.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { numbered, started } from '../../unit/report/synthetic-run.js'
 import { lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('parts')
+const two = twoDuckDBs('parts', 1)
 
 const CASES = 6
 
-/** Each case reads a number, a string and a date. The subject gets one value of each type wrong. */
-const values: Workload = {
-  name: 'values',
-  summary: '',
-  requires: [],
-  features: [],
-  plan: () =>
-    fc.tuple(fc.nat(3), fc.nat(3), fc.nat(3)).map(([n, s, d]) => {
-      const reads = [
-        `SELECT ${n} AS n`,
-        `SELECT 't${s}' AS s`,
-        `SELECT DATE '2026-01-0${d + 1}' AS d`,
-      ]
-      return parseCase(`${reads.join(';\n')};\n`, 'values').plan
-    }),
-}
+const read = (number: number, text: string, day: number) =>
+  `SELECT ${number} AS n;\nSELECT '${text}' AS s;\nSELECT DATE '2026-01-0${day}' AS d;\n`
+
+/** The subject gets one value of each type wrong. Some cases have none of them, one has two, and two recur. */
+const values = defineFixedWorkload(
+  'values',
+  read(0, 't0', 1),
+  read(2, 't0', 2),
+  read(1, 't1', 3),
+  read(3, 't2', 4),
+  read(2, 't3', 1),
+  read(0, 't1', 2),
+)
 
 const WRONG: Readonly<Record<string, string>> = { '2': '3', t1: 't', '2026-01-03': '2026-01-04' }
 

@@ -1,11 +1,21 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { searchForBugs } from '../../../src/commands/run/run.js'
+import { forgetImportedConfigs, prepareConfig } from '../../../src/config/find-config.js'
 import { replayCases, runCampaign, UsageError } from '../../../src/index.js'
 import { newPlace } from '../../e2e/cli.js'
+import { writeFixedWorkloads } from '../../e2e/fixed-workloads.js'
 
-const search = () => ({ workloads: ['types'], subject: 'duckdb', seed: 1, out: newPlace().folder })
+afterEach(forgetImportedConfigs)
+
+/** The options of a campaign whose only workload has one fixed case. */
+function search() {
+  const place = newPlace()
+  writeFixedWorkloads(place, { numbers: 'CREATE TABLE t AS SELECT 1 AS i; SELECT i FROM t;' })
+  const config = join(place.folder, 'goldeneye.config.mjs')
+  return { config, workloads: ['numbers'], subject: 'duckdb', seed: 1, out: newPlace().folder }
+}
 
 test('a campaign returns its verdict and writes its reports', async () => {
   const result = await runCampaign({ ...search(), cases: 3, workers: 2, ...{ label: 'ignored' } })
@@ -50,7 +60,12 @@ test('an unknown option gets a warning', async () => {
 })
 
 test('the faults option restricts the failover scenarios', async () => {
-  const options = { out: search().out, subject: 'lab:nodes=1', workloads: ['failover'], cases: 1 }
+  const options = {
+    out: newPlace().folder,
+    subject: 'lab:nodes=1',
+    workloads: ['failover'],
+    cases: 1,
+  }
   await expect(runCampaign({ ...options, faults: ['replication-stops'] })).rejects.toThrow(
     'the fault "replication-stops" is not available',
   )
@@ -61,16 +76,17 @@ test('replayCases rejects a string in place of the list of files', async () => {
 })
 
 test('a resumed run keeps its folder of known differences', async () => {
-  const { out } = search()
+  const { out, config } = search()
+  await prepareConfig(config)
   const known = newPlace().folder
   const stop = new AbortController()
   const timer = setInterval(() => readdirSync(out).length > 0 && stop.abort(), 20)
-  const options = { workload: ['types'], subject: 'duckdb', duration: '1h', out, isSilent: true }
+  const options = { config, subject: 'duckdb', duration: '1h', out, isSilent: true }
   await searchForBugs({ ...options, known, signal: stop.signal }).finally(() =>
     clearInterval(timer),
   )
   writeFileSync(join(known, 'broken.case.sql'), '-- goldeneye case 1\n-- @sesion b\nSELECT 1;\n')
-  await expect(searchForBugs({ resume: true, out, isSilent: true })).rejects.toThrow(
+  await expect(searchForBugs({ resume: true, config, out, isSilent: true })).rejects.toThrow(
     'broken.case.sql',
   )
 })

@@ -1,18 +1,17 @@
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Target } from '../../../src/core/target.js'
-import type { Workload } from '../../../src/core/workload.js'
 import { wrapWithOverrides } from '../../../src/core/wrap.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { type Lie, lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('ahead')
+const two = twoDuckDBs('ahead', 1)
 
 const fill = (value: number) =>
   `CREATE TABLE t AS SELECT ${value} AS i; SELECT i AS v${value} FROM t;`
@@ -76,10 +75,6 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
     facts: { ...standalone.facts, address: '127.0.0.1' },
     crashScreen: { reference, profile: duckdb },
   })
-  const toWorkload = (sql: string, at: number): Workload => ({
-    ...{ name: `w${at}`, summary: '', requires: [], features: [] },
-    plan: () => fc.constant(parseCase(sql, 'case').plan),
-  })
   const events: EventBody[] = []
   await runCampaign(
     { reference, subject: isServer ? server : standalone, profile: duckdb },
@@ -89,7 +84,7 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
         ...createFixedWorkers(1, async () => []),
         isAutomatic: scene.isAutomatic === true,
       },
-      workloads: cases.map(toWorkload),
+      workloads: cases.map((sql, at) => defineFixedWorkload(`w${at}`, sql)),
       smokeChecks: checks.map((sql) => parseCase(sql, 'check').plan),
       context: { supports: () => false, maxSteps: 10 },
       budget: { cases: cases.length },

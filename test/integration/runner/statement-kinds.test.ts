@@ -8,7 +8,7 @@ import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { rewriteStatements } from '../../unit/runner/rewriting-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const duckdbs = twoDuckDBs('kinds')
+const duckdbs = twoDuckDBs('kinds', 1)
 const UNSUPPORTED = 'DELETE FROM t WHERE no_such_function(1)'
 const PLAN = planOfStatements(
   ['CREATE TABLE t (i INTEGER)', 'DELETE FROM t', UNSUPPORTED].map((sql) => statement(sql)),

@@ -14,7 +14,7 @@ import { generic } from '../../../src/targets/profile/generic.js'
 import { type Lie, lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('accepted')
+const two = twoDuckDBs('accepted', 1)
 const differential = ORACLES.filter(({ name }) => name === 'differential')
 
 const NO_FUNCTION: Outcome = {

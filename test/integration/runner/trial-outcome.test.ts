@@ -5,7 +5,7 @@ import { executeOnTarget } from '../../../src/execute/both-sides/one-side.js'
 import { describeReferenceRejection } from '../../../src/execute/both-sides/trial-outcome.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('outcome')
+const two = twoDuckDBs('outcome', 1)
 
 test('names the statement in a batch that the reference rejects', async () => {
   const plan = planOfStatements([statement('SELECT 1; COMMIT')])

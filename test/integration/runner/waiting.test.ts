@@ -1,7 +1,5 @@
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { Workload } from '../../../src/core/workload.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { Refusals } from '../../../src/runner/refusals/refusals.js'
@@ -10,20 +8,19 @@ import type { Budget } from '../../../src/runner/schedule.js'
 import { MAIN_WORKLOADS, TimeShares } from '../../../src/runner/time-shares.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { generic } from '../../../src/targets/profile/generic.js'
+import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('waiting')
-
-function constantWorkload(name: string, sql: string): Workload {
-  const plan = () => fc.constant(parseCase(sql, name).plan)
-  return { name, summary: '', requires: [], features: [], plan }
-}
+const two = twoDuckDBs('waiting', 1)
 
 /** Summarizes the events of a run against a server that returns 6 for 7, and `xx` for `x`. */
 async function summarizeRun(
   { smokeChecks, ...budget }: Budget & { readonly smokeChecks?: readonly string[] },
-  workloads = [constantWorkload('numbers', 'SELECT 7;'), constantWorkload('texts', "SELECT 'x';")],
+  workloads = [
+    defineFixedWorkload('numbers', 'SELECT 7;'),
+    defineFixedWorkload('texts', "SELECT 'x';"),
+  ],
   perturbMs = 100_000,
 ): Promise<readonly string[]> {
   const subject = lyingTarget(two.honest, (sql, outcome) => {
@@ -86,21 +83,21 @@ describe('triage', () => {
 
   test('leaves unreduced findings when the time is over', async () => {
     const events = await summarizeRun({ durationMs: 1_000 }, [
-      constantWorkload('both', "SELECT 7; SELECT 'x';"),
+      defineFixedWorkload('both', "SELECT 7; SELECT 'x';"),
     ])
     expect(events.slice(-3)).toEqual(['finding both', 'finding both', 'not reduced yet'])
   })
 
   test('ignores results that are nondeterministic on the reference', async () => {
     const sql = "CREATE TABLE r AS SELECT uuid() AS u; SELECT u FROM r; SELECT 'x';"
-    const events = await summarizeRun({ durationMs: 1_000 }, [constantWorkload('random', sql)])
+    const events = await summarizeRun({ durationMs: 1_000 }, [defineFixedWorkload('random', sql)])
     expect(events).toEqual(['seen random', 'case random', 'finding random'])
   })
 })
 
 test('smoke checks get the first third of the time, and the main workloads at least two thirds of the rest', async () => {
   const workloads = ['a', 'b', 'c', 'write-bursts', ...MAIN_WORKLOADS].map((name) =>
-    constantWorkload(name, 'SELECT 1;'),
+    defineFixedWorkload(name, 'SELECT 1;'),
   )
   const smokeChecks = Array<string>(13).fill('SELECT 1;')
   const cases = (await summarizeRun({ smokeChecks, durationMs: 30_000 }, workloads)).filter((one) =>
@@ -125,9 +122,9 @@ test.each([
 ])(
   'in a run of %i ms, a workload with large cases is repeated: %s',
   async (durationMs, isRepeated) => {
-    const large = { ...constantWorkload('large', 'SELECT 1;'), isLarge: true } as const
+    const large = { ...defineFixedWorkload('large', 'SELECT 1;'), isLarge: true } as const
     const events = await summarizeRun({ durationMs }, [
-      constantWorkload('small', 'SELECT 1;'),
+      defineFixedWorkload('small', 'SELECT 1;'),
       large,
     ])
     expect(events).toContain('case large')
@@ -137,7 +134,7 @@ test.each([
 
 test('each secondary workload gets its first case before any gets a second one', async () => {
   const names = ['a', 'b', 'c', 'replication', 'replication-concurrent']
-  const workloads = names.map((name) => constantWorkload(name, 'SELECT 1;'))
+  const workloads = names.map((name) => defineFixedWorkload(name, 'SELECT 1;'))
   const cases = await summarizeRun({ durationMs: 8_000 }, workloads)
   expect(cases.slice(0, 5).toSorted()).toEqual(names.map((name) => `case ${name}`))
 })
@@ -145,9 +142,9 @@ test('each secondary workload gets its first case before any gets a second one',
 test('on a slow cluster, writers on different nodes meet before the time is up', async () => {
   const workloads = [
     ...[...MAIN_WORKLOADS, 'replication'].map((name) =>
-      constantWorkload(name, 'SELECT 1 AS slow;'),
+      defineFixedWorkload(name, 'SELECT 1 AS slow;'),
     ),
-    constantWorkload('replication-concurrent', 'SELECT 1; SELECT 2;'),
+    defineFixedWorkload('replication-concurrent', 'SELECT 1; SELECT 2;'),
   ]
   const [first] = await summarizeRun({ durationMs: 60_000 }, workloads)
   expect(first).toBe('case replication-concurrent')
@@ -155,8 +152,8 @@ test('on a slow cluster, writers on different nodes meet before the time is up',
 
 test('small cases run before large ones', async () => {
   const workloads = [
-    constantWorkload('attach-storm', 'SELECT 1; SELECT 2;'),
-    constantWorkload('typed-mutations', 'SELECT 1;'),
+    defineFixedWorkload('attach-storm', 'SELECT 1; SELECT 2;'),
+    defineFixedWorkload('typed-mutations', 'SELECT 1;'),
   ]
   expect(await summarizeRun({ cases: 4, durationMs: 60_000 }, workloads)).toEqual(
     ['typed-mutations', 'attach-storm', 'typed-mutations', 'attach-storm'].map(
@@ -166,7 +163,7 @@ test('small cases run before large ones', async () => {
 })
 
 test('steps that a mismatch masks wait for triage, which finds their bugs', async () => {
-  const masking = constantWorkload(
+  const masking = defineFixedWorkload(
     'masking',
     "CREATE TABLE t (i INT); INSERT INTO t VALUES (1) RETURNING i; SELECT 'x';",
   )
@@ -227,7 +224,7 @@ test('a hang is reported even if its case is rerun without a rejected statement'
   await runCampaign(
     { reference: two.reference, subject, profile: { ...generic, types: duckdb.types } },
     {
-      ...{ seed: 1n, workloads: [constantWorkload('sums', 'SELECT list_sum([1]);\nSELECT 7;')] },
+      ...{ seed: 1n, workloads: [defineFixedWorkload('sums', 'SELECT list_sum([1]);\nSELECT 7;')] },
       ...{ context: { supports: () => true, maxSteps: 10 }, budget: { cases: 1 } },
       ...{ refusals: new Refusals(), settings: two.settings, confirm: 1, reduceBudgetMs: 0 },
       oracles: ORACLES.filter(({ name }) => name === 'differential'),

@@ -140,5 +140,5 @@ test('every statement gets exactly one result at its line, whole and in pieces',
       }
     },
   )
-  await fc.assert(property, { seed: 2026, numRuns: 2, endOnFailure: true })
+  await fc.assert(property, { numRuns: 2, endOnFailure: true })
 }, 300_000)

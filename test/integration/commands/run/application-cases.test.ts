@@ -29,6 +29,8 @@ function draw(source: LoadedSource, seed: number): Steps {
   return drawBaseCase(source, { context, dice: diceOf(seed), isScratch: false }).steps
 }
 
+const listSeeds = (count: number) => Array.from({ length: count }, (_, seed) => seed)
+
 const CLINIC = `
   CREATE TYPE urgency AS ENUM ('low', 'high');
   CREATE TABLE wards (site int, code int, name text NOT NULL UNIQUE, PRIMARY KEY (site, code));
@@ -58,12 +60,15 @@ const STATEMENTS = [
   'DELETE FROM visits USING staff s WHERE doctor = s.id AND s.mail = $1',
 ]
 
+/** A search ends at its first match, and most draws match. */
+const DRAWS_MAX = 30
+
 test('each kind of statement gets rows and parameters that it matches', async () => {
   const source = await load({ schema: CLINIC, queries: STATEMENTS.join(';\n') })
   const problems = new Map<string | undefined, unknown>(STATEMENTS.map((sql) => [sql, 'not drawn']))
   await withPrivateDatabase('guarded', async (run) => {
     for (const [at, own] of source.plan.steps.entries())
-      for (let seed = 0; seed < 4 && problems.has(STATEMENTS[at]); seed += 1) {
+      for (let seed = 0; seed < DRAWS_MAX && problems.has(STATEMENTS[at]); seed += 1) {
         const steps = draw({ ...source, plan: { ...source.plan, steps: [own] } }, seed)
         const end = steps.findIndex(
           (step) => step.kind === 'statement' && step.statement.sourceIndex === at,
@@ -87,7 +92,9 @@ test('some rows miss just one condition, by one step', async () => {
   const source = await load({
     all: "CREATE TABLE t (state text NOT NULL, y int NOT NULL); FROM t WHERE state = 'late' AND y = 2024;",
   })
-  const text = Array.from({ length: 20 }, (_, seed) => draw(source, seed).map(getSql)).join()
+  const text = listSeeds(100)
+    .map((seed) => draw(source, seed).map(getSql))
+    .join()
   for (const row of ["('late', 2024)", "('late', 2023)", "('late', 2025)", "('lat', 2024)"])
     expect(text).toContain(row)
 })
@@ -103,15 +110,16 @@ test('a case starts from the result of a history, with its rows and the keys of 
     queries: 'SELECT * FROM pets;',
   })
   expect(source.notes).toEqual([])
-  expect(draw(source, 1).slice(0, 5).map(getSql)).toEqual([
-    expect.stringMatching(/^CREATE SEQUENCE people_id_seq .* START 2/),
-    expect.stringMatching(/^CREATE TABLE people/),
-    expect.stringMatching(
-      /^CREATE TABLE "pets" .*INTEGER, weight FLOAT8, FOREIGN KEY \("owner"\) REFERENCES "people" \("id"\)\)$/,
-    ),
-    'CREATE INDEX by_weight ON pets (weight)',
-    `INSERT INTO "people" ("id", "name") VALUES (1, 'anne')`,
-  ])
+  for (const seed of listSeeds(20))
+    expect(draw(source, seed).slice(0, 5).map(getSql)).toEqual([
+      expect.stringMatching(/^CREATE SEQUENCE people_id_seq .* START 2/),
+      expect.stringMatching(/^CREATE TABLE people/),
+      expect.stringMatching(
+        /^CREATE TABLE "pets" .*INTEGER, weight FLOAT8, FOREIGN KEY \("owner"\) REFERENCES "people" \("id"\)\)$/,
+      ),
+      'CREATE INDEX by_weight ON pets (weight)',
+      `INSERT INTO "people" ("id", "name") VALUES (1, 'anne')`,
+    ])
 })
 
 test('says which keys are lost, and when a history must be repeated', async () => {
@@ -124,7 +132,8 @@ test('says which keys are lost, and when a history must be repeated', async () =
     schema: 'CREATE TABLE t (n int); CREATE VIEW v AS FROM t; ALTER VIEW v RENAME TO w;',
   })
   expect(renamed.notes).toEqual([expect.stringContaining('repeats the whole schema')])
-  expect(draw(renamed, 1).map(getSql)).toContain('ALTER VIEW v RENAME TO w')
+  for (const seed of listSeeds(20))
+    expect(draw(renamed, seed).map(getSql)).toContain('ALTER VIEW v RENAME TO w')
 })
 
 test('a case of a large schema consists mostly of writes and queries', async () => {
@@ -132,13 +141,18 @@ test('a case of a large schema consists mostly of writes and queries', async () 
     { length: 100 },
     (_, n) => `CREATE TABLE t${n} (id int PRIMARY KEY, v int); CREATE INDEX i${n} ON t${n} (v);`,
   )
-  const all = draw(await load({ schema: tables.join('\n') }), 1).map(getSql)
-  expect(all.filter((sql) => sql.startsWith('CREATE')).length).toBeLessThanOrEqual(6)
-  expect(all.length).toBeGreaterThan(16)
+  const source = await load({ schema: tables.join('\n') })
+  for (const seed of listSeeds(20)) {
+    const all = draw(source, seed).map(getSql)
+    expect(all.filter((sql) => sql.startsWith('CREATE')).length).toBeLessThanOrEqual(6)
+    expect(all.length).toBeGreaterThan(16)
+  }
 })
 
 test('a sequence does not repeat the keys of dumped rows', async () => {
   const dump =
     "CREATE SEQUENCE s; CREATE TABLE t (id int PRIMARY KEY DEFAULT nextval('s')); INSERT INTO t VALUES (1);"
-  expect(draw(await load({ dump }), 1).map(getSql)).toContain('CREATE SEQUENCE s START 20000')
+  const source = await load({ dump })
+  for (const seed of listSeeds(20))
+    expect(draw(source, seed).map(getSql)).toContain('CREATE SEQUENCE s START 20000')
 })

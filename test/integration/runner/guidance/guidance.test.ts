@@ -23,7 +23,7 @@ import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { queries } from '../../../../workloads/queries/queries.js'
 import { twoDuckDBs } from '../../../unit/runner/two-duckdbs.js'
 
-const duckdbs = twoDuckDBs('guidance')
+const duckdbs = twoDuckDBs('guidance', 1)
 const folder = mkdtempSync(join(tmpdir(), 'goldeneye-guidance-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
