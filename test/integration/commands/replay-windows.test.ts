@@ -97,7 +97,7 @@ test('reports a final state mismatch with the statements that caused it', async 
   const { all } = await scriptEvents(
     'last-row.sql',
     [...rows, ...copy],
-    'lab:mutant=copy-in-last-row-lost',
+    'lab:mutant=copy-in-last-row-lost,nodes=1',
   )
   expect(all('finding-closed')).toMatchObject([{ status: 'confirmed' }])
   const [{ case: reduced }] = all('finding-closed')
@@ -182,7 +182,7 @@ test('a session that lost its connection continues with a new one, which has its
     ...commits.flat(),
     ...Array.from({ length: 12 }, (_, at) => `SELECT ${at}, current_setting('TimeZone');`),
   ]
-  const { all } = await scriptEvents('closed.sql', lines, 'lab:mutant=closes-at-commit')
+  const { all } = await scriptEvents('closed.sql', lines, 'lab:mutant=closes-at-commit,nodes=1')
   expect(all('finding-closed').map(({ mismatch }) => mismatch.mismatch)).toEqual(['crash'])
   const [{ statements, executedOnBoth }] = all('case-finished')
   expect(statements).toBe(lines.length)

@@ -9,7 +9,7 @@ import { statement } from '../../../src/core/statement.js'
 import { type Execution, type ExecutionState, executePlan } from '../../../src/execute/execute.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('batches')
+const two = twoDuckDBs('batches', 1)
 const DEADLY = "SELECT json_structure(repeat('[', 100000) || repeat(']', 100000))"
 const ENDLESS = 'SELECT count(*) FROM range(1000000000000) a, range(1000000) b'
 

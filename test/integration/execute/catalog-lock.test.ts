@@ -10,7 +10,7 @@ import { CatalogLock } from '../../../src/execute/sharing/catalog-lock.js'
 import { holdLockDuring, listLockedSteps } from '../../../src/execute/sharing/locked-steps.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('lock')
+const two = twoDuckDBs('lock', 1)
 const INDEXING = parseCase(
   `ATTACH ':memory:' AS \${db:x};
 CREATE TABLE \${db:x}.t AS SELECT 1 AS i;

@@ -8,7 +8,7 @@ import { overrideTargetSessions } from '../../../src/runner/with-sessions.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('rejected')
+const two = twoDuckDBs('rejected', 1)
 const NOT_LEADER = { kind: 'error', errorClass: 'transaction', message: 'not leader' } as const
 
 test.each([

@@ -10,7 +10,7 @@ import { buildMismatchSignature } from '../../../src/triage/identity/signature.j
 import { createCandidateRunner } from '../../../src/triage/investigate/candidates.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const duckdbs = twoDuckDBs('candidates')
+const duckdbs = twoDuckDBs('candidates', 1)
 const { settings } = duckdbs
 const oracles = [state]
 

@@ -22,7 +22,7 @@ import { lyingTarget, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
-const two = twoDuckDBs('excuses')
+const two = twoDuckDBs('excuses', 1)
 
 const replacing = (from: string, to: string) =>
   mistakenTarget(two.honest, (sql) => sql.replace(from, to))

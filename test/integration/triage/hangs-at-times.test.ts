@@ -10,7 +10,7 @@ import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/l
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
-const two = twoDuckDBs('hangs')
+const two = twoDuckDBs('hangs', 1)
 const SILENT: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'no answer' }
 
 async function findingsOf(text: string, lie: Lie, reduceBudgetMs = 0) {

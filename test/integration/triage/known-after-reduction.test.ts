@@ -21,7 +21,7 @@ import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { accepted } from '../../unit/triage/accepted.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
-const duckdbs = twoDuckDBs('known')
+const duckdbs = twoDuckDBs('known', 1)
 
 const investigation: Investigation = {
   settings: duckdbs.settings,

@@ -11,7 +11,7 @@ import { buildInternalLoss } from '../../../src/triage/own-losses.js'
 import { lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('losses')
+const two = twoDuckDBs('losses', 1)
 const CLOSED = { kind: 'unknown', reason: 'connection-lost', detail: 'it was closed' } as const
 const GONE = new TargetLost('subject', 'Nothing listens')
 

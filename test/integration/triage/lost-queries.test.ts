@@ -14,7 +14,7 @@ import { lyingTarget, mistakenTarget, wrongCells } from '../../unit/runner/lying
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
-const two = twoDuckDBs('lost')
+const two = twoDuckDBs('lost', 1)
 
 /** Simulates a server that closes the connection, or exits, when a statement uses the type BIT. */
 function endingAtBit(what: 'connection' | 'process', target: Target = two.honest): Target {

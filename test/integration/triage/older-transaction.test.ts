@@ -7,7 +7,7 @@ import { type Lie, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { createTriage } from '../../unit/triage/create-triage.js'
 
-const two = twoDuckDBs('older')
+const two = twoDuckDBs('older', 1)
 const triageText = createTriage(two)
 const HONEST: Lie = () => undefined
 const TABLE = 'CREATE TABLE t (a INTEGER, b INTEGER);\nINSERT INTO t VALUES (1, NULL), (1, 1);\n'

@@ -11,7 +11,7 @@ import { lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { FROM } from '../../unit/triage/recorded.js'
 
-const two = twoDuckDBs('reach')
+const two = twoDuckDBs('reach', 1)
 
 /** Returns the events that are logged if the subject rejects this statement and the finding already exists. */
 async function sightingOf(sql: string, more: Partial<Statement> = {}) {

@@ -12,7 +12,7 @@ import {
 import { lyingTarget, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('stability')
+const two = twoDuckDBs('stability', 1)
 
 type Rewrite = (sql: string) => string
 const unchanged: Rewrite = (sql) => sql

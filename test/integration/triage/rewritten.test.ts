@@ -4,7 +4,7 @@ import { type Lie, mistakenTarget, wrongCells } from '../../unit/runner/lying-ta
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { createTriage } from '../../unit/triage/create-triage.js'
 
-const two = twoDuckDBs('rewritten')
+const two = twoDuckDBs('rewritten', 1)
 const triageText = createTriage(two)
 const HONEST: Lie = () => undefined
 

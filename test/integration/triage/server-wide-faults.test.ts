@@ -9,7 +9,7 @@ import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { accepted } from '../../unit/triage/accepted.js'
 import { createTriage } from '../../unit/triage/create-triage.js'
 
-const two = twoDuckDBs('batch')
+const two = twoDuckDBs('batch', 1)
 const triageText = createTriage(two)
 
 const ORACLES = [differential, state]

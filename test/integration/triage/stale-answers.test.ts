@@ -10,7 +10,7 @@ import { type Lie, lyingTarget, wrongCells } from '../../unit/runner/lying-targe
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { createTriage } from '../../unit/triage/create-triage.js'
 
-const two = twoDuckDBs('stale')
+const two = twoDuckDBs('stale', 1)
 const triageText = createTriage(two)
 const honest: Lie = () => undefined
 

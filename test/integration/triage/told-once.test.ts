@@ -17,7 +17,7 @@ import {
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { createTriage } from '../../unit/triage/create-triage.js'
 
-const two = twoDuckDBs('once')
+const two = twoDuckDBs('once', 1)
 const triageText = createTriage(two)
 const HONEST: Lie = () => undefined
 

@@ -9,7 +9,7 @@ import { truncateAtMismatch } from '../../../src/triage/investigate/up-to-mismat
 import { lyingTarget, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const duckdbs = twoDuckDBs('prefix')
+const duckdbs = twoDuckDBs('prefix', 1)
 
 test.each([
   ['the last statement', `SELECT 1;\nSELECT 'a'::BLOB;`, 2],

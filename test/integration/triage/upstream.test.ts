@@ -14,7 +14,7 @@ import { lyingTarget, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
-const two = twoDuckDBs('variants')
+const two = twoDuckDBs('variants', 1)
 
 const { plan: QUERIES } = parseCase(
   'SELECT 7 AS a;\nSELECT abs(-5) AS b;\nSELECT 8 AS c;\n',

@@ -21,7 +21,7 @@ import {
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { FROM, Recorded } from '../../unit/triage/recorded.js'
 
-const duckdbs = twoDuckDBs('whole')
+const duckdbs = twoDuckDBs('whole', 1)
 const oracles = [differential, state]
 
 const investigation: Investigation = {

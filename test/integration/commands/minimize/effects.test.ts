@@ -3,7 +3,7 @@ import { parseCase } from '../../../../src/cases/case-file.js'
 import { observeEffects } from '../../../../src/commands/minimize/effects/observe-effects.js'
 import { twoDuckDBs } from '../../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('effects')
+const two = twoDuckDBs('effects', 1)
 
 /** Runs the SQL on a table with the rows (1, 1) and (2, `value`). */
 function observe(sql: string, value: number | null) {

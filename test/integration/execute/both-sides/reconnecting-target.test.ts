@@ -5,7 +5,7 @@ import { ReconnectingTarget } from '../../../../src/execute/both-sides/reconnect
 import { AWAY_MS_MAX } from '../../../../src/targets/retry-until-back.js'
 import { twoDuckDBs } from '../../../unit/runner/two-duckdbs.js'
 
-const both = twoDuckDBs('patient')
+const both = twoDuckDBs('patient', 1)
 
 /** Wraps a target so that it is unreachable for the first few attempts. */
 function away(target: Target, times: number): Target {

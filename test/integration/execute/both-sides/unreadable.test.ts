@@ -6,7 +6,7 @@ import { explainUnparsableCase } from '../../../../src/execute/both-sides/unread
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
 import { twoDuckDBs } from '../../../unit/runner/two-duckdbs.js'
 
-const sides = twoDuckDBs('unreadable')
+const sides = twoDuckDBs('unreadable', 1)
 
 test.each([
   [

@@ -12,7 +12,7 @@ import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
 import { type Lie, lyingTarget, wrongCells } from '../../../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('intermittent')
+const two = twoDuckDBs('intermittent', 1)
 const ONE = parseCase('SELECT 1000 AS n;', 'one').plan
 const MANY = parseCase(
   Array.from({ length: 20 }, (_, at) => `SELECT ${at + 1} AS n;`).join('\n'),

@@ -11,7 +11,7 @@ import { listCaseDifferences } from '../../../../../src/triage/differences.js'
 import { mistakenTarget } from '../../../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('groups')
+const two = twoDuckDBs('groups', 1)
 const TABLES = 'CREATE TABLE t AS SELECT 1 AS i; CREATE TABLE u AS SELECT 1 AS i;'
 
 /** The subject reads 7 as 8, and fails at 9. */

@@ -12,7 +12,7 @@ import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
 import { mistakenTarget } from '../../../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('varying')
+const two = twoDuckDBs('varying', 1)
 const { plan } = parseCase('CREATE TABLE t AS SELECT 700 AS i; SELECT i FROM t;', 'case')
 
 /** The reference stores 800 in one of its runs. The server always stores `stored`. */
