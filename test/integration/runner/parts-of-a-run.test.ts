@@ -21,14 +21,14 @@ const CASES = 6
 const read = (number: number, text: string, day: number) =>
   `SELECT ${number} AS n;\nSELECT '${text}' AS s;\nSELECT DATE '2026-01-0${day}' AS d;\n`
 
-/** The subject gets one value of each type wrong. Some cases have none of them, one has two, and two recur. */
+/** The subject gets one value of each type wrong. Each of three shards gets at least one of them. */
 const values = defineFixedWorkload(
   'values',
   read(0, 't0', 1),
   read(2, 't0', 2),
   read(1, 't1', 3),
-  read(3, 't2', 4),
-  read(2, 't3', 1),
+  read(2, 't2', 4),
+  read(3, 't3', 1),
   read(0, 't1', 2),
 )
 
