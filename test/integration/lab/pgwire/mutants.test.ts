@@ -518,10 +518,15 @@ test.each([undefined, 'cancelled-as-complete'] as const)(
     mutations.clear()
     if (mutant) mutations.add(mutant)
     const { client, cancel } = await RawClient.cancellable(server.port)
-    client.send(query('select count(*) from range(10000000) a, range(10000000) b'))
-    expect(await cancelUntil(answer(client), cancel)).toBe(
-      mutant ? 'T:1 C:SELECT 0 Z:I' : 'E:57014 Z:I',
-    )
+    const cancelQuery = () => {
+      client.send(query('select count(*) from range(10000000) a, range(10000000) b'))
+      return cancelUntil(answer(client), cancel)
+    }
+    let reply = await cancelQuery()
+    // A repeated cancel request can also hit the query with which the mutant describes the result.
+    for (let left = 20; mutant && reply.startsWith('E:57014') && left > 0; left -= 1)
+      reply = await cancelQuery()
+    expect(reply).toBe(mutant ? 'T:1 C:SELECT 0 Z:I' : 'E:57014 Z:I')
     client.close()
   },
 )
