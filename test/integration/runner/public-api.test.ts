@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { searchForBugs } from '../../../src/commands/run/run.js'
@@ -17,6 +17,12 @@ function search() {
   return { config, workloads: ['numbers'], subject: 'duckdb', seed: 1, out: newPlace().folder }
 }
 
+function hasFinishedCase(out: string): boolean {
+  return readdirSync(out)
+    .map((name) => join(out, name, 'events.ndjson'))
+    .some((file) => existsSync(file) && readFileSync(file, 'utf8').includes('"case-finished"'))
+}
+
 test('a campaign returns its verdict and writes its reports', async () => {
   const result = await runCampaign({ ...search(), cases: 3, workers: 2, ...{ label: 'ignored' } })
   expect(result).toMatchObject({ verdict: 'agree', exitCode: 0, findings: [] })
@@ -27,7 +33,7 @@ test('a campaign returns its verdict and writes its reports', async () => {
 test('an aborted signal stops a campaign, which still writes its reports', async () => {
   const options = search()
   const stop = new AbortController()
-  const timer = setInterval(() => readdirSync(options.out).length > 0 && stop.abort(), 20)
+  const timer = setInterval(() => hasFinishedCase(options.out) && stop.abort(), 20)
   const running = runCampaign({ ...options, durationMs: 3_600_000, signal: stop.signal })
   const result = await running.finally(() => clearInterval(timer))
   expect(result).toMatchObject({ verdict: 'interrupted', exitCode: 130 })
@@ -80,7 +86,7 @@ test('a resumed run keeps its folder of known differences', async () => {
   await prepareConfig(config)
   const known = newPlace().folder
   const stop = new AbortController()
-  const timer = setInterval(() => readdirSync(out).length > 0 && stop.abort(), 20)
+  const timer = setInterval(() => hasFinishedCase(out) && stop.abort(), 20)
   const options = { config, subject: 'duckdb', duration: '1h', out, isSilent: true }
   await searchForBugs({ ...options, known, signal: stop.signal }).finally(() =>
     clearInterval(timer),
