@@ -23,6 +23,7 @@ import { listCaseDifferences } from '../../../src/triage/differences.js'
 import { Findings } from '../../../src/triage/findings.js'
 import { WriteKind } from '../../../src/triage/identity/write-kind.js'
 import { findWrongWriteOfKind } from '../../../src/triage/investigate/wrong-write.js'
+import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,
   lyingTarget,
@@ -568,6 +569,9 @@ test.each([
 })
 
 test('an invariant violation remains the finding if its query is wrong only when tables exist', async () => {
+  const lake = '"${schema:lake}"'
+  const made = buildCatalogCreationSql({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
+  const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
   let hasTable = false
   const mistaken = mistakenTarget(two.honest, (sql) => {
     hasTable ||= sql.includes('CREATE TABLE')
@@ -578,7 +582,7 @@ test('an invariant violation remains the finding if its query is wrong only when
     return mistaken.reset(scope)
   }
   const subject = { ...mistaken, reset }
-  const { cases } = await triageText(ONE_SNAPSHOT, NO_LIE, subject, [
+  const { cases } = await triageText(text, NO_LIE, subject, [
     differential,
     catalogInvariants,
     state,
