@@ -126,7 +126,7 @@ export function getCustomWorkloadsAndOracles(): CustomWorkloadsAndOracles {
  */
 async function importDefaultExport(path: string): Promise<unknown> {
   const { createJiti } = await import('jiti')
-  const jiti = createJiti(import.meta.url, { interopDefault: false })
+  const jiti = createJiti(import.meta.url, { interopDefault: false, fsCache: false })
   try {
     return (await jiti.import<{ readonly default?: unknown }>(path)).default
   } catch (error) {

@@ -25,9 +25,6 @@ const ENDLESS =
 
 const WRITES = 'CREATE TABLE t (i INTEGER);\nINSERT INTO t VALUES (1);\nSELECT i FROM t;'
 
-/** The loader of the config file would keep its cache in the temporary directory. */
-const NO_CACHE = { JITI_FS_CACHE: 'false' }
-
 function writeEndlessCase(place: Place): void {
   writeFileSync(join(place.folder, 'endless.sql'), ENDLESS)
 }
@@ -38,7 +35,7 @@ test.each([
 ] as const)('%s during a run writes the reports and exits with %i', async (signal, code, side) => {
   const place = newPlace()
   writeFixedWorkloads(place, { writes: WRITES })
-  const running = start(place, ['run', '--duration', '10m', ...side], NO_CACHE)
+  const running = start(place, ['run', '--duration', '10m', ...side])
   await untilCases(place, running, 1)
   const children = descendants(running.pid)
   running.kill(signal)
@@ -56,7 +53,7 @@ test.each([
 test('SIGINT while the lab starts leaves no process or folder behind', async () => {
   const place = newPlace()
   writeFixedWorkloads(place, { writes: WRITES })
-  const running = start(place, ['run', '--duration', '10m'], NO_CACHE)
+  const running = start(place, ['run', '--duration', '10m'])
   const nodes = await until(running, () => {
     const found = labNodes(running.pid)
     return found.length > 0 ? found : undefined
