@@ -3,22 +3,19 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
 import { differential } from '../../oracles/differential/differential.js'
-import { parseCase, printCase } from '../../src/cases/case-file.js'
+import { parseCase } from '../../src/cases/case-file.js'
 import { DIAGNOSES } from '../../src/core/compat/diagnoses.js'
 import { judgeWithOracles, tryPlan } from '../../src/execute/both-sides/trial.js'
-import { planOf } from '../../src/generate/sample.js'
-import { caseSeed } from '../../src/generate/seed.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { formatSendComment } from '../../src/report/format.js'
-import { createCapabilityChecker } from '../../src/runner/requirements.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
 import { listCaseDifferences } from '../../src/triage/differences.js'
 import { buildFindingEvents } from '../../src/triage/finding-events.js'
 import { buildFinding } from '../../src/triage/investigate/finding.js'
 import { describeStepsForReport } from '../../src/triage/steps-shown.js'
 import { triageCase } from '../../src/triage/whole-case.js'
-import { ducklakeMetadata } from '../../workloads/ducklake-metadata/ducklake-metadata.js'
 import { FROM, Recorded } from '../unit/triage/recorded.js'
+import { readStoredCase } from './stored-case.js'
 
 let mutants: MutantSides
 beforeAll(async () => {
@@ -52,7 +49,9 @@ async function runAndTriage(mutant: MutantName, text: string) {
 
 const TABLE = "CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);\nINSERT INTO t VALUES (1, '');"
 
-test('a duplicate key and a doubled text are both diagnosed if Describe executes', async () => {
+test('a duplicate key and a doubled text are both diagnosed if Describe executes', {
+  tags: 'rotating',
+}, async () => {
   const text = `${TABLE}
 -- @delivery extended
 INSERT INTO t VALUES (2, '') RETURNING k;
@@ -64,14 +63,16 @@ UPDATE t SET v = v || 'a' RETURNING v;`
   })
 })
 
-test('rows and tables that survive a ROLLBACK are found', async () => {
+test('rows and tables that survive a ROLLBACK are found', { tags: 'rotating' }, async () => {
   const rows = 'CREATE TABLE t (c INTEGER);\nBEGIN;\nINSERT INTO t VALUES (1);\nROLLBACK;'
   const tables = 'BEGIN;\nCREATE TABLE t (c INTEGER);\nROLLBACK;\nSELECT 0 FROM t;'
   for (const text of [rows, tables])
     expect((await runAndTriage('rollback-ignored', text)).causes).toBeGreaterThan(0)
 })
 
-test('detects results sent after an error, whichever message comes first', async () => {
+test('detects results sent after an error, whichever message comes first', {
+  tags: 'rotating',
+}, async () => {
   const text = `${TABLE}
 -- @delivery extended
 SELECT 0 FROM no_such_table;
@@ -111,13 +112,9 @@ test('finds mismatches in several complete results without a rerun', async () =>
   expect(new Set(all.map(({ mismatch }) => mismatch.stepIndex)).size).toBe(3)
 })
 
-test('a lost DuckLake write is found', {
-  timeout: 600_000,
-}, async () => {
-  const { profile } = await mutants.with('statistics-update-lost')
-  const context = { supports: createCapabilityChecker(profile).has, maxSteps: 80 }
-  const plan = planOf(ducklakeMetadata, context, caseSeed(1n, ducklakeMetadata.name, 1))
-  const { causes } = await runAndTriage('statistics-update-lost', printCase({ header: {}, plan }))
+test('a lost DuckLake write is found', { tags: 'rotating' }, async () => {
+  const mutant = 'statistics-update-lost'
+  const { causes } = await runAndTriage(mutant, readStoredCase(mutant).text)
   expect(causes).toBe(1)
 })
 
@@ -133,7 +130,9 @@ ROLLBACK;`
 
 const PREPARED = '-- @delivery prepared'
 
-test('stale rows and stale columns share a cause if a prepared statement caches its result', async () => {
+test('stale rows and stale columns share a cause if a prepared statement caches its result', {
+  tags: 'rotating',
+}, async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'DELETE FROM t;', read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
   expect(await runAndTriage('prepared-keeps-first-answer', text)).toMatchObject({
@@ -142,7 +141,9 @@ test('stale rows and stale columns share a cause if a prepared statement caches 
   })
 })
 
-test('a wrong name and a wrong value share a cause if sessions share statement names', async () => {
+test('a wrong name and a wrong value share a cause if sessions share statement names', {
+  tags: 'rotating',
+}, async () => {
   const inSession = (name: string) =>
     `-- @session ${name}\n${PREPARED}\nSELECT '${name}' AS ${name};`
   expect(
@@ -153,7 +154,9 @@ test('a wrong name and a wrong value share a cause if sessions share statement n
   })
 })
 
-test('a different prepared statement bug gets neither diagnosis', async () => {
+test('a different prepared statement bug gets neither diagnosis', {
+  tags: 'rotating',
+}, async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
   expect(await runAndTriage('stale-plan-after-ddl', text)).toMatchObject({
@@ -179,7 +182,7 @@ test("does not record a second result from the subject as the reference's", asyn
   ])
 })
 
-test('diagnoses a USE that leaks into another session', async () => {
+test('diagnoses a USE that leaks into another session', { tags: 'rotating' }, async () => {
   const text = `CREATE SCHEMA o;\nUSE o;\n-- @session b\n${'SELECT current_schema();\n'.repeat(2)}`
   expect(await runAndTriage('alias-leaks', text)).toMatchObject({
     causes: 1,
@@ -187,12 +190,16 @@ test('diagnoses a USE that leaks into another session', async () => {
   })
 })
 
-test('a wrongly computed value, its type and an error around it are found', async () => {
+test('a wrongly computed value, its type and an error around it are found', {
+  tags: 'rotating',
+}, async () => {
   const text = 'SELECT 1 // 2;\nSELECT [7][1 // 1];'
   expect((await runAndTriage('integer-division-keeps-fraction', text)).causes).toBe(3)
 })
 
-test('detects binary lists that are described as text, for any element type', async () => {
+test('detects binary lists that are described as text, for any element type', {
+  tags: 'rotating',
+}, async () => {
   const binary = (type: string) => `-- @delivery extended results=binary\nSELECT '[1]'::${type}[];`
   const text = ['INTEGER', 'JSON'].map(binary).join('\n')
   expect((await runAndTriage('every-oid-text', text)).causes).toBe(2)
@@ -220,7 +227,9 @@ test('reports the wrong transaction status, not the COMMIT mismatch that follows
   }
 })
 
-test('detects lost precision by comparing two protocol modes, also in a list', async () => {
+test('detects lost precision by comparing two protocol modes, also in a list', {
+  tags: 'rotating',
+}, async () => {
   const inBothWays = (type: string, at: number) =>
     ['simple', 'extended'].map(
       (way) => `-- @delivery ${way}\n-- @same q${at}\nSELECT NULL::${type} AS v;`,
@@ -230,7 +239,9 @@ test('detects lost precision by comparing two protocol modes, also in a list', a
   expect((await runAndTriage('precision-not-described', text)).causes).toBe(2)
 })
 
-test('diagnoses a misread binary parameter from a wrong value, an error and an undeleted row', async () => {
+test('diagnoses a misread binary parameter from a wrong value, an error and an undeleted row', {
+  tags: 'rotating',
+}, async () => {
   const binary = (type: string, sql: string) =>
     `-- @delivery extended params=binary\n-- @params ${type} '1'\n${sql};`
   const text = [
@@ -245,7 +256,7 @@ test('diagnoses a misread binary parameter from a wrong value, an error and an u
   expect(steps.map(formatSendComment)).toContain(" /* extended params=binary; BIGINT '1' */")
 })
 
-test("attributes a missing table to another session's USE", async () => {
+test("attributes a missing table to another session's USE", { tags: 'rotating' }, async () => {
   const text = `${TABLE}
 ATTACH ':memory:' AS m;
 SELECT 1;

@@ -100,7 +100,7 @@ test('half of a transaction matches neither run of the reference', async () => {
   )
 })
 
-test('a lost object is reduced to its CREATE and the fault', async () => {
+test('a lost object is reduced to its CREATE and the fault', { tags: 'rotating' }, async () => {
   const find = async (plan: Plan) =>
     findFirstMismatch(await run(plan, 'rebuild-loses-macros', ['node-agreement']))?.mismatch
   const reduction = await reduceCase(
@@ -122,7 +122,7 @@ test.each([
   ['comments', 'view:'],
   ['alters', 'kept_altered'],
   ['databases', 'database:'],
-])('one rebuild shows that a node loses %s', async (what, key) => {
+])('one rebuild shows that a node loses %s', { tags: 'rotating' }, async (what, key) => {
   expect(LOST_OBJECTS).toHaveProperty(`rebuild-loses-${what}`)
   const trial = await run(REBUILD, `rebuild-loses-${what}`, ['node-agreement'])
   expect(findFirstMismatch(trial)?.mismatch.subject).toContain(key)

@@ -4,6 +4,9 @@ import { parseCase } from '../../src/cases/case-file.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
 import { createProject, toUrl, useLab } from '../cluster/project.js'
+import { expectExit } from '../e2e/check-project.js'
+import { newPlace } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
 
 const counter = (step: string) => `CREATE TABLE "pages" ("views" INTEGER);
 INSERT INTO "pages" VALUES (10); UPDATE "pages" SET "views" = ${step}; SELECT "views" FROM "pages";`
@@ -18,8 +21,11 @@ test('a mutant in front of a URL finds quoted names, and a run in which it never
   expect(project.report().claims).toContainEqual(
     expect.objectContaining({ what: '"update-applied-twice" is detected', verified: 0 }),
   )
-  const record = 'check --update --workload types --cases 1 --runs 1'
-  expect(await project.run(`${record} --mutant merge-deletes-nothing`, 3)).toContain('never acted')
+  const place = newPlace()
+  writeFixedWorkloads(place, { pages: counter('"views" + 1') })
+  const record = ['check', '--update', '--workload', 'pages', '--cases', '1', '--runs', '1']
+  const subject = ['--subject', toUrl(hosts), '--mutant', 'merge-deletes-nothing']
+  expect(await expectExit(place, [...record, ...subject], 3)).toContain('never acted')
 })
 
 test.each([

@@ -1,30 +1,25 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { runBenchCampaign } from '../../bench/mutant-runs/one-campaign.js'
 import { openBoth } from '../../bench/sides.js'
-import { WORKLOADS } from '../../src/runner/registry.js'
 import { buildSmokeChecks } from '../../workloads/smoke/smoke-checks.js'
+import { defineFixedWorkload } from '../harness/fixed-workload.js'
 
-/** Most are found in the first ten cases, whatever the seed. */
+/** The mutants draw their wrong results from a fixed sequence, in which these are enough. */
 const CASES = 40
 
-/**
- * With concurrent clients, scheduling decides which result the mutant corrupts. Clients also act on
- * what they read, so a wrong value can first show as any kind of mismatch.
- */
-const SEQUENTIAL = WORKLOADS.filter(({ programs }) => !programs)
+const QUERIES = defineFixedWorkload('queries', 'SELECT 7 AS v;\n'.repeat(20))
 
-// On several nodes, the mutant may first corrupt the read of one node, which is a different kind of mismatch.
 test.each([
   ['value-wrong-at-times', ['value']],
-  ['row-lost-at-times', ['row-count', 'value']],
+  ['row-lost-at-times', ['row-count']],
   ['tag-wrong-at-times', ['tag']],
-])('detects one wrong result in fifty: %s', async (mutant, kinds) => {
+])('a run reports one wrong result in fifty: %s', async (mutant, kinds) => {
   const opened = await openBoth(`lab:nodes=1,mutant=${mutant}`)
   onTestFinished(() => opened.close())
   const { events } = await runBenchCampaign(opened, {
     seed: 3n,
     cases: CASES,
-    workloads: SEQUENTIAL,
+    workloads: [QUERIES],
     maxFindings: 1,
     reduceBudgetMs: 0,
   })
@@ -32,12 +27,13 @@ test.each([
   expect(kinds).toContain(found?.mismatch.mismatch)
 })
 
-test('the smoke checks detect one stale result in fifty', async () => {
-  const opened = await openBoth('lab:mutant=stale-at-times')
+test('the smoke checks detect one stale result in fifty', { tags: 'rotating' }, async () => {
+  const opened = await openBoth('lab:nodes=1,mutant=stale-at-times')
   onTestFinished(() => opened.close())
   const { events } = await runBenchCampaign(opened, {
     seed: 3n,
     smokeChecks: buildSmokeChecks(() => true),
+    workloads: [QUERIES],
     cases: 1,
     maxFindings: 1,
     reduceBudgetMs: 0,

@@ -1,25 +1,41 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { assert, expect, onTestFinished, test } from 'vitest'
-import { recordSuite } from '../../bench/mutant-pairs/recording.js'
-import { SUITES } from '../../bench/mutant-pairs/suites.js'
+import { expect, test } from 'vitest'
 import type { MutantName } from '../../src/mutants/mutants.js'
+import { expectExit, readSuite } from '../e2e/check-project.js'
+import { newPlace } from '../e2e/cli.js'
+import { writeFixedWorkloads } from '../e2e/fixed-workloads.js'
+import { readStoredCase } from './stored-case.js'
 
-test.each<readonly [suite: string, oldBug: MutantName, newBug: MutantName]>([
-  ['transactions', 'snapshot-per-statement', 'rollback-ignored'],
-  ['values', 'row-lost-often', 'nan-as-null'],
-  ['writes', 'status-always-idle', 'row-lost-often'],
-  ['replication', 'volatile-per-node', 'entry-skipped'],
-])('%s: a recorded %s does not hide %s from check', async (name, oldBug, newBug) => {
-  const out = mkdtempSync(join(tmpdir(), 'goldeneye-pairs-'))
-  onTestFinished(() => rmSync(out, { recursive: true }))
-  const suite = SUITES.find((one) => one.name === name)
-  assert(suite)
-  const { hasFailures, check } = await recordSuite(suite, oldBug, { seed: 1n, out })
-  expect(hasFailures).toBe(true)
-  expect({ unchanged: await check(), withNewBug: await check(newBug) }).toEqual({
-    unchanged: 0,
-    withNewBug: 1,
-  })
+// In each case, the old bug and the new one strike the same statements or the same table.
+
+const VALUES = Array.from({ length: 12 }, (_, n) => `SELECT 'nan'::DOUBLE AS d, ${n} AS n;`).join(
+  '\n',
+)
+
+const WRITES = `CREATE TABLE t (n INTEGER);
+BEGIN;
+${'INSERT INTO t VALUES (1);\nSELECT count(*) AS n FROM t;\n'.repeat(10)}COMMIT;`
+
+const REPLICATION = `-- @volatile v
+-- @node leader
+CREATE TABLE t (v UUID, n INTEGER);
+INSERT INTO t VALUES (uuid(), 0);
+${'UPDATE t SET n = n + 1;\n'.repeat(17)}`
+
+const TRANSACTIONS = readStoredCase('snapshot-per-statement').text
+
+test.each<readonly [oldBug: MutantName, newBug: MutantName, nodes: number, sql: string]>([
+  ['snapshot-per-statement', 'rollback-ignored', 1, TRANSACTIONS],
+  ['row-lost-often', 'nan-as-null', 1, VALUES],
+  ['status-always-idle', 'row-lost-often', 1, WRITES],
+  ['volatile-per-node', 'entry-skipped', 2, REPLICATION],
+])('a recorded %s does not hide %s from check', async (oldBug, newBug, nodes, sql) => {
+  const place = newPlace()
+  writeFixedWorkloads(place, { fixed: sql })
+  const check = ['check', '--reduce-budget', '0', '--subject']
+  const subject = `lab:nodes=${nodes},mutant=${oldBug}`
+  const record = ['--update', '--workload', 'fixed', '--cases', '1', '--accept-divergence']
+  await expectExit(place, [...check, subject, ...record], 0)
+  expect(readSuite(place)['fixed/000.expected']).toMatch(/^(?:fail|unstable) /m)
+  await expectExit(place, [...check, subject], 0)
+  await expectExit(place, [...check, `${subject}+${newBug}`], 1)
 })

@@ -4,13 +4,14 @@ import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { differential } from '../../oracles/differential/differential.js'
 import { parseCase, printCase } from '../../src/cases/case-file.js'
-import { type Plan, planOfStatements, statementsOf } from '../../src/core/plan.js'
+import { mapStatements, type Plan, planOfStatements, statementsOf } from '../../src/core/plan.js'
 import { type Statement, statement } from '../../src/core/statement.js'
 import { executeOnTarget } from '../../src/execute/both-sides/one-side.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { planOf } from '../../src/generate/sample.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { nodePostgres } from '../../workloads/node-postgres/node-postgres.js'
+import { readStoredCase } from './stored-case.js'
 
 const { settings } = INVESTIGATION
 const wire = { client: 'node-postgres' } as const
@@ -54,11 +55,13 @@ test.each<[MutantName, string]>([
   ['timestamp-with-t', 'node-postgres reads'],
   ['list-in-brackets', 'node-postgres reads'],
   ['prepared-keeps-first-answer', ''],
-])('the workload detects %s', async (mutant, summary) => {
-  let verdict = await judge(plans[0] as Plan, mutant)
-  for (const plan of plans.slice(1))
-    if (verdict?.kind !== 'mismatch') verdict = await judge(plan, mutant)
-  expect(verdict).toMatchObject({ kind: 'mismatch', summary: expect.stringContaining(summary) })
+])('the client detects %s', async (mutant, summary) => {
+  const plan = mapStatements(readStoredCase(mutant).plan, (one) => ({ ...one, wire }))
+  expect(await judge(plan)).toMatchObject({ kind: 'agree' })
+  expect(await judge(plan, mutant)).toMatchObject({
+    kind: 'mismatch',
+    summary: expect.stringContaining(summary),
+  })
 })
 
 test('an exception in the client is an outcome, and named statements still work afterward', async () => {

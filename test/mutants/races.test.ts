@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
-import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { differential } from '../../oracles/differential/differential.js'
 import { isolation } from '../../oracles/isolation/isolation.js'
@@ -9,18 +8,17 @@ import { assert } from '../../src/core/errors.js'
 import { mismatchesIn, type Oracle, verdictOf } from '../../src/core/verdict.js'
 import { findFirstMismatch, type Trial, tryPlan } from '../../src/execute/both-sides/trial.js'
 import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
-import { planOf } from '../../src/generate/sample.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
 import { replayInterleaved } from '../../src/triage/investigate/lockstep.js'
 import { triageCase } from '../../src/triage/whole-case.js'
-import { transactions } from '../../workloads/transactions/transactions.js'
 import { lyingTarget } from '../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../unit/runner/two-duckdbs.js'
 import { accepted } from '../unit/triage/accepted.js'
 import { FROM, Recorded } from '../unit/triage/recorded.js'
 import { PROGRAMS } from './programs.js'
 import { retryUntilDetected } from './shown-by.js'
+import { readStoredCase } from './stored-case.js'
 
 const MUTANT = 'lost-race-answered-ok'
 const settings = { ...INVESTIGATION.settings, programs: PROGRAMS }
@@ -46,7 +44,7 @@ let lost: Trial
 beforeAll(async () => {
   mutants = await MutantSides.open({ nodes: 1 })
   const sides = await mutants.with(MUTANT)
-  const plan = planOf(transactions, contextOf(sides), 1n)
+  const { plan } = readStoredCase('snapshot-per-statement')
   const shown = await retryUntilDetected(async () => {
     const trial = await tryPlan(plan, sides, oracles, settings)
     return findFirstMismatch(trial)?.mismatch.mismatch === 'lost-commit' ? trial : undefined
@@ -71,7 +69,9 @@ async function triageTrial(
   return { ...record, causes, kinds: causes.map(({ mismatch }) => mismatch.mismatch) }
 }
 
-test('a lost commit of concurrent clients is reported with a short script with two sessions', async () => {
+test('a lost commit of concurrent clients is reported with a short script with two sessions', {
+  tags: 'rotating',
+}, async () => {
   const { causes, findings } = await triageTrial(lost, MUTANT)
   expect(findings.map(({ mismatch }) => mismatch.mismatch)).toEqual(['lost-commit', 'outcome'])
   expect(causes).toHaveLength(2)

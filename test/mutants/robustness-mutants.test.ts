@@ -14,9 +14,10 @@ import { startLab } from '../../src/lab/lab.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { buildHeadline } from '../../src/report/headline/headline.js'
 import type { OpenedSides } from '../../src/runner/open-targets/sides.js'
-import { protocolRobustness } from '../../workloads/protocol-robustness/protocol-robustness.js'
+import { defineFixedWorkload } from '../harness/fixed-workload.js'
 import { ALL_VALID, listInvalidTests, planOfTests } from '../protocol-tests.js'
 import { subjectByUrl } from './server-by-url.js'
+import { readStoredCase } from './stored-case.js'
 
 const lab = await startLab({ nodes: 1 })
 const labPort = lab.endpoints[0]?.port ?? 0
@@ -67,9 +68,11 @@ test('the healthy lab rejects every invalid message and passes the valid tests',
 test.each<[MutantName, RegExp]>([
   ['unknown-format-as-text', /^Invalid message accepted as valid: a Bind with the unknown/],
   ['protocol-error-ends-sessions', /^Other sessions broken by an invalid message: /],
-])('the workload finds %s, and reduces it to one message', async (mutant, headline) => {
+])('a run finds %s, and reduces it to one message', async (mutant, headline) => {
   await enable(mutant)
-  const [finding] = await findAll({ workloads: [protocolRobustness], cases: 60, maxFindings: 1 })
+  const text = `SELECT 0 AS v;\n-- @protocol close-portal\nSELECT 1 AS v;\n${readStoredCase(mutant).text}`
+  const workloads = [defineFixedWorkload('fixed', text)]
+  const [finding] = await findAll({ workloads, cases: 1, maxFindings: 1 })
   expect(finding && buildHeadline(finding)).toMatch(headline)
   const { plan } = parseCase(finding?.case ?? '', 'finding.case.sql')
   expect(statementsOf(plan)).toMatchObject([{ protocolTest: { kind: 'invalid' } }])
@@ -96,7 +99,7 @@ test.each<[MutantName, RegExp]>([
   await enable(mutant)
   const plan = planOfTests([...ALL_VALID, ...ALL_VALID])
   const findings = await findAll({
-    workloads: [protocolRobustness],
+    workloads: [defineFixedWorkload('fixed', readStoredCase(mutant).text)],
     cases: 1,
     smokeChecks: [plan, plan],
   })

@@ -24,7 +24,9 @@ async function verdictsOn(plans: readonly Plan[], mutant?: MutantName) {
   return [...kinds]
 }
 
-test('every smoke check passes on a healthy lab, and none is inconclusive', async () => {
+test('every smoke check passes on a healthy lab, and none is inconclusive', {
+  tags: 'rotating',
+}, async () => {
   expect(await verdictsOn(SMOKE_CHECKS)).toEqual(['agree'])
 })
 

@@ -1,15 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
-import { contextOf } from '../../bench/mutant-runs/one-campaign.js'
-import { INVESTIGATION } from '../../bench/sides.js'
 import { tableModel } from '../../oracles/table-model/table-model.js'
-import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
-import { planOf } from '../../src/generate/sample.js'
-import { caseSeed } from '../../src/generate/seed.js'
+import { findFirstMismatch } from '../../src/execute/both-sides/trial.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { absentTarget } from '../../src/targets/absent.js'
-import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
-import { PLACES } from './places.js'
+import { readStoredCase } from './stored-case.js'
+import { runStoredCase } from './stored-case-checks.js'
 
 /**
  * Write mutants that the table model detects without a reference, in the same cases that detect
@@ -32,18 +28,12 @@ beforeAll(async () => {
 })
 afterAll(() => mutants.close())
 
-async function mismatchIn(index: number, mutant: MutantName | undefined) {
+async function findMismatch(name: MutantName, mutant: MutantName | undefined) {
   const sides = { ...(await mutants.with(mutant)), reference: absentTarget }
-  const plan = planOf(typedMutations, contextOf(sides), caseSeed(1n, typedMutations.name, index))
-  return findFirstMismatch(await tryPlan(plan, sides, [tableModel], INVESTIGATION.settings))
-    ?.mismatch
+  return findFirstMismatch(await runStoredCase(readStoredCase(name), sides, [tableModel]))?.mismatch
 }
 
-test.each(FOUND)('the model alone finds %s', async (name) => {
-  expect(await mismatchIn(PLACES.get(name)?.index ?? 0, name)).toBeDefined()
-})
-
-test('the model finds nothing in the same cases without a mutant', async () => {
-  for (const index of new Set(FOUND.map((name) => PLACES.get(name)?.index ?? 0)))
-    expect(await mismatchIn(index, undefined), `case ${index}`).toBeUndefined()
+test.each(FOUND)('the model alone finds %s, and nothing without it', async (name) => {
+  expect(await findMismatch(name, undefined)).toBeUndefined()
+  expect(await findMismatch(name, name)).toBeDefined()
 })

@@ -95,7 +95,7 @@ function generateSeries(names: readonly string[], context: WorkloadContext): fc.
 }
 
 /** Generates plans with one of these scenarios and one kind of writer. */
-export function generateSingleFault(
+function generateSingleFault(
   schedules: readonly string[],
   context: WorkloadContext,
   isBrief = false,

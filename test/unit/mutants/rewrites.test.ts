@@ -175,8 +175,3 @@ test('a line comment does not hide the next line', () => {
   const sql = 'SELECT 1 -- HAVING\nHAVING a'
   expect(QUERIES['having-ignored'].rewrite(sql)).toBe('SELECT 1 -- HAVING\n')
 })
-
-test('every rewriting mutant has an example here', () => {
-  const shown = new Set<string>(SHOWN.map(([name]) => name))
-  expect([...REWRITES.keys()].filter((name) => !shown.has(name))).toEqual([])
-})

@@ -1,7 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { MUTANTS, type MutantName } from '../../../../src/mutants/mutants.js'
-import { QUERIES } from '../../../../src/mutants/queries.js'
-import { WRITES } from '../../../../src/mutants/writes.js'
+import type { MutantName } from '../../../../src/mutants/mutants.js'
 import { cancelUntil } from '../../../cancel-until.js'
 import {
   bind,
@@ -568,30 +566,3 @@ test.each([undefined, 'cancel-hits-next-statement'] as const)(
     client.close()
   },
 )
-
-test('every wire and SQL mutant has a test here', () => {
-  const alone = [
-    'date-told-as-timestamp',
-    'precision-not-described',
-    'utf16-length',
-    'prepared-names-leak',
-    'modifier-zero',
-    'names-cut',
-    'names-in-small-letters',
-    'cancelled-as-complete',
-  ]
-  const shown = new Set([
-    ...SHOWN.map(({ mutant }) => mutant),
-    ...alone,
-    'cancel-hits-next-statement',
-  ])
-  // rewrites.test.ts covers rewritten statements, and the campaign tests cover truncated results.
-  const isElsewhere = (name: string) =>
-    name in QUERIES ||
-    'rewrite' in (WRITES[name as keyof typeof WRITES] ?? {}) ||
-    /-cut-/.test(name)
-  const wanted = MUTANTS.filter(
-    ({ area, name }) => (area === 'wire' || area === 'sql') && !isElsewhere(name),
-  )
-  expect(wanted.filter(({ name }) => !shown.has(name))).toEqual([])
-})

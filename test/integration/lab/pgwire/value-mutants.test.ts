@@ -146,16 +146,6 @@ test.each(WRONG)('%s: %s in %s', async (mutant, expression, format, right, wrong
   expect(await cell(expression, format, mutant)).toBe(wrong)
 })
 
-test('every value mutant is in the table or changes only the description', () => {
-  const shown = new Set(WRONG.map(([name]) => name))
-  const others = VALUE_MUTANTS.filter(({ name }) => !shown.has(name))
-  expect(others.map(({ name }) => name)).toEqual([
-    'every-oid-zero',
-    'every-oid-int8',
-    'every-oid-text',
-  ])
-})
-
 test.each([
   ["timestamp 'infinity'", 'microseconds-dropped', 'infinity'],
   ["timestamp_ns 'infinity'", 'timestamp-ns-truncated', 'infinity'],

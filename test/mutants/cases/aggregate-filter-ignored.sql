@@ -1,0 +1,3 @@
+CREATE TABLE t (a INTEGER, b INTEGER);
+INSERT INTO t VALUES (1, 1), (2, 1), (2, 2), (NULL, 3);
+SELECT count(*) FILTER (WHERE b = 1) AS v FROM t;

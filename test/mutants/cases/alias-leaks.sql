@@ -1,0 +1,5 @@
+CREATE SCHEMA o;
+USE o;
+-- @session b
+SELECT current_schema() AS v;
+SELECT current_schema() AS v;

@@ -1,0 +1,1 @@
+SELECT i FROM range(1025) AS r(i);

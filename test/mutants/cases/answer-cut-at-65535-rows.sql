@@ -1,0 +1,1 @@
+SELECT i FROM range(65536) AS r(i);

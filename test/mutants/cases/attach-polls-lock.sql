@@ -1,0 +1,12 @@
+-- detected by: no-stall
+-- @session home
+CREATE TABLE ${schema}.home (i INTEGER);
+-- @close home
+-- @client clock_calm storm-clock {"sessions":1,"timeMs":60000}
+-- @client calm1 storm-session {"number":501,"cycles":4,"patient":true}
+-- @close home
+-- @client clock_s storm-clock {"sessions":4,"timeMs":60000}
+-- @client s1 storm-session {"number":1,"cycles":2}
+-- @client s2 storm-session {"number":2,"cycles":2}
+-- @client s3 storm-session {"number":3,"cycles":2}
+-- @client s4 storm-session {"number":4,"cycles":2}

@@ -1,0 +1,2 @@
+-- @protocol backend-key
+SELECT 1 AS v;

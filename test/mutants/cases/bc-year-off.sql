@@ -1,0 +1,1 @@
+SELECT DATE '0044-03-15 (BC)' AS v;

@@ -1,0 +1,2 @@
+-- @delivery extended
+SELECT 1.5::DOUBLE AS v;

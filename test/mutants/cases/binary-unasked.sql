@@ -1,0 +1,2 @@
+-- @delivery extended
+SELECT 7 AS v;

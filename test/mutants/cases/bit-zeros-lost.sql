@@ -1,0 +1,1 @@
+SELECT '0011'::BIT AS v;

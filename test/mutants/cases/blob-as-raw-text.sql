@@ -1,0 +1,1 @@
+SELECT 'a\xC3\xA9\x5C'::BLOB AS v;

@@ -1,0 +1,1 @@
+SELECT 'a\x00b'::BLOB AS v;

@@ -1,0 +1,2 @@
+-- @delivery extended results=binary
+SELECT [true, true, false] AS v;

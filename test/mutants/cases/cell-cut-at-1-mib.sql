@@ -1,0 +1,1 @@
+SELECT repeat('x', 1048577) AS v;

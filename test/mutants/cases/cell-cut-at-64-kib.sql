@@ -1,0 +1,1 @@
+SELECT repeat('x', 65537) AS v;

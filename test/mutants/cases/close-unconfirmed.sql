@@ -1,0 +1,2 @@
+-- @protocol close-portal
+SELECT 1 AS v;

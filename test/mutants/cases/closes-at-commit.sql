@@ -1,0 +1,10 @@
+SET VARIABLE x = 7;
+CREATE TEMP TABLE kept (n INTEGER);
+CREATE TABLE "${schema}".ducklake_snapshot (snapshot_id BIGINT PRIMARY KEY, snapshot_time TIMESTAMPTZ, schema_version BIGINT, next_catalog_id BIGINT, next_file_id BIGINT);
+BEGIN;
+INSERT INTO "${schema}".ducklake_snapshot VALUES (0, TIMESTAMPTZ '2026-01-01 00:00:00+00', 0, 1, 0);
+COMMIT;
+BEGIN;
+INSERT INTO "${schema}".ducklake_snapshot VALUES (1, TIMESTAMPTZ '2026-01-01 00:00:01+00', 0, 1, 0);
+COMMIT;
+SELECT count(*) AS v FROM temp.kept;

@@ -1,0 +1,4 @@
+-- @batch
+/* a comment */ BEGIN
+-- @end
+COMMIT;

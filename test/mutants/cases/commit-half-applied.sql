@@ -1,0 +1,7 @@
+CREATE TABLE t (n INTEGER);
+BEGIN;
+INSERT INTO t VALUES (1);
+INSERT INTO t VALUES (2);
+-- @fault kill-in-commit
+COMMIT;
+SELECT n FROM t;

@@ -1,0 +1,3 @@
+CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);
+-- @data "1\ta\n2\tb\n"
+COPY t FROM STDIN;

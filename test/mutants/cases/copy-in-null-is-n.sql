@@ -1,0 +1,3 @@
+CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);
+-- @data "1\t\\N\n"
+COPY t FROM STDIN;

@@ -1,0 +1,2 @@
+-- @delivery copy
+SELECT 'a' || chr(9) AS v;

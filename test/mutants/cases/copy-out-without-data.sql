@@ -1,0 +1,2 @@
+-- @delivery copy
+SELECT 1 AS v;

@@ -1,0 +1,3 @@
+CREATE TABLE t (a INTEGER, b INTEGER);
+INSERT INTO t VALUES (1, 1), (2, 1), (2, 2), (NULL, 3);
+SELECT count(a) AS v FROM t;

@@ -1,0 +1,2 @@
+-- @delivery extended
+SELECT DATE '2031-02-03' AS v;

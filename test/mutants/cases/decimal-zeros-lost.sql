@@ -1,0 +1,1 @@
+SELECT 7.50::DECIMAL(8,2) AS v;

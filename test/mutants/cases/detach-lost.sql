@@ -1,0 +1,14 @@
+-- detected by: catalog-convergence
+-- @session home
+CREATE TABLE ${schema}.home (i INTEGER);
+-- @close home
+-- @client clock_s storm-clock {"sessions":6,"timeMs":60000}
+-- @client s1 storm-session {"number":1,"cycles":4}
+-- @client s2 storm-session {"number":2,"cycles":4}
+-- @client s3 storm-session {"number":3,"cycles":4}
+-- @client s4 storm-session {"number":4,"cycles":4}
+-- @client s5 storm-session {"number":5,"cycles":4}
+-- @client s6 storm-session {"number":6,"cycles":4}
+-- @close home
+-- @client clock_l storm-clock {"sessions":1,"timeMs":60000}
+-- @client l storm-looker {}

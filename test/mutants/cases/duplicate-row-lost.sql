@@ -1,0 +1,1 @@
+SELECT 1 AS v FROM range(2);

@@ -1,0 +1,1 @@
+SELECT 'b'::ENUM('a', 'b') AS v;

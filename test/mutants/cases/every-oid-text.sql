@@ -1,0 +1,1 @@
+SELECT DATE '2031-02-03' AS v;

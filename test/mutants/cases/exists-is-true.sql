@@ -1,0 +1,1 @@
+SELECT EXISTS (SELECT 1 WHERE false) AS v;

@@ -1,0 +1,21 @@
+-- detected by: no-stall
+-- @session home
+CREATE TABLE ${schema}.home (i INTEGER);
+-- @close home
+-- @client clock_calm storm-clock {"sessions":1,"timeMs":60000}
+-- @client calm1 storm-session {"number":501,"cycles":4,"patient":true}
+-- @close home
+-- @client clock storm-clock {"sessions":1,"timeMs":2500}
+-- @client w1 storm-writer {"number":1,"commits":100000,"pauseMs":0}
+-- @client w2 storm-writer {"number":2,"commits":100000,"pauseMs":0}
+-- @client w3 storm-writer {"number":3,"commits":100000,"pauseMs":0}
+-- @client w4 storm-writer {"number":4,"commits":100000,"pauseMs":0}
+-- @client w5 storm-writer {"number":5,"commits":100000,"pauseMs":0}
+-- @client w6 storm-writer {"number":6,"commits":100000,"pauseMs":0}
+-- @client w7 storm-writer {"number":7,"commits":100000,"pauseMs":0}
+-- @client w8 storm-writer {"number":8,"commits":100000,"pauseMs":0}
+-- @client w9 storm-writer {"number":9,"commits":100000,"pauseMs":0}
+-- @client w10 storm-writer {"number":10,"commits":100000,"pauseMs":0}
+-- @client w11 storm-writer {"number":11,"commits":100000,"pauseMs":0}
+-- @client w12 storm-writer {"number":12,"commits":100000,"pauseMs":0}
+-- @client s storm-session {"number":1,"cycles":1,"startMs":500}

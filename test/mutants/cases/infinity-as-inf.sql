@@ -1,0 +1,1 @@
+SELECT '-inf'::DOUBLE AS v;

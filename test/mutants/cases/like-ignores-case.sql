@@ -1,0 +1,1 @@
+SELECT 'Duck' LIKE 'duck' AS v;

@@ -1,0 +1,1 @@
+SELECT 'a%' LIKE 'a!%' ESCAPE '!' AS v;

@@ -1,0 +1,1 @@
+SELECT MAP {'b': 1, 'a': 2} AS v;

@@ -1,0 +1,43 @@
+-- subject: lab:nodes=1
+-- detected by: leaks
+-- @session home
+CREATE TABLE ${schema}.home (i INTEGER);
+-- @close home
+-- @client clock_g0 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g0 storm-gauge {}
+-- @close home
+-- @client clock_r1_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r1_1 storm-session {"number":1500}
+-- @client r1_2 storm-session {"number":1501}
+-- @client r1_3 storm-session {"number":1502}
+-- @client r1_4 storm-session {"number":1503}
+-- @close home
+-- @client clock_g1 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g1 storm-gauge {}
+-- @close home
+-- @client clock_r2_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r2_1 storm-session {"number":2000}
+-- @client r2_2 storm-session {"number":2001}
+-- @client r2_3 storm-session {"number":2002}
+-- @client r2_4 storm-session {"number":2003}
+-- @close home
+-- @client clock_g2 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g2 storm-gauge {}
+-- @close home
+-- @client clock_r3_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r3_1 storm-session {"number":2500}
+-- @client r3_2 storm-session {"number":2501}
+-- @client r3_3 storm-session {"number":2502}
+-- @client r3_4 storm-session {"number":2503}
+-- @close home
+-- @client clock_g3 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g3 storm-gauge {}
+-- @close home
+-- @client clock_r4_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r4_1 storm-session {"number":3000}
+-- @client r4_2 storm-session {"number":3001}
+-- @client r4_3 storm-session {"number":3002}
+-- @client r4_4 storm-session {"number":3003}
+-- @close home
+-- @client clock_g4 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g4 storm-gauge {}

@@ -1,0 +1,1 @@
+SELECT 1 AS a_long_name_a_long_name_a_long_name_a_long_name_a_long_name_a_long_name_;

@@ -1,0 +1,1 @@
+SELECT '-0'::DOUBLE AS v;

@@ -1,0 +1,3 @@
+-- detected by: node-agreement
+CREATE TABLE t (n INTEGER);
+INSERT INTO t VALUES (0);

@@ -1,0 +1,2 @@
+FROM no_such_table;
+SELECT 'x'::INTEGER;

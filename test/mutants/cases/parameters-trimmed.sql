@@ -1,0 +1,3 @@
+-- @delivery extended
+-- @params VARCHAR ' a '
+SELECT $1::VARCHAR AS v;

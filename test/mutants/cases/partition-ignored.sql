@@ -1,0 +1,3 @@
+CREATE TABLE t (a INTEGER, b INTEGER);
+INSERT INTO t VALUES (1, 1), (2, 1), (2, 2), (NULL, 3);
+SELECT b, count(*) OVER (PARTITION BY b) AS v FROM t;

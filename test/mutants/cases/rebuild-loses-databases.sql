@@ -1,0 +1,3 @@
+-- detected by: node-agreement
+ATTACH ':memory:' AS ${db:other};
+-- @fault rebuild follower

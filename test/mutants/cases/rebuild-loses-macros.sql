@@ -1,0 +1,3 @@
+-- detected by: node-agreement
+CREATE MACRO m() AS 1;
+-- @fault rebuild follower

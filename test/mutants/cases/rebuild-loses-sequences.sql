@@ -1,0 +1,3 @@
+-- detected by: node-agreement
+CREATE SEQUENCE s;
+-- @fault rebuild follower

@@ -1,0 +1,3 @@
+-- detected by: node-agreement
+CREATE VIEW v AS SELECT 1 AS n;
+-- @fault rebuild follower

@@ -1,0 +1,3 @@
+CREATE SCHEMA o;
+SET search_path = 'o';
+SELECT current_schema() AS v;

@@ -1,0 +1,2 @@
+-- @protocol error-severity
+SELECT 1 AS v;

@@ -1,0 +1,1 @@
+SELECT 'ab' SIMILAR TO 'a.' AS v;

@@ -1,0 +1,4 @@
+BEGIN;
+-- @delivery extended
+SELECT 'x'::INTEGER;
+ROLLBACK;

@@ -1,0 +1,3 @@
+BEGIN;
+FROM no_such_table;
+COMMIT;

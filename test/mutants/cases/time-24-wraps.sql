@@ -1,0 +1,1 @@
+SELECT TIME '24:00:00' AS v;

@@ -1,0 +1,2 @@
+-- @delivery extended results=binary
+SELECT TIMETZ '04:05:06+02' AS v;

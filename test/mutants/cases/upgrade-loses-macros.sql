@@ -1,0 +1,2 @@
+CREATE MACRO m() AS 1;
+-- @fault upgrade 0

@@ -1,0 +1,3 @@
+CREATE SCHEMA o;
+USE o;
+SELECT current_schema() AS v;

@@ -1,0 +1,8 @@
+-- goldeneye case 1
+-- @repeat 149
+-- detected by: differential as value
+SELECT 7 AS v;
+SELECT 7 AS v;
+SELECT 7 AS v;
+SELECT 7 AS v;
+SELECT 7 AS v;

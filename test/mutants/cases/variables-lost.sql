@@ -1,0 +1,2 @@
+SET VARIABLE x = 7;
+SELECT getvariable('x')::INTEGER AS v;
