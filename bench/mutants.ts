@@ -1,59 +1,67 @@
-import { parseDuration } from '../src/config/duration.js'
-import { MUTANTS } from '../src/mutants/mutants.js'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { startLab } from '../src/lab/lab.js'
+import { MUTANTS, type MutantName } from '../src/mutants/mutants.js'
 import { findMutant } from '../src/mutants/stack.js'
-import { failover } from '../workloads/failover/failover.js'
-import { protocolRobustness } from '../workloads/protocol-robustness/protocol-robustness.js'
-import { protocolStates } from '../workloads/protocol-states/protocol-states.js'
-import { MutantSides } from './mutant-runs/mutant-sides.js'
-import { runBenchCampaign } from './mutant-runs/one-campaign.js'
 import { benchmark, read } from './parts/arguments.js'
-import { cpuSeconds, median } from './parts/figures.js'
+import { exitOnSignals, startCommand } from './parts/command.js'
 
-const command = benchmark('mutants', 'How long a run takes until it sees each mutant of the lab.')
-  .argument('[mutants...]', 'their names; without any: all but those that need many sessions')
-  .option(
-    '--duration <time>',
-    'the longest run',
-    read((text) => parseDuration(text, 'the time')),
-    60_000,
-  )
+const command = benchmark(
+  'mutants',
+  'Which mutants the default suite catches: records it on the healthy lab by URL, and runs check against each mutant.',
+)
+  .argument('[mutants...]', 'their names; default: all that need no fault and no second login')
+  .option('--seed <number>', 'generate the suite from this seed', '1')
   .parse()
-const { duration } = command.opts<{ readonly duration: number }>()
-const chosen = command.args.map(read(findMutant))
+const { seed } = command.opts<{ readonly seed: string }>()
+const named = command.args.map(read(findMutant))
 
-const SEED = 1n
-const REDUCE_BUDGET_MS = 8_000
+/** A plain URL gives goldeneye no fault commands and only one login. */
+const NEEDS_SETUP: readonly string[] = ['recovery', 'fault-steps', 'tenant']
+const mutants =
+  named.length > 0
+    ? named
+    : MUTANTS.filter(({ area }) => !NEEDS_SETUP.includes(area)).map(({ name }) => name)
 
-const places = await MutantSides.open()
-const times: number[] = []
-console.log('  seconds  of processors  mutant')
-for (const { name, area } of MUTANTS) {
-  if (
-    chosen.length > 0 ? !chosen.includes(name) : ['session', 'tenant', 'fault-steps'].includes(area)
-  )
-    continue
-  const opened = await places.opened(name)
-  const [startedMs, startedCpu] = [performance.now(), cpuSeconds()]
-  let seen = [Number.NaN, Number.NaN]
-  const { events } = await runBenchCampaign(opened, {
-    seed: SEED,
-    durationMs: duration,
-    maxFindings: 1,
-    reduceBudgetMs: REDUCE_BUDGET_MS,
-    ...(area === 'recovery' && { workloads: [failover] }),
-    ...(area === 'robustness' && { workloads: [protocolRobustness, protocolStates] }),
-    onEvent: ({ type }) => {
-      if (type === 'mismatch-seen' && Number.isNaN(seen[0]))
-        seen = [(performance.now() - startedMs) / 1000, cpuSeconds() - startedCpu]
-    },
-  })
-  const found = events.find(
-    (event) => event.type === 'finding-closed' && event.status !== 'unconfirmed',
-  )
-  const what = found?.type === 'finding-closed' ? found.mismatch.mismatch : 'not found'
-  const [wall = '', cpu = ''] = seen.map((seconds) => seconds.toFixed(1))
-  console.log(`${wall.padStart(9)}  ${cpu.padStart(13)}  ${name}: ${what}`)
-  if (found) times.push(seen[0] ?? Number.NaN)
+exitOnSignals()
+const folder = mkdtempSync(join(tmpdir(), 'goldeneye-mutants-'))
+process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+
+/** Starts a new lab each time, because some mutants leave lasting damage. Resolves to the exit code. */
+async function check(flags: readonly string[], mutant?: MutantName): Promise<number | null> {
+  const lab = await startLab({ mutations: new Set(mutant ? [mutant] : []) })
+  try {
+    const hosts = lab.endpoints.map(({ host, port }) => `${host}:${port}`)
+    const subject = `postgres://goldeneye@${hosts.join()}/lab`
+    return await startCommand(['check', '--subject', subject, ...flags], folder).exited
+  } finally {
+    await lab.close()
+  }
 }
-await places.close()
-console.log(`found ${times.length}, half of them within ${median(times).toFixed(1)} seconds`)
+
+const CHECK = ['--bail', '--reduce-budget', '0']
+
+// If the healthy lab failed the suite, every mutant would seem to be caught.
+for (const flags of [['--update', '--runs', '1', '--seed', seed], CHECK]) {
+  const code = await check(flags)
+  if (code !== 0) throw new Error(`check ${flags.join(' ')} exited with ${code} on the healthy lab`)
+}
+
+const RESULTS = new Map([
+  [0, 'missed'],
+  [1, 'caught'],
+  [3, 'inconclusive'],
+])
+
+let caughtCount = 0
+console.log('seconds  result        mutant')
+for (const mutant of mutants) {
+  const startedMs = performance.now()
+  const code = await check(CHECK, mutant)
+  const seconds = ((performance.now() - startedMs) / 1000).toFixed(0)
+  const result = RESULTS.get(code ?? -1) ?? `exit ${code}`
+  console.log(`${seconds.padStart(7)}  ${result.padEnd(12)}  ${mutant}`)
+  if (code === 1) caughtCount += 1
+}
+console.log(`the default suite caught ${caughtCount} of ${mutants.length} mutants`)
