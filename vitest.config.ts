@@ -2,11 +2,11 @@ import { defineConfig } from 'vitest/config'
 import { ClosingLine } from './test/harness/closing-line.js'
 import { CostReport } from './test/harness/cost-report.js'
 import { LongestFirst } from './test/harness/longest-first.js'
-import { listOmittedFiles } from './test/harness/slices.js'
+import { listOmittedFiles, ROTATING } from './test/harness/slices.js'
 
 const UNIT = 'test/unit/**/*.test.ts'
 const MUTANTS = 'test/mutants/**/*.test.ts'
-const OMITTED = listOmittedFiles(process.env.TEST_SLICE)
+const OMITTED = listOmittedFiles()
 
 /** The options that all projects share. */
 const COMMON = {
@@ -31,7 +31,12 @@ const COMMON = {
 /** Child processes run the compiled code, so the projects that start them need a current build. */
 const WITH_BUILD = {
   ...COMMON,
-  setupFiles: [...COMMON.setupFiles, 'test/harness/reuse-processes.ts'],
+  setupFiles: [
+    ...COMMON.setupFiles,
+    'test/harness/reuse-processes.ts',
+    'test/harness/rotate-tests.ts',
+  ],
+  tags: [{ name: ROTATING }],
   globalSetup: 'test/harness/compile-first.ts',
 }
 

@@ -3,10 +3,13 @@ on:
   push:
     branches: [main]
   pull_request:
+  # The nightly run executes every slice of the rotating tests.
+  schedule:
+    - cron: "17 3 * * *"
 permissions:
   contents: read
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
   ci:
@@ -22,4 +25,4 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run ${{ github.event_name == 'schedule' && 'all' || '' }}

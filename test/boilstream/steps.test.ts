@@ -32,27 +32,26 @@ async function cluster(moments = MOMENTS): Promise<BoilStream> {
 const listObjects = ({ nodes }: BoilStream) => Promise.all(nodes.map((node) => node.things()))
 
 describe.skipIf(!shared)("a server that behaves as BoilStream's documentation describes", () => {
-  test(
-    'the steps in docs/guides/boilstream.md work and report no findings',
-    LONG_TIMEOUT,
-    async () => {
-      const boilstream = await cluster()
-      const before = await listObjects(boilstream)
-      const place = newPlace()
-      const commands = documentedCommands(boilstream.url())
-      expect(commands.map(([verb]) => verb)).toEqual(['probe', 'probe', 'run', 'run'])
-      for (const command of commands) {
-        const args = [...command.filter((word) => !/^(?:--duration|2m)$/.test(word))]
-        const more = args.includes('--dry-run') ? [] : (SHORT[args[0] ?? ''] ?? [])
-        const { code, stdout, stderr } = await goldeneye(place, [...args, ...more], {
-          PGPASSWORD: PASSWORD,
-        })
-        expect(code, `${args.join(' ')}\n${stdout}${stderr}`).toBe(0)
-        expect(stdout + stderr).not.toContain(PASSWORD)
-      }
-      expect(await listObjects(boilstream)).toEqual(before)
-    },
-  )
+  test('the steps in docs/guides/boilstream.md work and report no findings', {
+    ...LONG_TIMEOUT,
+    tags: 'rotating',
+  }, async () => {
+    const boilstream = await cluster()
+    const before = await listObjects(boilstream)
+    const place = newPlace()
+    const commands = documentedCommands(boilstream.url())
+    expect(commands.map(([verb]) => verb)).toEqual(['probe', 'probe', 'run', 'run'])
+    for (const command of commands) {
+      const args = [...command.filter((word) => !/^(?:--duration|2m)$/.test(word))]
+      const more = args.includes('--dry-run') ? [] : (SHORT[args[0] ?? ''] ?? [])
+      const { code, stdout, stderr } = await goldeneye(place, [...args, ...more], {
+        PGPASSWORD: PASSWORD,
+      })
+      expect(code, `${args.join(' ')}\n${stdout}${stderr}`).toBe(0)
+      expect(stdout + stderr).not.toContain(PASSWORD)
+    }
+    expect(await listObjects(boilstream)).toEqual(before)
+  })
 
   test('hooks opt tables into replication', LONG_TIMEOUT, async () => {
     const boilstream = await cluster()

@@ -50,7 +50,9 @@ test('a declared total order is awaited with a marker row', async () => {
   expect(received.some(({ sql }) => sql.includes('.marker'))).toBe(true)
 })
 
-test('an entry URL before a lagging follower gets a hint, and passes once its nodes are listed', async () => {
+test('an entry URL before a lagging follower gets a hint, and passes once its nodes are listed', {
+  tags: 'rotating',
+}, async () => {
   const { hosts, options } = await useAsyncCluster()
   const project = createProject(toUrl(hosts.slice(0, 1)))
   // To a session, a lag without end looks the same, and does not depend on timing.

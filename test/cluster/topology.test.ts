@@ -42,7 +42,9 @@ test('a lagging follower passes by default, and a wrong row on it is still found
   expect(output).toMatch(/table t: .*\(11\b.*\n(?:.*\n)?.*table t: .*\(13\b/)
 })
 
-test('a follower that loses forwarded writes is found, and the reduced case stays on it', async () => {
+test('a follower that loses forwarded writes is found, and the reduced case stays on it', {
+  tags: 'rotating',
+}, async () => {
   const { hosts } = await useAsyncCluster({
     rewrite: (sql, _, origin) =>
       origin === 2 ? sql.replace(/^(UPDATE \S+\.t SET (\w+) =).*/, '$1 $2') : sql,

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
+import type { Trial } from '../../src/execute/both-sides/trial.js'
 import { planOfCase } from '../../src/generate/sample.js'
 import { ducklakeClient } from '../../workloads/ducklake-client/ducklake-client.js'
 import { findExtensions } from './extensions.js'
@@ -8,22 +9,36 @@ import { openLakeOnLab, openLakeOnPostgres } from './lake-sides.js'
 const CASE_COUNT = 3
 const CONTEXT = { supports: () => true, maxSteps: 80 }
 
-test.for([
-  { server: 'PostgreSQL', open: openLakeOnPostgres },
-  { server: 'the lab', open: openLakeOnLab },
-])('generated cases pass every oracle with a catalog in $server', async ({ open }, { skip }) => {
+function listProblems(trial: Trial) {
+  const all = listDisagreements(trial)
+  const mismatches = all.flatMap(({ oracle, verdict }) =>
+    verdict.kind === 'mismatch' ? { oracle, step: verdict.stepIndex, got: verdict.subject } : [],
+  )
+  // A bug leaves the rest of its case without a verdict.
+  return mismatches.length > 0 || trial.evidence.upstreamFrom !== undefined ? mismatches : all
+}
+
+test('generated cases pass every oracle with a catalog in PostgreSQL or in the lab', async ({
+  skip,
+}) => {
   const extensions = findExtensions()
-  const lake = 'missing' in extensions ? extensions : await open(extensions.folder)
-  if ('missing' in lake) return skip(lake.missing)
-  onTestFinished(lake.close)
+  if ('missing' in extensions) return skip(extensions.missing)
+  const lakes = []
+  for (const open of [openLakeOnPostgres, openLakeOnLab]) {
+    const lake = await open(extensions.folder)
+    if ('missing' in lake) return skip(lake.missing)
+    onTestFinished(lake.close)
+    lakes.push(lake)
+  }
   for (let index = 0; index < CASE_COUNT; index += 1) {
-    const trial = await tryLakePlan(planOfCase(ducklakeClient, CONTEXT, { seed: 1n, index }), lake)
-    // An upstream bug leaves the rest of its case without a verdict.
-    const hasUpstreamBug = trial.evidence.upstreamFrom !== undefined
-    expect(
-      listDisagreements(trial).filter(
-        ({ verdict }) => !hasUpstreamBug || verdict.kind === 'mismatch',
-      ),
-    ).toEqual([])
+    const plan = planOfCase(ducklakeClient, CONTEXT, { seed: 1n, index })
+    const problems = []
+    for (const lake of lakes) problems.push(listProblems(await tryLakePlan(plan, lake)))
+    const [onPostgres = [], onLab] = problems
+    // An internal error of the client with a real PostgreSQL is a bug of DuckLake, as triage would
+    // also conclude. The lab may then have that error at the same step, and no other problem.
+    const internal = { got: expect.stringMatching(/^error internal: /) }
+    expect(onPostgres).toMatchObject(onPostgres.map(() => internal))
+    if (onLab?.length) expect(onLab).toEqual(onPostgres)
   }
 })

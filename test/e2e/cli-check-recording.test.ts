@@ -77,7 +77,7 @@ test('a recording that fails leaves no folder behind', async () => {
   expect(existsSync(join(place.folder, 'x'))).toBe(false)
 })
 
-test('--workload smoke keeps the smoke checks', async () => {
+test('--workload smoke keeps the smoke checks', { tags: 'rotating' }, async () => {
   const place = newProject()
   await expectExit(
     place,

@@ -71,17 +71,23 @@ test.each([
   ['in batches', ['--workers', '1']],
   ['in overlapping batches', []],
   ['on workers', ['--workers', '4']],
-])('a crash among smoke checks that run %s is reported with its statement', async (_, workers) => {
-  const place = newPlace()
-  // The probes of the server's capabilities have no cast to a struct.
-  const server = await unrulyServer({ does: 'ends', at: /AS STRUCT\(/ })
-  const args = ['run', '--cases', '1', ...workers, '--wait', '1s']
-  const { code, stdout } = await goldeneye(place, [...args, '--subject', server.url])
-  expect(code, stdout).toBe(1)
-  expect(listFindings(place)).toMatchObject([{ case: expect.stringContaining('AS STRUCT(') }])
-})
+])(
+  'a crash among smoke checks that run %s is reported with its statement',
+  { tags: 'rotating' },
+  async (_, workers) => {
+    const place = newPlace()
+    // The probes of the server's capabilities have no cast to a struct.
+    const server = await unrulyServer({ does: 'ends', at: /AS STRUCT\(/ })
+    const args = ['run', '--cases', '1', ...workers, '--wait', '1s']
+    const { code, stdout } = await goldeneye(place, [...args, '--subject', server.url])
+    expect(code, stdout).toBe(1)
+    expect(listFindings(place)).toMatchObject([{ case: expect.stringContaining('AS STRUCT(') }])
+  },
+)
 
-test('a connection limit that overlapping smoke checks reach is no crash, and hides no bug', async () => {
+test('a connection limit that overlapping smoke checks reach is no crash, and hides no bug', {
+  tags: 'rotating',
+}, async () => {
   const place = newPlace()
   const rewrite = (sql: string) => sql.replace('SELECT abs(-3) AS v', 'SELECT -3 AS v')
   const url = await startRewritingServer((await startServer()).port, rewrite, 4)

@@ -164,12 +164,14 @@ test('reports the line if a server crashes after the last response of a file', a
   expect(code).toBe(1)
 })
 
+const SLOW_READ = 'SELECT sleep_ms(300)'
+
 test('a delayed crash has the same id whichever statement it hits, and accepting it hides no other crash', async () => {
   const place = newPlace()
   const replayed = async (options: UnrulyOptions, after: string) => {
     const server = await unrulyServer({ ...options, backAfterMs: 100 })
-    // The statements after the DELETE take far longer than the server lives.
-    const text = `CREATE TABLE t (a INTEGER);\nDELETE FROM t;\n${`${after};\n`.repeat(400)}`
+    // The last statement takes far longer than the server lives.
+    const text = `CREATE TABLE t (a INTEGER);\nDELETE FROM t;\n${'SELECT 1;\n'.repeat(3)}${after};\n`
     writeFileSync(join(place.folder, 'a.sql'), text)
     const args = [
       'replay',
@@ -183,16 +185,16 @@ test('a delayed crash has the same id whichever statement it hits, and accepting
     return goldeneye(place, args)
   }
   const late = { does: 'answers and ends', at: /DELETE FROM/, endsAfterMs: 20 } as const
-  const first = await replayed(late, 'SELECT 1')
+  const first = await replayed(late, SLOW_READ)
   expect(first.stdout).toMatch(
     /\nCRASHES AND HANGS .*\n[✗?] Connection closed after DELETE FROM t +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:2 /,
   )
   const id = String(ofType(place, 'finding-closed')[0]?.id)
-  const second = await replayed(late, 'INSERT INTO t VALUES (1)')
+  const second = await replayed(late, 'INSERT INTO t VALUES (sleep_ms(300))')
   expect(second.stdout.match(/(?<=^[✗?] .*)GE-\w+$/gm)).toEqual([id])
   const why = ['--issue', 'https://example.com/1', '--reason', 'it ends later']
   expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
-  expect((await replayed(late, 'SELECT 1')).code).toBe(0)
+  expect((await replayed(late, SLOW_READ)).code).toBe(0)
   expect((await replayed({ does: 'ends', at: /SELECT 77/ }, 'SELECT 77')).code).toBe(1)
 })
 

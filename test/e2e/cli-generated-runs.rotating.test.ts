@@ -30,7 +30,7 @@ test('the same seed gives the same cases and verdicts', async () => {
   const cases = ['--seed', '5', '--cases', `${WORKLOADS.length}`]
   const [one, two] = [newPlace(), newPlace()]
   for (const place of [one, two])
-    await expectHealthyRun(place, ['run', ...WORKLOADS, ...cases, '--subject', 'duckdb'])
+    await expectHealthyRun(place, ['run', ...WORKLOADS, ...cases, '--subject', 'lab:nodes=1'])
   expect(casesOf(one)).toHaveLength(WORKLOADS.length)
   expect(casesOf(two)).toEqual(casesOf(one))
 })

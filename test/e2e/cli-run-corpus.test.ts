@@ -14,7 +14,8 @@ import { expectHealthyRun } from './generated-runs.js'
 
 const SCRIPT =
   "CREATE TABLE t (n INT, s TEXT); INSERT INTO t VALUES (1, 'a'), (2, 'b'); SELECT * FROM t;"
-const RUN = 'run --corpus sql --subject duckdb --seed 1'
+/** Oracles that need no reference would report the bugs of DuckDB itself, which any seed may hit. */
+const RUN = 'run --corpus sql --subject duckdb --seed 1 --oracle differential --oracle state'
 
 function createProject(files: Readonly<Record<string, string>>): Place {
   const place = newPlace()

@@ -81,14 +81,13 @@ SELECT id, balance FROM accounts;
 
 describe('replay, corpus check and check find the same bugs', () => {
   test('a case with @repeat runs until its rare bug occurs', async () => {
-    const text = '-- goldeneye case 1\n-- @repeat 12\nSELECT 12345 AS n;\n'
+    const text = '-- goldeneye case 1\n-- @repeat 5\nSELECT 12345 AS n;\n'
     const place = createProject({ 'rare.case.sql': text })
     const relay = await startRelay()
     await record(place, relay.flags)
     await expectAll(place, relay.flags, 0)
     let seen = 0
-    relay.rewrite = (sql) =>
-      sql.includes('12345') && ++seen % 10 === 0 ? 'SELECT 12346 AS n' : sql
+    relay.rewrite = (sql) => (sql.includes('12345') && ++seen % 4 === 0 ? 'SELECT 12346 AS n' : sql)
     await expectAll(place, relay.flags, 1, () => {
       seen = 0
     })
@@ -145,7 +144,11 @@ SELECT id FROM pier.boats;`,
     const missing = await expectAll(place, relay.flags, 3)
     for (const output of missing) expect(output).toContain('it attaches a DuckLake')
     relay.rewrite = (sql) => sql.replace(/SET end_snapshot = \d+/, 'SET end_snapshot = NULL')
-    await expectAll(place, flags, 1)
+    for (const command of COMMANDS) {
+      // The suite has the default reference, which starts PostgreSQL. A catalog in a file is faster.
+      const reference = command[0] === 'check' ? [] : ['--reference', 'duckdb']
+      await expectExit(place, [...command, ...flags, ...reference, '--reduce-budget', '0'], 1)
+    }
   })
 
   test('a login that fails because of an earlier case is retried', async () => {
@@ -256,8 +259,7 @@ test('a hang that does not recur passes no command', async () => {
   const place = createProject({ 'a.sql': 'SELECT 12345 AS n;\nSELECT 1 AS n;' })
   const relay = await startRelay()
   await record(place, relay.flags)
-  const endless =
-    'SELECT count(*) FROM range(1000000000) a, range(1000000) b WHERE a.range + b.range = 0'
+  const endless = 'SELECT sleep_ms(3600000)'
   for (const command of COMMANDS) {
     let seen = 0
     relay.rewrite = (sql) => (sql.includes('12345') && ++seen === 1 ? endless : sql)

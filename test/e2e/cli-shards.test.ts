@@ -56,7 +56,9 @@ function shown({ totals, findings, exitCode, finished }: RunSummary) {
   return { cases, statements, causes: causes.toSorted(), exitCode, finished }
 }
 
-test('the sharded jobs in examples/kubernetes match a single run, even if one is killed', async () => {
+test('the sharded jobs in examples/kubernetes match a single run, even if one is killed', {
+  tags: 'rotating',
+}, async () => {
   const place = newProject()
   const lost = start(place, argumentsIn('search.yaml', place), ENVIRONMENT)
   const shard = join(place.folder, 'reports/search/0')

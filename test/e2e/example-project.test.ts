@@ -76,7 +76,9 @@ test('a custom workload and oracle work in a separate project', () => {
   expect(checked.stdout).toBe('')
 })
 
-test("the API page's example passes in a user's Vitest suite, and fails on a regression", async () => {
+test("the API page's example passes in a user's Vitest suite, and fails on a regression", {
+  tags: 'rotating',
+}, async () => {
   const project = installed()
   const page = readFileSync(join(ROOT, 'docs/reference/api.md'), 'utf8')
   writeFileSync(join(project, 'sql.test.ts'), /```ts\n(.*?)```/s.exec(page)?.[1] ?? '')

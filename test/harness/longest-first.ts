@@ -5,7 +5,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
  * the others finish.
  */
 const LONG = [
-  'test/mutants/lab-',
+  'test/e2e/default-suite',
+  'test/e2e/cli-same-verdict',
   'test/e2e/',
   'test/mutants/',
   'test/postgres/',

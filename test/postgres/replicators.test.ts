@@ -32,7 +32,9 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
     expect(output.match(/: 0 writes, 1 comparison/g)).toHaveLength(2)
   })
 
-  test('statement replication agrees on an inserted now(), and other volatile writes are found and reduced', async () => {
+  test('statement replication agrees on an inserted now(), and other volatile writes are found and reduced', {
+    tags: 'rotating',
+  }, async () => {
     const ports = [...(await usePostgres(0)), ...(await usePostgres(0))]
     const pgpool = await startPgpool(ports)
     onTestFinished(pgpool.stop)

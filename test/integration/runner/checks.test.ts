@@ -124,7 +124,9 @@ test('skips checks in an open transaction, and repeated checks on a single node'
   ])
 })
 
-test('a failed check becomes the last statement of the reduced case', async () => {
+test('a failed check becomes the last statement of the reduced case', {
+  tags: 'rotating',
+}, async () => {
   const sides = sidesWith(loseChanges)
   const oracles = [differential, catalogInvariants]
   const trial = await tryPlan(PLAN, sides, [catalogInvariants], everywhere)

@@ -117,7 +117,10 @@ test.each<[MutantName, string]>([
   }
 })
 
-test('a log entry that one follower skipped is attributed to the node, or is unstable', async () => {
+test('a log entry that one follower skipped is attributed to the node, or is unstable', {
+  tags: 'rotating',
+  timeout: 60_000,
+}, async () => {
   const lab = await startLab({
     directory: join(directory, 'three'),
     mutations: new Set(['entry-skipped']),
@@ -137,7 +140,7 @@ test('a log entry that one follower skipped is attributed to the node, or is uns
     await subject.close()
     await lab.close()
   }
-}, 60_000)
+})
 
 test('the reference is blamed if its result changes under different settings', async () => {
   const sides = { reference, subject: odd, profile: duckdb }

@@ -50,7 +50,9 @@ test.each([
   expect(writes.filter(Boolean)).toEqual([expect.stringMatching(/t: \(\d\) became \(\d\)/)])
 })
 
-test('a wrong count that results from wrong rows is found with them', async () => {
+test('a wrong count that results from wrong rows is found with them', {
+  tags: 'rotating',
+}, async () => {
   const text = 'CREATE TABLE t AS SELECT 1 AS i; DELETE FROM t WHERE i > 1; SELECT * FROM t;'
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(/^(DELETE .*)>/, '$1>='))
   const { cases } = await triageText(text, NO_LIE, subject, ORACLES)
@@ -69,7 +71,9 @@ const withoutStart = () =>
 const ANY_TAG: Lie = (_sql, outcome) =>
   outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
 
-test('a transaction that does not begin is diagnosed by the row that its ROLLBACK keeps', async () => {
+test('a transaction that does not begin is diagnosed by the row that its ROLLBACK keeps', {
+  tags: 'rotating',
+}, async () => {
   const { diagnoses } = await triageText(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
   expect(diagnoses[0]).toBe('an earlier START TRANSACTION has no effect')
 })
@@ -89,7 +93,9 @@ function reporting(target: Target, right: string, said: 'I' | 'T'): Target {
 
 const FAILED = "BEGIN; SELECT CAST('x' AS INTEGER);"
 
-test('a wrong status of a failed transaction is a different cause than an ignored START TRANSACTION', async () => {
+test('a wrong status of a failed transaction is a different cause than an ignored START TRANSACTION', {
+  tags: 'rotating',
+}, async () => {
   const subject = reporting(withoutStart(), 'E', 'T')
   const { cases } = await triageText(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
   expect(cases).toContainEqual(expect.stringMatching(/^BEGIN; SELECT CAST/))
@@ -108,7 +114,9 @@ test('a server that supports transactions but always reports idle has one bug', 
   expect(causes).toBe(1)
 })
 
-test('a ROLLBACK that commits is not blamed on a BEGIN that only reports the wrong status', async () => {
+test('a ROLLBACK that commits is not blamed on a BEGIN that only reports the wrong status', {
+  tags: 'rotating',
+}, async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const subject = reporting(commits, 'T', 'I')
   const { causes, diagnoses } = await triageText(ROLLED_BACK, ANY_TAG, subject, ORACLES)
@@ -199,7 +207,9 @@ test('many occurrences of a known wrong count do not hide a different wrong coun
   expect(all.filter((one) => !one.known).map(({ mismatch }) => mismatch.stepIndex)).toEqual([201])
 })
 
-test('a write with a wrong count and wrong rows is reported with its rows', async () => {
+test('a write with a wrong count and wrong rows is reported with its rows', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR); INSERT INTO t VALUES (1, 'a');
 INSERT OR REPLACE INTO t VALUES (1, 'b'); SELECT * FROM t;`

@@ -48,7 +48,9 @@ const losesRowsOf =
       ? { ...outcome, rows: [] }
       : undefined
 
-test('values that a server cannot send are reduced once for each type', async () => {
+test('values that a server cannot send are reduced once for each type', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 SELECT '1'::UHUGEINT;
 SELECT '101'::BIT;
@@ -125,7 +127,7 @@ test('a minimal case does not deallocate a statement that it has not prepared', 
   expect(cases).toEqual([expect.stringMatching(/^PREPARE .*; DEALLOCATE/)])
 })
 
-test('settings that have no effect are diagnosed', async () => {
+test('settings that have no effect are diagnosed', { tags: 'rotating' }, async () => {
   const text = `
 SET VARIABLE answer = 42;
 SELECT getvariable('answer');
@@ -257,7 +259,7 @@ test('results that can be sent only as text are diagnosed, whatever the error me
   ])
 })
 
-test('a wrong infinity is found in each type', async () => {
+test('a wrong infinity is found in each type', { tags: 'rotating' }, async () => {
   const text = "SELECT 'infinity'::DATE; SELECT 'infinity'::TIMESTAMP; SELECT 'inf'::DOUBLE;"
   const instead = (text: string | null) => (cell: string) => (/^inf/i.test(cell) ? text : cell)
   const lie = together(
@@ -269,7 +271,7 @@ test('a wrong infinity is found in each type', async () => {
   expect([cases.length, causes]).toEqual([3, 3])
 })
 
-test('a bug in one function is found with each of its symptoms', async () => {
+test('a bug in one function is found with each of its symptoms', { tags: 'rotating' }, async () => {
   const text = `
 SELECT reverse('ab');
 SELECT i FROM range(3) AS r(i) WHERE reverse(i || 'x') = 'x1';`
@@ -330,7 +332,9 @@ const BOTH = [differential, state]
 const countsTwice = (target: Target) =>
   mistakenTarget(target, (sql) => sql.replace(/(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
 
-test('a write that leaves wrong data is in the reduced case of every statement that reads the data', async () => {
+test('a write that leaves wrong data is in the reduced case of every statement that reads the data', {
+  tags: 'rotating',
+}, async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 -- @batch
@@ -357,7 +361,7 @@ UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
   expect(seen.filter((text) => text.includes('max('))).toEqual([])
 })
 
-test('wrong data from a different write is a separate cause', async () => {
+test('wrong data from a different write is a separate cause', { tags: 'rotating' }, async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 UPDATE t SET c = c + 1 WHERE c > 2;
@@ -391,7 +395,7 @@ UPDATE "a b" SET c = c + 1; ${query}`
   expect(writes).toEqual([expect.stringMatching(/^\$\{schema\}\..+: \(1\) became \(2\)$/)])
 })
 
-test('a table that a ROLLBACK leaves is named', async () => {
+test('a table that a ROLLBACK leaves is named', { tags: 'rotating' }, async () => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const text = 'BEGIN; CREATE TABLE t (c INTEGER); ROLLBACK;'
   const { writes } = await triageText(text, NO_LIE, subject, [state])
@@ -568,7 +572,9 @@ test.each([
   expect(record.findings[1]?.observed).toContain(observed)
 })
 
-test('an invariant violation remains the finding if its query is wrong only when tables exist', async () => {
+test('an invariant violation remains the finding if its query is wrong only when tables exist', {
+  tags: 'rotating',
+}, async () => {
   const lake = '"${schema:lake}"'
   const made = buildCatalogCreationSql({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
   const text = `CREATE SCHEMA ${lake};\nBEGIN;\n-- @batch\n${made}\n-- @end\n;\nCOMMIT;`
@@ -605,7 +611,9 @@ test('duplicates of a queued mismatch are logged, so that known add covers them'
   expect([cases.length, explained]).toEqual([1, [1, 2]])
 })
 
-test('each unreadable value of a row is reduced to itself, and not to its neighbour', async () => {
+test('each unreadable value of a row is reduced to itself, and not to its neighbour', {
+  tags: 'rotating',
+}, async () => {
   const text =
     "SELECT * FROM (VALUES (DATE '2024-01-02', '01234567-89ab-cdef-0123-456789abcdef'::UUID));"
   const lie = together(

@@ -60,7 +60,9 @@ INSERT INTO t VALUES ('a'::BLOB);
 SELECT b FROM t;
 `
 
-test('workers do not change the result, the reference filters invalid candidates, and required steps are reported', async () => {
+test('workers do not change the result, the reference filters invalid candidates, and required steps are reported', {
+  tags: 'rotating',
+}, async () => {
   const ofTable: Lie = (sql, outcome) => (sql.includes('FROM t') ? BLOB(sql, outcome) : undefined)
   const sides = sidesWith(ofTable)
   const grammar = await duckdbGrammar()
@@ -100,7 +102,9 @@ SELECT 2;
   expect(textsOf(result)[1]).toBe(textsOf(result)[0])
 })
 
-test('candidates are rerun sequentially if a result reproduces only when they run concurrently', async () => {
+test('candidates are rerun sequentially if a result reproduces only when they run concurrently', {
+  tags: 'rotating',
+}, async () => {
   const onlyWhole: Lie = (sql, outcome) => (sql.includes('1, ') ? BLOB(sql, outcome) : undefined)
   const disturbed = sidesWith(BLOB)
   const result = await shrunk(`SELECT 1, ${A_BLOB}; SELECT 1`, sidesWith(onlyWhole), {
@@ -120,7 +124,9 @@ function nowAndThen(lie: Lie, ofTen: number): Lie {
   }
 }
 
-test('a flaky mismatch reduces to the same case, and its reproduction rate is reported', async () => {
+test('a flaky mismatch reduces to the same case, and its reproduction rate is reported', {
+  tags: 'rotating',
+}, async () => {
   const text = `SELECT 1; SELECT ${A_BLOB};`
   const result = await shrunk(text, sidesWith(nowAndThen(BLOB, 5)), { confirm: 4 })
   expect(textsOf(result)).toEqual([`SELECT ${A_BLOB}`])
@@ -142,7 +148,7 @@ test('a case that cannot be reduced is rerun, and is minimal even if it is flaky
   expect(result?.reduction.minimal).toBe(true)
 })
 
-test('a case that stops reproducing is not reported as minimal', async () => {
+test('a case that stops reproducing is not reported as minimal', { tags: 'rotating' }, async () => {
   let answers = 0
   // Two runs find it, one of three confirms it, and one of the next twenty.
   const atFirst: Lie = (sql, outcome) => {

@@ -46,7 +46,9 @@ INSERT INTO t VALUES (2);
 ${READS}
 SELECT 1.5::DOUBLE;`
 
-test('missing rows and an old value on a follower are one finding, which blames no write', async () => {
+test('missing rows and an old value on a follower are one finding, which blames no write', {
+  tags: 'rotating',
+}, async () => {
   expect(await triageText(CASE, honest, withFollower(behind))).toMatchObject({
     causes: 1,
     diagnoses: [STALE.node],
@@ -65,7 +67,9 @@ test('a value that was never correct is not stale', async () => {
   expect(new Set(diagnoses)).toEqual(new Set([undefined]))
 })
 
-test('stale results that the leader also returns are not blamed on a node', async () => {
+test('stale results that the leader also returns are not blamed on a node', {
+  tags: 'rotating',
+}, async () => {
   const cluster = withFollower(() => honest)
   const open: Target['open'] = (...where) => lyingTarget(cluster, behind()).open(...where)
   const { diagnoses } = await triageText(CASE, honest, { ...cluster, open })

@@ -34,7 +34,9 @@ test('a NULL parameter that loses the rows is one cause, whatever its type', asy
   expect((await triageText(text, lie)).cases).toEqual(['SELECT $1'])
 })
 
-test('an error that needs a table is reduced for each clause that causes it', async () => {
+test('an error that needs a table is reduced for each clause that causes it', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 CREATE TABLE t (i INTEGER, v VARCHAR);
 UPDATE t SET i = DEFAULT;
@@ -105,7 +107,9 @@ test('the text of a list keeps only the elements that matter', async () => {
   expect((await triageText(text, lie)).cases).toEqual([`SELECT '[[2024-01-01]]'::DATE[][]`])
 })
 
-test('a cast that succeeds because a wrong write has changed its row is found', async () => {
+test('a cast that succeeds because a wrong write has changed its row is found', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 CREATE TABLE t (v VARCHAR); INSERT INTO t VALUES ('1'), ('lost');
 SELECT * FROM t; SELECT v::INTEGER FROM t;`
@@ -137,7 +141,9 @@ SELECT k FROM t ORDER BY k;`
   expect((await triageText(text, lie)).cases).toEqual([expect.stringContaining('ORDER BY')])
 })
 
-test('elements that are lost, split or NULL because of missing quotes are each found', async () => {
+test('elements that are lost, split or NULL because of missing quotes are each found', {
+  tags: 'rotating',
+}, async () => {
   const read = getTextReader(parseDuckType('VARCHAR[]'))
   const joined = wrongCells('VARCHAR[]', (cell) => {
     const text = `{${cell.slice(1, -1).replaceAll('"', '')}}`
@@ -147,7 +153,9 @@ test('elements that are lost, split or NULL because of missing quotes are each f
   expect((await triageText(text, joined)).cases).toHaveLength(4)
 })
 
-test("unquoted ARRAY elements in DuckDB's text format are one group, and empty ones are valid", async () => {
+test("unquoted ARRAY elements in DuckDB's text format are one group, and empty ones are valid", {
+  tags: 'rotating',
+}, async () => {
   const read = getTextReader(parseDuckType('VARCHAR[2]'))
   const cast = wrongCells('VARCHAR[2]', (cell) => {
     const text = cell.replaceAll('"', '')
@@ -194,14 +202,18 @@ test('raw bytes are found, whatever their first byte', async () => {
   expect((await triageText(text, lie)).causes).toBe(2)
 })
 
-test('a reduction keeps the ROLLBACK without which only the clock differs', async () => {
+test('a reduction keeps the ROLLBACK without which only the clock differs', {
+  tags: 'rotating',
+}, async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const text = 'CREATE TABLE t (c TIMESTAMPTZ);\nBEGIN;\nINSERT INTO t VALUES (now());\nROLLBACK;'
   const { cases } = await triageText(text, HONEST, commits, [differential, state])
   expect(cases).toEqual(Array(2).fill(expect.stringContaining('ROLLBACK')))
 })
 
-test('a SET without effect shows as a wrong type and a wrong value', async () => {
+test('a SET without effect shows as a wrong type and a wrong value', {
+  tags: 'rotating',
+}, async () => {
   const ignores = mistakenTarget(two.honest, (sql) => sql.replace(/true/, 'false'))
   const text = 'SET integer_division = true;\nSELECT 7 / 2;'
   expect((await triageText(text, HONEST, ignores)).causes).toBe(2)
@@ -293,7 +305,9 @@ SELECT '0044-03-15 (BC)'::DATE;`
   })
 })
 
-test('a server that cannot split a batch is found, whatever the statements', async () => {
+test('a server that cannot split a batch is found, whatever the statements', {
+  tags: 'rotating',
+}, async () => {
   const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;\n`
   const text = `CREATE TABLE t (i INTEGER);
 ${batch('INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)')}${batch('INSERT INTO t (i) VALUES (1), (3); DELETE FROM t WHERE i = 1')}`
@@ -322,7 +336,7 @@ test('an error is not blamed on the protocol mode in which the server also conti
   expect(deliveries[0]).toBe('simple')
 })
 
-test('dates and times in ISO 8601 format are found', async () => {
+test('dates and times in ISO 8601 format are found', { tags: 'rotating' }, async () => {
   const text = `SELECT DATE '2000-01-01';\nSELECT TIME '12:00:00';\nSELECT TIMESTAMP '2000-01-01';\nSELECT true;`
   const lie = together(
     wrongCells('DATE', () => 'not DATE: -0043-03-15'),
@@ -343,7 +357,9 @@ test('infinity that becomes a year is not explained by the spelling of all years
   expect((await triageText(text, lie)).cases).toHaveLength(2)
 })
 
-test('a write that is repeated because the server continues after an error is found', async () => {
+test('a write that is repeated because the server continues after an error is found', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 -- @delivery extended
 INSERT INTO none VALUES (0);

@@ -61,7 +61,9 @@ test('a flaky known difference is not reported as stale while the bug remains', 
   expect(stdout).toContain('still differs')
 })
 
-test('reduce gives a case with @repeat that many runs to reproduce', async () => {
+test('reduce gives a case with @repeat that many runs to reproduce', {
+  tags: 'rotating',
+}, async () => {
   const file = caseWith('reduced', '-- @repeat 200')
   const { code, stdout } = await printedBy(() =>
     runReduceCommand(file, { ...flags, reduceBudget: '1h', maxExecutions: '1' }),
