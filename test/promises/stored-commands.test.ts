@@ -16,8 +16,8 @@ const COMMANDS: readonly StoredCommand[] = ['ba236bae', '2a03b633', '92daff5d']
   .filter((line, at, lines) => lines.indexOf(line) === at)
   .map((line) => JSON.parse(line))
 
-/** Returns a function that parses a command line without running it, and returns the command's name and arguments. */
-function createParser(): (words: readonly string[]) => readonly string[] {
+/** Parses a command line without running it. Returns the command's name and arguments. */
+function parse(words: readonly string[]): readonly string[] {
   const top = new Command().exitOverride().configureOutput({ outputError: () => undefined })
   addSubcommands(top, () => undefined)
   let parsed: readonly string[] = []
@@ -28,15 +28,9 @@ function createParser(): (words: readonly string[]) => readonly string[] {
     for (const inner of command.commands) intercept(inner, [...names, inner.name()])
   }
   for (const command of top.commands) intercept(command, [command.name()])
-  return (words) => {
-    parsed = []
-    top.parse(expandAnonymiseFlag(words), { from: 'user' })
-    return parsed
-  }
+  top.parse(expandAnonymiseFlag(words), { from: 'user' })
+  return parsed
 }
-
-/** Commander resets the options before each parse, so all tests can share the commands. */
-const parse = createParser()
 
 /** Fills only the required placeholders of a usage line. */
 function fillShortest(usage: string): readonly string[] {
