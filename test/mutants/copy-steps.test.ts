@@ -79,3 +79,19 @@ test('replay stops a rollout that changes no version, and exits 3', async () => 
   expect(await project.replay(OBJECTS, 3, '--faults rolling-upgrade')).toContain('only restarted')
   expect(project.read('upgraded')).toBe('n1\n')
 })
+
+test("a step upgrades only the node that it names, because a user's upgrade may be irreversible", async () => {
+  const { hosts } = await useLab()
+  const nodes = Object.fromEntries(hosts.map((host, at) => [`n${at + 1}`, host]))
+  const project = createProject(toUrl(hosts), {
+    faults: {
+      nodes,
+      upgrade: 'echo {node} >> upgraded',
+      version: 'grep -c {node} upgraded || true',
+      verify: { upgrade: 'true' },
+    },
+  })
+  project.write('upgraded', '')
+  await project.replay(`-- goldeneye case 1\n${OBJECTS}-- @fault upgrade n2\nFROM t;\n`, 0)
+  expect(project.read('upgraded')).toBe('n2\n')
+})

@@ -50,3 +50,31 @@ test('a crash in a rerun is a regression, although the result varies', async () 
     expect.objectContaining({ name: 'no-crash', kind: 'regression' }),
   )
 })
+
+/** Makes a failure that of a table, whose wrong columns and rows each have a hash. */
+function withParts(one: ReturnType<typeof run>, hashes: Record<string, string>) {
+  const parts = new Map(Object.entries(hashes))
+  const results = [...one.results].map(([id, result]) => {
+    const { failure } = result
+    return [id, failure ? { ...result, failure: { ...failure, parts } } : result] as const
+  })
+  return { ...one, results: new Map(results) }
+}
+
+test.each([
+  ['other values in a column that was wrong', { 1: 'b' }, 'flaky'],
+  ['lost rows beside that column', { 1: 'b', rows: 'c' }, 'regression'],
+])('%s, in one run', async (_, hashes, kind) => {
+  const before = withParts(run(57), { 1: 'a' })
+  const recorded = recordExpectations([before.results, withParts(run(59), { 1: 'a' }).results])
+  const judgeTable = (one: ReturnType<typeof run>) => ({
+    ...judge(one),
+    changes: compareResults(recorded, one.results),
+  })
+  const verdict = await markVaryingResults(
+    judgeTable(withParts(run(58), hashes)),
+    { expectations: recorded, instability: Instability.of(record(57, 58)) },
+    async () => judgeTable(before),
+  )
+  expect(verdict.changes).toMatchObject([{ name: 'value:1', kind }])
+})
