@@ -11,11 +11,15 @@ const command = benchmark(
   'mutants',
   'Which mutants the default suite catches: records it on the healthy lab by URL, and runs check against each mutant.',
 )
-  .argument('[mutants...]', 'their names; default: all that need no fault and no second login')
+  .argument(
+    '[mutants...]',
+    'their names; default: all that need no fault and no second login',
+    (name, others: MutantName[] = []) => [...others, read(findMutant)(name)],
+  )
   .option('--seed <number>', 'generate the suite from this seed', '1')
   .parse()
 const { seed } = command.opts<{ readonly seed: string }>()
-const named = command.args.map(read(findMutant))
+const [named = []] = command.processedArgs as [(readonly MutantName[])?]
 
 /** A plain URL gives goldeneye no fault commands and only one login. */
 const NEEDS_SETUP: readonly string[] = ['recovery', 'fault-steps', 'tenant']
