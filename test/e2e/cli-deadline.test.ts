@@ -27,11 +27,12 @@ function newProject(): Place {
   return place
 }
 
-/** A server that never finishes its response proves nothing. One that breaks the protocol is a finding. */
+/** A server that never finishes its response proves nothing. One that exceeds a size limit is a finding. */
 const IN_A_CASE: readonly (readonly [does: Misbehavior, code: number])[] = [
   ['falls silent', 3],
   ['drips', 3],
-  ['notices without end', 3],
+  ['drips notices', 3],
+  ['notices without end', 1],
   ['rows without end', 1],
 ]
 

@@ -32,6 +32,8 @@ export type Misbehavior =
   | 'fails when it is done'
   /** Sends the response slowly, one byte at a time. */
   | 'drips'
+  /** Sends notices instead of the response, too slowly to reach the limit on their size. */
+  | 'drips notices'
   | 'notices without end'
   | 'rows without end'
 
@@ -68,6 +70,7 @@ export async function unrulyServer(options: UnrulyOptions): Promise<UnrulyServer
 
 const GOES_ON: ReadonlySet<Misbehavior> = new Set(['answers late', 'sends errors without SQLSTATE'])
 const READY = message('Z', 'I')
+const NOTICE = message('N', 'SNOTICE\0VNOTICE\0C00000\0Mstill at it\0\0')
 const DRIP_MS = 20
 const POLL_MS = 20
 
@@ -214,8 +217,11 @@ export class UnrulyServer {
         server.on('data', (bytes) => this.drip(client, bytes))
         server.write(asked)
         return
+      case 'drips notices':
+        this.timers.add(setInterval(() => client.destroyed || client.write(NOTICE), DRIP_MS))
+        return
       case 'notices without end':
-        this.flood(client, message('N', 'SNOTICE\0VNOTICE\0C00000\0Mstill at it\0\0'))
+        this.flood(client, NOTICE)
         return
       case 'rows without end':
         client.write(message('T', '\0\x01a\0\0\0\0\0\0\0\0\0\0\x19\xff\xff\xff\xff\xff\xff\0\0'))
