@@ -10,6 +10,7 @@ const WORDS = createLookupTable<WireForm>({
   'params=binary': { parameters: 'binary' },
   'sync=each': { sync: 'each' },
   'syntax=old': { syntax: 'old' },
+  'syntax=csv': { syntax: 'csv' },
   abandon: { abandon: true },
   describe: { describeOnly: true },
 })

@@ -1,3 +1,4 @@
+import type { CombinationLabel } from './combination.js'
 import type { ErrorClass } from './error-class.js'
 import type { ProtocolTest } from './protocol-test.js'
 
@@ -67,8 +68,11 @@ export interface WireForm {
   readonly cancelAfterMs?: number
   /** How long all connections of the case stay idle before a server gets the statement. */
   readonly idleMs?: number
-  /** With `copy`: sends `COPY t TO STDOUT BINARY`, as clients did before PostgreSQL 9. */
-  readonly syntax?: 'old'
+  /**
+   * With `copy`. `old` sends `COPY t TO STDOUT BINARY`, as clients did before PostgreSQL 9. `csv` asks
+   * for CSV instead of the text format.
+   */
+  readonly syntax?: 'old' | 'csv'
 }
 
 /** A parameter: a DuckDB type, and the value as text that DuckDB can cast to this type; null is NULL. */
@@ -157,6 +161,7 @@ export interface Statement {
   readonly sourceIndex?: number
   /** A mutation has changed a constant in the SQL, so its rows are no evidence for the file's statement. */
   readonly hasChangedLiteral?: true
+  readonly combination?: CombinationLabel
   /** The expected error class, or `ok`. Undefined if the workload does not know. */
   readonly expect?: ErrorClass | 'ok'
   readonly compare?: Comparison

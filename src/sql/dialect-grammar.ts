@@ -53,6 +53,7 @@ CatalogMatch <- 'PG_CATALOG' '.' '~'
 ListOperator <- '&&' / '@>' / '<@' / '<->' / '<=>'
 SubstringParameters <- Expression 'FROM' Expression SubstringFor?
 SubstringFor <- 'FOR' Expression
+TypeLiteral <- (TimeOrTimestamp TypeModifiers? TimeZone StringLiteral) / (ColId StringLiteral)
 PositionExpression <- 'POSITION' Parens(BaseExpression 'IN' BaseExpression)
 `
 

@@ -17,11 +17,12 @@ import { buildWireColumns, encodeRow } from './portal.js'
 export interface CopyOut {
   readonly query: string
   readonly isBinary: boolean
+  readonly isCsv?: true
 }
 
 /**
  * Parses a COPY TO STDOUT, or returns undefined for other statements. Throws ProtocolError unless
- * the format is text or binary.
+ * the format is text, CSV or binary.
  */
 export function parseCopyOut(sql: string): CopyOut | undefined {
   if (!/\bto\s+stdout\b/i.test(sql)) return undefined
@@ -30,19 +31,23 @@ export function parseCopyOut(sql: string): CopyOut | undefined {
   const to = words.findLastIndex((word, at) => word === 'TO' && words[at + 1] === 'STDOUT')
   if (words[0] !== 'COPY' || to < 2) return undefined
   const options = words.slice(to + 2).join('')
-  const format = /^(?:WITH)?(?:\(FORMAT['"]?(TEXT|BINARY)['"]?\)|(BINARY))?;?$/.exec(options)
+  const format = /^(?:WITH)?(?:\(FORMAT['"]?(TEXT|CSV|BINARY)['"]?\)|(BINARY))?;?$/.exec(options)
   if (!format) {
-    const message = 'only COPY TO STDOUT in text and binary format is supported'
+    const message =
+      'only COPY TO STDOUT in text, CSV and binary format, without other options, is supported'
     throw new ProtocolError(message, '0A000', false)
   }
-  const isBinary = (format[1] ?? format[2]) === 'BINARY'
+  const how = {
+    isBinary: (format[1] ?? format[2]) === 'BINARY',
+    ...(format[1] === 'CSV' && { isCsv: true as const }),
+  }
   const what = sql.slice(tokens[1]?.start, tokens[to]?.start).trim()
-  if (words[1] === '(') return { query: what.slice(1, -1), isBinary }
+  if (words[1] === '(') return { query: what.slice(1, -1), ...how }
   const open = words.indexOf('(')
-  if (open < 0 || open > to) return { query: `SELECT * FROM ${what}`, isBinary }
+  if (open < 0 || open > to) return { query: `SELECT * FROM ${what}`, ...how }
   const list = sql.slice((tokens[open]?.start ?? 0) + 1, tokens[to - 1]?.start)
   const table = sql.slice(tokens[1]?.start, tokens[open]?.start)
-  return { query: `SELECT ${list} FROM ${table}`, isBinary }
+  return { query: `SELECT ${list} FROM ${table}`, ...how }
 }
 
 /** Executes a COPY FROM STDIN or TO STDOUT. Returns false for other statements. */
@@ -56,7 +61,7 @@ export async function executeCopy(sql: string, client: ServedClient): Promise<bo
 
 /** Executes the query and sends each row as a message. A query error is thrown before the first message. */
 async function copyOut(
-  { query, isBinary }: CopyOut,
+  { query, isBinary, isCsv }: CopyOut,
   { connection, session }: ServedClient,
 ): Promise<void> {
   const { columns, rows } = await session.execute(
@@ -69,6 +74,7 @@ async function copyOut(
   }
   const format = isBinary ? 1 : 0
   const wire = buildWireColumns(columns, [format])
+  const encodeText = isCsv ? encodeCsvRow : encodeCopyTextRow
   const send = (body: Buffer) => connection.send({ type: 'd', body })
   connection.send(copyResponse('H', wire.length, format))
   // As in PostgreSQL, the header and the first row share one message. DuckDB's postgres extension
@@ -77,7 +83,7 @@ async function copyOut(
   for (const row of rows) {
     const cells = encodeRow(wire, row)
     // A binary row is laid out like a DataRow.
-    send(isBinary ? Buffer.concat([before, buildDataRow(cells).body]) : encodeCopyTextRow(cells))
+    send(isBinary ? Buffer.concat([before, buildDataRow(cells).body]) : encodeText(cells))
     before = NOTHING
     await connection.flushIfLarge()
   }
@@ -90,4 +96,12 @@ const NOTHING = Buffer.alloc(0)
 
 function encodeCopyTextRow(cells: Row): Buffer {
   return Buffer.from(`${cells.map((cell) => copyField(cell?.toString() ?? null)).join('\t')}\n`)
+}
+
+function encodeCsvRow(cells: Row): Buffer {
+  const quote = (text: string): string =>
+    /^$|[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
+  return Buffer.from(
+    `${cells.map((cell) => (cell === null ? '' : quote(cell.toString()))).join()}\n`,
+  )
 }

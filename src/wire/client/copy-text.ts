@@ -1,3 +1,4 @@
+import { CsvError, parse } from 'csv-parse/sync'
 import type { Cell } from '../../core/outcome.js'
 import { COPY_ESCAPES } from '../../sql/copy-data.js'
 import { decodeUtf8 } from './message-reader.js'
@@ -15,6 +16,26 @@ export function parseTextCopy(bytes: Buffer, columns: number): Cell[][] {
     start = end + 1
   }
   return rows
+}
+
+/** The rows of `COPY ... TO STDOUT (FORMAT csv)`, in which an empty field without quotes is NULL. Throws WireViolation. */
+export function parseCsvCopy(bytes: Buffer, columns: number): Cell[][] {
+  const text = decodeUtf8(bytes, 0, bytes.length)
+  if (text === undefined) throw new WireViolation('a row of COPY is not UTF-8', bytes)
+  try {
+    const rows: Cell[][] = parse(text, {
+      relax_column_count: true,
+      cast: (field, { quoting }) => (field === '' && !quoting ? null : field),
+    })
+    const odd = rows.find(({ length }) => length !== columns)
+    if (!odd) return rows
+    throw new WireViolation(
+      `a row of COPY has ${odd.length} columns where ${columns} were announced`,
+      bytes,
+    )
+  } catch (error) {
+    throw error instanceof CsvError ? new WireViolation('a row of COPY is not CSV', bytes) : error
+  }
 }
 
 function parseCopyRow(line: Buffer, columns: number): Cell[] {

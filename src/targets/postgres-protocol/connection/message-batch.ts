@@ -43,7 +43,7 @@ export type ExpectedResponse =
    * `asRows`: the format of the COPY in which goldeneye wrapped the statement. The COPY's data is
    * the statement's result.
    */
-  | { readonly kind: 'query'; readonly asRows: 'text' | 'binary' | undefined }
+  | { readonly kind: 'query'; readonly asRows: CopyOutFormat | undefined }
   | { readonly kind: 'parse' | 'sync' }
   /** `columns`: the result columns that a driver has cached and does not request again. */
   | { readonly kind: 'bind'; readonly formats: string; readonly columns?: readonly Column[] }
@@ -124,18 +124,22 @@ function buildParts(statement: WireStatement): readonly Part[] {
   }
 }
 
+const COPY_OPTIONS = { text: '', csv: ' (FORMAT csv)', binary: ' (FORMAT "binary")' } as const
+
+export type CopyOutFormat = keyof typeof COPY_OPTIONS
+
 /**
  * Wraps a statement in COPY TO STDOUT. If the text is not exactly one statement, it is wrapped
  * whole and the endpoint rejects it.
  */
 function buildCopyOutMessage({ text, wire }: WireStatement): Part {
   const slices = splitStatements(text)
-  const asRows = wire?.results ?? 'text'
+  const asRows = wire?.results ?? (wire?.syntax === 'csv' ? 'csv' : 'text')
   const query = (slices.length === 1 && slices[0]?.text) || text
   const words =
     wire?.syntax === 'old'
       ? `COPY ${printCopySource(query)} TO STDOUT${asRows === 'binary' ? ' BINARY' : ''}`
-      : `COPY (${query}) TO STDOUT${asRows === 'binary' ? ' (FORMAT "binary")' : ''}`
+      : `COPY (${query}) TO STDOUT${COPY_OPTIONS[asRows]}`
   return { bytes: [serialize.query(words)], owed: [{ kind: 'query', asRows }] }
 }
 

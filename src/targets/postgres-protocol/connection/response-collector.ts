@@ -24,7 +24,7 @@ import {
 } from '../../../wire/client/backend-message.js'
 import { parseBinaryCopy } from '../../../wire/client/copy-binary.js'
 import { copyMessages } from '../../../wire/client/copy-messages.js'
-import { parseTextCopy } from '../../../wire/client/copy-text.js'
+import { parseCsvCopy, parseTextCopy } from '../../../wire/client/copy-text.js'
 import { readDataRow } from '../../../wire/client/data-row.js'
 import {
   type BufferedMessage,
@@ -33,7 +33,7 @@ import {
 } from '../../../wire/client/frame-reader.js'
 import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
 import { classifyPgError } from '../sqlstate.js'
-import type { ExpectedResponse, Paging } from './message-batch.js'
+import type { CopyOutFormat, ExpectedResponse, Paging } from './message-batch.js'
 
 const DATA_ROW = 'D'.charCodeAt(0)
 
@@ -70,7 +70,7 @@ interface OpenResult {
 interface OpenCopy {
   readonly columns: number
   /** Undefined for a COPY that is in the plan itself. That can have any format, so its data is discarded. */
-  readonly format: 'text' | 'binary' | undefined
+  readonly format: CopyOutFormat | undefined
   readonly data: Buffer[]
   /** Set when CopyDone arrives. */
   rows: readonly Row[] | undefined
@@ -395,7 +395,7 @@ export class ResponseCollector {
     if (!this.isRunning || this.result || this.copy) throw this.unexpectedMessage(frame)
     const head = this.owed[0]
     const asked = head?.kind === 'query' ? head.asRows : undefined
-    const given = isBinary ? 'binary' : 'text'
+    const given = isBinary ? 'binary' : asked === 'csv' ? asked : 'text'
     if (asked && asked !== given)
       this.recordViolation(frame, `begins a COPY in ${given} that was asked for in ${asked}`)
     this.copy = { columns, format: asked && given, data: [], rows: undefined }
@@ -413,7 +413,7 @@ export class ResponseCollector {
     if (!copy || copy.rows) throw this.unexpectedMessage(frame)
     copy.rows = []
     if (!copy.format) return
-    const read = copy.format === 'text' ? parseTextCopy : parseBinaryCopy
+    const read = { text: parseTextCopy, csv: parseCsvCopy, binary: parseBinaryCopy }[copy.format]
     try {
       copy.rows = read(Buffer.concat(copy.data), copy.columns)
     } catch (error) {

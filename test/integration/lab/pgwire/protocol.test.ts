@@ -520,7 +520,7 @@ describe('COPY TO STDOUT', () => {
     ['copy (select nope) to stdout', 'E:42703 Z:I'],
     ['copy nope to stdout', 'E:42P01 Z:I'],
     ["copy (select 'x'::int) to stdout; select 1", 'E:22P02 Z:I'],
-    ['copy t to stdout (format csv)', 'E:0A000 Z:I'],
+    ['copy t to stdout (format csv, header)', 'E:0A000 Z:I'],
     ["select 'copy t to stdout'", 'T D C:SELECT 1 Z:I'],
   ])('%s', async (sql, expected) => {
     client.send(query("insert into t values (1, 'one'), (2, null)"))
