@@ -19,7 +19,7 @@ export { NUL_TEXT } from './generate/columns/texts.js'
 export { COLUMN_TYPES, columnType } from './generate/columns/types.js'
 export { type CorpusContext, MUTATION_FEATURES, mutateSource } from './generate/corpus/mutate.js'
 export { findSourceOfTurn } from './generate/corpus/source-order.js'
-export { defineProgram, readArguments } from './generate/define.js'
+export { defineProgram, growWithIndex, readArguments } from './generate/define.js'
 export { diceOf } from './generate/dice.js'
 export * from './generate/expressions.js'
 export * from './generate/kysely.js'
@@ -30,6 +30,24 @@ export { drawStorageSteps, STORAGE_SESSION } from './generate/storage/storage-st
 export { addStorage } from './generate/storage/with-storage.js'
 export * from './generate/table.js'
 export * from './generate/writer.js'
+
+/** @internal Listed combinations. */
+
+export { PART_SEPARATOR } from './core/combination.js'
+export {
+  buildCaseList,
+  isSupportedCombination,
+  splitEvenly,
+} from './generate/combinations/case-list.js'
+export * from './generate/combinations/combination.js'
+export {
+  buildListedPlan,
+  labelSteps,
+  recountCombinations,
+  SCRATCH,
+} from './generate/combinations/listed-plan.js'
+export { IDLE_MS_MAX } from './generate/dimensions/repetition.js'
+export { replaceKeywords, VOLATILE_EXPRESSIONS } from './generate/dimensions/volatile-calls.js'
 
 /** @internal The query generator. */
 
@@ -84,8 +102,8 @@ export { ANY_ORDER, ONE_ROW, ORDERED } from './generate/comparisons.js'
 export type { Dimension } from './generate/dimensions/dimension.js'
 export * from './generate/dimensions/dimensions.js'
 export { RARE_FORMS } from './generate/dimensions/rare-forms.js'
-export { SESSION_VALUES } from './generate/dimensions/session-values.js'
-export { LONG_VALUES, ROW_GROUPS, SIZES } from './generate/dimensions/sizes.js'
+export { SESSION_SETTINGS, SESSION_VALUES } from './generate/dimensions/session-values.js'
+export { SIZE_THRESHOLDS, SIZES } from './generate/dimensions/sizes.js'
 export { VOLATILE_VALUES, VOLATILE_WRITE } from './generate/dimensions/volatile.js'
 export { VOLATILE_DEFAULT } from './generate/dimensions/volatile-definitions.js'
 export { maybeFocusOnObjects, OBJECT_ACTIONS } from './generate/objects/actions.js'

@@ -5,7 +5,10 @@ import {
   type Described,
   defineOracle,
   distinctAnomalies,
+  groupBy,
+  isSuccess,
   type Mismatch,
+  SENT_BY_POOL,
   verdictOf,
 } from '../../src/building-blocks.js'
 import {
@@ -35,6 +38,7 @@ export const catalogConvergence = defineOracle({
     const unexplained = [...findUnexplainedListings(lists, changes)]
     const reported = new Set(unexplained.map(({ name }) => name))
     const found = [
+      findPoolRace(events),
       findMissingAfterAttach(events),
       ...unexplained.map(({ mismatch }) => mismatch),
       findDivergentLists(omitNames(lists, reported)),
@@ -54,6 +58,37 @@ function listOf({ session, outcomes }: AskedStatement): readonly [string, Set<st
   const last = outcomes.at(-1)
   if (last?.kind !== 'rows') return []
   return [[session, new Set(last.rows.map(([name]) => name ?? 'NULL'))]]
+}
+
+/**
+ * In any order, at most one of several identical ATTACH statements succeeds, and none with IF EXISTS
+ * or IF NOT EXISTS complains about the name. Any of them may lose a conflict.
+ */
+function findPoolRace(events: readonly ClientEvent[]): Mismatch | undefined {
+  const pooled = askedIn(events).filter(({ about }) => about === SENT_BY_POOL)
+  for (const [sql, same] of groupBy(pooled, ({ statement }) => statement.sql)) {
+    const outcomes = same.flatMap((one) => one.outcomes)
+    const described = {
+      code: 'pooled-statements-race',
+      summary: `identical concurrent statements have results that no order explains: ${sql}`,
+    } as const
+    const successes = outcomes.filter(isSuccess).length
+    const complaint = outcomes
+      .filter((one) => one.kind === 'error')
+      .find(({ message }) => /already exists|not found/i.test(message))
+    const isIdempotent = /\bEXISTS\b/.test(sql)
+    if (isIdempotent && complaint && successes > 0)
+      return buildMismatch('outcome', described, {
+        reference: 'all succeed',
+        subject: complaint.message,
+      })
+    if (!isIdempotent && successes > 1)
+      return buildMismatch('outcome', described, {
+        reference: 'one succeeds',
+        subject: `${successes} succeed`,
+      })
+  }
+  return undefined
 }
 
 /** Detects the endpoint reporting a database as missing after it acknowledged attaching it. */

@@ -11,7 +11,8 @@ export interface DatabaseChange {
   readonly end: 'done' | 'unknown'
 }
 
-const CHANGE = /^(?:(ATTACH\b.*\bAS|CREATE SCHEMA)|DETACH|DROP SCHEMA)\s+(\$\{(?:db|schema):\w+\})/i
+const CHANGE =
+  /^(?:(ATTACH\b.*\bAS|CREATE SCHEMA)|DETACH(?: DATABASE IF EXISTS)?|DROP SCHEMA)\s+(\$\{(?:db|schema):\w+\})/i
 
 export function listDatabaseChanges(events: readonly ClientEvent[]): readonly DatabaseChange[] {
   return events.flatMap((event): readonly DatabaseChange[] => {

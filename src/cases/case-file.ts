@@ -8,6 +8,7 @@ import { isCopyFromStdin } from '../sql/copy-from-stdin.js'
 import { isSignificant, scanTokenAt, type Token, tokenize } from '../sql/lexer.js'
 import { splitStatements } from '../sql/split.js'
 import { printClient } from './client-line.js'
+import { printCombination } from './combination-line.js'
 import { printCopyLines, printData, readCopyLines } from './copy-data.js'
 import {
   type HeaderLine,
@@ -51,6 +52,7 @@ export function printCase({ header, plan }: Case): string {
   if (plan.volatileColumns?.length) lines.push(`-- @volatile ${plan.volatileColumns.join(' ')}`)
   if (isDeclared) lines.push(...plan.sessions.flatMap(printSession))
   let current = isDeclared ? plan.sessions.at(-1)?.name : undefined
+  let combination = printCombination(undefined)
   const clients = printClientLines(plan)
   for (const [index, step] of plan.steps.entries()) {
     lines.push(...(clients.get(index) ?? []))
@@ -58,6 +60,10 @@ export function printCase({ header, plan }: Case): string {
       lines.push(`-- @${step.kind} ${step.session}`)
       continue
     }
+    const own =
+      step.kind === 'statement' ? printCombination(step.statement.combination) : combination
+    if (own !== combination) lines.push(`-- @combination ${own}`)
+    combination = own
     if (step.session !== current) lines.push(`-- @session ${step.session}`)
     current = step.session
     if (step.kind === 'fault') lines.push(`-- @fault ${printFault(step.fault)}`)

@@ -71,6 +71,7 @@ export const DIRECTIVES = [
   'via',
   'volatile',
   'may-reject',
+  'combination',
   'batch',
   'end',
 ] as const
@@ -97,7 +98,7 @@ export function readName(value: string): string | undefined {
   return /^[^\s,]+$/.test(value) ? value : undefined
 }
 
-const NODES = ['leader', 'follower', 'reader', 'writer', 'any'] as const
+const NODES = ['leader', 'follower', 'reader', 'writer', 'peer', 'any'] as const
 
 export function readNode(value: string): NodeChoice | undefined {
   const named = NODES.find((node) => node === value)

@@ -6,6 +6,7 @@ import type { CopyData, Statement } from '../core/statement.js'
 import { isSignificant, scanTokenAt, type Token } from '../sql/lexer.js'
 import { parseSpelling } from '../sql/spelling.js'
 import { type ClientLine, readClient } from './client-line.js'
+import { readCombination } from './combination-line.js'
 import { readData } from './copy-data.js'
 import {
   DIRECTIVES,
@@ -52,6 +53,8 @@ export class PlanBuilder {
   /** The directives that apply to the whole plan. */
   options: Pick<Plan, 'via' | 'volatileColumns'> = {}
   private current: string | undefined
+  /** Set by `@combination`, until the next one. */
+  private label: Pick<Statement, 'combination'> = {}
   private pending: StatementOptions = {}
   /** The position of the last directive that still needs a statement. */
   private pendingAt: Place | undefined
@@ -85,7 +88,14 @@ export class PlanBuilder {
 
   push(sql: string, place: Place, manner: StatementOptions = {}): void {
     this.places.push(place)
-    const statement = { sql, params: [], delivery: 'simple', ...this.pending, ...manner } as const
+    const statement = {
+      sql,
+      params: [],
+      delivery: 'simple',
+      ...this.label,
+      ...this.pending,
+      ...manner,
+    } as const
     this.steps.push({ kind: 'statement', session: this.session(), statement })
     this.pending = {}
     this.pendingAt = undefined
@@ -162,7 +172,7 @@ export class PlanBuilder {
     const obey: Readonly<Record<DirectiveName, () => void>> = {
       session: () => this.switchTo(read(readName, '`-- @session a`')),
       node: () => {
-        const node = read(readNode, '`-- @node leader|follower|reader|writer|any|0`')
+        const node = read(readNode, '`-- @node leader|follower|reader|writer|peer|any|0`')
         this.nodes.set(this.newSession('@node', place), node)
       },
       driver: () => {
@@ -211,6 +221,9 @@ export class PlanBuilder {
         this.addToNext(place, {
           mayReject: read(readNothing, '`-- @may-reject`, with nothing after it'),
         }),
+      combination: () => {
+        this.label = read(readCombination, COMBINATION_HINT)
+      },
       batch: () => this.fail(place, '@batch without its text and @end', BATCH_HINT),
       end: () => this.fail(place, '@end without @batch', 'Put `-- @batch` before the text.'),
     }
@@ -324,8 +337,10 @@ function readWords(value: string): string | undefined {
 }
 
 /** In a plain script, these are ordinary comments. */
-const ONLY_IN_CASE_FILES: ReadonlySet<string> = new Set(['via', 'volatile'])
+const ONLY_IN_CASE_FILES: ReadonlySet<string> = new Set(['via', 'volatile', 'combination'])
 
+const COMBINATION_HINT =
+  '`-- @combination NAME {"family":"types","number":1,"steps":2}` or `-- @combination none`'
 const BATCH_HINT = 'Close it with a line `-- @end`.'
 const INSIDE_HINT =
   'End the statement before it with a semicolon, or put it between `-- @batch` and `-- @end`.'

@@ -173,13 +173,13 @@ function describeObject(key: string, own: Replica, other: Replica): string {
 }
 
 /** Undefined if the table has rows that were not read. */
-function findRows(key: string, { objects, tables }: Replica): TableRows | undefined {
+export function findRows(key: string, { objects, tables }: Replica): TableRows | undefined {
   const isEmpty = Number.parseInt(objects.get(key) ?? '0', 10) === 0
   return isEmpty ? { columns: [], rows: [] } : tables?.get(key)
 }
 
 /** Subtracts as multisets, so that a duplicated row is shown. */
-function subtractRows(table: TableRows, other: TableRows): TableRows['rows'] {
+export function subtractRows(table: TableRows, other: TableRows): TableRows['rows'] {
   const counts = new Map<string, number>()
   const add = (row: unknown, change: number): number => {
     const text = JSON.stringify(row)

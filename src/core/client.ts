@@ -157,6 +157,9 @@ export type Note =
 
 export type TestedGuarantee = 'quorum' | 'readiness' | 'damaged-storage' | 'backup'
 
+/** The `asks` label of a statement that several clients send at the same moment. */
+export const SENT_BY_POOL = 'sent by a pool'
+
 /** The `asks` label of a query that reads all rows directly from one node. */
 export const ROWS_OF_NODE = 'rows of node'
 

@@ -58,6 +58,7 @@ export const MISMATCH_CODES = [
   'database-missing',
   'database-unexpected',
   'database-lists-diverge',
+  'pooled-statements-race',
   'catalog-invariant',
   'catalog-table-missing',
   'lake-model',

@@ -1,3 +1,4 @@
+import type { CombinationLabel } from './combination.js'
 import type { FaultStep } from './fault-kinds.js'
 import { type Statement, statement } from './statement.js'
 
@@ -9,9 +10,11 @@ import { type Statement, statement } from './statement.js'
  * - `reader`: a follower even if it is read-only, because the session never writes.
  * - `writer`: for a concurrent client that tolerates stale reads, each node that accepts writes in turn.
  *   Detecting a conflict between writes needs no fresh reads.
+ * - `peer`: another node that accepts writes, even if reads are not linearizable. The case then waits for
+ *   the nodes to agree whenever it changes nodes, so no transaction may be open at that point.
  * - A number: the endpoint with this zero-based index.
  */
-export type NodeChoice = 'leader' | 'follower' | 'reader' | 'writer' | 'any' | number
+export type NodeChoice = 'leader' | 'follower' | 'reader' | 'writer' | 'peer' | 'any' | number
 
 /** One logical connection with its own transaction state, named a, b, c. */
 export interface SessionSpec {
@@ -142,6 +145,23 @@ export function mapStatements(
     return statement ? { ...step, statement } : step
   })
   return { ...plan, steps }
+}
+
+/** Maps each combination of a plan to the indexes of its steps. */
+export function listCombinations(plan: Plan): ReadonlyMap<CombinationLabel, readonly number[]> {
+  const byNumber = new Map<number, [CombinationLabel, number[]]>()
+  for (const at of plan.steps.keys()) {
+    const label = statementAt(plan, at)?.combination
+    if (!label) continue
+    const entry = byNumber.get(label.number) ?? [label, []]
+    byNumber.set(label.number, entry)
+    entry[1].push(at)
+  }
+  return new Map(byNumber.values())
+}
+
+export function unlabelCombinations(plan: Plan): Plan {
+  return mapStatements(plan, ({ combination, ...rest }) => combination && rest)
 }
 
 export function aloneIn({ sessions }: Plan, session: string, statement: Statement): Plan {

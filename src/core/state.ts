@@ -64,21 +64,7 @@ export interface StateUnavailable extends OfNode {
 
 export type NodeState = StateReport | StateUnavailable
 
-/** Lets several scopes, whose cases have all ended, share one catalog query on each node. */
-export interface SharedCatalog {
-  /**
-   * Returns rows that include those of `schema`, or undefined if it needs its own query. `query` lists
-   * the scopes under a prefix, and is called once for each `source`: a node and a variant of the query.
-   */
-  read(
-    source: string,
-    schema: string,
-    query: (prefix: string) => Promise<Outcome>,
-  ): Promise<Outcome | undefined>
-}
-
 export interface StateOptions {
-  readonly sharedCatalog?: SharedCatalog
   /** The columns to omit from the canonical state (`Plan.volatileColumns`). */
   readonly volatileColumns?: readonly string[]
   /** The reference's state. A server sends the rows of the tables that differ from it, or of all small ones if it is `unknown`. */

@@ -60,6 +60,18 @@ export interface CaseTurn {
   readonly index: number
 }
 
+/** The cases of a workload that are computed from its tables, instead of drawn at random. */
+export interface CaseList {
+  /** The first cases of every run and suite, most valuable first. No seed affects them. */
+  readonly basics: readonly Plan[]
+  /** The basic combinations that need a capability which the subject lacks. */
+  readonly unsupported: readonly { readonly family: string; readonly name: string }[]
+  /** Lists the cases with the other combinations, in an order that the seed decides. */
+  readonly listRest: (seed: number) => readonly (() => Plan)[]
+  /** Draws longer sequences from the same tables. */
+  readonly drawLonger?: (seed: number) => Plan | undefined
+}
+
 /** A named source of plans. Generation does no I/O. */
 export interface Workload {
   readonly name: string
@@ -83,9 +95,13 @@ export interface Workload {
   /** Its statements are sent as generated, without varied protocol modes and spelling. */
   readonly isVerbatim?: true
   readonly plan: (context: WorkloadContext) => Arbitrary<Plan>
-  /** Plans for case #0, which is often the only case of this workload in a short run. Suites do not use them. */
+  /** The combinations with which its cases start. */
+  readonly list?: (context: WorkloadContext) => CaseList
+  /** The workload whose list includes this one's. */
+  readonly partOf?: string
+  /** For custom workloads: the plans for case #0, which is often the only one in a short run. */
   readonly firstPlan?: (context: WorkloadContext) => Arbitrary<Plan>
-  /** Replaces `plan` in a run, for a workload whose cases take turns among its inputs. */
+  /** Replaces `plan`, for a workload whose cases grow, or take turns among its inputs. */
   readonly planAt?: (context: WorkloadContext, turn: CaseTurn) => Arbitrary<Plan>
   /** Fixed plans that a recorded suite includes along with the sampled ones, unless `--cases` is set. */
   readonly suitePlans?: (context: WorkloadContext) => readonly Plan[]

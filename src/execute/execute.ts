@@ -8,7 +8,7 @@ import type { History, StepRecord } from '../core/history.js'
 import { LIVENESS_CHECK, LIVENESS_PAUSE_MS } from '../core/liveness-check.js'
 import type { Reply } from '../core/outcome.js'
 import { aloneIn, type Plan, type Step } from '../core/plan.js'
-import type { SharedCatalog, StateOptions } from '../core/state.js'
+import type { StateOptions } from '../core/state.js'
 import type { Statement } from '../core/statement.js'
 import { IN_PROCESS, type Limits, type Scope, type Session, type Target } from '../core/target.js'
 import { isAbsent } from '../targets/absent.js'
@@ -83,8 +83,6 @@ export interface ExecutionObserver {
   readonly before: (moment: ExecutionState) => void | Promise<void>
   /** Called for every statement that a client sends. */
   readonly sends?: () => void
-  /** Awaited after all sessions are closed and before the final state is read. */
-  readonly beforeState?: (records: readonly StepRecord[]) => Promise<SharedCatalog | undefined>
   /** Called instead of `clean` after all sessions are closed, to keep what the plan created. */
   readonly keep?: (target: Target, scope: Scope) => Promise<void>
   /** Called once, however the execution ends. */
@@ -134,10 +132,7 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
     const done = await executeIn(sessions, plan, execution, earlier).finally(() =>
       sessions.closeAll(),
     )
-    const sharedCatalog = await execution.watch?.beforeState?.(done.records)
-    const final = readState
-      ? await target.state(execution.scope, { ...stateOptions, sharedCatalog })
-      : []
+    const final = readState ? await target.state(execution.scope, stateOptions) : []
     const state = final.map((one) => earlier.addTo(one))
     const lakeReads = await lake?.audit(execution.scope, execution.limits, stateOptions)
     return {

@@ -1,6 +1,6 @@
 import type { Client, ClientCall, Program } from '../core/client.js'
 import { assert, UsageError } from '../core/errors.js'
-import type { Workload } from '../core/workload.js'
+import type { Workload, WorkloadContext } from '../core/workload.js'
 
 const NAME = /^[a-z][a-z0-9-]*$/
 
@@ -21,6 +21,21 @@ export function defineWorkload(
     `workload ${workload.name} declares a feature twice`,
   )
   return workload
+}
+
+/** The size of a workload's first cases, as a fraction of the full size. A short run gets only these. */
+const GROWTH = [0.5, 0.75]
+
+export const FIRST_FULL_SIZE_INDEX = GROWTH.length
+
+/** Defines the plans of a workload whose cases grow from small to large. `scale` is at most 1. */
+export function growWithIndex(
+  generate: (context: WorkloadContext, scale: number) => ReturnType<Workload['plan']>,
+): Pick<Workload, 'plan' | 'planAt'> {
+  return {
+    plan: (context) => generate(context, 1),
+    planAt: (context, { index }) => generate(context, GROWTH[index] ?? 1),
+  }
 }
 
 export interface ProgramDefinition<Args> {

@@ -7,6 +7,7 @@ import { usesSecondLogin } from '../core/tenants.js'
 import type { Workload, WorkloadContext } from '../core/workload.js'
 import { splitStatements } from '../sql/split.js'
 import { isQuery, statementKind } from '../sql/statement-kind.js'
+import { findListedPlan } from './combinations/sequence.js'
 import { type Dice, diceOf } from './dice.js'
 import { caseSeed as deriveCaseSeed } from './seed.js'
 import { varySpelling } from './spelling.js'
@@ -49,12 +50,14 @@ export function planOf(
   return varySpelling(sent, context.supports, dice)
 }
 
-/** Generates a case of a run. Its plan depends only on the run's seed, the workload and the index. */
+/** Generates a case of a run or suite. Its plan depends only on the seed, the workload and the index. */
 export function planOfCase(
   workload: Workload,
   context: WorkloadContext,
   { seed, index }: { readonly seed: bigint; readonly index: number },
 ): Plan {
+  const listed = findListedPlan(workload, context, { seed, index })
+  if (listed) return listed
   const { firstPlan } = workload
   const sized = index === 0 && firstPlan ? { ...workload, plan: firstPlan } : workload
   return planOf(

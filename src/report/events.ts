@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import type { TargetFacts } from '../core/target.js'
+import { basicsUpdated } from './basics/basics-event.js'
 import {
   caseChecked,
   checksStarted,
@@ -176,6 +177,7 @@ const bodySchema = z.discriminatedUnion('type', [
   faultsCaused,
   caseFinished,
   caseNotRun,
+  basicsUpdated,
   inputAccounted,
   corpusListed,
   corpusExercised,

@@ -124,6 +124,7 @@ export function groupFindings(events: readonly RunEvent[]) {
     const seen = isSeen ? finding.seen : [...finding.seen, { workload, index }]
     byId.set(event.id, {
       ...addSymptom(finding, event),
+      ...joinCombinations(finding, event),
       seen,
       ...(sql && { statements: [...(finding.statements ?? []), { workload, index, sql }] }),
       answers: [...new Set(finding.answers.concat(answers))],
@@ -142,6 +143,10 @@ export function groupFindings(events: readonly RunEvent[]) {
     const step = steps[mismatch.stepIndex ?? -1]
     const at = step?.driver ? undefined : getSingleStatementKind(step?.text)
     byId.set(first.id, addSymptom(first, { shows: formatFindingSymptom(sighting), at }))
+  }
+  for (const one of byId.values()) {
+    const first = byId.get(one.cause ?? '')
+    if (first) byId.set(first.id, { ...first, ...joinCombinations(first, one) })
   }
   const bySeverity = sortByHarm([...byId.values()])
   const all = [...new Set(bySeverity.flatMap((one) => [byId.get(one.cause ?? '') ?? one, one]))]
@@ -236,6 +241,13 @@ function isVague({ mismatch }: FindingSummary): boolean {
 /** An example with an empty string or a boundary value would suggest that ordinary values work. */
 function hasEdgeValue({ sighting, mismatch }: FindingSummary): boolean {
   return sighting?.edge !== undefined || mismatch.facts?.cell?.expected === ''
+}
+
+type WithCombinations = Pick<FindingSummary, 'combinations'>
+
+function joinCombinations(...all: readonly WithCombinations[]): WithCombinations {
+  const combinations = [...new Set(all.flatMap((one) => one.combinations ?? []))]
+  return combinations.length > 0 ? { combinations } : {}
 }
 
 function addSymptom(
@@ -350,6 +362,7 @@ function mergeOccurrences(
   const better = trust > 0 || (trust === 0 && newer.case.length < older.case.length)
   return {
     ...(better ? newer : older),
+    ...joinCombinations(better ? newer : older, better ? older : newer),
     cause: counts(newer) > counts(older) ? newer.cause : older.cause,
     seen: deduplicateOccurrences([...older.seen, ...newer.seen]),
     answers: [...new Set([...older.answers, ...newer.answers])],

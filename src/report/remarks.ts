@@ -336,6 +336,7 @@ export function buildFindingRemarks(
     ['Required to reproduce', formatRequiredParts(finding, MATTERED_MAX)],
     ['Hints', listClusterHints([finding], subject, findings)],
     ['Also affected', listScope(finding)],
+    ['Also in these combinations', finding.combinations?.slice(1) ?? []],
     ['Occurrences', listOccurrences(finding)],
     [
       'Ignored by the oracle',

@@ -1,5 +1,6 @@
 import { UsageError } from '../core/errors.js'
 import { groupBy } from '../core/group-by.js'
+import { summarizeBasics } from './basics/basics-summary.js'
 import { buildCaseTables, mergeReasons } from './case-tables.js'
 import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
 import { buildClusterClaims, summarizeCluster } from './cluster/cluster-summary.js'
@@ -75,6 +76,7 @@ export function summarizeRun(events: readonly RunEvent[]) {
   return {
     ...parts,
     ...buildRunConclusion(parts, finish),
+    basics: summarizeBasics(events),
     started: stripEventEnvelope(started),
     subject: findTargetFacts(events, 'subject'),
     elapsedMs: events.at(-1)?.t ?? 0,

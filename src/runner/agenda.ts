@@ -1,5 +1,5 @@
 import type { Plan } from '../core/plan.js'
-import type { Workload, WorkloadContext } from '../core/workload.js'
+import type { Workload } from '../core/workload.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import {
   type Budget,
@@ -26,7 +26,6 @@ interface AgendaOptions extends CaseSelection {
   readonly smokeChecks?: readonly Plan[]
   readonly seed: bigint
   readonly budget: Budget
-  readonly context?: Pick<WorkloadContext, 'faults'>
 }
 
 /** Workers run ahead of their track by at most this many postponed cases. */
@@ -34,8 +33,6 @@ const POSTPONED_MAX = 8
 
 /** This many cases of each workload are generated ahead, so that the small ones can run first. */
 const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = { main: 2, other: 1, cluster: 1 }
-
-const LONG_CHECK_STEPS = 100
 
 type MeasureCase = (one: ScheduledCase) => number
 
@@ -67,8 +64,8 @@ export function trackOf(workload: string): Track {
 
 /**
  * Decides which case runs next. With a time limit, the smoke checks run first, then on a cluster a case with racing writers,
- * then the smallest of the first cases of each main workload, then the case that counts writes, then the case with the faults
- * that the user named, and then the tracks take turns by their share of the time. Without a time limit, every case runs anyway,
+ * then the first case of each main workload, then the case that counts writes, then the case with the faults
+ * that the user named, then the remaining basics, and then the tracks take turns by their share of the time. Without a time limit, every case runs anyway,
  * so the order is fixed: smoke checks, then the workloads in turn.
  */
 export class Agenda {
@@ -78,7 +75,6 @@ export class Agenda {
   private readonly schedules: Readonly<Record<WorkloadTrack, Schedule>>
   /** The first cases of each track, smallest first. They are generated when the track starts. */
   private readonly first: Partial<Record<WorkloadTrack, ScheduledCase[]>> = {}
-  private readonly peeked: Partial<Record<WorkloadTrack, ScheduledCase>> = {}
   private readonly countWorkloads: (track: WorkloadTrack) => number
   /** The tracks of the cases that follow the smoke checks, whatever the shares say. */
   private readonly opening: WorkloadTrack[]
@@ -94,7 +90,7 @@ export class Agenda {
     options: AgendaOptions,
     private readonly shares: TimeShares | undefined,
   ) {
-    const { smokeChecks = [], seed, budget, shard, finished } = options
+    const { smokeChecks = [], seed, budget, shard, finished, context } = options
     const isShort = shares?.isShort && budget.cases === undefined
     const workloads = isShort ? options.workloads.map(limitLargeToFirstCase) : options.workloads
     const isIn =
@@ -102,7 +98,12 @@ export class Agenda {
       ({ name }: Workload) =>
         this.findSchedule(name) === track
     const schedule = (track: WorkloadTrack) =>
-      new Schedule(workloads, seed, budget.cases, { shard, finished, includes: isIn(track) })
+      new Schedule(workloads, seed, budget.cases, {
+        shard,
+        finished,
+        context,
+        includes: isIn(track),
+      })
     this.smokeChecks = numberSmokeChecks(smokeChecks, seed, options)
     this.smokeCheckCount = this.smokeChecks.length
     this.schedules = {
@@ -123,21 +124,25 @@ export class Agenda {
     return this.isSmokeDue || this.opening.length > 0
   }
 
+  get waitingBasics(): readonly ScheduledCase[] {
+    return [
+      ...Object.values(this.postponed)
+        .flat()
+        .filter(({ isBasic }) => isBasic),
+      ...Object.values(this.schedules).flatMap(({ waitingBasics }) => waitingBasics),
+    ]
+  }
+
   get isSmokeDue(): boolean {
     return this.smokeChecks.length > 0 && this.shares?.hasSmokeTime !== false
   }
 
   /** Takes the next case or smoke check; undefined if none is left. */
-  take(
-    measure: MeasureCase,
-    hasRun: (check: SmokeCheck) => boolean,
-  ): ScheduledCase | SmokeCheck | undefined {
+  take(measure: MeasureCase): ScheduledCase | SmokeCheck | undefined {
     if (this.isSmokeDue) return this.smokeChecks.shift()
-    // A check that has run in a batch only needs its verdict, which takes no time.
-    const ready = this.smokeChecks.findIndex(hasRun)
-    if (ready >= 0) return this.smokeChecks.splice(ready, 1)[0]
+    const basics = this.waitingBasics.map(({ id }) => this.findSchedule(id.workload))
     const ranked = this.shares?.rankTracks(this.hasUntried) ?? (['other'] as const)
-    for (const track of [...this.opening.splice(0, 1), ...ranked]) {
+    for (const track of [...this.opening.splice(0, 1), ...basics, ...ranked]) {
       const next =
         track === 'smoke'
           ? this.smokeChecks.shift()
@@ -149,13 +154,7 @@ export class Agenda {
 
   private readonly hasUntried = (track: WorkloadTrack): boolean =>
     (this.first[track]?.length ?? this.countWorkloads(track)) > 0 ||
-    [this.peeked[track], ...this.postponed[track]].some((one) => one?.id.index === 0)
-
-  /** If each write waits for a lagging node, one long check could use up the run. */
-  deferLongSmokeChecks(): void {
-    const rank = ({ plan }: SmokeCheck): number => Number(plan.steps.length > LONG_CHECK_STEPS)
-    if (this.shares) this.smokeChecks.sort((one, other) => rank(one) - rank(other))
-  }
+    this.postponed[track].some((one) => one.id.index === 0)
 
   /** Takes another case from the track of a workload, for a worker that is idle. */
   takeAlong(workload: string, measure: MeasureCase): ScheduledCase | undefined {
@@ -163,22 +162,16 @@ export class Agenda {
     // Among the first cases, a large one must not overtake a small one that has to run alone.
     const postponedMax = this.first[track]?.length ? 1 : POSTPONED_MAX
     if (this.isOpening || this.postponed[track].length >= postponedMax) return undefined
+    // Nor may another case overtake the last basics.
+    if (this.waitingBasics.length > 0 && this.schedules[track].waitingBasics.length === 0)
+      return undefined
     return this.takeFrom(track, measure)
   }
 
-  /** Returns the case that is next in the track of a workload, without taking it. */
-  peek(workload: string, measure: MeasureCase): ScheduledCase | undefined {
-    const track = this.findSchedule(workload)
-    const [postponed] = this.postponed[track]
-    if (!postponed) this.peeked[track] = this.takeFrom(track, measure)
-    return postponed ?? this.peeked[track]
-  }
-
   private takeFrom(track: WorkloadTrack, measure: MeasureCase): ScheduledCase | undefined {
-    const peeked = this.peeked[track]
-    this.peeked[track] = undefined
-    if (peeked) return peeked
-    const count = this.shares ? this.countWorkloads(track) * SORTED_ROUNDS[track] : 0
+    // The basics are in order of value.
+    const isSorted = this.shares && this.schedules[track].waitingBasics.length === 0
+    const count = isSorted ? this.countWorkloads(track) * SORTED_ROUNDS[track] : 0
     this.first[track] ??= sortSmallFirst(this.schedules[track].take(count), measure, this.leading)
     return this.first[track].shift() ?? this.schedules[track].take(1)[0]
   }

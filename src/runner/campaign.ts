@@ -6,45 +6,35 @@ import type { CaseId } from '../core/plan.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { isCutShort } from '../execute/both-sides/cut-short.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
-import { RunAhead } from '../execute/both-sides/run-ahead.js'
-import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
-import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
+import { findFirstMismatch } from '../execute/both-sides/trial.js'
+import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
-import { isSmokeCheck, PROBE_WORKLOAD, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
-import type { EventBody, EventOf } from '../report/events.js'
+import { isSmokeCheck, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
+import type { EventBody } from '../report/events.js'
 import { buildNote } from '../report/note.js'
-import { pluralize } from '../report/numbers.js'
 import { KnownDifferences } from '../triage/accepted/known-differences.js'
-import { describeKnownSkips } from '../triage/accepted/known-events.js'
 import { Findings } from '../triage/findings.js'
 import { FindingsLog } from '../triage/findings-log.js'
-import { buildNextPart, type CaseInParts, runCaseInParts } from '../triage/rest-of-case.js'
-import { unanswered } from '../triage/unanswered.js'
+import { dropLostCombination, runCaseInParts } from '../triage/rest-of-case.js'
 import { Agenda } from './agenda.js'
 import { dropMaskedStateMismatch } from './baseline-state.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { CaseJudge } from './case-judge.js'
-import { CaseRemarks } from './case-remarks.js'
-import { buildCaseFinishedEvent } from './events/case-events.js'
-import { listCorpusEvents } from './events/corpus-evidence.js'
+import { CaseLog, type CaseRun, type JudgedCase } from './case-log.js'
 import { computeCaseHashes } from './events/hashes.js'
-import { countStatementKinds } from './events/statement-kinds.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
-import { judgeLockedOutAttempt } from './interference.js'
 import type { Concurrency, RunEnd } from './loop/pipeline.js'
 import { runPipeline } from './loop/run-loop.js'
 import { MaskedSteps, PARTS_MAX } from './masked-steps.js'
-import { reportProbeFault } from './probe-faults.js'
 import {
   type RerunBudget,
   type SupportedTrial,
   SupportedTrials,
 } from './refusals/supported-trials.js'
-import { restoreEarlierMismatch, SEEN_BEFORE } from './run-progress.js'
-import { buildCaseKey } from './schedule.js'
+import { reportStartupFaults } from './startup-faults.js'
 import { TimeShares, TURN_SHARE } from './time-shares.js'
-import { describeOutlook } from './upcoming-cases.js'
+import { TriageTurns } from './triage-turns.js'
 import { WorkerCases } from './worker-cases.js'
 
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
@@ -95,15 +85,9 @@ class Campaign {
   private readonly shares: TimeShares | undefined
   /** The workloads that have finished a case. */
   private readonly tried = new Set<string>()
-  private caseCount = 0
-  private hasFailure = false
   private readonly log: FindingsLog
-  private readonly remarks: CaseRemarks
-  /**
-   * Untriaged mismatches from before the run was resumed, by `buildCaseKey`. An entry is removed once
-   * its case has run again.
-   */
-  private readonly left: Map<string, readonly EventOf<'mismatch-seen'>[]>
+  private readonly caseLog: CaseLog
+  private readonly triage: TriageTurns
   private readonly startedMs: number
   private readonly known: KnownDifferences
   private readonly findings: Findings
@@ -116,9 +100,6 @@ class Campaign {
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
   private readonly workerCases: WorkerCases
-  private readonly ahead: RunAhead
-  /** The settings of the cases that run alone. */
-  private readonly settings: TrialSettings
 
   constructor(
     private readonly sides: Sides & { readonly subject: ReconnectingTarget },
@@ -128,22 +109,19 @@ class Campaign {
     const { own, oracles, refusals, grammar, stop, before, leftMs = Infinity } = options
     const isTimed = options.budget.durationMs !== undefined
     this.shares = isTimed ? new TimeShares(Math.min(this.durationMs, leftMs)) : undefined
-    this.left = new Map(before?.left)
     this.agenda = new Agenda({ ...options, finished: before?.finished }, this.shares)
     this.startedMs = options.nowMs()
     this.known = options.known ?? new KnownDifferences([])
     const log = new FindingsLog(sides, emit, { openedBefore: before?.opened })
     this.log = log
-    this.remarks = new CaseRemarks(sides, options, emit)
     const settings = { ...options.settings, onCut: (cut: LostConnection) => log.cut(cut) }
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
     this.findings = new Findings(sides, { ...found, isTimed }, log)
+    this.caseLog = new CaseLog(sides, { ...options, findings: this.findings }, emit)
     const { clock } = this.findings
-    this.ahead = new RunAhead(sides, oracles)
     this.cases = new GeneratedCases(this.agenda, this.shares, {
       ...options,
       known: this.known,
-      ahead: this.ahead,
       clock,
     })
     this.reruns = {
@@ -167,16 +145,23 @@ class Campaign {
       const mismatch = outageIn(group.events, sides.subject.facts.nodes.length)
       if (oracle && mismatch) log.seen({ oracle, mismatch }, '', this.current)
     }
-    this.settings = { ...this.findings.settings, onClients, executeBoth: this.ahead.execute }
+    const alone = { ...this.findings.settings, onClients }
     const trialsWithin = (timeoutMs: number) =>
       new SupportedTrials({
-        ...{ sides, oracles, refusals, grammar },
+        sides,
+        oracles,
+        refusals,
+        grammar,
         reruns: this.reruns,
-        settings: { ...this.settings, timeoutMs },
+        settings: { ...alone, timeoutMs },
         signal: stop,
       })
     this.trials = trialsWithin(settings.timeoutMs)
-    this.masked = new MaskedSteps(this.findings, this.trials)
+    this.masked = new MaskedSteps(this.findings, this.trials, (id, trial) =>
+      this.caseLog.reportRerun(id, trial),
+    )
+    const { findings, masked, agenda, shares, startedMs } = this
+    this.triage = new TriageTurns({ findings, masked, agenda, shares, startedMs, options })
     this.smokeCheckTrials = trialsWithin(this.getTimeoutMs(SMOKE_CHECK_WORKLOAD))
     this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
     if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
@@ -187,17 +172,26 @@ class Campaign {
     const end = await runPipeline<PlannedCase, CaseRun>({
       source: cases,
       signal: options.signal,
-      start: () => this.reportStartupFaults(),
+      start: () => {
+        this.caseLog.announceBasics(this.agenda.waitingBasics)
+        return reportStartupFaults(
+          { sides: this.sides, findings, options, emit: this.emit },
+          !this.caseJudge,
+        )
+      },
       run: (one, executed) => this.runCase(one, executed),
       concurrency: this.createConcurrency(),
       triage: {
-        isDue: () => this.isTriageDue(),
-        next: (isLastTask) => this.triageNext(isLastTask),
+        isDue: () => {
+          if (findings.waitingCount === 0 && !this.caseLog.hasEarlierMismatches) this.log.settled()
+          return this.triage.isDue()
+        },
+        next: (isLastTask) => this.triage.runNext(isLastTask),
         // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
         mayOverrun: (limit) =>
           limit === TIME_IS_UP &&
           findings.count === 0 &&
-          this.hasTriageWork &&
+          this.triage.hasWork &&
           !options.stop.aborted,
       },
       findLimit: () => this.findLimit(),
@@ -208,8 +202,8 @@ class Campaign {
       },
     }).catch((error: unknown) => this.toRunEnd(error))
     if (end.kind !== 'budget' || end.reason !== TIME_IS_UP) return end
-    this.reportSkippedChecks()
-    this.reportMaskedSteps()
+    this.caseLog.reportSkippedChecks(this.agenda)
+    this.caseLog.reportMaskedSteps(this.masked.untestedCount)
     return this.frozen ? this.toRunEnd(this.frozen) : end
   }
 
@@ -222,64 +216,6 @@ class Campaign {
     return this.sides.subject.frozen ?? this.workerCases.frozen
   }
 
-  private get hasTriageWork(): boolean {
-    return this.findings.waitingCount + this.masked.waitingCount > 0
-  }
-
-  /** Masked steps may hide a new group, so they go before further examples of the known ones. */
-  private async triageNext(isLastTask: boolean): Promise<boolean> {
-    const { findings, masked } = this
-    const isMaskedFirst =
-      findings.waitingCount === 0 || (findings.count > 0 && !findings.hasNewGroup)
-    return (
-      (isMaskedFirst && (await masked.runNext())) ||
-      findings.next(isLastTask ? undefined : this.reductionLimitMs)
-    )
-  }
-
-  private isTriageDue(): boolean {
-    const { findings, options, shares, agenda } = this
-    if (findings.waitingCount === 0 && this.left.size === 0) this.log.settled()
-    if (!this.hasTriageWork) return false
-    // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
-    const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
-    if (options.budget.maxFindings !== undefined && isReady && findings.waitingCount > 0)
-      return true
-    if (!shares) return agenda.smokeChecks.length === 0
-    return (
-      !agenda.isOpening && shares.isTriageDue(options.nowMs() - this.startedMs, findings.triagedMs)
-    )
-  }
-
-  private get reductionLimitMs(): number | undefined {
-    const { findings, shares, options } = this
-    // On a slow server, one finished reduction is worth more than several abandoned ones.
-    const shareCount = Math.min(findings.waitingCount, findings.count + 2)
-    // With --max-findings, triage is the goal of the run, so its time is not limited.
-    const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
-    return isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined
-  }
-
-  private reportMaskedSteps(): void {
-    const count = this.masked.untestedCount
-    const detail = `skipping the steps that a failure masks in ${pluralize(count, 'case or smoke check', 'cases and smoke checks')}: no time was left to rerun them`
-    if (count > 0) this.emit(buildNote(this.sides.subject.facts.name, detail))
-  }
-
-  private reportSkippedChecks(): void {
-    const { smokeChecks, smokeCheckCount } = this.agenda
-    const index = smokeChecks[0]?.id.index
-    if (index === undefined) return
-    const because = `${smokeChecks.length} of ${smokeCheckCount} smoke checks did not fit into --duration`
-    this.emit({
-      type: 'case-not-run',
-      workload: SMOKE_CHECK_WORKLOAD,
-      index,
-      because,
-      isLeftOut: true,
-    })
-  }
-
   private createConcurrency(): Concurrency<PlannedCase, CaseRun> | undefined {
     const { workers, refusals, tell } = this.options
     if (!workers || this.caseJudge) return undefined
@@ -289,17 +225,11 @@ class Campaign {
       !this.sides.subject.isSuspect &&
       (refusals === undefined || this.tried.has(id.workload)) &&
       this.workerCases.mayShare(plan)
-    // Batches of smoke checks save more than workers do, unless the statements themselves wait.
-    const staysInBatch = ({ id, plan }: PlannedCase): boolean =>
-      isSmokeCheck(id.workload) &&
-      this.sides.subject.crashScreen !== undefined &&
-      ((workers.isAutomatic && !this.ahead.isSlow) || this.ahead.hasRun(plan))
     return {
       workers,
       mayShare,
       isTypical: ({ plan }) => this.workerCases.mayShare(plan),
-      takeAlong: (first) =>
-        staysInBatch(first) ? undefined : this.cases.takeAlong(first, mayShare),
+      takeAlong: (first) => this.cases.takeAlong(first, mayShare),
       execute: (planned, sides) => this.executeOnWorker(planned, sides),
       isPassing: ({ part }) => !hasDifference(part),
       reportPassing: (planned, run) => {
@@ -331,47 +261,21 @@ class Campaign {
     this.options.tell?.(`${id.workload} #${id.index}: running`)
     if (this.caseJudge) {
       const trial = await this.caseJudge.run(id, plan)
-      return this.recordCoverage(id, trial)
+      return this.caseLog.recordCoverage(id, trial)
     }
     for (const [from, trial] of this.workerCases.takeDisturbedAttempts())
       await this.findings.consider(trial, from)
     const startedMs = this.options.nowMs()
-    const part = ran?.part ?? (await this.runAlone(planned))
+    const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
+    const part = ran?.part ?? (await trials.run(plan))
     const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
     if (!ran && hasDifference(part)) this.options.workers?.backOff()
-    await this.considerLockedOutAttempts(id)
     this.report(planned, run, await this.judge(planned, part))
-  }
-
-  /** A mismatch of such an attempt may not have recurred when the case ran alone. */
-  private async considerLockedOutAttempts(id: CaseId): Promise<void> {
-    const context = { ...this.options, sides: this.sides }
-    for (const attempt of this.ahead.takeLockedOutAttempts()) {
-      const trial = await judgeLockedOutAttempt(attempt, context)
-      if (findFirstMismatch(trial)) await this.findings.consider(trial, id)
-    }
-  }
-
-  private runAlone(planned: PlannedCase): Promise<SupportedTrial> {
-    const { id, plan } = planned
-    const { sides } = this
-    // Without a crash screen, the two sides already run at the same time.
-    if (sides.subject.crashScreen && !plan.clients) {
-      const { refusals, workers } = this.options
-      const passedCount = workers?.isAutomatic && !this.hasFailure ? this.caseCount : 0
-      const context = { sides, refusals, passedCount, findings: this.findings }
-      const following = this.ahead.hasRun(plan) ? [] : this.cases.listAfter(planned)
-      this.ahead.expect({
-        ...describeOutlook(planned, following, context),
-        settings: { ...this.settings, timeoutMs: this.getTimeoutMs(id.workload) },
-      })
-    }
-    return (isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials).run(plan)
   }
 
   /**
    * Queues a case's mismatches for triage. Steps that a mismatch masks are rerun at once only if
-   * the verdict may depend on them, or if time is unlimited.
+   * the verdict may depend on them, if time is unlimited, or if they are combinations that were never sent.
    */
   private async judge({ id, plan }: PlannedCase, first: SupportedTrial): Promise<JudgedCase> {
     const { profile } = this.sides
@@ -384,10 +288,7 @@ class Campaign {
     }
     const parts = [first]
     const seen = await consider(first)
-    if (this.findings.defersReruns) {
-      if (!first.postponed) this.masked.add(id, buildNextPart(seen)?.plan)
-      return { trial: seen.trial, parts, done: [] }
-    }
+    const { defersReruns } = this.findings
     const startedMs = this.options.nowMs()
     const mayContinue = () =>
       parts.length < PARTS_MAX &&
@@ -395,7 +296,11 @@ class Campaign {
       !this.options.signal.aborted &&
       this.findLimit() === undefined
     const whole = await runCaseInParts(seen, async (rest) => {
-      if (!mayContinue()) return undefined
+      const { trial, postponed } = parts.at(-1) ?? first
+      if (!mayContinue() || (defersReruns && !dropLostCombination(trial.evidence))) {
+        if (defersReruns && !postponed) this.masked.add(id, rest)
+        return undefined
+      }
       const part = await this.reruns.charge(() => this.trials.run(rest))
       parts.push(part)
       return consider(part)
@@ -403,82 +308,14 @@ class Campaign {
     return { ...whole, parts }
   }
 
-  private report(planned: PlannedCase, { elapsedMs, part }: CaseRun, judged: JudgedCase): void {
-    const { trial, parts, done } = judged
-    this.masked.add(planned.id, parts.at(-1)?.postponed)
+  private report(planned: PlannedCase, run: CaseRun, judged: JudgedCase): void {
+    this.masked.add(planned.id, judged.parts.at(-1)?.postponed)
     this.tried.add(planned.id.workload)
-    this.caseCount += 1
-    this.hasFailure ||= hasDifference(part)
-    this.reportEarlierMismatches(planned.id, trial)
-    this.recordCoverage(planned.id, part.trial)
-    const executions = parts.map((one) => one.trial.evidence)
-    for (const event of listCorpusEvents(planned.plan, executions)) this.emit(event)
-    const newFeatures = this.remarks.tell(planned.id, part)
-    const skipped = [
-      ...describeKnownSkips(planned.notSent),
-      ...parts.flatMap(({ refused }) => refused),
-    ]
-    const simplified = parts.flatMap((one) => one.simplified)
-    const alone = !this.workerCases.mayShare(planned.plan)
-    const hashed = { plan: planned.plan, profile: this.sides.profile }
-    const more = { elapsedMs, alone, newFeatures, skipped, simplified, done, hashed }
-    const isGenerated = !isSmokeCheck(planned.id.workload)
-    const statementKinds = isGenerated ? countStatementKinds(planned.plan, parts) : undefined
-    this.emit({ ...buildCaseFinishedEvent(planned.id, trial, more), statementKinds })
-  }
-
-  private recordCoverage(id: CaseId, trial: Trial): void {
-    this.options.learned?.see(id.workload, trial.evidence)
-    if (id.source === undefined) return
-    this.options.saver?.see(id, trial)
-  }
-
-  /** Reports the mismatches that this case had before the run was resumed, even if it passes now. */
-  private reportEarlierMismatches(id: CaseId, trial: Trial): void {
-    const left = this.left.get(buildCaseKey(id)) ?? []
-    this.left.delete(buildCaseKey(id))
-    if (findFirstMismatch(trial)) return
-    for (const again of left.flatMap(
-      (seen) => restoreEarlierMismatch(trial, seen, this.options.oracles) ?? [],
-    ))
-      this.findings.reportAsSeen(again, id, SEEN_BEFORE)
-  }
-
-  private async reportStartupFaults(): Promise<void> {
-    const { sides, findings } = this
-    const { own, seed, nowMs, oracles, stop: signal } = this.options
-    const early = own?.early ?? []
-    for (const [index, lost] of early.entries()) await this.reportEarlyCrash(index, lost)
-    if (this.caseJudge) return
-    const id = { workload: PROBE_WORKLOAD, seed: seed.toString(), index: early.length }
-    const startedMs = nowMs()
-    const trial = await reportProbeFault(id, findings, {
-      sides,
-      oracles,
-      signal,
-      settings: findings.settings,
-    })
-    if (trial)
-      this.emit(
-        buildCaseFinishedEvent(id, trial, { elapsedMs: nowMs() - startedMs, newFeatures: [] }),
-      )
-  }
-
-  /** Reports a statement that crashed the subject before the first case as a separate case. */
-  private async reportEarlyCrash(index: number, lost: LostConnection): Promise<void> {
-    const id = { workload: PROBE_WORKLOAD, seed: this.options.seed.toString(), index }
-    this.findings.begin(id)
-    this.findings.lost(lost)
-    const startedMs = this.options.nowMs()
-    const { facts } = this.sides.subject
-    const plan = { ...lost.plan, steps: [] }
-    const nothing = { target: facts, records: [], state: [] }
-    const evidence = { plan, reference: nothing, subject: nothing }
-    const verdict = unanswered.judge(evidence, this.sides.profile)
-    const trial = { evidence, verdicts: [{ oracle: unanswered, verdict }] }
-    await this.findings.consider(trial, id)
-    const elapsedMs = this.options.nowMs() - startedMs
-    this.emit(buildCaseFinishedEvent(id, trial, { elapsedMs, newFeatures: [] }))
+    this.caseLog.report(
+      planned,
+      { ...run, alone: !this.workerCases.mayShare(planned.plan) },
+      judged,
+    )
   }
 
   private getTimeoutMs(workload: string): number {
@@ -506,15 +343,6 @@ class Campaign {
     if (budget.maxFindings === undefined || count < budget.maxFindings) return undefined
     return `the findings limit was reached (${count} found)`
   }
-}
-
-interface CaseRun {
-  readonly part: SupportedTrial
-  readonly elapsedMs: number
-}
-
-interface JudgedCase extends CaseInParts {
-  readonly parts: readonly SupportedTrial[]
 }
 
 function hasDifference({ trial, hung }: SupportedTrial): boolean {

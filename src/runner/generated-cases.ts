@@ -1,5 +1,4 @@
 import type { CaseId, Plan } from '../core/plan.js'
-import type { RunAhead } from '../execute/both-sides/run-ahead.js'
 import { planOfCase } from '../generate/sample.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/accepted/known-differences.js'
@@ -25,7 +24,6 @@ const LARGE_CASE_STEPS = 10_000
 type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs' | 'workers'> & {
   readonly known: KnownDifferences
   readonly clock: TriageClock
-  readonly ahead: Pick<RunAhead, 'hasRun' | 'isSlow'>
 }
 
 /** The case source of `run`: generates the plans of the agenda's cases, and charges their time to its tracks. */
@@ -44,8 +42,7 @@ export class GeneratedCases implements Iterable<PlannedCase> {
     const { nowMs } = this.settings
     for (;;) {
       const startedMs = nowMs()
-      if (this.settings.ahead.isSlow) this.agenda.deferLongSmokeChecks()
-      const next = this.agenda.take(this.measure, this.hasRun)
+      const next = this.agenda.take(this.measure)
       if (!next) return
       const planned = this.plan(next)
       this.shares?.charge(trackOf(next.id.workload), nowMs() - startedMs)
@@ -82,21 +79,10 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   private takeSmokeCheck(mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
     const [next] = this.agenda.smokeChecks
     const planned = next && this.plan(next)
-    if (!planned || !mayShare(planned) || this.hasRun(next)) return undefined
+    if (!planned || !mayShare(planned)) return undefined
     this.agenda.smokeChecks.shift()
     return planned
   }
-
-  /** Lists the unexecuted cases that follow one in its track. Only smoke checks are known further ahead than one. */
-  listAfter({ id }: PlannedCase): readonly PlannedCase[] {
-    const following = isSmokeCheck(id.workload)
-      ? this.agenda.smokeChecks.filter((one) => !this.hasRun(one))
-      : [this.agenda.peek(id.workload, this.measure) ?? []].flat()
-    return following.map((one) => this.plan(one))
-  }
-
-  private readonly hasRun = (check: SmokeCheck): boolean =>
-    this.settings.ahead.hasRun(this.plan(check).plan)
 
   private plan(scheduled: ScheduledCase | SmokeCheck): PlannedCase {
     const { seed, context } = this.settings

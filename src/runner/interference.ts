@@ -1,12 +1,10 @@
-import { type Evidence, type StepRecord, statusBefore } from '../core/history.js'
+import { type StepRecord, statusBefore } from '../core/history.js'
 import { mismatchesIn } from '../core/verdict.js'
-import { listLockedOutSteps } from '../execute/both-sides/batch-run.js'
 import { executeOnTarget, type OneSide } from '../execute/both-sides/one-side.js'
 import { executeWithRejections } from '../execute/both-sides/permitted-rejections.js'
 import { judgeWithOracles, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { truncateEvidenceAfterStep } from '../triage/investigate/up-to-mismatch.js'
-import { findRejection } from './refusals/rejection.js'
 
 /** DuckDB's errors when another transaction has a snapshot of the database. */
 const BLOCKED_BY_SNAPSHOT =
@@ -27,16 +25,6 @@ export function listBlockedSteps({ evidence, verdicts }: Trial): readonly StepRe
 }
 
 type JudgingContext = Pick<OneSide, 'settings' | 'oracles'> & { readonly sides: Sides }
-
-/** Judges what an attempt of a batch could send. Rejected statements are left to the rerun, which learns what is unsupported. */
-export function judgeLockedOutAttempt(evidence: Evidence, context: JudgingContext): Promise<Trial> {
-  const { subject, reference } = evidence
-  const unsent = new Set(listLockedOutSteps(subject, reference))
-  const disturbed = subject.records.filter(
-    (one) => unsent.has(one) || one.rejection || findRejection(evidence, one.stepIndex),
-  )
-  return judgeUndisturbedSteps({ evidence }, disturbed, context)
-}
 
 /**
  * Judges an attempt without the steps that other cases disturbed. The reference runs again as if it

@@ -1,4 +1,5 @@
 import type { CaseId, Plan } from '../core/plan.js'
+import type { Trial } from '../execute/both-sides/trial.js'
 import type { Findings } from '../triage/findings.js'
 import { buildNextPart } from '../triage/rest-of-case.js'
 import type { SupportedTrials } from './refusals/supported-trials.js'
@@ -22,6 +23,7 @@ export class MaskedSteps {
   constructor(
     private readonly findings: Findings,
     private readonly trials: SupportedTrials,
+    private readonly onRerun: (id: CaseId, trial: Trial) => void,
   ) {}
 
   get waitingCount(): number {
@@ -51,6 +53,7 @@ export class MaskedSteps {
       const { trial, hung, postponed } = await trials.run(next.plan)
       for (const one of hung) await findings.consider(one, next.id, true)
       const judged = await findings.consider(trial, next.id, true)
+      this.onRerun(next.id, judged.trial)
       waiting.shift()
       this.add(next.id, postponed ?? buildNextPart(judged)?.plan, next.parts + 1)
     })

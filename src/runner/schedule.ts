@@ -1,5 +1,7 @@
 import type { CaseId, Plan } from '../core/plan.js'
-import type { Workload } from '../core/workload.js'
+import type { Workload, WorkloadContext } from '../core/workload.js'
+import { takeInTurn } from '../generate/combinations/case-list.js'
+import { getCaseList } from '../generate/combinations/sequence.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 
 /** The limits of a campaign. It ends at the first one that is reached; `cases` or `durationMs` must be set. */
@@ -12,6 +14,7 @@ export interface Budget {
 export interface ScheduledCase {
   readonly workload: Workload
   readonly id: CaseId
+  readonly isBasic?: true
 }
 
 /** One of several processes that share the cases of a campaign: the third of eight is `{ part: 3, of: 8 }`. */
@@ -23,6 +26,8 @@ export interface Shard {
 /** Which cases of a campaign this process runs. */
 export interface CaseSelection {
   readonly shard?: Shard
+  /** Decides how many cases of basics each workload has. Without it, none has any. */
+  readonly context?: WorkloadContext
   /** The `buildCaseKey` of each case that finished before the run was resumed. */
   readonly finished?: ReadonlySet<string>
   /** Restricts the schedule to some workloads without changing which of their cases run. */
@@ -59,12 +64,25 @@ export function numberSmokeChecks(
     .filter(({ id }) => isSelectedCase(share, id))
 }
 
+function countBasicCases(workload: Workload, context: WorkloadContext | undefined): number {
+  return context ? getCaseList(workload, context).basics.length : 0
+}
+
+/** Counts the cases with which a run starts: the basics, and one case of each workload that has none. */
+export function countOpeningCases(
+  workloads: readonly Workload[],
+  context: WorkloadContext | undefined,
+): number {
+  return workloads.reduce((sum, one) => sum + Math.max(1, countBasicCases(one, context)), 0)
+}
+
 /**
- * Selects the next case, from each workload in turn. A case depends only on the seed, the workload and its index, not
+ * Selects the next case, from each workload in turn. After the first round, the remaining basics go first. A case depends only on the seed, the workload and its index, not
  * on when, by which worker or in which shard it is run.
  */
 export class Schedule {
   private position = 0
+  private readonly opening: readonly ScheduledCase[]
   private readonly again: readonly Workload[]
 
   constructor(
@@ -75,6 +93,18 @@ export class Schedule {
   ) {
     const repeated = workloads.filter(({ isShownOnce }) => !isShownOnce)
     this.again = repeated.length > 0 ? repeated : workloads
+    this.opening = takeInTurn(
+      workloads.map((one) =>
+        Array.from({ length: countOpeningCases([one], share.context) }, (_, index) =>
+          this.buildCase(one, index),
+        ),
+      ),
+    )
+  }
+
+  /** The basics of this process that have not been taken, including those beyond the case limit. */
+  get waitingBasics(): readonly ScheduledCase[] {
+    return this.opening.slice(this.position).filter((one) => one.isBasic && this.isSelected(one))
   }
 
   /** Takes up to `most` cases. Returns fewer once the campaign's case limit is reached. */
@@ -86,24 +116,38 @@ export class Schedule {
       const next = this.at(this.position)
       if (!next) break
       this.position += 1
-      if (!includes(next.workload)) continue
-      if (isSelectedCase(this.share, next.id, this.workloads.indexOf(next.workload)))
-        taken.push(next)
+      if (this.isSelected(next)) taken.push(next)
     }
     return taken
   }
 
+  private isSelected({ workload, id }: ScheduledCase): boolean {
+    return (
+      this.share.includes?.(workload) !== false &&
+      isSelectedCase(this.share, id, this.workloads.indexOf(workload))
+    )
+  }
+
   private at(position: number): ScheduledCase | undefined {
-    const { workloads, again, seed } = this
-    const isLater = position >= workloads.length
-    const [round, place] = isLater ? [again, position - workloads.length] : [workloads, position]
-    const workload = round[place % round.length]
+    const { opening, again } = this
+    const place = position - opening.length
+    if (place < 0) return opening[position]
+    const workload = again[place % again.length]
     if (!workload) return undefined
-    const index = Math.floor(place / round.length) + (isLater ? 1 : 0)
-    return { workload, id: { workload: workload.name, seed: seed.toString(), index } }
+    const first = countOpeningCases([workload], this.share.context)
+    return this.buildCase(workload, first + Math.floor(place / again.length))
+  }
+
+  private buildCase(workload: Workload, index: number): ScheduledCase {
+    const id = { workload: workload.name, seed: this.seed.toString(), index }
+    return {
+      workload,
+      id,
+      ...(index < countBasicCases(workload, this.share.context) && { isBasic: true }),
+    }
   }
 
   private get isRoundDone(): boolean {
-    return this.position >= this.workloads.length
+    return this.position >= this.opening.length
   }
 }

@@ -21,10 +21,7 @@ import {
 } from './state/table-contents.js'
 
 export interface StateScope
-  extends Pick<
-    StateOptions,
-    'volatileColumns' | 'isAfterFault' | 'sharedCatalog' | 'missingCatalog'
-  > {
+  extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault' | 'missingCatalog'> {
   readonly schema: string
   /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
@@ -60,7 +57,7 @@ export async function readDigests(
   scope: StateScope,
   run: RunQuery,
 ): Promise<StateReading> {
-  const { schema, mayHaveMacros, isReplica, volatileColumns = [] } = scope
+  const { schema, isReplica, volatileColumns = [] } = scope
   const readCatalog = async (name: string) => {
     const outcome = await run(buildCatalogQuery(name, scope))
     // A node may run an older version than the one that was asked. What it lacks then shows as missing.
@@ -71,9 +68,7 @@ export async function readDigests(
       isSinceDuckDB2(scope.duckdb)
     return mayBeOlder ? run(buildCatalogQuery(name, { ...scope, duckdb: undefined })) : outcome
   }
-  const source = `${node} ${mayHaveMacros}`
-  const catalog =
-    (await scope.sharedCatalog?.read(source, schema, readCatalog)) ?? (await readCatalog(schema))
+  const catalog = await readCatalog(schema)
   if (catalog.kind !== 'rows')
     return withoutRows(buildUnavailableState(node, 'the catalog could not be read', catalog))
   // Older DuckLake clients list their catalog database, which contains paths and timestamps.

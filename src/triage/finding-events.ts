@@ -1,5 +1,6 @@
 import { printCase } from '../cases/case-file.js'
 import { exportTest } from '../cases/export/test.js'
+import { unlabelCombinations } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import type { EventBody } from '../report/events.js'
 import type { Occurrence } from '../report/findings.js'
@@ -17,6 +18,7 @@ export interface FindingOccurrence extends Occurrence {
   readonly types?: Profile['types']
   /** The id of the results that showed the finding (see identity/answers-id.ts). */
   readonly answers?: string
+  readonly combinations?: readonly string[]
 }
 
 export function buildFindingEvents(
@@ -52,7 +54,8 @@ export function buildFindingEvents(
       id: conclusion.id,
       status: conclusion.status,
       ...(conclusion.observed !== undefined && { observed: conclusion.observed }),
-      case: printCase(conclusion.case),
+      ...(where.combinations && { combinations: where.combinations }),
+      case: printCase({ ...conclusion.case, plan: unlabelCombinations(conclusion.case.plan) }),
       originalCase: printCase(conclusion.original),
       test: exportFindingTest(conclusion),
       ...describeMismatchWithRows(conclusion),

@@ -1,6 +1,7 @@
+import { findMismatchOwners } from '../compare/combination-owners.js'
 import { clip, clipLine } from '../core/clip.js'
 import type { Evidence } from '../core/history.js'
-import { type CaseId, type Step, statementAt } from '../core/plan.js'
+import { type CaseId, listCombinations, type Plan, type Step, statementAt } from '../core/plan.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import type { EventBody } from '../report/events.js'
@@ -86,6 +87,7 @@ export class FindingsLog implements FindingsRecord {
       file: from.source,
       types: this.sides.profile.types,
       answers,
+      ...nameCombinations(difference, finding.case.plan),
     }
     const { previous } = difference.mismatch.facts ?? {}
     const mismatch = { ...finding.mismatch, facts: { ...finding.mismatch.facts, previous } }
@@ -119,8 +121,18 @@ export class FindingsLog implements FindingsRecord {
       postgres === undefined && !isUnparsable(difference) ? getSingleStatementKind(sql) : undefined
     const how = isConsequence ? {} : { shows: formatFindingSymptom(key), at }
     const statement = sql && !this.options.withholding ? clip(sql, STATEMENT_LOGGED_MAX) : undefined
-    if (this.isFirst(JSON.stringify([id, how, answers]), from))
-      this.emit({ type: 'finding-seen', id, workload, index, ...how, answers, statement })
+    const owners = isConsequence ? {} : nameCombinations(difference)
+    if (this.isFirst(JSON.stringify([id, how, answers, owners]), from))
+      this.emit({
+        type: 'finding-seen',
+        id,
+        workload,
+        index,
+        ...how,
+        ...owners,
+        answers,
+        statement,
+      })
   }
 
   nothing(because: string, { workload, index }: CaseId): void {
@@ -151,6 +163,21 @@ export class FindingsLog implements FindingsRecord {
   private get target(): string {
     return this.sides.subject.facts.name
   }
+}
+
+/**
+ * Names the combinations that have a difference, starting with those that reduction has kept. If it
+ * has no owner, a single combination that remains in the reduced case is needed to cause it.
+ */
+function nameCombinations(
+  { evidence, mismatch }: CaseDifference,
+  reduced?: Plan,
+): { readonly combinations?: readonly string[] } {
+  const owners = findMismatchOwners(evidence, mismatch).map(({ name }) => name)
+  const kept = reduced ? [...listCombinations(reduced).keys()].map(({ name }) => name) : []
+  const first = kept.length === 1 ? kept : kept.filter((name) => owners.includes(name))
+  const combinations = [...new Set([...first, ...owners])]
+  return combinations.length > 0 ? { combinations } : {}
 }
 
 /** Whether the statement does not parse. Its first word, such as `SELEC`, is then not a statement kind. */

@@ -1,7 +1,9 @@
 import { hasMissingResults } from '../compare/consequences.js'
 import type { Evidence } from '../core/history.js'
+import { endsSession } from '../core/history.js'
 import { isSuccess, isTimeout } from '../core/outcome.js'
 import type { Plan, Step } from '../core/plan.js'
+import { listCombinations } from '../core/plan.js'
 import { keepEarlierMismatches, type Trial } from '../execute/both-sides/trial.js'
 import { isRead } from '../sql/statement-kind.js'
 import { splitIntoSimpleQueries, toSimpleQuery } from './reduce/delivery.js'
@@ -44,7 +46,20 @@ export async function runCaseInParts(
 export function buildNextPart({ trial, blockedAt }: JudgedPart): RestOfCase | undefined {
   return blockedAt === undefined || hasBrokenLake(trial)
     ? undefined
-    : buildRestOfCase(trial.evidence, blockedAt)
+    : (dropLostCombination(trial.evidence) ?? buildRestOfCase(trial.evidence, blockedAt))
+}
+
+/** If a listed combination has cost its session, the later ones were never sent. Returns the case without it. */
+export function dropLostCombination({
+  plan,
+  subject,
+  concurrent,
+}: Evidence): RestOfCase | undefined {
+  const lostAt = subject.records.findIndex(endsSession)
+  const all = [...listCombinations(plan).values()]
+  const done = new Set(all.find((steps) => steps.includes(lostAt)))
+  if (concurrent || done.size === 0 || all.length === 1) return undefined
+  return { plan: { ...plan, steps: plan.steps.filter((_, at) => !done.has(at)) }, done }
 }
 
 /** An inconsistent lake usually stays inconsistent, so each rerun would only fail at its next read. */

@@ -3,8 +3,12 @@ import { MutantSides } from '../../bench/mutant-runs/mutant-sides.js'
 import { INVESTIGATION } from '../../bench/sides.js'
 import { type Plan, statementsOf } from '../../src/core/plan.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
+import { getCaseList } from '../../src/generate/combinations/sequence.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { buildSmokeChecks } from '../../workloads/smoke/smoke-checks.js'
+import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
+import { keepCombinations } from '../harness/combinations.js'
+import { EVERYTHING } from '../unit/workloads/samples.js'
 
 const SMOKE_CHECKS = buildSmokeChecks(() => true)
 
@@ -39,13 +43,6 @@ test.each<[MutantName, string]>([
   ['count-includes-null', 'count(v)'],
   ['like-ignores-case', "'Duck' LIKE"],
   ['like-ignores-escape', 'ESCAPE'],
-  ['update-sets-first-column', 'UPDATE t SET i = i + 2,'],
-  ['returning-shows-old-row', 'RETURNING i, v'],
-  ['default-as-null', 'VALUES (DEFAULT'],
-  ['update-default-keeps-value', '= DEFAULT'],
-  ['delete-using-ignores-condition', 'DELETE FROM t USING'],
-  ['merge-condition-ignored', 'WHEN MATCHED AND'],
-  ['merge-branches-reversed', 'WHEN MATCHED AND'],
   ['conflict-condition-ignored', 'DO UPDATE'],
   ['names-cut', 'long_name_'],
   ['cell-cut-at-1-mib', 'repeat('],
@@ -68,4 +65,19 @@ test.each<[MutantName, string]>([
     statementsOf(plan).some(({ sql }) => sql.includes(text)),
   )
   expect(await verdictsOn(asked, mutant)).toContain('mismatch')
+})
+
+test.each<[MutantName, string]>([
+  ['update-sets-first-column', 'update-from / '],
+  ['returning-shows-old-row', 'update / primary key / RETURNING'],
+  ['default-as-null', 'insert-defaults / '],
+  ['update-default-keeps-value', 'update-to-default / '],
+  ['delete-using-ignores-condition', 'delete-using / '],
+  ['merge-condition-ignored', 'MERGE with two matching branches'],
+  ['merge-branches-reversed', 'MERGE with two matching branches'],
+])('a basic combination detects %s', async (mutant, start) => {
+  const plans = getCaseList(typedMutations, EVERYTHING).basics.flatMap(
+    (plan) => keepCombinations(plan, start) ?? [],
+  )
+  expect(await verdictsOn(plans, mutant)).toContain('mismatch')
 })

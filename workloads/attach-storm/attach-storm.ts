@@ -17,6 +17,7 @@ import {
   replaceFile,
 } from './attaching.js'
 import { listDatabases } from './catalog-reads.js'
+import { listAttachStorm } from './list.js'
 import { addAttachScenario } from './scenarios.js'
 import {
   addCrossDatabaseStatement,
@@ -52,6 +53,7 @@ export const attachStorm = defineWorkload({
   summary: 'Many sessions attach, use and detach the same databases while others commit.',
   requires: ['multi-session', 'schemas', 'transactions', 'attach-memory', 'duckdb-catalog'],
   features: listWorkloadFeatures('attach-storm'),
+  list: listAttachStorm,
   plan: (context) =>
     story<AttachPlanState>({
       begin: () => createHomeTable(createAttachPlanState(context)),

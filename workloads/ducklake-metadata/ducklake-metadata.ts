@@ -10,6 +10,7 @@ import { listWorkloadFeatures } from '../features.js'
 import { planOperationAction } from './actions.js'
 import { intents } from './intents.js'
 import type { LakeCreationPlan } from './lake-creation.js'
+import { listMetadata } from './list.js'
 import { createTable } from './operations/create.js'
 import { insertFiles } from './operations/data.js'
 import { planOf } from './plan.js'
@@ -84,6 +85,7 @@ export const ducklakeMetadata = defineWorkload({
   requires: ['multi-session', 'schemas', 'transactions'],
   features: listWorkloadFeatures('ducklake-metadata'),
   makesLakes: true,
+  list: listMetadata,
   plan: (context) => adaptPlansToEndpoint(generateMetadataPlans(context), context),
 })
 

@@ -3,6 +3,7 @@ import {
   type ClientSpec,
   type DuckLakeVersion,
   defineWorkload,
+  growWithIndex,
   type Plan,
   type Step,
   statement,
@@ -16,9 +17,8 @@ import { ducklakeReader, ducklakeWatcher } from './readers.js'
 import { ducklakeWriter } from './writer.js'
 
 const WRITERS = 3
+/** Even at half of this, the first writer gets two commits, which is enough to migrate the lake. */
 const COMMITS = 9
-/** The first writer gets two of these, which is enough to migrate the lake. */
-const FIRST_CASE_COMMITS = 4
 
 /** The number of sessions that read the whole catalog at the end, each on a different node. */
 const READERS = 3
@@ -60,8 +60,7 @@ export const ducklakeWriters = defineWorkload({
   ],
   programs: [ducklakeWriter, ducklakeWatcher, ducklakeReader],
   makesLakes: true,
-  plan: (context) => generatePlans(context, COMMITS),
-  firstPlan: (context) => generatePlans(context, FIRST_CASE_COMMITS),
+  ...growWithIndex((context, scale) => generatePlans(context, Math.floor(scale * COMMITS))),
 })
 
 function generatePlans(

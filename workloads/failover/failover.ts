@@ -4,6 +4,7 @@ import {
   type Damage,
   defineWorkload,
   diceOf,
+  growWithIndex,
   isRepeatable,
   type Plan,
   UsageError,
@@ -55,8 +56,9 @@ export const failover = defineWorkload({
   features: Object.keys(SCHEDULES),
   programs: [faults, pinnedWriter, schemaWriter],
   isShownOnce: true,
-  plan: (context) => generatePlans(context, false),
-  firstPlan: (context) => generatePlans(context, context.faults === undefined),
+  ...growWithIndex((context, scale) =>
+    generatePlans(context, scale <= 0.5 && context.faults === undefined),
+  ),
 })
 
 function generatePlans(context: WorkloadContext, isBrief: boolean): fc.Arbitrary<Plan> {

@@ -1,5 +1,6 @@
 import {
   type Capability,
+  COLUMN_TYPES,
   type Plan,
   planOfSessions,
   planOfStatements,
@@ -7,9 +8,7 @@ import {
   statement,
   VALID_TESTS,
 } from '../../src/building-blocks.js'
-import { CHANGES } from './examples/changes.js'
 import { CLAUSES } from './examples/clauses.js'
-import { DEFINITIONS } from './examples/definitions.js'
 import type { FeatureExample, FeatureExamples } from './examples/feature.js'
 import { SESSIONS } from './examples/sessions.js'
 import { FUNCTION_CALLS } from './function-checks.js'
@@ -31,6 +30,7 @@ export function buildSmokeChecks(
   hasReference = true,
 ): readonly Plan[] {
   if (!has('duckdb-types')) return []
+  const hasBasics = hasReference && has('schemas') && has('transactions') && has('multi-session')
   const reads = [
     planOfStatements(ERRORS),
     planOfStatements([DESCRIBED]),
@@ -38,7 +38,7 @@ export function buildSmokeChecks(
     ...batchIntoPlans(listComparableExamples(CLAUSES).map(({ sql }) => statement(sql))),
   ]
   const last = [
-    ...batchIntoPlans(buildBoundaryChecks()),
+    ...batchIntoPlans(buildBoundaryChecks(hasBasics)),
     ...PREPARATIONS.map(planReuse),
     planOfStatements(COMMENTS),
     ...batchIntoPlans(FUNCTION_CALLS.map((call) => statement(`SELECT ${call} AS v`))),
@@ -59,9 +59,8 @@ export function buildSmokeChecks(
     ...WRITES.map((one) => planOfStatements(one)),
     ...reads,
     planOfStatements(COUNTER),
-    ...[SESSIONS, CHANGES, DEFINITIONS]
-      .flatMap(listComparableExamples)
-      .filter((one) => has('attach-memory') || !attachesDatabase(one))
+    ...listComparableExamples(SESSIONS, IN_BASICS)
+      .filter((one) => !attachesDatabase(one))
       .map(planOfExample),
     ...last,
   ]
@@ -161,9 +160,6 @@ const NO_UPSERT =
 const NOW = 'INSERT INTO t VALUES (now())'
 
 const TRANSACTIONS: readonly (readonly string[])[] = [
-  [TABLE, "INSERT INTO t VALUES (1, 'a'), (2, NULL)", ROWS, 'DELETE FROM t WHERE i = 1', ROWS],
-  [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'ROLLBACK', ROWS],
-  [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'COMMIT', ROWS],
   [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (1)', 'SELECT * FROM no_such_table', 'COMMIT', ROWS],
   [TABLE, 'INSERT INTO t (i) VALUES (1), (1)', ROWS, "UPDATE t SET v = 'b' WHERE i = 7", ROWS],
   [TABLE, 'BEGIN', 'INSERT INTO t (i) VALUES (2)', 'INSERT INTO t (i) VALUES (2)', 'COMMIT', ROWS],
@@ -175,7 +171,6 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
     'ROLLBACK',
     ROWS,
   ],
-  [TABLE, 'START TRANSACTION', "INSERT INTO t VALUES (3, 'c')", 'ROLLBACK', ROWS],
   [TABLE, 'EXPLAIN INSERT INTO t (i) VALUES (1)', ROWS],
   [TABLE, "INSERT INTO t VALUES (1, 'a')", NO_UPSERT, ROWS],
   [
@@ -309,22 +304,45 @@ function buildTypeChecks(): readonly Statement[] {
   })
 }
 
-/** Checks the remaining boundary values. Lists are skipped, because their remaining values are large. */
-function buildBoundaryChecks(): readonly Statement[] {
-  return PROBED_TYPES.filter(({ type }) => type.id !== 'LIST').flatMap(({ type, edges }) =>
-    edges
+/** Checks the remaining boundary values, unless the basics read them. Those of lists are large, and are skipped. */
+function buildBoundaryChecks(hasBasics: boolean): readonly Statement[] {
+  return PROBED_TYPES.filter(({ type }) => type.id !== 'LIST').flatMap(({ type, edges }) => {
+    const listed = hasBasics
+      ? COLUMN_TYPES.find(({ name, nested }) => name === type.name && !nested)
+      : undefined
+    return edges
       .slice(VALUES_OF_TYPE)
-      .map((value) => statement(`SELECT ${formatTypedLiteral(value, type, 'duckdb')} AS v`)),
+      .filter((value) => !listed?.edges.some((edge) => edge === value))
+      .map((value) => statement(`SELECT ${formatTypedLiteral(value, type, 'duckdb')} AS v`))
+  })
+}
+
+/** The examples of sessions that the basics of `typed-mutations` cover. */
+const IN_BASICS = [
+  'BEGIN',
+  'START TRANSACTION',
+  'COMMIT',
+  'ROLLBACK',
+  'CREATE TABLE in a transaction',
+  'PREPARE',
+  'EXECUTE',
+  'SET of a setting',
+  'SET VARIABLE',
+  'RESET VARIABLE',
+  'USE of a schema',
+  'RESET',
+]
+
+function listComparableExamples(
+  examples: FeatureExamples,
+  omitted: readonly string[] = [],
+): readonly FeatureExample[] {
+  return Object.entries(examples).flatMap(([name, one]) =>
+    omitted.includes(name) || 'notAsked' in one || one.looseBecause !== undefined ? [] : [one],
   )
 }
 
-function listComparableExamples(examples: FeatureExamples): readonly FeatureExample[] {
-  return Object.values(examples).flatMap((one) =>
-    'notAsked' in one || one.looseBecause !== undefined ? [] : [one],
-  )
-}
-
-/** A server may accept ATTACH but not DETACH, and would then keep the database. */
+/** The basics of `attach-storm` cover these. */
 function attachesDatabase({ setup = [], sql }: FeatureExample): boolean {
   return [...setup, sql].some((text) => text.startsWith('ATTACH'))
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import {
   defineWorkload,
+  growWithIndex,
   type Plan,
   type Workload,
   type WorkloadContext,
@@ -29,8 +30,9 @@ const base: Workload = {
   requires: ['multi-session', 'schemas', 'transactions'],
   features: [],
   programs: [transactionsWriter, transactionsReader, stormClock],
-  plan: (context) => DRAWN.map((drawn) => planOf(drawn, context, TRANSACTIONS)),
-  firstPlan: (context) => DRAWN.map((drawn) => planOf(drawn, context, Math.ceil(TRANSACTIONS / 2))),
+  ...growWithIndex((context, scale) =>
+    DRAWN.map((drawn) => planOf(drawn, context, Math.floor(scale * TRANSACTIONS))),
+  ),
 }
 
 export const transactions = defineWorkload({ ...base, atOnce: defineWorkload(base) })

@@ -11,11 +11,9 @@ import {
   drawMove,
   drawWriteStyle,
   filterAllowedActions,
-  LONG_VALUES,
   OBJECT_ACTIONS,
   type Plan,
   RARE_FORMS,
-  ROW_GROUPS,
   resolveActions,
   SESSION_VALUES,
   SIZES,
@@ -27,14 +25,16 @@ import {
   type WriteStyle,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
+import { listSessionValues, listVolatileValues } from './list/input-combinations.js'
+import { defineList } from './list/list.js'
+import { listRareForms } from './list/rare-forms.js'
+import { listSizes } from './list/sizes.js'
 import { buildWritePlan, type CaseOutline, CHECK_FEATURES, ORDINARY_ACTIONS } from './write-plan.js'
 
 /** A `typed-mutations` case that always has certain dimensions, and consists mostly of their moves. */
-interface Preset extends Pick<CaseOutline, 'dimensions' | 'keepsEveryWrite' | 'alternatesKeys'> {
+interface Preset extends Pick<CaseOutline, 'dimensions' | 'keepsEveryWrite'> {
   /** The moves that every case starts with. */
   readonly first?: Dimension['actions']
-  /** The moves that every case ends with. */
-  readonly last?: Dimension['actions']
   /** The names of the ordinary actions to mix in. */
   readonly ordinary: readonly string[]
   readonly style: Partial<WriteStyle>
@@ -46,16 +46,12 @@ export const replication = defineWorkload({
     'Writes whose effect depends on more than their text: clocks, random values, session state, row order and failed statements.',
   requires: ['replicas', 'multi-session', 'schemas', 'transactions'],
   features: listWorkloadFeatures('replication'),
+  partOf: 'typed-mutations',
+  list: defineList(listVolatileValues, listSessionValues),
   plan: generatePreset((dice, { supports }) =>
     buildReplicationPreset(supports('on-conflict') && dice.chance(2, 3)),
   ),
-  // A short run has time for only one case, so that case has every move instead of a sample.
-  firstPlan: (context) =>
-    generatePreset(drawCompleteReplicationPreset)({ ...context, maxSteps: COMPLETE_STEPS_MAX }),
 })
-
-/** Enough steps for all moves of `replication`. */
-const COMPLETE_STEPS_MAX = 300
 
 function buildReplicationPreset(hasKeys: boolean): Preset {
   return {
@@ -68,19 +64,6 @@ function buildReplicationPreset(hasKeys: boolean): Preset {
   }
 }
 
-function drawCompleteReplicationPreset(_: Dice, { supports }: WorkloadContext): Preset {
-  const preset = buildReplicationPreset(supports('on-conflict'))
-  return {
-    ...preset,
-    ordinary: ['insert-select', 'add-column'],
-    // Each statement runs on a table with a primary key and on one without, because a replica
-    // locates the changed rows differently in the two.
-    last: ['truncate', 'truncate', 'update', 'update', 'delete', 'delete'],
-    alternatesKeys: true,
-    style: { ...preset.style, definesWithUsualCalls: true },
-  }
-}
-
 export const rareStatements = defineWorkload({
   name: 'rare-statements',
   summary:
@@ -90,6 +73,8 @@ export const rareStatements = defineWorkload({
     ...(['on-conflict', 'duckdb-types', 'duckdb-catalog'] as const),
   ],
   features: listWorkloadFeatures('rare-statements'),
+  partOf: 'typed-mutations',
+  list: defineList(listRareForms),
   plan: generatePreset(() => ({
     dimensions: [RARE_FORMS],
     ordinary: ['merge-shorthand', 'index', ...OBJECT_ACTIONS.map(({ name }) => name)],
@@ -104,10 +89,9 @@ export const largeWrites = defineWorkload({
   isLarge: true,
   requires: ['multi-session', 'schemas'],
   features: listWorkloadFeatures('large-writes'),
+  partOf: 'typed-mutations',
+  list: defineList(listSizes),
   plan: generatePreset((dice, context) => buildLargePreset(dice.pick(SIZES), context)),
-  firstPlan: generatePreset((dice, context) =>
-    buildLargePreset(dice.pick([LONG_VALUES, ROW_GROUPS]), context),
-  ),
 })
 
 function buildLargePreset(dimension: Dimension, { hasExtremeSizes }: WorkloadContext): Preset {
@@ -137,7 +121,7 @@ function keepOwnFeatures(plan: Plan, { dimensions, moves }: CaseOutline): Plan {
 }
 
 function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): CaseOutline {
-  const { dimensions, first = [], last = [], ordinary, keepsEveryWrite, alternatesKeys } = preset
+  const { dimensions, first = [], ordinary, keepsEveryWrite } = preset
   const language = chooseSqlDialect(context)
   const base = {
     ...drawWriteStyle(language, filterAllowedActions(ORDINARY_ACTIONS, dimensions), dice),
@@ -149,7 +133,6 @@ function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): Case
   const actions = [
     ...resolveActions(first, ORDINARY_ACTIONS, language),
     ...shuffle(dice, resolveActions(rest, ORDINARY_ACTIONS, language)),
-    ...resolveActions(last, ORDINARY_ACTIONS, language),
   ]
   const blueprints = Array.from({ length: keepsEveryWrite ? 4 : 1 }, () =>
     addDimensionColumns(
@@ -165,5 +148,5 @@ function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): Case
     finishes: true,
     finishesWith: 'COMMIT' as const,
   }))
-  return { style, blueprints, moves, dimensions, keepsEveryWrite, alternatesKeys, isScratch: false }
+  return { style, blueprints, moves, dimensions, keepsEveryWrite, isScratch: false }
 }

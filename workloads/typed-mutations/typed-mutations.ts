@@ -24,6 +24,7 @@ import {
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
+import { listTypedMutations } from './list/list.js'
 import { buildWritePlan, ORDINARY_ACTIONS } from './write-plan.js'
 
 /** More than a case needs, because a move that does not suit its table sends nothing. */
@@ -38,7 +39,8 @@ const STEPS_PER_MOVE = 3
 
 export const typedMutations = defineWorkload({
   name: 'typed-mutations',
-  summary: 'Random writes and schema changes on random tables, in overlapping transactions.',
+  summary:
+    'Listed and random writes and schema changes, on many kinds of table and in overlapping transactions.',
   requires: ['multi-session', 'schemas', 'transactions'],
   leavesOut: {
     'duckdb-types': 'the types and statements that only DuckDB has',
@@ -46,6 +48,7 @@ export const typedMutations = defineWorkload({
     'on-conflict': 'upserts, keys and CHECK constraints',
   },
   features: listWorkloadFeatures('typed-mutations'),
+  list: listTypedMutations,
   plan: (context) => fc.nat().map((salt) => drawPlan(context, diceOf(salt))),
 })
 

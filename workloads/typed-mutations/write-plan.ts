@@ -53,8 +53,6 @@ export interface CaseOutline extends Outline {
   readonly isScratch: boolean
   /** Later writes could hide a difference between nodes, so each UPDATE or DELETE gets a new table. */
   readonly keepsEveryWrite?: boolean
-  /** With `keepsEveryWrite`, every second new table has a primary key, if the style allows keys. */
-  readonly alternatesKeys?: boolean
 }
 
 /** Turns an outline into statements. */
@@ -81,7 +79,7 @@ export function buildWritePlan(context: WorkloadContext, outline: CaseOutline, d
       break
     const actor = { world, session: sessions[move.sessionIndex] ?? 'a', dice }
     if (outline.keepsEveryWrite && (move.action.kind === 'change' || world.tables.size === 0))
-      startNewTable(actor, outline)
+      startNewTable(actor)
     applyMove(actor, move)
   }
   for (const session of sessions) finishTransaction({ world, session, dice })
@@ -100,14 +98,11 @@ export function buildWritePlan(context: WorkloadContext, outline: CaseOutline, d
 }
 
 /** The earlier tables remain in the database, but no later move touches them. */
-function startNewTable(actor: Actor, { alternatesKeys }: CaseOutline): void {
+function startNewTable(actor: Actor): void {
   const { world, dice } = actor
-  const hadKey = [...world.tables.values()].some(({ keys }) => keys.length > 0)
   for (const session of [...world.open.keys()]) finishTransaction({ ...actor, session }, 'COMMIT')
   // Without DuckDB's catalog functions, only reads compare a table with the reference.
   if (!world.context.supports('duckdb-catalog')) readAllTables(actor)
   world.tables.clear()
-  const blueprint = dice.pick(world.blueprints)
-  const primaryKey = hadKey || !world.style.traits.has('primary-key') ? [] : [0]
-  createFilledTable(actor, alternatesKeys ? { ...blueprint, primaryKey } : blueprint)
+  createFilledTable(actor, dice.pick(world.blueprints))
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import {
   defineWorkload,
+  growWithIndex,
   type Plan,
   type Workload,
   type WorkloadContext,
@@ -13,7 +14,6 @@ import { burstWriter } from './writer.js'
 
 /** The number of writes per session. */
 const WRITES = 25
-const FIRST_CASE_WRITES = 12
 /**
  * The pause after a read. It grows with the number of sessions, because reads then return more rows
  * and take longer.
@@ -28,8 +28,9 @@ const bursts: Workload = {
   requires: ['multi-session', 'schemas'],
   features: [],
   programs: [burstWriter, burstWatcher, burstReader, stormClock],
-  plan: (context) => fc.nat().map((seed) => planOf(seed, context, WRITES)),
-  firstPlan: (context) => fc.nat().map((seed) => planOf(seed, context, FIRST_CASE_WRITES)),
+  ...growWithIndex((context, scale) =>
+    fc.nat().map((seed) => planOf(seed, context, Math.floor(scale * WRITES))),
+  ),
 }
 
 export const writeBursts = defineWorkload({ ...bursts, atOnce: defineWorkload(bursts) })

@@ -5,6 +5,7 @@ import { UsageError } from '../../core/errors.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { WorkloadContext } from '../../core/workload.js'
+import { dropUselessLists } from '../../generate/combinations/sequence.js'
 import { buildNote } from '../../report/note.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import { allowsExtremeSizes } from '../../runner/registry.js'
@@ -12,6 +13,7 @@ import { findMissingCapability } from '../../runner/required-capabilities.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
 import { filterSupportedOracles } from '../../runner/supported.js'
+import { isAbsent } from '../../targets/absent.js'
 import { isProfilePath } from '../../targets/profile/profile-file.js'
 import { STEPS_MAX } from '../run/run.js'
 import type { CheckJob } from './check-job.js'
@@ -197,6 +199,7 @@ async function selectGenerated(
   const { profile, subject } = on.sides
   const { has, divide } = createCapabilityChecker(profile)
   const { able, unable } = divide(workloads)
+  const runnable = dropUselessLists(able, !isAbsent(on.sides.reference.facts))
   // With --faults, only the cases that need that flag touch the nodes.
   const context = {
     ...(await buildWorkloadContext(on)),
@@ -207,7 +210,8 @@ async function selectGenerated(
   const smoke = nameSmokeCases(!hasSmoke ? [] : buildSmokeChecks(has), seed)
   const generated = workloads.flatMap((workload) => {
     const options = { seed, context, count }
-    if (able.includes(workload)) return generateCases(workload, options)
+    const own = runnable.find(({ name }) => name === workload.name)
+    if (own) return generateCases(own, options)
     // What drivers send when they connect needs less than the rest of its workload.
     return listFixedCases(workload, options).filter(
       ({ plan }) => !findMissingCapability(plan, profile),

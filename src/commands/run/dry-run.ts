@@ -12,8 +12,8 @@ import { type CaseId, type Plan, statementsOf } from '../../core/plan.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import type { Oracle } from '../../core/verdict.js'
 import { addSecondLoginCapability } from '../../execute/both-sides/tenants.js'
+import { dropUselessLists } from '../../generate/combinations/sequence.js'
 import { planOfCase } from '../../generate/sample.js'
-
 import { LAB_ACTIONS } from '../../lab/lab-control.js'
 import { pluralize } from '../../report/numbers.js'
 import { printLine } from '../../report/terminal/lines.js'
@@ -22,7 +22,7 @@ import { createStatementScorer } from '../../runner/guidance/weights.js'
 import { findUnmetNeed } from '../../runner/needs.js'
 import { buildContainmentRules } from '../../runner/open-targets/containment-rules.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
-import { numberSmokeChecks, Schedule } from '../../runner/schedule.js'
+import { countOpeningCases, numberSmokeChecks, Schedule } from '../../runner/schedule.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { getSharedStatementReader } from '../../targets/containment/reader.js'
@@ -79,9 +79,13 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
       server.kind === 'lab' ? server.nodes : specs.faults && Object.keys(specs.faults.nodes).length,
     wanted: guidance && createStatementScorer(guidance),
   }
-  // Without --cases, print one case per workload. The count in the config file is meant for real
-  // runs and is too many to read.
-  const cases = resolveSetting('cases', flags) === undefined ? able.length : (search.cases ?? 0)
+  const selected = dropUselessLists(able, specs.reference.kind !== 'none')
+  // Without --cases, print the basics and one case of each other workload. The count in the config
+  // file is meant for real runs and is too many to read.
+  const cases =
+    resolveSetting('cases', flags) === undefined
+      ? countOpeningCases(selected, context)
+      : (search.cases ?? 0)
 
   const sending = {
     subject,
@@ -90,7 +94,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   }
   await sending.rules.functions?.learnFrom(undefined, sending.reader)
   const counted = new StatementCounter()
-  const tickets = new Schedule(able, search.seed, cases, search).take(cases)
+  const tickets = new Schedule(selected, search.seed, cases, { ...search, context }).take(cases)
   const show = (id: CaseId, drawn: Plan) => {
     const { plan, text } = formatDryRunCase(
       { ...id, source: drawn.source },

@@ -7,6 +7,7 @@ import { clock, nextScope } from '../../config/surroundings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { listFaultActions } from '../../core/target.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { dropUselessLists } from '../../generate/combinations/sequence.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import type { EventBody } from '../../report/events.js'
 import { buildNote } from '../../report/note.js'
@@ -193,7 +194,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       ...search,
       refusals,
       smokeChecks: listSmokeChecks(parts, sides.profile),
-      workloads: able,
+      workloads: dropUselessLists(able, specs.reference.kind !== 'none'),
       ownWorkloads: new Set(getCustomWorkloadsAndOracles().workloads.map(({ name }) => name)),
       oracles: judges,
       workers,

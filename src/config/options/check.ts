@@ -136,7 +136,8 @@ export const CHECK = {
         api: { workloads: true },
       },
       '--cases <n>': {
-        description: 'generate this many cases for each workload (default: about 300 statements)',
+        description:
+          'generate this many cases for each workload (default: all basics, and a few hundred random statements)',
         type: countType({ max: 1_000 }),
         api: {
           /** With `update`, how many cases to generate for each workload. */

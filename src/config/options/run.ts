@@ -111,7 +111,7 @@ export const RUN = {
       },
       '--dry-run': {
         description:
-          'print the SQL without connecting to the subject (default: one case per workload)',
+          'print the SQL without connecting to the subject (default: the basics, and one case of each other workload)',
         excludes: ['resume'],
       },
       '--shard <part>': {

@@ -62,6 +62,7 @@ const STORED = {
   'database-missing': 'an acknowledged database is not there',
   'database-unexpected': 'a database is there that must not be',
   'database-lists-diverge': 'nodes list different databases',
+  'pooled-statements-race': 'identical concurrent statements have results that no order explains',
   'catalog-invariant': ({ variant, detail }) => `${variant} does not hold: ${detail}`,
   'catalog-table-missing': ({ detail }) => `a table of the catalog is missing: seen ${detail}`,
   'lake-model': ({ variant, detail }) => `DuckLake ${variant}${detail ? ` (${detail})` : ''}`,

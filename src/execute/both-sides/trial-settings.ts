@@ -1,5 +1,3 @@
-import type { History } from '../../core/history.js'
-import type { Plan } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { Scope, Target } from '../../core/target.js'
 import type { ClientPrograms } from '../clients.js'
@@ -55,8 +53,6 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly isLagWaitShort?: boolean
   /** Set while cases with their own databases run concurrently on the subject. */
   readonly catalogLock?: CatalogLock
-  /** Supplies the histories of the reference and the subject, if it takes over their execution. */
-  readonly executeBoth?: (plan: Plan) => Promise<[History, History]> | undefined
   /** Observers for the execution of a plan, one for each side. */
   readonly watches?: {
     readonly reference: ExecutionObserver

@@ -178,8 +178,6 @@ async function executeOnBoth(
   { reference, subject }: Sides,
   { asReference, asSubject }: BothSides,
 ): Promise<[History, History]> {
-  const supplied = asSubject.settings.executeBoth?.(plan)
-  if (supplied) return supplied
   // Sides that advance in lockstep wait for each other, so their screening needs a separate run.
   const waits =
     subject.crashScreen ||

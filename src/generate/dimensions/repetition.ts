@@ -26,6 +26,7 @@ import {
 
 /** Just above the usual intervals of heartbeats, leases and background flushes. */
 const IDLE_MS = [1200, 2200, 3200, 5500]
+export const IDLE_MS_MAX = Math.max(...IDLE_MS)
 
 const WRITE_AROUND_PAUSE: Action = {
   name: 'pause',

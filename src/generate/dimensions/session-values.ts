@@ -8,7 +8,7 @@ import { findOtherTurn, printInsertOf, sendOptional } from './ordinary-writes.js
 /** A session setting, its usual value, another value, and an expression that depends on it. */
 type Setting = readonly [name: string, usual: string, other: string, expression: string]
 
-const SETTINGS: readonly Setting[] = [
+export const SESSION_SETTINGS: readonly Setting[] = [
   ['integer_division', 'false', 'true', '7 / 2'],
   [
     'SESSION default_order',
@@ -62,7 +62,7 @@ function insertValue(turn: Turn, expression: string): void {
 }
 
 function writeWithSetting(turn: Turn, other: Turn): void {
-  const [name, usual, changed, expression] = turn.dice.pick(SETTINGS)
+  const [name, usual, changed, expression] = turn.dice.pick(SESSION_SETTINGS)
   sendOptional(turn, `SET ${name} = ${changed}`)
   for (const writer of [turn, other]) insertValue(writer, expression)
   sendOptional(turn, `SET ${name} = ${usual}`)

@@ -35,6 +35,16 @@ const TABLE_ROWS: Thresholds = {
   extreme: [122_881, 245_761],
 }
 
+/** The listed combinations use the largest of each. */
+export const SIZE_THRESHOLDS = {
+  valueBytes: VALUE_BYTES,
+  parameters: PARAMETERS,
+  columns: COLUMNS,
+  copyRows: COPY_ROWS,
+  batchStatements: BATCH_STATEMENTS,
+  tableRows: TABLE_ROWS,
+}
+
 function drawSize(sizes: Thresholds, { size = 'usual' }: WriteStyle, dice: Dice): number {
   return dice.pick(sizes[size] ?? sizes.large)
 }
@@ -78,14 +88,14 @@ function defineWrite(name: string, kind: Action['kind'], write: (turn: Turn) => 
   return { name, kind, weight: 1, run }
 }
 
-export const LONG_VALUES: Dimension = {
+const LONG_VALUES: Dimension = {
   name: 'long-values',
   percent: 6,
   column: 'payload',
   actions: [defineWrite('long-value', 'change', writeLongValue)],
 }
 
-export const ROW_GROUPS: Dimension = {
+const ROW_GROUPS: Dimension = {
   ...MANY_ROWS,
   name: 'row-groups',
   percent: 1,

@@ -25,16 +25,13 @@ const DUCKDB_CLOCKS = [
 ]
 const DUCKDB_RANDOM = [...SHARED_RANDOM, 'uuid()', 'uuidv4()', 'uuidv7()', 'txid_current()']
 
-/**
- * Draws one clock and one random value, because servers usually treat the two differently. With
- * `isUsual`, it draws only the most common spellings, such as `now()` and `random()`.
- */
-export function drawVolatileCalls({ world, dice }: Actor, isUsual = false): readonly string[] {
+/** Draws one clock and one random value, because servers usually treat the two differently. */
+export function drawVolatileCalls({ world, dice }: Actor): readonly string[] {
   const lists = world.language.isShared
     ? [SHARED_CLOCKS, SHARED_RANDOM]
     : [DUCKDB_CLOCKS, DUCKDB_RANDOM]
   // The first two are the usual spellings, which a server may handle in some positions only.
-  return lists.map((calls) => dice.pick(isUsual || dice.chance(1, 2) ? calls.slice(0, 2) : calls))
+  return lists.map((calls) => dice.pick(dice.chance(1, 2) ? calls.slice(0, 2) : calls))
 }
 
 /** In some clauses, DuckDB takes a keyword such as CURRENT_TIME for a column. */
@@ -44,23 +41,44 @@ export function replaceKeywords(call: string): string {
 
 const NUMBERS = 'generate_series(1, 3000) AS series(i)'
 
-const SHARED_UNORDERED = [
-  `SELECT i FROM ${NUMBERS} GROUP BY i LIMIT 1`,
-  `SELECT i FROM ${NUMBERS} ORDER BY i % 2 LIMIT 1`,
-  `SELECT i FROM ${NUMBERS} ORDER BY random() LIMIT 1`,
-  `SELECT DISTINCT ON (i > 0) i FROM ${NUMBERS}`,
-  `SELECT md5(string_agg(CAST(i AS VARCHAR), ',')) FROM (SELECT DISTINCT i FROM ${NUMBERS}) AS ids`,
-  `SELECT sum(i * place) FROM (SELECT i, row_number() OVER () AS place FROM ${NUMBERS} GROUP BY i) AS places`,
-]
+const SHARED_UNORDERED = {
+  'GROUP BY with LIMIT': `SELECT i FROM ${NUMBERS} GROUP BY i LIMIT 1`,
+  'ORDER BY with ties': `SELECT i FROM ${NUMBERS} ORDER BY i % 2 LIMIT 1`,
+  'ORDER BY random()': `SELECT i FROM ${NUMBERS} ORDER BY random() LIMIT 1`,
+  'DISTINCT ON': `SELECT DISTINCT ON (i > 0) i FROM ${NUMBERS}`,
+  string_agg: `SELECT md5(string_agg(CAST(i AS VARCHAR), ',')) FROM (SELECT DISTINCT i FROM ${NUMBERS}) AS ids`,
+  'row_number()': `SELECT sum(i * place) FROM (SELECT i, row_number() OVER () AS place FROM ${NUMBERS} GROUP BY i) AS places`,
+}
 
-const DUCKDB_UNORDERED = [
+const DUCKDB_UNORDERED = {
   ...SHARED_UNORDERED,
-  `SELECT i FROM ${NUMBERS} USING SAMPLE 1 ROWS`,
-  `SELECT i FROM ${NUMBERS} TABLESAMPLE reservoir(1 ROWS)`,
-  `SELECT any_value(i) FROM (SELECT DISTINCT i FROM ${NUMBERS})`,
-]
+  'USING SAMPLE': `SELECT i FROM ${NUMBERS} USING SAMPLE 1 ROWS`,
+  TABLESAMPLE: `SELECT i FROM ${NUMBERS} TABLESAMPLE reservoir(1 ROWS)`,
+  any_value: `SELECT any_value(i) FROM (SELECT DISTINCT i FROM ${NUMBERS})`,
+}
 
 /** Lists scalar queries whose value depends on the order of rows. */
 export function listUnorderedQueries({ world }: Actor): readonly string[] {
-  return world.language.isShared ? SHARED_UNORDERED : DUCKDB_UNORDERED
+  return Object.values(world.language.isShared ? SHARED_UNORDERED : DUCKDB_UNORDERED)
 }
+
+interface VolatileExpression {
+  readonly name: string
+  readonly expression: string
+  /** Whether PostgreSQL has it too. */
+  readonly isShared: boolean
+}
+
+/** Every call and query above, for the listed combinations. */
+export const VOLATILE_EXPRESSIONS: readonly VolatileExpression[] = [
+  ...[...DUCKDB_CLOCKS, ...DUCKDB_RANDOM].map((name) => ({
+    name,
+    expression: name,
+    isShared: [...SHARED_CLOCKS, ...SHARED_RANDOM].includes(name),
+  })),
+  ...Object.entries(DUCKDB_UNORDERED).map(([name, query]) => ({
+    name,
+    expression: `(${query})`,
+    isShared: name in SHARED_UNORDERED,
+  })),
+]

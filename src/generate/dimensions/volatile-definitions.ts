@@ -86,7 +86,7 @@ function defineWithCalls(
   write: (turn: Turn, table: string, call: string) => void,
 ): Action {
   const run = (turn: Turn): void => {
-    for (const call of drawVolatileCalls(turn, turn.world.style.definesWithUsualCalls))
+    for (const call of drawVolatileCalls(turn))
       writeSideTable(turn, (_, table) => write(turn, table, `CAST(${call} AS VARCHAR)`))
   }
   return { name, kind: 'ddl', weight: 1, run }

@@ -63,6 +63,7 @@ export function withFaults(workload: Workload, names: readonly string[]): Worklo
   const { planAt } = workload
   return {
     ...workload,
+    list: undefined,
     firstPlan: undefined,
     requires: [...new Set([...workload.requires, 'multi-session', 'schemas', ...more] as const)],
     plan: (given) => addFaults(given, (context) => workload.plan(context)),

@@ -283,8 +283,6 @@ export interface WriteStyle {
   readonly hasOnlyExtremes?: boolean
   /** The sizes that the case's size dimension draws from. Default: `usual`. */
   readonly size?: 'usual' | 'large' | 'extreme'
-  /** Definitions of tables use only the usual volatile calls, such as `now()`, so that one case tries those in every position. */
-  readonly definesWithUsualCalls?: boolean
   /** Set if tables get too large to fetch or join. These counts then replace those of `write-many`. */
   readonly bulkRowCounts?: readonly number[]
   /** The number of rows in each COPY, if not just a few. */

@@ -1,4 +1,5 @@
 import { clip } from '../../core/clip.js'
+import { describeCombinations } from '../basics/basics-summary.js'
 import { FULL_RESULTS, formatResults } from '../evidence/results.js'
 import { FULL_SCRIPT, formatScript } from '../evidence/script.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
@@ -112,7 +113,10 @@ function formatEvidence(
   const columns = layout.columns - INDENT.length
   const limits = { ...(isVerbose ? { ...FULL_SCRIPT, ...FULL_RESULTS } : brief), columns }
   const script = formatScript(finding, limits).map((line) => INDENT + line)
-  const notes = listNotes(finding, summary, isVerbose).flatMap((note) => wrapText(note, columns))
+  const notes = [
+    ...describeCombinations(finding.combinations),
+    ...listNotes(finding, summary, isVerbose),
+  ].flatMap((note) => wrapText(note, columns))
   const commands = isVerbose ? [formatCommand('replay', finding, summary, layout.folder)] : []
   const below = [
     ...formatResults(finding, limits),

@@ -1,6 +1,7 @@
 import { isAboutSkipping } from '../../core/compat/findings.js'
 import type { GapExtent } from '../../core/gap.js'
 import { groupBy } from '../../core/group-by.js'
+import { formatBasics } from '../basics/basics-summary.js'
 import { isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
 import { VERDICT_STYLES } from '../conclusion.js'
@@ -56,6 +57,7 @@ function listRows(
       'evidence',
       [...(isVerbose ? summary.claims.map(formatClaim) : brief), ...describeReproduced(summary)],
     ],
+    ['basics', summary.basics ? [formatBasics(summary.basics)] : []],
     ['files', formatCorpusFiles(summary.corpus, !isVerbose)],
     ['not tested', joinIntoLine(gaps, { ...layout, columns })],
     ['not configured', isVerbose ? listUnconfigured(summary) : [], 'soft'],

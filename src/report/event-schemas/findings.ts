@@ -72,6 +72,8 @@ export const findingClosed = z.object({
   observed: z.string().optional(),
   case: z.string(),
   originalCase: z.string(),
+  /** The listed combinations that have the mismatch, starting with that of the reduced case. */
+  combinations: listOf(z.string()).optional(),
   /** Only in older logs: the title of a regression. */
   headline: z.string().optional(),
   /** For a regression: the arguments of `check` that run its case again. */
@@ -136,6 +138,7 @@ export const findingSeen = z.object({
   shows: z.string().optional(),
   /** The kind of statement with that symptom: `ROLLBACK`. */
   at: z.string().optional(),
+  combinations: listOf(z.string()).optional(),
   /** The SQL with the mismatch. */
   statement: z.string().optional(),
   /** A digest of the mismatching results, as in finding-closed. */

@@ -3,6 +3,7 @@ import { formatNextStep } from '../format.js'
 import type { RunSummary } from '../summary.js'
 import { escapeInvisible } from '../visible.js'
 import { listWorkloadRows } from '../workload-rows.js'
+import { renderBasics } from './basics.js'
 import { renderChecks } from './checks.js'
 import { renderFaultTimelines } from './faults/faults.js'
 import { renderFindings } from './findings/findings.js'
@@ -34,7 +35,7 @@ ${renderFaultTimelines(summary)}
 ${renderChecks(summary)}
 ${renderFindings(summary, folder)}
 ${isAboutFindings && nextStep}
-${renderRunDetails(summary)}`,
+${renderBasics(summary.basics)}${renderRunDetails(summary)}`,
   })
 }
 

@@ -57,6 +57,14 @@ p { margin: .35rem 0; overflow-wrap: anywhere; }
   color: var(--soft); }
 h2 .chip, td .chip { white-space: nowrap; }
 .chip.tone { background: var(--tint); border-color: var(--tone); color: var(--ink); }
+.matrix table { width: auto; }
+.matrix th { writing-mode: vertical-rl; rotate: 180deg; white-space: nowrap; border: 0; }
+.matrix th, .matrix td { padding: .15rem .25rem; vertical-align: middle; }
+.matrix td:first-child { white-space: nowrap; }
+.matrix button { width: 1.6rem; padding: 0; cursor: pointer; font: inherit; color: var(--ink);
+  background: var(--tint); border: 1px solid var(--tone); border-radius: 4px; }
+.matrix [popover] { width: min(60rem, 92vw); max-height: 80vh; padding: 0 1.25rem 1rem;
+  background: var(--card); color: var(--ink); border: 1px solid var(--soft); border-radius: 12px; }
 .sides { display: grid; grid-template-columns: 1fr 1fr; gap: 1rem; margin-top: 1.1rem; }
 .sides > section { min-width: 0; }
 .sides h4 { margin-top: 0; }

@@ -1,3 +1,4 @@
+import { describeCombinations } from '../basics/basics-summary.js'
 import { formatResults } from '../evidence/results.js'
 import { formatScript } from '../evidence/script.js'
 import type { FindingSummary } from '../findings.js'
@@ -15,8 +16,12 @@ export function formatFindingText(finding: FindingSummary): readonly string[] {
   ]
 }
 
-/** Formats the expected and the actual result, and says if PostgreSQL's rules define the expected one. */
+/** Formats the expected and the actual result, says if PostgreSQL's rules define the expected one, and names the combination. */
 export function formatBothResults(finding: FindingSummary): readonly string[] {
   const source = describeExpectedSource(finding.mismatch)
-  return [...formatResults(finding), ...(source === undefined ? [] : [source])]
+  return [
+    ...formatResults(finding),
+    ...(source === undefined ? [] : [source]),
+    ...describeCombinations(finding.combinations),
+  ]
 }

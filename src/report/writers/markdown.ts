@@ -1,5 +1,6 @@
 import { formatBuild } from '../../core/build.js'
 import { clip } from '../../core/clip.js'
+import { formatBasics } from '../basics/basics-summary.js'
 import { formatScript } from '../evidence/script.js'
 import { buildFaultTable } from '../faults.js'
 import { explainUncountedFinding, type FindingSummary, isCounted } from '../findings.js'
@@ -62,6 +63,7 @@ export function renderSummaryMarkdown(summary: RunSummary, folder: string): stri
     `${escapeMarkdown(summary.reason)} (exit code ${summary.exitCode})`,
     ...(next === undefined ? [] : [`Next: ${escapeMarkdown(next)}`]),
     renderRemarkList({ title: 'Evidence', lines: formatEvidence(summary) }),
+    ...(summary.basics ? [`Basics: ${escapeMarkdown(formatBasics(summary.basics))}`] : []),
     [
       `reference ${escapeMarkdown(formatTargetAndVersion(summary.reference))}`,
       `subject ${escapeMarkdown(formatTargetAndVersion(summary.subject))}`,

@@ -71,6 +71,8 @@ export class Redactor {
         }
       case 'corpus-exercised':
         return { ...event, errors: event.errors.map((one) => ({ ...one, message: WITHHELD })) }
+      case 'basics-updated':
+        return { ...event, basics: event.basics.map((one) => ({ ...one, sql: WITHHELD })) }
       case 'claim':
         return redactVerdictReason(event)
       case 'clients-waited':

@@ -1,6 +1,7 @@
 import { findCatalogRejection } from '../../core/catalog-query.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
+import { listCombinations } from '../../core/plan.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
 import { hasCrashed } from '../../execute/both-sides/reference-crash.js'
@@ -55,6 +56,8 @@ export interface SupportedTrial {
   readonly hung: readonly Trial[]
   /** The whole plan, if there was no time to rerun it without its unsupported features. */
   readonly postponed?: Plan
+  /** The case ends early, so the endpoint may support some of the steps that are missing. */
+  readonly isCut?: boolean
 }
 
 /**
@@ -107,7 +110,7 @@ export class SupportedTrials {
       if (unsupported.length === 0) {
         // Only the last trial is reported. Disabling a protocol mode earlier would hide the lost connection.
         refusals.countLosses(trial.evidence)
-        return { trial, refused, simplified, hung }
+        return { trial, refused, simplified, hung, ...(reruns >= RERUNS_MAX && { isCut: true }) }
       }
       hung.push(...judgeForHangs(trial, this.running.sides))
       const rest = (reruns + 1 < RERUNS_MAX ? skipSteps : truncateAtUnsupportedStep)(
@@ -139,6 +142,7 @@ export class SupportedTrials {
         judges,
       ),
       postponed: evidence.plan,
+      isCut: end !== undefined,
       refused: [
         ...whole.refused,
         { what: 'statement', because, count: steps.length - kept.length },
@@ -200,6 +204,8 @@ const LOST_STEPS_MIN = 20
 
 /** If a rejected write comes early, one rerun without it tests about as much as a new case would. */
 function losesMostSteps(evidence: Evidence, rejected: readonly number[]): boolean {
+  // The rejection of one combination must not cost the others their comparison.
+  if (rejected.length > 0 && listCombinations(evidence.plan).size > 1) return true
   const { length } = evidence.plan.steps
   const lost = length - (rejected.find((at) => mayBreakLaterSteps(evidence, at)) ?? length)
   return lost >= Math.max(LOST_STEPS_MIN, length / 2)

@@ -136,6 +136,14 @@ export class ClusterNodes {
     return pickInTurn(hosts, hosts.indexOf(home) + 1 + (opened % (hosts.length - 1)))
   }
 
+  /** Returns a second node for a case whose sessions would otherwise share one, if several accept writes. */
+  findPeer(scope: Scope): PgNode | undefined {
+    const home = this.findOwnNode(scope)
+    if (!home || this.hasLocalTables || this.pinned.has(scope.schema)) return undefined
+    const peer = pickInTurn(this.writable, this.writable.indexOf(home) + 1)
+    return peer === home ? undefined : peer
+  }
+
   /** The node that accepts writes, or the first one that might if there is no leader. */
   async leader(): Promise<PgNode> {
     return (await this.leaders.wait()) ?? pickInTurn(this.writable, 0)

@@ -68,6 +68,8 @@ export interface PgSessionHost {
   readonly room?: DiskSpace
   /** Awaited before each statement. */
   readonly catchUp?: CatchUp
+  /** Awaited before each statement, in case the previous one went through another node. */
+  readonly enterNode?: () => Promise<void> | undefined
   /** Set if the node may not show the writes that it has acknowledged. */
   readonly barrier?: SessionBarrier
   /** Set on a cluster. */
@@ -130,6 +132,7 @@ export class PgSession implements Session {
       return this.guard.refusal({ kind: 'refuse', because: `the disk of ${this.node} is full` })
     if (isNotLetIn && typeof link === 'string')
       return this.guard.refusal({ kind: 'refuse', because: link.replace(/\.$/, '') })
+    await this.host.enterNode?.()
     const late = await this.host.catchUp?.wait(this.node)
     if (late !== undefined)
       return { outcomes: [{ kind: 'unknown', reason: 'timeout', detail: late }], status: undefined }

@@ -214,7 +214,11 @@ export class PgTarget implements Target {
     // Increment before the first await, because a plan's sessions are opened concurrently.
     const opened = open.opened++
     try {
-      const node = await this.nodes.forSession(choice, { opened, mayLag: false }, scope)
+      const peer =
+        choice === 'peer'
+          ? await this.replication.addPeer(scope, () => open.binder.mayHaveMacros)
+          : undefined
+      const node = peer ?? (await this.nodes.forSession(choice, { opened, mayLag: false }, scope))
       return this.createSession(node, scope, {
         ...(await this.connectInSchema(node, scope, driver)),
         driver,
@@ -278,6 +282,7 @@ export class PgTarget implements Target {
       isMoved: this.options.profile.movesSessions,
       room: open.room,
       hooks: open.hooks,
+      enterNode: () => this.replication.enter(scope, node),
       barrier: this.replication.createSessionBarrier(scope, node),
       retries:
         topology &&

@@ -4,6 +4,7 @@ import { lakeModel } from '../../../oracles/lake-model/lake-model.js'
 import { reopening } from '../../../oracles/reopening/reopening.js'
 import { sessionIsolation } from '../../../oracles/session-isolation/session-isolation.js'
 import type { ClientEvent } from '../../../src/core/client.js'
+import { SENT_BY_POOL } from '../../../src/core/client.js'
 import type { Evidence } from '../../../src/core/history.js'
 import type { Outcome, Row } from '../../../src/core/outcome.js'
 import type { Prediction } from '../../../src/core/prediction.js'
@@ -106,4 +107,22 @@ test('lake-model reports each wrong table, but nothing that is derived from one'
   )
   const subject = { ...evidence.subject, predictions: new Map([[lakeModel.name, predicted]]) }
   expect(listFailingSteps(lakeModel, { ...evidence, subject })).toEqual([1, 2, 6])
+})
+
+const TAKEN = { ...failed('binder'), message: 'database with name "a" already exists' }
+const CONFLICT = { ...failed('transaction'), message: 'write-write conflict' }
+
+test.each([
+  ['ATTACH', [DONE, TAKEN, CONFLICT], []],
+  ['ATTACH', [DONE, TAKEN, DONE], ['pooled-statements-race']],
+  ['ATTACH IF NOT EXISTS', [DONE, DONE, CONFLICT], []],
+  ['ATTACH IF NOT EXISTS', [DONE, CONFLICT, TAKEN], ['pooled-statements-race']],
+])('catalog-convergence judges a pool that sends %s (%#)', (verb, outcomes, codes) => {
+  const events = outcomes.flatMap((outcome, at): ClientEvent[] => [
+    { kind: 'note', session: `p${at}`, atNs: 0n, note: { kind: 'asks', about: SENT_BY_POOL } },
+    send(`p${at}`, `${verb} ':memory:' AS \${db:a}`, outcome),
+  ])
+  expect(
+    listCodes(catalogConvergence, [...events, ...ask('l', { about: 'places' }, '${db:a}')]),
+  ).toEqual(codes)
 })

@@ -1,19 +1,53 @@
 import { expect, test } from 'vitest'
+import { dropUselessLists, getCaseList } from '../../../src/generate/combinations/sequence.js'
 import { Agenda } from '../../../src/runner/agenda.js'
 import { WORKLOADS } from '../../../src/runner/registry.js'
+import {
+  buildCaseKey,
+  countOpeningCases,
+  Schedule,
+  type Shard,
+} from '../../../src/runner/schedule.js'
 import { MAIN_WORKLOADS, TimeShares } from '../../../src/runner/time-shares.js'
+import { EVERYTHING } from '../workloads/samples.js'
 
-function listFirstWorkloads(faults: readonly string[] | undefined) {
+function takeCases(length: number, faults?: readonly string[]) {
   const budget = { durationMs: 60_000 }
-  const options = { workloads: WORKLOADS, seed: 1n, budget, context: { faults } }
-  const agenda = new Agenda(options, new TimeShares(budget.durationMs))
-  const take = () =>
-    agenda.take(
-      ({ id }) => (id.workload === 'failover' ? 1000 : 1),
-      () => false,
-    )
-  return Array.from({ length: 6 }, () => take()?.id.workload)
+  const context = faults ? { ...EVERYTHING, faults } : EVERYTHING
+  const shares = new TimeShares(budget.durationMs)
+  const agenda = new Agenda({ workloads: SELECTED, seed: 1n, budget, context }, shares)
+  // The main workloads are far beyond their share.
+  shares.charge('main', 50_000)
+  return Array.from(
+    { length },
+    () => agenda.take(({ id }) => (id.workload === 'failover' ? 1000 : 1))?.id,
+  )
 }
+
+const listFirstWorkloads = (faults: readonly string[] | undefined) =>
+  takeCases(6, faults).map((id) => id?.workload)
+
+const SELECTED = dropUselessLists(WORKLOADS)
+const BASICS = SELECTED.flatMap((one) =>
+  getCaseList(one, EVERYTHING).basics.map((_, index) => ({ workload: one.name, seed: '1', index })),
+)
+
+test('a timed run finishes the basics before other cases, with the main workloads in turn', () => {
+  const taken = takeCases(BASICS.length + 2)
+  expect(taken).toEqual(expect.arrayContaining(BASICS))
+  expect(taken.slice(5, 8).map((id) => id?.workload)).toEqual(MAIN_WORKLOADS)
+})
+
+test('shards divide the same cases, and --cases limits them', () => {
+  const count = countOpeningCases(SELECTED, EVERYTHING) + 30
+  const take = (shard?: Shard) =>
+    new Schedule(SELECTED, 1n, count, { context: EVERYTHING, shard })
+      .take(1000)
+      .map(({ id }) => buildCaseKey(id))
+  expect(new Set(take()).size).toBe(count)
+  expect(take().slice(0, -30)).toEqual(expect.arrayContaining(BASICS.map(buildCaseKey)))
+  expect([1, 2, 3].flatMap((part) => take({ part, of: 3 })).sort()).toEqual(take().sort())
+})
 
 test('the faults that the user named follow the first cases, although their case is large', () => {
   expect(listFirstWorkloads(['kill-leader'])).toEqual([

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import {
   type ClientSpec,
   defineWorkload,
+  growWithIndex,
   type Plan,
   type SessionSpec,
   type Step,
@@ -11,6 +12,7 @@ import {
 import { stormClock } from './clock.js'
 import { stormGauge } from './gauge.js'
 import { stormLooker } from './looker.js'
+import { poolConnection } from './pool-connection.js'
 import { stormSession } from './session.js'
 import type { PlaceKind } from './texts.js'
 import { stormWriter } from './writer.js'
@@ -67,7 +69,7 @@ export const attachStormWithSessions = defineWorkload({
   summary: 'Up to 500 sessions connect concurrently, attach databases, use them and disconnect.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: Object.keys(SHAPES),
-  programs: [stormSession, stormWriter, stormClock, stormLooker, stormGauge],
+  programs: [stormSession, stormWriter, stormClock, stormLooker, stormGauge, poolConnection],
   plan: ({ supports, clients }) =>
     fc.constantFrom(...Object.keys(SHAPES)).map((shape) =>
       planOf({
@@ -99,20 +101,13 @@ export const attachStormConcurrent = defineWorkload({
   name: 'attach-storm-concurrent',
   summary: 'Ten sessions connect concurrently, attach databases, use them and disconnect.',
   isShownOnce: true,
-  plan: (context) =>
-    attachStormWithSessions.plan({
-      ...context,
-      clients: { writers: undefined, commits: undefined, sessions: DEFAULT_RUN_SESSIONS },
-    }),
-  firstPlan: ({ supports }) =>
-    fc.constantFrom(...BRIEF_SHAPES).map((shape) =>
-      planOf({
-        shape,
-        sessions: DEFAULT_RUN_SESSIONS,
-        kind: choosePlaceKind(supports),
-        isBrief: true,
-      }),
-    ),
+  ...growWithIndex(({ supports }, scale) => {
+    const isBrief = scale <= 0.5
+    const kind = choosePlaceKind(supports)
+    return fc
+      .constantFrom(...(isBrief ? BRIEF_SHAPES : Object.keys(SHAPES)))
+      .map((shape) => planOf({ shape, sessions: DEFAULT_RUN_SESSIONS, kind, isBrief }))
+  }),
 })
 
 /**
@@ -153,7 +148,7 @@ export function buildHomeSessionStep(sql: string): Step {
   return { kind: 'statement', session: HOME.name, statement: statement(sql, { expect: 'ok' }) }
 }
 
-function buildSessionSpec({ session, program }: ClientSpec): SessionSpec {
+export function buildSessionSpec({ session, program }: ClientSpec): SessionSpec {
   if (program === stormGauge.name) return { name: session, node: 'leader' }
   return { name: session, node: program === stormLooker.name ? chooseListingNode(session) : 'any' }
 }
@@ -252,7 +247,10 @@ function buildStormPhase(
   ]
 }
 
-function buildListingPhase(at: number, { kind }: StormOptions): readonly ClientSpec[] {
+export function buildListingPhase(
+  at: number,
+  { kind }: Pick<StormOptions, 'kind'>,
+): readonly ClientSpec[] {
   return [
     buildClockClient(at, { sessions: LISTING_SESSIONS, timeMs: QUIET_MS }),
     ...listNumbersFromOne(LISTING_SESSIONS).map((number) => ({

@@ -21,16 +21,21 @@ type FetchMode = 'copy-binary' | 'select'
 /** An endpoint without DuckDB's types gets the plans of a client with a PostgreSQL catalog. */
 export function adaptPlansToEndpoint(
   plans: fc.Arbitrary<Plan>,
-  { supports, sql }: WorkloadContext,
+  context: WorkloadContext,
 ): fc.Arbitrary<Plan> {
-  if (supports('duckdb-types'))
-    return sql?.abortsOnEveryError ? plans.map(omitFailingProbes) : plans
+  const { supports } = context
+  if (supports('duckdb-types')) return plans.map((plan) => adaptPlanToEndpoint(plan, context))
   const modes: readonly FetchMode[] = supports('copy-binary')
     ? ['copy-binary', 'copy-binary', 'select']
     : ['select']
   return fc
     .tuple(plans, fc.constantFrom(...modes))
     .map(([plan, mode]) => rewritePlanForPostgres(plan, mode))
+}
+
+export function adaptPlanToEndpoint(plan: Plan, { supports, sql }: WorkloadContext): Plan {
+  if (!supports('duckdb-types')) return rewritePlanForPostgres(plan, 'select')
+  return sql?.abortsOnEveryError ? omitFailingProbes(plan) : plan
 }
 
 /** With PostgreSQL, the client looks for a missing table in information_schema, so no query fails. */

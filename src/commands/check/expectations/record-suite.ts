@@ -3,6 +3,7 @@ import type { Evidence } from '../../../core/history.js'
 import { endsSession } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
 import type { CountedReason, EventBody } from '../../../report/events.js'
+import { listSuiteBasics } from '../../../runner/events/basics-events.js'
 import { buildCaseFinishedEvent } from '../../../runner/events/case-events.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { Refusals } from '../../../runner/refusals/refusals.js'
@@ -143,6 +144,13 @@ async function startCase(
         newFeatures: [],
         mayFail: true,
         skipped,
+      }),
+    )
+    events.push(
+      ...listSuiteBasics(next.plan, {
+        trial: run.trial,
+        profile: on.sides.profile,
+        isPartial: part > 1,
       }),
     )
     events.push(...listFaultClaims(one.name, run.trial))

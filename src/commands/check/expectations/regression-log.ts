@@ -2,6 +2,7 @@ import { getShownSql } from '../../../core/catalog-query.js'
 import { clipLine } from '../../../core/clip.js'
 import { ignoreLossOrInterrupt } from '../../../execute/both-sides/cut-short.js'
 import type { EventBody } from '../../../report/events.js'
+import { listSuiteBasics } from '../../../runner/events/basics-events.js'
 import { buildCaseFinishedEvent } from '../../../runner/events/case-events.js'
 import { buildCaseKey } from '../../../runner/schedule.js'
 import { KnownDifferences } from '../../../triage/accepted/known-differences.js'
@@ -62,6 +63,12 @@ export class RegressionLog {
         ...details,
       }),
     )
+    const basics = {
+      trial: verdict.run.trial,
+      profile: hashed.profile,
+      elapsedMs: details.elapsedMs,
+    }
+    for (const event of listSuiteBasics(plan, basics)) this.emit(event)
     this.addRegressions(recorded, verdict)
     const regressed = new Set(verdict.changes.filter(isRegression).map(formatCheckId))
     for (const [key, { failure }] of verdict.run.results)

@@ -8,8 +8,17 @@ import { MarkerBarrier } from './barrier/marker-barrier.js'
 import { ObjectBarrier, type ObjectBarrierOptions } from './barrier/object-barrier.js'
 import { ObjectReader } from './barrier/object-reader.js'
 import { SessionBarrier } from './barrier/write-barrier.js'
-import { EVERYTHING } from './barrier/written-objects.js'
+import { ALL_MACROS, EVERYTHING } from './barrier/written-objects.js'
 import { WaitLimit } from './wait-limit.js'
+
+/** The two nodes of a case that has a `peer` session. */
+interface NodePair {
+  readonly home: PgNode
+  readonly peer: PgNode
+  /** The one that got the latest statement. */
+  current: PgNode
+  readonly mayHaveMacros: () => boolean
+}
 
 /** Creates a target's write barriers and object hooks. Each needs the other: hooks wait for a barrier, whose table gets the hooks. */
 export class ReplicationSupport {
@@ -20,6 +29,7 @@ export class ReplicationSupport {
     string,
     { home: PgNode; barrier: MarkerBarrier | ObjectBarrier }
   >()
+  private readonly pairs = new Map<string, NodePair>()
   private readonly lagging = new Set<PgNode>()
   /** A slow recovery must not shorten the waits of healthy cases. */
   private readonly limits: Readonly<Record<'healthy' | 'recovering', WaitLimit>>
@@ -51,8 +61,42 @@ export class ReplicationSupport {
       }, home.settings.over)
   }
 
+  /** Returns the node for a case's `peer` sessions, once it has the schema. Undefined if they need no special node. */
+  async addPeer(scope: Scope, mayHaveMacros: () => boolean): Promise<PgNode | undefined> {
+    const { schema } = scope
+    const peer = this.nodes.findPeer(scope)
+    // With hooks, a schema may reach the other nodes only once it holds a table.
+    if (!peer || hasObjectHooks(this.options.hooks)) return undefined
+    if (this.pairs.has(schema)) return peer
+    const home = await this.nodes.homeOf(scope)
+    const { limit, objects } = this.describeBarrier(schema, peer)
+    const hasSchema = async (): Promise<boolean> => !(await objects.lacksSchema(peer))
+    // The comparison of the nodes reports one that receives nothing.
+    if (!(await limit.poll(hasSchema, peer.settings.over))) return undefined
+    if (this.needsBarrier && this.isOrdered && !this.markers.has(peer))
+      this.markers.set(peer, this.createMarker(peer))
+    this.pairs.set(schema, { home, peer, current: home, mayHaveMacros })
+    return peer
+  }
+
+  /** Waits until the nodes agree, if a case changes between its home and its peer. */
+  async enter({ schema }: Scope, node: PgNode): Promise<void> {
+    const pair = this.pairs.get(schema)
+    if (!pair || node === pair.current || (node !== pair.home && node !== pair.peer)) return
+    const barrier = this.barriers.get(schema)?.barrier
+    await (this.markers.get(pair.current) ?? barrier)?.wait()
+    pair.current = node
+    const options = this.describeBarrier(schema, node)
+    // Lag between two nodes does not mean that either is behind its own writes.
+    const agreement = new ObjectBarrier({ ...options, lagging: new Set() })
+    agreement.recordWrite(pair.mayHaveMacros() ? [EVERYTHING, ALL_MACROS] : [EVERYTHING])
+    await agreement.wait()
+    if (barrier instanceof ObjectBarrier) barrier.reconfigure(options)
+  }
+
   /** Moves the barrier after a fault. The new home may not have applied the writes that went through the previous one. */
   async move({ schema }: Scope, home: PgNode, away: readonly string[]): Promise<void> {
+    this.pairs.delete(schema)
     const barrier = this.barriers.get(schema)?.barrier
     if (!barrier) return
     if (barrier instanceof MarkerBarrier) return this.useMarker(schema, home)
@@ -67,6 +111,7 @@ export class ReplicationSupport {
 
   release({ schema }: Scope): void {
     this.barriers.delete(schema)
+    this.pairs.delete(schema)
   }
 
   /** A session that is not on the case's home must expect stale reads. */
@@ -78,12 +123,15 @@ export class ReplicationSupport {
     if (spreadsWriters) return undefined
     const { home, barrier } = this.barriers.get(schema) ?? {}
     const hasEntry = this.options.layout.topology?.hasEntry
-    const own = node === home ? barrier : this.markers.get(node)
+    const isPeer = node === this.pairs.get(schema)?.peer && barrier instanceof ObjectBarrier
+    const own = node === home || isPeer ? barrier : this.markers.get(node)
     return own && new SessionBarrier(own, { hasClients, clientsWait: clientsWait || hasEntry })
   }
 
   /** Returns a case's home once it shows every write that it has acknowledged. */
   async awaitHome(scope: Scope): Promise<PgNode> {
+    const pair = this.pairs.get(scope.schema)
+    if (pair) await this.enter(scope, pair.home)
     await this.barriers.get(scope.schema)?.barrier.wait()
     return this.nodes.homeOf(scope)
   }

@@ -158,6 +158,7 @@ test('the stored strings do not change', () => {
     database-missing: an acknowledged database is not there
     database-unexpected: a database is there that must not be
     database-lists-diverge: nodes list different databases
+    pooled-statements-race: identical concurrent statements have results that no order explains
     catalog-invariant: VARIANT does not hold: DETAIL
     catalog-table-missing: a table of the catalog is missing: seen DETAIL
     lake-model: DuckLake VARIANT (DETAIL)

@@ -1,8 +1,9 @@
-import { type Plan, statementsOf } from '../../../../core/plan.js'
+import { listCombinations, type Plan, statementsOf } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
 import type { Workload, WorkloadContext } from '../../../../core/workload.js'
-import { planOf } from '../../../../generate/sample.js'
-import { caseSeed } from '../../../../generate/seed.js'
+import { getCaseList } from '../../../../generate/combinations/sequence.js'
+import { FIRST_FULL_SIZE_INDEX } from '../../../../generate/define.js'
+import { planOfCase } from '../../../../generate/sample.js'
 import { SMOKE_CHECK_WORKLOAD } from '../../../../report/case-tables.js'
 import { CLUSTER_WORKLOADS, MAIN_WORKLOADS } from '../../../../runner/time-shares.js'
 import { splitStatements } from '../../../../sql/split.js'
@@ -21,8 +22,8 @@ interface StatementBudget {
   readonly max: number
 }
 
-/** On a single server, this gives the three main workloads half of the generated statements. */
-const MAIN_BUDGET: StatementBudget = { min: 850, max: 850 }
+/** The main workloads get this many statements of random cases, besides their listed ones. */
+const MAIN_BUDGET: StatementBudget = { min: 250, max: 300 }
 const CLUSTER_BUDGET: StatementBudget = { min: 300, max: 300 }
 const OTHER_BUDGET: StatementBudget = { min: 150, max: 300 }
 const NO_BUDGET: StatementBudget = { min: Infinity, max: Infinity }
@@ -30,6 +31,8 @@ const SEQUENTIAL_CASES_MAX = 16
 /** Concurrent and large cases take seconds each. */
 const EXPENSIVE_CASES = 1
 const CANDIDATES_PER_CASE = 3
+/** How many cases with other combinations a suite gets for each case of basics. */
+const REST_PER_BASIC_CASE = 0.2
 
 export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[] {
   return plans.map((plan, index) => ({
@@ -39,28 +42,36 @@ export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[
   }))
 }
 
-/** Generates a workload's cases for a new suite. */
+/** Takes a workload's cases for a new suite from the sequence that a run follows: all basics, and some of the later ones. */
 export function generateCases(
   workload: Workload,
   { seed, context, count }: GenerationOptions,
 ): SuiteCase[] {
-  const generate = (index: number): SuiteCase =>
-    nameCase(planOf(workload, context, caseSeed(seed, workload.name, index)), {
-      workload: workload.name,
-      seed: seed.toString(),
-      index,
+  const generate = (from: number, length: number): SuiteCase[] =>
+    Array.from({ length }, (_, at) => {
+      const id = { workload: workload.name, seed: seed.toString(), index: from + at }
+      return nameCase(planOfCase(workload, context, { seed, index: id.index }), id)
     })
-  const first = generate(0)
-  if (workload.isShownOnce) return [first]
-  const wanted =
-    count ?? (first.plan.clients || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES_MAX)
-  const length = wanted * CANDIDATES_PER_CASE
-  const candidates = Array.from({ length }, (_, index) => generate(index))
-  if (count !== undefined) return selectByFeatures(candidates, count, NO_BUDGET)
+  const basics = generate(
+    0,
+    Math.min(getCaseList(workload, context).basics.length, count ?? Infinity),
+  )
+  const isConcurrent = generate(basics.length, 1)[0]?.plan.clients !== undefined
+  // A suite has only one case with concurrent clients, so it skips the small ones.
+  const from = isConcurrent && workload.planAt ? FIRST_FULL_SIZE_INDEX : basics.length
+  if (workload.isShownOnce) return generate(from, 1)
+  const usual = isConcurrent || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES_MAX
+  const wanted = count === undefined ? usual : count - basics.length
+  const candidates = generate(from, wanted * CANDIDATES_PER_CASE)
+  if (count !== undefined) return [...basics, ...selectByFeatures(candidates, wanted, NO_BUDGET)]
+  const listed = candidates.filter(({ plan }) => listCombinations(plan).size > 0)
+  const random = candidates.filter((one) => !listed.includes(one))
   const budget = getBudget(workload)
-  const fitting = candidates.filter((one) => countStatements(one) <= budget.max)
+  const fitting = random.filter((one) => countStatements(one) <= budget.max)
   return [
-    ...selectByFeatures(fitting.length > 0 ? fitting : candidates, wanted, budget),
+    ...basics,
+    ...listed.slice(0, Math.ceil(basics.length * REST_PER_BASIC_CASE)),
+    ...selectByFeatures(fitting.length > 0 ? fitting : random, wanted, budget),
     ...listFixedCases(workload, { seed, context }),
   ]
 }

@@ -22,6 +22,9 @@ export type WrittenObject = { readonly key: string } & (
 
 export const EVERYTHING: WrittenObject = { kind: 'everything', key: '*' }
 
+/** Macros are slow to list, so `EVERYTHING` omits them. */
+export const ALL_MACROS = nameDefinition('MACRO')
+
 function nameDefinition(type: string, name?: string): WrittenObject {
   return { kind: 'definition', type, name, key: `${type} ${name}` }
 }

@@ -4,7 +4,9 @@ import {
   generateCases,
 } from '../../../../../src/commands/check/expectations/suite/generate-cases.js'
 import { STEPS_MAX } from '../../../../../src/commands/run/run.js'
+import { listCombinations } from '../../../../../src/core/plan.js'
 import type { Capability } from '../../../../../src/core/profile.js'
+import { dropUselessLists, getCaseList } from '../../../../../src/generate/combinations/sequence.js'
 import { WORKLOADS } from '../../../../../src/runner/registry.js'
 import { MAIN_WORKLOADS } from '../../../../../src/runner/time-shares.js'
 import { DRIVERS } from '../../../../../workloads/drivers/recordings.js'
@@ -15,14 +17,18 @@ const NEEDS_SETUP: readonly Capability[] = ['replicas', 'second-login', 'ducklak
 test('the default suite gives the main workloads half of its statements, and connects as every driver', () => {
   const supports = (one: Capability): boolean => !NEEDS_SETUP.includes(one)
   const context = { supports, maxSteps: STEPS_MAX }
-  const cases = WORKLOADS.filter(({ requires }) => requires.every(supports)).flatMap((workload) =>
-    generateCases(workload, { seed: 1n, context }),
-  )
+  const cases = dropUselessLists(WORKLOADS)
+    .filter(({ requires }) => requires.every(supports))
+    .flatMap((workload) => generateCases(workload, { seed: 1n, context }))
   const count = (some: typeof cases): number =>
     some.reduce((sum, one) => sum + countStatements(one), 0)
   const main = cases.filter(({ id }) => MAIN_WORKLOADS.includes(id.workload))
   expect(count(main) / count(cases)).toBeGreaterThanOrEqual(0.5)
   expect(count(cases)).toBeLessThan(6000)
+  const basics = dropUselessLists(WORKLOADS).flatMap((one) => getCaseList(one, context).basics)
+  const listed = cases.map(({ plan }) => plan).filter((plan) => listCombinations(plan).size > 0)
+  expect(basics.filter((plan) => !listed.includes(plan))).toEqual([])
+  expect(listed.length).toBeGreaterThan(basics.length)
   const drivers = cases.flatMap(({ plan }) =>
     plan.sessions.map(({ driver }) => driver?.name.split(' ')[0]),
   )

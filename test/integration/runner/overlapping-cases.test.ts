@@ -11,7 +11,7 @@ import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { type Lie, lyingTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 
-const two = twoDuckDBs('ahead', 1)
+const two = twoDuckDBs('overlap', 1)
 
 const fill = (value: number) =>
   `CREATE TABLE t AS SELECT ${value} AS i; SELECT i AS v${value} FROM t;`
@@ -25,16 +25,13 @@ interface Scene {
   readonly lie?: Lie
   /** Changes the SQL that the subject executes. */
   readonly rewrite?: (sql: string) => string
-  /** Without it, nothing runs ahead. */
-  readonly isServer?: boolean
-  /** Lets goldeneye choose the concurrency. */
-  readonly isAutomatic?: boolean
+  readonly workers?: number
   /** The subject refuses a login while this many sessions are open. */
   readonly sessionsMax?: number
 }
 
 /** Returns the events, and what both sides were asked to do, in order. */
-async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene) {
+async function run({ checks = [], cases = [], workers = 1, ...scene }: Scene) {
   const calls: string[] = []
   const spy = (side: string, target: Target, rewrite = (sql: string) => sql): Target =>
     wrapWithOverrides(target, {
@@ -46,10 +43,6 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
             return session.send({ ...one, sql: rewrite(one.sql) }, limits)
           },
         })
-      },
-      state: (scope, options) => {
-        calls.push(`${side} reads ${options?.sharedCatalog ? 'shared' : 'own'} catalog`)
-        return two[side === 'subject' ? 'honest' : 'reference'].state(scope, options)
       },
     })
   const honest: Lie = () => undefined
@@ -76,20 +69,20 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
     crashScreen: { reference, profile: duckdb },
   })
   const events: EventBody[] = []
+  const sides = { reference, subject: server, profile: duckdb }
   await runCampaign(
-    { reference, subject: isServer ? server : standalone, profile: duckdb },
+    sides,
     {
       seed: 1n,
       workers: {
-        ...createFixedWorkers(1, async () => []),
-        isAutomatic: scene.isAutomatic === true,
+        ...createFixedWorkers(workers, async (count) => Array(count).fill(sides)),
+        isAutomatic: true,
       },
       workloads: cases.map((sql, at) => defineFixedWorkload(`w${at}`, sql)),
       smokeChecks: checks.map((sql) => parseCase(sql, 'check').plan),
       context: { supports: () => false, maxSteps: 10 },
       budget: { cases: cases.length },
       pause: async () => undefined,
-      // With a frozen clock, no batch ends early.
       settings: { ...two.settings, nowNs: () => 1n },
       oracles: ORACLES.filter(({ name }) => ['differential', 'state'].includes(name)),
       confirm: 1,
@@ -103,24 +96,16 @@ async function run({ checks = [], cases = [], isServer = true, ...scene }: Scene
   const finished = events.filter((event) => event.type === 'case-finished')
   const opened = events.filter((event) => event.type === 'finding-opened')
   const findings = opened.map(({ index, mismatch }) => `#${index} ${mismatch.mismatch}`)
-  return { calls, finished, findings, mostSessions }
+  const blamed = events
+    .filter((event) => event.type === 'finding-closed')
+    .map(({ steps = [], mismatch }) => steps[mismatch.stepIndex ?? -1]?.text)
+  return { calls, blamed, finished, findings, mostSessions }
 }
-
-test('smoke checks share the catalog, run once, and have the same results as when they run singly', async () => {
-  const checks = [fill(1), 'CREATE MACRO m(a) AS a + 1;', 'SET default_order = 0;', fill(2)]
-  const [batched, single] = [await run({ checks }), await run({ checks, isServer: false })]
-  expect(batched.finished).toEqual(single.finished)
-  expect(batched.finished).toHaveLength(4)
-  expect(batched.calls.filter((one) => one.startsWith('subject reads'))).toEqual([
-    ...Array(3).fill('subject reads shared catalog'),
-    'subject reads own catalog',
-  ])
-})
 
 test.each([
   ['a wrong row', (sql: string) => sql.replace('t AS SELECT 2', 't AS SELECT 20')],
   ['a missing constraint', (sql: string) => sql.replace('b INT NOT NULL', 'b INT')],
-])('%s is found in its own check of a batch', async (_, rewrite) => {
+])('%s is found in its own check', async (_, rewrite) => {
   const own = 'CREATE TABLE t AS SELECT 2 AS i; CREATE TABLE u (b INT NOT NULL);'
   const { findings } = await run({ checks: [fill(1), own, fill(3)], rewrite })
   expect(findings).toEqual([expect.stringMatching(/^#1 /)])
@@ -140,27 +125,25 @@ test('two wrong writes are two findings, although their checks end with the same
   expect(findings.toSorted()).toEqual(['#0 row-count', '#1 row-count'])
 })
 
-test('a lost connection in a batch is blamed on its check, and the earlier checks run again', async () => {
-  const { findings, finished } = await run({
-    checks: [fill(1), fill(2), fill(3)],
-    lie: (sql) => (sql.includes('v2') ? LOST : undefined),
+describe.each(['checks', 'cases'] as const)('among %s', (kind) => {
+  test.each([1, 4])('a crash is blamed on its own statement with %i workers', async (workers) => {
+    const { blamed, finished } = await run({
+      [kind]: [fill(1), fill(2), fill(3), fill(4)],
+      workers,
+      lie: (sql) => (sql.includes('v2') ? LOST : undefined),
+    })
+    expect(blamed).toEqual(['SELECT i AS v2 FROM t'])
+    const passes = finished.map(({ verdicts }) => verdicts.every((one) => one.verdict === 'agree'))
+    expect(passes).toEqual([true, false, true, true])
   })
-  expect(findings).toEqual(['#1 crash'])
-  expect(finished.map(({ verdicts }) => verdicts.every((one) => one.verdict === 'agree'))).toEqual([
-    true,
-    false,
-    true,
-  ])
 })
 
-test('the reference runs the next case before the subject gets it, and no case runs twice', async () => {
+test('the reference runs each case before the subject gets it, and no case runs twice', async () => {
   const { calls } = await run({ cases: [fill(1), fill(2)] })
   const reads = calls
     .filter((one) => /v\d/i.test(one))
     .map((one) => one.replace(/ .*v(\d).*/is, '$1'))
-  expect(reads.slice(0, 1)).toEqual(['reference1'])
-  expect(reads.slice(1, 3).toSorted()).toEqual(['reference2', 'subject1'])
-  expect(reads.slice(3)).toEqual(['subject2'])
+  expect(reads).toEqual(['reference1', 'subject1', 'reference2', 'subject2'])
 })
 
 test('a smoke check that crashes the reference does not reach the server, and the others do', async () => {
@@ -173,25 +156,20 @@ test('a smoke check that crashes the reference does not reach the server, and th
   )
 })
 
-describe('after a whole batch has passed', () => {
-  const checks = Array.from({ length: 28 }, (_, at) => fill(at))
-  const overlapping = { checks, isAutomatic: true }
+describe('with four workers', () => {
+  const checks = Array.from({ length: 8 }, (_, at) => fill(20 + at))
+  const overlapping = { checks, workers: 4 }
 
-  test('checks overlap with the same results, unless the user has set the workers', async () => {
+  test('checks overlap with the same results', async () => {
     const [overlapped, serial] = [await run(overlapping), await run({ checks })]
     expect(overlapped.mostSessions).toBeGreaterThan(1)
     expect(serial.mostSessions).toBe(1)
     expect(overlapped.finished).toEqual(serial.finished)
   })
 
-  test.each([
-    [22, true],
-    [12, false],
-  ])('a wrong row in check %i is found, and checks overlap: %s', async (at, overlaps) => {
-    const rewrite = (sql: string) => sql.replace(`t AS SELECT ${at}`, 't AS SELECT 99')
-    const { findings, mostSessions } = await run({ ...overlapping, rewrite })
-    expect(findings).toEqual([expect.stringContaining(`#${at} `)])
-    expect(mostSessions > 1).toBe(overlaps)
+  test('a wrong row is found in its own check', async () => {
+    const rewrite = (sql: string) => sql.replace('t AS SELECT 22', 't AS SELECT 99')
+    expect((await run({ ...overlapping, rewrite })).findings).toEqual(['#2 value'])
   })
 
   test('a lost connection is blamed on the check that also loses it alone', async () => {
@@ -199,37 +177,37 @@ describe('after a whole batch has passed', () => {
     const lie: Lie = (sql) =>
       sql.includes('v22') || (sql.includes('v21') && victims-- > 0) ? LOST : undefined
     const { findings, finished } = await run({ ...overlapping, lie })
-    expect(findings).toEqual(['#22 crash'])
+    expect(findings).toEqual(['#2 crash'])
     expect(finished).toHaveLength(checks.length)
   })
 
   test('a lost connection that does not recur is still reported', async () => {
     let losses = 1
     const lie: Lie = (sql) => (sql.includes('v22') && losses-- > 0 ? LOST : undefined)
-    expect((await run({ ...overlapping, lie })).findings).toEqual(['#22 crash'])
+    expect((await run({ ...overlapping, lie })).findings).toEqual(['#2 crash'])
   })
 
   test('a wrong row before a refused login is reported, although it does not recur', async () => {
     let [wrongRows, refusals] = [1, 1]
     const { findings } = await run({
       checks: checks.with(
-        22,
+        2,
         `-- goldeneye case 1\n-- @session a\n${fill(22)}\n-- @session b\nSELECT 'refused';`,
       ),
-      isAutomatic: true,
+      workers: 4,
       rewrite: (sql) =>
         sql.includes('t AS SELECT 22') && wrongRows-- > 0
           ? sql.replace('SELECT 22', 'SELECT 99')
           : sql,
       lie: (sql) => (sql.includes('refused') && refusals-- > 0 ? REFUSED : undefined),
     })
-    expect(findings).toEqual(['#22 value'])
+    expect(findings).toEqual(['#2 value'])
   })
 
   test('a connection limit is no finding, but a bug in a refused check is', async () => {
     const rewrite = (sql: string) => sql.replace('t AS SELECT 21', 't AS SELECT 99')
     const { findings, finished } = await run({ ...overlapping, rewrite, sessionsMax: 1 })
-    expect(findings).toEqual(['#21 value'])
+    expect(findings).toEqual(['#1 value'])
     expect(finished).toHaveLength(checks.length)
   })
 })

@@ -1,0 +1,78 @@
+import { type CombinationLabel, findOwnerNumber } from '../core/combination.js'
+import type { Evidence, History } from '../core/history.js'
+import { listCombinations, statementAt } from '../core/plan.js'
+import type { TableRows } from '../core/state.js'
+import type { Mismatch } from '../core/verdict.js'
+import {
+  compareNodes,
+  compareWithReference,
+  findRows,
+  type StateDifference,
+  subtractRows,
+} from './state-mismatch.js'
+
+/** Lists the combinations whose statement, objects or rows a mismatch concerns. */
+export function findMismatchOwners(
+  evidence: Evidence,
+  { stepIndex, code }: Mismatch,
+): readonly CombinationLabel[] {
+  const all = [...listCombinations(evidence.concurrent?.plan ?? evidence.plan).keys()]
+  // A listed case with concurrent clients is one combination.
+  if (all.length === 0 || evidence.concurrent) return all
+  if (stepIndex !== undefined) {
+    const own = statementAt(evidence.plan, stepIndex)?.combination
+    if (own) return all.filter(({ number }) => number === own.number)
+    return findRowOwners(
+      all,
+      readResult(evidence.reference, stepIndex),
+      readResult(evidence.subject, stepIndex),
+    )
+  }
+  const differences =
+    code === 'nodes-diverge'
+      ? compareNodes(evidence)
+      : [compareWithReference(evidence) ?? []].flat()
+  return [
+    ...new Set(
+      differences.flatMap((one) => one.keys.flatMap((key) => findObjectOwners(all, key, one))),
+    ),
+  ]
+}
+
+/** Returns the combination that owns a differing object, or those that own its differing rows. */
+export function findObjectOwners(
+  all: readonly CombinationLabel[],
+  key: string,
+  { left, right }: StateDifference,
+): readonly CombinationLabel[] {
+  const owner = findOwnerNumber(key)
+  if (owner !== undefined) return all.filter(({ number }) => number === owner)
+  return findRowOwners(all, findRows(key, left), findRows(key, right))
+}
+
+function findRowOwners(
+  all: readonly CombinationLabel[],
+  one: TableRows | undefined,
+  other: TableRows | undefined,
+): readonly CombinationLabel[] {
+  if (!one || !other) return []
+  const differing = [
+    { columns: one.columns, rows: subtractRows(one, other) },
+    { columns: other.columns, rows: subtractRows(other, one) },
+  ]
+  return all.filter((label) => differing.some((table) => ownsAnyRow(label, table)))
+}
+
+function ownsAnyRow({ rows: range }: CombinationLabel, { columns, rows }: TableRows): boolean {
+  if (!range) return false
+  const [column, first, last] = range
+  const keys = rows.map((row) => Number.parseInt(row[columns.indexOf(column)] ?? '', 10))
+  return keys.some((key) => first <= key && key <= last)
+}
+
+/** The query of a shared table returns only integers and text, which look the same on both sides. */
+function readResult({ records }: History, stepIndex: number): TableRows | undefined {
+  const outcome = records[stepIndex]?.outcomes.at(-1)
+  if (outcome?.kind !== 'rows' || outcome.columns[0]?.name !== 'k') return undefined
+  return { columns: outcome.columns.map(({ name }) => name), rows: outcome.rows }
+}

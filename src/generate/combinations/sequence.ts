@@ -1,0 +1,59 @@
+import type { Plan } from '../../core/plan.js'
+import type { CaseList, CaseTurn, Workload, WorkloadContext } from '../../core/workload.js'
+import { deriveSeed } from '../seed.js'
+
+interface CachedList {
+  readonly list: CaseList
+  readonly restBySeed: Map<bigint, ReturnType<CaseList['listRest']>>
+}
+
+const EMPTY_LIST: CaseList = { basics: [], unsupported: [], listRest: () => [] }
+
+const lists = new WeakMap<WorkloadContext, Map<Workload['list'], CachedList>>()
+
+function getCachedList({ list }: Workload, context: WorkloadContext): CachedList {
+  const known = lists.get(context) ?? new Map<Workload['list'], CachedList>()
+  const cached = known.get(list) ?? { list: list?.(context) ?? EMPTY_LIST, restBySeed: new Map() }
+  lists.set(context, known.set(list, cached))
+  return cached
+}
+
+export function getCaseList(workload: Workload, context: WorkloadContext): CaseList {
+  return getCachedList(workload, context).list
+}
+
+/** After the basics, the cases take turns in this order. A source that has no case leaves its turn to `random`. */
+const TURNS = ['random', 'rest', 'random', 'longer'] as const
+
+/** Returns the case at an index of a workload's sequence, or undefined if its random generator supplies that case. */
+export function findListedPlan(
+  workload: Workload,
+  context: WorkloadContext,
+  { seed, index }: CaseTurn,
+): Plan | undefined {
+  const { list, restBySeed } = getCachedList(workload, context)
+  const position = index - list.basics.length
+  if (position < 0) return list.basics[index]
+  const turn = TURNS[position % TURNS.length]
+  if (turn === 'random') return undefined
+  const derive = (purpose: string | number): number =>
+    Number(BigInt.asIntN(32, deriveSeed(seed, workload.name, purpose)))
+  if (turn === 'longer') return list.drawLonger?.(derive(index))
+  const rest = restBySeed.get(seed) ?? list.listRest(derive('rest'))
+  restBySeed.set(seed, rest)
+  return rest[Math.floor(position / TURNS.length)]?.()
+}
+
+/**
+ * Removes the lists that would add nothing: one that is a part of another selected workload's list,
+ * and all of them if no reference says what their results should be.
+ */
+export function dropUselessLists(
+  workloads: readonly Workload[],
+  hasReference = true,
+): readonly Workload[] {
+  return workloads.map((one) => {
+    const isRepeated = workloads.some(({ name }) => name === one.partOf)
+    return one.list && (isRepeated || !hasReference) ? { ...one, list: undefined } : one
+  })
+}

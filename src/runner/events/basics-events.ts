@@ -1,0 +1,137 @@
+import { printCase } from '../../cases/case-file.js'
+import { clip } from '../../core/clip.js'
+import type { CombinationLabel } from '../../core/combination.js'
+import {
+  listCombinations,
+  mapStatements,
+  type Plan,
+  statementsOf,
+  unlabelCombinations,
+} from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import type { Statement } from '../../core/statement.js'
+import type { CaseList } from '../../core/workload.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
+import type { EventBody } from '../../report/events.js'
+import { judgeCombinations } from './combination-results.js'
+
+const TEXT_LENGTH_MAX = 600
+const SQL_LENGTH_MAX = 3_000
+
+/** Announces the basics of these plans with their SQL, so that a report can also show those that never ran. */
+export function listPlannedBasics({
+  basics: plans,
+  unsupported,
+}: Omit<CaseList, 'listRest'>): readonly EventBody[] {
+  const basics = [
+    ...plans.flatMap((plan) =>
+      listBasics(plan).map((label) => ({
+        ...describe(label),
+        result: 'not run' as const,
+        sql: printSql(plan, label),
+      })),
+    ),
+    ...unsupported.map((one) => ({ ...one, steps: 0, result: 'unsupported' as const })),
+  ]
+  return basics.length > 0 ? [{ type: 'basics-updated', basics }] : []
+}
+
+export interface BasicsRun {
+  readonly trial: Trial
+  readonly profile: Profile
+  /** Whether steps may be missing for another reason than that the server lacks their features. */
+  readonly isPartial?: boolean
+  readonly elapsedMs?: number
+}
+
+/** Reports the results of the basics of a plan, of which the trial may have executed only a part. */
+export function listBasicsResults(
+  planned: Plan,
+  { trial, profile, isPartial, elapsedMs }: BasicsRun,
+): readonly EventBody[] {
+  const labels = listBasics(planned)
+  if (labels.length === 0) return []
+  const results = judgeCombinations(trial, profile)
+  const basics = labels.map((label) => {
+    const judged = results.get(label.name) ?? 'unsupported'
+    const isSimplified =
+      !planned.clients && listModes(planned, label) !== listModes(trial.evidence.plan, label)
+    const result = judged !== 'failed' && isSimplified ? 'unsupported' : judged
+    return {
+      ...describe(label),
+      result: isPartial && result === 'unsupported' ? ('inconclusive' as const) : result,
+    }
+  })
+  return [{ type: 'basics-updated', basics, elapsedMs }]
+}
+
+/** Lists both events for a case of a suite. */
+export function listSuiteBasics(plan: Plan, run: BasicsRun): readonly EventBody[] {
+  return [
+    ...listPlannedBasics({ basics: [plan], unsupported: [] }),
+    ...listBasicsResults(plan, run),
+  ]
+}
+
+function listBasics(plan: Plan): readonly CombinationLabel[] {
+  return [...listCombinations(plan).keys()].filter(({ isBasic }) => isBasic)
+}
+
+function describe({
+  name,
+  family,
+  steps,
+}: CombinationLabel): Pick<CombinationLabel, 'name' | 'family' | 'steps'> {
+  return { name, family, steps }
+}
+
+/** A server that lacks a protocol mode gets simple queries instead, which is not what the combination tests. */
+function listModes(plan: Plan, { number }: CombinationLabel): string {
+  return statementsOf(plan)
+    .flatMap((one) => (one.combination?.number === number ? one.delivery : []))
+    .join()
+}
+
+/** Prints a combination's statements, after the definition of the table that it shares. */
+function printSql(plan: Plan, { number }: CombinationLabel): string {
+  const own = statementsOf(plan).filter(({ combination }) => combination?.number === number)
+  const definesOwnTable = ({ sql, combination }: Statement): boolean => {
+    const table = !combination && /^CREATE TABLE (.+?) \(/.exec(sql)?.[1]
+    return !!table && own.some((one) => one.sql.includes(table))
+  }
+  const steps = plan.steps.filter(
+    (step) =>
+      step.kind === 'statement' &&
+      (own.includes(step.statement) || definesOwnTable(step.statement)),
+  )
+  const short = mapStatements(unlabelCombinations({ ...plan, steps }), shorten)
+  const sessions = [
+    ...new Set([...steps, ...(plan.clients ?? [])].map(({ session }) => session)),
+  ].map((name) => ({ name, node: 'any' as const }))
+  const text = printCase({
+    header: {},
+    plan: { sessions, steps: short.steps, clients: plan.clients, features: [] },
+  })
+  return clip(text.replace(/^.*\n(?:-- @session a\n)?/, ''), SQL_LENGTH_MAX)
+}
+
+function shorten({
+  sql,
+  params,
+  delivery,
+  wire,
+  spelling,
+  copyData,
+  expect,
+}: Statement): Statement {
+  const cut = (text: string): string => clip(text, TEXT_LENGTH_MAX)
+  return {
+    sql: cut(sql),
+    params: params.slice(0, 20).map(({ type, text }) => ({ type, text: text && cut(text) })),
+    delivery,
+    wire,
+    spelling,
+    copyData: copyData && 'text' in copyData ? { text: cut(copyData.text) } : copyData,
+    ...(expect !== 'ok' && { expect }),
+  }
+}

@@ -1,0 +1,58 @@
+import type { Findings } from '../triage/findings.js'
+import type { Agenda } from './agenda.js'
+import type { CampaignSettings } from './campaign-settings.js'
+import type { MaskedSteps } from './masked-steps.js'
+import type { TimeShares } from './time-shares.js'
+
+interface CampaignParts {
+  readonly findings: Findings
+  readonly masked: MaskedSteps
+  readonly agenda: Agenda
+  /** Undefined if the run has no time limit. */
+  readonly shares: TimeShares | undefined
+  readonly options: Pick<CampaignSettings, 'budget' | 'nowMs'>
+  readonly startedMs: number
+}
+
+/** Decides when triage goes before the next case, and what it does then. */
+export class TriageTurns {
+  constructor(private readonly campaign: CampaignParts) {}
+
+  get hasWork(): boolean {
+    return this.campaign.findings.waitingCount + this.campaign.masked.waitingCount > 0
+  }
+
+  /** Masked steps may hide a new group, so they go before further examples of the known ones. */
+  async runNext(isLastTask: boolean): Promise<boolean> {
+    const { findings, masked } = this.campaign
+    const isMaskedFirst =
+      findings.waitingCount === 0 || (findings.count > 0 && !findings.hasNewGroup)
+    return (
+      (isMaskedFirst && (await masked.runNext())) ||
+      findings.next(isLastTask ? undefined : this.reductionLimitMs)
+    )
+  }
+
+  isDue(): boolean {
+    const { findings, options, shares, agenda } = this.campaign
+    if (!this.hasWork) return false
+    // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
+    const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
+    if (options.budget.maxFindings !== undefined && isReady && findings.waitingCount > 0)
+      return true
+    if (!shares) return agenda.smokeChecks.length === 0
+    return (
+      !agenda.isOpening &&
+      shares.isTriageDue(options.nowMs() - this.campaign.startedMs, findings.triagedMs)
+    )
+  }
+
+  private get reductionLimitMs(): number | undefined {
+    const { findings, shares, options } = this.campaign
+    // On a slow server, one finished reduction is worth more than several abandoned ones.
+    const shareCount = Math.min(findings.waitingCount, findings.count + 2)
+    // With --max-findings, triage is the goal of the run, so its time is not limited.
+    const isLimited = options.budget.maxFindings === undefined && findings.waitingCount > 1
+    return isLimited ? shares?.limitReduction(findings.triagedMs, shareCount) : undefined
+  }
+}

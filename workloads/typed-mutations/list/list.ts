@@ -1,0 +1,59 @@
+import {
+  buildCaseList,
+  buildListedPlan,
+  type CaseList,
+  diceOf,
+  type Family,
+  isSupportedCombination,
+  type Plan,
+  type WorkloadContext,
+} from '../../../src/building-blocks.js'
+import { listSessionValues, listVolatileValues } from './input-combinations.js'
+import { listObjects } from './objects.js'
+import { listRareForms } from './rare-forms.js'
+import { drawRowSequences, listRowPairs, listRowWrites } from './row-combinations.js'
+import { SHAPES } from './shapes.js'
+import { listSizes } from './sizes.js'
+import { listTableChanges, listTablePairs } from './table-combinations.js'
+import { listTypes } from './types.js'
+
+type ListFamily = (subject: WorkloadContext) => Family
+
+/** The most valuable come first. */
+export const FAMILIES: readonly ListFamily[] = [
+  listRowWrites,
+  listRowPairs,
+  listTableChanges,
+  listVolatileValues,
+  listSessionValues,
+  listTypes,
+  listTablePairs,
+  listObjects,
+  listRareForms,
+  listSizes,
+]
+
+export function defineList(
+  ...families: readonly ListFamily[]
+): (subject: WorkloadContext) => CaseList {
+  return (subject) =>
+    buildCaseList(
+      families.map((list) => list(subject)),
+      subject,
+    )
+}
+
+export function listTypedMutations(subject: WorkloadContext): CaseList {
+  return { ...defineList(...FAMILIES)(subject), drawLonger: (seed) => drawLonger(seed, subject) }
+}
+
+/** About half of them fit together. */
+const SEQUENCES_DRAWN = 40
+
+function drawLonger(seed: number, subject: WorkloadContext): Plan | undefined {
+  const dice = diceOf(seed)
+  const usable = drawRowSequences(SEQUENCES_DRAWN, dice.pick(SHAPES), dice).filter(
+    (one) => isSupportedCombination(one, subject) && one.write(0),
+  )
+  return usable.length > 0 ? buildListedPlan('sequences of row writes', usable) : undefined
+}
