@@ -17,6 +17,7 @@ import { withCluster } from './replication/cluster.js'
 import { SCENARIOS, withFaultConfig } from './replication/control.js'
 import type { Mistake } from './replication/mistake.js'
 import { TUNED_MISTAKES } from './replication/mistakes.js'
+import { measureSuite } from './replication/suite.js'
 import { verifyMistake } from './replication/verify.js'
 
 /** A cluster to measure. A healthy control has no mistake. */
@@ -63,6 +64,7 @@ const command = benchmark(
     '--fault-workloads <names>',
     'of the runs with faults, with commas (default: those of run)',
   )
+  .option('--check', 'measure a default suite instead of a run, on the mistakes without a fault')
   .option('--verify-only', 'check the examples of the mistakes, and measure nothing')
   .option('--out <folder>', 'where runs are kept', 'reports/replication')
   .parse()
@@ -71,13 +73,15 @@ const options = command.opts<{
   seed?: bigint
   duration?: string
   faultWorkloads?: string
+  check?: true
   verifyOnly?: true
   out: string
 }>()
 const { seed = 1n, out } = options
 const faultWords = [...(options.faultWorkloads?.split(',') ?? []), '--faults', SCENARIOS.join(',')]
 const subjects = SUBJECTS.filter(
-  ({ name, sets }) =>
+  ({ name, sets, hasFaults }) =>
+    !(options.check && hasFaults) &&
     (command.args.length === 0 || command.args.includes(name)) &&
     (options.set === undefined || sets.includes(options.set)),
 )
@@ -88,6 +92,7 @@ readNullVectors()
 const mistakes = subjects.flatMap(({ mistake }) => mistake ?? [])
 for (const mistake of mistakes) await verifyMistake(mistake)
 if (options.verifyOnly) console.log(`Verified the examples of ${mistakes.length} mistakes.`)
+else if (options.check) await measureSuite(mistakes, { seed, out })
 else await measureAll()
 
 async function measureAll(): Promise<void> {

@@ -47,6 +47,9 @@ export class Store {
       const opened = await this.openSession(id, login)
       const session = opened.engine
       const engine = new ReplicaSession(session, async (sql, parameters) => {
+        // A real node returns to the time zone of its machine, but these share one process.
+        if (options.timeZone && /^RESET TimeZone$/i.test(sql))
+          return session.execute(`SET TimeZone = '${options.timeZone}'`, [])
         const wrong = await options.mistake.apply?.({ sql, parameters, session, shared })
         return wrong ?? session.execute(sql, parameters)
       })
