@@ -31,4 +31,6 @@ replace src/generate/sample.ts 'caseSeed >> 32n)))' "caseSeed >> 32n))) ^ $salt"
 # The random values of a pgbench script belong to the input, not to a generator.
 replace src/cases/import/psql/pgbench.ts 'diceOf(1)' "diceOf(1 ^ $salt)"
 
+# The tests of the package also need its type declarations.
+npm run --silent build
 PROPERTY_SEED=$salt npx vitest run "$@"

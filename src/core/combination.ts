@@ -38,6 +38,17 @@ export const COMBINATION_RESULTS = [
 
 export type CombinationResult = (typeof COMBINATION_RESULTS)[number]
 
+/** Many servers get one of these wrong in every response. They say nothing about a statement's effect. */
+export const MINOR_MISMATCHES: readonly string[] = [
+  'tag',
+  'status',
+  'type',
+  'affected-rows',
+  'column-names',
+  'error-class',
+  'protocol',
+]
+
 export function formatOwnerSuffix(number: number): string {
   return `_c${number}`
 }

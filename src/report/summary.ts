@@ -76,7 +76,7 @@ export function summarizeRun(events: readonly RunEvent[]) {
   return {
     ...parts,
     ...buildRunConclusion(parts, finish),
-    basics: summarizeBasics(events),
+    basics: summarizeBasics(events, parts.findings),
     started: stripEventEnvelope(started),
     subject: findTargetFacts(events, 'subject'),
     elapsedMs: events.at(-1)?.t ?? 0,

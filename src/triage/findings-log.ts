@@ -175,7 +175,8 @@ function nameCombinations(
 ): { readonly combinations?: readonly string[] } {
   const owners = findMismatchOwners(evidence, mismatch).map(({ name }) => name)
   const kept = reduced ? [...listCombinations(reduced).keys()].map(({ name }) => name) : []
-  const first = kept.length === 1 ? kept : kept.filter((name) => owners.includes(name))
+  const first =
+    owners.length === 0 && kept.length === 1 ? kept : kept.filter((name) => owners.includes(name))
   const combinations = [...new Set([...first, ...owners])]
   return combinations.length > 0 ? { combinations } : {}
 }

@@ -32,6 +32,7 @@ export function describeStepsForReport(evidence: Evidence) {
 function describeSending(sent: Statement, isOverWire: boolean) {
   const { delivery, params } = sent
   return {
+    ...(sent.combination && { combination: sent.combination.name }),
     ...(delivery !== 'simple' && { delivery: printDelivery(sent) }),
     ...(params.length > 0 && { params: printParams(params) }),
     ...(params.some(({ text }) => text === null) && { hasNull: true }),

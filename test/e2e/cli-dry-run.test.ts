@@ -147,9 +147,9 @@ test('prints the smoke checks only if a real run would send them', async () => {
       .join('')
   const [all, reads] = [await shown(), await shown('--reference', 'none')]
   expect(all).toMatch(/^-- 1 case, \d+ smoke checks, \d[\d,]* statements: /m)
-  expect(listSmokeChecks(all)).toMatch(/^CREATE SEQUENCE "?goldeneye_/m)
+  expect(listSmokeChecks(all)).toMatch(/^CREATE TABLE "?goldeneye_/m)
   expect(reads).toMatch(/smoke checks, [\d,]+ statements: [\d,]+ SELECT/)
   expect(listSmokeChecks(reads)).toContain('SELECT')
-  expect(listSmokeChecks(reads)).not.toContain('CREATE SEQUENCE')
+  expect(listSmokeChecks(reads)).not.toContain('CREATE TABLE')
   expect(await shown('types')).not.toMatch(/questions|smoke check/)
 })

@@ -25,6 +25,7 @@ export interface SharedRows {
 }
 
 export interface SharedTable {
+  /** It contains `t_` and lowercase words, by which reports find the table's statements. */
   readonly name: string
   readonly create: readonly string[]
   /** The columns that the first rows fill. */

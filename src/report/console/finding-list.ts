@@ -114,7 +114,7 @@ function formatEvidence(
   const limits = { ...(isVerbose ? { ...FULL_SCRIPT, ...FULL_RESULTS } : brief), columns }
   const script = formatScript(finding, limits).map((line) => INDENT + line)
   const notes = [
-    ...describeCombinations(finding.combinations),
+    ...describeCombinations(finding.combinations, summary.basics),
     ...listNotes(finding, summary, isVerbose),
   ].flatMap((note) => wrapText(note, columns))
   const commands = isVerbose ? [formatCommand('replay', finding, summary, layout.folder)] : []

@@ -42,6 +42,7 @@ export const stepSchema = z.object({
   /** The driver whose messages the session imitates. */
   driver: z.string().optional(),
   text: z.string(),
+  combination: z.string().optional(),
   delivery: z.string().optional(),
   /** As in a case file: `BIGINT '1', VARCHAR NULL`. */
   params: z.string().optional(),

@@ -26,10 +26,14 @@ export function selectRelevantSteps(
   stepsMax = Infinity,
 ): readonly TypedStep[] {
   const { mismatch, reduced } = finding
-  const steps = finding.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
-  const culprit = steps[mismatch.stepIndex ?? -1]
-  const tables = listDifferingTables(finding, steps)
-  const isReduced = reduced?.minimal || (reduced && steps.length <= NEARLY_MINIMAL_STEPS)
+  const all = finding.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
+  const culprit = all[mismatch.stepIndex ?? -1]
+  const tables = listDifferingTables(finding, all)
+  const isReduced = reduced?.minimal || (reduced && all.length <= NEARLY_MINIMAL_STEPS)
+  // The other combinations of a listed case write other rows.
+  const owner = culprit?.combination ?? finding.combinations?.[0]
+  const isNarrowed = !isReduced && all.some(({ combination }) => owner && combination === owner)
+  const steps = isNarrowed ? all.filter(({ combination = owner }) => combination === owner) : all
   // The first step usually creates the table.
   if (isReduced || (!culprit && tables.own.length === 0))
     return steps.toSpliced(1, Math.max(0, steps.length - stepsMax))

@@ -22,6 +22,7 @@ export interface HeadlineInput {
   readonly hasDied?: boolean
   /** The types and kinds of statement of all findings in its group. */
   readonly scope?: { readonly types: readonly string[]; readonly statements: readonly string[] }
+  readonly combinations?: readonly string[]
   readonly votes?: EventOf<'finding-closed'>['votes']
   readonly reduced?: { readonly minimal: boolean }
 }

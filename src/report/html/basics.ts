@@ -19,9 +19,9 @@ const MARKS: Readonly<Record<CombinationResult, readonly [glyph: string, tone: s
   passed: ['✓', 'ok'],
   'minor difference': ['~', 'info'],
   failed: ['✗', 'fail'],
-  unsupported: ['–', 'info'],
+  unsupported: ['–', 'soft'],
   inconclusive: ['?', 'info'],
-  'not run': ['○', 'info'],
+  'not run': ['○', 'soft'],
 }
 
 /** Renders one matrix for each family of basics. Each entry opens its SQL. */
@@ -30,12 +30,12 @@ export function renderBasics(basics: BasicsSummary | undefined): HtmlFragment {
   const legend = COMBINATION_RESULTS.toReversed().map((result) => `${MARKS[result][0]} ${result}`)
   const matrices = [...groupBy(basics.all, ({ family }) => family)].map(([family, all], at) =>
     renderCollapsible(
-      renderEscapedLine(`${family}: ${formatBasics({ all, neededMinutes: undefined })}`),
+      renderEscapedLine(`${family}: ${formatBasics({ all })}`),
       renderMatrix(all, `basic-${at}`),
       { isOpen: all.some(({ result }) => result === 'failed') },
     ),
   )
-  const intro = html`<p>${formatBasics(basics)}</p><p class="soft small">${legend.join(' · ')}. Select an entry to see its SQL.</p>`
+  const intro = html`<p>${formatBasics(basics)}</p><p class="soft small">${legend.join(' · ')}. A blank cell is not among the basics. Select an entry to see its SQL. The remarks below say why statements were not executed.</p>`
   return renderSection('Basics', renderCard(html`${intro}<div class="matrix">${matrices}</div>`))
 }
 

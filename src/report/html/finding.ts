@@ -63,7 +63,7 @@ export function renderFullEvidence(
   )
   const steps = html`${caseTitle} with each step's results · mismatch: ${renderEscapedLine(formatMismatchStep(finding))}`
   return html`${finding.steps.length > 0 ? renderLines(formatScript(finding)) : reduced}
-${renderResults(finding, summary)}${describeCombinations(finding.combinations).map((line) => html`<p>${renderEscapedLine(line)}</p>`)}
+${renderResults(finding, summary)}${describeCombinations(finding.combinations, summary.basics).map((line) => html`<p>${renderEscapedLine(line)}</p>`)}
 ${headline !== buildTitle(finding) && html`<p class="small">${headline}</p>`}
 ${headline.endsWith('…') && html`<p class="small">${renderEscapedLine(mismatch.summary)}</p>`}${source && html`<p class="small">${source}</p>`}
 <p class="chips"><span class="chip">${formatFindingStatus(finding)}</span>

@@ -63,6 +63,7 @@ h2 .chip, td .chip { white-space: nowrap; }
 .matrix td:first-child { white-space: nowrap; }
 .matrix button { width: 1.6rem; padding: 0; cursor: pointer; font: inherit; color: var(--ink);
   background: var(--tint); border: 1px solid var(--tone); border-radius: 4px; }
+.matrix button.fail { background: var(--tone); color: #20242c; font-weight: 700; }
 .matrix [popover] { width: min(60rem, 92vw); max-height: 80vh; padding: 0 1.25rem 1rem;
   background: var(--card); color: var(--ink); border: 1px solid var(--soft); border-radius: 12px; }
 .sides { display: grid; grid-template-columns: 1fr 1fr; gap: 1rem; margin-top: 1.1rem; }

@@ -1,4 +1,4 @@
-import { describeCombinations } from '../basics/basics-summary.js'
+import { type BasicsSummary, describeCombinations } from '../basics/basics-summary.js'
 import { formatResults } from '../evidence/results.js'
 import { formatScript } from '../evidence/script.js'
 import type { FindingSummary } from '../findings.js'
@@ -17,11 +17,14 @@ export function formatFindingText(finding: FindingSummary): readonly string[] {
 }
 
 /** Formats the expected and the actual result, says if PostgreSQL's rules define the expected one, and names the combination. */
-export function formatBothResults(finding: FindingSummary): readonly string[] {
+export function formatBothResults(
+  finding: FindingSummary,
+  basics?: BasicsSummary,
+): readonly string[] {
   const source = describeExpectedSource(finding.mismatch)
   return [
     ...formatResults(finding),
     ...(source === undefined ? [] : [source]),
-    ...describeCombinations(finding.combinations),
+    ...describeCombinations(finding.combinations, basics),
   ]
 }

@@ -129,7 +129,7 @@ function renderResultsAndReplay(
   summary: RunSummary,
   folder: string | undefined,
 ): readonly string[] {
-  const answers = formatBothResults(finding)
+  const answers = formatBothResults(finding, summary.basics)
   const commands = replayLines(summary.started, finding, folder)
   return [renderFencedCode(answers.join('\n'), 'text'), renderFencedCode(commands.join('\n'), 'sh')]
 }

@@ -1,13 +1,7 @@
 import { printCase } from '../../cases/case-file.js'
 import { clip } from '../../core/clip.js'
 import type { CombinationLabel } from '../../core/combination.js'
-import {
-  listCombinations,
-  mapStatements,
-  type Plan,
-  statementsOf,
-  unlabelCombinations,
-} from '../../core/plan.js'
+import { listCombinations, mapStatements, type Plan, statementsOf } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { Statement } from '../../core/statement.js'
 import type { CaseList } from '../../core/workload.js'
@@ -17,6 +11,8 @@ import { judgeCombinations } from './combination-results.js'
 
 const TEXT_LENGTH_MAX = 600
 const SQL_LENGTH_MAX = 3_000
+/** Matches `t_no_key`, but not a combination's own table such as `t_c1`. */
+const SHARED_TABLE = /\bt_[a-z_]+\b/
 
 /** Announces the basics of these plans with their SQL, so that a report can also show those that never ran. */
 export function listPlannedBasics({
@@ -92,19 +88,16 @@ function listModes(plan: Plan, { number }: CombinationLabel): string {
     .join()
 }
 
-/** Prints a combination's statements, after the definition of the table that it shares. */
-function printSql(plan: Plan, { number }: CombinationLabel): string {
-  const own = statementsOf(plan).filter(({ combination }) => combination?.number === number)
-  const definesOwnTable = ({ sql, combination }: Statement): boolean => {
-    const table = !combination && /^CREATE TABLE (.+?) \(/.exec(sql)?.[1]
-    return !!table && own.some((one) => one.sql.includes(table))
-  }
-  const steps = plan.steps.filter(
-    (step) =>
-      step.kind === 'statement' &&
-      (own.includes(step.statement) || definesOwnTable(step.statement)),
+/** Prints a combination's statements, with those that create, fill and read the table that it shares. */
+function printSql(plan: Plan, label: CombinationLabel): string {
+  const own = statementsOf(plan).filter(({ combination }) => combination?.number === label.number)
+  const tables = own.flatMap(({ sql }) => sql.slice(0, TEXT_LENGTH_MAX).match(SHARED_TABLE) ?? [])
+  const isShown = (one: Statement): boolean =>
+    own.includes(one) || (!one.combination && tables.some((name) => one.sql.includes(name)))
+  const steps = plan.steps.filter((step) => step.kind === 'statement' && isShown(step.statement))
+  const short = mapStatements({ ...plan, steps }, (one) =>
+    shorten(one.combination ? one : keepOwnRows(one, label)),
   )
-  const short = mapStatements(unlabelCombinations({ ...plan, steps }), shorten)
   const sessions = [
     ...new Set([...steps, ...(plan.clients ?? [])].map(({ session }) => session)),
   ].map((name) => ({ name, node: 'any' as const }))
@@ -113,6 +106,16 @@ function printSql(plan: Plan, { number }: CombinationLabel): string {
     plan: { sessions, steps: short.steps, clients: plan.clients, features: [] },
   })
   return clip(text.replace(/^.*\n(?:-- @session a\n)?/, ''), SQL_LENGTH_MAX)
+}
+
+/** Removes the rows of other combinations from the INSERT that fills a shared table. */
+function keepOwnRows(fill: Statement, { rows = ['', 0, 0] }: CombinationLabel): Statement {
+  const [head, values = ''] = fill.sql.split(' VALUES ')
+  const own = values.split(/(?<=\)), /).filter((row) => {
+    const key = Number(/\d+/.exec(row)?.[0])
+    return rows[1] <= key && key <= rows[2]
+  })
+  return own.length > 0 ? { ...fill, sql: `${head} VALUES ${own.join(', ')}` } : fill
 }
 
 function shorten({

@@ -1,6 +1,7 @@
 import { findMismatchOwners, findObjectOwners } from '../../compare/combination-owners.js'
 import { compareNodes, compareWithReference } from '../../compare/state-mismatch.js'
 import type { CombinationLabel, CombinationResult } from '../../core/combination.js'
+import { MINOR_MISMATCHES } from '../../core/combination.js'
 import { groupBy } from '../../core/group-by.js'
 import type { Evidence } from '../../core/history.js'
 import { isNotSent, isSuccess, readLeniently } from '../../core/outcome.js'
@@ -8,7 +9,7 @@ import { listCombinations, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { listReplicas } from '../../core/replicas.js'
 import { isFatalMismatch } from '../../core/severity.js'
-import { type Mismatch, type MismatchKind, mismatchesIn } from '../../core/verdict.js'
+import { type Mismatch, mismatchesIn } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import { findRejection } from '../refusals/rejection.js'
@@ -62,19 +63,8 @@ export function judgeCombinations(
   return new Map([...all].map(([label, steps]) => [label.name, judge(label, steps)]))
 }
 
-/** Many servers get one of these wrong in every response. They say nothing about a statement's effect. */
-const MINOR: readonly MismatchKind[] = [
-  'tag',
-  'status',
-  'type',
-  'affected-rows',
-  'column-names',
-  'error-class',
-  'protocol',
-]
-
 function isMinor(one: Mismatch): boolean {
-  return MINOR.includes(one.mismatch) && !isFatalMismatch(one)
+  return MINOR_MISMATCHES.includes(one.mismatch) && !isFatalMismatch(one)
 }
 
 function isUnsupported(evidence: Evidence, stepIndex: number): boolean {

@@ -1,3 +1,4 @@
+import { findMismatchOwners } from '../../compare/combination-owners.js'
 import type { Case } from '../../core/case.js'
 import type { Oracle } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
@@ -91,7 +92,9 @@ async function reduceDeterministic(
     attempts: () => 1,
     isKept: options.journal !== undefined,
   })
-  const how = { ...buildReduceOptions(task, sides, options), mismatch: task.runs.last?.mismatch }
+  const { last } = task.runs
+  const combination = last && findMismatchOwners(last.trial.evidence, last.mismatch)[0]?.number
+  const how = { ...buildReduceOptions(task, sides, options), mismatch: last?.mismatch, combination }
   const reduction = await reduceCase(task.original, runner.stillFails, how)
   const count = (times: number) =>
     ignoreLossOrInterrupt(() =>

@@ -19,6 +19,8 @@ export interface ReduceOptions {
   readonly mayFail?: (smaller: Plan) => boolean
   /** The original case's mismatch. Set only if it reproduces every time. */
   readonly mismatch?: Pick<Mismatch, 'stepIndex' | 'summary' | 'facts' | typeof LOCATION>
+  /** The number of the listed combination that has the mismatch. */
+  readonly combination?: number
   /** How many candidates run in parallel, 1 by default. This affects the duration but not the result. */
   readonly workers?: number
   /** Results of an earlier, interrupted reduction of the same case, by candidate key. */

@@ -39,13 +39,29 @@ export async function reduceSessions(search: Search): Promise<void> {
  * Returns whether the case now ends with its mismatch. If so, no shorter prefix can reproduce it,
  * and trying one would cost nearly a whole run.
  */
-export async function cutToMismatch(search: Search, { mismatch }: ReduceOptions): Promise<boolean> {
+export async function cutToMismatch(
+  search: Search,
+  { mismatch, combination }: ReduceOptions,
+): Promise<boolean> {
   if (!mismatch) return false
   const { plan } = search
   const { stepIndex, summary } = mismatch
   const isOfStep = stepIndex !== undefined
   const upToIt = isOfStep ? plan.steps.slice(0, stepIndex + 1) : plan.steps
-  const guesses = [...generateStatementSlices(upToIt, isOfStep ? undefined : summary), upToIt]
+  const own = upToIt.filter(
+    (step) =>
+      step.kind !== 'statement' ||
+      (step.statement.combination?.number ?? combination) === combination,
+  )
+  const ofOwner =
+    combination === undefined
+      ? []
+      : [...generateStatementSlices(own, isOfStep ? undefined : summary), own]
+  const guesses = [
+    ...ofOwner,
+    ...generateStatementSlices(upToIt, isOfStep ? undefined : summary),
+    upToIt,
+  ]
   if (!search.beganWithout(guesses)) await tryStepLists(search, guesses)
   const slices = isOfStep ? [] : [...generateStateSlices(search.plan.steps, mismatch)]
   if (!search.beganWithout(slices)) await tryStepLists(search, slices)

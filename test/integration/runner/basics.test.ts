@@ -96,7 +96,7 @@ test('a correct server passes each combination, whose SQL is in the log', async 
   const { results, basics, named } = await run(() => false)
   expect([results, named]).toEqual(['passed, passed, passed, passed', []])
   expect(basics[3]?.sql).toMatch(
-    /^CREATE TABLE t_primary_key .*\nDELETE FROM t_primary_key WHERE k = 400;\n$/,
+    /^CREATE TABLE t_primary_key .*\nINSERT .* VALUES \(400, 'a', 1\), \(401, NULL, 2\);\nDELETE FROM t_primary_key WHERE k = 400;\nSELECT .*\n$/,
   )
 })
 

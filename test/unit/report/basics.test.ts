@@ -46,9 +46,31 @@ test.each([
     ['delete / no key / batch', 'insert / then delete / no key / rollback'],
     'seen in 2 combinations, all with delete and no key',
   ],
-  [['delete / no key', 'insert / text key'], 'seen in 2 combinations, with no part in common'],
+  [['delete / no key', 'insert / text key'], 'seen in 2 combinations'],
 ])('says what %j have in common', (names, common) => {
   expect(describeCombinations(names)).toEqual([`combination: ${names[0]}`, common])
+})
+
+test('omits a common part without which nothing was tested', () => {
+  const names = ['update / key / batch', 'update / key / commit']
+  const all = [
+    ...names.map((name) => basic(name, 'failed')),
+    basic('delete / key / batch', 'passed'),
+    basic('update / no key / batch', 'not run'),
+  ]
+  expect(describeCombinations(names, { all })[1]).toBe('seen in 2 combinations, all with update')
+})
+
+test('a combination that a finding names has not passed', () => {
+  const events = [{ type: 'basics-updated', basics: [basic('a', 'passed'), basic('b', 'passed')] }]
+  const finding = {
+    id: 'GE-1',
+    status: 'flaky',
+    combinations: ['a'],
+    mismatch: { mismatch: 'nodes' },
+  }
+  const summary = summarizeBasics(events as never, [finding as never])
+  expect(summary?.all.map(({ result }) => result)).toEqual(['failed', 'passed'])
 })
 
 test('each entry of the matrix opens its SQL, which stays text', () => {

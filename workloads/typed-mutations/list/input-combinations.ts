@@ -15,7 +15,7 @@ import { type HiddenInput, SESSION_INPUTS, VOLATILE_INPUTS } from './hidden-inpu
 import { readUnlessStateIsRead } from './table-combinations.js'
 import { allowRejection, copyIn, DUCKDB, KEYS, type Write } from './writes.js'
 
-/** A value on its way into a column. The table `inputs` has a row with `key`. */
+/** A value on its way into a column. The table `t_inputs` has a row with `key`. */
 interface Assignment {
   readonly value: string
   readonly column: string
@@ -33,10 +33,10 @@ interface Route extends Entry {
 }
 
 const INPUTS_TABLE: SharedTable = {
-  name: 'inputs',
-  create: [`CREATE TABLE inputs (k INTEGER, v VARCHAR, ${VOLATILE_COLUMN} VARCHAR)`],
+  name: 't_inputs',
+  create: [`CREATE TABLE t_inputs (k INTEGER, v VARCHAR, ${VOLATILE_COLUMN} VARCHAR)`],
   columns: 'k',
-  read: 'SELECT k, v FROM inputs',
+  read: 'SELECT k, v FROM t_inputs',
 }
 
 const IN_TABLE = { isStored: true, forbidsSubquery: true, hasOwnTable: true } as const
@@ -46,15 +46,17 @@ const ROUTES = listEntries<Route>({
   'INSERT VALUES': { isCommon: true, write: (one) => [insert(one)] },
   'INSERT SELECT': {
     write: ({ value, column, key }) => [
-      `INSERT INTO inputs (k, ${column}) SELECT k + 1, ${value} FROM inputs WHERE k = ${key}`,
+      `INSERT INTO t_inputs (k, ${column}) SELECT k + 1, ${value} FROM t_inputs WHERE k = ${key}`,
     ],
   },
   UPDATE: {
-    write: ({ value, column, key }) => [`UPDATE inputs SET ${column} = ${value} WHERE k = ${key}`],
+    write: ({ value, column, key }) => [
+      `UPDATE t_inputs SET ${column} = ${value} WHERE k = ${key}`,
+    ],
   },
   MERGE: {
     write: ({ value, column, key }) => [
-      `MERGE INTO inputs USING (SELECT ${key} AS a, ${value} AS b) AS s ON k = a WHEN MATCHED THEN UPDATE SET ${column} = b`,
+      `MERGE INTO t_inputs USING (SELECT ${key} AS a, ${value} AS b) AS s ON k = a WHEN MATCHED THEN UPDATE SET ${column} = b`,
     ],
   },
   'ON CONFLICT': {
@@ -170,7 +172,7 @@ function writeInput(
 }
 
 function insert({ value, column, key }: Assignment, source = value): string {
-  return `INSERT INTO inputs (k, ${column}) VALUES (${key + 1}, ${source})`
+  return `INSERT INTO t_inputs (k, ${column}) VALUES (${key + 1}, ${source})`
 }
 
 function createWithDefault({ value, column }: Assignment): string {
