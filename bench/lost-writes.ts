@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { STEPS_MAX } from '../src/commands/run/run.js'
+import { findOwnerNumber } from '../src/core/combination.js'
 import { listCombinations, mapStatements, type Plan, statementAt } from '../src/core/plan.js'
 import { listReplicas } from '../src/core/replicas.js'
 import { type Statement, statement } from '../src/core/statement.js'
@@ -46,6 +47,7 @@ exitOnSignals()
 readNullVectors()
 mkdirSync(options.out, { recursive: true })
 const duckdb = await openBoth('duckdb', { reference: 'none' })
+const lab = await openBoth('lab:nodes=2', { reference: 'none' })
 const counts = { named: 0, unnamed: 0, missed: 0, 'not injected': 0, 'without a lasting effect': 0 }
 try {
   for (const candidate of shuffle(dice, listCandidates())) {
@@ -57,6 +59,7 @@ try {
   }
 } finally {
   await duckdb.close()
+  await lab.close()
 }
 console.log(
   Object.entries(counts)
@@ -82,7 +85,7 @@ function listCandidates(): readonly Candidate[] {
   )
 }
 
-/** Picks one of a combination's writes. It has a lasting effect if standalone DuckDB ends differently without it. */
+/** Picks one of a combination's writes. It has a lasting effect if a healthy server ends differently without it. */
 async function chooseLastingWrite({ plan, steps }: Candidate): Promise<Statement | undefined> {
   const writes = steps.filter((at) => isLosable(statementAt(plan, at)?.sql ?? ''))
   if (writes.length === 0) return undefined
@@ -92,11 +95,16 @@ async function chooseLastingWrite({ plan, steps }: Candidate): Promise<Statement
     oracles: selectOracles(['state']),
     profile: undefined,
   }
+  // A cluster may reject a write of a clock or a random value, which then has no effect.
+  const { sides } = plan.volatileColumns ? lab : duckdb
   const run = async (one: Plan) =>
-    listReplicas((await executeOnTarget(one, duckdb.sides.subject, side)).state)
+    listReplicas((await executeOnTarget(one, sides.subject, side)).state)
   const without = mapStatements(plan, (_, at) => at === lost && statement('SELECT 1'))
   const differing = listDifferingObjects([...(await run(plan)), ...(await run(without))])
-  return differing.length > 0 ? statementAt(plan, lost) : undefined
+  // The random values of other combinations differ between any two runs.
+  const owners = [undefined, statementAt(plan, lost)?.combination?.number]
+  const lasts = differing.some((key) => owners.includes(findOwnerNumber(key)))
+  return lasts ? statementAt(plan, lost) : undefined
 }
 
 /** Runs the combination's whole case. A shard with as many parts as there are cases selects it. */

@@ -33,7 +33,7 @@ export * from './generate/writer.js'
 
 /** @internal Listed combinations. */
 
-export { PART_SEPARATOR } from './core/combination.js'
+export { type CombinationLabel, PART_SEPARATOR } from './core/combination.js'
 export {
   buildCaseList,
   isSupportedCombination,

@@ -8,6 +8,7 @@ const detailsSchema = z.strictObject({
   number: z.int().nonnegative(),
   steps: z.int().nonnegative(),
   rows: z.tuple([z.string(), z.int(), z.int()]).optional(),
+  table: z.string().optional(),
   isBasic: z.literal(true).optional(),
 })
 
@@ -27,6 +28,6 @@ export function readCombination(
 
 export function printCombination(label: CombinationLabel | undefined): string {
   if (!label) return NONE
-  const { name, family, number, steps, rows, isBasic } = label
-  return `${name} ${JSON.stringify({ family, number, steps, rows, isBasic })}`
+  const { name, family, number, steps, rows, table, isBasic } = label
+  return `${name} ${JSON.stringify({ family, number, steps, rows, table, isBasic })}`
 }

@@ -47,7 +47,8 @@ export function findObjectOwners(
 ): readonly CombinationLabel[] {
   const owner = findOwnerNumber(key)
   if (owner !== undefined) return all.filter(({ number }) => number === owner)
-  return findRowOwners(all, findRows(key, left), findRows(key, right))
+  const ofTable = all.filter(({ table }) => table !== undefined && key.includes(table))
+  return [...ofTable, ...findRowOwners(all, findRows(key, left), findRows(key, right))]
 }
 
 function findRowOwners(

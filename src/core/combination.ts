@@ -13,6 +13,8 @@ export interface CombinationLabel {
   readonly steps: number
   /** Its rows in the tables that it shares: those with a value of `column` in this range. */
   readonly rows?: readonly [column: string, first: number, last: number]
+  /** A shared table whose differences it owns, because it is the last to write to it. */
+  readonly table?: string
   /** Every default run and suite includes it. */
   readonly isBasic?: true
 }

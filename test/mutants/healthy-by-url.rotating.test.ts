@@ -10,9 +10,10 @@ test('on the healthy lab, the main workloads write through every node and compar
   const { hosts } = await useLab()
   const project = createProject(toUrl(hosts), { cluster: GENEROUS })
   const output = await project.run(
-    'run ducklake-metadata attach-storm typed-mutations replication replication-concurrent --cases 15 --seed 1 --verbose',
+    'run ducklake-metadata attach-storm typed-mutations replication replication-concurrent --cases 16 --seed 1 --verbose',
     0,
   )
+  // One case detaches its only database, which leaves nothing to compare.
   for (const host of hosts)
     expect(output).toMatch(new RegExp(`${host}: [1-9][\\d,]* writes, 15 comparisons`))
   const { states } = project.report().cluster

@@ -1,5 +1,6 @@
 import {
   type CaseList,
+  type CombinationLabel,
   cross,
   diceOf,
   labelSteps,
@@ -35,11 +36,26 @@ const SESSIONS: Plan['sessions'] = [
 ]
 const PEER = 2
 
-/** These change the catalog without a snapshot. */
-const MAINTENANCE = {
-  'set-option': buildSetOptionScene,
-  'expire-snapshots': buildExpireSnapshotsScene,
-  'clean-up-files': buildFileCleanupScene,
+/** An operation that commits no snapshot, and what it owns instead. */
+interface Maintenance extends Pick<Naming, 'owns'> {
+  readonly name: string
+  readonly scene: typeof buildExpireSnapshotsScene
+}
+
+const CLOSING_MAINTENANCE: readonly Maintenance[] = [
+  { name: 'set-option', scene: buildSetOptionScene, owns: () => ({ table: 'ducklake_metadata' }) },
+  {
+    name: 'clean-up-files',
+    scene: buildFileCleanupScene,
+    owns: () => ({ table: 'ducklake_files_scheduled_for_deletion' }),
+  },
+]
+
+/** It precedes the other combinations of its case, because it would delete their evidence. */
+const EXPIRY: Maintenance = {
+  name: 'expire-snapshots',
+  scene: buildExpireSnapshotsScene,
+  owns: ({ snapshotId }) => ({ rows: ['snapshot_id', 0, snapshotId - 1] }),
 }
 
 /** Operations of at least this weight are common, so the basics have their races. */
@@ -60,9 +76,13 @@ export function listMetadata(context: WorkloadContext): CaseList {
   const commits = COMMIT_ORDER.flatMap((one, at) =>
     planCommit(one, at < OPERATIONS.length / 2 ? 0 : PEER),
   )
+  const prerequisites = pairs.filter(isBasic).flatMap(([first]) => prepare(first, 0))
   const races = pairs.filter(isBasic).flatMap((pair) => planRace(pair, true))
   return {
-    basics: [buildPlan([...commits, ...planMaintenance()], context), buildPlan(races, context)],
+    basics: [
+      buildPlan([...commits, ...CLOSING_MAINTENANCE.map(planMaintenance)], context),
+      buildPlan([...prerequisites, planMaintenance(EXPIRY), ...races], context),
+    ],
     unsupported: [],
     listRest: (seed) =>
       splitEvenly(
@@ -130,12 +150,10 @@ function planCommit(operation: ListedOperation, session: number): readonly Plann
   ]
 }
 
-function planMaintenance(): readonly PlannedAction[] {
-  return Object.entries(MAINTENANCE).map(([name, scene]) =>
-    label(
-      planSceneInSession(0, (base, session) => scene(base, session, 0)),
-      { family: 'catalog operations', parts: [name, 'commit'], isBasic: true },
-    ),
+function planMaintenance({ name, scene, ...owned }: Maintenance): PlannedAction {
+  return label(
+    planSceneInSession(0, (base, session) => scene(base, session, 0)),
+    { family: 'catalog operations', parts: [name, 'commit'], isBasic: true, ...owned },
   )
 }
 
@@ -167,10 +185,11 @@ interface Naming {
   readonly family: string
   readonly parts: readonly string[]
   readonly isBasic: boolean
+  readonly owns?: (before: Catalog) => Pick<CombinationLabel, 'rows' | 'table'>
 }
 
 /** Marks an action as a combination, which owns the snapshots that it commits. */
-function label(action: PlannedAction, { family, parts, isBasic }: Naming): PlannedAction {
+function label(action: PlannedAction, { family, parts, isBasic, owns }: Naming): PlannedAction {
   return (stage) => {
     const scene = action(stage)
     if (!scene) return undefined
@@ -179,6 +198,7 @@ function label(action: PlannedAction, { family, parts, isBasic }: Naming): Plann
       family,
       number: stage.number,
       rows: ['snapshot_id', stage.catalog.snapshotId + 1, scene.catalog.snapshotId],
+      ...owns?.(stage.catalog),
       ...(isBasic && { isBasic }),
     })
     return { ...scene, steps }

@@ -66,9 +66,11 @@ const ROLES = listEntries<Role>({
   },
   'updated value': {
     isBasicFor: ({ name }) => name === 'VARCHAR[]',
+    // Each value replaces NULL, because DuckDB skips an update to an equal value, such as '30 days' for '1 month'.
     write: ({ column, rows }) => [
-      ...fillTable(column, `${rows}, (-1, NULL)`),
-      'UPDATE t# SET x = s.x FROM t# AS s WHERE s.k = t#.k - 1',
+      `CREATE TABLE t# (k INTEGER, x ${column}, y ${column})`,
+      `INSERT INTO t# (k, y) VALUES ${rows}`,
+      'UPDATE t# SET x = y, y = NULL',
     ],
   },
 })
