@@ -23,7 +23,9 @@ export interface Effect {
 }
 
 export function observe(place: Place, result: EngineResult, isOrdered = false): Observation {
-  const { rows, verb, affected, columns = [] } = result
+  const { rows, verb, columns = [] } = result
+  // DuckDB counts the truncated rows, but the command tag has no place for the count.
+  const affected = verb === 'TRUNCATE TABLE' ? undefined : result.affected
   const print = (values: readonly unknown[]): string => {
     const lines = values.map((value) => JSON.stringify(value, printNumber))
     return (isOrdered ? lines : lines.toSorted()).join('\n')

@@ -169,7 +169,8 @@ function chooseMigrationOrOperation(
  */
 function* beginExclusiveTransaction(): ClientRoutine<void> {
   yield* sendLakeOrThrow('BEGIN TRANSACTION')
-  yield* sendLakeOrThrow("SET VARIABLE ge_alone = 'yes'", {
+  // DuckDB gets a statement without an effect. One that uses session state would be skipped behind a pooler.
+  yield* sendLakeOrThrow('DROP TABLE IF EXISTS {M}.ge_alone', {
     postgres: 'ALTER TABLE {M}.ducklake_snapshot_changes ALTER COLUMN author DROP DEFAULT',
   })
 }

@@ -10,7 +10,7 @@ import { ROW_WRITES } from './actions.js'
 import { drawBlueprint } from './blueprints.js'
 import { protectName, type Query } from './compile.js'
 import { fillTable } from './inserts.js'
-import { chooseSqlDialect } from './language.js'
+import { chooseSqlDialect, type Language } from './language.js'
 import { tryAction } from './moves.js'
 import { listSmallTypes } from './small-types.js'
 import { drawWriteStyle } from './style.js'
@@ -127,7 +127,8 @@ export function createWriteGenerator(
 }
 
 /** Describes an existing table to the generator. */
-function adoptTable({ world }: Actor, { name, columns, keys = [] }: GivenTable): Table {
+function adoptTable({ world }: Actor, given: GivenTable): Table {
+  const { name, columns, keys = [] } = omitUnsharedColumns(given, world.language)
   const smallTypes = listSmallTypes(world.language)
   return {
     id: freshNumber(world),
@@ -141,6 +142,17 @@ function adoptTable({ world }: Actor, { name, columns, keys = [] }: GivenTable):
     keys: keys.map((key) => key.map(protectName)),
     indexes: [],
   }
+}
+
+/** Leaves enums and arrays to their defaults on PostgreSQL, which does not accept DuckDB's text for them. */
+function omitUnsharedColumns(table: GivenTable, { isShared, types }: Language): GivenTable {
+  if (!isShared) return table
+  const columns = table.columns.filter((column) => {
+    const { type, values } = resolveType(column.type)
+    return !values && types.some(({ name }) => name === type)
+  })
+  const isKept = (name: string): boolean => columns.some((column) => column.name === name)
+  return { ...table, columns, keys: (table.keys ?? []).filter((key) => key.every(isKept)) }
 }
 
 const SIMILAR_TYPES: readonly (readonly [RegExp, string])[] = [

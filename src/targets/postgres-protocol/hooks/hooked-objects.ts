@@ -56,7 +56,7 @@ WHERE table_type = 'BASE TABLE' AND (${buildInScopeSql('table_schema', scope)} O
 
 /** Statements after which a name no longer refers to the same object. */
 const REMOVES =
-  /^(?:DROP (?:TABLE|SCHEMA)|DETACH|(?:CREATE|ATTACH) OR REPLACE|ALTER TABLE .* RENAME TO)\b/
+  /^(?:DROP (?:TABLE|SCHEMA)|DETACH|ALTER DATABASE|(?:CREATE|ATTACH) OR REPLACE|ALTER TABLE .* RENAME TO)\b/
 
 /** Returns a test for the objects that a text drops, replaces or renames, including those inside them. */
 export function findRemovedObjects(

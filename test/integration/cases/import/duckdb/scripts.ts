@@ -22,7 +22,7 @@ CREATE SCHEMA s#; CREATE TABLE s#.t AS SELECT 1 AS n; CREATE VIEW s#.v AS FROM t
 CREATE SCHEMA s#; CREATE TABLE s#.p (id INT PRIMARY KEY); CREATE TABLE s#.c (id INT REFERENCES s#.p (id)); CREATE INDEX i ON s#.c (id); DROP INDEX s#.i; COMMENT ON COLUMN s#.c.id IS @text
 ATTACH ':memory:' AS d#; CREATE TABLE t# AS SELECT 1 AS n; USE d#; CREATE TABLE u AS FROM memory.t#; FROM memory.main.t#; USE memory; FROM d#.u; DETACH d#
 ATTACH 'd#.db'; CREATE TABLE d#.t AS SELECT 'd#.db' AS s; DETACH d#; ATTACH 'd#.db' (READ_ONLY); SELECT len(s) AS n FROM d#.t
-CREATE TABLE t# AS SELECT 1 AS n, @text AS s; COPY t# TO 'f#' (FORMAT parquet, PARTITION_BY (n)); SELECT *, len('f#') AS l FROM read_parquet('f#/*/*.parquet'); FROM './f#/**/*.parquet'
+CREATE TABLE t# AS SELECT 1 AS n, @text AS s; COPY t# TO 'parts' (FORMAT parquet, PARTITION_BY (n), OVERWRITE_OR_IGNORE); SELECT *, len('parts') AS l FROM read_parquet('parts/*/*.parquet'); FROM './parts/**/*.parquet'
 COPY (SELECT 1 AS n) TO 'f#_1.csv'; COPY (SELECT 2 AS n) TO 'f#_2.csv'; FROM 'f#_*.csv' ORDER BY n; SELECT f#_1.n FROM "f#_1.csv"; FROM read_csv(['f#_1.csv', 'f#_2.csv'], names = ['f#_1.csv'])
 COPY (SELECT 1 AS n) TO 'f#.csv'; FROM f#.csv; SET VARIABLE f = 'f#.csv'; FROM read_csv(getvariable('f'))
 CREATE TABLE t# AS SELECT 1 AS n; CREATE MACRO m#(x) AS TABLE FROM query_table(x); FROM m#('t#'); FROM query('FROM t#')
