@@ -169,8 +169,8 @@ function chooseMigrationOrOperation(
  */
 function* beginExclusiveTransaction(): ClientRoutine<void> {
   yield* sendLakeOrThrow('BEGIN TRANSACTION')
-  // DuckDB gets a statement without an effect. One that uses session state would be skipped behind a pooler.
-  yield* sendLakeOrThrow('DROP TABLE IF EXISTS {M}.ge_alone', {
+  // DuckDB gets an ALTER without an effect. A statement that uses session state would be skipped behind a pooler.
+  yield* sendLakeOrThrow('ALTER TABLE IF EXISTS {M}.ge_alone ALTER COLUMN author DROP DEFAULT', {
     postgres: 'ALTER TABLE {M}.ducklake_snapshot_changes ALTER COLUMN author DROP DEFAULT',
   })
 }
