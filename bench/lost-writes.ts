@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { STEPS_MAX } from '../src/commands/run/run.js'
 import { findOwnerNumber } from '../src/core/combination.js'
+import { isSuccess } from '../src/core/outcome.js'
 import { listCombinations, mapStatements, type Plan, statementAt } from '../src/core/plan.js'
 import { listReplicas } from '../src/core/replicas.js'
 import { type Statement, statement } from '../src/core/statement.js'
@@ -97,10 +98,11 @@ async function chooseLastingWrite({ plan, steps }: Candidate): Promise<Statement
   }
   // A cluster may reject a write of a clock or a random value, which then has no effect.
   const { sides } = plan.volatileColumns ? lab : duckdb
-  const run = async (one: Plan) =>
-    listReplicas((await executeOnTarget(one, sides.subject, side)).state)
+  const whole = await executeOnTarget(plan, sides.subject, side)
+  if (!whole.records[lost]?.outcomes.some(isSuccess)) return undefined
   const without = mapStatements(plan, (_, at) => at === lost && statement('SELECT 1'))
-  const differing = listDifferingObjects([...(await run(plan)), ...(await run(without))])
+  const { state } = await executeOnTarget(without, sides.subject, side)
+  const differing = listDifferingObjects(listReplicas([...whole.state, ...state]))
   // The random values of other combinations differ between any two runs.
   const owners = [undefined, statementAt(plan, lost)?.combination?.number]
   const lasts = differing.some((key) => owners.includes(findOwnerNumber(key)))
