@@ -60,8 +60,10 @@ function prepareInSql(turn: Turn): void {
     `PREPARE ${name} AS ${isNamed ? inner.sql.replaceAll(/\$(?=\d+::)/g, '$$a') : inner.sql}`,
   )
   sendText(turn, execute, inner.compare && { compare: inner.compare })
+  // If the transaction has failed, DuckDB accepts DEALLOCATE, but a server may reject it as PostgreSQL does.
+  if (world.open.has(session)) return
   sendText(turn, `DEALLOCATE ${dice.pick(['', 'PREPARE '])}${name}`)
-  if (!world.open.has(session)) sendText(turn, execute, { expect: 'binder' })
+  sendText(turn, execute, { expect: 'binder' })
 }
 
 function executeWithOtherTypes(turn: Turn): void {

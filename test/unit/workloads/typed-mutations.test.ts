@@ -3,6 +3,7 @@ import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import { type Plan, statementsOf } from '../../../src/core/plan.js'
 import type { OptionalSyntax } from '../../../src/core/shared-sql.js'
 import { SIZES } from '../../../src/generate/dimensions/sizes.js'
+import { listStatementKinds } from '../../../src/sql/statement-kind.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { listForeignSchemas, listKinds, testSequentialPlans } from './plan-rules.js'
 import { checkOnGrowingSample, EVERYTHING, listSql, printSql, sampleOf } from './samples.js'
@@ -230,4 +231,17 @@ describe('newer syntax', () => {
       .join('\n')
     expect(FORMS.filter(([, form]) => form.test(text))).toEqual([])
   })
+})
+
+test('DEALLOCATE is never sent in a transaction, which may have failed', () => {
+  const plans = sampleOf(typedMutations).filter((plan) => /^DEALLOCATE/m.test(printSql(plan)))
+  for (const { steps, sessions } of plans.take(10))
+    for (const { name } of sessions) {
+      const kinds = steps
+        .filter((step) => 'session' in step && step.session === name)
+        .flatMap((step) =>
+          step.kind === 'statement' ? listStatementKinds(step.statement.sql) : step.kind,
+        )
+      expect(kinds.join()).not.toMatch(/BEGIN(?:(?!COMMIT|ROLLBACK|close).)*DEALLOCATE/)
+    }
 })
