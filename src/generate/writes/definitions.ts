@@ -91,7 +91,9 @@ function listConstraints(turn: Turn, reference: Reference | undefined): readonly
   reach(world, 'foreign-key')
   const { parent, key, columns } = reference
   const action = turn.dice.pick(['', '', ' ON DELETE RESTRICT', ' ON UPDATE NO ACTION'])
-  const inColumn = `REFERENCES ${printTable(parent)} (${key.join(', ')})${action}`
+  // DuckDB cannot parse a database name before the parent's schema.
+  const schema = parent.schema?.replace(/^\$\{db:\w+\}\./, '')
+  const inColumn = `REFERENCES ${printTable({ schema, name: parent.name })} (${key.join(', ')})${action}`
   return [
     ...keys,
     ...checks,

@@ -115,10 +115,13 @@ function selectByFeatures(
   const countNew = ({ plan }: SuiteCase): number =>
     plan.features.filter((name) => !covered.has(name)).length
   let statements = 0
-  for (let taken = 0; taken < count && remaining.size > 0 && statements < max; taken += 1) {
-    const best = [...remaining].reduce((one, other) =>
-      countNew(other) > countNew(one) ? other : one,
+  for (let taken = 0; taken < count; taken += 1) {
+    // Every workload gets one case, however long it is.
+    const fitting = [...remaining].filter(
+      (one) => taken === 0 || statements + countStatements(one) <= max,
     )
+    if (fitting.length === 0) break
+    const best = fitting.reduce((one, other) => (countNew(other) > countNew(one) ? other : one))
     if (statements >= min && countNew(best) === 0) break
     remaining.delete(best)
     statements += countStatements(best)
