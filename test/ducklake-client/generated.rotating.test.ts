@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { hasCrashed } from '../../src/execute/both-sides/reference-crash.js'
 import type { Trial } from '../../src/execute/both-sides/trial.js'
 import { planOfCase } from '../../src/generate/sample.js'
 import { ducklakeClient } from '../../workloads/ducklake-client/ducklake-client.js'
@@ -30,11 +31,16 @@ test('generated cases pass every oracle with a catalog in PostgreSQL or in the l
     onTestFinished(lake.close)
     lakes.push(lake)
   }
-  for (let index = 0; index < CASE_COUNT; index += 1) {
+  let judged = 0
+  for (let index = 0; judged < CASE_COUNT; index += 1) {
+    expect(index - judged, 'cases that crash the reference').toBeLessThan(CASE_COUNT)
     const plan = planOfCase(ducklakeClient, CONTEXT, { seed: 1n, index })
-    const problems = []
-    for (const lake of lakes) problems.push(listProblems(await tryLakePlan(plan, lake)))
-    const [onPostgres = [], onLab] = problems
+    const trials = []
+    for (const lake of lakes) trials.push(await tryLakePlan(plan, lake))
+    // Such a case is not sent to the subject, so the next one replaces it.
+    if (trials.every(({ evidence }) => hasCrashed(evidence.reference))) continue
+    judged += 1
+    const [onPostgres = [], onLab] = trials.map(listProblems)
     // An internal error of the client with a real PostgreSQL is a bug of DuckLake, as triage would
     // also conclude. The lab may then have that error at the same step, and no other problem.
     const internal = { got: expect.stringMatching(/^error internal: /) }

@@ -63,7 +63,8 @@ function prepareInSql(turn: Turn): void {
   // If the transaction has failed, DuckDB accepts DEALLOCATE, but a server may reject it as PostgreSQL does.
   if (world.open.has(session)) return
   sendText(turn, `DEALLOCATE ${dice.pick(['', 'PREPARE '])}${name}`)
-  sendText(turn, execute, { expect: 'binder' })
+  // The same text could reuse the protocol's prepared statement, which now crashes DuckDB 1.5.6.
+  sendText(turn, `EXECUTE ${name}(0 + 0)`, { expect: 'binder' })
 }
 
 function executeWithOtherTypes(turn: Turn): void {

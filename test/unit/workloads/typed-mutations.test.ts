@@ -245,3 +245,9 @@ test('DEALLOCATE is never sent in a transaction, which may have failed', () => {
       expect(kinds.join()).not.toMatch(/BEGIN(?:(?!COMMIT|ROLLBACK|close).)*DEALLOCATE/)
     }
 })
+
+test('no EXECUTE is repeated after DEALLOCATE, because a prepared one would crash DuckDB', () => {
+  const plans = sampleOf(typedMutations).filter((plan) => /^DEALLOCATE/m.test(printSql(plan)))
+  for (const plan of plans.take(10))
+    expect(printSql(plan)).not.toMatch(/^(EXECUTE .*)\nDEALLOCATE .*\n\1$/m)
+})
