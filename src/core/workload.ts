@@ -103,6 +103,8 @@ export interface Workload {
   readonly firstPlan?: (context: WorkloadContext) => Arbitrary<Plan>
   /** Replaces `plan`, for a workload whose cases grow, or take turns among its inputs. */
   readonly planAt?: (context: WorkloadContext, turn: CaseTurn) => Arbitrary<Plan>
+  /** How many of the first cases `planAt` makes smaller than usual. A suite skips them. */
+  readonly smallCaseCount?: number
   /** Fixed plans that a recorded suite includes along with the sampled ones, unless `--cases` is set. */
   readonly suitePlans?: (context: WorkloadContext) => readonly Plan[]
   /** The variant that runs instead, under the same name, if the user sets a number of concurrent sessions. */

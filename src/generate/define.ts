@@ -26,13 +26,12 @@ export function defineWorkload(
 /** The size of a workload's first cases, as a fraction of the full size. A short run gets only these. */
 const GROWTH = [0.5, 0.75]
 
-export const FIRST_FULL_SIZE_INDEX = GROWTH.length
-
 /** Defines the plans of a workload whose cases grow from small to large. `scale` is at most 1. */
 export function growWithIndex(
   generate: (context: WorkloadContext, scale: number) => ReturnType<Workload['plan']>,
-): Pick<Workload, 'plan' | 'planAt'> {
+): Pick<Workload, 'plan' | 'planAt' | 'smallCaseCount'> {
   return {
+    smallCaseCount: GROWTH.length,
     plan: (context) => generate(context, 1),
     planAt: (context, { index }) => generate(context, GROWTH[index] ?? 1),
   }

@@ -2,7 +2,6 @@ import { listCombinations, type Plan, statementsOf } from '../../../../core/plan
 import { shortHash } from '../../../../core/short-hash.js'
 import type { Workload, WorkloadContext } from '../../../../core/workload.js'
 import { getCaseList } from '../../../../generate/combinations/sequence.js'
-import { FIRST_FULL_SIZE_INDEX } from '../../../../generate/define.js'
 import { planOfCase } from '../../../../generate/sample.js'
 import { SMOKE_CHECK_WORKLOAD } from '../../../../report/case-tables.js'
 import { CLUSTER_WORKLOADS, MAIN_WORKLOADS } from '../../../../runner/time-shares.js'
@@ -58,7 +57,7 @@ export function generateCases(
   )
   const isConcurrent = generate(basics.length, 1)[0]?.plan.clients !== undefined
   // A suite has only one case with concurrent clients, so it skips the small ones.
-  const from = isConcurrent && workload.planAt ? FIRST_FULL_SIZE_INDEX : basics.length
+  const from = Math.max(basics.length, workload.smallCaseCount ?? 0)
   if (workload.isShownOnce) return generate(from, 1)
   const usual = isConcurrent || workload.isLarge ? EXPENSIVE_CASES : SEQUENTIAL_CASES_MAX
   const wanted = count === undefined ? usual : count - basics.length
