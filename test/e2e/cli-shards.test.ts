@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { isCounted } from '../../src/report/findings.js'
@@ -74,6 +74,8 @@ test('the sharded jobs in examples/kubernetes match a single run, even if one is
   const merged = await goldeneye(place, argumentsIn('merge.yaml', place))
   const one = await goldeneye(place, ['run', '--out', 'one'], ENVIRONMENT)
   expect([merged.code, one.code]).toEqual([1, 1])
+  // A shard that started in the same second as the merge could sort after it.
+  rmSync(join(place.folder, 'reports/search'), { recursive: true })
   expect(shown(lastRun(place, 'reports'))).toEqual(shown(lastRun(place, 'one')))
 })
 
