@@ -31,9 +31,19 @@ export class ClosingLine implements Reporter {
     if (forbidden.length > 0) process.exitCode = 1
     const counts = [`${withState('passed').length} passed`, `${failures.length} failed`]
     if (skipped.length > 0) counts.push(`${skipped.length} skipped`)
-    const lines = [...failures.map((failure) => `FAILED ${failure}`), counts.join(', ')]
+    const reasons = withState('failed').slice(0, REASONS_MAX).map(describeFailure)
+    const lines = [...reasons, ...failures.map((failure) => `FAILED ${failure}`), counts.join(', ')]
     process.stdout.write(`\n${lines.join('\n')}\n`)
   }
+}
+
+const REASONS_MAX = 3
+
+function describeFailure(test: TestCase): string {
+  const [error] = test.result().errors ?? []
+  const frame = error?.stacks?.find(({ file }) => file === test.module.moduleId)
+  const text = `${error?.message} ${error?.actual ?? ''}`.replaceAll(/\s+/g, ' ').slice(0, 600)
+  return `${test.module.relativeModuleId}:${frame?.line ?? ''} ${text}`
 }
 
 function isInOtherSlice(test: TestCase): boolean {

@@ -7,6 +7,7 @@ import { UsageError } from '../../../core/errors.js'
 import { isFolder, isZip, listFiles, resolveRealPath } from '../../../core/files/file-tree.js'
 import { describeReadError } from '../../../core/files/read-bytes.js'
 import { LAUNCHER } from '../../../core/launcher.js'
+import { sortRunFolders } from '../../../report/runs.js'
 
 const FINDING_ID = /^GE-[0-9a-f]{8}$/
 
@@ -101,10 +102,13 @@ function buildMissingFolderError(name: string): UsageError {
   )
 }
 
-/** The finding's case file from each run that has it, newest first. Run folder names sort by time. */
+/** The finding's case file from each run that has it, newest first. */
 function listFindingCaseFiles(id: string, reports: string): readonly string[] {
-  const runs = isFolder(reports) ? readdirSync(reports).sort().reverse() : []
-  return runs.map((run) => join(reports, run, 'findings', id, 'case.sql')).filter(existsSync)
+  const runs = isFolder(reports) ? readdirSync(reports).map((run) => join(reports, run)) : []
+  return sortRunFolders(runs)
+    .toReversed()
+    .map((run) => join(run, 'findings', id, 'case.sql'))
+    .filter(existsSync)
 }
 
 /** The finding's case file from the newest run that has it. Throws UsageError. */
