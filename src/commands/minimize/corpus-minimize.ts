@@ -108,6 +108,10 @@ async function selectFromCorpus(task: MinimizeTask): Promise<MinimizeOutcome> {
       print.note(`copied ${pluralize(present.length, 'case')} to ${flags.to}`)
     }
     if (!flags.delete) return outcome
+    if (observed.broken.length > 0) {
+      print.note('nothing was deleted, because the analysis is inconclusive')
+      return { ...outcome, deleted: [] }
+    }
     const { deleted, problem } = await confirmAndDelete({ roots, kept, gone }, observed, {
       ...task,
       signal,

@@ -6,6 +6,7 @@ import {
   readFileSync,
   rmSync,
   symlinkSync,
+  unlinkSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -122,13 +123,22 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
 
   const broken = join(folder, 'corpus/seeds/broken.case.sql')
   writeFileSync(broken, 'SELECT 1;\n-- @compare rows=sometimes\nSELECT 2;\n')
-  const deleted = await minimize(folder, { delete: true, yes: true })
-  expect(deleted.code).toBe(3)
-  expect(deleted.stdout).toMatch(/verdict {2}inconclusive: .*\(5 of 6 cases\)/)
-  expect(deleted.stderr).toMatchInlineSnapshot(`
+  const refused = await minimize(folder, { delete: true, yes: true })
+  expect(refused.code).toBe(3)
+  expect(refused.stdout).toMatch(/verdict {2}inconclusive: .*\(5 of 6 cases\)/)
+  expect(refused.stderr).toMatchInlineSnapshot(`
     "/corpus/seeds/broken.case.sql:2: "rows=sometimes" is not a valid value for @compare.
       next: Write \`-- @compare rows=ordered|bag|count|none columns=2:bag,3:ulps=64 because <why>\`, columns being optional.
-    2 files would be deleted (listed above)
+    nothing was deleted, because the analysis is inconclusive
+    "
+  `)
+  expect(filesIn(join(folder, 'corpus'))).toHaveLength(6)
+
+  rmSync(broken)
+  const deleted = await minimize(folder, { delete: true, yes: true })
+  expect(deleted.code).toBe(0)
+  expect(deleted.stderr).toMatchInlineSnapshot(`
+    "2 files would be deleted (listed above)
     ran the remaining cases again: they have every feature of the others
     deleted 2 files
     "
@@ -136,7 +146,6 @@ test('only reports by default, copies with --to, and deletes with --delete', asy
   expect(filesIn(join(folder, 'corpus'))).toEqual([
     'regressions/held.case.sql',
     'seeds/all.case.sql',
-    'seeds/broken.case.sql',
     'seeds/deadly.case.sql',
   ])
 })
@@ -154,6 +163,9 @@ test('counts linked paths as one case, survives link cycles, and reports danglin
   const deleted = await minimize(folder, { delete: true, yes: true })
   expect(deleted.code).toBe(3)
   expect(deleted.stderr).toContain('/corpus/dangling.sql: there is no such file')
+  expect(existsSync(join(corpus, 'z.sql'))).toBe(true)
+  unlinkSync(join(corpus, 'dangling.sql'))
+  expect((await minimize(folder, { delete: true, yes: true })).code).toBe(0)
   expect(readFileSync(join(corpus, 'folder.sql/in.case.sql'), 'utf8')).toBe(WRITES)
   expect(existsSync(join(corpus, 'z.sql'))).toBe(false)
 })
@@ -476,13 +488,17 @@ test('summarizes a long list of cases, which --json has in full', async () => {
   expect((await minimize(folder, { json: true })).stdout.match(/case\d+\.sql/g)).toHaveLength(100)
 })
 
-test('--delete keeps what a case that cannot be loaded may need', async () => {
+test('keeps what a case that cannot be loaded may need', async () => {
   const files = {
     ...EVERYTHING,
     'broken.sql': '\\i absent.sql\nFROM u;',
     'u.sql': 'CREATE TABLE u (k INTEGER);',
   }
-  expect((await minimize(newFolder(inCorpus(files)), DELETE)).stderr).toContain('nothing to delete')
+  const folder = newFolder(inCorpus(files))
+  await minimize(folder, { to: join(folder, 'copy') })
+  expect((await minimize(folder, DELETE)).stderr).toContain('nothing was deleted')
+  for (const root of ['corpus', 'copy'])
+    expect(filesIn(join(folder, root))).toEqual(Object.keys(files).sort())
 })
 
 test('--merge copies the setup of a new case', async () => {
