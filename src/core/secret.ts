@@ -56,3 +56,16 @@ export function replacePasswords(
 export function maskPasswords(text: string): string {
   return replacePasswords(text, () => MASK)
 }
+
+/** A shell word that is not just a reference to a variable. */
+const SHELL_VALUE = String.raw`(?!"?\$\{?\w+\}?"?(?:\s|$))(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|[^\s;&|'"\\])+`
+const SECRET_WORD = '(?:password|passwd|pass|pwd|secret|token|key)'
+const COMMAND_SECRET = new RegExp(
+  String.raw`(${SECRET_WORD}(?:_id)?=|--[\w-]*${SECRET_WORD}\s+|\bsshpass\s+-p\s*|\bBearer\s+)${SHELL_VALUE}`,
+  'gi',
+)
+
+/** Masks the secrets that a shell command passes in variables and flags, such as `PGPASSWORD=...`. */
+export function maskCommandSecrets(command: string): string {
+  return maskPasswords(command.replace(COMMAND_SECRET, `$1${MASK}`))
+}

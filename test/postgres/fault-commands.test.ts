@@ -188,14 +188,15 @@ describe.skipIf(programs.kind === 'none')('fault commands', () => {
   test('after kill -9, clean prints the repair, and --resume runs it and drops the old schema', async () => {
     const [place, cluster] = [newPlace(), await startCluster()]
     const repair = cluster.signal('CONT')
-    const killed = await startAndPause(place, cluster, repair)
+    const killed = await startAndPause(place, cluster, `PGPASSWORD=abc; ${repair}`)
     killed.kill('SIGKILL')
     await killed.ended
     const states = () => eventsOf(place).flatMap(({ fault }) => fault ?? [])
     expect(states()).toEqual([{ action: 'pause', node: 'n1', isRepaired: false }])
 
     const cleaning = start(place, ['clean'])
-    await until(cleaning, () => cleaning.printed().includes(`to repair it: ${repair}`) || undefined)
+    await until(cleaning, () => cleaning.printed().includes(repair) || undefined)
+    expect(cleaning.printed()).toContain(`to repair it: PGPASSWORD=***; ${repair}`)
     cleaning.kill('SIGKILL')
 
     configure(place, cluster, { pause: 'false', continue: repair })

@@ -5,6 +5,7 @@ import {
   type NodeAction,
   type NodeControl,
 } from '../../core/node-control.js'
+import { maskCommandSecrets } from '../../core/secret.js'
 import { wrapWithOverrides } from '../../core/wrap.js'
 import { createMasker } from '../../report/mask.js'
 import { buildNote } from '../../report/note.js'
@@ -116,6 +117,8 @@ export function printRepairCommands(
   const mask = createMasker([process.env.PGPASSWORD ?? ''])
   for (const fault of faults) {
     const command = findRepairCommand(fault, commands) ?? formatRepair(fault)
-    printStderrLine(mask(`! ${formatUnrepaired(fault)}\n  to repair it: ${command}`))
+    printStderrLine(
+      mask(`! ${formatUnrepaired(fault)}\n  to repair it: ${maskCommandSecrets(command)}`),
+    )
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isOrdinaryWord, maskEchoedSecret } from '../../../src/core/secret.js'
+import { isOrdinaryWord, maskCommandSecrets, maskEchoedSecret } from '../../../src/core/secret.js'
 
 test.each(['x', 'postgres', 'Passwort', 'lake_reader', '2024', 'a+b'])(
   '%s could be an ordinary word',
@@ -23,4 +23,16 @@ test.each([
   ['cannot log in with s3cret', 's3cret', ["SELECT 's3cret'"], 'cannot log in with ***'],
 ])('masks "%s" correctly if the password is %s', (message, secret, said, expected = message) => {
   expect(maskEchoedSecret(message, secret, said)).toBe(expected)
+})
+
+test.each([
+  ['PGPASSWORD=abc pg_ctl start', 'PGPASSWORD=*** pg_ctl start'],
+  ["export API_TOKEN='a b'; start", 'export API_TOKEN=***; start'],
+  ['AWS_SECRET_ACCESS_KEY="a\\"b" start', 'AWS_SECRET_ACCESS_KEY=*** start'],
+  ['ctl --password abc start', 'ctl --password *** start'],
+  ['sshpass -p abc ssh n1 start', 'sshpass -p *** ssh n1 start'],
+  ['psql postgres://me:abc@n1/db', 'psql postgres://me:***@n1/db'],
+  ['TOKEN=$TOKEN ssh -p 2222 n1 start', 'TOKEN=$TOKEN ssh -p 2222 n1 start'],
+])('prints the command %s as %s', (command, expected) => {
+  expect(maskCommandSecrets(command)).toBe(expected)
 })
