@@ -15,6 +15,7 @@ import {
   verifyIsolation,
 } from './check-endpoint.js'
 import { dropLeftovers } from './cleanup/leftovers.js'
+import { verifyDistinctNodes } from './cluster/distinct-nodes.js'
 import { createProbeSupport } from './cluster/probe-support.js'
 import { applyTopology, resolveTopology } from './cluster/resolve-topology.js'
 import { RetryPolicy } from './cluster/retry/retry-policy.js'
@@ -44,6 +45,9 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     typeof options.profile === 'string' ? resolveProfile(options.profile) : options.profile
   const { hosts, members } = createNodes(options, profile)
   const nodes = [...new Set([...hosts, ...(members ?? [])])]
+  // An entry point may be one of the nodes, provided that there is another.
+  for (const some of members?.length === 1 ? [nodes] : [hosts, members ?? []])
+    await verifyDistinctNodes(some)
   const retries = nodes.length > 1 ? new RetryPolicy(options.cluster) : undefined
   for (const node of nodes) node.retries = retries
   try {
