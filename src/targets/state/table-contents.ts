@@ -24,7 +24,7 @@ export function readChecksums(
 ): Promise<Outcome> {
   const select =
     "count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))"
-  return queryTables({ scope, select: () => select }, tables, run)
+  return queryTables({ scope, select }, tables, run)
 }
 
 /** Reads one row for each table, with a checksum of each column. Returns nothing if the query fails. */
@@ -34,11 +34,13 @@ export async function readColumnSums(
   run: RunQuery,
 ): Promise<readonly TableRows[]> {
   if (tables.length === 0) return []
-  const sum = (_: unknown, at: number) =>
-    `sum(md5_number_lower(split_part(text, ${BETWEEN_COLUMNS}, ${at + 1})))`
-  const select = ({ columns }: StoredTable) =>
-    `hex(concat_ws(${BETWEEN_COLUMNS}, ${columns.map(sum).join(', ')}))`
-  return parseRows(await queryTables({ scope, select }, tables, run), tables)
+  // One aggregate for each column would split every row that many times.
+  const from = (rows: string, { columns }: StoredTable): string =>
+    `(SELECT place, sum(md5_number_lower(cell)) AS total
+FROM (SELECT unnest(string_split(text, ${BETWEEN_COLUMNS})) AS cell, unnest(range(${columns.length})) AS place FROM ${rows})
+WHERE place IS NOT NULL GROUP BY place)`
+  const select = `hex(string_agg(total::VARCHAR, ${BETWEEN_COLUMNS} ORDER BY place))`
+  return parseRows(await queryTables({ scope, select, from }, tables, run), tables)
 }
 
 /** Reads the rows of each table, or nothing if the query fails. They travel as hex, which no encoding bug alters. */
@@ -49,7 +51,7 @@ export async function readRows(
 ): Promise<readonly TableRows[]> {
   if (tables.length === 0) return []
   const select = `hex(CASE WHEN length(text) > ${ROW_LENGTH_MAX} THEN concat(substr(text, 1, ${ROW_LENGTH_MAX}), '... md5 ', md5(text)) ELSE text END)`
-  return parseRows(await queryTables({ scope, select: () => select }, tables, run), tables)
+  return parseRows(await queryTables({ scope, select }, tables, run), tables)
 }
 
 export function hasCutRow({ rows }: TableRows): boolean {
@@ -70,17 +72,19 @@ function parseRows(found: Outcome, tables: readonly StoredTable[]): readonly Tab
 interface RowTextQuery {
   readonly scope: string
   /** The expressions to select. `text` is a whole row. */
-  readonly select: (table: StoredTable) => string
+  readonly select: string
+  /** Wraps the subquery that returns `text`. */
+  readonly from?: (rows: string, table: StoredTable) => string
 }
 
 /** The scope's name is masked in rows, because it differs between runs. */
-function buildQuery({ scope, select }: RowTextQuery, tables: readonly StoredTable[]): string {
+function buildQuery({ scope, select, from }: RowTextQuery, tables: readonly StoredTable[]): string {
   return tables
     .map((table, i) => {
       const { database, schema, name, columns } = table
-      return `SELECT '${i}', ${select(table)}
-FROM (SELECT replace(${buildRowTextSql('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
+      const rows = `(SELECT replace(${buildRowTextSql('goldeneye_row', columns)}, ${quoteString(scope)}, 'goldeneye_scope') AS text
   FROM ${[database, ...splitSchemaPath(schema), name].filter(Boolean).map(quoteIdentifier).join('.')} AS goldeneye_row)`
+      return `SELECT '${i}', ${select}\nFROM ${from?.(rows, table) ?? rows}`
     })
     .join('\nUNION ALL\n')
 }
