@@ -170,6 +170,7 @@ export { determinedBy } from './compare/determined/determine.js'
 export type { Determined } from './compare/determined/determined.js'
 export { hasOneRow } from './compare/determined/one-row.js'
 export { volatileCall } from './compare/determined/volatile.js'
+export { Excuse } from './compare/excuse.js'
 export { applyDdl, isReferenced } from './compare/introspection/apply-ddl.js'
 export {
   CONNECTION_QUERIES,
@@ -211,6 +212,12 @@ export {
   listVaryingState,
 } from './compare/state-mismatch.js'
 export { type StatementOf, type Transaction, transactionsIn } from './compare/transactions.js'
+export {
+  explainUnreadState,
+  findUnreadNode,
+  hasInjectedFault,
+  listReadings,
+} from './compare/unread-state.js'
 export { comparisonAt } from './compare/unrepeated.js'
 export { findUnreportedBegin } from './compare/unreported-transactions.js'
 export { type ClientWait, latestOf, percentile, waitsForAnother, waitsOf } from './compare/waits.js'

@@ -3,6 +3,7 @@ import {
   defineOracle,
   distinctBy,
   type Evidence,
+  LOCATION,
   type Mismatch,
   type Plan,
   statement,
@@ -74,12 +75,16 @@ function listViolations(results: readonly Result[], plan: Plan): readonly Violat
   return distinctBy(all, ({ constraint }) => `${constraint.kind} ${constraint.table}`)
 }
 
-function toMismatch({ constraint: { kind }, after, count }: Violation, plan: Plan): Mismatch {
+function toMismatch(
+  { constraint: { kind, table }, after, count }: Violation,
+  plan: Plan,
+): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: 'invariant',
     code: 'constraint-violated',
     facts: { variant: kind },
+    [LOCATION]: { table },
     // The step before a check is not the one at fault.
     stepIndex: isShown(plan) ? after : undefined,
     summary: `committed rows violate a ${kind} constraint`,

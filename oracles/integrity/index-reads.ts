@@ -3,6 +3,7 @@ import {
   defineOracle,
   distinctBy,
   type Evidence,
+  LOCATION,
   type Mismatch,
   verdictOf,
 } from '../../src/building-blocks.js'
@@ -45,6 +46,7 @@ function listMismatches(evidence: Evidence): readonly Mismatch[] {
     mismatch: 'invariant',
     code: CODE,
     facts: { variant: check.label },
+    [LOCATION]: { table: check.about },
     // The step before a check is not the one at fault.
     stepIndex: listInPlan(ORACLE, evidence.plan).length > 0 ? check.after : undefined,
     summary,

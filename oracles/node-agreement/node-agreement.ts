@@ -1,13 +1,19 @@
 import {
   agree,
   assertNodes,
-  buildInconclusive,
   buildStateMismatch,
+  buildUndecidedState,
   compareNodes,
   defineOracle,
   type Evidence,
+  explainUnreadState,
+  findUnreadNode,
+  hasInjectedFault,
+  isDiskFull,
   isTimeout,
+  listReadings,
   listReplicas,
+  type Mismatch,
   NODE_ORACLE,
   type Verdict,
   verdictOf,
@@ -22,11 +28,13 @@ export const nodeAgreement = defineOracle({
   readsState: true,
   judgesSubjectAlone: true,
   // A case that leaves no object behind is no evidence of replication.
-  appliesTo: ({ subject: { state } }) => {
+  appliesTo: ({ subject }) => {
+    const { state } = subject
     const replicas = listReplicas(state)
     return (
       state.length > 1 &&
-      (replicas.length < state.length || replicas.some(({ objects }) => objects.size > 0))
+      (listReadings(subject).some(findUnreadNode) ||
+        replicas.some(({ objects }) => objects.size > 0))
     )
   },
   judge: (evidence) => {
@@ -34,7 +42,10 @@ export const nodeAgreement = defineOracle({
     const find = (kind: Verdict['kind']) => verdicts.find((verdict) => verdict.kind === kind)
     return find('mismatch') ?? find('inconclusive') ?? agree()
   },
-  listAssertions: assertNodes,
+  listAssertions: (evidence) => [
+    ...assertNodes(evidence),
+    ...listUnreadableNodes(evidence).map((one) => ({ name: 'unreadable', failures: [one] })),
+  ],
 })
 
 /** A series of faults also reads the nodes after each recovery. */
@@ -42,23 +53,47 @@ function judgeRecoveries(evidence: Evidence): readonly Verdict[] {
   return listNotes(evidence.concurrent?.clients.flat() ?? [], 'states').map(({ states: state }) =>
     state.length > 0
       ? judgeNodes({ ...evidence, subject: { ...evidence.subject, state } })
-      : buildInconclusive(
-          'a transaction stayed open after a recovery, so the nodes could not be compared',
-        ),
+      : buildUndecidedState({
+          reason: 'unobservable',
+          because: 'a transaction stayed open after a recovery, so the nodes could not be compared',
+        }),
   )
 }
 
 function judgeNodes(evidence: Evidence): Verdict {
   const { records, state } = evidence.subject
-  const differences = compareNodes(evidence)
+  const mismatches = [
+    ...compareNodes(evidence).map(buildStateMismatch),
+    ...listUnreadableNodes(evidence),
+  ]
   const running = records.find(({ outcomes }) => outcomes.some(isTimeout))
-  if (differences.length > 0 && running) {
+  if (mismatches.length > 0 && running) {
     const because = `step ${running.stepIndex + 1} timed out, and may still be running on some nodes`
-    return { kind: 'inconclusive', because, ignored: [] }
+    return buildUndecidedState({ reason: 'masked', because })
   }
-  if (differences.length > 0) return verdictOf(differences.map(buildStateMismatch))
-  for (const report of state)
-    if (report.kind === 'unavailable' && !report.replica)
-      return { kind: 'inconclusive', because: `${report.node}: ${report.reason}`, ignored: [] }
-  return agree()
+  if (mismatches.length > 0 || !findUnreadNode(state)) return verdictOf(mismatches)
+  return buildUndecidedState(explainUnreadState(state, evidence.subject, evidence))
+}
+
+/** Outside a fault, a node must be able to read what another one can. The reader has retried it for the whole lag. */
+function listUnreadableNodes(evidence: Evidence): readonly Mismatch[] {
+  if (hasInjectedFault(evidence)) return []
+  const found = listReadings(evidence.subject).flatMap((states): Mismatch[] => {
+    const [[intact], broken] = [listReplicas(states), findUnreadNode(states)]
+    if (!intact || broken?.outcome?.kind !== 'error' || isDiskFull(broken.outcome)) return []
+    return [
+      {
+        kind: 'mismatch',
+        mismatch: 'nodes',
+        code: 'node-unreadable',
+        facts: { nodes: [intact.node, broken.node] },
+        stepIndex: undefined,
+        summary: 'a node cannot read what the other nodes can',
+        reference: `${intact.node} reads it`,
+        subject: `${broken.node}: ${broken.reason}`,
+        ignored: [],
+      },
+    ]
+  })
+  return found.slice(0, 1)
 }

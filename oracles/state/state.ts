@@ -3,15 +3,23 @@ import {
   buildGap,
   buildInconclusive,
   buildStateMismatch,
+  buildUndecidedState,
   compareWithReference,
   defineOracle,
   type Evidence,
+  Excuse,
+  explainUnreadState,
   findCatalogRejection,
+  type Gap,
   type History,
   hasAttempts,
   hasOneSidedEffect,
   isInternalError,
+  listReadings,
   listVaryingState,
+  type Outcome,
+  type Profile,
+  STATE_ORACLE,
   type StepRecord,
   type Verdict,
   verdictOf,
@@ -20,7 +28,7 @@ import {
 import { buildInternalError } from '../internal-errors/internal-errors.js'
 
 export const state = defineOracle({
-  name: 'state',
+  name: STATE_ORACLE,
   summary:
     'After a case, the catalog and table contents are the same on the reference and on the subject.',
   requires: ['duckdb-catalog', 'schemas'],
@@ -29,21 +37,23 @@ export const state = defineOracle({
   appliesTo: ({ concurrent }) =>
     !concurrent ||
     (hasAttempts(concurrent.clients) && writesIn(concurrent.clients.flat()).length === 0),
-  judge: (evidence) => judgeStates(evidence),
+  judge: judgeStates,
   listAssertions: assertState,
 })
 
-function judgeStates(evidence: Evidence): Verdict {
-  const [[expected], [actual]] = [evidence.reference.state, evidence.subject.state]
-  const failure = expected?.kind === 'state' && actual?.kind === 'unavailable' && actual.outcome
-  const isReported = evidence.subject.records.some(({ outcomes }) => outcomes.some(isInternalError))
-  if (failure && isInternalError(failure) && !isReported)
-    return buildInternalError(failure, undefined)
-  const decided = findInconclusiveVerdict(evidence)
-  if (decided) return decided
-  const difference = compareWithReference(evidence)
+function judgeStates(evidence: Evidence, profile: Profile): Verdict {
+  const failure = findInternalError(evidence)
+  if (failure) return buildInternalError(failure, undefined)
+  const oneSided = listOneSidedSteps(evidence)
+  const [first] = oneSided
+  const excuse =
+    first && new Excuse(evidence, profile, { steps: oneSided.map(({ stepIndex }) => stepIndex) })
+  const undecided = excuse?.isEverything ? first : explainUnknownState(evidence)
+  if (undecided) return buildUndecidedState(undecided)
+  const difference = compareWithReference(excuse?.hideObjects(evidence) ?? evidence)
   if (!difference) return buildInconclusive('the final state was not read')
   return verdictOf(difference.keys.length > 0 ? [buildStateMismatch(difference)] : [], [
+    ...(first && excuse ? excuse.listGaps(evidence, first.reason, first.because) : []),
     ...listVaryingState(difference, evidence),
     ...(evidence.plan.volatileColumns ?? []).map((name) =>
       buildGap('nondeterministic', 'column', `final values of column ${name}`, VOLATILE),
@@ -53,21 +63,37 @@ function judgeStates(evidence: Evidence): Verdict {
 
 const VOLATILE = 'the column is volatile, so it is compared only between nodes'
 
-/**
- * Returns an inconclusive verdict if a statement got no response or ran on only one side, or if a
- * node could not be queried.
- */
-function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
-  const mayWrite = ({ stepIndex }: StepRecord) => !findCatalogRejection(evidence, stepIndex)
-  const refused = evidence.subject.records
-    .filter(mayWrite)
-    .find((record) => isRefused(record, evidence.reference))
-  if (refused)
-    return buildInconclusive(`the subject does not support step ${refused.stepIndex + 1}`)
-  const kept = evidence.reference.records
-    .filter(mayWrite)
-    .find((record) => hasOneSidedEffect(evidence, record.stepIndex))
-  if (kept) return buildInconclusive(`step ${kept.stepIndex + 1} was sent to only one side`)
+type Reason = Pick<Gap, 'reason' | 'because'>
+
+/** An internal error in one of the case's own statements has been reported already. */
+function findInternalError({ reference, subject }: Evidence): Outcome | undefined {
+  if (reference.state[0]?.kind !== 'state' || listReadings(reference).length > 1) return undefined
+  if (subject.records.some(({ outcomes }) => outcomes.some(isInternalError))) return undefined
+  return listReadings(subject)
+    .map(([first]) => (first?.kind === 'unavailable' ? first.outcome : undefined))
+    .find(isInternalError)
+}
+
+/** Lists the steps that ran on only one side. */
+function listOneSidedSteps(
+  evidence: Evidence,
+): readonly (Reason & { readonly stepIndex: number })[] {
+  return evidence.subject.records.flatMap((record) => {
+    const { stepIndex } = record
+    if (findCatalogRejection(evidence, stepIndex)) return []
+    if (isRefused(record, evidence.reference))
+      return {
+        stepIndex,
+        reason: 'unsupported',
+        because: `the subject does not support step ${stepIndex + 1}`,
+      }
+    const because = `step ${stepIndex + 1} was sent to only one side`
+    return hasOneSidedEffect(evidence, stepIndex) ? { stepIndex, reason: 'not-sent', because } : []
+  })
+}
+
+/** The state is unknown if a statement got no response, or if a node could not be queried. */
+function explainUnknownState(evidence: Evidence): Reason | undefined {
   for (const side of ['reference', 'subject'] as const) {
     const history = evidence[side]
     const lost = history.records.find(
@@ -75,13 +101,19 @@ function findInconclusiveVerdict(evidence: Evidence): Verdict | undefined {
         !record.isReopened && record.outcomes.some((outcome) => outcome.kind === 'unknown'),
     )
     if (lost)
-      return buildInconclusive(
-        `the outcome of step ${lost.stepIndex + 1} on the ${side} is unknown`,
-      )
+      return {
+        reason: side === 'reference' ? 'reference-failed' : 'masked',
+        because: `the outcome of step ${lost.stepIndex + 1} on the ${side} is unknown`,
+      }
     const [report] = history.state
-    if (report?.kind === 'unavailable')
-      return buildInconclusive(`${side} ${report.node}: ${report.reason}`)
+    if (report?.kind === 'unavailable') {
+      const { reason } = explainUnreadState([report], history, evidence)
+      return { reason, because: `${side} ${report.node}: ${report.reason}` }
+    }
   }
+  // The reference has no state if the order of the clients' commits is unknown.
+  if (evidence.concurrent && evidence.reference.state.length === 0)
+    return { reason: 'nondeterministic', because: 'the final state was not read' }
   return undefined
 }
 

@@ -7,6 +7,7 @@ import { splitStatements } from '../sql/split.js'
 import { changesSchema, mayChangeRows } from '../sql/statement-classes.js'
 import { isReadKind, statementKind, writesInCte } from '../sql/statement-kind.js'
 import { readTarget } from '../sql/statement-target.js'
+import { findWrittenObject } from '../sql/written-object.js'
 import { hasDivergedStatus } from './consequences.js'
 
 /** Statements that change one object, which is the first name in the statement. */
@@ -45,6 +46,15 @@ export class AffectedObjects {
     return this.causes.has(normalizeIdentifier(name))
   }
 
+  get names(): readonly string[] {
+    return [...this.causes.keys()]
+  }
+
+  addObject(object: string, cause: number): void {
+    for (const name of getCachedRelatedObjects(this.plan).get(object) ?? [object])
+      if (!this.causes.has(name)) this.causes.set(name, cause)
+  }
+
   add(evidence: Evidence, stepIndex: number, cause: number): void {
     const { reference, subject } = evidence
     const [left, right] = [reference.records[stepIndex], subject.records[stepIndex]]
@@ -69,9 +79,7 @@ export class AffectedObjects {
       if (writesInCte(text)) this.isEverything = true
       if (isReadKind(kind) || kind === 'EXPLAIN') continue
       if (target === undefined) this.isEverything = true
-      else
-        for (const name of getCachedRelatedObjects(this.plan).get(target) ?? [target])
-          if (!this.causes.has(name)) this.causes.set(name, cause)
+      else this.addObject(target, cause)
     }
   }
 }
@@ -110,7 +118,9 @@ function getCachedRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<st
 
 /** A column or keyword that shares an object's name only makes the oracle more cautious. */
 export function listStepIdentifiers(step: Step): readonly string[] {
-  const names = NAMES.get(step) ?? listStepSqlTexts(step).flatMap(listIdentifiers)
+  const names =
+    NAMES.get(step) ??
+    listStepSqlTexts(step).flatMap((text) => [...listIdentifiers(text), ...listSequences(text)])
   NAMES.set(step, names)
   return names
 }
@@ -134,18 +144,23 @@ function findChangedObjectName(sql: string): string | undefined {
   return target && isIdentifier(significantTokens(sql)[target.end - 1]) ? target.name : undefined
 }
 
-/** Maps each object that a plan creates to the objects that are created from it or with it. */
+/** Maps each object that a plan creates to the objects that are created from it or with it, its new names and its sequences. */
 function mapRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
   const created = [...plan.steps.keys()].flatMap((index) =>
     listSqlTextsAt(plan, index).flatMap((text) => {
-      const target = /^CREATE /.test(statementKind(text)) ? findChangedObjectName(text) : undefined
+      const kind = statementKind(text)
+      const isLinking =
+        /^CREATE /.test(kind) || (changesOneObject(kind) && listSequences(text).length > 0)
+      const target = isLinking
+        ? findChangedObjectName(text)
+        : findWrittenObject(text)?.renamed?.name
       return target === undefined ? [] : [{ target, text }]
     }),
   )
   const groups = new Map(created.map(({ target }) => [target, new Set([target])]))
   for (const { target, text } of created) {
     const group = groups.get(target) ?? new Set()
-    for (const name of listIdentifiers(text)) {
+    for (const name of [...listIdentifiers(text), ...listSequences(text)]) {
       const other = groups.get(name)
       if (!other || other === group) continue
       for (const member of other) {
@@ -155,4 +170,11 @@ function mapRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>>
     }
   }
   return groups
+}
+
+/** A sequence is named in a string. */
+function listSequences(sql: string): readonly string[] {
+  return [...sql.matchAll(/\b(?:next|curr)val\s*\(\s*'(?:[^']*\.)?([^'.]*)'/gi)].map(([, name]) =>
+    normalizeIdentifier(name),
+  )
 }

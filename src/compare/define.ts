@@ -1,8 +1,10 @@
+import { buildGap } from '../core/gap.js'
 import type { Evidence, History } from '../core/history.js'
 import type { Plan } from '../core/plan.js'
 import type { Evaluate, Prediction } from '../core/prediction.js'
 import type { Profile } from '../core/profile.js'
 import type { Ignored, Oracle, Verdict } from '../core/verdict.js'
+import { buildInconclusive } from '../core/verdict.js'
 
 /**
  * Wraps an oracle so that its own bugs never count as agreement: if it throws, the verdict is
@@ -13,7 +15,8 @@ export function defineOracle(oracle: Oracle): Oracle {
     try {
       return oracle.judge(evidence, profile)
     } catch (error) {
-      return { kind: 'inconclusive', because: describeOracleFailure(oracle, error), ignored: [] }
+      const because = describeOracleFailure(oracle, error)
+      return buildInconclusive(because, [buildGap('unchecked', 'case', 'a case', because)])
     }
   }
   const appliesTo = (evidence: Evidence, profile: Profile): boolean => {

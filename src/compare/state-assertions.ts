@@ -21,8 +21,14 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
   const { left, right, keys, excused } = difference
   const build = (key: string): Mismatch => buildStateMismatch({ ...difference, keys: [key] })
   const isFinal = (key: string): boolean => parseKey(key).point === undefined
+  // The reads of single tables are listed only if they fail, so that a suite does not depend on their points.
+  const isWhole = (key: string): boolean =>
+    [undefined, ...(evidence.subject.statePoints ?? [])].includes(parseKey(key).point)
   const compared = [
-    ...new Set([...left.objects.keys(), ...keys.filter((key) => !isFinal(key))]),
+    ...new Set([
+      ...[...left.objects.keys()].filter(isWhole),
+      ...keys.filter((key) => !isFinal(key)),
+    ]),
   ].filter((key) => excused?.has(key) || !evidence.unrepeated?.objects.includes(key))
   const extra = keys.filter((key) => isFinal(key) && !left.objects.has(key)).sort()
   return [

@@ -4,7 +4,7 @@ import { groupBy } from '../core/group-by.js'
 import type { Evidence, History, Unrepeated } from '../core/history.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
-import { keepPoints, parseKey, ROWS_KEY, type StateReport, type TableRows } from '../core/state.js'
+import { parseKey, ROWS_KEY, type StateReport, type TableRows } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
@@ -28,7 +28,25 @@ export interface StateDifference {
 export function listComparableStates(one: History, other: History): readonly StateReport[] {
   const [[left], [right]] = [one.state, other.state]
   if (left?.kind !== 'state' || right?.kind !== 'state') return []
-  return [keepPoints(left, other.statePoints), keepPoints(right, one.statePoints)]
+  return [keepReadBy(other, left), keepReadBy(one, right)]
+}
+
+/** Drops the earlier objects that the other side did not read. */
+function keepReadBy(
+  { statePoints = [], tableReads = [] }: History,
+  state: StateReport,
+): StateReport {
+  const reads = groupBy(
+    tableReads.filter((one) => !one.skipped && !one.failed),
+    ({ point }) => point,
+  )
+  const isRead = (key: string): boolean => {
+    const { point } = parseKey(key)
+    if (point === undefined || statePoints.includes(point)) return true
+    const tables = key.startsWith(ROWS_KEY) ? reads.get(point)?.[0]?.tables : undefined
+    return tables?.some((table) => key.toLowerCase().endsWith(`.${table}`)) === true
+  }
+  return { ...state, objects: new Map([...state.objects].filter(([key]) => isRead(key))) }
 }
 
 /** Compares the reference with the node that the case wrote through. Undefined if either could not be read. */

@@ -61,7 +61,7 @@ function relaxComparison(
   const names = outcome?.kind === 'rows' ? outcome.columns.map(({ name }) => name) : []
   const spared = columns.map((index): Gap => {
     const what = `values of column ${names[index] ?? index + 1}`
-    return buildGap('nondeterministic', 'column', what, NOT_REPEATED)
+    return { ...buildGap('nondeterministic', 'column', what, NOT_REPEATED), column: index }
   })
   const rules: readonly ColumnRule[] = [
     ...(determined.columns ?? []).filter(({ index }) => !columns.includes(index)),
@@ -72,7 +72,19 @@ function relaxComparison(
     beyond === undefined ? rest.rows : pickWeakerComparison(rest.rows, REMAINING_COMPARISON[beyond])
   const because = rows === determined.rows ? determined.because : NOT_REPEATED
   const ignored = [...(determined.ignored ?? []), ...spared]
-  return { ...rest, rows, because, columns: rules, ignored }
+  const allowed = rest.allowed && {
+    ...rest.allowed,
+    varying: [
+      ...(rest.allowed.varying ?? []),
+      ...(ordersByVarying(determined, columns) ? [] : columns),
+    ],
+  }
+  return { ...rest, rows, because, columns: rules, ignored, allowed }
+}
+
+/** The allowed rows follow from the sort keys of one execution, so they do not hold for another. */
+function ordersByVarying({ ties }: Determined, columns: readonly number[]): boolean {
+  return ties?.keys.some((key) => columns.includes(key)) === true
 }
 
 /** The comparison that remains possible after each kind of variation. */

@@ -7,7 +7,7 @@ import {
 } from '../core/history.js'
 import { isSuccess } from '../core/outcome.js'
 import type { Profile } from '../core/profile.js'
-import { parseKey } from '../core/state.js'
+import { getObjectName } from '../core/state.js'
 import { AffectedObjects } from './affected-objects.js'
 import { isSameErrorClass } from './error-class.js'
 
@@ -65,8 +65,7 @@ function restoreAffectedObjects(
   if (affected.isEverything) return reference.state
   const [[own], [expected]] = [variant.state, reference.state]
   if (own?.kind !== 'state' || expected?.kind !== 'state') return variant.state
-  const isAffected = (key: string): boolean =>
-    affected.has(parseKey(key).key.split(/[.:]/).at(-1) ?? '')
+  const isAffected = (key: string): boolean => affected.has(getObjectName(key))
   const objects = new Map([
     ...[...own.objects].filter(([key]) => !isAffected(key)),
     ...[...expected.objects].filter(([key]) => isAffected(key)),

@@ -7,6 +7,8 @@ import type { Column, Row } from './outcome.js'
 export interface AllowedRows {
   /** The row ranges that LIMIT, OFFSET or DISTINCT ON picks from a larger set of candidates. */
   readonly parts?: readonly AllowedPart[]
+  /** The columns that `parts` does not determine, because they differ in every execution. */
+  readonly varying?: readonly number[]
   readonly values?: AllowedValues
 }
 

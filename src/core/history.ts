@@ -49,6 +49,8 @@ export interface History {
   readonly state: readonly (StateReport | StateUnavailable)[]
   /** The step counts at which the state was also read. `state` has those objects too (`qualifyKey`). */
   readonly statePoints?: readonly number[]
+  /** The reads of single tables within the case. `state` has their rows too. */
+  readonly tableReads?: readonly TableRead[]
   /** What the target was not asked, by the oracle that needed it. */
   readonly unasked?: readonly (Gap & { readonly oracle: string })[]
   readonly clients?: readonly (readonly ClientEvent[])[]
@@ -58,7 +60,7 @@ export interface History {
   readonly writes?: ReadonlyMap<string, number>
   /** How often a statement, a transaction or the whole plan was repeated after a retryable error. */
   readonly retries?: number
-  /** The earlier runs, if a retryable error made the plan run again. */
+  /** The other attempts, if the plan or one of its transactions ran again. */
   readonly rejectedRuns?: readonly History[]
   /** The faults that the plan's steps injected. Set on the subject only. */
   readonly faults?: readonly FaultRecord[]
@@ -69,6 +71,25 @@ export interface History {
   readonly internalLoss?: InternalLoss
   /** The results that oracles predicted from this history, by oracle name. */
   readonly predictions?: ReadonlyMap<string, readonly Prediction[]>
+}
+
+export interface TableRead {
+  /** The number of steps that were executed before it. */
+  readonly point: number
+  readonly tables: readonly string[]
+  readonly skipped?: Pick<Gap, 'reason' | 'because'>
+  /** What each node returned, if one of them could not be read. */
+  readonly failed?: readonly NodeState[]
+}
+
+/** A table that must be compared within a case, because a later statement may erase a difference. */
+export interface RequiredRead {
+  /** The unqualified name, in lower case. */
+  readonly table: string
+  /** The number of steps before the read. */
+  readonly point: number
+  /** Its writes were committed and erased with no moment in between at which all sessions were idle. */
+  readonly isImpossible?: true
 }
 
 /** One of goldeneye's own statements, such as the cleanup of a case, that lost its connection. */
@@ -101,6 +122,10 @@ export interface Evidence {
   readonly rejected?: readonly StepRecord[]
   /** The first step at which the reference itself is wrong. `steps.length` means the final state. */
   readonly upstreamFrom?: number
+  /** The tables that the reference's bug has damaged. Undefined if it may have affected any. */
+  readonly upstreamTables?: readonly string[]
+  /** Set for a window of a streamed file, whose tables are read between the windows. */
+  readonly isWindow?: boolean
 }
 
 /** The results that changed when the reference ran a plan a second time. */

@@ -55,6 +55,7 @@ export const MISMATCH_CODES = [
   // The final state and DuckLake catalogs.
   'wrong-final-state',
   'nodes-diverge',
+  'node-unreadable',
   'database-missing',
   'database-unexpected',
   'database-lists-diverge',

@@ -7,6 +7,8 @@ export const LOCATION = Symbol('location')
 export interface MismatchLocation {
   /** The index of the statement within the step's text. */
   readonly answer?: number
+  /** The table that an oracle's query found damaged, as the SQL names it. */
+  readonly table?: string
   readonly cell?: DifferingCell
   /** For a table's final state, a row that only one side has. */
   readonly row?: readonly Cell[]

@@ -163,9 +163,12 @@ export interface Reply {
   readonly retries?: number
   /**
    * Why an error may be no bug. It is retryable, but the session could not retry it (`transient`), or it
-   * matches `cluster.rejections`, at any time (`declared`) or in a rolling `upgrade`.
+   * matches `cluster.rejections`, at any time (`declared`) or in a rolling `upgrade`. With `abandoned`, the
+   * case runs again because of it.
    */
-  readonly rejection?: 'transient' | 'declared' | 'upgrade'
+  readonly rejection?: 'transient' | 'declared' | 'upgrade' | 'abandoned'
+  /** For each retry of a whole transaction: the new outcomes of its earlier statements, by their first `outcomes`. */
+  readonly repeated?: readonly ReadonlyMap<readonly Outcome[], readonly Outcome[]>[]
 }
 
 /**

@@ -16,11 +16,9 @@ export function parseKey(qualified: string): { readonly key: string; readonly po
   return { key: qualified.replace(POINT, ''), point: number ? Number(number) - 1 : undefined }
 }
 
-/** Drops the objects of the points at which the other side was not read. */
-export function keepPoints(state: StateReport, points: readonly number[] = []): StateReport {
-  const kept = [undefined, ...points]
-  const objects = [...state.objects].filter(([key]) => kept.includes(parseKey(key).point))
-  return { ...state, objects: new Map(objects) }
+/** The unqualified name in an object's key, in lower case. */
+export function getObjectName(key: string): string {
+  return (key.split(/[.:]/).at(-1) ?? '').toLowerCase()
 }
 
 /** The rows of a table as text, so that a finding can show those that differ. */
@@ -65,6 +63,8 @@ export interface StateUnavailable extends OfNode {
 export type NodeState = StateReport | StateUnavailable
 
 export interface StateOptions {
+  /** Reads only the rows of the tables with these unqualified, lowercase names. */
+  readonly tables?: readonly string[]
   /** The columns to omit from the canonical state (`Plan.volatileColumns`). */
   readonly volatileColumns?: readonly string[]
   /** The reference's state. A server sends the rows of the tables that differ from it, or of all small ones if it is `unknown`. */

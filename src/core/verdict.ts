@@ -1,6 +1,7 @@
 import type { Assertion } from './assertion.js'
 import type { Check } from './check.js'
 import type { Gap } from './gap.js'
+import { buildStateGap } from './gap.js'
 import type { Evidence, History } from './history.js'
 import type { MismatchCode, MismatchFacts } from './mismatch-code.js'
 import { LOCATION, type MismatchLocation } from './mismatch-location.js'
@@ -193,6 +194,9 @@ export function verdictOf(
 /** The oracle whose mismatches are about the whole server. */
 export const OUTAGE_ORACLE = 'no-outage'
 
+/** The oracle that compares the subject's tables and catalog with the reference's. */
+export const STATE_ORACLE = 'state'
+
 /** The oracle that compares the nodes of a cluster with each other. */
 export const NODE_ORACLE = 'node-agreement'
 
@@ -209,6 +213,14 @@ export function comparesServers({ name }: Oracle, { subject }: Evidence): boolea
 
 export function buildInconclusive(because: string, ignored: readonly Ignored[] = []): Inconclusive {
   return { kind: 'inconclusive', because, ignored }
+}
+
+/** The verdict for a case whose state cannot be compared. */
+export function buildUndecidedState({
+  reason,
+  because,
+}: Pick<Gap, 'reason' | 'because'>): Inconclusive {
+  return buildInconclusive(because, [buildStateGap(reason, because)])
 }
 
 /** The verdict for a step that cannot be judged. `others` are its narrower gaps. */

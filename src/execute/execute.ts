@@ -19,7 +19,7 @@ import { Checks } from './checks.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import { NodeChecks } from './cluster/node-checks.js'
 import type { PostgresEmulation } from './dialect-session.js'
-import { EarlierStates, findFinalDrops } from './earlier-states.js'
+import { type EarlierReads, EarlierStates } from './earlier-states.js'
 import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
 import { withholdAfterFailedSetup } from './failed-setup.js'
 import { FaultSteps } from './fault-steps/fault-steps.js'
@@ -39,8 +39,8 @@ export interface Execution extends PostgresEmulation {
   readonly nowNs: () => bigint
   readonly readState: boolean
   readonly stateOptions?: StateOptions
-  /** Restricts the points within the plan at which the state is read. */
-  readonly statePoints?: readonly number[]
+  /** What is read within the plan, if `readState` is set. */
+  readonly earlierReads?: EarlierReads
   /** The steps that are not sent, because the reference could not finish them. */
   readonly withheldSteps?: readonly number[]
   /** The reference's records. If set, steps are not sent once the setup that they need has failed. */
@@ -123,23 +123,23 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
   await target.reset(execution.scope)
   await target.log?.ready()
   try {
-    const { readState, stateOptions = {}, statePoints } = execution
+    const { readState, stateOptions = {}, earlierReads } = execution
     // A lake's audit reads every snapshot afterward, when its storage is certain to be up.
     const lake = hasFaultSteps(plan) ? target.lake : undefined
-    const readsEarlier = readState && !plan.clients && !lake
-    const earlier = new EarlierStates(stateOptions, readsEarlier ? statePoints : [])
+    const readsEarlier = readState && earlierReads && !plan.clients && !lake
+    const earlier = readsEarlier ? new EarlierStates(stateOptions, earlierReads) : undefined
     const sessions = new OpenSessions(target, plan.sessions, execution.scope)
     const done = await executeIn(sessions, plan, execution, earlier).finally(() =>
       sessions.closeAll(),
     )
     const final = readState ? await target.state(execution.scope, stateOptions) : []
-    const state = final.map((one) => earlier.addTo(one))
+    const { state, ...points } = earlier?.finish(final) ?? { state: final }
     const lakeReads = await lake?.audit(execution.scope, execution.limits, stateOptions)
     return {
       target: target.facts,
       ...done,
       ...(lakeReads && { lakeReads }),
-      ...(earlier.byPoint.size > 0 && { statePoints: [...earlier.byPoint.keys()] }),
+      ...points,
       state: usesSecrets(plan) ? state.map(dropRows) : state,
     }
   } finally {
@@ -181,9 +181,8 @@ async function executeEachStep(
   const records: StepRecord[] = []
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
   const { withheldSteps = [], expectedSetup } = execution
-  const finalDrops = findFinalDrops(plan)
-  const stops = [finalDrops, ...withheldSteps]
-  const lookahead = new Lookahead(plan, { ...execution, sessions, checks, stops })
+  const isStop = (at: number): boolean => faults.isReadDue(at) || withheldSteps.includes(at)
+  const lookahead = new Lookahead(plan, { ...execution, sessions, checks, isStop })
   const mayBatch = !target.writersWait && (!execution.watch || execution.watch.isPassive)
   const send = async (index: number) =>
     (withheldSteps.includes(index) ? WITHHELD : undefined) ??
@@ -202,7 +201,7 @@ async function executeEachStep(
     await groups.run(stepIndex)
     await notifyBetweenSteps(records, sessions, execution)
     await stayIdle(step, target, execution)
-    if (stepIndex === finalDrops) await faults.readState(stepIndex)
+    if (faults.isReadDue(stepIndex)) await faults.readDue(stepIndex)
     if (mayBatch) lookahead.announceAfter(records)
     if (target.writersWait) await ahead.start(listWaitersAfter(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)

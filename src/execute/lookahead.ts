@@ -17,8 +17,8 @@ const SQL_LENGTH_MAX = 1 << 18
 interface LookaheadOptions extends PostgresEmulation {
   readonly sessions: OpenSessions
   readonly checks: Checks
-  /** The steps that must not run ahead of the executor. */
-  readonly stops: readonly (number | undefined)[]
+  /** Whether a step must not run ahead of the executor. */
+  readonly isStop: (stepIndex: number) => boolean
   readonly allowedRows?: AllowedRowsFinder
 }
 
@@ -66,7 +66,7 @@ export class Lookahead {
     if (step?.kind !== 'statement' || !session?.session.announce) return false
     const { statement } = step
     if (statement.sql === LIVENESS_CHECK || parseCatalogQuery(statement)) return false
-    if (options.stops.includes(at) || withholdOutsideScratch(plan, at, records)) return false
+    if (options.isStop(at) || withholdOutsideScratch(plan, at, records)) return false
     const spelled = applySpelling(statement)
     this.spelled.set(at, spelled)
     if (!session.announce(spelled, options)) return false

@@ -51,9 +51,14 @@ export class WindowExecution {
     return this.sessions.writes
   }
 
-  async state(): Promise<readonly NodeState[]> {
-    const state = await this.target.state(this.scope, { expected: 'unknown' })
+  async state(tables?: readonly string[]): Promise<readonly NodeState[]> {
+    const state = await this.target.state(this.scope, { expected: 'unknown', tables })
     return this.hasSecrets ? state.map(dropRows) : state
+  }
+
+  /** Ends the open transactions, as the end of a whole case does. */
+  closeSessions(): Promise<void> {
+    return this.sessions.closeAll()
   }
 
   async close(): Promise<void> {

@@ -81,7 +81,9 @@ export function mergeReasons(
   alike = (because: string) => because,
 ): readonly CountedReason[] {
   return [
-    ...groupBy(reasons, ({ what, because }) => JSON.stringify([what, alike(because)])).values(),
+    ...groupBy(reasons, ({ what, because, reason }) =>
+      JSON.stringify([what, alike(because), reason]),
+    ).values(),
   ]
     .map((same) => ({ ...(same[0] as CountedReason), count: sumBy(same, (one) => one.count) }))
     .sort((a, b) => b.count - a.count)

@@ -15,7 +15,7 @@ export interface MissingEvidence {
 export interface RunGap extends CountedReason {
   readonly reason: GapReason
   readonly extent: GapExtent
-  /** What the user can do about it. Set only if the gap makes the run inconclusive. */
+  /** What the user can do about it. */
   readonly next?: string
 }
 

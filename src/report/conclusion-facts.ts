@@ -16,6 +16,8 @@ export interface ConclusionFacts extends CaseTables, WithReference {
   readonly claims: readonly Claim[]
   readonly corpus?: readonly FileEvidence[]
   readonly input?: InputSummary
+  /** The oracles that the user named. */
+  readonly requiredOracles?: readonly string[]
   readonly open: readonly unknown[]
   /** Mismatches whose case did not finish. */
   readonly unfollowed: readonly unknown[]

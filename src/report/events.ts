@@ -94,12 +94,17 @@ const incident = z.object({
   detail: z.string(),
   /** Logged before a fault command runs, and again after its repair. The command is not logged, because it may hold secrets. */
   fault: z.object({ action: z.string(), node: z.string(), isRepaired: z.boolean() }).optional(),
+  /** Whether a note is about something that is not tested. Missing in older logs. */
+  isSkip: z.boolean().optional(),
   /** Set if work is skipped because it needs optional configuration. */
   isOptional: z.boolean().optional(),
   /** The case whose pending mismatch this incident closes. */
   workload: z.string().optional(),
   index: count.optional(),
 })
+
+/** The oracles that the user named, and that the targets support. */
+const oraclesRequired = z.object({ type: z.literal('oracles-required'), names: listOf(z.string()) })
 
 const versionChange = counted.extend({ type: z.literal('version-change') })
 
@@ -194,6 +199,7 @@ const bodySchema = z.discriminatedUnion('type', [
   findingSeen,
   incident,
   versionChange,
+  oraclesRequired,
   targetLost,
   canary,
   coverage,

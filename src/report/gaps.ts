@@ -16,6 +16,7 @@ export function listRunGaps(facts: ConclusionFacts): readonly RunGap[] {
     ...listCorpusGaps(facts.corpus),
     ...listRejectedKinds(facts),
     ...listUnconfirmedHangs(facts),
+    ...listIdleOracles(facts),
     ...facts.skipped.map((one) => toRunGap(one, one.what === 'column' ? 'column' : 'statement')),
     ...facts.ignored.map((one) => toRunGap(one, 'cell')),
   ]
@@ -38,7 +39,25 @@ function listUnrunCases({ notRun }: ConclusionFacts): readonly RunGap[] {
   if (count === 0) return []
   const because = `${pluralize(count, 'case')} cannot be run`
   const next = 'fix or remove the cases that cannot be run'
-  return [{ reason: 'not-sent', extent: 'case', what: 'case', because, count, next }]
+  return [{ reason: 'unchecked', extent: 'case', what: 'case', because, count, next }]
+}
+
+function listIdleOracles({
+  requiredOracles = [],
+  oracles,
+  totals,
+}: ConclusionFacts): readonly RunGap[] {
+  const active = oracles.filter((one) => one.agree + one.mismatch + one.inconclusive > 0)
+  const idle = [...new Set(requiredOracles)].filter(
+    (name) => !active.some((one) => one.oracle === name),
+  )
+  if (idle.length === 0 || totals.cases === 0) return []
+  const because = `there was nothing to judge for ${idle.join(' and ')}`
+  const next =
+    'choose a different --oracle, or a workload that it applies to; some oracles need --reference none'
+  return [
+    { reason: 'unchecked', extent: 'case', what: 'oracle', because, count: idle.length, next },
+  ]
 }
 
 /** One timeout may be the fault of a busy machine, so it is not a finding. It is not a pass either. */
@@ -46,7 +65,10 @@ function listUnconfirmedHangs({ findings }: ConclusionFacts): readonly RunGap[] 
   return findings
     .filter(({ status, mismatch }) => status === 'unconfirmed' && mismatch.mismatch === 'hang')
     .map(({ id }) => ({
-      ...{ reason: 'masked', extent: 'statement', what: 'statement', count: 1 },
+      reason: 'unchecked',
+      extent: 'statement',
+      what: 'statement',
+      count: 1,
       because: `a statement got no response in time, but did when it was rerun (${id})`,
       next: 'look for the hang in the server log, or raise --timeout if the machine was busy',
     }))
@@ -63,6 +85,6 @@ function listRejectedKinds({ statementKinds }: ConclusionFacts): readonly RunGap
       return []
     const because = `the server rejects statements, and none of ${pluralize(count, `generated ${kind} statement`)} succeeded`
     const next = `see "not executed" for the server's errors; if it lacks ${kind} on purpose, use check or replay`
-    return [{ reason: 'unsupported', extent: 'case', what: kind, because, count, next }]
+    return [{ reason: 'unchecked', extent: 'case', what: kind, because, count, next }]
   })
 }

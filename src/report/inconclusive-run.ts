@@ -1,4 +1,5 @@
 import { clip } from '../core/clip.js'
+import { blocksPass } from '../core/gap.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { type CaseTables, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
@@ -14,6 +15,9 @@ import { escapeInvisible } from './visible.js'
 /** If a smaller fraction of statements was executed, the canary had almost no result to corrupt. */
 const EXECUTED_MIN = 0.1
 
+const DEFAULT_ADVICE =
+  'fix the cause and run the command again; the report lists what was not compared'
+
 /** Decides from the results and gaps of any command whether it lacks the evidence for exit code 0. */
 export function explainInconclusiveRun(evidence: ConclusionFacts): MissingEvidence | undefined {
   const { lost, checks, claims, totals } = evidence
@@ -24,9 +28,9 @@ export function explainInconclusiveRun(evidence: ConclusionFacts): MissingEviden
     const next = `find out why ${first.target} stopped, restart it, and run the command again`
     return { reason: `${first.target} is unreachable: ${first.reason}`, next }
   }
-  const blocking = listRunGaps(evidence).flatMap(({ reason: type, because, next }) =>
-    next === undefined ? [] : { type, reason: because, next },
-  )
+  const blocking = listRunGaps(evidence)
+    .filter(blocksPass)
+    .map(({ reason: type, because, next = DEFAULT_ADVICE }) => ({ type, reason: because, next }))
   // A command that runs no cases has only its claims as evidence, and `check` has a claim for its cases.
   const hasOwnClaims = checks !== undefined || (totals.cases === 0 && claims.length > 0)
   return (

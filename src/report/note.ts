@@ -1,11 +1,30 @@
+import { isAboutSkipping } from '../core/compat/findings.js'
+
 /** A message about a target or a file. The event log stores it as an incident of kind `other`. */
 export interface Note {
   readonly type: 'incident'
   readonly kind: 'other'
   readonly target: string
   readonly detail: string
+  readonly isSkip: boolean
 }
 
 export function buildNote(target: string, detail: string): Note {
-  return { type: 'incident', kind: 'other', target, detail }
+  return { type: 'incident', kind: 'other', target, detail, isSkip: false }
+}
+
+/** A note about something that is not tested. The summary counts these, and `gate` compares them. */
+export function buildSkipNote(target: string, detail: string): Note {
+  return { ...buildNote(target, detail), isSkip: true }
+}
+
+interface LoggedIncident {
+  readonly kind: string
+  readonly detail: string
+  readonly isSkip?: boolean
+}
+
+/** Only the logs of earlier releases lack `isSkip`. */
+export function isSkipNote({ kind, detail, isSkip }: LoggedIncident): boolean {
+  return kind === 'other' && (isSkip ?? isAboutSkipping(detail))
 }

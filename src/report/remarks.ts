@@ -1,6 +1,5 @@
 import { formatBuild } from '../core/build.js'
 import { clip } from '../core/clip.js'
-import { isAboutSkipping } from '../core/compat/findings.js'
 import { translateReason } from '../core/compat/wording.js'
 import { groupBy } from '../core/group-by.js'
 import { formatValueSymptom } from '../core/value-format.js'
@@ -49,6 +48,7 @@ import {
   formatUnseenDifferences,
   listSeenKnownDifferences,
 } from './known.js'
+import { isSkipNote } from './note.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
 import type { Remarks } from './remark-list.js'
@@ -209,9 +209,7 @@ function formatBriefIncidents(
   all: RunSummary['incidents'],
   omitsSkips: boolean,
 ): readonly string[] {
-  const shown = all.filter(
-    ({ kind, detail }) => !(omitsSkips && kind === 'other' && isAboutSkipping(detail)),
-  )
+  const shown = all.filter((one) => !(omitsSkips && isSkipNote(one)))
   return [...groupBy(shown, getIncidentKey).values()].flatMap(([first, ...others]) => {
     const more = others.length > 0 ? ` (and ${formatCount(others.length)} similar)` : ''
     return first ? formatIncident(first) + more : []

@@ -3,6 +3,7 @@ import { groupBy } from '../core/group-by.js'
 import { summarizeBasics } from './basics/basics-summary.js'
 import { buildCaseTables, mergeReasons } from './case-tables.js'
 import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
+import { findMissingEvidence } from './claims.js'
 import { buildClusterClaims, summarizeCluster } from './cluster/cluster-summary.js'
 import { buildRunConclusion } from './conclusion.js'
 import { listCorpusClaims, summarizeCorpus } from './corpus/corpus-summary.js'
@@ -38,18 +39,23 @@ export function summarizeRun(events: readonly RunEvent[]) {
   const isAccounted = ({ workload }: EventOf<'case-finished'>): boolean =>
     checks ? accounted.has(workload) : accounted.size > 0
   const corpus = summarizeCorpus(events)
+  const stated = eventsOfType(events, 'claim')
   const parts = {
     corpus,
     checks,
     cluster: summarizeCluster(findTargetFacts(events, 'subject'), finished),
     claims: [
-      ...(checks ? listCheckClaims(checks, tables.totals) : []),
-      ...listClaims({ stated: eventsOfType(events, 'claim'), finished, notRun, faults, checks }),
+      // A recording that stops before its first case has stated why.
+      ...(checks && (finished.length > 0 || !findMissingEvidence(stated))
+        ? listCheckClaims(checks, tables.totals)
+        : []),
+      ...listClaims({ stated, finished, notRun, faults, checks }),
       ...(checks ? [] : listRequestedFaultClaims(started.config, { finished, faults })),
       ...buildClusterClaims(finished),
       ...listCorpusClaims(corpus),
     ],
     ...tables,
+    requiredOracles: eventsOfType(events, 'oracles-required').flatMap(({ names }) => names),
     input: summarizeInput(accounts),
     /** The skips of the cases that `input` does not account for. */
     otherSkips: mergeReasons(finished.flatMap((one) => (isAccounted(one) ? [] : one.skipped))),

@@ -5,8 +5,8 @@ import { hasFaultSteps } from '../core/fault-step.js'
 import type { CaseId } from '../core/plan.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { isCutShort } from '../execute/both-sides/cut-short.js'
+import { hasMismatch } from '../execute/both-sides/other-runs.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
-import { findFirstMismatch } from '../execute/both-sides/trial.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import { isSmokeCheck, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
@@ -27,6 +27,7 @@ import { GeneratedCases, type PlannedCase } from './generated-cases.js'
 import type { Concurrency, RunEnd } from './loop/pipeline.js'
 import { runPipeline } from './loop/run-loop.js'
 import { MaskedSteps, PARTS_MAX } from './masked-steps.js'
+import { RejectedCalls } from './refusals/rejected-calls.js'
 import {
   type RerunBudget,
   type SupportedTrial,
@@ -135,7 +136,12 @@ class Campaign {
             this.findings.hasNewGroup,
           )),
     }
-    this.workerCases = new WorkerCases(sides, { ...options, reruns: this.reruns }, emit)
+    const rejectedCalls = new RejectedCalls()
+    this.workerCases = new WorkerCases(
+      sides,
+      { ...options, reruns: this.reruns, rejectedCalls },
+      emit,
+    )
     const waits = new WaitRecorder(emit, sides.subject.facts.name)
     const onClients = (group: ClientGroup) => {
       waits.record(this.current, group)
@@ -153,6 +159,7 @@ class Campaign {
         refusals,
         grammar,
         reruns: this.reruns,
+        rejectedCalls,
         settings: { ...alone, timeoutMs },
         signal: stop,
       })
@@ -231,7 +238,7 @@ class Campaign {
       isTypical: ({ plan }) => this.workerCases.mayShare(plan),
       takeAlong: (first) => this.cases.takeAlong(first, mayShare),
       execute: (planned, sides) => this.executeOnWorker(planned, sides),
-      isPassing: ({ part }) => !hasDifference(part),
+      isPassing: ({ part }) => !hasMismatch(part.trial),
       reportPassing: (planned, run) => {
         this.findings.upstream.consider(run.part.trial, planned.id)
         this.report(planned, run, { trial: run.part.trial, parts: [run.part], done: [] })
@@ -269,7 +276,7 @@ class Campaign {
     const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
     const part = ran?.part ?? (await trials.run(plan))
     const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
-    if (!ran && hasDifference(part)) this.options.workers?.backOff()
+    if (!ran && hasMismatch(part.trial)) this.options.workers?.backOff()
     this.report(planned, run, await this.judge(planned, part))
   }
 
@@ -282,10 +289,8 @@ class Campaign {
     const isAsBefore = this.options.endsAsBefore?.(
       computeCaseHashes(first.trial.evidence, { plan, profile }),
     )
-    const consider = async ({ trial, hung }: SupportedTrial) => {
-      for (const one of hung) await this.findings.consider(one, id)
-      return this.findings.consider(isAsBefore ? dropMaskedStateMismatch(trial) : trial, id)
-    }
+    const consider = ({ trial }: SupportedTrial) =>
+      this.findings.consider(isAsBefore ? dropMaskedStateMismatch(trial) : trial, id)
     const parts = [first]
     const seen = await consider(first)
     const { defersReruns } = this.findings
@@ -343,8 +348,4 @@ class Campaign {
     if (budget.maxFindings === undefined || count < budget.maxFindings) return undefined
     return `the findings limit was reached (${count} found)`
   }
-}
-
-function hasDifference({ trial, hung }: SupportedTrial): boolean {
-  return hung.length > 0 || findFirstMismatch(trial) !== undefined
 }

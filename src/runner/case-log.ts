@@ -4,7 +4,7 @@ import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { getCaseList } from '../generate/combinations/sequence.js'
 import { isSmokeCheck, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
-import { buildNote } from '../report/note.js'
+import { buildSkipNote } from '../report/note.js'
 import { pluralize } from '../report/numbers.js'
 import { describeKnownSkips } from '../triage/accepted/known-events.js'
 import type { Findings } from '../triage/findings.js'
@@ -118,7 +118,7 @@ export class CaseLog {
 
   reportMaskedSteps(count: number): void {
     const detail = `skipping the steps that a failure masks in ${pluralize(count, 'case or smoke check', 'cases and smoke checks')}: no time was left to rerun them`
-    if (count > 0) this.emit(buildNote(this.sides.subject.facts.name, detail))
+    if (count > 0) this.emit(buildSkipNote(this.sides.subject.facts.name, detail))
   }
 
   reportSkippedChecks({ smokeChecks, smokeCheckCount }: Agenda): void {

@@ -50,8 +50,7 @@ export class MaskedSteps {
     if (!next) return false
     await findings.clock.charge(async () => {
       findings.begin(next.id)
-      const { trial, hung, postponed } = await trials.run(next.plan)
-      for (const one of hung) await findings.consider(one, next.id, true)
+      const { trial, postponed } = await trials.run(next.plan)
       const judged = await findings.consider(trial, next.id, true)
       this.onRerun(next.id, judged.trial)
       waiting.shift()

@@ -157,6 +157,12 @@ export function selectOracles(names: readonly string[]): readonly Oracle[] {
   )
 }
 
+/** The oracles of a selection that the user asked for. Empty for the default selection. */
+export function listNamedOracles(selected: readonly Oracle[]): readonly Oracle[] {
+  if (ORACLES.every((one) => selected.includes(one))) return []
+  return selected.filter((one) => one !== nodeAgreement || !selected.includes(state))
+}
+
 function concatUniqueNames<T extends { readonly name: string }>(
   ours: readonly T[],
   theirs: readonly T[],

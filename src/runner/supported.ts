@@ -3,8 +3,9 @@ import type { Capability } from '../core/profile.js'
 import type { Oracle } from '../core/verdict.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../report/events.js'
-import { buildNote } from '../report/note.js'
+import { buildSkipNote } from '../report/note.js'
 import { isAbsent } from '../targets/absent.js'
+import { listNamedOracles } from './registry.js'
 import { type CapabilityRequirements, createCapabilityChecker } from './requirements.js'
 
 /**
@@ -42,7 +43,7 @@ export function filterSupported<T extends CapabilityRequirements>(
   const tell = (name: string, what: string, missing: readonly Capability[]) => {
     const detail = `the ${noun} ${name} ${what}: ${describeMissingCapabilities(missing)}`
     const optional = missing.every((one) => OPTIONAL.includes(one)) && { isOptional: true }
-    emit({ ...buildNote(sides.subject.facts.name, detail), ...optional })
+    emit({ ...buildSkipNote(sides.subject.facts.name, detail), ...optional })
   }
   // Report partial skips first, because the terminal shows only the first few notes.
   for (const { name, leavesOut = {} } of able)
@@ -60,33 +61,40 @@ export function filterSupported<T extends CapabilityRequirements>(
 }
 
 /**
- * The oracles that can judge these sides. If there is a reference, an oracle that substitutes for
- * one is used only if it is the only oracle selected.
+ * The oracles that can judge these sides. One that the user named is either returned, and must then
+ * judge a case, or is reported as skipped.
  */
 export function filterSupportedOracles(
   all: readonly Oracle[],
   sides: Sides,
   emit: (event: EventBody) => void,
 ): readonly Oracle[] {
-  const logged = all.filter(({ readsLog }) => !readsLog || sides.subject.log)
-  // A single server has no nodes to compare. For node-local tables, the summary says what was not tested.
-  const hasReplicas = sides.profile.capabilities.has('replicas')
-  const relevant = logged.filter(
-    ({ requires }) => hasReplicas || all.length === 1 || !requires?.includes('replicas'),
-  )
-  const able = filterSupported(relevant, { noun: 'oracle', sides }, emit)
-  const keep = (left: readonly Oracle[], has: (oracle: Oracle) => boolean, because: string) => {
-    for (const { name } of left.filter((oracle) => !has(oracle))) {
-      const detail = `the oracle ${name} is skipped: ${because}`
-      emit(buildNote(sides.subject.facts.name, detail))
-    }
-    return left.filter(has)
+  const named = listNamedOracles(all)
+  const { capabilities } = sides.profile
+  const hasReference = !isAbsent(sides.reference.facts)
+  // A default run leaves out silently what does not concern this kind of target.
+  const isRelevant = ({ readsLog, requires, standsForReference }: Oracle): boolean =>
+    !(readsLog && !sides.subject.log) &&
+    !(requires?.includes('replicas') && !capabilities.has('replicas')) &&
+    !(standsForReference && hasReference)
+  const explainSkip = ({
+    readsLog,
+    readsState,
+    judgesSubjectAlone,
+  }: Oracle): string | undefined => {
+    if (readsLog && !sides.subject.log) return 'it needs --server-log'
+    if (readsState && !capabilities.has('schemas'))
+      return 'cases cannot create a schema, so they have no final state'
+    return hasReference || judgesSubjectAlone ? undefined : 'there is no reference'
   }
-  const hasState = sides.profile.capabilities.has('schemas')
-  const nothingMade = 'cases cannot create a schema, so they have no final state'
-  const judging = keep(able, ({ readsState }) => hasState || readsState !== true, nothingMade)
-  if (!isAbsent(sides.reference.facts))
-    return judging.filter(({ standsForReference }) => !standsForReference || all.length === 1)
-  const isAlone = ({ judgesSubjectAlone }: Oracle) => judgesSubjectAlone === true
-  return keep(judging, isAlone, 'there is no reference')
+  const wanted = all.filter((one) => named.includes(one) || isRelevant(one))
+  const able = filterSupported(wanted, { noun: 'oracle', sides }, emit).filter((one) => {
+    const because = explainSkip(one)
+    const detail = `the oracle ${one.name} is skipped: ${because}`
+    if (because !== undefined) emit(buildSkipNote(sides.subject.facts.name, detail))
+    return because === undefined
+  })
+  const names = able.filter((one) => named.includes(one)).map(({ name }) => name)
+  if (names.length > 0) emit({ type: 'oracles-required', names })
+  return able
 }

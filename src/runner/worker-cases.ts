@@ -1,10 +1,10 @@
 import type { TargetLost } from '../core/errors.js'
-import type { StepRecord } from '../core/history.js'
 import type { CaseId, Plan } from '../core/plan.js'
 import { IN_PROCESS } from '../core/target.js'
 import { ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
+import { hasMismatch } from '../execute/both-sides/other-runs.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
-import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
+import type { Trial } from '../execute/both-sides/trial.js'
 import type { Sides, TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import { CatalogLock } from '../execute/sharing/catalog-lock.js'
 import type { EventBody } from '../report/events.js'
@@ -12,10 +12,12 @@ import { buildNote } from '../report/note.js'
 import { isAbsent } from '../targets/absent.js'
 import { findEndStateLoss } from '../triage/delayed-crash.js'
 import type { CampaignSettings } from './campaign-settings.js'
-import { hasFailedLogin } from './cases/run-case.js'
+import { judgeAbandonedAttempt } from './cases/abandoned-attempt.js'
+import { hasFailedLogin, listUnansweredSteps } from './cases/run-case.js'
 import { mustRunAlone } from './exclusive-access.js'
 import type { PlannedCase } from './generated-cases.js'
-import { judgeUndisturbedSteps, listBlockedSteps } from './interference.js'
+import { listBlockedSteps } from './interference.js'
+import type { RejectedCalls } from './refusals/rejected-calls.js'
 import {
   type RerunBudget,
   type SupportedTrial,
@@ -25,19 +27,20 @@ import {
 /** The steps of an attempt that other cases may have disturbed. */
 interface Interference {
   readonly what: string
-  readonly steps: readonly StepRecord[]
+  readonly steps: readonly number[]
 }
 
 type WorkerSettings = CampaignSettings & {
   readonly stop: AbortSignal
   readonly reruns: RerunBudget
+  readonly rejectedCalls?: RejectedCalls
 }
 
 /** Runs the generated cases that share the subject with others. */
 export class WorkerCases {
   /** The subject of each worker's latest case, which knows how long it has been silent. */
   private readonly subjects = new Map<Sides, ReconnectingTarget>()
-  private readonly disturbed = new Map<CaseId, Trial>()
+  private readonly disturbed: (readonly [CaseId, Trial])[] = []
   private readonly catalogLock: CatalogLock | undefined
   private readonly hasPrivateDatabases: boolean
 
@@ -87,6 +90,7 @@ export class WorkerCases {
       refusals,
       grammar,
       reruns,
+      rejectedCalls: this.options.rejectedCalls,
       settings: { ...settings, onStep, onLost, catalogLock: this.catalogLock },
       signal: stop,
     })
@@ -99,19 +103,20 @@ export class WorkerCases {
     if (!trouble) return part
     const detail = `${id.workload} #${id.index} ${trouble.what} while other cases ran, so it runs again alone`
     this.emit(buildNote(subject.facts.name, detail))
-    if (trouble.steps.length === 0) return undefined
     const rest = await ignoreLossOrInterrupt(() =>
-      judgeUndisturbedSteps(part.trial, trouble.steps, { sides, settings, oracles }),
+      judgeAbandonedAttempt(isSuspect ? dropStates(part.trial) : part.trial, trouble.steps, {
+        sides,
+        settings,
+        oracles,
+      }),
     )
-    if (rest && findFirstMismatch(rest)) this.disturbed.set(id, rest)
+    for (const one of rest ?? []) if (hasMismatch(one)) this.disturbed.push([id, one])
     return undefined
   }
 
   /** Returns the disturbed attempts that have other mismatches, which may not recur when their cases run alone. */
   takeDisturbedAttempts(): readonly (readonly [CaseId, Trial])[] {
-    const all = [...this.disturbed]
-    this.disturbed.clear()
-    return all
+    return this.disturbed.splice(0)
   }
 
   private findInterference(plan: Plan, trial: Trial): Interference | undefined {
@@ -123,14 +128,17 @@ export class WorkerCases {
   }
 }
 
-function listUnansweredSteps({ evidence }: Trial): readonly StepRecord[] {
-  return evidence.subject.records.filter(({ outcomes }) =>
-    outcomes.some(({ kind }) => kind === 'unknown'),
-  )
-}
-
 function isAnsweredAndCorrect(trial: Trial): boolean {
   const isAnswered =
     listUnansweredSteps(trial).length === 0 && !findEndStateLoss(trial.evidence.subject)
-  return isAnswered && !findFirstMismatch(trial)
+  return isAnswered && !hasMismatch(trial)
+}
+
+/** Another case may have crashed the server before this one's state was read. Its results still count. */
+function dropStates(trial: Trial): Trial {
+  const { evidence } = trial
+  return {
+    ...trial,
+    evidence: { ...evidence, subject: { ...evidence.subject, state: [], tableReads: [] } },
+  }
 }

@@ -149,11 +149,16 @@ export class Binder {
   /** Does the same as `redactOutcome` for a whole reply, including its notices. */
   redactReply(reply: Reply): Reply {
     const { outcomes, notices } = reply
-    const said = notices?.map((one) => ({ ...one, message: this.redactMessage(one.message) }))
+    const redact = (all: Reply['outcomes']) => all.map((outcome) => this.redactOutcome(outcome))
+    const repeated = reply.repeated?.map(
+      (attempt) => new Map([...attempt].map(([first, again]) => [first, redact(again)])),
+    )
+    const messages = notices?.map((one) => ({ ...one, message: this.redactMessage(one.message) }))
     return {
       ...reply,
-      outcomes: outcomes.map((outcome) => this.redactOutcome(outcome)),
-      ...(said && { notices: said }),
+      outcomes: redact(outcomes),
+      ...(messages && { notices: messages }),
+      ...(repeated && { repeated }),
     }
   }
 

@@ -115,6 +115,11 @@ function listSections(schema: string, isAfterFault = false): readonly Section[] 
   ]
 }
 
+/** All that is needed to read the rows of some tables. */
+function listTableSections(schema: string): readonly Section[] {
+  return listSections(schema).filter(({ source }) => /^duckdb_(?:tables|columns)$/.test(source))
+}
+
 function buildMacroSection(schema: string): Section {
   return {
     source: 'duckdb_functions',
@@ -168,7 +173,8 @@ function joinSections(sections: readonly Section[], missing: readonly string[]):
     .join('\nUNION ALL\n')
 }
 
-export interface CatalogQueryOptions extends Pick<StateOptions, 'isAfterFault' | 'missingCatalog'> {
+export interface CatalogQueryOptions
+  extends Pick<StateOptions, 'isAfterFault' | 'missingCatalog' | 'tables'> {
   /** duckdb_functions() is slower than the rest of the catalog, so macros are read only if the case may have created one. */
   readonly mayHaveMacros?: boolean
   /** The target's DuckDB version. Since 2.0, the catalog has triggers and nested schemas. */
@@ -178,13 +184,15 @@ export interface CatalogQueryOptions extends Pick<StateOptions, 'isAfterFault' |
 /** Builds one query over DuckDB's catalog functions that lists every object in a scope. */
 export function buildCatalogQuery(
   schema: string,
-  { isAfterFault, mayHaveMacros, duckdb, missingCatalog = [] }: CatalogQueryOptions = {},
+  { isAfterFault, mayHaveMacros, duckdb, missingCatalog = [], tables }: CatalogQueryOptions = {},
 ): string {
-  const macros = mayHaveMacros ? [buildMacroSection(schema)] : []
-  const sections = listSections(schema, isAfterFault)
+  const macros = mayHaveMacros && !tables ? [buildMacroSection(schema)] : []
+  const sections = tables ? listTableSections(schema) : listSections(schema, isAfterFault)
   if (!isSinceDuckDB2(duckdb)) return joinSections([...sections, ...macros], missingCatalog)
   // duckdb_functions() has no schema OID, so it cannot place a macro in a nested schema.
-  const nested = [...sections, buildTriggerSection(schema)].map(includeNestedSchemas)
+  const nested = [...sections, ...(tables ? [] : [buildTriggerSection(schema)])].map(
+    includeNestedSchemas,
+  )
   return `SELECT * FROM (${buildSchemaPaths(schema)}\n${joinSections([...nested, ...macros], missingCatalog)}) AS entries`
 }
 

@@ -7,6 +7,7 @@ import {
   filterInScope,
   mapObjects,
   type StateReading,
+  selectTables,
   type WantedRows,
   withoutRows,
 } from './state/state-objects.js'
@@ -21,7 +22,7 @@ import {
 } from './state/table-contents.js'
 
 export interface StateScope
-  extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault' | 'missingCatalog'> {
+  extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault' | 'missingCatalog' | 'tables'> {
   readonly schema: string
   /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
@@ -75,7 +76,8 @@ export async function readDigests(
   const all = filterInScope(schema, parseCatalogRows(decodeRowsAsText(catalog))).filter(
     ({ database }) => !database.startsWith('__ducklake_metadata_'),
   )
-  const whole = listTables(all)
+  const whole = selectTables(listTables(all), scope.tables)
+  const definitions = scope.tables ? [] : dropViewColumns(all, whole)
   const stable = whole.map((table) => omitColumns(table, volatileColumns))
   const tables = [...new Set([...stable, ...(isReplica ? whole : [])])]
   const sums = tables.length > 0 ? await readChecksums(schema, tables, run) : undefined
@@ -93,7 +95,7 @@ export async function readDigests(
       const definition = digests.get(table)
       return definition === undefined ? [] : [{ ...table, kind: 'rows', definition }]
     })
-    const objects = mapObjects(schema, [...dropViewColumns(all, whole), ...contents])
+    const objects = mapObjects(schema, [...definitions, ...contents])
     return wanted
       ? { objects, ...(await readWantedRows(contents, { ...wanted, schema }, run)) }
       : { objects }

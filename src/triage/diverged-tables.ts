@@ -2,7 +2,7 @@ import { listStepIdentifiers } from '../compare/affected-objects.js'
 import { compareWithReference } from '../compare/state-mismatch.js'
 import { isUnreadable } from '../core/compat/symptoms.js'
 import type { Evidence } from '../core/history.js'
-import { ROWS_KEY } from '../core/state.js'
+import { getObjectName, ROWS_KEY } from '../core/state.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
 
@@ -17,7 +17,7 @@ export function dropLaterReads(
 ): readonly CaseDifference[] {
   if (all.length < 2) return all
   const keys = compareWithReference(evidence)?.keys.filter((key) => key.startsWith(ROWS_KEY)) ?? []
-  const tables = new Set(keys.map((key) => key.split(/[.:]/).at(-1)?.toLowerCase()))
+  const tables = new Set(keys.map(getObjectName))
   const divergedAt = new Map<string, number>()
   return all.filter((one) => {
     const { stepIndex = -1, facts } = one.mismatch

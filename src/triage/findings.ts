@@ -20,6 +20,7 @@ import { triageMismatch } from './investigator.js'
 import { Losses } from './losses.js'
 import type { Queue, WaitingDifference } from './queue.js'
 import type { Repeats } from './repeats.js'
+import { RerunWatch } from './rerun-watch.js'
 import type { JudgedPart } from './rest-of-case.js'
 import { TriageClock } from './triage-clock.js'
 import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
@@ -44,6 +45,7 @@ export class Findings {
   private readonly stale: InvestigatorContext['stale'] = new Map()
   /** The steps after whose response the server exited. */
   private readonly crashingSteps = new Set<Step | undefined>()
+  private readonly damageInReruns = new Set<string>()
   private readonly losses: Losses
   readonly upstream: UpstreamFindings
   readonly clock: TriageClock
@@ -227,10 +229,17 @@ export class Findings {
   }
 
   private async triage(waiting: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
+    const watch = new RerunWatch(waiting.trial, this.damageInReruns)
+    const onTrial = (trial: Trial): void => {
+      if (trial.evidence.subject.target === this.sides.subject.facts) watch.observe(trial)
+    }
     try {
       const cause = await this.losses.during(waiting, () =>
-        triageMismatch(waiting, this.buildInvestigatorContext(waiting, limitMs)),
+        triageMismatch(waiting, this.buildInvestigatorContext(waiting, limitMs, onTrial)),
       )
+      const mayPass = this.count === 0 && waiting.difference.regressionGroup === undefined
+      for (const trial of mayPass ? watch.trials : [])
+        await this.consider(trial, waiting.from, true)
       const found = this.repeats.find(waiting.difference)
       for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
       for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
@@ -297,7 +306,9 @@ export class Findings {
   private buildInvestigatorContext(
     waiting: WaitingDifference,
     limitMs: number,
+    onTrial: TrialSettings['onTrial'],
   ): InvestigatorContext {
+    const limited = this.limitInvestigation(waiting, limitMs)
     const { sides, options, stale } = this
     const { from } = waiting
     // Name the case, because others may have run since.
@@ -308,7 +319,7 @@ export class Findings {
       known: options.known,
       stale,
       crashingSteps: this.crashingSteps,
-      investigation: { ...this.limitInvestigation(waiting, limitMs), tell },
+      investigation: { ...limited, settings: { ...limited.settings, onTrial }, tell },
       origin: this.conclusions.originOf(from),
       consider: (trial) => this.consider(trial, from, true),
       findCause: (one) => one.known ?? this.repeats.find(one),

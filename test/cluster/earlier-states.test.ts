@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openBoth } from '../../bench/sides.js'
 import { parseCase } from '../../src/cases/case-file.js'
+import { findFinalDrops } from '../../src/compare/required/table-reads.js'
 import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
-import { findFinalDrops } from '../../src/execute/earlier-states.js'
 import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
 import { explainUnverifiedFault } from '../../src/runner/events/fault-evidence.js'
 import { selectOracles } from '../../src/runner/registry.js'
@@ -99,6 +99,6 @@ test('a wrong write before a DROP fails replay and check, but only warns in an o
   const folder = 'corpus/expected/corpus'
   const name = readdirSync(join(project.place.folder, folder)).find((one) => /expected$/.test(one))
   const file = `${folder}/${name}`
-  project.write(file, project.read(file).replace('expectations 3', 'expectations 2'))
+  project.write(file, project.read(file).replace('expectations 4', 'expectations 2'))
   expect(await project.run('check corpus/counter.sql', 0)).toContain('unrecorded')
 })

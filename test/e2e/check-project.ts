@@ -8,8 +8,7 @@ INSERT INTO t VALUES ('nan', 'a'), ('inf', ''), (1.5, 'b');
 SELECT d, v FROM t;
 SELECT 'last statement';
 `
-/** Records no generated case, because a single server skips this workload. The suite has only the corpus. */
-export const CORPUS_ONLY = ['--workload', 'replication', '--cases', '1']
+export const CORPUS_ONLY = ['--workload', 'none', '--cases', '1']
 export const SMALL = ['--update', ...CORPUS_ONLY, '--runs', '2']
 export const OLD = 'nan-as-null+empty-text-as-null'
 

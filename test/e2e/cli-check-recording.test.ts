@@ -7,7 +7,7 @@ import { start, until } from './cli.js'
 import { startRewritingServer } from './rewriting-server.js'
 
 /** A single server skips this workload, so the suite has only the corpus. */
-const RECORD = ['check', '--update', '--regenerate', '--workload', 'replication']
+const RECORD = ['check', '--update', '--regenerate', '--workload', 'none']
 const ENDLESS = 'SELECT sleep_ms(3600000)'
 
 /** The server has a bug in `a.sql`, and counts how often each file runs. */

@@ -6,6 +6,7 @@ import { expectExit, newProject, read, SMALL } from './check-project.js'
 import { eventsOf, type Place } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
 import { startRewritingServer } from './rewriting-server.js'
+import { replayStreamed } from './streamed.js'
 
 const QUICK = ['--reduce-budget', '0s']
 
@@ -16,8 +17,9 @@ async function createProject(script: string) {
   const url = await startRewritingServer((await startServer()).port, (sql) =>
     Object.entries(bugs).reduce((text, [from, to]) => text.replace(from, to), sql),
   )
-  const run = (args: readonly string[], code: number, now: typeof bugs = {}) => {
+  const run = async (args: readonly string[], code: number, now: typeof bugs = {}) => {
     bugs = now
+    if (args === REPLAY) await replayStreamed(place, 'corpus/a.sql', { subject: url }, code)
     return expectExit(place, [...args, '--subject', url, ...QUICK], code)
   }
   return { place, run }
@@ -32,7 +34,7 @@ function downgrade(place: Place): void {
   const names = readdirSync(join(place.folder, 'corpus'), { recursive: true, encoding: 'utf8' })
   for (const name of names.filter((one) => one.endsWith('.expected'))) {
     const text = read(place, `corpus/${name}`)
-      .replace('expectations 3', 'expectations 2')
+      .replace('expectations 4', 'expectations 2')
       .replaceAll(' stable:', ' other:')
       .replaceAll(/ in=\S+/g, '')
     writeFileSync(join(place.folder, 'corpus', name), text)

@@ -53,7 +53,7 @@ test('a login that fails because of an earlier case is not a regression', async 
     expect(checked.code, checked.stdout + checked.stderr).toBe(0)
     expect(counts.rejectedLogins).toBe(failuresPerSession)
     const report = readFileSync(join(place.folder, 'reports/latest/events.ndjson'), 'utf8')
-    const isDiscarded = /\d attempts? discarded unchecked, because a login failed/.test(report)
+    const isDiscarded = /\d logins? failed, so the case ran again/.test(report)
     expect(isDiscarded).toBe(failuresPerSession > 1)
   }
 })

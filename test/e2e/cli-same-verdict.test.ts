@@ -9,15 +9,15 @@ import { goldeneye, newPlace, type Place } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
 import { startReusingServer } from './reusing-server.js'
 import { type Crash, type Rewrite, startRewritingServer } from './rewriting-server.js'
+import { replayStreamed } from './streamed.js'
 
 const LAB = ['--subject', 'lab:nodes=1']
-/** A single server skips this workload, so its suite has only the files. */
 const RECORD = [
   'check',
   '--update',
   '--regenerate',
   '--workload',
-  'replication',
+  'none',
   '--cases',
   '1',
   '--runs',
@@ -46,13 +46,15 @@ const record = (place: Place, flags: string[], code = 0) =>
 const update = (place: Place, flags: string[], code = 0) =>
   expectExit(place, ['check', '--update', '--runs', '1', ...flags], code)
 
-/** Returns the output of each command. */
+/** Returns the output of each command. The files must get the same verdict if they are streamed. */
 async function expectAll(place: Place, flags: string[], code: number, before = () => {}) {
   const outputs: string[] = []
   for (const command of COMMANDS) {
     before()
     outputs.push(await expectExit(place, [...command, ...flags, '--reduce-budget', '0'], code))
   }
+  before()
+  await replayStreamed(place, 'files', { subject: flags[1] }, code)
   return outputs
 }
 
@@ -115,6 +117,14 @@ SELECT n FROM t;`,
     await expectAll(place, ['--subject', 'lab:nodes=2,mutant=volatile-per-node'], 1)
   })
 
+  test('a wrong write is found before the final DROP', async () => {
+    const place = createProject({
+      'drop.sql': `${TRANSFER.replace('id, balance FROM', 'count(*) FROM').replace('- 30', '+ 30')}DROP TABLE accounts;`,
+    })
+    await record(place, LAB)
+    await expectAll(place, lab('update-applied-twice'), 1)
+  })
+
   test('the tables that a file only loads are read back', async () => {
     const place = createProject({
       'load.sql': "CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES (''), ('a');",
@@ -162,7 +172,7 @@ SELECT id FROM pier.boats;`,
       const { url } = await startReusingServer({ ignoresReset: true, failuresPerSession: 3 })
       const one = command[0] === 'corpus' ? ['--workers', '1'] : []
       const output = await expectExit(place, [...command, ...one, '--subject', url], 0)
-      expect(output).toContain('discarded unchecked')
+      expect(output).toContain('failed, so the case ran again')
     }
   })
 
@@ -215,6 +225,7 @@ describe('a file that lost its point is inconclusive in every command', () => {
     const place = createProject({ 'transfer.sql': `BEGIN;\n${TRANSFER}COMMIT;` })
     const relay = await startRelay((sql) => (sql.startsWith('COMMIT') ? UNSUPPORTED : sql))
     await expectExit(place, ['replay', 'files', ...relay.flags], 3)
+    await replayStreamed(place, 'files', { subject: relay.flags[1] }, 3)
   })
 
   test("housekeeping and the file's own errors do not count, and a bug beside them still fails", async () => {
@@ -253,6 +264,7 @@ test('a wrong write is found on a server whose catalog cannot be read', async ()
   await expectExit(place, ['replay', 'files', ...relay.flags], 0)
   relay.rewrite = (sql) => hideCatalog(sql).replace('- 30', '- 3')
   await expectExit(place, ['replay', 'files', '--reduce-budget', '0', ...relay.flags], 1)
+  await replayStreamed(place, 'files', { subject: relay.flags[1] }, 1)
 })
 
 test('a hang that does not recur passes no command', async () => {

@@ -86,7 +86,7 @@ test("the API page's example passes in a user's Vitest suite, and fails on a reg
   const recording = {
     update: true,
     // A single server skips this workload, so the suite has only the corpus.
-    workloads: ['replication'],
+    workloads: ['none'],
     cases: 1,
     runs: 1,
     corpus: [join(project, 'blob.sql')],

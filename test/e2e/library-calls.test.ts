@@ -31,7 +31,7 @@ process.on('newListener', (name) => /^SIG(INT|TERM)$/.test(name) && signals.push
 const listListeners = () => process.eventNames().flatMap((name) => process.listeners(name))
 const before = listListeners()
 const results = {
-  recorded: await checkSuite({ subject: 'lab:nodes=1', update: true, workloads: ['replication'], cases: 1, runs: 1 }),
+  recorded: await checkSuite({ subject: 'lab:nodes=1', update: true, workloads: ['none'], cases: 1, runs: 1 }),
   checked: await checkSuite({ subject: 'lab:nodes=1' }),
   reduction: await reduceCase('cases/a.sql', { subject: '${SUBJECT}', workers: 1 }),
   agreement: await reduceCase('cases/b.sql', { subject: 'duckdb' }),

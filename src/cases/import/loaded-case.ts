@@ -51,8 +51,6 @@ export interface LoadOptions extends StreamOptions {
   readonly testData?: string
   /** The files and migration folders that run before the case, in order. */
   readonly setup?: readonly string[]
-  /** Leaves clocks and random values as they are (`Origin.keepsVolatile`). */
-  readonly keepsVolatile?: boolean
   /** Reads scripts for `run --mutate`, which binds their placeholders and restores their foreign keys. */
   readonly isFuzzed?: boolean
   /** The DuckDB library that decides a script's dialect. Default: the bundled one. */

@@ -23,6 +23,9 @@ import { findManifest, PROFILE_COPY } from './expectations/suite/suite-folder.js
 /** The name under which `--workload` selects the smoke checks. */
 export const SMOKE = 'smoke'
 
+/** The name under which `--workload` selects no generated cases, for a suite of only the user's files. */
+const NONE = 'none'
+
 export interface CheckFlags extends CommandOptions<'check'> {
   readonly expected: string
   /** The cases that the user named. */
@@ -90,7 +93,7 @@ export function resolveCheckRequest(given: CheckFlags) {
 }
 
 function selectNamedWorkloads(names: readonly string[]): ReturnType<typeof selectWorkloads> {
-  const others = names.filter((name) => name !== SMOKE)
+  const others = names.filter((name) => name !== SMOKE && name !== NONE)
   return names.length > 0 && others.length === 0 ? [] : selectWorkloads(others)
 }
 

@@ -114,7 +114,7 @@ async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promi
     await lake?.close()
     // If the last case crashed the server, the cleanup and the next job need it back.
     if (!subject.gone && !signal.aborted) await opened.restart?.('doubt')
-    const detail = `${pluralize(loginRetries, 'attempt')} discarded unchecked, because a login failed and the case ran again`
+    const detail = `${pluralize(loginRetries, 'login')} failed, so the case ran again`
     if (loginRetries > 0) record.emit(buildNote(subject.facts.name, detail))
   }
   return signal.aborted ? { kind: 'interrupted' } : ALL_DONE

@@ -6,6 +6,7 @@ import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
+import type { EventBody } from '../../report/events.js'
 import { buildNote } from '../../report/note.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
 import { allowsExtremeSizes } from '../../runner/registry.js'
@@ -86,8 +87,11 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     const own = corpus.map((one): CaseToRecord => ({ ...one, origin: 'fixed' }))
     const runnable = await prepareSuiteCases([...selected, ...own], context, emit)
     const skipped = { ...generated.skipped, ...runnable.skipped }
+    const missing = (flags.workload ?? []).filter((name) => name in skipped)
     for (const [workload, because] of Object.entries(skipped))
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
+    for (const name of missing) emit(describeMissingWorkload(name, skipped[name]))
+    if (missing.length > 0) return
     if (inputs.skipped.length > 0) emit(accountForFiles(inputs.skipped))
     const detail = describeRemovedFiles(request, corpus)
     if (detail) emit(buildNote(flags.expected, detail))
@@ -109,6 +113,19 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
         manifest,
       )
     })
+  }
+}
+
+/** A suite without a workload that the user named would pass without testing it. */
+function describeMissingWorkload(name: string, because: string | undefined): EventBody {
+  return {
+    type: 'claim',
+    what: `the suite tests ${name}`,
+    unit: 'workload',
+    asked: 1,
+    verified: 0,
+    because,
+    next: 'nothing was recorded; fix the server, or name other workloads (--workload none records only your files)',
   }
 }
 

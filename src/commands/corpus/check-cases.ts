@@ -1,13 +1,15 @@
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
+import { blocksPass } from '../../core/gap.js'
 import { groupBy } from '../../core/group-by.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
+import { keepOtherRuns } from '../../execute/both-sides/other-runs.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
 import { describeExternalBlame } from '../../report/findings.js'
 import { listInputGaps } from '../../report/input/input-gaps.js'
 import { summarizeInput } from '../../report/input/input-summary.js'
 import type { NotRunReason } from '../../runner/cases/prepare-cases.js'
-import { hasFailedLogin, isAgreeing } from '../../runner/cases/run-case.js'
+import { hasFailedLogin, isAgreeing, listUnansweredSteps } from '../../runner/cases/run-case.js'
 import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
 import { runPipeline } from '../../runner/loop/run-loop.js'
 import { createFixedWorkers } from '../../runner/loop/workers.js'
@@ -137,8 +139,18 @@ async function checkAlone(
   const place = { run: one.run, index }
   one.run.record.within(one.name)
   const alone = await executeCase(one, place)
-  const isFlaky = first && isAgreeing(alone.trial) && !hasFailedLogin(first.trial)
-  return (await judgeExecutedCase(one, isFlaky ? first : alone, place)).events
+  const earlier = first && !hasFailedLogin(first.trial) ? first : undefined
+  const executed =
+    earlier && isAgreeing(alone.trial)
+      ? earlier
+      : {
+          ...alone,
+          trial: keepOtherRuns(
+            alone.trial,
+            earlier && listUnansweredSteps(earlier.trial).length === 0 ? [earlier.trial] : [],
+          ),
+        }
+  return (await judgeExecutedCase(one, executed, place)).events
 }
 
 function summarizeCaseEvents(events: readonly EventBody[]): CorpusCaseResult {
@@ -156,7 +168,10 @@ function summarizeCaseEvents(events: readonly EventBody[]): CorpusCaseResult {
     return { file, kind: isLeftOut ? 'left-out' : 'cannot-run', line, text: because }
   }
   const accounts = events.filter((event) => event.type === 'input-accounted')
-  const lost = listInputGaps(summarizeInput(accounts)).find(({ next }) => next !== undefined)
+  const gaps = events.flatMap((event) =>
+    event.type === 'case-finished' ? (event.ignored ?? []) : [],
+  )
+  const lost = [...listInputGaps(summarizeInput(accounts)), ...gaps].find(blocksPass)
   if (lost) return { file, kind: 'cannot-run', text: lost.because }
   if (sure.length > 0 || events.some(({ type }) => type === 'known-matched'))
     return { file, kind: 'known' }

@@ -10,7 +10,7 @@ import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import type { EventBody } from '../../report/events.js'
-import { buildNote } from '../../report/note.js'
+import { buildNote, buildSkipNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
 import { readEvents } from '../../report/read-events.js'
 import { formatDisplayPath } from '../../report/render.js'
@@ -178,14 +178,14 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       ? await openCaseSaver(saveCorpus, { sources, sides, settings, learned })
       : undefined
   for (const detail of describeSkippedFaults(parts))
-    emit(buildNote(sides.subject.facts.name, detail))
+    emit(buildSkipNote(sides.subject.facts.name, detail))
   const able = filterSupported(fed, { noun: 'workload', sides, withoutClient }, emit)
   const judges = filterSupportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
   const sql = await probeSharedSql(sides, nextScope)
   if (sql.missingTypes.size > 0) {
     const detail = `skipping types that one side cannot return: ${[...sql.missingTypes].join(', ')}`
-    emit(buildNote(sides.subject.facts.name, detail))
+    emit(buildSkipNote(sides.subject.facts.name, detail))
   }
   const workers = chooseWorkers(parts, async (count) => (await opened.lanes(count)).map(asking))
   const end = await runCampaign(

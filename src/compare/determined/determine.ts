@@ -23,7 +23,7 @@ export function determinedBy(
   functions?: UnstableFunctions,
   allowed?: AllowedRows,
 ): Determined {
-  if (compare) return compare
+  if (compare) return addDeclaredGaps(compare, reference)
   if (reference?.kind === 'done') return determineAffectedRows(sql, functions)
   if (reference?.kind !== 'rows') return AS_BAG
   const by = [sql, functions, allowed]
@@ -32,6 +32,17 @@ export function determinedBy(
   const determined = determineRows(sql, reference, { functions, allowed })
   determinedCache.set(reference, { by, determined })
   return determined
+}
+
+/** The columns that a case's own rules leave out are gaps too. */
+function addDeclaredGaps(compare: Determined, reference: Outcome | undefined): Determined {
+  const free = compare.columns?.filter(({ rule }) => rule === 'any') ?? []
+  if (free.length === 0 || reference?.kind !== 'rows') return compare
+  const { because } = compare
+  return {
+    ...compare,
+    ignored: free.map((one) => describeIgnoredColumn({ ...one, because }, reference.columns)),
+  }
 }
 
 /**
@@ -50,12 +61,12 @@ function determineRows(sql: string, reference: Rows, { functions, allowed }: Det
   const hazards = findNondeterministicColumns(shape, reference, functions)
   const columns = hazards.columns.map(({ index, rule }) => ({ index, rule }))
   const order = orderOf(shape, reference, hazards)
-  if (allowed?.parts) return { ...refineWithAllowedParts(order), columns, allowed }
+  const refined = allowed?.parts ? refineWithAllowedParts(order) : order
   const listed = new Set(allowed?.values?.lists)
   const ignored = hazards.columns
-    .filter(({ index }) => !listed.has(index))
+    .filter(({ index }) => (allowed?.parts ? allowed.varying?.includes(index) : !listed.has(index)))
     .map((hazard) => describeIgnoredColumn(hazard, reference.columns))
-  return { ...order, columns, ignored: [...(order.ignored ?? []), ...ignored], allowed }
+  return { ...refined, columns, ignored: [...(refined.ignored ?? []), ...ignored], allowed }
 }
 
 /**
@@ -128,7 +139,10 @@ function describeIgnoredColumn(
 ): Gap {
   const what = `${describeIgnoredPart(rule)} ${columns[index]?.name ?? index + 1}`
   const isWhole = rule === 'any' || rule === 'presence'
-  return buildGap('nondeterministic', isWhole ? 'column' : 'cell', what, because)
+  return {
+    ...buildGap('nondeterministic', isWhole ? 'column' : 'cell', what, because),
+    column: index,
+  }
 }
 
 function describeIgnoredPart(rule: CellRule): string {

@@ -42,6 +42,8 @@ interface Hazard {
   readonly because: string
   /** The cause is the order of tied rows in a window. */
   readonly isWindow?: boolean
+  /** The cause is a value such as `now()`, which is the same for all rows of one execution. */
+  readonly isPerStatement?: boolean
 }
 
 /**
@@ -135,7 +137,8 @@ function findSelectItemHazard(
   { unstable, isProven }: UnstableCallSearch,
 ): Hazard | undefined {
   const call = findUnstableCall(item, unstable)
-  if (call) return { rule: 'any', because: `${call.text} is nondeterministic` }
+  const isPerStatement = call?.kind === 'within-query'
+  if (call) return { rule: 'any', because: `${call.text} is nondeterministic`, isPerStatement }
   if (hasUnorderedInnerLimit(item))
     return { rule: 'any', because: 'a nested LIMIT may return any rows' }
   if (item.some(({ word }) => word === 'ROWID')) {

@@ -81,3 +81,25 @@ export function findVolatileInCondition(
   const call = first < 0 ? undefined : findUnstableCall(tokens.slice(first), unstable)
   return call?.kind === 'volatile' ? call : undefined
 }
+
+const CLOCK_CALL = /^(?:now|today|transaction_timestamp|get_current_time\w*|current_localtime\w*)$/
+const ENDS_CONDITION =
+  /^(?:GROUP|ORDER|WINDOW|UNION|EXCEPT|INTERSECT|JOIN|SELECT|SET|VALUES|RETURNING|USING|,)$/
+
+/**
+ * A clock in a condition only selects rows, and seldom different ones a moment later. If it does,
+ * the reruns of the reference show that.
+ */
+export function dropClocksInConditions(tokens: readonly PlacedToken[]): readonly PlacedToken[] {
+  let start: number | undefined
+  return tokens.filter(({ word, text, depth }) => {
+    if (
+      start !== undefined &&
+      (depth < start || (depth === start && ENDS_CONDITION.test(word || text)))
+    )
+      start = undefined
+    if (CONDITIONS.has(word)) start ??= depth
+    const name = word.toLowerCase()
+    return start === undefined || !(CLOCK_WORDS.has(name) || CLOCK_CALL.test(name))
+  })
+}

@@ -4,6 +4,7 @@ import { assignsValues } from '../../sql/statement-classes.js'
 import type { Determined } from './determined.js'
 import { explainUnorderedCall, findUnorderedCalls, type IsProvenWindow } from './unordered-calls.js'
 import {
+  dropClocksInConditions,
   findUnstableCall,
   findVolatileInCondition,
   type UnstableFunctionNames,
@@ -31,7 +32,7 @@ export function findQueryNondeterminism(
   if (keyword === 'SUMMARIZE') return compareOnlyRowCount('SUMMARIZE estimates')
   const limit = findUnstableCall(shape.limit?.tokens ?? [], unstable)
   if (limit) return compareOnlyColumns(`${limit.text} in LIMIT is nondeterministic`)
-  const call = findUnstableCall(shape.elsewhere, unstable)
+  const call = findUnstableCall(dropClocksInConditions(shape.elsewhere), unstable)
   if (call?.kind === 'volatile') {
     const because = `${call.text} is nondeterministic`
     // A volatile value written by INSERT or UPDATE does not change how many rows are returned, but

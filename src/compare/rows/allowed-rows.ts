@@ -38,7 +38,10 @@ export function compareAllowed(
   if (parts) {
     const { columns } = reference
     const comparable = parts.map((part) => ({ ...part, rows: toCompare({ columns, ...part }) }))
-    return describeDisallowedRow(findDisallowedRow(both.subject, comparable), columns)
+    return describeDisallowedRow(
+      findDisallowedRow(both.subject, comparable, comparison.allowed?.varying),
+      columns,
+    )
   }
   if (!values) return undefined
   const listed = { ...values, rows: toCompare(values) }
@@ -61,19 +64,22 @@ interface RowOutsidePart {
 
 /**
  * Returns the first row that is not allowed in its part of the result, or that appears more often
- * than allowed.
+ * than allowed. The `varying` columns are left out.
  */
 export function findDisallowedRow(
   rows: readonly Row[],
   parts: readonly AllowedPart[],
+  varying: readonly number[] = [],
 ): RowOutsidePart | undefined {
+  const free = new Set(varying)
+  const toKey = (row: Row): string => serializeRow(row.filter((_, at) => !free.has(at)))
   for (const part of parts) {
     const left = new Map<string, number>()
-    for (const row of part.rows) left.set(serializeRow(row), (left.get(serializeRow(row)) ?? 0) + 1)
+    for (const row of part.rows) left.set(toKey(row), (left.get(toKey(row)) ?? 0) + 1)
     for (const row of rows.slice(part.from, part.to)) {
-      const count = left.get(serializeRow(row)) ?? 0
+      const count = left.get(toKey(row)) ?? 0
       if (count === 0) return { row, part }
-      left.set(serializeRow(row), count - 1)
+      left.set(toKey(row), count - 1)
     }
   }
   return undefined

@@ -131,7 +131,7 @@ export const CHECK = {
       },
       '--workload <name>': {
         description:
-          'generate only this workload, or the smoke checks for "smoke"; may be repeated',
+          'generate only this workload, the smoke checks for "smoke", or nothing for "none"; may be repeated',
         type: LIST,
         api: { workloads: true },
       },

@@ -29,7 +29,7 @@ export function hasOccurrenceCount(observed: string): boolean {
   return / \d+ times /.test(observed)
 }
 
-/** Whether a stored incident says that a workload, oracle or case was skipped. */
+/** Whether an incident that was stored without `isSkip` says that a workload, oracle or case was skipped. */
 export function isAboutSkipping(detail: string): boolean {
   return /\b(?:left out|leaves out|skips|(?:is|are) skipped)\b/.test(detail)
 }

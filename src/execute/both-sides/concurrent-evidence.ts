@@ -53,7 +53,12 @@ function replaySerialOrder(
   const run = () => {
     const scope = times === 0 ? asReference.scope : undefined
     times += 1
-    return executeOnTarget(serial, target, { ...asReference, scope, settings: withLongerTimeout })
+    return executeOnTarget(serial, target, {
+      ...asReference,
+      scope,
+      settings: withLongerTimeout,
+      readsOnlyAtEnd: true,
+    })
   }
   return retryReference(run, () => settings.signal?.aborted === true)
 }

@@ -1,4 +1,5 @@
 import { createAllowedRowsFinder } from '../../compare/determined/allowed/allowed-rows.js'
+import { findFinalDrops, listRequiredReads } from '../../compare/required/table-reads.js'
 import type { Check } from '../../core/check.js'
 import { findFaultClient, hasFaultSteps } from '../../core/fault-step.js'
 import type { History } from '../../core/history.js'
@@ -14,6 +15,7 @@ import { getEvaluator } from '../../targets/duckdb/evaluate.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
 import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
+import { listRetriedRuns } from './other-runs.js'
 import { buildWithheldHistory, hasCrashed } from './reference-crash.js'
 import { selectOraclesForLogins, selectTargetForLogins } from './tenants.js'
 import { rerunAfterTransientErrors } from './transient-errors.js'
@@ -63,6 +65,8 @@ export interface OneSide {
   readonly profile: Profile | undefined
   readonly watch?: ExecutionObserver
   readonly isAlone?: boolean
+  /** Set for the serial replay of concurrent clients, which has no earlier states to compare with. */
+  readonly readsOnlyAtEnd?: boolean
   /**
    * The history is only a baseline for comparison, so only oracles that report upstream bugs make
    * predictions for it.
@@ -124,7 +128,13 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
           }),
         )
   const unasked = listUnasked(plan, ran, screened)
-  const history = unasked.length > 0 ? { ...ran, unasked } : ran
+  const earlier = ran.rejectedRuns ?? []
+  const others = [...earlier, ...[...earlier, ran].flatMap(listRetriedRuns)]
+  const history = {
+    ...ran,
+    ...(unasked.length > 0 && { unasked }),
+    ...(others.length > 0 && { rejectedRuns: others }),
+  }
   if (execution.limits.isRetried && history.records.some((one) => one.outcomes.some(isTimeout))) {
     const settings = { ...side.settings, retriesHang: false }
     return executeOnTarget(plan, target, { ...side, settings, scope: undefined })
@@ -173,7 +183,13 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
       !plan.clients &&
       !hasFaultSteps(plan) && { expectedSetup: screened?.records }),
     withheldSteps: listUnfinishedSteps(plan, screened),
-    statePoints: screened?.state[0]?.kind === 'state' ? (screened.statePoints ?? []) : undefined,
+    earlierReads: side.readsOnlyAtEnd
+      ? undefined
+      : {
+          tables: listRequiredReads(plan, target.facts),
+          finalDrops: findFinalDrops(plan),
+          reference: screened?.state[0]?.kind === 'state' ? screened : undefined,
+        },
     readState:
       !hasUnfinishedState(screened) &&
       oracles.some(

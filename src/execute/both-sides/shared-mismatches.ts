@@ -1,15 +1,20 @@
+import { Excuse } from '../../compare/excuse.js'
 import { buildGap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
+import { LOCATION } from '../../core/mismatch-location.js'
 import type { Profile } from '../../core/profile.js'
 import { isFatalMismatch } from '../../core/severity.js'
 import {
   type Mismatch,
   type MismatchKind,
   mismatchesIn,
+  NODE_ORACLE,
   type Oracle,
+  STATE_ORACLE,
   type Verdict,
   verdictOf,
 } from '../../core/verdict.js'
+import { listIdentifiers } from '../../sql/identifiers.js'
 import { absentTarget } from '../../targets/absent.js'
 import { isStandalone } from './reference-crash.js'
 
@@ -32,19 +37,32 @@ export function judgeReference(
     : mismatchesIn(oracle.judge(alone, profile))
 }
 
-/** Records the first step at which the reference itself is wrong. */
+/** Records the first step at which the reference itself is wrong, and the tables that it has damaged. */
 export function markUpstreamBug(
   evidence: Evidence,
   oracles: readonly Oracle[],
   profile: Profile,
 ): Evidence {
-  const steps = oracles
+  const bugs = oracles
     .flatMap((oracle) => judgeReference(oracle, evidence, profile))
     // Wrong pruning leaves the rows intact, so it excuses no other mismatch.
     .filter(({ code }) => code !== 'pruned-differs-from-scan')
-    .map(({ stepIndex }) => stepIndex ?? evidence.plan.steps.length)
-  const upstreamFrom = steps.length > 0 ? Math.min(...steps) : undefined
-  return upstreamFrom === evidence.upstreamFrom ? evidence : { ...evidence, upstreamFrom }
+  if (bugs.length === 0)
+    return evidence.upstreamFrom === undefined ? evidence : { ...evidence, upstreamFrom: undefined }
+  const upstreamFrom = Math.min(
+    ...bugs.map(({ stepIndex }) => stepIndex ?? evidence.plan.steps.length),
+  )
+  // A broken database file or lake catalog can affect every table in it.
+  const tables = bugs.flatMap((one) => findTable(one) ?? [])
+  return {
+    ...evidence,
+    upstreamFrom,
+    upstreamTables: tables.length === bugs.length ? tables : undefined,
+  }
+}
+
+function findTable(mismatch: Mismatch): string | undefined {
+  return listIdentifiers(mismatch[LOCATION]?.table ?? '').at(-1)
 }
 
 /** Mismatch kinds that are reported even if the reference returned a wrong result. */
@@ -59,27 +77,39 @@ export function isExcusable({ mismatch }: Mismatch): boolean {
   return !NEVER_EXCUSED.has(mismatch)
 }
 
-/** Judges the subject, without the mismatches that may follow from a bug in the reference. */
+const UPSTREAM = 'the case hits an upstream bug'
+
+/** Judges the subject, without the steps and objects that a bug in the reference can have affected. */
 export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profile): Verdict {
+  const { upstreamFrom, upstreamTables, plan } = evidence
+  if (upstreamFrom === undefined) return oracle.judge(evidence, profile)
+  const excuse = new Excuse(evidence, profile, {
+    objects: upstreamTables,
+    isEverything: !upstreamTables,
+  })
+  if (oracle.name === STATE_ORACLE || oracle.name === NODE_ORACLE) {
+    const verdict = oracle.judge(excuse.hideObjects(evidence), profile)
+    return {
+      ...verdict,
+      ignored: [...verdict.ignored, ...excuse.listGaps(evidence, 'known', UPSTREAM)],
+    }
+  }
+  const isExcused = (one: Mismatch): boolean => {
+    const { stepIndex = plan.steps.length } = one
+    if (stepIndex < upstreamFrom || !isExcusable(one) || isFatalMismatch(one)) return false
+    const table = findTable(one)
+    if (table !== undefined) return excuse.coversObject(table)
+    return !oracle.judgeEachStep || excuse.coversStep(stepIndex)
+  }
   const verdict = oracle.judge(evidence, profile)
-  const { upstreamFrom } = evidence
-  if (upstreamFrom === undefined) return verdict
   const all = mismatchesIn(verdict)
-  const own = all.filter(
-    (one) =>
-      (one.stepIndex ?? Infinity) < upstreamFrom || !isExcusable(one) || isFatalMismatch(one),
+  const gaps = all.filter(isExcused).map(({ stepIndex }) => ({
+    ...buildGap('known', 'statement', `a mismatch of ${oracle.name}`, UPSTREAM),
+    stepIndex,
+  }))
+  if (gaps.length === 0) return verdict
+  return verdictOf(
+    all.filter((one) => !isExcused(one)),
+    [...verdict.ignored, ...gaps],
   )
-  if (own.length === all.length) return verdict
-  const gaps = all
-    .filter((one) => !own.includes(one))
-    .map(({ stepIndex }) => ({
-      ...buildGap(
-        'known',
-        'statement',
-        `a mismatch of ${oracle.name}`,
-        'the case hits an upstream bug',
-      ),
-      stepIndex,
-    }))
-  return verdictOf(own, [...verdict.ignored, ...gaps])
 }

@@ -1,14 +1,36 @@
+import type { Gap } from '../../core/gap.js'
+import type { Evidence } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
 import type { Scope, Target } from '../../core/target.js'
+import type { Oracle, Verdict } from '../../core/verdict.js'
 import type { ClientPrograms } from '../clients.js'
 import type { Execution, ExecutionObserver } from '../execute.js'
 import type { CatalogLock } from '../sharing/catalog-lock.js'
+import type { DecidedCommit } from './indeterminate-commits.js'
 
 /** The two sides of a campaign, and what is known about the subject. */
 export interface Sides {
   readonly reference: Target
   readonly subject: Target
   readonly profile: Profile
+}
+
+/** One plan that was executed on both sides, with the verdicts of all oracles in their order. */
+export interface Trial {
+  readonly evidence: Evidence
+  readonly verdicts: readonly { readonly oracle: Oracle; readonly verdict: Verdict }[]
+  /** The oracles that did not apply. */
+  readonly notJudgedBy?: readonly Oracle[]
+  /** What the case needs checked, and the verdicts neither compared nor excused. */
+  readonly uncovered?: readonly Gap[]
+  /** The commits whose response was lost, and whether they were applied. */
+  readonly commits?: readonly DecidedCommit[]
+  /** Why the serial replay on the reference needed more than one attempt. */
+  readonly lost?: readonly string[]
+  /** For a repeated case, the number of runs including this one. */
+  readonly runs?: number
+  /** The other executions of the case that have a mismatch which this one lacks. Their plans may have more steps. */
+  readonly otherRuns?: readonly Trial[]
 }
 
 /** Callbacks that fire only for executions on the subject. */
@@ -26,6 +48,8 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly outlastTimeLimit?: <T>(work: () => Promise<T>) => Promise<T>
   /** Whether the run's duration is over. A series of faults then ends after the current one. */
   readonly isTimeUp?: (withinMs?: number) => boolean
+  /** Called with every judged execution, so that triage misses nothing that happens in its reruns. */
+  readonly onTrial?: (trial: Trial) => void
   /** The programs that a plan's concurrent clients run. */
   readonly programs?: ClientPrograms
   /** Maximum number of points within a plan at which an oracle may send checks. */

@@ -1,8 +1,9 @@
+import { listUncovered } from '../../compare/required/uncovered.js'
 import { findNondeterministicResults } from '../../compare/unrepeated.js'
 import { findFaultClient } from '../../core/fault-step.js'
+import { buildGap } from '../../core/gap.js'
 import type { Evidence, History } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
-import { isFatalMismatch } from '../../core/severity.js'
 import { needsBarrier } from '../../core/topology.js'
 import {
   buildInconclusive,
@@ -16,11 +17,7 @@ import { pinToNode } from '../turn.js'
 import { buildConcurrentEvidence } from './concurrent-evidence.js'
 import { findDisruption, maskAfterDisruption } from './disruptions.js'
 import { followFaults } from './follow-faults.js'
-import {
-  type DecidedCommit,
-  type ResolvedEvidence,
-  resolveLostCommits,
-} from './indeterminate-commits.js'
+import { type ResolvedEvidence, resolveLostCommits } from './indeterminate-commits.js'
 import {
   type BothSides,
   collectOracleChecks,
@@ -29,26 +26,13 @@ import {
   runOnCrashScreen,
   selectOraclesForPlan,
 } from './one-side.js'
+import { keepWorstRun } from './other-runs.js'
 import { executeWithRejections, listPermittedRejections } from './permitted-rejections.js'
 import { hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
 import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
-import type { Sides, TrialSettings } from './trial-settings.js'
+import type { Sides, Trial, TrialSettings } from './trial-settings.js'
 
-/** One plan that was executed on both sides, with the verdicts of all oracles in their order. */
-export interface Trial {
-  readonly evidence: Evidence
-  readonly verdicts: readonly { readonly oracle: Oracle; readonly verdict: Verdict }[]
-  /** The oracles that did not apply. */
-  readonly notJudgedBy?: readonly Oracle[]
-  /** The commits whose response was lost, and whether they were applied. */
-  readonly commits?: readonly DecidedCommit[]
-  /** Why the serial replay on the reference needed more than one attempt. */
-  readonly lost?: readonly string[]
-  /** For a repeated case, the number of runs including this one. */
-  readonly runs?: number
-  /** If retryable errors made the case run again: its other runs that have a mismatch which this one lacks. */
-  readonly otherRuns?: readonly Trial[]
-}
+export type { Trial }
 
 /**
  * Runs one plan on both sides, in a new scope, and judges it. A plan with clients runs on the subject
@@ -60,7 +44,17 @@ export async function tryPlan(
   oracles: readonly Oracle[],
   settings: TrialSettings,
 ): Promise<Trial> {
-  const plan = pinToNode(given, sides.subject)
+  const trial = await executeAndJudge(pinToNode(given, sides.subject), sides, oracles, settings)
+  settings.onTrial?.(trial)
+  return trial
+}
+
+async function executeAndJudge(
+  plan: Plan,
+  sides: Sides,
+  oracles: readonly Oracle[],
+  settings: TrialSettings,
+): Promise<Trial> {
   const { asReference, asSubject } = describeBothSides(sides, oracles, settings)
   if (plan.clients) {
     const run = () => tryClients(plan, sides, { asReference, asSubject })
@@ -141,35 +135,7 @@ async function judgeEveryRun(
   const trials = [await judge(last)]
   for (const run of last.rejectedRuns)
     trials.push(await judge({ ...run, unasked: last.unasked, retries: last.retries }))
-  const worst = trials.reduce((found, trial) => (isWorse(trial, found) ? trial : found))
-  const seen = new Set(listMismatchKeys(worst))
-  const otherRuns = trials.filter((trial) => {
-    const added = listMismatchKeys(trial).filter((key) => !seen.has(key))
-    for (const key of added) seen.add(key)
-    return added.length > 0
-  })
-  return otherRuns.length > 0 ? { ...worst, otherRuns } : worst
-}
-
-function listMismatchKeys({ verdicts }: Trial): readonly string[] {
-  return verdicts.flatMap(({ oracle, verdict }) =>
-    mismatchesIn(verdict).map(({ mismatch, code, stepIndex, subject }) =>
-      JSON.stringify([oracle.name, mismatch, code, stepIndex, subject]),
-    ),
-  )
-}
-
-/** Damage counts first, and then the number of mismatches. */
-function isWorse(one: Trial, other: Trial): boolean {
-  const list = ({ verdicts }: Trial) => verdicts.flatMap(({ verdict }) => mismatchesIn(verdict))
-  const [own, others] = [list(one), list(other)]
-  return own.some(isDamage) === others.some(isDamage)
-    ? own.length > others.length
-    : own.some(isDamage)
-}
-
-function isDamage(one: Mismatch): boolean {
-  return one.mismatch === 'state' || one.mismatch === 'nodes' || isFatalMismatch(one)
+  return keepWorstRun(trials)
 }
 
 /** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan or to supply follow-up checks. */
@@ -206,13 +172,13 @@ async function judgeWithDeferredChecks(
   const asked = new Set(evidence.subject.checks?.map(({ check }) => check.oracle))
   for (const { check } of evidence.reference.checks ?? []) asked.delete(check.oracle)
   // A check that fails on the reference alone can show that another oracle's mismatch is an upstream bug.
-  const hasMismatch = findFirstMismatch(trial) !== undefined
+  const isWrong = findFirstMismatch(trial) !== undefined
   const needsReference = trial.verdicts.some(
     ({ oracle, verdict }) =>
       oracle.asksSubjectFirst &&
       asked.has(oracle.name) &&
       (verdict.kind === 'mismatch' ||
-        (hasMismatch && oracle.reportsUpstream) ||
+        (isWrong && oracle.reportsUpstream) ||
         oracle.needsReferenceChecks?.(evidence)),
   )
   if (!needsReference || isAbsent(sides.reference.facts)) return trial
@@ -287,7 +253,10 @@ export function judgeWithOracles(
     const gaps = unasked.map(({ oracle: _, ...gap }) => gap)
     if (oracle.appliesTo?.(evidence, profile) === false)
       return gaps[0] && { ...buildInconclusive(gaps[0].because, gaps), isOutOfScope: true }
-    if (isCrashed) return buildInconclusive(REFERENCE_CRASHED)
+    if (isCrashed)
+      return buildInconclusive(REFERENCE_CRASHED, [
+        buildGap('reference-failed', 'case', 'a case', REFERENCE_CRASHED),
+      ])
     const judged = judgeSubject(oracle, evidence, profile)
     const verdict = disruption ? maskAfterDisruption(judged, disruption) : judged
     return gaps.length > 0 ? { ...verdict, ignored: [...verdict.ignored, ...gaps] } : verdict
@@ -297,7 +266,7 @@ export function judgeWithOracles(
     return verdict ? { oracle, verdict } : []
   })
   const notJudgedBy = oracles.filter((oracle) => !verdicts.some((one) => one.oracle === oracle))
-  return { evidence, verdicts, notJudgedBy }
+  return { evidence, verdicts, notJudgedBy, uncovered: listUncovered(evidence, verdicts, profile) }
 }
 
 /** Like Promise.all, but waits for both promises to settle before throwing. */

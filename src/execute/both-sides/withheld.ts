@@ -1,11 +1,12 @@
 import { questionIn } from '../../compare/oracle-query-header.js'
+import { findFinalDrops } from '../../compare/required/table-reads.js'
 import type { Check } from '../../core/check.js'
 import type { Gap } from '../../core/gap.js'
+import { buildStateGap } from '../../core/gap.js'
 import type { History } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import { type Plan, statementAt } from '../../core/plan.js'
 import { statementKind, writesInCte } from '../../sql/statement-kind.js'
-import { findFinalDrops } from '../earlier-states.js'
 
 /*
  * A query of goldeneye's own that the reference could not finish could exhaust a server too, and its
@@ -47,16 +48,23 @@ export function listUnasked(plan: Plan, history: History, reference: History | u
   const gaps = listUnfinishedChecks(reference).map(({ oracle }) =>
     unfinished(oracle, `a query of the oracle ${oracle}`),
   )
-  if (hasUnfinishedState(reference)) gaps.push(unfinished('state', 'the final state'))
+  if (hasUnfinishedState(reference))
+    gaps.push({ ...buildStateGap('reference-failed', because), oracle: 'state' })
   const drops =
     history.state[0]?.kind === 'state' && !plan.clients && !history.lakeReads
       ? findFinalDrops(plan)
       : undefined
-  if (drops !== undefined && !history.statePoints?.includes(drops))
+  const hasFailed = [history, reference].some((one) =>
+    one?.tableReads?.some(({ point, failed }) => failed && point === drops),
+  )
+  if (drops !== undefined && !hasFailed && !history.statePoints?.includes(drops))
     gaps.push({
-      ...{ oracle: 'state', reason: 'other', extent: 'statement', stepIndex: drops },
+      oracle: 'state',
+      extent: 'statement',
+      stepIndex: drops,
+      reason: 'unobservable',
       what: 'the tables before the final DROPs',
-      because: 'a transaction was open, or they could not be read',
+      because: 'a transaction was open',
     })
   return gaps
 }

@@ -75,9 +75,13 @@ export class FaultSteps {
     return { lost: await lost.reconnect() }
   }
 
+  isReadDue(point: number): boolean {
+    return this.context.earlier?.isDue(point) === true
+  }
+
   /** Reads the state on the nodes that no fault holds down. */
-  async readState(point: number): Promise<void> {
-    await this.context.earlier?.read(point, this.context.sessions, this.active?.addresses)
+  async readDue(point: number): Promise<void> {
+    await this.context.earlier?.readDue(point, this.context.sessions, this.active?.addresses)
   }
 
   /** A reference cannot know when the subject recovers, so it reads around every fault step. */
@@ -85,7 +89,8 @@ export class FaultSteps {
     const ended = this.all.filter((one) => one !== this.active && !('recoveredAt' in one.record))
     for (const one of ended) one.record = { ...one.record, recoveredAt: point }
     const isDue = this.context.injectsFaults ? ended.length > 0 && !this.active : true
-    if (isDue && point < this.plan.steps.length) await this.readState(point)
+    if (isDue && point < this.plan.steps.length)
+      await this.context.earlier?.readWhole(point, this.context.sessions, this.active?.addresses)
   }
 
   private async perform({ fault, session }: FaultStep, running: Running): Promise<SessionEffect> {

@@ -36,6 +36,7 @@ export function listLockedSteps(
   const end = plan.steps.length
   const scanned = new Set(scanningChecks.map(({ after }) => Math.min(after, end - 1)))
   for (const point of reference.statePoints ?? []) scanned.add(point)
+  for (const { point } of reference.tableReads ?? []) scanned.add(point)
   const inTransaction = new Set<string>()
   const all: LockedSteps[] = []
   let open: Omit<LockedSteps, 'last'> | undefined

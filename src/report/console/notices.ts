@@ -1,11 +1,11 @@
 import { clip } from '../../core/clip.js'
-import { isAboutSkipping } from '../../core/compat/findings.js'
 import { formatActivityText } from '../case-tables.js'
 import { formatFailure } from '../checks/check-format.js'
 import { getDisplayGroup } from '../display-group.js'
 import type { EventOf, RunEvent } from '../events.js'
 import { getGroupKey, groupFindings, isCounted, NOT_TRIAGED } from '../findings.js'
 import { buildTitle } from '../headline/headline.js'
+import { isSkipNote } from '../note.js'
 import { getIncidentKey } from '../remarks.js'
 import { escapeInvisible } from '../visible.js'
 import { NOTICE_LINES } from './line-budget.js'
@@ -68,8 +68,9 @@ export class Notices {
   }
 
   /** Skipped work is left to the summary. */
-  #describeIncident({ kind, target, detail, t }: EventOf<'incident'>): string | undefined {
-    if (kind === 'other' && isAboutSkipping(detail)) return undefined
+  #describeIncident(event: EventOf<'incident'>): string | undefined {
+    if (isSkipNote(event)) return undefined
+    const { kind, target, detail, t } = event
     const what = kind === 'other' ? '' : `${kind.replace('-', ' ')}: `
     // The line is clipped, so a URL must not take the room if the text starts with its address.
     const [first = ''] = detail.split(' ', 1)

@@ -1,4 +1,3 @@
-import { isAboutSkipping } from '../../core/compat/findings.js'
 import type { GapExtent } from '../../core/gap.js'
 import { groupBy } from '../../core/group-by.js'
 import { formatBasics } from '../basics/basics-summary.js'
@@ -9,6 +8,7 @@ import { formatCorpusFiles } from '../corpus/corpus-summary.js'
 import { isCounted } from '../findings.js'
 import { formatNextStep } from '../format.js'
 import { listUncomparedResults } from '../gaps.js'
+import { isSkipNote } from '../note.js'
 import { formatCount, pluralize } from '../numbers.js'
 import {
   isConclusiveSurvey,
@@ -144,7 +144,7 @@ function countUntested(summary: RunSummary): readonly Count[] {
     [countUncompared('statement'), 'result not compared', 'results not compared'],
     [countUncompared('column'), 'column not compared', 'columns not compared'],
     [countUncompared('case'), 'comparison of a whole case', 'comparisons of a whole case'],
-    [incidents.filter(({ detail }) => isAboutSkipping(detail)).length, 'other skip'],
+    [incidents.filter(isSkipNote).length, 'other skip'],
     [sumBy(oracles, ({ inconclusive }) => inconclusive), 'inconclusive verdict'],
     [checks?.counts.unverified ?? 0, 'unverified check'],
     [checks?.counts.nondeterministic ?? 0, 'nondeterministic check'],

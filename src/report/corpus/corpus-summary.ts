@@ -63,14 +63,12 @@ export function listCorpusClaims(files: readonly FileEvidence[]): readonly Claim
 
 export function listCorpusGaps(files: readonly FileEvidence[] = []): readonly RunGap[] {
   return files.filter(hasOnlyFailed).map(({ file, problem, isTest }) => ({
-    reason: 'failed-on-both',
+    reason: isTest ? 'lost-test' : 'failed-on-both',
     extent: 'case',
     what: file,
     because: escapeInvisible(`no statement of ${file} succeeded${problem ? ` (${problem})` : ''}`),
     count: 1,
-    ...(!isTest && {
-      next: 'fix or remove that file; if its tables are missing, add their schema to --mutate',
-    }),
+    next: 'fix or remove that file; if its tables are missing, add their schema to --mutate',
   }))
 }
 

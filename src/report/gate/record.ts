@@ -1,5 +1,4 @@
 import * as z from 'zod'
-import { isAboutSkipping } from '../../core/compat/findings.js'
 import { UsageError } from '../../core/errors.js'
 import { decodeText } from '../../core/files/decode-text.js'
 import { describeReadError, readBytes } from '../../core/files/read-bytes.js'
@@ -10,6 +9,7 @@ import { EVENTS_FILE } from '../event-log.js'
 import { factsSchema, type RunEvent } from '../events.js'
 import { describeExternalBlame, listFailingWithDuplicates } from '../findings.js'
 import { buildTitle } from '../headline/headline.js'
+import { isSkipNote } from '../note.js'
 import { readEvents } from '../read-events.js'
 import { listRemarks } from '../remarks.js'
 import { eventsOfType, summarizeRun } from '../summary.js'
@@ -144,9 +144,7 @@ export function summarizeGateRun(folder: string, name: string) {
   const remarks = listRemarks(summary)
   const linesOf = (titles: readonly string[]) =>
     remarks.filter(({ title }) => titles.includes(title)).flatMap(({ lines }) => lines)
-  const leftOut = summary.incidents.flatMap(({ detail }) =>
-    isAboutSkipping(detail) ? [detail] : [],
-  )
+  const leftOut = summary.incidents.filter(isSkipNote).map(({ detail }) => detail)
   const elsewhere = findings.flatMap((one) => {
     const why = one.cause === undefined && describeExternalBlame(one)
     return why ? `${one.id}: ${buildTitle(one)} (${why})` : []

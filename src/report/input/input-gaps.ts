@@ -49,12 +49,16 @@ export function formatGap(gap: InputGap): string {
  */
 export function listInputGaps({ gaps, statements }: InputSummary): readonly RunGap[] {
   const isMostlyUntested = sumBy(gaps, (gap) => gap.statements) * 2 > statements
+  const getReason = ({ isTest, kind }: InputGap): RunGap['reason'] => {
+    if (isTest && !isMostlyUntested) return 'lost-test'
+    return kind === 'failed' ? 'failed-on-both' : 'lost-input'
+  }
   return gaps.map((gap) => ({
-    reason: gap.kind === 'failed' ? 'failed-on-both' : 'lost-input',
+    reason: getReason(gap),
     extent: 'case',
     what: gap.file,
     because: formatGap(gap),
     count: 1,
-    ...((!gap.isTest || isMostlyUntested) && { next: WORDING[gap.kind].next }),
+    next: WORDING[gap.kind].next,
   }))
 }

@@ -1,5 +1,6 @@
 import { findStepLineNumber } from '../../cases/import/loaded-case.js'
 import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { InputAccount } from '../../report/input/input-event.js'
 import { accountForCase } from '../input/input-ledger.js'
 import { markRewriteFailures } from '../input/rewrite-failures.js'
@@ -9,6 +10,7 @@ import {
   findBrokenExpectation,
   findOversizedResult,
   findVacuousAgreement,
+  type VacuousAgreement,
 } from '../vacuous-agreement.js'
 import type { NamedCase, NotRunReason } from './prepare-cases.js'
 import type { CaseContext } from './run-case.js'
@@ -31,13 +33,21 @@ export async function accountForFile(
     await markUnknownSyntax(loaded.case.plan, results, sides.reference)
   }
   const account = accountForCase(name, loaded, results)
-  const vacuous =
-    findOversizedResult(trial) ??
-    findBrokenExpectation(trial) ??
-    (findFirstMismatch(trial)
-      ? undefined
-      : findVacuousAgreement(trial, sides, loaded.sources !== undefined))
+  const vacuous = findVacuousStep(trial, sides, loaded.sources !== undefined)
   if (!vacuous) return { account }
   const line = findStepLineNumber(loaded, trial.evidence.plan.steps[vacuous.stepIndex])
   return { account, notRun: { isLeftOut: false, line, because: vacuous.because } }
+}
+
+/** Finds a step that makes the agreement of both sides meaningless. */
+export function findVacuousStep(
+  trial: Trial,
+  sides: Sides,
+  isImported: boolean,
+): VacuousAgreement | undefined {
+  return (
+    findOversizedResult(trial) ??
+    findBrokenExpectation(trial) ??
+    (findFirstMismatch(trial) ? undefined : findVacuousAgreement(trial, sides, isImported))
+  )
 }

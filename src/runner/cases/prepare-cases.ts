@@ -5,7 +5,8 @@ import type { LoadedCase, LoadOptions } from '../../cases/import/loaded-case.js'
 import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
 import { lookUpSecret } from '../../config/secret.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
-import { NODE_ORACLE } from '../../core/verdict.js'
+import { NODE_ORACLE, type Oracle } from '../../core/verdict.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
 import type { EventOf } from '../../report/events.js'
 import { addTableSamples } from '../input/table-samples.js'
@@ -97,13 +98,15 @@ async function rereadForReference<File extends NamedCase>(
   return loaded.isDuckDB ? { ...file, loaded } : file
 }
 
+export function needsVolatileVariants({ profile }: Sides, oracles: readonly Oracle[]): boolean {
+  return profile.capabilities.has('replicas') && oracles.some(({ name }) => name === NODE_ORACLE)
+}
+
 async function prepareVariant<File extends NamedCase>(
   file: File,
   { sides, oracles, reading }: Preparation,
 ): Promise<readonly PreparedCase<File>[]> {
-  const comparesNodes =
-    sides.profile.capabilities.has('replicas') && oracles.some(({ name }) => name === NODE_ORACLE)
-  if (!comparesNodes || file.path === undefined) return []
+  if (!needsVolatileVariants(sides, oracles) || file.path === undefined) return []
   const plan = await loadVolatileVariant(file.path, file.loaded, reading ?? {})
   if (!plan) return []
   const loaded = { case: { header: {}, plan }, found: 0, skipped: [] }

@@ -1,10 +1,12 @@
 import type { Case } from '../../core/case.js'
 import { hasOnlyFailedLogins, type InternalLoss } from '../../core/history.js'
 import type { Oracle } from '../../core/verdict.js'
-import { findFirstMismatch, type Trial, tryPlan } from '../../execute/both-sides/trial.js'
+import { hasMismatch, keepOtherRuns } from '../../execute/both-sides/other-runs.js'
+import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../../execute/both-sides/until-reached.js'
 import { rerunUntil } from '../../triage/confirmation-rule.js'
+import { judgeAbandonedAttempt } from './abandoned-attempt.js'
 
 const LOGIN_RETRIES_MAX = 2
 
@@ -14,7 +16,7 @@ export interface CaseContext {
   readonly settings: TrialSettings
   readonly signal: AbortSignal
   /**
-   * If set, a case whose login fails is run again, and this must report the discarded attempt. A
+   * If set, a case whose login fails is run again, and this must report that. A
    * search leaves it unset, because an occasional failed login is one of the bugs that it looks for.
    */
   readonly onLoginRetry?: () => void
@@ -46,7 +48,7 @@ export async function runCase(
 /** Also checks for lost responses, which most oracles do not treat as a mismatch. */
 export function isAgreeing(trial: Trial): boolean {
   const { evidence, verdicts } = trial
-  if (findFirstMismatch(trial) || evidence.subject.internalLoss || listUnknown(trial).length > 0)
+  if (hasMismatch(trial) || evidence.subject.internalLoss || listUnknown(trial).length > 0)
     return false
   return verdicts.some(({ verdict }) => verdict.kind === 'agree')
 }
@@ -58,9 +60,12 @@ export function isAgreeing(trial: Trial): boolean {
  */
 async function runWithLoginRetries(plan: Case['plan'], context: CaseContext): Promise<Trial> {
   const { onLoginRetry } = context
+  const abandoned: Trial[] = []
   for (let retries = 0; ; retries += 1) {
     const trial = await runOnce(plan, context)
-    if (!onLoginRetry || retries === LOGIN_RETRIES_MAX || !hasFailedLogin(trial)) return trial
+    if (!onLoginRetry || retries === LOGIN_RETRIES_MAX || !hasFailedLogin(trial))
+      return keepOtherRuns(trial, abandoned)
+    abandoned.push(...(await judgeAbandonedAttempt(trial, listUnansweredSteps(trial), context)))
     onLoginRetry()
   }
 }
@@ -87,4 +92,10 @@ function listUnknown({ evidence }: Trial) {
   return evidence.subject.records
     .flatMap(({ outcomes }) => outcomes)
     .filter((outcome) => outcome.kind === 'unknown')
+}
+
+export function listUnansweredSteps({ evidence }: Trial): readonly number[] {
+  return evidence.subject.records.flatMap(({ outcomes, stepIndex }) =>
+    outcomes.some(({ kind }) => kind === 'unknown') ? stepIndex : [],
+  )
 }

@@ -1,7 +1,8 @@
-import { listCatalogRejections } from '../../core/catalog-query.js'
+import { findCatalogRejection, listCatalogRejections } from '../../core/catalog-query.js'
 import type { ClientEvent } from '../../core/client.js'
 import type { ErrorClass } from '../../core/error-class.js'
 import type { Gap, GapReason } from '../../core/gap.js'
+import { blocksPass } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
 import { isNotSent, isSuccess, readLeniently } from '../../core/outcome.js'
 import { type CaseId, statementAt } from '../../core/plan.js'
@@ -74,6 +75,7 @@ export function listBlockedStatements({ subject }: Evidence): readonly CountedRe
 
 const REJECTIONS = {
   transient: 'the cluster rejected it with a retryable error, which is allowed if it has no effect',
+  abandoned: 'the case runs again because of it',
   declared: 'the server rejects it, as "cluster.rejections" allows',
   upgrade: 'the server rejects it during a rolling upgrade, as "cluster.rejections" allows',
 } as const
@@ -91,9 +93,22 @@ function describeRejections({ rejected = [], subject }: Evidence): readonly Coun
   )
 }
 
+/** A statement that counts as skipped does not also count as not compared. */
+function listTrialGaps({ verdicts, uncovered = [], evidence }: Trial): readonly Gap[] {
+  const isSkipped = ({ stepIndex = -1, extent }: Gap): boolean =>
+    extent === 'statement' &&
+    (findCatalogRejection(evidence, stepIndex) !== undefined ||
+      isNotSent(evidence.subject.records[stepIndex]?.outcomes.at(-1)))
+  return [...verdicts.flatMap(({ verdict }) => listGaps(verdict)), ...uncovered].filter(
+    (gap) => !isSkipped(gap),
+  )
+}
+
 /** Several oracles may report the same gap. A gap of one cell recurs in most steps, so it is listed once for the case. */
-function countGaps(gaps: readonly Gap[]): readonly CountedReason[] {
-  const placed = gaps.map((gap) => (gap.extent === 'cell' ? { ...gap, stepIndex: undefined } : gap))
+export function countGaps(gaps: readonly Gap[]): readonly CountedReason[] {
+  const placed = gaps.map(({ column: _, isWholeState: __, ...gap }) =>
+    gap.extent === 'cell' ? { ...gap, stepIndex: undefined } : gap,
+  )
   const toKey = ({ what, because, stepIndex }: Gap): string => `${stepIndex} ${what} ${because}`
   return [...new Map(placed.map((gap) => [toKey(gap), { ...gap, count: 1 }])).values()]
 }
@@ -136,12 +151,16 @@ export function buildCaseFinishedEvent(
     readonly skipped?: readonly CountedReason[]
     /** What was not compared, besides the gaps of the oracles. */
     readonly gaps?: readonly Gap[]
+    /** In a recorded case, a new gap is a check that fails or no longer executes, and an old one is known. */
+    readonly isRecorded?: boolean
     readonly simplified?: readonly CountedReason[]
     readonly done?: CaseInParts['done']
     readonly hashed?: HashOptions
   },
 ): Extract<EventBody, { type: 'case-finished' }> {
-  const gaps = [...trial.verdicts.flatMap(({ verdict }) => listGaps(verdict)), ...(more.gaps ?? [])]
+  const gaps = [...listTrialGaps(trial), ...(more.gaps ?? [])].map(
+    (gap): Gap => (more.isRecorded && blocksPass(gap) ? { ...gap, reason: 'known' } : gap),
+  )
   const { concurrent, subject } = trial.evidence
   const nodes = describeNodes(subject)
   const { failures, ...counts } = countParts({ trial, done: more.done ?? [] })

@@ -37,8 +37,7 @@ export function addTableSamples(loaded: LoadedCase, sides: Sides): LoadedCase {
     case: { plan },
   } = loaded
   if (!lines || !sources || loaded.isTest || plan.clients) return loaded
-  const hasState = sides.profile.capabilities.has('duckdb-catalog')
-  if (hasState && plan.steps.some(readsRows)) return loaded
+  if (makesSamplesNeedless(plan.steps, sides)) return loaded
   const { steps, ...places } = new TableSampler(sides).extend(
     { steps: plan.steps, lines, sources },
     true,
@@ -55,11 +54,15 @@ export async function* streamWithTableSamples(
   let last: StepsPart | undefined
   let hasQuery = false
   for await (last of parts) {
-    hasQuery ||= last.steps.some(readsRows)
+    hasQuery ||= makesSamplesNeedless(last.steps, sides)
     yield hasQuery ? last : { ...last, ...sampler.extend(last, false) }
   }
   if (last && !hasQuery)
     yield { ...last, ...sampler.extend({ steps: [], lines: [], sources: [] }, true) }
+}
+
+function makesSamplesNeedless(steps: readonly Step[], { profile }: Sides): boolean {
+  return profile.capabilities.has('duckdb-catalog') && steps.some(readsRows)
 }
 
 /** Load scripts and dbt's tests often count rows, which shows none of their values. */

@@ -45,7 +45,7 @@ export interface OpenedSides {
   /** Returns the first connection that the subject lost outside a case's steps since the last call. */
   readonly takeInternalLoss?: () => InternalLoss | undefined
   readonly perturbed: () => Promise<readonly ReferenceVariant[]>
-  readonly disturbances: () => number
+  readonly disturbances: (sinceNs?: bigint) => number
   readonly secrets: readonly string[]
   /** One claim for each of the subject's mutants, which is verified if it has acted so far. */
   readonly listMutantClaims: () => readonly Claim[]
@@ -136,7 +136,7 @@ export async function openSides(
       },
       takeInternalLoss: () => losses.pop(),
       perturbed: () => opener.perturbedReferences(),
-      disturbances: () => opener.disturbances,
+      disturbances: (sinceNs = 0n) => opener.disturbedAtNs.filter((at) => at >= sinceNs).length,
       secrets: opener.secrets,
       listMutantClaims: () => buildMutantClaims(mutants, acted),
       close: () => opener.close(),
@@ -157,7 +157,7 @@ class Opener {
   readonly restarter: Restarter | undefined
   /** The subject's mutants that have acted. */
   readonly acted = new Set<string>()
-  disturbances = 0
+  readonly disturbedAtNs: bigint[] = []
   private readonly closers: (() => Promise<void>)[] = []
   /** A set, because every worker reports the same warning. */
   private readonly warnings = new Set<string>()
@@ -325,7 +325,7 @@ class Opener {
       if (!this.referenceIncidents.has(incident.kind)) this.report(incident)
       this.referenceIncidents.add(incident.kind)
     } else {
-      this.disturbances += 1
+      this.disturbedAtNs.push(clock.nowNs())
       this.report(incident)
     }
   }

@@ -4,22 +4,19 @@ import type { Plan } from '../../core/plan.js'
 import { listCombinations } from '../../core/plan.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
+import { keepOtherRuns } from '../../execute/both-sides/other-runs.js'
 import { hasCrashed } from '../../execute/both-sides/reference-crash.js'
-import {
-  judgeWithOracles,
-  listFirstOracleMismatches,
-  type Trial,
-} from '../../execute/both-sides/trial.js'
-import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
 import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
-import { unanswered } from '../../triage/unanswered.js'
+import { judgeAbandonedAttempt } from '../cases/abandoned-attempt.js'
 import { type CaseContext, runCase } from '../cases/run-case.js'
 import { restrictEvidence } from '../restrict-evidence.js'
 import { Learner, type UnsupportedStep } from './learner.js'
 import type { Refusals } from './refusals.js'
+import type { RejectedCalls } from './rejected-calls.js'
 import { findRejection, mayBreakLaterSteps } from './rejection.js'
 import { needsOfStep } from './statement-needs.js'
 import type { StoredTypes } from './stored-types.js'
@@ -37,6 +34,8 @@ const UNLIMITED: RerunBudget = { hasTime: () => true, charge: (work) => work() }
 
 export interface TrialContext extends CaseContext {
   readonly reruns?: RerunBudget
+  /** Unset for a recording, which keeps a rejected command so that `check` notices its fix. */
+  readonly rejectedCalls?: RejectedCalls
   /**
    * The endpoint's unsupported features. Undefined if the profile is complete, so that any other
    * rejection is a finding.
@@ -52,8 +51,6 @@ export interface SupportedTrial {
   /** `refused`: skipped columns and statements. `simplified`: statements that were sent as simple queries. */
   readonly refused: readonly CountedReason[]
   readonly simplified: readonly CountedReason[]
-  /** Earlier attempts that timed out. A hang can be flaky, so the last attempt may not reproduce it. */
-  readonly hung: readonly Trial[]
   /** The whole plan, if there was no time to rerun it without its unsupported features. */
   readonly postponed?: Plan
   /** The case ends early, so the endpoint may support some of the steps that are missing. */
@@ -67,12 +64,29 @@ export interface SupportedTrial {
 export class SupportedTrials {
   constructor(private readonly running: TrialContext) {}
 
-  async run(asPlanned: Plan): Promise<SupportedTrial> {
+  async run(plan: Plan): Promise<SupportedTrial> {
+    const { rejectedCalls } = this.running
+    const abandoned: Trial[] = []
+    const last = await this.runUntilSupported(
+      rejectedCalls?.removeFrom(plan) ?? plan,
+      async (trial, steps) => {
+        if (steps.length > 0)
+          abandoned.push(...(await judgeAbandonedAttempt(trial, steps, this.running)))
+      },
+    )
+    rejectedCalls?.learn(last.trial.evidence)
+    return { ...last, trial: keepOtherRuns(last.trial, abandoned) }
+  }
+
+  private async runUntilSupported(
+    asPlanned: Plan,
+    abandon: (trial: Trial, rejected: readonly number[]) => Promise<void>,
+  ): Promise<SupportedTrial> {
     const { refusals, grammar, reruns: budget = UNLIMITED } = this.running
-    const [refused, simplified, hung]: [CountedReason[], CountedReason[], Trial[]] = [[], [], []]
+    const [refused, simplified]: [CountedReason[], CountedReason[]] = [[], []]
     // Tenants send statements that must fail, and their oracle reports rejections itself.
     if (!refusals || usesSecondLogin(asPlanned))
-      return { trial: await this.tryOnce(asPlanned), refused, simplified, hung }
+      return { trial: await this.tryOnce(asPlanned), refused, simplified }
     const learner = new Learner({
       refusals,
       grammar,
@@ -95,12 +109,13 @@ export class SupportedTrials {
       simplified.push(...supported.simplified.map((one) => ({ what: 'statement', ...one })))
       plan = supported.plan
       const trial = await (reruns > 0 ? budget : UNLIMITED).charge(() => this.tryOnce(plan))
-      if (hasCrashed(trial.evidence.reference)) return { trial, refused, simplified, hung }
+      if (hasCrashed(trial.evidence.reference)) return { trial, refused, simplified }
       const hasTime = budget.hasTime()
       const rejected = hasTime ? [] : listNewRejections(trial.evidence, refusals)
       if (!hasTime && (reruns > 0 || !losesMostSteps(trial.evidence, rejected))) {
         refusals.countLosses(trial.evidence)
-        const cut = this.cutAtRejection({ trial, refused, simplified, hung }, rejected)
+        await abandon(trial, rejected)
+        const cut = this.cutAtRejection({ trial, refused, simplified }, rejected)
         return { postponed, ...cut }
       }
       if (!hasTime) postponed = plan
@@ -110,9 +125,12 @@ export class SupportedTrials {
       if (unsupported.length === 0) {
         // Only the last trial is reported. Disabling a protocol mode earlier would hide the lost connection.
         refusals.countLosses(trial.evidence)
-        return { trial, refused, simplified, hung, ...(reruns >= RERUNS_MAX && { isCut: true }) }
+        return { trial, refused, simplified, ...(reruns >= RERUNS_MAX && { isCut: true }) }
       }
-      hung.push(...judgeForHangs(trial, this.running.sides))
+      await abandon(
+        trial,
+        unsupported.map(({ stepIndex }) => stepIndex),
+      )
       const rest = (reruns + 1 < RERUNS_MAX ? skipSteps : truncateAtUnsupportedStep)(
         plan,
         unsupported,
@@ -147,7 +165,6 @@ export class SupportedTrials {
         ...whole.refused,
         { what: 'statement', because, count: steps.length - kept.length },
       ],
-      hung: [...whole.hung, ...judgeForHangs(whole.trial, sides)],
     }
   }
 
@@ -240,15 +257,4 @@ function truncateAtUnsupportedStep(
     steps: kept,
     skipped: [{ what: 'statement', because, count: steps.length - kept.length }],
   }
-}
-
-/**
- * Rejudges a trial for hangs only, because its rejections are not findings. Returns an empty list
- * if nothing timed out.
- */
-function judgeForHangs({ evidence }: Trial, sides: Sides): readonly Trial[] {
-  const trial = judgeWithOracles(evidence, sides, [unanswered])
-  return listFirstOracleMismatches(trial).some(({ mismatch }) => mismatch.mismatch === 'hang')
-    ? [trial]
-    : []
 }

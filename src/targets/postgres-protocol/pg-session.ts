@@ -157,7 +157,9 @@ export class PgSession implements Session {
     await barrier?.beforeClients(limits)
     const mayLackFile = !reply.outcomes.every(isSuccess) && readPaths(contained.sql).length > 0
     const outcomes = mayLackFile ? reply.outcomes.map(excuseMissingFile) : reply.outcomes
-    return this.guard.asWritten(sql, binder.redactReply({ ...reply, outcomes }))
+    const returned = this.guard.asWritten(sql, binder.redactReply({ ...reply, outcomes }))
+    this.host.retries?.remember(returned)
+    return returned
   }
 
   private async sendContained(

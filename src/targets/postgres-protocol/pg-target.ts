@@ -312,6 +312,8 @@ export class PgTarget implements Target {
 
   async state(scope: Scope, options: StateOptions = {}): Promise<readonly NodeState[]> {
     const { schema } = scope
+    // The case's own sessions hold all the connections that such a server allows.
+    if (options.tables && this.nodes.all.some(({ isNarrow }) => isNarrow)) return []
     const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
     const wanted = { ...options, schema, mayHaveMacros, duckdb: this.facts.duckdb }
     const servers = options.servers?.addresses.map((address) => this.nodes.createNodeAt(address))

@@ -103,7 +103,7 @@ export class QuackTarget implements Target {
 
   async state(
     given: Scope,
-    { volatileColumns, isAfterFault, missingCatalog }: StateOptions = {},
+    { volatileColumns, isAfterFault, missingCatalog, tables }: StateOptions = {},
   ): Promise<readonly (StateReport | StateUnavailable)[]> {
     const scope = toAlternateScope(given)
     const from = {
@@ -113,6 +113,7 @@ export class QuackTarget implements Target {
       volatileColumns,
       isAfterFault,
       missingCatalog,
+      tables,
     }
     return [await readState(this.facts.address, from, (sql) => this.query(sql, scope))]
   }

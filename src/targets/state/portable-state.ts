@@ -1,6 +1,6 @@
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { shortHash } from '../../core/short-hash.js'
-import type { NodeState, StateUnavailable, TableRows } from '../../core/state.js'
+import type { NodeState, StateOptions, StateUnavailable, TableRows } from '../../core/state.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { type CatalogEntry, parseCatalogRows } from '../catalog-query.js'
 import { isInScope } from '../own-names.js'
@@ -11,6 +11,7 @@ import {
   buildUnavailableState,
   filterInScope,
   mapObjects,
+  selectTables,
 } from './state-objects.js'
 import { decodeRowsAsText, type RunQuery } from './table-contents.js'
 
@@ -18,7 +19,7 @@ import { decodeRowsAsText, type RunQuery } from './table-contents.js'
 export const REPLICA_ROWS_MAX = 10_000
 const DIGEST_DIGITS = 32
 
-export interface PortableScope {
+export interface PortableScope extends Pick<StateOptions, 'tables'> {
   readonly schema: string
   readonly isPostgres: boolean
 }
@@ -40,8 +41,8 @@ export async function readPortableState(
   if (catalog.kind !== 'rows')
     return buildUnavailableState(node, 'the catalog could not be read', catalog)
   const all = filterInScope(schema, parseCatalogRows(decodeRowsAsText(catalog)))
-  const stored = all.filter(({ kind }) => kind === 'table')
-  const entries = [...dropViewColumns(all, stored)]
+  const stored = selectTables(all, scope.tables).filter(({ kind }) => kind === 'table')
+  const entries = scope.tables ? [] : [...dropViewColumns(all, stored)]
   const tables = new Map<string, TableRows>()
   for (const table of stored) {
     const name = quoteTableName(table, schema)

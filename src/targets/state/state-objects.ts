@@ -84,3 +84,11 @@ function describeFailure(outcome: Outcome): string {
   if (outcome.kind === 'violation') return outcome.what
   return outcome.kind === 'unknown' ? outcome.detail : 'no result set came'
 }
+
+/** Applies `StateOptions.tables`. */
+export function selectTables<T extends CatalogEntry>(
+  all: readonly T[],
+  names: readonly string[] | undefined,
+): readonly T[] {
+  return names ? all.filter(({ name }) => names.includes(name.toLowerCase())) : all
+}

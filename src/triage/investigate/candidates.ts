@@ -193,6 +193,7 @@ async function runOnSubject(
         oracles,
       )
     }
+    settings.onTrial?.(trial)
     const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) return { trial, mismatch }
     if (attempt >= attempts()) return { instead: describeOutcomeOf(trial) }

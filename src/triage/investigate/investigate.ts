@@ -1,7 +1,8 @@
 import type { Case } from '../../core/case.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
+import { isUnfinished } from '../../core/history.js'
 import { type CaseId, type Plan, SCRATCH_DATABASE, statementsOf } from '../../core/plan.js'
-import { isNewInternalError } from '../../core/severity.js'
+import { isDataMismatch, isNewInternalError } from '../../core/severity.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { Oracle } from '../../core/verdict.js'
 import { comparesServers } from '../../core/verdict.js'
@@ -308,22 +309,27 @@ async function concludeInvestigation(
 /**
  * Counts the original run of a mismatch that did not reproduce. The reference returns the right
  * result every time, so one wrong result, closed connection or internal error is a flaky bug. A busy
- * machine can cause a single timeout, and a killed process of ours can cause anything but an internal error.
+ * machine can cause a single timeout, and a restart during the case can cause anything but an internal error.
  */
 function countOriginalRun(
   counted: ReproductionCounts,
-  { oracle, mismatch }: FoundMismatch,
+  { oracle, mismatch, trial }: FoundMismatch,
   { reference }: Sides,
   { disturbances = () => 0 }: Investigation,
 ): ReproductionCounts {
   const kind = mismatch.mismatch
   // A sanitizer may report a bug only once per process.
   const isCertain = kind === 'server-report' || isNewInternalError(mismatch)
-  const isUnchecked = kind !== 'crash' && isAbsent(reference.facts)
-  const doubt = findDoubt(
-    oracle,
-    !isCertain && (kind === 'hang' || isUnchecked || disturbances() > 0),
-  )
+  const isData = isDataMismatch(kind)
+  const isUnchecked = kind !== 'crash' && !isData && isAbsent(reference.facts)
+  const { records } = trial.evidence.subject
+  const [first] = records
+  const wasDown = first?.outcomes.some((one) => one.kind === 'unknown' && one.isSent === false)
+  // A restart can explain wrong data only after the case has lost a connection to it.
+  const isStruck =
+    disturbances(wasDown ? undefined : first?.invokedNs) > 0 &&
+    (!isData || records.slice(0, mismatch.stepIndex).some(isUnfinished))
+  const doubt = findDoubt(oracle, !isCertain && (kind === 'hang' || isUnchecked || isStruck))
   if (!isUnconfirmed(counted) || !isConfirmed(doubt, counted)) return counted
   return { ...counted, seen: 1, of: counted.of + 1 }
 }

@@ -74,8 +74,8 @@ export interface Investigation {
    * fail the run.
    */
   readonly baseline?: Sides
-  /** Returns how many times a target process has died or restarted so far. Defaults to none. */
-  readonly disturbances?: () => number
+  /** Returns how many times a target process has died or restarted, so far or since a time. Defaults to none. */
+  readonly disturbances?: (sinceNs?: bigint) => number
   /**
    * DuckDB's grammar, for reducing within statements. Without it, the reducer uses only brackets
    * and commas.

@@ -21,7 +21,7 @@ async function countKinds(subject: Target) {
     [],
     duckdbs.settings,
   )
-  return countStatementKinds(PLAN, [{ trial, refused: [], simplified: [], hung: [] }])
+  return countStatementKinds(PLAN, [{ trial, refused: [], simplified: [] }])
 }
 
 test('an unsupported statement that stays in its case is a rejection, unless DuckDB rejects it too', async () => {

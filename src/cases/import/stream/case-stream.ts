@@ -17,7 +17,7 @@ import type { ScriptSteps } from './script-steps.js'
 /** Files of at least this size are read and replayed in chunks. */
 export const STREAMED_FROM_BYTES = 16 * 1024 * 1024
 
-/** Whether a file is large and can be streamed. Case files, sqllogictest files and zip archives cannot. */
+/** Whether a file is large and can be streamed. Case files, sqllogictest files, DuckLake scripts and zip archives cannot. */
 export async function isLargeFile(
   path: string,
   options: StreamOptions & { readonly fromBytes?: number } = {},
@@ -26,8 +26,9 @@ export async function isLargeFile(
   // If the file is unreadable, loading it reports the reason.
   if (!(await hasAtLeastBytes(path, options.fromBytes ?? STREAMED_FROM_BYTES).catch(() => false)))
     return false
-  const { format } = chooseReader(await readHead(path, options), path, options)
-  return format !== 'case' && format !== 'test'
+  const head = await readHead(path, options)
+  const { format } = chooseReader(head, path, options)
+  return format !== 'case' && format !== 'test' && !/^\s*ATTACH\b[^;]{0,40}'ducklake:/im.test(head)
 }
 
 export interface StepsPart {
@@ -94,7 +95,11 @@ export async function openCaseStream(
   }
   const ofFile = [...ofReader, ...choice.remarks()]
   const skips = new SkipCount()
-  const converter = new TraceConverter(left, { skips, ...detectLogOrigin(format, head) })
+  const converter = new TraceConverter(left, {
+    skips,
+    ...detectLogOrigin(format, head),
+    keepsVolatile: options.keepsVolatile,
+  })
   async function* streamStepBatches(): AsyncGenerator<StepsPart> {
     for await (const { records, bytesRead } of streamRecords(skips)) {
       for (const record of choice.select(records, skips)) converter.add(record)
@@ -123,7 +128,7 @@ async function openScriptStream(
   const head = await readHead(path, options)
   const { size } = statSync(path)
   const reader = await import('./script-steps.js')
-  const { fromDatabase } = options
+  const { fromDatabase, keepsVolatile } = options
   const { readInBestDialect } = await import('../duckdb/dialect.js')
   const { isDuckDB } = await readInBestDialect(
     head,
@@ -135,7 +140,7 @@ async function openScriptStream(
     options,
   )
   const newSteps = (choice?: DatabaseChoice) =>
-    new reader.ScriptSteps(path, { head, fromDatabase, choice, isDuckDB })
+    new reader.ScriptSteps(path, { head, fromDatabase, choice, isDuckDB, keepsVolatile })
   let { encoding } = options
   let steps = newSteps()
   async function* readStepBatches(choice?: DatabaseChoice): AsyncGenerator<StepsPart> {

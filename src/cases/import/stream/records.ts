@@ -14,6 +14,8 @@ const ONE_SESSION =
   'the log does not identify sessions, so all statements run in one session; add %p or %c to log_line_prefix'
 
 export interface StreamOptions {
+  /** Leaves clocks and random values as they are (`Origin.keepsVolatile`). */
+  readonly keepsVolatile?: boolean
   /** Whether a script is in DuckDB's dialect. By default, a private DuckDB decides. */
   readonly isDuckDB?: boolean
   /** PostgreSQL's `log_line_prefix`, for a stderr log. By default, common prefixes are tried. */

@@ -1,6 +1,9 @@
 import { hasConsequences } from '../../../compare/consequences.js'
 import { isTimeout } from '../../../core/outcome.js'
-import { type Plan, statementsOf } from '../../../core/plan.js'
+import { type Plan, statementAt } from '../../../core/plan.js'
+import { isDataMismatch } from '../../../core/severity.js'
+import { keepOtherRuns } from '../../../execute/both-sides/other-runs.js'
+import { judgeAbandonedAttempt } from '../../../runner/cases/abandoned-attempt.js'
 import {
   CONFIRMATION_RUNS,
   type Doubt,
@@ -8,13 +11,14 @@ import {
   isConfirmed,
   rerunUntil,
 } from '../../../triage/confirmation-rule.js'
-import { formatCheckId, isFatal } from './check-result.js'
+import { formatCheckId, hasWrongData, isAnomaly, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
-import { type CaseVerdict, compareRun } from './compare-run.js'
+import { type CaseVerdict, compareEveryRun } from './compare-run.js'
 import type { Expectations } from './expectation.js'
 import { Instability } from './instability.js'
 import { judgeOnNewVersion } from './new-version.js'
-import { type CheckContext, type CheckedRun, runChecks, toCheckedRun } from './run-checks.js'
+import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
+import { measureUnstableChecks } from './unstable-checks.js'
 import { dropSharedVariants } from './varying-reference.js'
 import { markVaryingResults } from './varying-results.js'
 
@@ -35,41 +39,24 @@ export async function runOnSubject(
 ): Promise<CheckedRun> {
   // A case with `@repeat` runs until it regresses. A recorded hang is too slow to repeat.
   const isFinal = (run: CheckedRun): boolean =>
-    compareResults(expectations, select(run).results).some(isRegression) ||
+    run.trial.otherRuns !== undefined ||
+    compareResults(expectations, run.results).some(isRegression) ||
     run.trial.evidence.subject.records.some(({ outcomes }) => outcomes.some(isTimeout))
-  const select = (run: CheckedRun): CheckedRun => selectRegressedRun(run, expectations, context)
-  const runIn = async (on: CheckContext) => select(await runChecks(plan, on, { repeat, isFinal }))
+  const runIn = (on: CheckContext) => runChecks(plan, on, { repeat, isFinal })
   if (plan.clients) return runIn(withFullTimeout(context))
   const run = await runIn(context)
   const timeoutNs = BigInt(context.settings.timeoutMs) * 1_000_000n
-  const isCutEarly = run.trial.evidence.subject.records.some(
+  const cutEarly = run.trial.evidence.subject.records.find(
     ({ outcomes, stepIndex, invokedNs, completedNs }) =>
       outcomes.some(isTimeout) &&
       completedNs - invokedNs < timeoutNs &&
       expectations.get(`step ${stepIndex + 1} no-hang`)?.status !== 'fail' &&
       run.results.has(`step ${stepIndex + 1} no-hang`),
   )
-  return isCutEarly ? runIn(withFullTimeout(context)) : run
-}
-
-/** After retryable errors, the worst run of a case may have only recorded failures, while another run has a new one. */
-function selectRegressedRun(
-  worst: CheckedRun,
-  expectations: Expectations,
-  context: CheckContext,
-): CheckedRun {
-  const others = worst.trial.otherRuns?.map((trial) => toCheckedRun(trial, context))
-  if (!others) return worst
-  const hasNewFailure = ({ results, trial }: CheckedRun): boolean =>
-    compareResults(expectations, results).some((change) => {
-      // A rejected write changes the values with which a later check fails.
-      const mayFollow = trial.evidence.rejected?.some(
-        ({ stepIndex }) => stepIndex < (change.result?.stepIndex ?? Infinity),
-      )
-      const isRecorded = expectations.get(formatCheckId(change))?.status === 'fail'
-      return isRegression(change) && change.result?.failure && !(isRecorded && mayFollow)
-    })
-  return [worst, ...others].find(hasNewFailure) ?? worst
+  if (!cutEarly) return run
+  const abandoned = await judgeAbandonedAttempt(run.trial, [cutEarly.stepIndex], context)
+  const again = await runIn(withFullTimeout(context))
+  return { ...again, trial: keepOtherRuns(again.trial, abandoned) }
 }
 
 export function withFullTimeout(context: CheckContext): CheckContext {
@@ -82,8 +69,19 @@ export async function judgeCase(
   expected: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
+  const confirm = (run: CheckedRun) => confirmRegressions(run, expected, context)
+  return measureUnstableChecks(await confirm(first), expected.expectations, async () =>
+    confirm(await runOnSubject(expected, context)),
+  )
+}
+
+async function confirmRegressions(
+  first: CheckedRun,
+  expected: ExpectedCase,
+  context: CheckContext,
+): Promise<CaseVerdict> {
   const judge = async (run: CheckedRun): Promise<Attempt> => {
-    const compare = (one: CheckedRun) => compareRun(one, expected.expectations, context)
+    const compare = (one: CheckedRun) => compareEveryRun(one, expected.expectations, context)
     const rerun = async () => compare(await runOnSubject(expected, context))
     const own = await dropSharedVariants(await compare(run), expected.expectations, context)
     const asRecorded = await markVaryingResults(own, expected, rerun)
@@ -149,19 +147,29 @@ function listSuspects(
   const { plan, expectations, instability } = expected
   const own = Instability.of(expectations)
   const disturbedFrom = findDisturbance(run, expected)
-  const mayCancel = statementsOf(plan).some(({ wire }) => wire?.cancelAfterMs !== undefined)
+  const cancelAt = plan.steps.findIndex(
+    (_, at) => statementAt(plan, at)?.wire?.cancelAfterMs !== undefined,
+  )
+  const hasDataAnomaly = [...expectations.values()].some(
+    (one) => isAnomaly(one) && isDataMismatch(one.name.replace(/[/:].*/, '')),
+  )
   return changes.filter(isRegression).map((change): Suspect => {
     const { result } = change
     const id = formatCheckId(change)
     if (isFatal(result?.failure)) return { change, doubt: undefined, key: id }
+    const at = result?.stepIndex ?? Infinity
+    const mayCancel = cancelAt >= 0 && at >= cancelAt
     if (!result || mayCancel || own.strikesAtRandom(result))
       return { change, doubt: 'timing', key: id }
-    if (instability.strikesAtRandom(result)) return { change, doubt: 'timing', key: 'random' }
+    // Wrong data counts the first time, unless this case's own recording has a bug that can cause it.
+    const isData = hasWrongData(result.failure)
+    if (!isData && instability.strikesAtRandom(result))
+      return { change, doubt: 'timing', key: 'random' }
     // No recording has every anomaly that concurrent clients can meet.
     const mayBeOld =
-      plan.clients !== undefined ||
-      instability.includes(result) ||
-      (result.stepIndex ?? Infinity) > disturbedFrom
+      (plan.clients !== undefined && (!isData || hasDataAnomaly)) ||
+      (!isData && instability.includes(result)) ||
+      at > disturbedFrom
     const doubt = findDoubt(
       oracles.find(({ name }) => name === result.oracle),
       mayBeOld,

@@ -1,5 +1,5 @@
 import type { MissingValue } from '../../../core/assertion.js'
-import { isFatalMismatch } from '../../../core/severity.js'
+import { isDataMismatch, isFatalMismatch } from '../../../core/severity.js'
 import type { Mismatch } from '../../../core/verdict.js'
 
 export interface CheckFailure {
@@ -42,6 +42,9 @@ export function formatCheckId({ section, name }: CheckLocation): string {
 /** The check that passes if an oracle reached a verdict. Its other checks are anomalies. */
 export const JUDGED = 'judged'
 
+/** Listed only if it fails: a table that had to be compared within the case was not. */
+export const UNCHECKED = { section: 'state', name: 'unchecked' } as const
+
 /** A further symptom of any error that DuckDB calls internal, so that no ordinary recorded error excuses it. */
 export const INTERNAL_SYMPTOM = 'INTERNAL'
 
@@ -74,6 +77,10 @@ export function isFatal(failure: CheckFailure | undefined): boolean {
     failure !== undefined &&
     (isFatalMismatch(failure.mismatch) || failure.mismatch.mismatch === 'lost-commit')
   )
+}
+
+export function hasWrongData(failure: CheckFailure | undefined): boolean {
+  return failure !== undefined && isDataMismatch(failure.mismatch.mismatch)
 }
 
 /** Escapes every character that could separate words in an expectation file. */

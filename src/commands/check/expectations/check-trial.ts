@@ -1,9 +1,10 @@
 import type { Assertion } from '../../../core/assertion.js'
 import { getAnomalyName } from '../../../core/compat/mismatches.js'
+import { blocksPass, type Gap } from '../../../core/gap.js'
 import type { Evidence, InternalLoss } from '../../../core/history.js'
 import type { Profile } from '../../../core/profile.js'
 import { isNewInternalError } from '../../../core/severity.js'
-import { type Mismatch, mismatchesIn } from '../../../core/verdict.js'
+import { type Mismatch, mismatchesIn, STATE_ORACLE } from '../../../core/verdict.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { buildDifferencePattern } from '../../../triage/identity/difference-pattern.js'
@@ -14,6 +15,7 @@ import {
   formatCheckId,
   INTERNAL_SYMPTOM,
   JUDGED,
+  UNCHECKED,
 } from './check-result.js'
 import { listStartupChecks } from './startup-checks.js'
 
@@ -23,7 +25,10 @@ type PlacedAssertion = Assertion<Mismatch> & { readonly section: string }
  * Names the assertions and mismatches of a trial as checks. Nothing is compared here. A concurrent
  * case has different steps in every run, so its only checks are the anomaly types of each oracle.
  */
-export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): CheckResults {
+export function checkTrial(
+  { evidence, verdicts, uncovered = [] }: Trial,
+  profile: Profile,
+): CheckResults {
   const results = new Map<string, CheckResult>()
   for (const judged of verdicts)
     for (const assertion of placeAssertions(judged, evidence, profile)) {
@@ -48,6 +53,10 @@ export function checkTrial({ evidence, verdicts }: Trial, profile: Profile): Che
     }
   const loss = evidence.subject.internalLoss
   if (loss) results.set(formatCheckId(CLEANUP), toCleanupResult(loss))
+  const unchecked = uncovered.find(
+    (gap) => blocksPass(gap) && gap.stepIndex === undefined && !gap.isWholeState,
+  )
+  if (unchecked) results.set(formatCheckId(UNCHECKED), toUncheckedResult(unchecked))
   for (const check of listStartupChecks(evidence.plan, profile))
     results.set(formatCheckId(check), check)
   return results
@@ -74,6 +83,21 @@ function toCleanupResult({ statements, outcome, isDown }: InternalLoss): CheckRe
   return { ...CLEANUP, oracle: 'differential', failure }
 }
 
+/** A suite has no passing checks for the reads within a case, so a read that fails must be a check of its own. */
+function toUncheckedResult({ what, because }: Gap): CheckResult {
+  const mismatch: Mismatch = {
+    kind: 'mismatch',
+    mismatch: 'outcome',
+    stepIndex: undefined,
+    summary: `${what} could not be compared`,
+    reference: 'its rows',
+    subject: because,
+    ignored: [],
+  }
+  const failure = { mismatch, all: [mismatch], observed: what, symptoms: ['unchecked'] }
+  return { ...UNCHECKED, oracle: STATE_ORACLE, failure }
+}
+
 function placeAssertions(
   { oracle, verdict }: Trial['verdicts'][number],
   evidence: Evidence,
@@ -83,7 +107,8 @@ function placeAssertions(
   if (own && oracle.judgeEachStep)
     return own.map((one) => ({ ...one, section: formatStepSection(one) }))
   const named = own?.map((one) => ({ ...one, name: escapeWord(one.name) }))
-  if (named && oracle.name === 'state') return named.map((one) => ({ ...one, section: 'state' }))
+  if (named && oracle.name === STATE_ORACLE)
+    return named.map((one) => ({ ...one, section: 'state' }))
   if (verdict.kind === 'inconclusive' && !verdict.isPartial) return []
   const anomalies = named ?? mismatchesIn(verdict).map((one) => toAnomaly(one, evidence))
   const section = `oracle ${escapeWord(oracle.name)}`

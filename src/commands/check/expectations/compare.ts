@@ -171,7 +171,7 @@ function focusOnValues(failure: CheckFailure, values: readonly MissingValue[]): 
   return { ...failure, mismatch }
 }
 
-function addPrevious(failure: CheckFailure, previous: string): CheckFailure {
+export function addPrevious(failure: CheckFailure, previous: string): CheckFailure {
   const { mismatch } = failure
   return { ...failure, mismatch: { ...mismatch, facts: { ...mismatch.facts, previous } } }
 }

@@ -10,6 +10,7 @@ import {
   type CheckResults,
   isDependent,
 } from './check-result.js'
+import type { FailureRate } from './failure-rate.js'
 
 /** The recorded result of one check. */
 export interface Expectation extends CheckLocation {
@@ -26,6 +27,10 @@ export interface Expectation extends CheckLocation {
   readonly values?: readonly string[]
   /** For a table whose wrong rows vary: the columns that may be wrong, each with a hash if its values do not vary. */
   readonly parts?: ReadonlyMap<string, string | undefined>
+  /** For an unstable check: how often it failed. */
+  readonly rate?: FailureRate
+  /** Set if the check was read from a file of format 1 to 3, whose release read no single tables. */
+  readonly isBeforeFormat4?: true
   /** Set if the check was read from a file of format 1 or 2, whose release compared less. */
   readonly isOlderFormat?: true
   /** The ways in which the check failed. Undefined in a file of format 1. */
@@ -100,6 +105,7 @@ function combineChecks(
     section,
     name,
     status: isStable ? 'fail' : 'unstable',
+    ...(!isStable && { rate: { failed: failures.length, runs: results.length } }),
     ...(positions.length > 0 && { positions }),
     ...(isRepeated ? { digest: first.digest } : combineParts(failures)),
     ...(isRepeated && first.values && { values: first.values }),

@@ -1,3 +1,4 @@
+import { blocksPass } from '../../../core/gap.js'
 import { type Step, statementAt } from '../../../core/plan.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import type { EventBody } from '../../../report/events.js'
@@ -30,7 +31,7 @@ export async function listFileEvents(
   const { account, notRun } = await accountForFile(named, { trial, results }, context)
   if (!isBeforeEvidenceRules)
     return notRun ? [account, { type: 'case-not-run', workload, index, ...notRun }] : [account]
-  const blocking = listInputGaps(summarizeInput([account])).filter(({ next }) => next)
+  const blocking = listInputGaps(summarizeInput([account])).filter(blocksPass)
   const warnings = [...blocking, ...(notRun ? [notRun] : [])].map(({ because }): EventBody => {
     const detail = `${because}; after the next --update, this makes the job inconclusive`
     return buildNote(workload, detail)

@@ -3,21 +3,79 @@ import type { Evidence } from '../../../core/history.js'
 import { readLeniently } from '../../../core/outcome.js'
 import { statementAt, statementsOf } from '../../../core/plan.js'
 import { parseKey } from '../../../core/state.js'
-import { formatCheckId, getAspect, isFatal, parseStepIndex } from './check-result.js'
+import { NODE_ORACLE } from '../../../core/verdict.js'
+import {
+  formatCheckId,
+  getAspect,
+  isAnomaly,
+  isFatal,
+  JUDGED,
+  parseStepIndex,
+  UNCHECKED,
+} from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type Expectations, isOlderFormat } from './expectation.js'
 import type { CheckedRun } from './run-checks.js'
 
 /**
- * The releases that wrote formats 1 and 2 excused more. A failure that they excused may be as old as the
+ * The releases that wrote formats 1 to 3 excused more. A failure that they excused may be as old as the
  * recording, so it is only `unrecorded` until the next update.
  */
 export function markUnrecorded(
   changes: readonly Change[],
   expectations: Expectations,
-  { results, trial }: CheckedRun,
+  run: CheckedRun,
 ): readonly Change[] {
-  if (!isOlderFormat(expectations)) return changes
+  const masks = [
+    ...(expectations.values().next().value?.isBeforeFormat4
+      ? [createFormat3Mask(expectations, run)]
+      : []),
+    ...(isOlderFormat(expectations) ? [createFormat2Mask(changes, expectations, run)] : []),
+  ]
+  return changes.map((one) =>
+    isRegression(one) && masks.some((wasExcused) => wasExcused(one))
+      ? { ...one, kind: 'unrecorded' }
+      : one,
+  )
+}
+
+type Mask = (change: Change) => boolean
+
+const OF_VALUES = /^(?:value|format|rows|order|other)/
+
+function createFormat3Mask(expectations: Expectations, { trial: { evidence } }: CheckedRun): Mask {
+  const withValues = new Set(
+    [...expectations.values()]
+      .filter((one) => getAspect(one) === 'value')
+      .map(({ section }) => section),
+  )
+  return (one) => {
+    const { section, name, result } = one
+    if (expectations.has(formatCheckId(one)) || isFatal(result?.failure)) return false
+    if (name === UNCHECKED.name) return true
+    const { point } = parseKey(name)
+    if (point !== undefined) return !evidence.subject.statePoints?.includes(point)
+    // They had no verdict for an unreadable node, and excused every anomaly after an upstream bug.
+    if (name === 'unreadable') return !expectations.has(`${section} ${JUDGED}`)
+    if (isAnomaly(one))
+      return (
+        result?.oracle !== NODE_ORACLE &&
+        (evidence.upstreamFrom ?? NaN) <= (result?.stepIndex ?? Infinity)
+      )
+    // With a clock in a condition or beside a LIMIT, they compared only the row count, or only the sort keys.
+    const hasClockColumn = evidence.reference.records[result?.stepIndex ?? -1]?.allowed?.varying
+    if (name === 'other:allowed-rows' && hasClockColumn) return true
+    return (
+      OF_VALUES.test(name) && expectations.has(`${section} row-count`) && !withValues.has(section)
+    )
+  }
+}
+
+function createFormat2Mask(
+  changes: readonly Change[],
+  expectations: Expectations,
+  { results, trial }: CheckedRun,
+): Mask {
   const recorded = ({ section }: Change, name: string) => expectations.get(`${section} ${name}`)
   // They permitted almost any error as a rejection, and then ran the reference without that write.
   const rejection = changes.find(
@@ -29,16 +87,11 @@ export function markUnrecorded(
   // In a case with a sequence, they did not look up the rows that a LIMIT allows.
   const hasSequence = statementsOf(trial.evidence.plan).some(({ sql }) => /nextval/i.test(sql))
   const wasBehindViolation = createViolationMask(expectations, trial.evidence)
-  const wasExcused = (one: Change): boolean => {
+  return (one) => {
     if (one.name.startsWith('other:narrow-type') || wasBehindViolation(one)) return true
     if (getAspect(one) === 'stable' || one.name === 'other:fatal') return true
     const isNewCheck = !recorded(one, one.name)
-    if (
-      hasSequence &&
-      isNewCheck &&
-      recorded(one, 'row-count') &&
-      /^(?:value|format|rows|order|other)/.test(one.name)
-    )
+    if (hasSequence && isNewCheck && recorded(one, 'row-count') && OF_VALUES.test(one.name))
       return true
     // They read the state only at the end of a case.
     if (parseKey(one.name).point !== undefined) return true
@@ -51,9 +104,6 @@ export function markUnrecorded(
       (!recorded(one, 'outcome') || (recorded(one, 'outcome')?.status === 'pass' && isUncompared))
     )
   }
-  return changes.map((one) =>
-    isRegression(one) && wasExcused(one) ? { ...one, kind: 'unrecorded' } : one,
-  )
 }
 
 /**

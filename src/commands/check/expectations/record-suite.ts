@@ -143,6 +143,7 @@ async function startCase(
         elapsedMs,
         newFeatures: [],
         mayFail: true,
+        isRecorded: true,
         skipped,
       }),
     )

@@ -50,14 +50,17 @@ export class RegressionLog {
     details: Partial<Parameters<typeof buildCaseFinishedEvent>[2]> & { readonly elapsedMs: number },
   ): void {
     const { id, plan } = recorded
+    // The regression may be in an attempt that still had a skipped statement.
+    const shown = plan.clients ? plan : verdict.run.trial.evidence.plan
     const hashed = { plan, profile: this.context.sides.profile }
     const changes = listChanges(verdict.changes, recorded.expectations)
     const failed = new Map([...verdict.run.results].map(([key, one]) => [key, !!one.failure]))
-    this.emit(describeCheckedCase(recorded, { ...verdict, changes, failed }))
+    this.emit(describeCheckedCase({ ...recorded, plan: shown }, { ...verdict, changes, failed }))
     this.emit(
       buildCaseFinishedEvent(id, verdict.run.trial, {
         newFeatures: [],
         mayFail: true,
+        isRecorded: !recorded.isUnrecorded,
         hashed,
         gaps: listRecordedGaps(recorded.expectations, verdict),
         ...details,

@@ -1,5 +1,5 @@
 import { rerunUntil } from '../../../triage/confirmation-rule.js'
-import { formatCheckId, isFatal } from './check-result.js'
+import { formatCheckId, hasWrongData, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { digestFailure, type Expectations } from './expectation.js'
@@ -18,7 +18,7 @@ interface Recording {
 /**
  * An old bug can give random wrong results, such as struct fields in hash order, and some of its checks
  * have the same result in every recorded run by chance. A different result of such a check is a
- * regression unless the recorded result recurs in a rerun. If a rerun has a new crash or hang, its verdict is returned instead.
+ * regression unless the recorded result recurs in a rerun. If a rerun has a new crash, hang or other wrong data, its verdict is returned instead.
  */
 export async function markVaryingResults(
   verdict: CaseVerdict,
@@ -30,8 +30,10 @@ export async function markVaryingResults(
   let fatal: CaseVerdict | undefined
   const run = async (): Promise<void> => {
     const later = await rerun()
-    if (later.changes.some((one) => isRegression(one) && isFatal(one.result?.failure)))
-      fatal = later
+    const isNew = (one: Change): boolean =>
+      isFatal(one.result?.failure) ||
+      (hasWrongData(one.result?.failure) && !mayBeVariant(one, recording))
+    if (later.changes.some((one) => isRegression(one) && isNew(one))) fatal = later
     const changed = new Set(later.changes.map(formatCheckId))
     for (const one of candidates) {
       const id = formatCheckId(one)

@@ -4,22 +4,27 @@ import {
   type StreamObserver,
 } from '../../../cases/import/stream/case-stream.js'
 import type { StreamOptions } from '../../../cases/import/stream/records.js'
+import { nameVolatileVariant, openVolatileStream } from '../../../cases/import/volatile-variant.js'
 import { clock } from '../../../config/surroundings.js'
 import { Interrupted, TargetLost, UsageError } from '../../../core/errors.js'
 import type { EventBody } from '../../../report/events.js'
 import { formatCount, formatPercent, formatRate, pluralize } from '../../../report/numbers.js'
 import { printStderrLine } from '../../../report/terminal/lines.js'
+import { type NotRunReason, needsVolatileVariants } from '../../../runner/cases/prepare-cases.js'
 import { InputLedger } from '../../../runner/input/input-ledger.js'
 import { streamWithTableSamples } from '../../../runner/input/table-samples.js'
 import { FileLog } from '../streaming/file-log.js'
-import { replayWindows, type WindowsProgress } from '../streaming/replay-windows.js'
+import { replayWindows } from '../streaming/replay-windows.js'
 import { Totals } from '../streaming/totals.js'
+import type { WindowsProgress } from '../streaming/window-context.js'
 import { ChangedLines } from '../version-changes/changed-lines.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 
 export interface LargeFile {
   readonly name: string
   readonly stream: CaseStream
+  /** A second run of the file that compares only the nodes of a cluster. It does not count as input. */
+  readonly isVariant?: boolean
 }
 
 /** How a file is streamed and split into windows. Tests use these options to stream small files. */
@@ -52,8 +57,19 @@ export async function openLargeFile(
   )
 }
 
-export async function replayLargeFile(
+/** Call it after the file was replayed. */
+export async function openLargeVariant(
   { name, stream }: LargeFile,
+  { opened, investigation }: ReplayRun,
+  options: StreamOptions = {},
+): Promise<LargeFile | undefined> {
+  if (!needsVolatileVariants(opened.sides, investigation.oracles)) return undefined
+  const variant = await openVolatileStream(name, stream, options)
+  return variant && { name: nameVolatileVariant(name), stream: variant, isVariant: true }
+}
+
+export async function replayLargeFile(
+  { name, stream, isVariant }: LargeFile,
   index: number,
   { run, windowSteps, onWindow, upgrade }: WindowOptions & { readonly run: ReplayRun },
 ): Promise<void> {
@@ -63,6 +79,7 @@ export async function replayLargeFile(
   const totals = new Totals()
   const ledger = new InputLedger(name, stream.skipped())
   let isCutShort = false
+  let notRun: NotRunReason | undefined
   const id = { workload: name, index }
   const say = (detail: string) => emitSubjectNote(run, `${name}: ${detail}`)
   const changed = upgrade ? new ChangedLines(run) : undefined
@@ -93,6 +110,11 @@ export async function replayLargeFile(
       windowSteps,
       from: { ...id, seed: '0' },
       remark: say,
+      isVariant,
+      takeInternalLoss: opened.takeInternalLoss,
+      onVacuous: (reason) => {
+        notRun ??= reason
+      },
       differs: (one) => changed?.see(one),
     })
     // Report how many statements of the file reproduce each finding.
@@ -105,7 +127,7 @@ export async function replayLargeFile(
       say(`stopped after line ${at?.line ?? 0}; everything up to there was compared`)
     throw error
   } finally {
-    stream.remarks().forEach(say)
+    if (!isVariant) stream.remarks().forEach(say)
     for (const change of changed?.all ?? [])
       record.emit({ type: 'version-change', what: name, ...change })
     const notJudgedBy = investigation.oracles
@@ -115,7 +137,18 @@ export async function replayLargeFile(
       .skipped()
       .map(({ reason, unit, count: times }) => ({ what: unit, because: reason, count: times }))
     const elapsedMs = clock.nowMs() - startedMs
-    record.emit(ledger.finish({ found: stream.found, skipped: stream.skipped() }, isCutShort))
-    record.emit(totals.finished(id, { elapsedMs, notJudgedBy, skipped }))
+    const finished = totals.finished(id, { elapsedMs, notJudgedBy, skipped })
+    // The file's statements were counted in its first run.
+    const uncounted = {
+      statements: 0,
+      executedOnBoth: 0,
+      failedOnBoth: 0,
+      failures: [],
+      skipped: [],
+    }
+    if (!isVariant)
+      record.emit(ledger.finish({ found: stream.found, skipped: stream.skipped() }, isCutShort))
+    record.emit({ ...finished, ...(isVariant && uncounted) })
+    if (notRun) record.emit({ type: 'case-not-run', ...id, ...notRun })
   }
 }

@@ -3,6 +3,7 @@ import { clock } from '../../../config/surroundings.js'
 import type { SourcePlace } from '../../../core/input.js'
 import type { CaseId } from '../../../core/plan.js'
 import { isCutShort } from '../../../execute/both-sides/cut-short.js'
+import { keepOtherRuns, listRuns } from '../../../execute/both-sides/other-runs.js'
 import {
   findFirstMismatch,
   judgeWithOracles,
@@ -69,7 +70,7 @@ export async function executeCase(
   results.skipKnown(plan, run.known)
   const { kept, notSent } = run.known.withoutKnownReads(plan)
   const loaded = keepSteps(whole.loaded, kept, describeKnownSkips(notSent))
-  const note = `${whole.name}: an attempt was discarded unchecked, because a login failed and the case ran again`
+  const note = `${whole.name}: a login failed, so the case ran again`
   const { trial, skipped } = await runFile(
     isOnce ? { ...loaded, case: { ...loaded.case, header: { ...header, repeat: 1 } } } : loaded,
     {
@@ -151,7 +152,8 @@ async function excludeKnownDifferences(
   if (!found || found.seen.length === 0) return { trial, accepted: [] }
   const accepted = found.seen.map((one) => buildKnownMatchedEvent(one, { workload, index }))
   const { oracles, settings } = run.investigation
-  return { trial: await tryPlan(found.plan, run.opened.sides, oracles, settings), accepted }
+  const rest = await tryPlan(found.plan, run.opened.sides, oracles, settings)
+  return { trial: keepOtherRuns(rest, trial.otherRuns ?? []), accepted }
 }
 
 /**
@@ -159,12 +161,12 @@ async function excludeKnownDifferences(
  * every applicable oracle now agrees.
  */
 function findFixedMismatchKind(
-  { verdicts, evidence, runs = 1 }: Trial,
+  { verdicts, evidence, runs = 1, otherRuns }: Trial,
   { loaded }: NamedCase,
 ): string | undefined {
   const { kind, oracle, repeat = 1 } = loaded.case.header
   const now = verdicts.find((one) => oracle === undefined || one.oracle.name === oracle)
-  const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
+  const isClean = !otherRuns && verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
   const agrees = isClean && !findEndStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
   return agrees && runs >= repeat ? kind : undefined
 }
@@ -199,8 +201,8 @@ async function triageReplayedTrial(
   one: NamedCase,
   place: CaseTriageOptions,
 ): Promise<CaseTriageResult> {
-  const [upstream] = findUpstreamBugs(trial, place.run.opened.sides.profile)
-  const found = findFirstMismatch(trial) ?? (upstream && findFirstMismatch(upstream))
+  const upstream = findUpstreamBugs(trial, place.run.opened.sides.profile)
+  const found = [...listRuns(trial), ...upstream].map(findFirstMismatch).find(Boolean)
   if (found) return triageReplayedMismatch(formatMismatchKind(found.mismatch), trial, one, place)
   // A statement that gets no response is a finding, whichever oracles were selected.
   const { run, investigation } = place

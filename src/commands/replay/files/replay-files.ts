@@ -19,7 +19,12 @@ import {
   reportSpeedChanges,
   reportVersionChanges,
 } from '../version-changes/report-changes.js'
-import { type LargeFile, replayLargeFile, type WindowOptions } from './large-file.js'
+import {
+  type LargeFile,
+  openLargeVariant,
+  replayLargeFile,
+  type WindowOptions,
+} from './large-file.js'
 import { executeCase, judgeExecutedCase } from './replay-case.js'
 import { emitSubjectNote, type ReplayRun } from './replay-run.js'
 
@@ -69,7 +74,14 @@ export async function replayFiles(
     ].entries(),
     signal: run.investigation.signal,
     run: async ([index, one]) => {
-      if ('stream' in one) return replayLargeFile(one, index, { ...options, run })
+      if ('stream' in one) {
+        await replayLargeFile(one, index, { ...options, run })
+        const variant = await openLargeVariant(one, run, options.reading)
+        return (
+          variant &&
+          replayLargeFile(variant, prepared.length + large.length + index, { ...options, run })
+        )
+      }
       if (one.notRun) return listNotRunEvents(one, index, one.notRun).forEach(run.record.emit)
       const replayed = await replayFile(one, { ...options, index })
       if (options.upgrade && one.run === run && !one.isVariant) compared.push(replayed)

@@ -98,8 +98,15 @@ export class BothSides {
     await Promise.all(sides.map((side) => side.reopen(session, { timeoutMs, signal })))
   }
 
-  async state(): Promise<Pick<Evidence, 'reference' | 'subject'>> {
-    const [reference, subject] = await Promise.all([this.reference.state(), this.subject.state()])
+  async closeSessions(): Promise<void> {
+    await Promise.all([this.reference.closeSessions(), this.subject.closeSessions()])
+  }
+
+  async state(tables?: readonly string[]): Promise<Pick<Evidence, 'reference' | 'subject'>> {
+    const [reference, subject] = await Promise.all([
+      this.reference.state(tables),
+      this.subject.state(tables),
+    ])
     return {
       reference: { target: this.sides.reference.facts, records: [], state: reference },
       subject: {

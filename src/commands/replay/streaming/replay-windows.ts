@@ -1,68 +1,37 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { mayHaveDivergedRows } from '../../../compare/consequences.js'
+import { ERASED_AT_ONCE } from '../../../compare/required/uncovered.js'
 import { Interrupted } from '../../../core/errors.js'
 import type { GapReason } from '../../../core/gap.js'
-import type { Evidence, StepRecord } from '../../../core/history.js'
-import type { CaseId, Plan, Step } from '../../../core/plan.js'
+import { buildGap, buildStateGap, type Gap } from '../../../core/gap.js'
+import type { Evidence, History, StepRecord } from '../../../core/history.js'
+import type { Plan, Step } from '../../../core/plan.js'
+import { ALL_VOLATILE } from '../../../core/replicas.js'
 import { mismatchesIn, NODE_ORACLE, type Verdict, verdictOf } from '../../../core/verdict.js'
-import { isCutShort } from '../../../execute/both-sides/cut-short.js'
+import { listRetriedRuns } from '../../../execute/both-sides/other-runs.js'
 import { findStepSkipReason } from '../../../execute/both-sides/step-skip-reason.js'
 import {
   findFirstMismatch,
-  type JudgedMismatch,
   judgeWithOracles,
   listFirstOracleMismatches,
-  type Trial,
-  tryPlan,
 } from '../../../execute/both-sides/trial.js'
-import type { Sides } from '../../../execute/both-sides/trial-settings.js'
-import { pluralize } from '../../../report/numbers.js'
+import { findVacuousStep } from '../../../runner/cases/account-for-file.js'
 import { describeNodes } from '../../../runner/events/hashes.js'
-import type { InputLedger } from '../../../runner/input/input-ledger.js'
 import { StepResults } from '../../../runner/input/step-results.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { restrictEvidence } from '../../../runner/restrict-evidence.js'
 import { skeleton } from '../../../sql/skeleton.js'
-import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
+import { changesSchema, mayChangeRows } from '../../../sql/statement-classes.js'
+import { controlsTransaction, statementKind } from '../../../sql/statement-kind.js'
 import { describeKnownSkips } from '../../../triage/accepted/known-events.js'
-import { Findings } from '../../../triage/findings.js'
-import type { Investigation } from '../../../triage/investigate/investigation.js'
-import { generateDependencySlices } from '../../../triage/reduce/slice.js'
-import { normalizePlan } from '../../../triage/reduce/tidy.js'
-import { BothSides } from './both-sides.js'
+import { BothSides, findSplitPoint } from './both-sides.js'
 import { EarlierSteps } from './earlier-steps.js'
-import type { FileLog } from './file-log.js'
+import { type StatePoint, StatePoints } from './state-points.js'
 import { StepWindows, WINDOW_STEPS } from './step-windows.js'
-import type { Totals } from './totals.js'
-
-const RERUNS_PER_FILE_MAX = 24
-
-export interface WindowDifference extends JudgedMismatch {
-  readonly evidence: Evidence
-  readonly line: number
-}
-
-export interface WindowReplayContext {
-  readonly from: CaseId
-  readonly sides: Sides
-  readonly investigation: Investigation
-  readonly known: KnownDifferences
-  readonly log: FileLog
-  readonly totals: Totals
-  readonly ledger: InputLedger
-  readonly windowSteps?: number
-  readonly tell: (progress: WindowsProgress) => void
-  readonly remark: (text: string) => void
-  /** Called for each conclusive statement mismatch, in file order. */
-  readonly differs?: (difference: WindowDifference) => void
-}
-
-export interface WindowsProgress {
-  readonly statements: number
-  readonly share: number
-  readonly line: number
-  readonly findings: number
-}
+import type { WindowReplayContext } from './window-context.js'
+import { WindowJudge } from './window-judge.js'
+import { WindowTriage } from './window-triage.js'
 
 /**
  * Replays a large file one window of steps at a time: both sides execute the window, the oracles
@@ -79,13 +48,20 @@ export async function replayWindows(
     ...place,
     sides: { ...place.sides },
   })
-  const windows = new StepWindows(parts, windowSteps)
+  const points = new StatePoints()
+  const windows = new StepWindows(points.follow(parts), windowSteps)
   try {
     const end = await runPipeline({
       source: windows,
       signal: investigation.signal,
       run: async (window) => {
-        const done = await run.window(window)
+        const point = points.get(window.steps[0])
+        if (point) await run.compareBefore(point, window)
+        // A window ends where the state is compared next.
+        const next = window.steps.findIndex((step, at) => at > 0 && points.get(step))
+        const steps =
+          next < 0 ? window.steps : window.steps.slice(0, findSplitPoint(window.steps, next))
+        const done = await run.window({ ...window, steps })
         for (const [index, step] of window.steps.slice(0, done).entries())
           place.ledger.addStep(step, window.sources[index], run.results.get(step))
         windows.consume(done)
@@ -103,16 +79,17 @@ export async function replayWindows(
   } finally {
     await run.close()
   }
+  await run.triage.end(place.takeInternalLoss?.(), windows.rest.sessions)
 }
 
 class LongReplay {
   readonly results = new StepResults()
-  private readonly findings: Findings
+  readonly triage: WindowTriage
+  private readonly judgeWindow: WindowJudge
   private readonly earlier = new EarlierSteps()
   private readonly open = new Set<string>()
   /** The skeletons of statements that one side does not support. Matching statements are skipped. */
   private readonly refused = new Set<string>()
-  private rerunCount = 0
   /** Whether an earlier mismatch may have left the two sides with different rows. */
   private mayDiffer = false
 
@@ -120,9 +97,8 @@ class LongReplay {
     private readonly both: BothSides,
     private readonly context: WindowReplayContext,
   ) {
-    const { sides, investigation, known, log, from } = context
-    this.findings = new Findings(sides, { ...investigation, known, isFile: true }, log)
-    this.findings.begin(from)
+    this.triage = new WindowTriage(context, this.earlier)
+    this.judgeWindow = new WindowJudge(context.sides, context.investigation.settings)
   }
 
   close(): Promise<void> {
@@ -140,37 +116,76 @@ class LongReplay {
     if (this.context.investigation.signal.aborted) throw new Interrupted()
     this.context.totals.addEvidence(evidence)
     this.results.observe(evidence)
-    await this.judge(this.withoutRefused(evidence))
+    const supported = this.context.isVariant ? evidence : this.withoutRefused(evidence)
+    const runs = this.context.isVariant
+      ? []
+      : [supported.subject, ...listRetriedRuns(supported.subject)]
+    for (const subject of runs) await this.judge({ ...supported, subject })
+    this.context.totals.addGaps(listEarlierRetries(evidence.subject))
+    this.earlier.add(supported, this.context.log.lines)
     await this.reconnectDivergedSessions(evidence)
     return sent[evidence.plan.steps.length] ?? steps.length
   }
 
-  /** Compares the final states, unless an earlier finding could explain a difference. */
-  async end({ sessions }: Pick<StepsPart, 'sessions'>): Promise<void> {
-    const { investigation, totals, sides, log, from } = this.context
-    await this.findings.end()
+  async end(rest: StepsPart): Promise<void> {
+    await this.both.closeSessions()
+    await this.compareStates(rest, 'at the end')
+  }
+
+  async compareBefore({ tables, missed, isWhole }: StatePoint, window: StepsPart): Promise<void> {
+    const isIdle = this.open.size === 0
+    const { reason, because } = ERASED_AT_ONCE
+    const unread = [...missed, ...(isIdle ? [] : tables)]
+    this.context.totals.addGaps(
+      unread.map((table) => buildGap(reason, 'statement', `table ${table}`, because)),
+    )
+    if (isIdle && (isWhole || tables.length > 0))
+      await this.compareStates(
+        window,
+        `before line ${window.lines[0]}`,
+        isWhole ? undefined : tables,
+      )
+  }
+
+  private async compareStates(
+    { sessions }: StepsPart,
+    where: string,
+    tables?: readonly string[],
+  ): Promise<void> {
+    const { investigation, totals, log, isVariant } = this.context
     const isExplained = this.mayDiffer && log.shown.size > 0
-    const isComparable = !isExplained && this.open.size === 0
-    // The nodes must agree with each other in any case.
+    if (isExplained && !tables)
+      totals.addGaps([buildStateGap('masked', 'it may follow from an earlier finding')])
+    // The nodes must agree with each other in the end, whatever else was found.
     const oracles = investigation.oracles.filter(
-      ({ readsState, name }) => readsState && (isComparable || name === NODE_ORACLE),
+      ({ readsState, name }) => readsState && (!isExplained || (name === NODE_ORACLE && !tables)),
     )
     if (oracles.length === 0) return
-    const plan = { sessions, steps: [], features: [] }
-    const states = await this.both.state()
-    totals.nodes = describeNodes(states.subject)
+    const states = await this.both.state(tables)
+    if (tables && states.subject.state.length === 0)
+      return totals.addGaps([
+        buildGap(
+          'unobservable',
+          'statement',
+          `table ${tables.join()}`,
+          'the server allows too few connections',
+        ),
+      ])
+    const plan = {
+      sessions,
+      steps: [],
+      features: [],
+      ...(isVariant && { volatileColumns: [ALL_VOLATILE] }),
+    }
     const { evidence } = this.earlier.before({ plan, ...states })
-    const trial = judgeWithOracles(evidence, sides, oracles)
-    for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
-    const found = findFirstMismatch(trial)
-    if (!found || (await this.reproduces(evidence.plan, ({ oracle }) => oracle === found.oracle)))
-      return
-    const observed = `${found.mismatch.summary}; seen at the end of ${from.workload}, not reduced, because`
-    this.findings.reportAsSeen(
-      trial,
-      from,
-      `${observed} ${this.explainNotReproduced(evidence.plan)}`,
+    const trial = await this.judgeWindow.excludeVarying(
+      this.judgeWindow.judge(evidence, oracles),
+      oracles,
     )
+    totals.nodes = describeNodes(states.subject)
+    totals.addTrial(trial)
+    this.mayDiffer ||= findFirstMismatch(trial) !== undefined
+    await this.triage.investigateState(trial, where)
   }
 
   private skip(step: Step, reason: string, gap?: GapReason): void {
@@ -200,7 +215,13 @@ class LongReplay {
       if (!found || step.kind !== 'statement') return true
       this.refused.add(skeleton(step.statement.sql))
       this.skip(step, found.because, found.reason)
-      return false
+      // The reference has executed this write, so the objects that it affects can no longer be compared.
+      const kind = statementKind(step.statement.sql)
+      const isOneSided =
+        found.reason === 'unsupported' &&
+        (mayChangeRows(kind) || changesSchema(kind) || controlsTransaction(kind))
+      if (isOneSided) this.judgeWindow.addOneSided(step)
+      return isOneSided
     })
     return steps.length === plan.steps.length
       ? window
@@ -211,10 +232,21 @@ class LongReplay {
     const { sides, investigation, totals, log } = this.context
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
     let trial = judgeWithOracles(window, sides, oracles)
+    totals.addGaps(trial.uncovered ?? [])
+    const vacuous = findVacuousStep(trial, sides, true)
+    if (vacuous)
+      this.context.onVacuous({
+        isLeftOut: false,
+        because: vacuous.because,
+        line: log.lines.get(window.plan.steps[vacuous.stepIndex] as Step),
+      })
     let added = 0
-    if (findFirstMismatch(trial)) {
+    if (findFirstMismatch(trial) || this.judgeWindow.hasDiverged) {
       const whole = this.earlier.before(window)
-      trial = judgeWithOracles(whole.evidence, sides, oracles)
+      trial = await this.judgeWindow.excludeVarying(
+        this.judgeWindow.judge(whole.evidence, oracles),
+        oracles,
+      )
       added = whole.added
     }
     const { evidence } = trial
@@ -228,7 +260,7 @@ class LongReplay {
       const line = log.lines.get(evidence.plan.steps[one.mismatch.stepIndex ?? -1] as Step) ?? 0
       log.line = line
       this.mayDiffer ||= mayHaveDivergedRows(one.mismatch, evidence)
-      const doubt = await this.investigateMismatch(one, evidence)
+      const doubt = await this.triage.investigateMismatch(one, evidence)
       if (doubt === undefined) this.context.differs?.({ ...one, evidence, line })
       else doubts.push(doubt)
     }
@@ -242,75 +274,6 @@ class LongReplay {
         isInconclusive ? { kind: 'inconclusive', because, ignored } : verdict,
       )
     }
-    this.earlier.add(window, log.lines)
-  }
-
-  /**
-   * Reruns a mismatch on clean schemas, after the earlier statements that it may depend on. If it
-   * does not reproduce, it is reported unreduced. Returns a reason if the mismatch is inconclusive.
-   */
-  private async investigateMismatch(
-    one: JudgedMismatch,
-    evidence: Evidence,
-  ): Promise<string | undefined> {
-    const { from, log } = this.context
-    const { plan } = evidence
-    const { stepIndex = -1, mismatch } = one.mismatch
-    const step = plan.steps[stepIndex] as Step
-    const byItself = buildMismatchTrial(one, evidence, { ...plan, steps: [step] })
-    if (this.findings.recognises(byItself, from)) return undefined
-    const plans = [...generateDependencySlices(plan.steps.slice(0, stepIndex + 1))]
-      .filter((steps, at, all) => steps.length !== all[at - 1]?.length)
-      .flatMap((steps) => normalizePlan({ ...plan, steps }) ?? [])
-    const most = plans.at(-1) ?? byItself.evidence.plan
-    const report = (because: string) => {
-      const observed = `${one.mismatch.summary}; seen at line ${log.line} of ${from.workload}, not reduced, because ${because}`
-      this.findings.reportAsSeen(buildMismatchTrial(one, evidence, most), from, observed)
-      this.findings.recognises(byItself, from)
-    }
-    if (this.rerunCount >= RERUNS_PER_FILE_MAX) {
-      report(`${RERUNS_PER_FILE_MAX} differences of this file were reduced before`)
-      return undefined
-    }
-    this.rerunCount += 1
-    try {
-      log.doubt = undefined
-      for (const again of plans) {
-        const isSame = ({ mismatch: other }: JudgedMismatch) =>
-          other.mismatch === mismatch && again.steps[other.stepIndex ?? -1] === step
-        if (!(await this.reproduces(again, isSame))) continue
-        return this.findings.recognises(byItself, from) ? undefined : log.doubt
-      }
-    } catch (error) {
-      if (isCutShort(error) && !this.findings.recognises(byItself, from))
-        report('the run ended before it was run again')
-      throw error
-    }
-    report(this.explainNotReproduced(most))
-    return undefined
-  }
-
-  /**
-   * Runs a plan on clean schemas. If it reproduces the wanted mismatch, triages all of its
-   * mismatches and returns true.
-   */
-  private async reproduces(
-    plan: Plan,
-    isWanted: (found: JudgedMismatch) => boolean,
-  ): Promise<boolean> {
-    const { sides, investigation, from } = this.context
-    const trial = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
-    const shows = (verdicts: Trial['verdicts']) =>
-      listFirstOracleMismatches({ ...trial, verdicts }).some(isWanted)
-    if (!trial.verdicts.some((one) => shows([one]))) return false
-    await this.findings.consider(trial, from)
-    while (await this.findings.next());
-    return true
-  }
-
-  private explainNotReproduced({ steps }: Plan): string {
-    const reason = `it did not reproduce after the ${pluralize(steps.length - 1, 'statement')} that it depends on`
-    return this.earlier.isCut ? `${reason}, and earlier ones are no longer available` : reason
   }
 
   /**
@@ -345,17 +308,20 @@ function isConnectionLost(record: StepRecord | undefined): boolean {
   return kind === 'unknown' || kind === 'violation'
 }
 
-function buildMismatchTrial(
-  { oracle, mismatch }: JudgedMismatch,
-  evidence: Evidence,
-  plan: Plan,
-): Trial {
-  const verdict = { ...mismatch, stepIndex: plan.steps.length - 1, others: undefined }
-  return { evidence: restrictEvidence(evidence, plan), verdicts: [{ oracle, verdict }] }
-}
-
 function restrictVerdictToWindow(verdict: Verdict, added: number): Verdict {
   const isOwn = ({ stepIndex = added }: { readonly stepIndex?: number }) => stepIndex >= added
   if (verdict.kind === 'inconclusive' && isOwn(verdict)) return verdict
-  return verdictOf(mismatchesIn(verdict).filter(isOwn), verdict.ignored)
+  return verdictOf(mismatchesIn(verdict).filter(isOwn), verdict.ignored.filter(isOwn))
+}
+
+/** The first results of a transaction that began in an earlier window are gone, so its retry cannot be judged. */
+function listEarlierRetries({ records }: History): readonly Gap[] {
+  const hasChanged = records
+    .flatMap(({ repeated = [] }) => repeated.flatMap((attempt) => [...attempt]))
+    .some(
+      ([first, again]) =>
+        !isDeepStrictEqual(first, again) && !records.some(({ outcomes }) => outcomes === first),
+    )
+  const because = 'a retried transaction returned other results than in its first attempt'
+  return hasChanged ? [buildGap('unchecked', 'statement', 'a retried transaction', because)] : []
 }

@@ -1,9 +1,12 @@
-import { distinctIgnored } from '../../../compare/define.js'
+import type { Gap } from '../../../core/gap.js'
 import type { Evidence } from '../../../core/history.js'
-import type { Ignored, Verdict } from '../../../core/verdict.js'
+import type { Verdict } from '../../../core/verdict.js'
+import { listGaps } from '../../../core/verdict.js'
+import type { Trial } from '../../../execute/both-sides/trial-settings.js'
 import type { CountedReason, EventBody, EventOf } from '../../../report/events.js'
 import {
   type CaseStatementCounts,
+  countGaps,
   countStatements,
   listBlockedStatements,
   sumStatementCounts,
@@ -21,7 +24,7 @@ export class Totals {
   }
   nodes: EventOf<'case-finished'>['nodes']
   private readonly verdicts = new Map<string, Verdict>()
-  private readonly ignored = new Map<string, { readonly one: Ignored; count: number }>()
+  private readonly ignored = new Map<string, CountedReason>()
   private readonly skipped = new Map<string, number>()
 
   get statements(): number {
@@ -50,14 +53,24 @@ export class Totals {
     const known = this.verdicts.get(oracle)
     if (!known || RANK[verdict.kind] > RANK[known.kind])
       this.verdicts.set(oracle, { ...verdict, ignored: [] })
-    for (const one of distinctIgnored(verdict.ignored)) {
+    this.addGaps(listGaps(verdict))
+  }
+
+  addTrial({ verdicts, uncovered = [] }: Trial): void {
+    for (const { oracle, verdict } of verdicts) this.addVerdict(oracle.name, verdict)
+    this.addGaps(uncovered)
+  }
+
+  addGaps(gaps: readonly Gap[]): void {
+    for (const { reason, extent, ...one } of countGaps(gaps)) {
       // Step numbers are relative to a window, so they mean nothing in the file.
       const what = maskStepNumbers(one.what)
       const because = maskStepNumbers(one.because)
-      const key = this.ignored.size < REASONS_MAX ? `${what}\n${because}` : ''
-      const entry = this.ignored.get(key) ?? { one: { what, because }, count: 0 }
-      entry.count += 1
-      this.ignored.set(key, entry)
+      const own = `${what}\n${because}`
+      const key =
+        this.ignored.has(own) || this.ignored.size < REASONS_MAX ? own : `${reason} ${extent}`
+      const entry = this.ignored.get(key) ?? { what, because, reason, extent, count: 0 }
+      this.ignored.set(key, { ...entry, count: entry.count + 1 })
     }
   }
 
@@ -74,7 +87,7 @@ export class Totals {
       readonly notJudgedBy: readonly string[]
       readonly skipped: readonly CountedReason[]
     },
-  ): EventBody {
+  ): Extract<EventBody, { type: 'case-finished' }> {
     const skipped = [...this.skipped].map(([because, count]) => ({
       what: 'statement',
       because,
@@ -94,7 +107,7 @@ export class Totals {
       elapsedMs: more.elapsedMs,
       ...(this.nodes && { nodes: this.nodes }),
       newFeatures: [],
-      ignored: [...this.ignored.values()].map(({ one, count }) => ({ ...one, count })),
+      ignored: [...this.ignored.values()],
       skipped: [...more.skipped, ...skipped],
     }
   }

@@ -3,7 +3,7 @@ import type { EventBody } from '../../../report/events.js'
 import { describeChangeCause, listCauseMatches } from '../../../triage/accepted/cause-match.js'
 import { buildDifferenceKey } from '../../../triage/identity/difference-key.js'
 import type { ReplayRun } from '../files/replay-run.js'
-import type { WindowDifference } from '../streaming/replay-windows.js'
+import type { WindowDifference } from '../streaming/window-context.js'
 import type { ChangedStep } from './all-changes.js'
 
 /** A longer list of locations would be unreadable. */

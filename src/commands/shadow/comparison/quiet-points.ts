@@ -11,6 +11,8 @@ const INTERVAL_MS_MIN = 10_000
 const INTERVAL_FACTOR = 20
 /** Stands for the tables of a statement that may write any. */
 const ANY_TABLE = '*'
+/** An application may give each temporary table a new name. */
+const GONE_MAX = 10_000
 
 interface Scan {
   readonly results: readonly TableComparison[]
@@ -30,6 +32,8 @@ export class QuietPoints {
   private dueMs: number
   /** Whether each table's last comparison was conclusive. */
   readonly verified = new Map<string, boolean>()
+  /** The written tables that no scan could read, because they were temporary or had been dropped. */
+  readonly gone = new Set<string>()
 
   constructor(
     private readonly servers: BothServers,
@@ -64,9 +68,12 @@ export class QuietPoints {
     const all = await listUserTables(this.servers.production)
     const names = all.map(({ name }) => name.toLowerCase())
     if (this.dirty.has(ANY_TABLE)) this.markWritten(names)
-    // Temporary and dropped tables have nothing to compare. An empty list may be a failed query.
-    for (const name of names.length > 0 ? this.dirty.keys() : [])
-      if (!names.includes(name)) for (const map of [this.dirty, this.verified]) map.delete(name)
+    // An empty list may be a failed query.
+    for (const name of names.length > 0 ? this.dirty.keys() : []) {
+      if (names.includes(name)) continue
+      for (const map of [this.dirty, this.verified]) map.delete(name)
+      if (name !== ANY_TABLE && this.gone.size < GONE_MAX) this.gone.add(name)
+    }
     const tables = all.filter(({ name }) => {
       const writtenMs = this.dirty.get(name.toLowerCase())
       return writtenMs !== undefined && (isFinal || startedMs - writtenMs >= QUIET_MS)

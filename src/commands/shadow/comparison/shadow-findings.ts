@@ -138,7 +138,7 @@ export class ShadowFindings {
     const all = listFirstOracleMismatches(trial)
     const [found] = all
     if (!found) {
-      for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+      totals.addTrial(trial)
       return
     }
     if (found.mismatch.mismatch !== 'outcome' && isAboutServer(sql)) {
@@ -181,7 +181,7 @@ export class ShadowFindings {
       from,
       `at a quiet point; table ${table.name} has different contents after the same writes`,
     )
-    for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+    totals.addTrial(trial)
   }
 
   /** Resolves when all differences have been triaged. */
@@ -352,6 +352,6 @@ export class ShadowFindings {
     if (this.findings.recognises(trial, from)) return
     const observed = `between an application and its server; ${because}`
     this.findings.reportAsSeen(trial, from, observed)
-    for (const { oracle, verdict } of trial.verdicts) totals.addVerdict(oracle.name, verdict)
+    totals.addTrial(trial)
   }
 }

@@ -1,3 +1,4 @@
+import { buildGap } from '../../../core/gap.js'
 import type { Outcome, TransactionStatus } from '../../../core/outcome.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { statementKind } from '../../../sql/statement-kind.js'
@@ -73,6 +74,7 @@ const TOO_FAR = 'the candidate lagged too far, so sessions were skipped'
 const BROKEN_OFF = 'the production server aborted it (cancel, lock, full disk or shutdown)'
 const UNANSWERED = 'a connection closed before the production server responded'
 const ENDED = 'the comparison ended before the candidate reached it'
+const GONE = 'it was temporary, or was dropped before a quiet point'
 const UNLOCKS = /\brollback\b|_unlock/i
 const TOO_LARGE = 'the request is larger than 64 MiB, and was not sent'
 
@@ -120,6 +122,11 @@ export class Shadow {
     await this.order.room(true)
     await this.findings.end()
     for (const session of this.sessions.values()) session.drop()
+    this.options.totals.addGaps(
+      [...(quietPoints?.gone ?? [])].map((name) =>
+        buildGap('unobservable', 'statement', `table ${name}`, GONE),
+      ),
+    )
     const tables = quietPoints && {
       written: quietPoints.verified.size,
       unverified: quietPoints.unverified,

@@ -48,9 +48,16 @@ async function findAllowedRows(
     const parts = await fetchDistinctOnCandidates(query, by.ask)
     return parts && validateParts(parts, reference)
   }
-  if (columns.length === 0) {
+  if (columns.every(({ isPerStatement }) => isPerStatement)) {
     const parts = isCut(shape, reference) ? await fetchRowsAroundLimit(query, by.ask) : undefined
-    return parts && validateParts(parts, reference)
+    return (
+      parts &&
+      validateParts(
+        parts,
+        reference,
+        columns.map(({ index }) => index),
+      )
+    )
   }
   const only = columns.length === 1 ? columns[0] : undefined
   if (only?.isWindow && (await hasOnlyEqualTies(query, only.index, by.ask)))
@@ -74,8 +81,13 @@ function isCut({ limit }: QueryShape, { rows }: Rows): boolean {
  * Returns undefined if the reference's own result is not among the allowed rows, for example
  * because a view returns random values.
  */
-function validateParts(parts: readonly AllowedPart[], reference: Rows): AllowedRows | undefined {
-  return findDisallowedRow(reference.rows, parts) ? undefined : { parts }
+function validateParts(
+  parts: readonly AllowedPart[],
+  reference: Rows,
+  varying: readonly number[] = [],
+): AllowedRows | undefined {
+  if (findDisallowedRow(reference.rows, parts, varying)) return undefined
+  return varying.length > 0 ? { parts, varying } : { parts }
 }
 
 /**

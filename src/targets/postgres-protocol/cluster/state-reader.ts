@@ -95,11 +95,14 @@ export class StateReader {
     const isDone = (readings: readonly StateReading[]): boolean => {
       const states = readings.map(({ state }) => state)
       const current = JSON.stringify(listReplicas(states).map(({ objects }) => [...objects]))
+      // Even without any lag, an error counts only if it persists.
+      const isNewError = previous === undefined && listReplicas(states).length < states.length
       if (current !== previous)
         this.longestLagMs[phase] = Math.max(this.longestLagMs[phase], waitedMs)
       previous = current
       const isDisconnected = this.trackReceivers(states)
       if (!mayStillChange(states)) return true
+      if (isNewError) return false
       if (waitedMs >= limitMs) {
         this.hasDisconnectedNode ||= isDisconnected
         return true

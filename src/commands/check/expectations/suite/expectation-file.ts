@@ -6,9 +6,9 @@ import { escapeInvisible } from '../../../../report/visible.js'
 import { formatCheckId, parseStepIndex } from '../check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
-const HEADER = 'goldeneye expectations 3'
-/** Format 1 has no `as`, `values` or `sqlstate`. Format 2 has no `in`. */
-const OLDER_HEADER = /^goldeneye expectations [12]$/
+const HEADER = 'goldeneye expectations 4'
+/** Format 1 has no `as`, `values` or `sqlstate`. Format 2 has no `in`. Format 3 has no `rate`. */
+const OLDER_HEADER = /^goldeneye expectations ([123])$/
 /** The last line. Without it, a truncated file would silently drop checks. */
 const FOOTER = 'end'
 const SQL_LENGTH_MAX = 100
@@ -61,6 +61,7 @@ function printFailure({
   values,
   parts,
   symptoms,
+  rate,
   note,
 }: Expectation): string {
   const words = [
@@ -75,6 +76,7 @@ function printFailure({
         .sort(compareNames)
         .join()}`,
     symptoms && `as=${symptoms.join()}`,
+    rate && `rate=${rate.failed}/${rate.runs}`,
   ]
   return words.filter(Boolean).join(' ') + printComment(note)
 }
@@ -103,7 +105,7 @@ function printRanges(sorted: readonly number[]): string {
 
 const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|startup|oracle \S+)\]$/
 const FAILURE =
-  /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: in=([\w:,]+))?(?: as=(\S+))?$/
+  /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: in=([\w:,]+))?(?: as=(\S+))?(?: rate=(\d{1,5})\/([1-9]\d{0,4}))?$/
 
 /** Throws UsageError with the file and line. */
 export function parseExpectations(text: string, file: string): Expectations {
@@ -124,7 +126,10 @@ export function parseExpectations(text: string, file: string): Expectations {
       return Array.from({ length }, (_, at) => Number(from) + at)
     })
   const header = lines[0]?.trim() ?? ''
-  const format = OLDER_HEADER.test(header) ? ({ isOlderFormat: true } as const) : undefined
+  const older = OLDER_HEADER.exec(header)?.[1]
+  const format = older
+    ? ({ isBeforeFormat4: true, ...(older !== '3' && { isOlderFormat: true as const }) } as const)
+    : undefined
   if (!format && header !== HEADER) reject(`expected "${HEADER}" as the first line`)
   for (const line of lines.slice(1, -1)) {
     lineNumber += 1
@@ -163,8 +168,9 @@ function parseChecks(
       return { name, status: first, ...(sqlstate && { sqlstate }) }
     })
   }
-  const [, status, name, ranges, digest, values, parts, symptoms] = FAILURE.exec(line) ?? []
-  if (name === undefined) return undefined
+  const [, status, name, ranges, digest, values, parts, symptoms, failed, runs] =
+    FAILURE.exec(line) ?? []
+  if (name === undefined || Number(failed) > Number(runs)) return undefined
   const details = {
     ...(ranges && { positions: parseRanges(ranges) }),
     ...(digest && { digest }),
@@ -178,6 +184,7 @@ function parseChecks(
       ),
     }),
     ...(symptoms && { symptoms: symptoms.split(',') }),
+    ...(runs && { rate: { failed: Number(failed), runs: Number(runs) } }),
     ...(note && { note }),
   }
   return [{ name, status: status === 'fail' ? 'fail' : 'unstable', ...details }]

@@ -39,12 +39,23 @@ type Send = (one: Statement) => Promise<Reply>
  * so a rejected attempt that had an effect shows as a mismatch.
  */
 export class SessionRetries {
+  /** The outcomes that the session has returned for each statement of its transaction. */
+  private readonly returned = new WeakMap<Statement, Reply['outcomes']>()
+  private latest: Statement | undefined
+
   constructor(private readonly context: RetryContext) {}
+
+  /** Call it with the latest statement's reply as the session returns it, so that `Reply.repeated` can refer to it. */
+  remember({ outcomes }: Reply): void {
+    if (this.latest) this.returned.set(this.latest, outcomes)
+    this.latest = undefined
+  }
 
   /** Call it with the first reply to every statement. Returns the reply that counts. */
   async complete({ one, first }: Sent, limits: Limits, send: Send): Promise<Reply> {
     const reply = this.context.node.mayFail ? first : await this.retry({ one, first }, limits, send)
     this.follow(one, reply)
+    this.latest = one
     return reply
   }
 
@@ -64,6 +75,7 @@ export class SessionRetries {
     if (hasRival && policy.mayBeConflict(failure))
       return limits.isConcurrent ? first : { ...first, rejection: 'transient' }
     let [reply, retries, isRestarted] = [first, 0, false]
+    const repeated: Map<Reply['outcomes'], Reply['outcomes']>[] = []
     const retryOnce = async (): Promise<boolean> => {
       const isOpen = transactions.open.has(this)
       const isIntact =
@@ -73,7 +85,13 @@ export class SessionRetries {
       if (!isIntact && reply.status !== 'I') await send(ROLLBACK)
       isRestarted ||= !isIntact
       retries += 1
-      reply = await sendUntilFailure(earlier, one, send)
+      const attempt: (typeof repeated)[number] = new Map()
+      reply = await sendUntilFailure(earlier, one, async (sent) => {
+        const [before, now] = [this.returned.get(sent), await send(sent)]
+        if (before && now.outcomes.every(isSuccess)) attempt.set(before, now.outcomes)
+        return now
+      })
+      if (attempt.size > 0) repeated.push(attempt)
       return !findFailure(reply)
     }
     const persists = !(await policy.repeat(failure, retryOnce, limits.signal))
@@ -81,6 +99,7 @@ export class SessionRetries {
     return {
       ...reply,
       ...(retries > 0 && { retries }),
+      ...(repeated.length > 0 && { repeated }),
       ...(isUndecided && { rejection: 'transient' }),
     }
   }

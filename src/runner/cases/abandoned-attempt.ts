@@ -1,0 +1,106 @@
+import { type Evidence, isUnfinished, type StepRecord } from '../../core/history.js'
+import { isInternalError, isSuccess } from '../../core/outcome.js'
+import { statementAt } from '../../core/plan.js'
+import { isFatalMismatch } from '../../core/severity.js'
+import { listGaps, mismatchesIn, type Oracle, verdictOf } from '../../core/verdict.js'
+import { listRuns } from '../../execute/both-sides/other-runs.js'
+import { followSubject, judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
+import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { hasSideEffects } from '../../sql/side-effects.js'
+import { isRead } from '../../sql/statement-kind.js'
+import { truncateEvidenceAfterStep } from '../../triage/investigate/up-to-mismatch.js'
+import { unanswered } from '../../triage/unanswered.js'
+import { NEVER_EXECUTED } from '../events/case-events.js'
+import { findRejection } from '../refusals/rejection.js'
+
+interface JudgingContext {
+  readonly sides: Sides
+  readonly oracles: readonly Oracle[]
+  readonly settings: TrialSettings
+}
+
+/**
+ * Judges an execution that is given up because of some steps, such as unsupported ones. The reference runs
+ * again as if it had rejected them too, so they explain no mismatch that remains. If one of them got no
+ * response, the comparison ends before it. Pass the result to `keepOtherRuns`.
+ */
+export async function judgeAbandonedAttempt(
+  attempt: Trial,
+  excused: readonly number[],
+  context: JudgingContext,
+): Promise<readonly Trial[]> {
+  const judged: Trial[] = []
+  for (const run of listRuns(attempt))
+    judged.push(
+      run === attempt || run.evidence.plan === attempt.evidence.plan
+        ? await judgeRun(run, excused, context)
+        : run,
+    )
+  return judged
+}
+
+async function judgeRun(
+  trial: Trial,
+  excused: readonly number[],
+  { sides, settings, oracles: all }: JudgingContext,
+): Promise<Trial> {
+  const lost = trial.evidence.subject.records.find(
+    (one) => excused.includes(one.stepIndex) && isUnfinished(one),
+  )
+  const evidence = truncateEvidenceAfterStep(
+    markRejections(trial, excused),
+    lost && lost.stepIndex - 1,
+  )
+  const follows = (oracle: Oracle): boolean =>
+    Boolean(oracle.judgeEachStep ?? (oracle.readsState && !oracle.checks))
+  const oracles = all.some(({ judgeEachStep }) => judgeEachStep)
+    ? all.filter(follows)
+    : [unanswered, ...all.filter(follows)]
+  const followed = await followSubject(evidence, sides, { settings, oracles })
+  const judged = judgeWithOracles(followed.evidence, sides, oracles)
+  // The other oracles assume that every statement ran, so only what they found earlier is certain.
+  const first = Math.min(...excused)
+  const earlier = trial.verdicts.flatMap(({ oracle, verdict }) => {
+    const own = mismatchesIn(verdict).filter(
+      (one) => (one.stepIndex ?? Infinity) < first || (!lost && isFatalMismatch(one)),
+    )
+    return follows(oracle) || own.length === 0 ? [] : { oracle, verdict: verdictOf(own) }
+  })
+  return { ...judged, verdicts: [...judged.verdicts, ...earlier] }
+}
+
+/** Marks the excused steps as rejected, and also the statements that could not start because of them. */
+function markRejections({ evidence, verdicts }: Trial, excused: readonly number[]): Evidence {
+  const { plan, subject } = evidence
+  const masked = new Set(
+    verdicts
+      .flatMap(({ verdict }) => listGaps(verdict))
+      .flatMap(({ reason, stepIndex }) =>
+        reason === 'masked' || reason === 'unsupported' ? stepIndex : [],
+      ),
+  )
+  const first = Math.min(...excused)
+  const mark = (record: StepRecord): StepRecord => {
+    const { stepIndex, outcomes } = record
+    const last = outcomes.at(-1)
+    const isConsequence =
+      stepIndex > first &&
+      last?.kind === 'error' &&
+      !isInternalError(last) &&
+      (findRejection(evidence, stepIndex) !== undefined ||
+        (masked.has(stepIndex) &&
+          (NEVER_EXECUTED.has(last.errorClass) || last.errorClass === 'not-implemented')))
+    if (!excused.includes(stepIndex) && !isConsequence) return record
+    const sql = statementAt(plan, stepIndex)?.sql ?? ''
+    // A query that only the subject can run has no effect, just like a rejected one.
+    const isHarmless = isSuccess(last) && isRead(sql) && !hasSideEffects(sql)
+    return { ...record, rejection: 'abandoned', ...(isHarmless && { outcomes: [SKIPPED] }) }
+  }
+  return { ...evidence, subject: { ...subject, records: subject.records.map(mark) } }
+}
+
+const SKIPPED = {
+  kind: 'error',
+  errorClass: 'not-sent',
+  message: 'only the subject supports it',
+} as const
