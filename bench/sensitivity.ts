@@ -5,8 +5,9 @@ import { resolveCompiledProgram } from '../src/targets/processes/package-folder.
 import { benchmark, count } from './parts/arguments.js'
 import { exitOnSignals } from './parts/command.js'
 import { cpuSeconds } from './parts/figures.js'
-import { measure, type Outcome } from './sensitivity/measure.js'
-import { describeOutcome, formatMeasurement } from './sensitivity/report.js'
+import { measure, type Outcome, SERIES } from './sensitivity/measure.js'
+import { describeOutcome, formatMeasurement, formatScripted } from './sensitivity/report.js'
+import { measureScripted } from './sensitivity/scripted.js'
 
 interface Options {
   readonly sabotages: number
@@ -15,8 +16,12 @@ interface Options {
   readonly out?: string
 }
 
-/** The sabotages of each case. `replay` confirms every finding, which makes it six times as expensive. */
-const ROUNDS = { replay: 2, check: 10 }
+/** Only every second case can be streamed. */
+const SABOTAGES_PER_CASE = SERIES.reduce(
+  (sum, { mode, rounds }) => sum + (mode === 'streamed' ? rounds / 2 : rounds),
+  0,
+)
+const CASES_PER_CONCURRENT_CASE = 12
 
 const command = benchmark(
   'sensitivity',
@@ -39,7 +44,7 @@ const temporary = out === undefined ? createManagedFolder('goldeneye-bench-') : 
 try {
   const folder = resolve(out ?? temporary?.path ?? '')
   mkdirSync(folder, { recursive: true })
-  const cases = Math.ceil(sabotages / (ROUNDS.replay + ROUNDS.check))
+  const cases = Math.ceil(sabotages / SABOTAGES_PER_CASE)
   const onProgress = (text: string) => console.error(`${cpuSeconds().toFixed(0)} CPU s: ${text}`)
   const onPass = (one: Outcome) =>
     appendFileSync(join(folder, 'passed.txt'), `${describeOutcome(one)}\n${one.printed}\n`)
@@ -48,13 +53,14 @@ try {
     folder,
     seed,
     cases,
-    rounds: ROUNDS,
     onProgress,
     onPass,
   })
-  console.log(
-    `${formatMeasurement(measurement)}\nSeed ${seed}, ${cpuSeconds().toFixed(0)} CPU seconds.`,
-  )
+  console.log(formatMeasurement(measurement))
+  const concurrentCases = Math.ceil(cases / CASES_PER_CONCURRENT_CASE)
+  const scripted = await measureScripted({ cli, folder }, { seed, concurrentCases })
+  if (scripted.some(({ exitCode }) => exitCode === 0)) process.exitCode = 1
+  console.log(`${formatScripted(scripted)}\nSeed ${seed}, ${cpuSeconds().toFixed(0)} CPU seconds.`)
   if (measurement.outcomes.some(({ result }) => result === 'silent')) process.exitCode = 1
 } finally {
   await temporary?.close()

@@ -2,10 +2,11 @@ import { parseCaseWithLines, printCase } from '../../src/cases/case-file.js'
 import { type Plan, planOfStatements, type Step } from '../../src/core/plan.js'
 import { type Capability, ENGINE_CAPABILITIES } from '../../src/core/profile.js'
 import { statement } from '../../src/core/statement.js'
+import type { Workload } from '../../src/core/workload.js'
 import { diceOf } from '../../src/generate/dice.js'
 import { planOf } from '../../src/generate/sample.js'
 import { caseSeed } from '../../src/generate/seed.js'
-import { WORKLOADS } from '../../src/runner/registry.js'
+import { selectWorkloads, WORKLOADS } from '../../src/runner/registry.js'
 import { splitStatements } from '../../src/sql/split.js'
 import { drawApplicationScript } from './application-scripts.js'
 
@@ -28,7 +29,7 @@ interface CaseStatement {
   readonly sql: string
 }
 
-const APPLICATION = 'application'
+export const APPLICATION = 'application'
 /** A DuckLake catalog has about 30 tables, so its cases cost four times as much as the others. */
 const SOURCES = [
   ...['typed-mutations', 'attach-storm', 'typed-mutations'],
@@ -60,6 +61,15 @@ export function drawCase(seed: bigint, index: number): BenchCase {
   const plan = addTag(planOf(workload, CONTEXT, own), index)
   const [file, text] = [`cases/${index}.case.sql`, printCase({ header: {}, plan })]
   return { index, source, file, text, plan, statements: listStatements(plan, text) }
+}
+
+/** A generated case as a file, without the tag. */
+export function drawWorkloadCase(name: string, seed: bigint, index: number): string {
+  const [workload] = selectWorkloads([name])
+  return printCase({
+    header: {},
+    plan: planOf(workload as Workload, CONTEXT, caseSeed(seed, name, index)),
+  })
 }
 
 /** Builds a plain SQL file with one statement on each line. */

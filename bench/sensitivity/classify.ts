@@ -12,7 +12,7 @@ export type Result = (typeof RESULTS)[number]
 const NOT_THE_SERVER = ['version', 'baseline', 'upstream', 'engine', 'optimizer']
 
 /**
- * Whether a command with many files failed for this one: the file has a regression, or a confirmed
+ * Whether a command with many files failed for this one: the file has a regression, or a
  * finding of its own. A duplicate of another file's finding does not count.
  */
 export function hasFailedFor({ file }: BenchCase, { exitCode, events }: CommandRun): boolean {
@@ -25,7 +25,7 @@ export function hasFailedFor({ file }: BenchCase, { exitCode, events }: CommandR
     (event) =>
       event.type === 'finding-closed' &&
       opened.includes(event.finding) &&
-      event.status === 'confirmed' &&
+      (event.status !== 'unconfirmed' || event.observed !== undefined) &&
       !NOT_THE_SERVER.includes(event.blame ?? ''),
   )
 }

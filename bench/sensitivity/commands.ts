@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { EVENTS_FILE } from '../../src/report/event-log.js'
@@ -28,11 +28,18 @@ export interface CommandRun {
 
 const KNOWN = fileURLToPath(new URL('known', import.meta.url))
 
-/** Records the project's suite. A suite needs a workload, so it gets one generated case, which is never checked. */
-export async function recordSuite(project: Project): Promise<void> {
-  const generated = ['--workload', 'attach-storm', '--cases', '1']
-  const run = await runCli(project, ['check', '--update', '--corpus', 'cases', ...generated])
-  if (run.exitCode !== 0) throw new Error(`check --update failed:\n${run.printed}`)
+/** A file that is inconclusive is recorded too. */
+export async function recordSuite(project: Project, flags: readonly string[] = []): Promise<void> {
+  const run = await runCli(project, [
+    'check',
+    '--update',
+    '--corpus',
+    'cases',
+    '--workload',
+    'none',
+    ...flags,
+  ])
+  if (run.exitCode === 1) throw new Error(`check --update failed:\n${run.printed}`)
 }
 
 export function runCommand(
@@ -49,7 +56,12 @@ async function runCli(
   words: readonly string[],
 ): Promise<CommandRun> {
   const out = mkdtempSync(join(folder, 'reports-'))
-  const flags = ['--subject', url, '--out', out, '--reporter', 'console']
+  // The benchmark's nodes replicate synchronously, so a difference needs no waiting.
+  const cluster = { kind: 'pg', url, cluster: { reads: 'linearizable' } }
+  const isCluster = url.includes(',')
+  if (isCluster)
+    writeFileSync(join(folder, 'goldeneye.config.json'), JSON.stringify({ targets: { cluster } }))
+  const flags = ['--subject', isCluster ? 'cluster' : url, '--out', out, '--reporter', 'console']
   const child = spawn(process.execPath, [cli, ...words, ...flags], {
     cwd: folder,
     env: { ...omitVariables(/^(?:GOLDENEYE_|PG|GITHUB_)/), XDG_STATE_HOME: join(folder, 'state') },

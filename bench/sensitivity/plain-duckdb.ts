@@ -10,7 +10,7 @@ import { executeSabotaged, type Sabotage } from './sabotage.js'
 export interface PlainRun {
   /** By index into the case's `statements`. Undefined if the statement failed. */
   readonly results: readonly (EngineResult | undefined)[]
-  /** Each result, the final tables and the final catalog, by a unique key. */
+  /** Each result, the erased and the final tables, and the final catalog, by a unique key. */
   readonly visible: ReadonlyMap<string, Observation>
 }
 
@@ -94,6 +94,8 @@ async function runSteps(
       const execute = (other = sql) => session.execute(other, parameters)
       if (isRandom && session.status() !== 'E')
         await session.execute(`SELECT setseed(${at / 10_000})`, [])
+      const erased = await observeErasedTable(sql, session)
+      if (erased) visible.set(`before ${at}`, erased)
       try {
         const victim = { sql, execute, dropConnection: () => undefined }
         const result = await (sabotage?.at === at ? executeSabotaged(sabotage, victim) : execute())
@@ -108,6 +110,21 @@ async function runSteps(
   }
   for (const session of sessions.values()) await session.close()
   return { results, visible }
+}
+
+const ERASES =
+  /^(?:DROP TABLE(?: IF EXISTS)?|TRUNCATE(?: TABLE)?|CREATE OR REPLACE TABLE|DELETE FROM(?= \S+$)) ([\w."]+)/i
+
+/** Another client could have read a table just before it is dropped, replaced or emptied. */
+async function observeErasedTable(
+  sql: string,
+  session: EngineSession,
+): Promise<Observation | undefined> {
+  const path = session.status() === 'I' && ERASES.exec(sql)?.[1]
+  const rows = path && (await session.execute(`FROM ${path}`, []).catch(() => undefined))
+  return rows && rows.rows.length > 0
+    ? observe({ table: path.split('.').at(-1)?.replaceAll('"', '') }, rows)
+    : undefined
 }
 
 async function openSession(engine: LocalEngine, hasBugs: boolean): Promise<EngineSession> {

@@ -3,6 +3,7 @@ import { groupBy } from '../../src/core/group-by.js'
 import { percent } from '../parts/figures.js'
 import { RESULTS } from './classify.js'
 import type { Measurement, Outcome } from './measure.js'
+import type { ScriptedOutcome } from './scripted.js'
 
 const SQL_LENGTH_MAX = 160
 
@@ -16,7 +17,7 @@ export function describeOutcome(outcome: Outcome): string {
       return columns ? `${name} [${columns.join(' ')}]` : name
     })
     .join(', ')
-  return `${result}: ${command} ${file}, ${sabotage.kind} in ${clipLine(sql, SQL_LENGTH_MAX)} (visible in ${places})`
+  return `${result}: ${command} ${file} (${outcome.mode}), ${sabotage.kind} in ${clipLine(sql, SQL_LENGTH_MAX)} (visible in ${places})`
 }
 
 export function formatMeasurement(measurement: Measurement): string {
@@ -24,12 +25,13 @@ export function formatMeasurement(measurement: Measurement): string {
   const groupings: readonly ((one: Outcome) => string)[] = [
     () => 'All',
     ({ command, hasBugs }) => `${command}, ${hasBugs ? 'recorded bugs' : 'healthy'}`,
+    ({ mode }) => mode,
     ({ target }) => target.source,
     ({ sabotage }) => sabotage.kind,
   ]
   const distinct = new Set(
-    outcomes.map(({ command, target, sabotage }) =>
-      [command, target.index, sabotage.kind, sabotage.at].join(),
+    outcomes.map(({ command, mode, target, sabotage }) =>
+      [command, mode, target.index, sabotage.kind, sabotage.at].join(),
     ),
   )
   const rows = groupings.flatMap((name) =>
@@ -45,7 +47,7 @@ export function formatMeasurement(measurement: Measurement): string {
     '|---|---|---|---|---|---|---|',
     ...rows,
     '',
-    `${outcomes.length - distinct.size} of them repeat an earlier one's kind, statement and command.`,
+    `${outcomes.length - distinct.size} of them repeat an earlier one's kind, statement, command and mode.`,
     `${ineffective} more sabotages had no visible effect.`,
     `${unrecognized} of ${statements} statements could not be sabotaged, because the server could not recognize them.`,
     `Cases that fail without a sabotage, and were left out: ${failingControls.join(', ') || 'none'}`,
@@ -56,4 +58,19 @@ function formatRow([name, group]: readonly [string, readonly Outcome[]]): string
   const counts = RESULTS.map((result) => group.filter((one) => one.result === result).length)
   const [failed = 0, inconclusive = 0] = counts
   return `| ${[name, group.length, ...counts, percent(failed + inconclusive, group.length)].join(' | ')} |`
+}
+
+export function formatScripted(outcomes: readonly ScriptedOutcome[]): string {
+  const missed = outcomes.filter(({ exitCode }) => exitCode !== 1)
+  const rows = [['All', outcomes] as const, ...groupBy(outcomes, ({ group }) => group)].map(
+    ([group, some]) =>
+      `| ${group} | ${some.length} | ${some.filter((one) => !missed.includes(one)).length} |`,
+  )
+  return [
+    ...missed.map(({ exitCode, command, name }) => `exit ${exitCode}: ${command}, ${name}`),
+    '',
+    '| | Sabotages | Exit 1 |',
+    '|---|---|---|',
+    ...rows,
+  ].join('\n')
 }

@@ -1,14 +1,27 @@
 import { once } from 'node:events'
 import { type AddressInfo, createServer, type Socket } from 'node:net'
+import pLimit, { type LimitFunction } from 'p-limit'
 import { DelegatingSession } from '../../src/lab/delegating-session.js'
 import type { EngineParameter, EngineResult, EngineSession } from '../../src/lab/engine.js'
-import { type LocalEngine, openLocalEngine } from '../../src/lab/local-engine.js'
+import { openLocalEngine } from '../../src/lab/local-engine.js'
 import { Connection } from '../../src/lab/pgwire/connection.js'
 import { newBackendKey, performHandshake, sendWelcome } from '../../src/lab/pgwire/handshake.js'
 import { PgSession } from '../../src/lab/pgwire/pg-session.js'
+import { bindVolatile } from '../../src/lab/statement/bind-volatile.js'
+import { hasSideEffects } from '../../src/sql/side-effects.js'
+import { isRead } from '../../src/sql/statement-kind.js'
 import { BuggySession } from './recorded-bugs.js'
-import { executeSabotaged } from './sabotage.js'
-import type { Traffic } from './traffic.js'
+import type { Victim } from './sabotage.js'
+
+/** One statement as it reaches one node. */
+export interface Arrival extends Victim {
+  /** The schema of the running case. The connection that creates schemas and reads states has none. */
+  readonly schema: string | undefined
+  readonly node: number
+  /** The client is connected to another node, and does not see this result. */
+  readonly isReplicated: boolean
+  readonly isIdle: boolean
+}
 
 export interface SabotagingServer {
   readonly url: string
@@ -16,41 +29,58 @@ export interface SabotagingServer {
 }
 
 interface ServerOptions {
-  readonly hasBugs: boolean
-  readonly traffic: Traffic
+  readonly hasBugs?: boolean
+  /** Several nodes replicate each write before they acknowledge it. */
+  readonly nodes?: number
+  /** Executes a statement, correctly or not. */
+  readonly intercept: (arrival: Arrival) => Promise<EngineResult>
 }
 
-/** Serves one in-memory DuckDB on a free loopback port, and sabotages the statements that `traffic` selects. */
+/** Serves in-memory DuckDBs on free loopback ports. */
 export async function startSabotagingServer(options: ServerOptions): Promise<SabotagingServer> {
-  const engine = await openLocalEngine({ path: ':memory:' })
+  const engines = await Promise.all(
+    Array.from({ length: options.nodes ?? 1 }, () => openLocalEngine({ path: ':memory:' })),
+  )
+  const cluster = { ...options, inOrder: pLimit(engines.length > 1 ? 1 : Infinity) }
   const clients = new Map<Socket, Promise<unknown>>()
-  const server = createServer((socket) => {
-    const served = serve(socket, engine, options).catch(() => socket.destroy())
-    clients.set(
-      socket,
-      served.finally(() => clients.delete(socket)),
-    )
-  })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const servers = engines.map((_, node) =>
+    createServer({ noDelay: true }, (socket) => {
+      const open = async (connection: Connection) =>
+        new SabotagedSession(await Promise.all(engines.map((one) => one.open())), {
+          ...cluster,
+          node,
+          connection,
+        })
+      const served = serve(socket, open).catch(() => socket.destroy())
+      clients.set(
+        socket,
+        served.finally(() => clients.delete(socket)),
+      )
+    }),
+  )
+  await Promise.all(servers.map((server) => once(server.listen(0, '127.0.0.1'), 'listening')))
+  const hosts = servers.map((server) => `127.0.0.1:${(server.address() as AddressInfo).port}`)
   return {
-    url: `postgres://bench@127.0.0.1:${(server.address() as AddressInfo).port}/db?sslmode=disable`,
+    url: `postgres://bench@${hosts.join()}/db?sslmode=disable`,
     close: async () => {
-      server.close()
+      for (const server of servers) server.close()
       for (const socket of clients.keys()) socket.destroy()
       await Promise.all(clients.values())
-      await engine.close()
+      await Promise.all(engines.map((engine) => engine.close()))
     },
   }
 }
 
-async function serve(socket: Socket, engine: LocalEngine, options: ServerOptions): Promise<void> {
+async function serve(
+  socket: Socket,
+  open: (connection: Connection) => Promise<EngineSession>,
+): Promise<void> {
   let session: PgSession | undefined
   const connection = new Connection(socket, () => session?.cancel())
-  const open = async () => new SabotagedSession(await engine.open(), connection, options)
   try {
     if (!(await performHandshake(connection, { authenticate: undefined, cancel: () => undefined })))
       return
-    session = new PgSession(connection, await open(), open)
+    session = new PgSession(connection, await open(connection), () => open(connection))
     sendWelcome(connection, newBackendKey(1))
     await session.run()
   } finally {
@@ -59,30 +89,64 @@ async function serve(socket: Socket, engine: LocalEngine, options: ServerOptions
   }
 }
 
+interface SessionOptions extends ServerOptions {
+  readonly node: number
+  readonly connection: Connection
+  readonly inOrder: LimitFunction
+}
+
 class SabotagedSession extends DelegatingSession {
-  /** The schema of the running case. The connection that creates schemas and reads the final state has none. */
   private schema: string | undefined
 
   constructor(
-    inner: EngineSession,
-    private readonly connection: Connection,
-    private readonly options: ServerOptions,
+    private readonly all: readonly EngineSession[],
+    private readonly options: SessionOptions,
   ) {
-    super(inner)
+    super(all[options.node] as EngineSession)
   }
 
   override execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult> {
-    const { hasBugs, traffic } = this.options
+    const { node, inOrder } = this.options
     this.schema ??= /^SET search_path = '(goldeneye_\w+)'/.exec(sql)?.[1]
-    if (this.schema === undefined) return this.inner.execute(sql, parameters)
-    const session = hasBugs ? new BuggySession(this.inner) : this.inner
-    const execute = (other = sql) => session.execute(other, parameters)
-    const sabotage = traffic.observe(this.schema, sql)
-    if (!sabotage) return execute()
-    return executeSabotaged(sabotage, {
-      sql,
-      execute,
-      dropConnection: () => this.connection.destroy(),
+    const isLocal =
+      this.all.length === 1 || (isRead(sql) && !hasSideEffects(sql) && this.status() === 'I')
+    if (isLocal) return this.executeOn(node, sql, { sql, parameters })
+    return inOrder(async () => {
+      const bound =
+        this.status() === 'E' ? sql : await bindVolatile(sql, (calls) => this.evaluate(calls))
+      const results = this.all.map((_, at) => this.executeOn(at, sql, { sql: bound, parameters }))
+      await Promise.allSettled(results)
+      return results[node] as Promise<EngineResult>
     })
+  }
+
+  override async close(): Promise<void> {
+    await Promise.all(this.all.map((session) => session.close()))
+  }
+
+  private async executeOn(
+    node: number,
+    sql: string,
+    bound: { readonly sql: string; readonly parameters: readonly EngineParameter[] },
+  ): Promise<EngineResult> {
+    const { schema, options } = this
+    const plain = this.all[node] as EngineSession
+    const session = options.hasBugs && schema !== undefined ? new BuggySession(plain) : plain
+    return options.intercept({
+      sql,
+      schema,
+      node,
+      isReplicated: node !== options.node,
+      isIdle: plain.status() === 'I',
+      execute: (other) => session.execute(other ?? bound.sql, other ? [] : bound.parameters),
+      dropConnection: () => options.connection.destroy(),
+    })
+  }
+
+  private async evaluate(calls: readonly string[]): Promise<readonly string[]> {
+    const literals = calls.map(
+      (call) => `format('CAST(''{}'' AS {})', (${call})::VARCHAR, typeof(${call}))`,
+    )
+    return (await this.inner.execute(`SELECT ${literals.join()}`, [])).rows[0] as string[]
   }
 }

@@ -23,9 +23,11 @@ export class Traffic {
   private readonly executions = new Map<string, Execution>()
   private readonly aims = new Map<number, Aim>()
   private readonly hit = new Set<number>()
+  private isOnce = false
 
-  /** Forgets the last command. In the next, every execution of each of these cases gets its sabotage. */
-  reset(sabotages: readonly (readonly [BenchCase, Sabotage])[]): void {
+  /** Forgets the last command. In the next, each of these cases gets its sabotage in every execution, or only in the first. */
+  reset(sabotages: readonly (readonly [BenchCase, Sabotage])[], isOnce = false): void {
+    this.isOnce = isOnce
     for (const old of [this.executions, this.aims, this.hit]) old.clear()
     for (const [one, sabotage] of sabotages) {
       const upToTarget = listFingerprints(one).slice(0, sabotage.at + 1)
@@ -46,6 +48,7 @@ export class Traffic {
     execution.counts.set(fingerprint, count)
     const aim = this.aims.get(execution.caseIndex)
     if (aim?.fingerprint !== fingerprint || aim.occurrence !== count) return undefined
+    if (this.isOnce && this.hit.has(execution.caseIndex)) return undefined
     this.hit.add(execution.caseIndex)
     return aim.sabotage
   }

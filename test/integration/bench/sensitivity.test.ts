@@ -86,7 +86,7 @@ test.each([
   ['lost write', ['UPDATE t SET n = n + 1'], true],
   ['lost write', ['UPDATE t SET made = now()'], true],
   ['lost write', ['UPDATE t SET n = n + 1', 'SELECT n FROM t', 'DROP TABLE t'], true],
-  ['lost write', ['UPDATE t SET n = n + 1', 'DROP TABLE t'], false],
+  ['lost write', ['UPDATE t SET n = n + 1', 'DROP TABLE t'], true],
   ['lost write', ['UPDATE t SET n = 5', 'UPDATE t SET n = 6'], false],
   ['write applied twice', ['UPDATE t SET n = n + 1'], true],
   [

@@ -31,12 +31,13 @@ test('a scan counts only for the tables that nobody wrote while it ran', async (
     new GeneratedValues(servers.candidate, new Doubts()),
     () => now,
   )
-  points.markWritten(['busy', 'quiet'])
+  points.markWritten(['busy', 'quiet', 'dropped'])
   expect(points.isDue).toBe(false)
   now = 60_000
   expect(points.isDue).toBe(true)
   const beforeNs = process.hrtime.bigint()
   await points.start([], false)
+  expect([...points.gone]).toEqual(['dropped'])
   expect(points.confirm(beforeNs, new Footprints())).toEqual([])
   points.observe({
     session: 1,
