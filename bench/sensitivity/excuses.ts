@@ -80,6 +80,11 @@ export const EXCUSES: Readonly<Record<GapReason, readonly [ExcuseCase, ...Excuse
       outside: [WRONG_AMOUNT],
     },
     {
+      name: 'an aggregate that may return any value of its group',
+      text: `${ORDERS}SELECT id, amount, first(id * 2) AS twice FROM o GROUP BY ALL;\nSELECT first(amount) AS total FROM o;`,
+      outside: [WRONG_AMOUNT, { ...WRONG_TOTAL, match: /^SELECT first/ }],
+    },
+    {
       name: 'a clock in a condition',
       text: `${ORDERS}SELECT sum(amount) AS total FROM o WHERE made > current_date - 30;`,
       outside: [WRONG_TOTAL],

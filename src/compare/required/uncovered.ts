@@ -1,3 +1,4 @@
+import type { AllowedRows } from '../../core/allowed-rows.js'
 import { type Assertion, listPrimaryFailures } from '../../core/assertion.js'
 import { buildGap, buildStateGap, buildStepGap, type Gap } from '../../core/gap.js'
 import { groupBy } from '../../core/group-by.js'
@@ -100,11 +101,20 @@ function findUncoveredPart(
   for (const [answer, outcome] of expected.entries()) {
     const columns = outcome.kind === 'rows' && outcome.rows.length > 0 ? outcome.columns : []
     const left = columns.find(
-      (_, index) => !compared.has(`${answer} value:${index + 1}`) && !excused.has(index),
+      (_, index) =>
+        !compared.has(`${answer} value:${index + 1}`) &&
+        !excused.has(index) &&
+        !isComparedWithAllowed(reference.records[at]?.allowed, index),
     )
     if (left) return `the column ${left.name}`
   }
   return undefined
+}
+
+/** A column with several valid results is compared with all of them, and not with the reference's own. */
+function isComparedWithAllowed(allowed: AllowedRows | undefined, column: number): boolean {
+  if (allowed?.parts) return !allowed.varying?.includes(column)
+  return allowed?.values?.lists.includes(column) === true
 }
 
 function listUncoveredObjects(evidence: Evidence, { oracle, verdict }: Judged): Gap[] {

@@ -28,7 +28,8 @@ export function logTarget(target: Target, log: Logger, pending: PendingOperation
       if ('retry' in retry) log.info(retry, 'setup: the target is reachable again')
       failedResets = 0
     },
-    state: (...given) => trackInScope('state', given[0], () => target.state(...given)),
+    state: (...given) =>
+      trackInScope(given[1]?.tables ? 'tables' : 'state', given[0], () => target.state(...given)),
     clean: (...given) => trackInScope('cleanup', given[0], () => target.clean(...given)),
     open: async (...given) => {
       const [node, scope] = given
