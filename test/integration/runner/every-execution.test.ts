@@ -21,8 +21,8 @@ CREATE TABLE \${schema}.plain (k BIGINT, v INTEGER NOT NULL);
 CREATE TABLE \${schema}.counters (k INTEGER, n INTEGER);
 INSERT INTO \${schema}.counters VALUES (0, 0), (1, 0), (2, 0), (3, 0);
 -- @close home
--- @client s1 burst-writer {"number":1,"seed":1,"writes":40,"keys":true,"returning":true}
--- @client s2 burst-writer {"number":2,"seed":2,"writes":40,"keys":true,"returning":true}
+-- @client s1 burst-writer {"number":5,"seed":1,"writes":40,"keys":true,"returning":true}
+-- @client s2 burst-writer {"number":6,"seed":2,"writes":40,"keys":true,"returning":true}
 -- @close home
 -- @client r burst-reader {"readers":1}
 `
@@ -37,6 +37,8 @@ function downgrade({ place, read, write }: Server, edit = (text: string) => text
     const text = read(`${folder}/${name}`).replace('expectations 4', 'expectations 3')
     write(`${folder}/${name}`, edit(text.replaceAll(/ rate=\S+/g, '')))
   }
+  const suite = 'corpus/expected/goldeneye-suite.json'
+  write(suite, read(suite).replaceAll(/"checks": ?\d+/g, '"checks":0'))
 }
 
 describe('an attempt that runs again is judged too', () => {
@@ -77,7 +79,7 @@ describe('an attempt that runs again is judged too', () => {
   })
 
   test('in the triage of a known difference', async () => {
-    const known = { match: /upper\(/, act: rewrite('upper(', 'lower(') }
+    const known = { match: /= upper\(/, act: rewrite('upper(', 'lower(') }
     const text = `${BANK}${TOTAL}CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES ('a');\nUPDATE t SET v = upper(v);\nSELECT v FROM t;`
     const server = await useMisbehavingServer({ text, standing: [known] })
     const replay = `replay ${server.file} --reduce-budget 10m`

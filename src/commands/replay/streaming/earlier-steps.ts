@@ -10,7 +10,7 @@ import { isRead } from '../../../sql/statement-kind.js'
 const STEPS_MAX = 2_000
 const LENGTH_MAX = 64 * 1024 * 1024
 
-interface AnsweredStep {
+export interface AnsweredStep {
   readonly step: Step
   readonly reference: StepRecord
   readonly subject: StepRecord

@@ -1,11 +1,10 @@
-import { isDeepStrictEqual } from 'node:util'
 import type { StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { mayHaveDivergedRows } from '../../../compare/consequences.js'
 import { ERASED_AT_ONCE } from '../../../compare/required/uncovered.js'
 import { Interrupted } from '../../../core/errors.js'
 import type { GapReason } from '../../../core/gap.js'
-import { buildGap, buildStateGap, type Gap } from '../../../core/gap.js'
-import type { Evidence, History, StepRecord } from '../../../core/history.js'
+import { buildGap, buildStateGap } from '../../../core/gap.js'
+import type { Evidence, StepRecord } from '../../../core/history.js'
 import type { Plan, Step } from '../../../core/plan.js'
 import { ALL_VOLATILE } from '../../../core/replicas.js'
 import { mismatchesIn, NODE_ORACLE, type Verdict, verdictOf } from '../../../core/verdict.js'
@@ -26,6 +25,7 @@ import { changesSchema, mayChangeRows } from '../../../sql/statement-classes.js'
 import { controlsTransaction, statementKind } from '../../../sql/statement-kind.js'
 import { describeKnownSkips } from '../../../triage/accepted/known-events.js'
 import { BothSides, findSplitPoint } from './both-sides.js'
+import { EarlierRetries } from './earlier-retries.js'
 import { EarlierSteps } from './earlier-steps.js'
 import { type StatePoint, StatePoints } from './state-points.js'
 import { StepWindows, WINDOW_STEPS } from './step-windows.js'
@@ -87,6 +87,7 @@ class LongReplay {
   readonly triage: WindowTriage
   private readonly judgeWindow: WindowJudge
   private readonly earlier = new EarlierSteps()
+  private readonly retries = new EarlierRetries()
   private readonly open = new Set<string>()
   /** The skeletons of statements that one side does not support. Matching statements are skipped. */
   private readonly refused = new Set<string>()
@@ -121,7 +122,8 @@ class LongReplay {
       ? []
       : [supported.subject, ...listRetriedRuns(supported.subject)]
     for (const subject of runs) await this.judge({ ...supported, subject })
-    this.context.totals.addGaps(listEarlierRetries(evidence.subject))
+    for (const retried of this.retries.listChanged(evidence)) await this.judge(retried)
+    if (!this.context.isVariant) this.retries.add(supported)
     this.earlier.add(supported, this.context.log.lines)
     await this.reconnectDivergedSessions(evidence)
     return sent[evidence.plan.steps.length] ?? steps.length
@@ -312,16 +314,4 @@ function restrictVerdictToWindow(verdict: Verdict, added: number): Verdict {
   const isOwn = ({ stepIndex = added }: { readonly stepIndex?: number }) => stepIndex >= added
   if (verdict.kind === 'inconclusive' && isOwn(verdict)) return verdict
   return verdictOf(mismatchesIn(verdict).filter(isOwn), verdict.ignored.filter(isOwn))
-}
-
-/** The first results of a transaction that began in an earlier window are gone, so its retry cannot be judged. */
-function listEarlierRetries({ records }: History): readonly Gap[] {
-  const hasChanged = records
-    .flatMap(({ repeated = [] }) => repeated.flatMap((attempt) => [...attempt]))
-    .some(
-      ([first, again]) =>
-        !isDeepStrictEqual(first, again) && !records.some(({ outcomes }) => outcomes === first),
-    )
-  const because = 'a retried transaction returned other results than in its first attempt'
-  return hasChanged ? [buildGap('unchecked', 'statement', 'a retried transaction', because)] : []
 }
