@@ -103,13 +103,17 @@ test("rows are compared on servers without DuckDB's catalog functions", async ()
   expect(output).toMatch(/table t: .*\(11\b.*\n(?:.*\n)?.*table t: .*\(13\b/)
 })
 
-test('a node whose tables cannot be read makes the run inconclusive', async () => {
+test('tables that no node can read are inconclusive, and those that one node cannot read are a finding', async () => {
+  const denying = new Set([0, 1, 2])
   const { hosts } = await useAsyncCluster({
     rewrite: (sql, node) =>
-      node === 2 && sql.includes('goldeneye_row') ? "SELECT error('denied')" : sql,
+      denying.has(node) && sql.includes('goldeneye_row') ? "SELECT error('denied')" : sql,
   })
-  expect(await createProject(toUrl(hosts)).replay(via(0), 3)).toContain(
-    'could not verify that the nodes agree',
+  const project = createProject(toUrl(hosts))
+  expect(await project.replay(via(0), 3)).toContain('could not verify that the nodes agree')
+  for (const node of [0, 1]) denying.delete(node)
+  expect(await project.replay(via(0), 1, UNREDUCED)).toContain(
+    'A node cannot read what the other nodes can',
   )
 })
 

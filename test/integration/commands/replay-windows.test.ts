@@ -11,10 +11,10 @@ const folder = mkdtempSync(join(tmpdir(), 'goldeneye-windows-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Replays a file and returns the run's events. */
-async function eventsOf(file: string, subject: string, windows?: WindowOptions, mutant?: string) {
+async function eventsOf(file: string, subject: string, windows?: WindowOptions, more = {}) {
   const flags = { subject, out: join(folder, 'reports'), reporter: 'json', quiet: true }
   const small = { ...windows, windowSteps: 7, pieceLength: 400 }
-  const asked = { ...flags, mutant, reduceBudget: '2m' }
+  const asked = { ...flags, ...more, reduceBudget: '2m' }
   const { exitCode, report } = await replayInputs([file], asked, windows ? small : {})
   const lines = readFileSync(join(report?.folder ?? '', 'events.ndjson'), 'utf8')
     .trim()
@@ -119,7 +119,7 @@ test.each([
       'CREATE TABLE t (k INTEGER DEFAULT 4); SELECT k::TEXT AS k FROM t; INSERT INTO t VALUES (DEFAULT); COMMIT;'
     writeFileSync(file, `${first} ${writes}`)
     const subject = `postgres://me@127.0.0.1:${lab.endpoints[0]?.port}/lab`
-    const { all } = await eventsOf(file, subject, { fromBytes: 0 }, mutant)
+    const { all } = await eventsOf(file, subject, { fromBytes: 0 }, { mutant })
     expect(all('finding-closed').map(({ mismatch }) => mismatch.mismatch)).toEqual([kind, 'state'])
   },
   300_000,
@@ -133,10 +133,15 @@ test('reports an unreproduced mismatch with its line, the reason and a runnable 
     ...Array.from({ length: 2_010 }, () => 'INSERT INTO other VALUES (1);'),
     'SELECT k FROM t;',
   ]
-  const { all, exitCode } = await scriptEvents(
-    'half.sql',
-    lines,
-    'lab:mutant=half-applied-statement,nodes=1',
+  const subject = 'lab:mutant=half-applied-statement,nodes=1'
+  // A comparison of the states would find the row while its INSERT is still available.
+  const early = await scriptEvents('half.sql', lines, subject)
+  expect(early.all('finding-closed')).toMatchObject([{ status: 'confirmed' }])
+  const { all, exitCode } = await eventsOf(
+    join(folder, 'half.sql'),
+    subject,
+    { fromBytes: 0 },
+    { oracle: ['differential'] },
   )
   expect(exitCode).toBe(1)
   const [{ status, observed, case: shown }] = all('finding-closed')

@@ -44,8 +44,8 @@ test('with node-local tables, each case runs on one node and its state is read t
 })
 
 test('with shared tables, the state is read from every node', async () => {
-  const { port } = await startServer()
-  const { target, hosts } = await openUnknown([port, port])
+  const ports = [(await startServer()).port, (await startServer()).port]
+  const { target, hosts } = await openUnknown(ports)
   expect(target.profile.tables).toBe('shared')
   const scope = { schema: 'goldeneye_1', turn: 1 }
   await target.reset(scope)

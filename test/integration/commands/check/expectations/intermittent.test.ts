@@ -60,9 +60,10 @@ test('an unstable query does not excuse another case that fails at different ste
   expect(await check({ one: everyNth(2) }, everyNth(3))).toEqual(['regression'])
 })
 
-test('a single wrong result is flaky only if it has a recorded, unstable symptom', async () => {
-  expect(await check({ one: everyNth(2) }, once())).toEqual(['flaky'])
-  expect(await check({ one: everyNth(2) }, once(wrongCells('INTEGER', () => null)))).toEqual([
+test('a single wrong result is flaky only if its own case recorded that symptom as unstable', async () => {
+  expect(await check({ many: everyNth(19) }, once())).toEqual(['flaky'])
+  expect(await check({ one: everyNth(2) }, once())).toEqual(['regression'])
+  expect(await check({ many: everyNth(19) }, once(wrongCells('INTEGER', () => null)))).toEqual([
     'regression',
   ])
   expect(await check({}, once())).toEqual(['regression'])
