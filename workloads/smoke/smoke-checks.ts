@@ -34,6 +34,8 @@ export function buildSmokeChecks(
   const reads = [
     planOfStatements(ERRORS),
     planOfStatements([DESCRIBED]),
+    planOfStatements(LONG_RESULTS),
+    planOfStatements(LATE_ERRORS),
     ...batchIntoPlans(buildTypeChecks()),
     ...batchIntoPlans(listComparableExamples(CLAUSES).map(({ sql }) => statement(sql))),
   ]
@@ -130,6 +132,26 @@ const PROTOCOL_CHECKS: readonly Statement[] = [
  * send the rest of its response late.
  */
 const DESCRIBED = statement('SELECT 5 AS i', { delivery: 'extended', wire: { messages: 'PDHBE' } })
+
+/** More than two of DuckDB's vectors of 2,048 rows, and more than a send buffer of 64 KiB. */
+const MANY_ROWS = 'SELECT i, i * 1000003 AS n FROM range(4100) AS r(i)'
+
+const LONG_RESULTS: readonly Statement[] = [
+  ...(['simple', 'extended', 'prepared', 'pipeline', 'copy'] as const).map((delivery) =>
+    statement(MANY_ROWS, { delivery }),
+  ),
+  statement(MANY_ROWS, { delivery: 'extended', wire: BINARY }),
+  statement(MANY_ROWS, { delivery: 'copy', wire: BINARY }),
+  statement(MANY_ROWS, { delivery: 'extended', wire: { fetchRows: 3000 } }),
+]
+
+/** DuckDB buffers about 1 MB of a streamed result, so a server has sent rows by the time this fails. */
+const LATE_ERROR = `SELECT CAST(CASE WHEN i < 30000 THEN '1' ELSE 'duck' END AS INTEGER) AS i, \
+'a' AS a, 'b' AS b, 'c' AS c, 'd' AS d FROM range(31000) AS r(i)`
+
+const LATE_ERRORS: readonly Statement[] = (['simple', 'extended'] as const).map((delivery) =>
+  statement(LATE_ERROR, { delivery }),
+)
 
 /** The message sequences with which the recorded drivers first send a named statement. */
 const PREPARATIONS = ['PBDE', 'PDSBE', 'PDHBE', 'PSBDE'] as const
