@@ -160,11 +160,10 @@ function formatDisruptions(one: CaseFaults): string {
 }
 
 function formatWriteOutage(faults: readonly Fault[]): string {
-  const times = faults.map(({ silence }) => silence.ms ?? Number.POSITIVE_INFINITY)
-  const longest = Math.max(...times)
-  return Number.isFinite(longest)
-    ? `writes unavailable for ${formatDuration(longest)}`
-    : 'writes never resumed'
+  const last = faults.find(({ silence }) => silence.ms === undefined)?.silence
+  return last
+    ? `no write was acknowledged later than ${formatDuration(last.atMs)} into the case`
+    : `writes unavailable for ${formatDuration(Math.max(...faults.map(({ silence }) => silence.ms ?? 0)))}`
 }
 
 /** Example: `12 acknowledged writes are lost: the first is row 7 of s3 at 12 s, the last row 9 of s1 at 14 s`. */

@@ -73,7 +73,7 @@ test('reports a server that speaks HTTP', async () => {
 
 test('reports a server that closes the connection immediately', async () => {
   const port = await listening(createServer((socket) => void socket.destroy()))
-  await expectRefused(port, 'it closes the connection', 'PostgreSQL protocol')
+  await expectRefused(port, 'closes new connections without a response', 'PostgreSQL protocol')
 })
 
 /** AuthenticationOk, and ReadyForQuery. */

@@ -47,7 +47,7 @@ export function suggestNextStep(checks: CheckSummary): string | undefined {
   const { mode, source, counts } = checks
   if (mode === 'update') return `review and commit ${source}`
   if (mode === 'baseline') return hasFailed(checks) ? 'fix the regressions' : undefined
-  if (checks.death !== undefined) return 'look for the crash in the server log'
+  if (checks.death !== undefined) return 'look for the cause in the server log'
   if (counts.regression > 0)
     return 'fix the regressions and run check --last-failed, or accept them with check --last-failed --update'
   if (counts.version + counts.unrecorded > 0)

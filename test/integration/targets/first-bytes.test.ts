@@ -59,7 +59,7 @@ test.each<[SslMode, Answer, readonly string[], string]>([
   ['require', 'N', ['TLS?'], 'it does not offer TLS, and sslmode=require requires it.'],
   ['require', 'error', ['TLS?'], 'it does not offer TLS, and sslmode=require requires it.'],
   // The second connection checks for direct TLS.
-  ['require', 'end', ['TLS?', ''], 'it is not a PostgreSQL server: it closes the connection.'],
+  ['require', 'end', ['TLS?', ''], 'it closes new connections without a response.'],
 ])(
   'sslmode=%s when the response to SSLRequest is %s',
   async (sslMode, toSsl, expected, outcome) => {

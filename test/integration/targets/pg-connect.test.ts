@@ -73,7 +73,7 @@ test.each([
         .write('SSH-2.0-OpenSSH_9.2\r\n'),
     'sent an invalid response',
   ],
-  ['closes the connection', (socket: Socket) => void socket.destroy(), 'it closes the connection'],
+  ['closes the connection', (socket: Socket) => void socket.destroy(), 'closes new connections'],
   [
     'sends garbage',
     (socket: Socket) => void socket.resume().end('hello'),

@@ -85,7 +85,7 @@ test.each([
   [
     'connections only',
     [fault('cut'), fault('cut', { silence: { atMs: 9 } })],
-    'connections cut 2 times after 7 writes, writes never resumed',
+    'connections cut 2 times after 7 writes, no write was acknowledged later than 9 ms into the case',
   ],
   [
     'a fault that could not be caused',

@@ -111,7 +111,7 @@ async function runPass<Case extends { readonly name: string }>(
     source: cases.entries(),
     signal,
     run: ([at, one]) => {
-      tell?.(`${at + 1} of ${cases.length}: ${one.name} (${pass})`)
+      tell?.(`${pass}, case ${at + 1} of ${cases.length}: ${one.name}`)
       return run(one)
     },
   })

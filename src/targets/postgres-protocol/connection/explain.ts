@@ -92,16 +92,19 @@ export function buildNotPostgresFailure(
       'Check whether the server is hung, and that this is its PostgreSQL protocol port.',
       OBSTACLE_OF[said],
     )
-  const what = {
-    http: 'it speaks HTTP',
-    closed: 'it closes the connection',
-    garbage: 'it sent an invalid response',
-  }[said]
+  if (said === 'closed')
+    return new ConnectFailure(
+      `${formatAddress(settings)} closes new connections without a response.`,
+      'Check whether the server has reached its connection limit, and that this is its PostgreSQL protocol port.',
+      OBSTACLE_OF[said],
+      true,
+    )
+  const what = { http: 'it speaks HTTP', garbage: 'it sent an invalid response' }[said]
   return new ConnectFailure(
     `${formatAddress(settings)} is not a PostgreSQL server: ${what}.`,
     'Use the port that serves the PostgreSQL protocol.',
     OBSTACLE_OF[said],
-    said === 'closed' || said === 'garbage',
+    said === 'garbage',
   )
 }
 
