@@ -137,12 +137,13 @@ function compareBodies(
     return { assertions: [...assertions, ...counts], ignored }
   }
   // With the rule `columns`, the count depends on a volatile function.
-  const isCounted =
-    reference.kind === 'done' && subject.kind === 'done' && rules.comparison.rows !== 'columns'
-  return {
-    assertions: isCounted ? assertTagCount(reference.affected, subject.affected) : [],
-    ignored: [],
-  }
+  if (reference.kind !== 'done' || rules.comparison.rows === 'columns')
+    return { assertions: [], ignored: [] }
+  if (subject.kind === 'done')
+    return { assertions: assertTagCount(reference.affected, subject.affected), ignored: [] }
+  // A surplus result set must not mask the count in its tag.
+  const counts = assertTagCount(reference.affected, subject.count)
+  return { assertions: counts.map((one) => ({ ...one, isSecondary: true })), ignored: [] }
 }
 
 function assertTagCount(

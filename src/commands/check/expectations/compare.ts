@@ -56,7 +56,11 @@ export function compareResults(expectations: Expectations, results: CheckResults
       changes.push(toChange('unrecorded', result))
     else changes.push(toChange(isExposedByFix(result, fixes) ? 'changed' : 'regression', result))
   }
-  return changes
+  // A check that is listed only if it fails may be absent because a regression kept it from executing.
+  const regressed = new Set(changes.filter(isRegression).map(({ section }) => section))
+  return changes.filter(
+    (one) => one.kind !== 'fixed' || one.result || isAnomaly(one) || !regressed.has(one.section),
+  )
 }
 
 /** The checks whose failure keeps other checks from executing. */

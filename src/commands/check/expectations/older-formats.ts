@@ -53,6 +53,8 @@ function createFormat3Mask(expectations: Expectations, { trial: { evidence } }: 
     const { section, name, result } = one
     if (expectations.has(formatCheckId(one)) || isFatal(result?.failure)) return false
     if (name === UNCHECKED.name) return true
+    // They compared no count behind a surplus result set.
+    if (name === 'tag-count') return expectations.get(`${section} outcome`)?.status === 'fail'
     const { point } = parseKey(name)
     if (point !== undefined) return !evidence.subject.statePoints?.includes(point)
     // They had no verdict for an unreadable node, and excused every anomaly after an upstream bug.

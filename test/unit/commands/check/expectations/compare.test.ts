@@ -244,3 +244,21 @@ test.each<[number[], number[], string[]]>([
     expect(listChanges([check(before)], check(now))).toEqual(changes)
   }
 })
+
+test('a surplus result set masks no count, and its fix exposes no regression', () => {
+  const write = (actual: Outcome) =>
+    checkStatement({ kind: 'done', affected: 5 }, actual, 'DELETE FROM t')
+  const surplus = (count: number) => write({ ...table([[5, 5]]), tag: undefined, count })
+  expect(listChanges([surplus(5)], surplus(1))).toEqual(['regression tag-count'])
+  expect(listChanges([surplus(1)], write(DONE))).toEqual(['fixed outcome'])
+})
+
+test('a failure that a regression keeps from executing is not fixed', () => {
+  const before = checkStatement(RIGHT, RIGHT)
+  const old = { section: 'step 1', name: 'other:format-1', status: 'fail' } as const
+  const withOld = (all: Expectations) => new Map([...all, ['step 1 other:format-1', old]])
+  expect(listChanges([before], before, withOld)).toEqual(['fixed other:format-1'])
+  expect(listChanges([before], checkStatement(RIGHT, DONE), withOld)).not.toContain(
+    'fixed other:format-1',
+  )
+})
