@@ -102,6 +102,11 @@ export class TimeShares {
     return this.durationMs / Math.max(ROUNDS_MIN, Math.ceil(this.durationMs / ROUND_MS_MAX))
   }
 
+  /** Whether the triage of the last round is due. */
+  isAboutToEnd(elapsedMs: number): boolean {
+    return this.durationMs - elapsedMs <= TRIAGE_LEAD * this.roundMs
+  }
+
   isTriageDue(elapsedMs: number, triagedMs: number): boolean {
     const { roundMs } = this
     return triagedMs < Math.floor(elapsedMs / roundMs + TRIAGE_LEAD) * roundMs * TRIAGE_SHARE

@@ -41,10 +41,10 @@ export class TriageTurns {
     if (options.budget.maxFindings !== undefined && isReady && findings.waitingCount > 0)
       return true
     if (!shares) return agenda.smokeChecks.length === 0
-    return (
-      !agenda.isOpening &&
-      shares.isTriageDue(options.nowMs() - this.campaign.startedMs, findings.triagedMs)
-    )
+    const elapsedMs = options.nowMs() - this.campaign.startedMs
+    if (agenda.isOpening || (agenda.waitingBasics.length > 0 && !shares.isAboutToEnd(elapsedMs)))
+      return false
+    return shares.isTriageDue(elapsedMs, findings.triagedMs)
   }
 
   private get reductionLimitMs(): number | undefined {

@@ -9,6 +9,7 @@ import {
   type Shard,
 } from '../../../src/runner/schedule.js'
 import { MAIN_WORKLOADS, TimeShares } from '../../../src/runner/time-shares.js'
+import { TriageTurns } from '../../../src/runner/triage-turns.js'
 import { EVERYTHING } from '../workloads/samples.js'
 
 function takeCases(length: number, faults?: readonly string[]) {
@@ -57,4 +58,22 @@ test('the faults that the user named follow the first cases, although their case
     'failover',
   ])
   expect(listFirstWorkloads(undefined)).not.toContain('failover')
+})
+
+test('triage waits for the basics, unless the run is about to end', () => {
+  const shares = new TimeShares(60_000)
+  const isDue = (elapsedMs: number, waitingBasics: readonly unknown[]) =>
+    new TriageTurns({
+      findings: { waitingCount: 1, triagedMs: 0 },
+      masked: { waitingCount: 0 },
+      agenda: { smokeChecks: [], waitingBasics },
+      options: { budget: {}, nowMs: () => elapsedMs },
+      shares,
+      startedMs: 0,
+    } as never).isDue()
+  expect([isDue(30_000, []), isDue(30_000, BASICS), isDue(55_000, BASICS)]).toEqual([
+    true,
+    false,
+    true,
+  ])
 })
