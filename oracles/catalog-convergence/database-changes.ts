@@ -1,4 +1,9 @@
-import { type ClientEvent, isSuccess, latestOf } from '../../src/building-blocks.js'
+import {
+  type ClientEvent,
+  hasUnknownCommit,
+  isSuccess,
+  latestOf,
+} from '../../src/building-blocks.js'
 
 /** A statement that creates or drops a database, or a schema if the endpoint has no ATTACH. */
 export interface DatabaseChange {
@@ -19,20 +24,12 @@ export function listDatabaseChanges(events: readonly ClientEvent[]): readonly Da
     if (event.kind !== 'statement') return []
     const [, makes, name] = CHANGE.exec(event.statement.sql) ?? []
     const last = event.outcomes.at(-1)
-    if (name === undefined || (last?.kind === 'error' && !mayBeDone(last))) return []
+    if (name === undefined || (last?.kind === 'error' && !hasUnknownCommit(last))) return []
     if (last?.kind === 'unknown' && last.isSent === false) return []
     const { session, invokedNs, completedNs } = event
     const end = isSuccess(last) ? 'done' : 'unknown'
     return [{ name, makes: makes !== undefined, session, invokedNs, completedNs, end }]
   })
-}
-
-/**
- * With 08007 and 40003 the endpoint itself does not know the outcome, for example because its
- * leader died before responding.
- */
-function mayBeDone({ sqlstate }: { readonly sqlstate?: string }): boolean {
-  return sqlstate === '08007' || sqlstate === '40003'
 }
 
 /**

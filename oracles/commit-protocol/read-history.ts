@@ -1,6 +1,7 @@
 import {
   type History,
   isNotSent,
+  isSuccess,
   listResetSessions,
   type Notice,
   type Outcome,
@@ -95,7 +96,7 @@ class Reader {
     const isOne = isBatch && this.profile.batches === 'transaction'
     if (isOne) this.begin(session, stepIndex, true)
     const [first] = record.outcomes
-    if (texts.length === 1 && statementKind(statement.sql) === 'BEGIN' && first?.kind === 'done')
+    if (texts.length === 1 && statementKind(statement.sql) === 'BEGIN' && isSuccess(first))
       this.isStatusUnreliable ||= status === 'I'
     for (const [at, outcome] of record.outcomes.entries()) {
       const sql = texts[at]?.text ?? statement.sql
@@ -121,11 +122,11 @@ class Reader {
     if (isNotSent(outcome)) return
     const kind = statementKind(said.sql)
     if (outcome.kind === 'unknown') this.lost(said)
-    else if (kind === 'BEGIN' && outcome.kind === 'done') {
+    else if (kind === 'BEGIN' && isSuccess(outcome)) {
       this.begin(session, stepIndex, this.isRepeatable(said))
     } else if (kind === 'COMMIT') this.commit(said)
     else if (kind === 'ROLLBACK') {
-      if (outcome.kind === 'done') this.end(session, this.endOf(session, stepIndex, 'rolled-back'))
+      if (isSuccess(outcome)) this.end(session, this.endOf(session, stepIndex, 'rolled-back'))
     } else this.work(said)
   }
 
@@ -147,7 +148,7 @@ class Reader {
       this.end(session, { kind: 'refused', stepIndex, failure: outcome, ...transaction.failed })
       return
     }
-    const tag = outcome.kind === 'done' ? outcome.tag : undefined
+    const tag = isSuccess(outcome) ? outcome.tag : undefined
     const because = transaction.failed?.failure
     // Without a status, only a DuckDB error is known to abort a transaction. The server may also
     // raise its own errors.
@@ -209,7 +210,7 @@ class Reader {
     const catalog = parseLatestSnapshotQuery(sql)
     const isRead = outcome.kind === 'rows' && !statement.wire?.describeOnly
     if (catalog !== undefined && isRead) this.read(said, catalog)
-    const renewed = outcome.kind === 'done' ? findResetCatalog(sql) : undefined
+    const renewed = isSuccess(outcome) ? findResetCatalog(sql) : undefined
     if (renewed !== undefined) this.renewals.set(renewed, (this.renewals.get(renewed) ?? 0) + 1)
     if (status === undefined) this.leave(session, stepIndex)
   }

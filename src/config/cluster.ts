@@ -44,6 +44,18 @@ export const clusterSchema = z
       .describe(
         'Whether all nodes must have the same tables, or each has its own. Default: `replicated`, unless the profile says otherwise.',
       ),
+    databases: z
+      .enum(['replicated', 'local'])
+      .optional()
+      .describe(
+        'Whether all nodes must have the same attached databases, or each has its own. Default: `replicated`.',
+      ),
+    conflicts: z
+      .enum(['statement', 'commit'])
+      .optional()
+      .describe(
+        'When a write conflict must be reported: at the `statement`, as in DuckDB, or by the `commit`, as in [DuckLake](replication.md#nodes-that-share-a-ducklake). Default: `statement`.',
+      ),
     writes: z
       .union(
         [z.enum(['detect', 'all', 'leader']), addresses],
@@ -116,10 +128,14 @@ export function toClusterSettings({
   maxLag,
   retryFor,
   writes,
+  databases,
+  conflicts,
   ...rest
 }: z.output<typeof clusterSchema>): ClusterSettings {
   return {
     ...rest,
+    ...(databases === 'local' && { databases }),
+    ...(conflicts === 'commit' && { conflicts }),
     maxLagMs: maxLag,
     retryForMs: retryFor,
     writes: writes === 'detect' ? undefined : writes,

@@ -25,8 +25,8 @@ export interface SideSpecs {
   readonly sendsCrashes?: boolean
   /** Set by commands that do not need to know whether the server can cancel. */
   readonly skipsCancelProbe?: boolean
-  /** See `PgTargetOptions`. */
-  readonly sendsAsPlanned?: boolean
+  /** How statements without rows are sent, as a suite has recorded it. By default, a probe decides. */
+  readonly commands?: 'as-planned' | 'extended'
   /** How long to wait for a URL endpoint, at the start and whenever it goes down. */
   readonly waitMs?: number
   readonly restart?: string

@@ -137,6 +137,11 @@ export function lateAnswer(
     : { ...late, detail: `${hasBegun ? UNFINISHED : 'no answer'} in ${limits.timeoutMs} ms` }
 }
 
+/** With 08007 and 40003, the server itself does not know whether the write was committed. */
+export function hasUnknownCommit(outcome: Outcome | undefined): boolean {
+  return outcome?.kind === 'error' && ['08007', '40003'].includes(outcome.sqlstate ?? '')
+}
+
 /** PostgreSQL's transaction status byte: idle (I), in a transaction (T), in a failed transaction (E). */
 export type TransactionStatus = 'I' | 'T' | 'E'
 
@@ -164,9 +169,9 @@ export interface Reply {
   /**
    * Why an error may be no bug. It is retryable, but the session could not retry it (`transient`), or it
    * matches `cluster.rejections`, at any time (`declared`) or in a rolling `upgrade`. With `abandoned`, the
-   * case runs again because of it.
+   * case runs again because of it. With `conflict`, its transaction lost a conflict at COMMIT.
    */
-  readonly rejection?: 'transient' | 'declared' | 'upgrade' | 'abandoned'
+  readonly rejection?: 'transient' | 'declared' | 'upgrade' | 'abandoned' | 'conflict'
   /** For each retry of a whole transaction: the new outcomes of its earlier statements, by their first `outcomes`. */
   readonly repeated?: readonly ReadonlyMap<readonly Outcome[], readonly Outcome[]>[]
 }

@@ -19,6 +19,11 @@ export function listReplicas(states: readonly NodeState[]): readonly Replica[] {
   })
 }
 
+/** `key` is the key or the name of an object in a state. */
+export function isInAttachedDatabase(key: string): boolean {
+  return key.includes('${db:')
+}
+
 export function listObjectKeys(states: readonly StateContents[]): readonly string[] {
   return [...new Set(states.flatMap(({ objects }) => [...objects.keys()]))].sort()
 }

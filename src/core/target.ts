@@ -25,6 +25,8 @@ export interface TargetFacts {
   readonly nodes: readonly string[]
   /** Set if the target has several nodes. */
   readonly topology?: Topology
+  /** See `ClusterSettings.conflicts`. */
+  readonly conflicts?: 'commit'
   /** Set for a server that the user runs. */
   readonly server?: ResolvedServerFacts
   /** Set if the target has a second login. */
@@ -44,6 +46,16 @@ export interface Limits {
   readonly isTimeoutFixed?: boolean
   /** Other clients of the case send their statements at the same time. */
   readonly isConcurrent?: boolean
+  /** For a paged read: a response with more rows is endless, so no further page is requested. */
+  readonly rowsMax?: number
+  /** A session on a server awaits its response through this, so that the run can do other work meanwhile. */
+  readonly awaitResponse?: <T>(response: Promise<T>, wait: ResponseWait) => Promise<T>
+}
+
+export interface ResponseWait {
+  readonly statement: Statement
+  /** Whether the same node answers a query on a new connection. */
+  readonly isServing: () => Promise<boolean>
 }
 
 /**
@@ -57,6 +69,8 @@ export interface Scope {
    * their count). It is the same for every run of a plan. Undefined selects the leader.
    */
   readonly turn?: number
+  /** Set if the plan attaches databases. */
+  readonly hasDatabases?: boolean
   /** Set if the plan has concurrent clients. */
   readonly hasClients?: boolean
   /** Set once all nodes have the case's setup, so that `writer` sessions may leave its node. */

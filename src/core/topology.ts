@@ -22,6 +22,8 @@ export const DEFAULT_RETRY_MS = 5_000
 /** How the nodes of a target relate to each other. Only `writes`, a capability, is ever detected. */
 export interface Topology {
   readonly tables: 'replicated' | 'local'
+  /** Set if an attached database exists only on the node that attached it. */
+  readonly databases?: 'local'
   /** The hosts of the URL that accept writes: all of them, one at a time, or those with these addresses. */
   readonly writes: 'all' | 'leader' | readonly string[]
   readonly reads: (typeof READ_CONSISTENCIES)[number]
@@ -41,6 +43,8 @@ export interface ClusterSettings extends Partial<Omit<Topology, 'hasEntry'>> {
   /** The errors that clients retry, besides SQLSTATE 40001. */
   readonly retryable?: readonly ErrorPattern[]
   readonly retryForMs?: number
+  /** Set if a conflict between transactions may be reported as late as the COMMIT. */
+  readonly conflicts?: 'commit'
   /** The errors with which the server declines statements on purpose. */
   readonly rejections?: readonly (ErrorPattern & { readonly during?: 'upgrade' })[]
 }

@@ -30,7 +30,8 @@ import { OwnLoadMeter } from './own-load.js'
 import { withholdOutsideScratch } from './scratch-only.js'
 import { dropRows, usesSecrets } from './secret-rows.js'
 import { Silence } from './silence.js'
-import { pickNodeNumber } from './turn.js'
+import { limitStep } from './step-limits.js'
+import { attachesDatabases, pickNodeNumber } from './turn.js'
 
 export interface Execution extends PostgresEmulation {
   readonly scope: Scope
@@ -43,6 +44,10 @@ export interface Execution extends PostgresEmulation {
   readonly earlierReads?: EarlierReads
   /** The steps that are not sent, because the reference could not finish them. */
   readonly withheldSteps?: readonly number[]
+  /** The reference's records, which limit how many pages a read requests. */
+  readonly expected?: readonly StepRecord[]
+  /** See `Limits.awaitResponse`. It applies only to the step for which the whole case is waiting. */
+  readonly awaitResponse?: Limits['awaitResponse']
   /** The reference's records. If set, steps are not sent once the setup that they need has failed. */
   readonly expectedSetup?: readonly StepRecord[]
   /** Opens the sessions one at a time, so that a race between logins cannot change the results. */
@@ -111,6 +116,7 @@ export async function executePlan(
     ...execution.scope,
     turn: pickNodeNumber(plan, target),
     ...(plan.clients && { hasClients: true }),
+    ...(target.facts.topology?.databases && attachesDatabases(plan) && { hasDatabases: true }),
   }
   try {
     return await executeInScope(plan, target, { ...execution, scope })
@@ -194,7 +200,9 @@ async function executeEachStep(
     sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>
       step?.kind === 'fault'
         ? { ...EMPTY_REPLY, effect: await faults.execute(step, index) }
-        : executeStep(step, sessions, execution, (one) => lookahead.spell(index, one)),
+        : executeStep(step, sessions, limitStep(execution, index, records.length), (one) =>
+            lookahead.spell(index, one),
+          ),
     )
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {

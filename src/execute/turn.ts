@@ -29,3 +29,11 @@ export function pinToNode(plan: Plan, target: Target): Plan {
     via: turn % (typeof topology?.writes === 'object' ? topology.writes : nodes).length,
   }
 }
+
+/** The statements of concurrent clients are not in the plan, but its features and their settings name them. */
+export function attachesDatabases(plan: Plan): boolean {
+  return (
+    statementsOf(plan).some(({ sql }) => /\bATTACH\b/i.test(sql)) ||
+    /attach|\$\{db:/i.test(JSON.stringify(plan.clients ?? []))
+  )
+}

@@ -248,7 +248,9 @@ export function formatTargetAndVersion(facts: TargetFactsOfRun | undefined): str
 export function formatEvidence(summary: RunSummary): readonly string[] {
   return [
     `subject ${escapeInvisible(summary.subject?.name ?? 'not reached')}`,
-    ...formatCluster(summary.cluster, summary.subject).map(escapeInvisible),
+    ...formatCluster(summary.cluster, summary.subject, { hasSuite: !!summary.checks }).map(
+      escapeInvisible,
+    ),
     ...formatUnrepairedLines(summary),
     ...summary.claims.map(formatClaim),
   ]

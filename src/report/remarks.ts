@@ -14,7 +14,7 @@ import {
   sumBy,
 } from './case-tables.js'
 import { listCheckRemarks } from './checks/check-format.js'
-import { listClusterHints } from './cluster/cluster-hints.js'
+import { listClusterHints, listLocalityHints } from './cluster/cluster-hints.js'
 import type { TextColour } from './console/paint.js'
 import { formatCorpusFiles } from './corpus/corpus-summary.js'
 import type { CountedReason, FactsOf } from './events.js'
@@ -121,7 +121,15 @@ export function listRemarks(
       'info',
     ],
     ['Versions', [formatVersionWarning(summary)], ''],
-    ['Hints', listClusterHints(summary.findings, summary.subject), 'hint: ', 'info'],
+    [
+      'Hints',
+      [
+        ...listClusterHints(summary.findings, summary.subject),
+        ...(summary.checks || !summary.subject?.server ? [] : listLocalityHints(summary.findings)),
+      ],
+      'hint: ',
+      'info',
+    ],
     ['Untested input', input.gaps.map(formatGap)],
     ['Detected', [formatServerFacts(summary.subject?.server)]],
     // Report files have a table for each case with faults.

@@ -1,15 +1,15 @@
 import { hasNodeFault, outageIn } from '../compare/outage.js'
 import type { ClientGroup } from '../core/client.js'
 import { TargetLost } from '../core/errors.js'
-import { hasFaultSteps } from '../core/fault-step.js'
+import { findFaultClient, hasFaultSteps } from '../core/fault-step.js'
 import type { CaseId } from '../core/plan.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
-import { isCutShort } from '../execute/both-sides/cut-short.js'
+import { ignoreLossOrInterrupt, isCutShort } from '../execute/both-sides/cut-short.js'
 import { hasMismatch } from '../execute/both-sides/other-runs.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
-import type { Sides } from '../execute/both-sides/trial-settings.js'
+import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
-import { isSmokeCheck, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
+import { isSmokeCheck } from '../report/case-tables.js'
 import type { EventBody } from '../report/events.js'
 import { buildNote } from '../report/note.js'
 import { KnownDifferences } from '../triage/accepted/known-differences.js'
@@ -27,6 +27,7 @@ import { GeneratedCases, type PlannedCase } from './generated-cases.js'
 import type { Concurrency, RunEnd } from './loop/pipeline.js'
 import { runPipeline } from './loop/run-loop.js'
 import { MaskedSteps, PARTS_MAX } from './masked-steps.js'
+import { MovableWatch } from './movable-watch.js'
 import { RejectedCalls } from './refusals/rejected-calls.js'
 import {
   type RerunBudget,
@@ -36,10 +37,13 @@ import {
 import { reportStartupFaults } from './startup-faults.js'
 import { TimeShares, TURN_SHARE } from './time-shares.js'
 import { TriageTurns } from './triage-turns.js'
+import { WAITING, WaitingCases } from './waiting-cases.js'
 import { WorkerCases } from './worker-cases.js'
 
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
 const SMOKE_CHECK_TIMEOUT_MS = 10_000
+
+type WorkerRun = CaseRun | typeof WAITING
 
 const TIME_IS_UP = 'the time limit was reached'
 
@@ -93,10 +97,12 @@ class Campaign {
   private readonly known: KnownDifferences
   private readonly findings: Findings
   private readonly caseJudge: CaseJudge | undefined
-  private readonly trials: SupportedTrials
   private readonly masked: MaskedSteps
   private readonly reruns: RerunBudget
-  private readonly smokeCheckTrials: SupportedTrials
+  private readonly createTrials: (settings: Partial<TrialSettings>) => SupportedTrials
+  /** Undefined unless time is limited and the subject is the user's server. */
+  private readonly waiting: WaitingCases | undefined
+  private hasCutHang = false
   private current: CaseId = { workload: '', seed: '', index: 0 }
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
@@ -152,7 +158,7 @@ class Campaign {
       if (oracle && mismatch) log.seen({ oracle, mismatch }, '', this.current)
     }
     const alone = { ...this.findings.settings, onClients }
-    const trialsWithin = (timeoutMs: number) =>
+    this.createTrials = (own) =>
       new SupportedTrials({
         sides,
         oracles,
@@ -160,23 +166,25 @@ class Campaign {
         grammar,
         reruns: this.reruns,
         rejectedCalls,
-        settings: { ...alone, timeoutMs },
+        settings: { ...alone, ...own },
         signal: stop,
       })
-    this.trials = trialsWithin(settings.timeoutMs)
-    this.masked = new MaskedSteps(this.findings, this.trials, (id, trial) =>
+    const { times, facts, log: serverLog } = sides.subject
+    // A line of the server's log is attributed to the latest statement.
+    const mayWait = isTimed && facts.server !== undefined && !serverLog
+    this.waiting = mayWait ? new WaitingCases((one) => times.getUsualLimitMs(one)) : undefined
+    this.masked = new MaskedSteps(this.findings, this.createTrials({}), (id, trial) =>
       this.caseLog.reportRerun(id, trial),
     )
     const { findings, masked, agenda, shares, startedMs } = this
     this.triage = new TriageTurns({ findings, masked, agenda, shares, startedMs, options })
-    this.smokeCheckTrials = trialsWithin(this.getTimeoutMs(SMOKE_CHECK_WORKLOAD))
     this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
     if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
   }
 
   async run(): Promise<RunEnd> {
     const { findings, options, cases } = this
-    const end = await runPipeline<PlannedCase, CaseRun>({
+    const end = await runPipeline<PlannedCase, WorkerRun>({
       source: cases,
       signal: options.signal,
       start: () => {
@@ -186,14 +194,19 @@ class Campaign {
           !this.caseJudge,
         )
       },
-      run: (one, executed) => this.runCase(one, executed),
+      run: (one, executed) => this.runCase(one, executed === WAITING ? undefined : executed),
       concurrency: this.createConcurrency(),
       triage: {
         isDue: () => {
           if (findings.waitingCount === 0 && !this.caseLog.hasEarlierMismatches) this.log.settled()
           return this.triage.isDue()
         },
-        next: (isLastTask) => this.triage.runNext(isLastTask),
+        next: async (isLastTask) => {
+          // Triage may repeat a fault. If no case is left, those that wait may still give it work.
+          if (isLastTask ? !this.triage.hasWork : findings.mayInjectFault)
+            await this.waiting?.resumeAll()
+          return this.triage.runNext(isLastTask)
+        },
         // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
         mayOverrun: (limit) =>
           limit === TIME_IS_UP &&
@@ -202,8 +215,12 @@ class Campaign {
           !options.stop.aborted,
       },
       findLimit: () => this.findLimit(),
-      aroundTurn: (first, turn) => cases.chargeTurn(first, turn),
+      aroundTurn: async (first, turn) => {
+        await cases.chargeTurn(first, turn)
+        await this.waiting?.resumeAnswered()
+      },
       finish: async (cut) => {
+        await ignoreLossOrInterrupt(async () => this.waiting?.resumeAll())
         await this.caseJudge?.finish()
         await findings.end(cut, options.budget.maxFindings)
       },
@@ -219,11 +236,12 @@ class Campaign {
    * ignores the cleanup.
    */
   private get frozen(): TargetLost | undefined {
-    if (!this.options.end?.aborted || this.faulted === this.current) return undefined
+    if (!this.options.end?.aborted || this.faulted === this.current || this.hasCutHang)
+      return undefined
     return this.sides.subject.frozen ?? this.workerCases.frozen
   }
 
-  private createConcurrency(): Concurrency<PlannedCase, CaseRun> | undefined {
+  private createConcurrency(): Concurrency<PlannedCase, WorkerRun> | undefined {
     const { workers, refusals, tell } = this.options
     if (!workers || this.caseJudge) return undefined
     // A workload's first case shows what an unknown server rejects, so it runs alone. So does the
@@ -238,8 +256,9 @@ class Campaign {
       isTypical: ({ plan }) => this.workerCases.mayShare(plan),
       takeAlong: (first) => this.cases.takeAlong(first, mayShare),
       execute: (planned, sides) => this.executeOnWorker(planned, sides),
-      isPassing: ({ part }) => !hasMismatch(part.trial),
+      isPassing: (run) => run === WAITING || !hasMismatch(run.part.trial),
       reportPassing: (planned, run) => {
+        if (run === WAITING) return
         this.findings.upstream.consider(run.part.trial, planned.id)
         this.report(planned, run, { trial: run.part.trial, parts: [run.part], done: [] })
       },
@@ -248,36 +267,77 @@ class Campaign {
     }
   }
 
-  private async executeOnWorker(planned: PlannedCase, sides: Sides): Promise<CaseRun | undefined> {
-    const { nowMs, settings } = this.options
+  private executeOnWorker(planned: PlannedCase, sides: Sides): Promise<WorkerRun | undefined> {
     const { id } = planned
-    const startedMs = nowMs()
     this.current = id
-    const part = await this.workerCases.run(planned, sides, {
-      settings: { ...settings, timeoutMs: this.getTimeoutMs(id.workload) },
-      watch: this.findings.watchWorker(id),
-    })
-    return part && { part, elapsedMs: nowMs() - startedMs }
+    const watch = new MovableWatch(this.findings.watchWorker(id), this.findings.settings)
+    const execute = (own: Partial<TrialSettings>) =>
+      this.workerCases.run(planned, sides, {
+        settings: { ...this.options.settings, ...own },
+        watch,
+      })
+    return this.workerCases.holdsLocks
+      ? this.time(() => execute({ timeoutMs: this.getTimeoutMs(id.workload) }))
+      : this.start(planned, execute, () => watch.leaveWorkers())
   }
 
   private async runCase(planned: PlannedCase, ran?: CaseRun): Promise<void> {
     const { id, plan } = planned
-    this.current = id
+    // A fault would cut the connections of the waiting cases.
+    if (hasFaultSteps(plan) || findFaultClient(plan)) await this.waiting?.resumeAll()
     if (hasFaultSteps(plan)) this.faulted = id
-    this.findings.begin(id)
-    this.options.tell?.(`${id.workload} #${id.index}: running`)
+    this.begin(id)
     if (this.caseJudge) {
       const trial = await this.caseJudge.run(id, plan)
       return this.caseLog.recordCoverage(id, trial)
     }
     for (const [from, trial] of this.workerCases.takeDisturbedAttempts())
       await this.findings.consider(trial, from)
+    const run = ran ?? (await this.start(planned, (own) => this.createTrials(own).run(plan)))
+    if (run === undefined || run === WAITING) return
+    if (!ran && hasMismatch(run.part.trial)) this.options.workers?.backOff()
+    this.report(planned, run, await this.judge(planned, run.part))
+  }
+
+  private begin(id: CaseId): void {
+    this.current = id
+    this.findings.begin(id)
+    this.options.tell?.(`${id.workload} #${id.index}: running`)
+  }
+
+  /** Executes a case. If it has to wait for a response, it is judged and reported later. */
+  private start(
+    planned: PlannedCase,
+    execute: (own: Partial<TrialSettings>) => Promise<SupportedTrial | undefined>,
+    onWait?: () => void,
+  ): Promise<WorkerRun | undefined> {
+    const { id, plan } = planned
+    const timeoutMs = this.getTimeoutMs(id.workload)
+    if (!this.waiting) return this.time(() => execute({ timeoutMs }))
+    let isOverdue = false
+    const onCut = (cut: LostConnection): void => {
+      const isHang = isOverdue && !this.options.signal.aborted && this.findings.addCutHang(cut)
+      this.hasCutHang ||= isHang
+      if (!isHang) this.log.cut(cut)
+    }
+    return this.waiting.start({
+      plan,
+      execute: (awaitResponse) => this.time(() => execute({ timeoutMs, awaitResponse, onCut })),
+      onResponse: (wasOverdue) => {
+        isOverdue = wasOverdue
+      },
+      onWait,
+      onResume: () => this.begin(id),
+      finish: (run) => this.runCase(planned, run),
+    })
+  }
+
+  private async time(
+    execute: () => Promise<SupportedTrial | undefined>,
+  ): Promise<CaseRun | undefined> {
     const startedMs = this.options.nowMs()
-    const trials = isSmokeCheck(id.workload) ? this.smokeCheckTrials : this.trials
-    const part = ran?.part ?? (await trials.run(plan))
-    const run = ran ?? { part, elapsedMs: this.options.nowMs() - startedMs }
-    if (!ran && hasMismatch(part.trial)) this.options.workers?.backOff()
-    this.report(planned, run, await this.judge(planned, part))
+    const part = await execute()
+    return part && { part, elapsedMs: this.options.nowMs() - startedMs }
   }
 
   /**
@@ -306,7 +366,7 @@ class Campaign {
         if (defersReruns && !postponed) this.masked.add(id, rest)
         return undefined
       }
-      const part = await this.reruns.charge(() => this.trials.run(rest))
+      const part = await this.reruns.charge(() => this.createTrials({}).run(rest))
       parts.push(part)
       return consider(part)
     })

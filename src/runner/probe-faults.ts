@@ -10,6 +10,9 @@ import { type CaseContext, runCase } from './cases/run-case.js'
 /** No workaround changes a driver's statement. */
 const BY_DRIVER = { wire: { client: 'node-postgres' } } as const
 
+/** Shows the bug that `Profile.commands` avoids. */
+export const SIMPLE_COMMAND = planOfStatements([statement('CREATE TABLE t (i INTEGER)', BY_DRIVER)])
+
 /**
  * Reports a bug that the startup probe met and that the run avoids, so that the run cannot pass.
  * Returns the trial that shows it, if there is one.
@@ -36,7 +39,6 @@ export async function reportProbeFault(
   if (commands !== 'extended' || !capabilities.has('schemas')) return undefined
   findings.begin(id)
   // The statement works in another protocol mode, so not even a syntax error means that it is unsupported.
-  const plan = planOfStatements([statement('CREATE TABLE t (i INTEGER)', BY_DRIVER)])
-  const trial = await runCase({ header: {}, plan }, context)
+  const trial = await runCase({ header: {}, plan: SIMPLE_COMMAND }, context)
   return (await findings.consider(trial, id)).trial
 }

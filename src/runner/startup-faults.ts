@@ -1,3 +1,6 @@
+import { isTimeout } from '../core/outcome.js'
+import { statementAt } from '../core/plan.js'
+import type { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import { PROBE_WORKLOAD } from '../report/case-tables.js'
@@ -9,7 +12,7 @@ import { buildCaseFinishedEvent } from './events/case-events.js'
 import { reportProbeFault } from './probe-faults.js'
 
 interface StartupContext {
-  readonly sides: Sides
+  readonly sides: Sides & { readonly subject: ReconnectingTarget }
   readonly findings: Findings
   readonly options: CampaignSettings & { readonly stop: AbortSignal }
   readonly emit: (event: EventBody) => void
@@ -46,6 +49,9 @@ async function reportEarlyCrash(
   const id = { workload: PROBE_WORKLOAD, seed: options.seed.toString(), index }
   findings.begin(id)
   findings.lost(lost)
+  const last = lost.records.at(-1)
+  const hung = last?.outcomes.some(isTimeout) && statementAt(lost.plan, last.stepIndex)
+  if (hung) sides.subject.times.addStartupHang(hung)
   const startedMs = options.nowMs()
   const { facts } = sides.subject
   const plan = { ...lost.plan, steps: [] }

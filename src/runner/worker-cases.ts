@@ -64,6 +64,11 @@ export class WorkerCases {
     return [...this.subjects.values()].find(({ frozen }) => frozen)?.frozen
   }
 
+  /** Whether a case may hold a lock for which the others wait. */
+  get holdsLocks(): boolean {
+    return this.catalogLock !== undefined
+  }
+
   mayShare(plan: Plan): boolean {
     return !mustRunAlone(plan, { hasPrivateDatabases: this.hasPrivateDatabases })
   }

@@ -1,3 +1,4 @@
+import { hasInjectedFault } from '../compare/unread-state.js'
 import { reportsTransactions } from '../compare/unreported-transactions.js'
 import type { CaseId, Step } from '../core/plan.js'
 import type { CutShort } from '../execute/both-sides/cut-short.js'
@@ -17,6 +18,7 @@ import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-
 import { isSystematicMismatch } from './identity/difference-key.js'
 import type { Investigation } from './investigate/investigation.js'
 import { triageMismatch } from './investigator.js'
+import { toHang } from './loss.js'
 import { Losses } from './losses.js'
 import type { Queue, WaitingDifference } from './queue.js'
 import type { Repeats } from './repeats.js'
@@ -95,6 +97,11 @@ export class Findings {
   /** Whether a wrong result, crash or hang waits for triage. */
   get isUrgent(): boolean {
     return this.queue.isUrgent
+  }
+
+  /** Whether the triage of a waiting mismatch may inject a fault. */
+  get mayInjectFault(): boolean {
+    return this.queue.all.some(({ trial: { evidence } }) => hasInjectedFault(evidence))
   }
 
   /** Starts a new case. Connections lost from now on are attributed to it. */
@@ -198,6 +205,13 @@ export class Findings {
   /** Called for any statement that the subject never answered, including goldeneye's internal ones. */
   lost(lost: LostConnection): void {
     if (!this.options.settings.signal?.aborted) this.losses.add(lost)
+  }
+
+  /** Adds an overdue statement that the time limit has cut off. Returns false if it has not waited long enough to be a hang. */
+  addCutHang(cut: LostConnection): boolean {
+    const hang = toHang(cut)
+    if (hang) this.losses.add(hang)
+    return hang !== undefined
   }
 
   /** Starts a case that runs concurrently with others. */

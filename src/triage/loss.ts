@@ -4,7 +4,7 @@ import { clipLine } from '../core/clip.js'
 import { LOST_SINCE } from '../core/compat/findings.js'
 import { TargetLost } from '../core/errors.js'
 import type { Evidence, History, StepRecord } from '../core/history.js'
-import type { Outcome } from '../core/outcome.js'
+import { lateAnswer, type Outcome } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import type { Mismatch, Oracle } from '../core/verdict.js'
@@ -46,6 +46,18 @@ function describeNoResponse(outcome: Outcome | undefined): Difference {
     reference: '',
     subject: describeOutcome(outcome),
   }
+}
+
+/** Every statement that starts within a run's duration gets this long before the time limit cuts it off. */
+const CUT_HANG_MS_MIN = 5_000
+
+/** Describes a statement that the time limit has cut off as one that timed out. Undefined if it had too little time. */
+export function toHang({ plan, records }: LostConnection): LostConnection | undefined {
+  const last = records.at(-1)
+  const timeoutMs = last ? Number((last.completedNs - last.invokedNs) / 1_000_000n) : 0
+  if (!last || timeoutMs < CUT_HANG_MS_MIN) return undefined
+  const outcomes = [...last.outcomes.slice(0, -1), lateAnswer({ timeoutMs })]
+  return { plan, records: [...records.slice(0, -1), { ...last, outcomes }] }
 }
 
 export function getLostSql({ plan, records }: LostConnection): string {

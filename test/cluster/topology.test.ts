@@ -21,7 +21,7 @@ test('unrelated servers in one URL are a finding, unless their tables are declar
   const hosts = [await startServer(), await startServer()].map(({ port }) => `127.0.0.1:${port}`)
   const project = createProject(toUrl(hosts), { cluster: { maxLag: '100ms' } })
   expect(await project.replay(SCRIPT, 1)).toContain(
-    'lacks the table t; if tables are node-local, set "cluster": {"tables": "local"}',
+    'if tables are node-local, set "cluster": {"tables": "local"}',
   )
   project.configure({ cluster: { tables: 'local' } })
   expect(await project.replay(SCRIPT, 0)).toContain('replication was not tested')

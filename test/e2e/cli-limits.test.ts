@@ -104,6 +104,34 @@ test('reports DDL that fails only as a simple query, although the run avoids it'
   expect(code).toBe(1)
 })
 
+test('a suite records that workaround with its bug, and never adopts it later', async () => {
+  const { port } = await startServer()
+  const buggy = await unrulyServer({
+    does: 'fails when it is done',
+    at: /^Q.{4}CREATE /s,
+    sqlstate: '42601',
+    upstream: port,
+  })
+  const healthy = `postgres://u@127.0.0.1:${port}/db`
+  const place = createProject()
+  const check = async (url: string, ...flags: string[]) =>
+    (await goldeneye(place, ['check', '--subject', url, '--reduce-budget', '0', ...flags])).code
+  const record = ['--update', '--regenerate', '--workload', 'writes', ...ONE, '--runs', '1']
+  expect(await check(buggy.url, ...record)).toBe(0)
+  expect(await check(buggy.url, '--strict')).toBe(0)
+  expect([await check(healthy), await check(healthy, '--strict')]).toEqual([0, 1])
+  expect(await check(healthy, ...record)).toBe(0)
+  expect(await check(buggy.url)).not.toBe(0)
+})
+
+test('a recording that loses its server names the statement', async () => {
+  const { url } = await unrulyServer({ does: 'ends', at: /UPDATE / })
+  const record = ['check', '--update', '--workload', 'writes', ...ONE, '--wait', '1s']
+  const { code, stdout } = await goldeneye(createProject(), [...record, '--subject', url])
+  expect(stdout).toContain('which --restart would record: UPDATE t0 SET i = i + 1')
+  expect(code).toBe(3)
+})
+
 test('reports a crash under a read-only login as one finding with its statement', async () => {
   // Without workloads of its own, a run begins with the smoke checks, one of which crashes the server.
   const place = newPlace()

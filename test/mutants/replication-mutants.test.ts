@@ -42,7 +42,9 @@ test('a cluster that replicates nothing fails check and failover', async () => {
   await run('check --update --workload fixed --cases 1 --runs 1', 0)
   await run('check', 0)
   await lab.mutate(new Set(['nothing-replicated']))
-  expect(await run('check --reduce-budget 0', 1)).toContain('"tables": "local"')
+  const output = await run('check --reduce-budget 0', 1)
+  expect(output).toContain('the nodes DIFFER')
+  expect(output).not.toContain('"tables": "local"')
   // Every case of this workload writes, so the seed does not matter.
   await run('run failover --cases 1 --seed 1 --confirm 1 --reduce-budget 0 --max-findings 1', 1)
 })

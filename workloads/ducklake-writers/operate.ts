@@ -1,4 +1,10 @@
-import { type AttemptEnd, type Dice, type Reply, warningOfLoss } from '../../src/building-blocks.js'
+import {
+  type AttemptEnd,
+  type Dice,
+  isSuccess,
+  type Reply,
+  warningOfLoss,
+} from '../../src/building-blocks.js'
 import { type Catalog, getMetadataRows } from '../ducklake-metadata/catalog/catalog.js'
 import { deleteFromSameTable, type SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 import { formatValuesTuple } from '../ducklake-metadata/catalog/value.js'
@@ -258,7 +264,7 @@ export function* loadCatalogAtSnapshot(
 /** PostgreSQL answers the COMMIT of a failed transaction without an error, but with the tag ROLLBACK. */
 function isCommitted(reply: Reply): boolean {
   const last = reply.outcomes.at(-1)
-  return isDone(reply) && last?.kind === 'done' && (last.tag ?? 'COMMIT') === 'COMMIT'
+  return isDone(reply) && isSuccess(last) && last.tag !== 'ROLLBACK'
 }
 
 /** SQLSTATEs after which a COMMIT may still have succeeded. */

@@ -67,7 +67,8 @@ async function executeCheck(given: CheckFlags): Promise<RunOutcome> {
   const probed = {
     ...specs,
     skipsCancelProbe: !mayCancel(flags.workload),
-    sendsAsPlanned: true,
+    // A workaround that the suite lacks could hide a regression.
+    commands: kept && (kept.rules.commands ?? ('as-planned' as const)),
     isRecording: flags.update,
   }
   const { signal, ignoresProcessSignals } = flags

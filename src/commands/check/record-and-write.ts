@@ -1,8 +1,13 @@
 import { join, resolve } from 'node:path'
+import { clipLine } from '../../core/clip.js'
+import { TargetLost } from '../../core/errors.js'
+import { isSuccess } from '../../core/outcome.js'
 import { shortHash } from '../../core/short-hash.js'
+import type { PlanProgress } from '../../execute/execute.js'
 import { createMasker } from '../../report/mask.js'
 import { buildNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
+import { getLostSql } from '../../triage/loss.js'
 import type { JobOutput } from './check-job.js'
 import type { CheckRequest } from './check-request.js'
 import { maskNotes } from './expectations/expectation.js'
@@ -11,6 +16,8 @@ import { RecordingJournal } from './expectations/recording-journal.js'
 import type { CheckContext } from './expectations/run-checks.js'
 import type { RecordedCase } from './expectations/suite/suite-folder.js'
 import { describeEnvironment } from './recorded-settings.js'
+
+const SQL_LENGTH_MAX = 200
 
 interface Recording extends JobOutput {
   readonly request: CheckRequest
@@ -35,7 +42,18 @@ export async function recordAndWrite(
         ? `resuming the recording, with the results of ${pluralize(journal.size, 'case')}`
         : 'starting from the beginning, because no recording with these targets and settings was interrupted in this build of goldeneye',
     )
-  const recorded = await recordSuite(cases, { ...context, runs, journal }, emit).catch((error) => {
+  let unanswered: string | undefined
+  const onStep = (progress: PlanProgress): void => {
+    const last = progress.records.at(-1)?.outcomes.at(-1)
+    if (isSuccess(last)) unanswered = undefined
+    else if (last?.kind === 'unknown' && last.isSent !== false) unanswered ??= getLostSql(progress)
+  }
+  const recording = { ...context, settings: { ...context.settings, onStep }, runs, journal }
+  const recorded = await recordSuite(cases, recording, emit).catch((error) => {
+    if (error instanceof TargetLost && unanswered !== undefined)
+      note(
+        `the server has not responded since this statement, which --restart would record: ${clipLine(unanswered, SQL_LENGTH_MAX)}`,
+      )
     note('the suite is unchanged; to continue the recording, repeat the command with --resume')
     throw error
   })

@@ -9,6 +9,7 @@ import { dropUselessLists } from '../../generate/combinations/sequence.js'
 import type { EventBody } from '../../report/events.js'
 import { buildNote } from '../../report/note.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
+import { SIMPLE_COMMAND } from '../../runner/probe-faults.js'
 import { allowsExtremeSizes } from '../../runner/registry.js'
 import { findMissingCapability } from '../../runner/required-capabilities.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
@@ -100,7 +101,11 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
       // The run is inconclusive in that case, and a suite without a success could never detect a regression.
       if (!cases.some(hasSuccess)) return
       const acceptsDivergence = flags.acceptDivergence || kept?.acceptsDivergence
-      if (!acceptsDivergence) rejectDivergedNodes(cases.map(({ expectations }) => expectations))
+      if (!acceptsDivergence)
+        rejectDivergedNodes(
+          cases.map(({ expectations }) => expectations),
+          manifest?.cluster?.tables === 'replicated',
+        )
       const { settings, profileText } = describeSettings(request, context)
       writeSuite(
         flags.expected,
@@ -225,6 +230,13 @@ async function selectGenerated(
   }
   const hasSmoke = flags.workload?.includes(SMOKE) ?? true
   const smoke = nameSmokeCases(!hasSmoke ? [] : buildSmokeChecks(has), seed)
+  // A stored case loses no step, even if its error looks like a missing feature.
+  const avoided = nameSmokeCases(profile.commands ? [SIMPLE_COMMAND] : [], seed).map((one) => ({
+    ...one,
+    name: 'smoke/workaround',
+    id: { ...one.id, index: smoke.length },
+    origin: 'stored' as const,
+  }))
   const generated = workloads.flatMap((workload) => {
     const options = { seed, context, count }
     const own = runnable.find(({ name }) => name === workload.name)
@@ -243,6 +255,7 @@ async function selectGenerated(
   return {
     cases: [
       ...smoke.map((one) => ({ ...one, origin: 'fixed' as const })),
+      ...avoided,
       ...generated.map((one) => ({ ...one, origin: 'generated' as const })),
     ],
     skipped: Object.fromEntries(reasons),

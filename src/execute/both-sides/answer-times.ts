@@ -25,6 +25,8 @@ export class AnswerTimes {
   private readonly slowest: number[] = []
   /** The SQL of statements that timed out. */
   private readonly silent = new Set<string>()
+  /** The SQL of statements that timed out before the first case. */
+  private readonly silentAtStartup = new Set<string>()
   /** Time spent with a request pending since the last response. */
   private waitedMs = 0
   private pending = 0
@@ -68,11 +70,20 @@ export class AnswerTimes {
     return reply
   }
 
+  /** The time after which a statement has taken far longer than the others. */
+  getUsualLimitMs(statement: Statement): number {
+    return Math.max(ANSWER_MS_MIN, this.slowestMs(computeSizeClass(statement)) * SLOWER_MAX)
+  }
+
+  /** Shortens the reruns of a hang that the startup probe has already waited for. */
+  addStartupHang({ sql }: Statement): void {
+    this.silentAtStartup.add(sql)
+  }
+
   private limit(statement: Statement, limits: Limits): number {
-    if (this.silent.size === 0 || limits.isTimeoutFixed) return Infinity
-    const ms = this.silent.has(statement.sql)
-      ? REPEATED_HANG_TIMEOUT_MS
-      : Math.max(ANSWER_MS_MIN, this.slowestMs(computeSizeClass(statement)) * SLOWER_MAX)
+    const isRepeated = this.silent.has(statement.sql) || this.silentAtStartup.has(statement.sql)
+    if ((this.silent.size === 0 && !isRepeated) || limits.isTimeoutFixed) return Infinity
+    const ms = isRepeated ? REPEATED_HANG_TIMEOUT_MS : this.getUsualLimitMs(statement)
     return this.usesShortTimeout(statement, limits) ? Math.ceil(ms / SLOWER_MAX) : ms
   }
 

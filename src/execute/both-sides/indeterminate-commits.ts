@@ -3,14 +3,16 @@ import { determinedBy } from '../../compare/determined/determine.js'
 import { findDifferingCells } from '../../compare/rows/differing-cells.js'
 import { listComparableStates } from '../../compare/state-mismatch.js'
 import type { Check, CheckRecord } from '../../core/check.js'
-import type { Evidence, History, StepRecord } from '../../core/history.js'
-import { isSuccess, type Outcome } from '../../core/outcome.js'
-import { mapStatements, type Plan } from '../../core/plan.js'
+import { type Evidence, type History, type StepRecord, statusBefore } from '../../core/history.js'
+import { hasUnknownCommit, isSuccess, type Outcome } from '../../core/outcome.js'
+import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
-import type { Statement } from '../../core/statement.js'
+import { type Statement, statement } from '../../core/statement.js'
+import { changesSchema, mayChangeRows } from '../../sql/statement-classes.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import { listDifferingObjects } from '../../values/compare/states.js'
-import { findLostOutcome, isLostCommit } from '../ends-connection.js'
+import { findLostOutcome, isCommitText, isLostCommit } from '../ends-connection.js'
 
 /** If a plan has more indeterminate commits than this, none of them is resolved. */
 const UNDECIDED_MAX = 6
@@ -78,8 +80,11 @@ export function chooseCloserRun(
   return { decidedAt, isSecond: (left[decidedAt] ?? 0) > (right[decidedAt] ?? 0) }
 }
 
-function findLostCommitSteps({ plan, subject: { records } }: Evidence): readonly number[] {
+function findLostCommitSteps(evidence: Evidence): readonly number[] {
+  const { plan } = evidence
+  const { records } = evidence.subject
   return records.flatMap((record, at) => {
+    if (isUndecidedByServer(record, evidence)) return [record.stepIndex]
     const before = records.slice(0, at).findLast(({ session }) => session === record.session)
     // If the connection was lost earlier, there was no transaction left to commit.
     const isOver =
@@ -88,10 +93,28 @@ function findLostCommitSteps({ plan, subject: { records } }: Evidence): readonly
   })
 }
 
-/** The plan with a ROLLBACK in place of a COMMIT. */
+/** Whether a cluster has answered a COMMIT, or a single write outside a transaction, with "the outcome is unknown". */
+function isUndecidedByServer(
+  { stepIndex, outcomes, status }: StepRecord,
+  { plan, reference, subject }: Evidence,
+): boolean {
+  if (!subject.target.topology || !hasUnknownCommit(outcomes[0]) || status !== 'I') return false
+  const [expected, ...more] = reference.records[stepIndex]?.outcomes ?? []
+  if (!isSuccess(expected) || more.length > 0) return false
+  const kind = statementKind(statementAt(plan, stepIndex)?.sql ?? '')
+  const isWrite = mayChangeRows(kind) || changesSchema(kind)
+  return kind === 'COMMIT' || (isWrite && statusBefore(subject, stepIndex) !== 'T')
+}
+
+/** The plan with a ROLLBACK in place of a COMMIT, or without the effect of a write that commits by itself. */
 function replaceCommitWithRollback(plan: Plan, stepIndex: number): Plan {
   const rollback = { sql: 'ROLLBACK', postgres: undefined, expect: undefined }
-  return mapStatements(plan, (one, index) => index === stepIndex && { ...one, ...rollback })
+  return mapStatements(
+    plan,
+    (one, index) =>
+      index === stepIndex &&
+      (isCommitText(one.sql) ? { ...one, ...rollback } : statement('SELECT 1')),
+  )
 }
 
 /** Returns the subject's history with the lost responses filled in from the reference. */

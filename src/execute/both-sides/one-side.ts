@@ -182,6 +182,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     ...(settings.stopsAfterFailedSetup &&
       !plan.clients &&
       !hasFaultSteps(plan) && { expectedSetup: screened?.records }),
+    expected: screened?.records,
     withheldSteps: listUnfinishedSteps(plan, screened),
     earlierReads: side.readsOnlyAtEnd
       ? undefined
@@ -218,6 +219,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
       onLost: settings.onLost,
       onStep: settings.onStep,
       onCut: settings.onCut,
+      awaitResponse: settings.awaitResponse,
       onClients: settings.onClients,
       isTimeUp: settings.isTimeUp,
     }),

@@ -1,16 +1,17 @@
 import { isDeliberateRejection } from '../../compare/error-class.js'
 import { listLakeFaultFailures } from '../../compare/lake-fault-failures.js'
+import { listLateConflicts } from '../../compare/late-conflicts.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 
 /** Lists the steps that the subject rejected, and was allowed to (`Statement.mayReject`, `Reply.rejection`, or a fault behind a DuckLake client). */
-export function listPermittedRejections({
-  plan,
-  reference,
-  subject,
-}: Evidence): readonly StepRecord[] {
+export function listPermittedRejections(evidence: Evidence): readonly StepRecord[] {
+  return [...listRejectedSteps(evidence), ...listLateConflicts(evidence)]
+}
+
+function listRejectedSteps({ plan, reference, subject }: Evidence): readonly StepRecord[] {
   const failed = new Set(listLakeFaultFailures(plan, subject).map(({ stepIndex }) => stepIndex))
   const isCluster = subject.target.nodes.length > 1
   return subject.records.filter((record) => {

@@ -29,7 +29,7 @@ export class ReconnectingTarget implements AllMembers<Target> {
   survived = 0
   /** Whether the target was ever unreachable when a case began. */
   hasBeenAway = false
-  private readonly times: AnswerTimes
+  readonly times: AnswerTimes
 
   constructor(
     private readonly target: Target,

@@ -34,7 +34,10 @@ export interface Trial {
 }
 
 /** Callbacks that fire only for executions on the subject. */
-type SubjectListeners = Pick<Execution, 'onLost' | 'onStep' | 'onCut' | 'onClients'>
+type SubjectListeners = Pick<
+  Execution,
+  'onLost' | 'onStep' | 'onCut' | 'onClients' | 'awaitResponse'
+>
 
 /** Settings that all executions of a campaign share. */
 export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensInOrder'> {

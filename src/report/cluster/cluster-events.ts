@@ -4,6 +4,7 @@ import { READ_CONSISTENCIES, WRITE_ORDERS } from '../../core/topology.js'
 /** `Topology` in model/topology.ts. */
 export const topologySchema = z.object({
   tables: z.enum(['replicated', 'local']),
+  databases: z.literal('local').optional(),
   writes: z.union([z.enum(['all', 'leader']), z.array(z.string()).readonly()]),
   reads: z.enum(READ_CONSISTENCIES),
   order: z.enum(WRITE_ORDERS).optional(),

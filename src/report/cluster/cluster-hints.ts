@@ -1,4 +1,5 @@
 import { STALE } from '../../core/compat/diagnoses.js'
+import { isInAttachedDatabase } from '../../core/replicas.js'
 import type { TargetFacts } from '../../core/target.js'
 import type { FindingSummary } from '../findings.js'
 
@@ -27,6 +28,20 @@ export function listClusterHints(
     ...(lag && isReplicated ? [`${lag.id} may be replication lag: ${adviseOnLag(subject)}`] : []),
     ...(routing ? [`${routing.id} may be a routing error: ${adviseOnRouting(subject)}`] : []),
   ]
+}
+
+/** Names the settings for objects that a correct design may keep on one node. Not for a suite, whose nodes had them all. */
+export function listLocalityHints(findings: readonly Symptoms[]): readonly string[] {
+  const diverged = findings.filter(({ mismatch }) => mismatch.code === 'nodes-diverge')
+  const isAttached = ({ mismatch }: Symptoms) => isInAttachedDatabase(mismatch.facts?.name ?? '')
+  const table = diverged.find((one) => !isAttached(one) && one.mismatch.facts?.detail !== undefined)
+  const database = diverged.find(isAttached)
+  if (table) return [`${table.id}: if tables are node-local, set "cluster": {"tables": "local"}`]
+  return database
+    ? [
+        `${database.id}: if attached databases are node-local, set "cluster": {"databases": "local"}`,
+      ]
+    : []
 }
 
 function looksLikeLag({ mismatch, diagnosis, status, missesLastWrite }: Symptoms): boolean {

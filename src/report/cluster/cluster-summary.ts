@@ -84,17 +84,17 @@ export function buildClusterClaims(finished: readonly FinishedCase[]): readonly 
 export function formatCluster(
   cluster: ClusterSummary | undefined,
   subject: TargetFacts | undefined,
-  { listsNodes = true } = {},
+  { listsNodes = true, hasSuite = false } = {},
 ): readonly string[] {
   // The address of a DuckLake client lists the hosts of its catalog.
   if (subject?.profile === 'ducklake') return []
   if (!cluster)
     return subject?.nodes.length === 1 && subject.address.includes(',') ? [ONE_HOST_SELECTED] : []
   const isLocal = cluster.tables === 'local'
-  const settings = `replicated, ${describeWriters(cluster)}, ${cluster.reads} reads, maximum lag ${formatDuration(cluster.maxLagMs)}`
+  const settings = `replicated${cluster.databases ? ' except for attached databases' : ''}, ${describeWriters(cluster)}, ${cluster.reads} reads, maximum lag ${formatDuration(cluster.maxLagMs)}`
   return [
     isLocal ? 'replication was not tested, because tables are declared node-local' : settings,
-    ...(isLocal ? [] : describeAgreement(cluster)),
+    ...(isLocal ? [] : describeAgreement(cluster, hasSuite)),
     ...(cluster.retries
       ? [`${pluralize(cluster.retries, 'retry', 'retries')} after retryable errors`]
       : []),
@@ -105,12 +105,16 @@ export function formatCluster(
   ]
 }
 
-function describeAgreement({ states, diverged, hasFaults }: ClusterSummary): readonly string[] {
+/** With a suite, advice to declare less would hide a regression. */
+function describeAgreement(
+  { states, diverged, hasFaults }: ClusterSummary,
+  hasSuite: boolean,
+): readonly string[] {
   if (states.length === 0)
     return ['replication was not tested, because the nodes were not compared after any case']
   if (diverged === 0) return []
   const hint =
-    diverged === states.length && !hasFaults
+    diverged === states.length && !hasFaults && !hasSuite
       ? '; if tables are node-local, set "cluster": {"tables": "local"}'
       : ''
   return [`the nodes DIFFER after ${diverged} of ${pluralize(states.length, 'case')}${hint}`]

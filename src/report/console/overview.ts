@@ -20,7 +20,10 @@ export function formatOverview(summary: RunSummary, layout: Layout): readonly st
   const targets: readonly SummaryRow[] = [
     ['subject', [describeSubject(subject)]],
     ['reference', hasNoReference(summary) ? [] : [formatTargetAndVersion(reference)]],
-    ['cluster', formatCluster(cluster, subject, { listsNodes: layout.isVerbose })],
+    [
+      'cluster',
+      formatCluster(cluster, subject, { listsNodes: layout.isVerbose, hasSuite: !!summary.checks }),
+    ],
   ]
   return [
     layout.paint('strong', heading),

@@ -169,9 +169,7 @@ function renderNodes(facts: MismatchFacts): MismatchText | undefined {
   }
   if (detail === undefined)
     return renderObject(facts, `nodes ${nodes.join(' and ')} differ in`, (a, b) => `${a} vs. ${b}`)
-  return {
-    problem: `node ${detail} lacks the table ${shortenObjectName(name)}; if tables are node-local, set "cluster": {"tables": "local"}`,
-  }
+  return { problem: `node ${detail} lacks the table ${shortenObjectName(name)}` }
 }
 
 function renderObject(

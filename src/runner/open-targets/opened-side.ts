@@ -39,8 +39,8 @@ export interface SideEnvironment {
   readonly scratch?: string
   readonly hooks?: PgTargetOptions['hooks']
   readonly skipsCancelProbe?: boolean
-  /** See `PgTargetOptions`. */
-  readonly sendsAsPlanned?: boolean
+  /** How statements without rows are sent, as a suite has recorded it. By default, a probe decides. */
+  readonly commands?: 'as-planned' | 'extended'
   readonly passwords: ReadonlyMap<TargetSpec, string>
   readonly extensionDirectory: string | undefined
   readonly lakeStorage?: LakeStorageConfig

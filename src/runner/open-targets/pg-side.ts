@@ -81,7 +81,7 @@ export async function openPgSide(
       check,
       scratch,
       skipsCancelProbe,
-      sendsAsPlanned: around.sendsAsPlanned,
+      commands: around.commands,
     }
     const end = begin()
     try {

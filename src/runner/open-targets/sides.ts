@@ -296,7 +296,7 @@ class Opener {
         role === 'own-version' || role === 'control' ? undefined : this.specs.scratch?.[role],
       hooks: role === 'subject' || role === 'baseline' ? this.specs.hooks?.[role] : undefined,
       skipsCancelProbe: this.specs.skipsCancelProbe,
-      sendsAsPlanned: this.specs.sendsAsPlanned,
+      commands: this.specs.commands,
       onWarning: (warning) => this.warnings.add(warning),
       passwords: this.specs.passwords,
       faults: role === 'subject' ? this.specs.faults : undefined,

@@ -1,10 +1,11 @@
 import { firstLine } from '../../core/clip.js'
 import { type Evidence, endsSession, type StepRecord } from '../../core/history.js'
-import { isNotSent, isSuccess } from '../../core/outcome.js'
+import { isNotSent, isSuccess, isTimeout } from '../../core/outcome.js'
 import { type Plan, type Step, statementAt } from '../../core/plan.js'
 import type { Refused } from '../../core/profile.js'
 import type { Delivery } from '../../core/statement.js'
 import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
+import { pluralize } from '../../report/numbers.js'
 import { splitIntoSimpleQueries } from '../../triage/reduce/delivery.js'
 import { findRejection, hasWorkedAt, isLost, mayBreakLaterSteps } from './rejection.js'
 import { describeLikelyCause, FAILS, needsOfStep, needsOfSteps } from './statement-needs.js'
@@ -25,6 +26,11 @@ interface Refusal {
 
 /** After this many lost connections, the run stops using a protocol mode for similar statements. */
 const LOSSES_PER_MODE_MAX = 3
+
+const HUNG = 'a statement with % has hung'
+/** Almost no case can run without these. */
+const ESSENTIAL_KIND =
+  /^statement:(?:SELECT|INSERT|UPDATE|DELETE|CREATE TABLE|BEGIN|COMMIT|ROLLBACK)$/
 
 const DELIVERY_FORM = /^delivery:([a-z]+)( with parameters| of several)?$/
 
@@ -128,8 +134,11 @@ export class Refusals {
       const { stepIndex, isReopened = false } = record
       const { delivery = 'simple' } = statementAt(plan, stepIndex) ?? {}
       if (isLost(record)) {
-        if (delivery !== 'simple')
-          this.countLost(delivery, isReopened, needsOfStep(evidence, stepIndex))
+        const needs = needsOfStep(evidence, stepIndex)
+        const isHung = record.outcomes.some(isTimeout)
+        if (isHung && this.avoidUnproven(needs)) return
+        if (delivery !== 'simple') this.countLost(delivery, { isReopened, isHung }, needs)
+        else if (isHung) this.avoidHungKind(needs)
         if (endsSession(record)) return
       } else if (
         reference.records[stepIndex]?.outcomes.every(isSuccess) &&
@@ -163,16 +172,36 @@ export class Refusals {
    * cases. A mode that has worked is disabled only for similar statements, so that a server that
    * hangs on Flush still has the rest of its extended protocol tested.
    */
-  private countLost(delivery: Delivery, isReopened: boolean, all?: ReadonlySet<string>): void {
+  private countLost(
+    delivery: Delivery,
+    { isReopened, isHung }: Readonly<Record<'isReopened' | 'isHung', boolean>>,
+    all?: ReadonlySet<string>,
+  ): void {
     const hasWorked = this.known.has(`delivery:${delivery}`)
     const forms = listModeVariants(delivery).filter(([need]) => hasWorked && all?.has(need))
     const needs = [`delivery:${delivery}`, ...forms.map(([need]) => need)]
     if (isReopened && needs.every((need) => this.known.has(need))) return
     const times = incrementCount(this.lost, needs.join())
-    if (times !== LOSSES_PER_MODE_MAX) return
+    // A hang costs seconds, so a variant of the mode is given up after the first one.
+    if (times !== (isHung && forms.length > 0 ? 1 : LOSSES_PER_MODE_MAX)) return
     const how = forms.length > 0 ? ` with ${forms.map(([, words]) => words).join(' and ')}` : ''
-    const because = `${times} statements got no valid response in protocol mode ${delivery}${how}`
+    const because = `${pluralize(times, 'statement')} got no valid response in protocol mode ${delivery}${how}`
     this.refusals.unshift({ needs: new Set(needs), because, times: 0, trust: 'sure' })
+  }
+
+  /** Avoids the features of a hung statement that have never worked. Returns false if it has none. */
+  private avoidUnproven(all: ReadonlySet<string>): boolean {
+    const needs = this.filterUnproven(all)
+    if (needs.size > 0 && !this.covers(all))
+      this.refusals.unshift({ needs, because: HUNG, times: 0, trust: 'old' })
+    return needs.size > 0
+  }
+
+  /** A statement whose features have all worked may hang because of its data or its context. */
+  private avoidHungKind(all: ReadonlySet<string>): void {
+    const needs = new Set([...all].filter((need) => need.startsWith('statement:')))
+    if (needs.size === 0 || [...needs].some((need) => ESSENTIAL_KIND.test(need))) return
+    if (!this.covers(all)) this.refusals.unshift({ needs, because: HUNG, times: 0, trust: 'sure' })
   }
 
   /** Remembers the features that have worked. */

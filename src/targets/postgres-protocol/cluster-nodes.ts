@@ -117,8 +117,7 @@ export class ClusterNodes {
     if (typeof choice === 'object') return this.findNodeAt(choice.address)
     const { hosts } = this
     const { reads, followers } = this.behavior
-    if (this.hasLocalTables || hosts.length === 1 || this.pinned.has(scope.schema))
-      return this.homeOf(scope)
+    if (hosts.length === 1 || this.staysAtHome(scope)) return this.homeOf(scope)
     if (choice === 'writer' && scope.spreadsWriters)
       return pickInTurn(this.writable, this.writersOpened++)
     const isReader = choice === 'reader' || typeof choice === 'number'
@@ -139,7 +138,7 @@ export class ClusterNodes {
   /** Returns a second node for a case whose sessions would otherwise share one, if several accept writes. */
   findPeer(scope: Scope): PgNode | undefined {
     const home = this.findOwnNode(scope)
-    if (!home || this.hasLocalTables || this.pinned.has(scope.schema)) return undefined
+    if (!home || this.staysAtHome(scope)) return undefined
     const peer = pickInTurn(this.writable, this.writable.indexOf(home) + 1)
     return peer === home ? undefined : peer
   }
@@ -192,6 +191,12 @@ export class ClusterNodes {
       }),
     )
     return reasons.find((reason) => reason !== undefined)
+  }
+
+  /** Whether no other node may serve the case's sessions. */
+  private staysAtHome({ schema, hasDatabases }: Scope): boolean {
+    const hasLocalDatabases = hasDatabases && this.layout.topology?.databases === 'local'
+    return hasLocalDatabases || this.hasLocalTables || this.pinned.has(schema)
   }
 
   /** Whether each node has its own, unshared tables. */

@@ -73,10 +73,9 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const isProtected = check !== undefined && check.unprotected === undefined
     const verify = async () => verifyIsolation(leader, await cluster.listWriters(), name)
     const simpleError = isProtected ? await verify() : undefined
-    const isExtended =
-      simpleError !== undefined &&
-      !options.sendsAsPlanned &&
-      (await acceptsExtendedCommands(leader, `${name}_extended`))
+    const isExtended = options.commands
+      ? options.commands === 'extended' && isProtected
+      : simpleError !== undefined && (await acceptsExtendedCommands(leader, `${name}_extended`))
     const base: Profile = isExtended ? { ...planned, commands: 'extended' } : planned
     if (isExtended) {
       for (const node of nodes) await node.setUpAs(base)

@@ -7,7 +7,7 @@ import {
 } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { type Statement, statement } from '../../core/statement.js'
-import type { Limits, Session, Shell } from '../../core/target.js'
+import type { Limits, ResponseWait, Session, Shell } from '../../core/target.js'
 import { type ClusterSettings, markDeclaredRejection } from '../../core/topology.js'
 import { copyBytes } from '../../sql/copy-data.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -50,6 +50,7 @@ export interface PgSessionHost {
   /** Set if other clients use this server: the statement that undoes a switch to a database of the case. */
   readonly resetSql?: readonly string[]
   readonly onClose: () => void
+  readonly isServing?: ResponseWait['isServing']
   /** Called with the final SQL of each statement, before it is sent. */
   readonly onSend?: (sql: string) => void
   /** Computed lazily, because a connection storm opens thousands of sessions. */
@@ -202,14 +203,18 @@ export class PgSession implements Session {
     return this.seenIn === undefined ? sql : unqualified
   }
 
-  private async sendText(statement: Statement, { timeoutMs, signal }: Limits): Promise<WireReply> {
-    const { link, cancelGraceMs } = this.host
+  private async sendText(statement: Statement, limits: Limits): Promise<WireReply> {
+    const { timeoutMs, signal, rowsMax, awaitResponse } = limits
+    const { link, cancelGraceMs, isServing } = this.host
     if (typeof link === 'string')
       return { outcomes: [buildNotOpenedOutcome(link)], status: undefined }
     const wire = this.bind(this.host.isPooled ? toUnnamedStatement(statement) : statement)
     this.host.onSend?.(wire.text)
     const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
-    const reply = await link.run(wire, within)
+    const response = link.run({ ...wire, rowsMax }, within)
+    const reply = await (awaitResponse && isServing
+      ? awaitResponse(response, { statement, isServing })
+      : response)
     const crash = await detectInvalidation(reply.outcomes.at(-1), (sql) => link.query(sql, within))
     if (crash) return { outcomes: [...reply.outcomes.slice(0, -1), crash], status: undefined }
     this.remember(wire, reply)

@@ -42,8 +42,8 @@ export interface PgTargetOptions {
   readonly scratch?: string
   /** Set if the command does not need to know whether the server can cancel. */
   readonly skipsCancelProbe?: boolean
-  /** Never sets `Profile.commands`, which would hide a regression of simple queries. */
-  readonly sendsAsPlanned?: boolean
+  /** How statements without rows are sent, as a suite has recorded it. By default, a probe decides. */
+  readonly commands?: 'as-planned' | 'extended'
 }
 
 /** The options, plus what was learned from the endpoint. */

@@ -35,6 +35,7 @@ import { connectFailureToOutcome, DEADLINE_OUTCOME } from './connection/connect-
 import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import { GlobalSettings } from './global-settings.js'
 import type { ObjectHooks } from './hooks/object-hooks.js'
+import { isServing } from './is-serving.js'
 import { describeFailureReason, isFull, type PgNode } from './pg-node.js'
 import { type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
 import type { OpenedOptions } from './pg-target-options.js'
@@ -120,6 +121,7 @@ export class PgTarget implements Target {
       address: hosts.map((node) => node.address).join(','),
       nodes: nodes.map((node) => node.address),
       ...(topology && { topology }),
+      ...(options.cluster?.conflicts && { conflicts: options.cluster.conflicts }),
       ...(options.server && { server: options.server }),
     }
   }
@@ -273,6 +275,7 @@ export class PgTarget implements Target {
       resetSql: this.options.containment.isOwnServer ? undefined : buildSearchPathReset(node),
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
+      isServing: () => isServing(node),
       onSend: (sql) => {
         open.hasOtherNames ||= sql.includes(`${scope.schema}_`)
       },

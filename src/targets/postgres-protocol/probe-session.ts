@@ -9,6 +9,8 @@ import { isFull } from './pg-node.js'
 
 /** A short timeout is enough: an endpoint responds to a probe statement either immediately or never. */
 const ASK_TIMEOUT_MS = 10_000
+/** No probe has more than a few rows. */
+const ROWS_MAX = 100
 
 /**
  * A session that reconnects if a statement kills its connection, because the endpoint may still
@@ -32,7 +34,10 @@ export class ProbeSession {
   async ask(question: Statement, timeoutMs?: number): Promise<Reply> {
     this.session ??= await this.open()
     this.sent.push(question)
-    const reply = await this.session.send(question, { timeoutMs: timeoutMs ?? ASK_TIMEOUT_MS })
+    const reply = await this.session.send(question, {
+      timeoutMs: timeoutMs ?? ASK_TIMEOUT_MS,
+      rowsMax: ROWS_MAX,
+    })
     const last = reply.outcomes.at(-1)
     if (last?.kind === 'violation' || (last?.kind === 'error' && isInternalError(last)))
       this.hooks.onUnanswered?.({ statements: this.sent, outcome: last })

@@ -143,14 +143,19 @@ async function tryStatements(
   return true
 }
 
-/** Whether a compile error in a transaction leaves it alive, as DuckDB does, or fails it, as PostgreSQL does. */
+/**
+ * Whether a compile error in a transaction leaves it alive, as DuckDB does, or fails it, as PostgreSQL does.
+ * The next statement decides, because the status byte may be the server's bug.
+ */
 async function probeStatusAfterError(
   session: ProfileProbeConnection,
 ): Promise<Profile['statusAfterError']> {
   await session.ask(statement('BEGIN'))
-  const { status } = await session.ask(statement('SELECT goldeneye_no_such_column'))
+  await session.ask(statement('SELECT goldeneye_no_such_column'))
+  // A server may answer SELECT 1 without its engine.
+  const { outcomes } = await session.ask(statement('SELECT 1 + 1 AS n'))
   await session.ask(statement('ROLLBACK'))
-  return status === 'E' ? 'postgres' : 'duckdb'
+  return readLeniently(outcomes[0])?.kind === 'error' ? 'postgres' : 'duckdb'
 }
 
 /**

@@ -66,7 +66,7 @@ async function openRelay(intercept: Interceptor, { sendsAsPlanned = false, hasTi
     files: undefined,
     check: { unprotected: undefined },
     skipsCancelProbe: true,
-    sendsAsPlanned,
+    commands: sendsAsPlanned ? 'as-planned' : undefined,
   })
   onTestFinished(async () => {
     await subject.close()

@@ -152,6 +152,18 @@ SELECT a FROM t;`
     },
   )
 
+  test('avoids the new features of a statement after one hang, and keeps the others', async () => {
+    const hung: Outcome = { kind: 'unknown', reason: 'timeout', detail: 'no answer' }
+    const run = createRunner((sql) => (sql.includes('upper') ? hung : undefined))
+    await run("SELECT lower('a') AS v;")
+    expect((await run("SELECT upper('a') AS v;")).found).toBeDefined()
+    const { found, reasons } = await run("SELECT upper('b') AS v;\nSELECT lower('b') AS v;")
+    expect(found).toBeUndefined()
+    expect(reasons).toEqual([
+      expect.stringContaining('a statement with the function upper has hung'),
+    ])
+  })
+
   test('disables a protocol mode that has never worked, whichever variants failed', async () => {
     const run = losingAt('SELECT')
     for (const form of ['fetch=2', 'results=binary', 'messages=PDHBE'])

@@ -2,11 +2,13 @@ import { UsageError } from '../../../core/errors.js'
 import { NODE_ORACLE } from '../../../core/verdict.js'
 import type { Expectations } from './expectation.js'
 
+const LOCAL_TABLES = ', or declare node-local tables with "cluster": {"tables": "local"}'
+
 /**
  * A recorded failure is expected from then on, so a cluster that replicates nothing would pass
  * every check. Throws UsageError if the nodes differ after most of the cases that leave objects.
  */
-export function rejectDivergedNodes(cases: readonly Expectations[]): void {
+export function rejectDivergedNodes(cases: readonly Expectations[], hadAgreed: boolean): void {
   const compared = cases
     .map((expectations) => [...expectations.values()])
     .filter((all) =>
@@ -18,6 +20,6 @@ export function rejectDivergedNodes(cases: readonly Expectations[]): void {
   if (diverged.length * 2 > compared.length)
     throw new UsageError(
       `nothing was recorded, because the nodes differ after ${diverged.length} of ${compared.length} cases, and such a suite could not detect broken replication`,
-      'fix the replication, or declare node-local tables with "cluster": {"tables": "local"}; to record it anyway, add --accept-divergence',
+      `fix the replication${hadAgreed ? '' : LOCAL_TABLES}; to record it anyway, add --accept-divergence`,
     )
 }

@@ -45,6 +45,7 @@ export async function resolveTopology(
     writes: declared.writes ?? (profile.followers === 'read-only' ? 'leader' : 'all'),
     reads: declared.reads ?? (profile.reads === 'linearizable' ? 'linearizable' : 'eventual'),
     maxLagMs: declared.maxLagMs ?? DEFAULT_MAX_LAG_MS,
+    ...(declared.databases && { databases: declared.databases }),
     ...(declared.order && { order: declared.order }),
     ...(declared.nodes && { hasEntry: true }),
   }

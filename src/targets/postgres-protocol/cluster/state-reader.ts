@@ -1,6 +1,6 @@
 import { Interrupted } from '../../../core/errors.js'
 import type { Profile } from '../../../core/profile.js'
-import { listReplicas } from '../../../core/replicas.js'
+import { isInAttachedDatabase, listReplicas } from '../../../core/replicas.js'
 import type { NodeState, StateOptions } from '../../../core/state.js'
 import type { Topology } from '../../../core/topology.js'
 import { listDifferingObjects } from '../../../values/compare/states.js'
@@ -90,7 +90,12 @@ export class StateReader {
     const readAll = () => {
       if (request.signal?.aborted && previous !== undefined) throw new Interrupted()
       waitedMs = performance.now() - startedMs
-      return Promise.all(nodes.map((node) => readNodeState(node, request, this.profile)))
+      return Promise.all(
+        nodes.map(async (node) => {
+          const reading = await readNodeState(node, request, this.profile)
+          return this.topology?.databases ? hideDatabasesFromNodes(reading) : reading
+        }),
+      )
     }
     const isDone = (readings: readonly StateReading[]): boolean => {
       const states = readings.map(({ state }) => state)
@@ -137,6 +142,17 @@ export async function readNodeState(
   return withoutRows(
     await readPortableState(node.address, { ...scope, isPostgres: sql === 'postgres' }, run),
   )
+}
+
+/** Node-local databases are still compared with the reference. */
+function hideDatabasesFromNodes({ state, withRows }: StateReading): StateReading {
+  const hide = (one: NodeState): NodeState => {
+    const [replica] = listReplicas([one])
+    if (!replica) return one
+    const objects = new Map([...replica.objects].filter(([key]) => !isInAttachedDatabase(key)))
+    return { ...one, replica: { ...replica, objects } }
+  }
+  return { state: hide(state), withRows: async (wanted) => hide(await withRows(wanted)) }
 }
 
 /** A query can fail on a lagging node alone, because a table changed after the catalog was read. */

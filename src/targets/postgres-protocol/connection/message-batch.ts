@@ -14,6 +14,8 @@ export interface WireStatement {
   readonly prepared?: PreparedName
   /** The data for the first COPY FROM STDIN in `text`. */
   readonly copyData?: Uint8Array
+  /** See `Limits.rowsMax`. */
+  readonly rowsMax?: number
 }
 
 /** A session's named prepared statement. */
@@ -36,6 +38,8 @@ export interface Paging {
   readonly rowsMax: number
   /** Whether only the first page is wanted. */
   readonly isAbandoned: boolean
+  /** A result with more rows is endless. */
+  readonly totalMax: number
 }
 
 export type ExpectedResponse =
@@ -76,6 +80,9 @@ interface Part {
   /** The client waits for the responses to this part before it continues. */
   readonly isAwaited?: boolean
 }
+
+/** The limit for a paged read whose size is unknown. */
+const PAGES_MAX = 100_000
 
 const SYNC: Part = { bytes: [serialize.sync()], owed: [{ kind: 'sync' }] }
 
@@ -170,7 +177,11 @@ function buildExtendedQueryMessages(
   const { wire } = statement
   if (wire?.fetchRows === undefined || wire.describeOnly || hasCopyFromStdin(statement.text))
     return [...buildStatementMessages(statement, { prepared }), SYNC]
-  const paging = { rowsMax: wire.fetchRows, isAbandoned: wire.abandon === true }
+  const paging = {
+    rowsMax: wire.fetchRows,
+    isAbandoned: wire.abandon === true,
+    totalMax: statement.rowsMax ?? wire.fetchRows * PAGES_MAX,
+  }
   return [
     ...buildStatementMessages(statement, { prepared, paging }),
     { bytes: [serialize.flush()], owed: [] },

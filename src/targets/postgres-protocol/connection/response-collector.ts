@@ -338,6 +338,8 @@ export class ResponseCollector {
     if (!paging || !result) throw this.unexpectedMessage(frame)
     if (result.pageRows < paging.rowsMax)
       this.recordViolation(frame, `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`)
+    if (result.rows.length > paging.totalMax)
+      this.recordViolation(frame, 'keeps suspending a portal that has returned all of its rows')
     if (!this.isResultInvalid && !paging.isAbandoned) {
       result.pageRows = 0
       return Buffer.concat([serialize.execute({ rows: paging.rowsMax }), serialize.flush()])

@@ -34,6 +34,7 @@ const rulesSchema = z.object({
   batches: z.enum(['each', 'transaction']).optional(),
   reads: z.enum(['linearizable', 'local']),
   movesSessions: z.literal(true).optional(),
+  commands: z.literal('extended').optional(),
   missingCatalog: z.array(z.string()).readonly().optional(),
   types: z.record(z.string(), typeSchema),
 })

@@ -15,9 +15,10 @@ export type RecordedCluster = z.output<typeof recordedClusterSchema>
 
 export function recordCluster({ topology, nodes }: TargetFacts): RecordedCluster | undefined {
   if (!topology) return undefined
-  const { tables, writes, reads, order, maxLagMs } = topology
+  const { tables, databases, writes, reads, order, maxLagMs } = topology
   return {
     tables,
+    ...(databases && { databases }),
     writes: typeof writes === 'string' ? writes : writes.length,
     reads,
     ...(order && { order }),
@@ -34,6 +35,7 @@ export function applyRecordedCluster(
   return {
     ...declared,
     tables: declared?.tables ?? recorded.tables,
+    databases: declared?.databases ?? recorded.databases,
     writes: declared?.writes ?? (typeof recorded.writes === 'string' ? recorded.writes : undefined),
     reads: declared?.reads ?? recorded.reads,
     order: declared?.order ?? recorded.order,
@@ -47,6 +49,11 @@ export function verifyRecordedCluster(recorded: RecordedCluster, subject: Target
   const changed = (['nodes', 'tables', 'writes', 'reads', 'order', 'maxLagMs'] as const).find(
     (key) => recorded[key] !== undefined && actual[key] !== recorded[key],
   )
+  if (actual.databases !== recorded.databases)
+    throw new UsageError(
+      'the suite was recorded on a cluster that replicates attached databases, got "databases": "local"',
+      'remove that setting, or record again with --update',
+    )
   if (changed)
     throw new UsageError(
       `the suite was recorded on a cluster with ${changed} = ${recorded[changed]}, got ${actual[changed]}`,

@@ -3,8 +3,10 @@ import { type ClusterSettings, DEFAULT_RETRY_MS, matchesError } from '../../../.
 import { WaitLimit } from '../wait-limit.js'
 
 const SERIALIZATION_FAILURE = '40001'
-/** How DuckDB and PostgreSQL report a conflict between transactions. It is a result, which the oracles compare. */
-const CONFLICT = /conflict|could not serialize|TransactionContext Error|Constraint Error/i
+/** An error of DuckDB itself is a result, which the oracles compare. */
+const FORWARDED = /TransactionContext Error|Constraint Error/i
+/** So is a conflict, if the case has another transaction that can have caused it. */
+const CONFLICT = /conflict|could not serialize/i
 const ELECTION = /leader|election|quorum|lease/i
 
 /** Decides which errors a client of a cluster retries, and for how long. */
@@ -14,9 +16,14 @@ export class RetryPolicy {
 
   constructor(private readonly settings: Pick<ClusterSettings, 'retryable' | 'retryForMs'> = {}) {}
 
-  isRetryable(outcome: Outcome | undefined): outcome is Failure {
+  isRetryable(outcome: Outcome | undefined, hadRival = false): outcome is Failure {
     if (outcome?.kind !== 'error' || isInternalError(outcome)) return false
-    if (CONFLICT.test(outcome.message) && !/\bleader/i.test(outcome.message)) return false
+    const { message } = outcome
+    const isNamed = this.settings.retryable?.some(
+      (one) => one.message !== undefined && matchesError(one, outcome),
+    )
+    const isResult = FORWARDED.test(message) || (hadRival && CONFLICT.test(message))
+    if (isResult && !isNamed && !/\bleader/i.test(message)) return false
     return outcome.sqlstate === SERIALIZATION_FAILURE || this.isDeclared(outcome)
   }
 

@@ -1,4 +1,4 @@
-import { isSuccess, type Reply } from '../../../../core/outcome.js'
+import { hasUnknownCommit, isSuccess, type Reply } from '../../../../core/outcome.js'
 import { type Statement, statement } from '../../../../core/statement.js'
 import type { Limits } from '../../../../core/target.js'
 import { leavesSessionState } from '../../../../sql/session-state.js'
@@ -14,6 +14,8 @@ const TRANSACTION_STATEMENTS_MAX = 1_000
 export class CaseTransactions {
   /** The statements of each open transaction. Undefined once repeating them could give other results. */
   readonly open = new Map<SessionRetries, Statement[] | undefined>()
+  /** The sessions during whose open transaction another session has written. */
+  readonly overlapped = new Set<SessionRetries>()
   /** A rollback does not undo `nextval`. */
   hasSequence = false
 }
@@ -66,11 +68,16 @@ export class SessionRetries {
 
   private async retry({ one, first }: Sent, limits: Limits, send: Send): Promise<Reply> {
     const { policy, transactions, followsLeader } = this.context
-    const findFailure = ({ outcomes }: Reply) => outcomes.find((each) => policy.isRetryable(each))
-    const failure = findFailure(first)
-    if (!failure) return first
     const hasRival =
       limits.isConcurrent || [...transactions.open.keys()].some((other) => other !== this)
+    const hadRival = hasRival || transactions.overlapped.has(this)
+    // A write that may have been committed is never repeated.
+    const findFailure = ({ outcomes }: Reply) =>
+      outcomes
+        .filter((each) => policy.isRetryable(each, hadRival))
+        .find((each) => !hasUnknownCommit(each) || isRead(one.sql))
+    const failure = findFailure(first)
+    if (!failure) return first
     // Concurrent clients handle their conflicts themselves.
     if (hasRival && policy.mayBeConflict(failure))
       return limits.isConcurrent ? first : { ...first, rejection: 'transient' }
@@ -122,9 +129,15 @@ export class SessionRetries {
     const { transactions } = this.context
     const { open } = transactions
     transactions.hasSequence ||= /sequence|serial|identity/i.test(one.sql)
-    for (const [other, statements] of open)
-      if (statements && other !== this && !isRead(one.sql)) open.set(other, undefined)
-    if (status !== 'T' && status !== 'E') return void open.delete(this)
+    for (const other of open.keys()) {
+      if (other === this || isRead(one.sql)) continue
+      open.set(other, undefined)
+      transactions.overlapped.add(other)
+    }
+    if (status !== 'T' && status !== 'E') {
+      for (const sessions of [open, transactions.overlapped]) sessions.delete(this)
+      return
+    }
     const earlier = open.has(this) ? open.get(this) : []
     const isKept =
       earlier && outcomes.every(isSuccess) && earlier.push(one) <= TRANSACTION_STATEMENTS_MAX

@@ -1,0 +1,66 @@
+import type { Evidence, StepRecord } from '../core/history.js'
+import { isInternalError, isSuccess } from '../core/outcome.js'
+import { type Plan, statementAt } from '../core/plan.js'
+import { changesSchema, mayChangeRows } from '../sql/statement-classes.js'
+import { statementKind } from '../sql/statement-kind.js'
+import { readTarget } from '../sql/statement-target.js'
+
+/** The steps of one transaction, or a single step outside one. */
+type Transaction = readonly StepRecord[]
+
+/**
+ * For a server that reports conflicts at COMMIT: lists the steps of each transaction that lost one, from its
+ * first write on. The reference skips them, so they must have had no effect. A transaction may lose only to
+ * another that wrote the same table, and committed while it was open.
+ */
+export function listLateConflicts({ plan, subject }: Evidence): readonly StepRecord[] {
+  if (subject.target.conflicts !== 'commit') return []
+  const all = listTransactions(subject.records)
+  const listTables = (one: Transaction) => one.flatMap((step) => findWritten(plan, step) ?? [])
+  return all
+    .filter((one) => endsInConflict(plan, one))
+    .flatMap((loser) => {
+      const [from = 0, to = 0] = [loser[0]?.stepIndex, loser.at(-1)?.stepIndex]
+      const hasWon = (other: Transaction): boolean => {
+        const { stepIndex, outcomes } = other.at(-1) as StepRecord
+        const last = outcomes.at(-1)
+        const isCommitted = isSuccess(last) && last.tag !== 'ROLLBACK'
+        return isCommitted && stepIndex > from && stepIndex < to
+      }
+      const contested = all.filter(hasWon).flatMap(listTables)
+      if (!listTables(loser).some((table) => contested.includes(table))) return []
+      return loser
+        .slice(loser.findIndex((step) => findWritten(plan, step) !== undefined))
+        .map((step): StepRecord => ({ ...step, rejection: 'conflict' }))
+    })
+}
+
+function listTransactions(records: readonly StepRecord[]): readonly Transaction[] {
+  const open = new Map<string, StepRecord[]>()
+  return records.flatMap((record) => {
+    const steps = open.get(record.session) ?? []
+    steps.push(record)
+    if (record.status === 'T' || record.status === 'E') open.set(record.session, steps)
+    else open.delete(record.session)
+    return record.status === 'I' ? [steps] : []
+  })
+}
+
+function endsInConflict(plan: Plan, steps: Transaction): boolean {
+  const { stepIndex, outcomes } = steps.at(-1) as StepRecord
+  const [error] = outcomes
+  return (
+    statementKind(statementAt(plan, stepIndex)?.sql ?? '') === 'COMMIT' &&
+    error?.kind === 'error' &&
+    !isInternalError(error) &&
+    (error.sqlstate === '40001' || /conflict/i.test(error.message)) &&
+    steps.slice(0, -1).every((step) => step.outcomes.every(isSuccess))
+  )
+}
+
+function findWritten(plan: Plan, { stepIndex, outcomes }: StepRecord): string | undefined {
+  const sql = statementAt(plan, stepIndex)?.sql ?? ''
+  const kind = statementKind(sql)
+  const isWrite = (mayChangeRows(kind) || changesSchema(kind)) && outcomes.every(isSuccess)
+  return isWrite ? readTarget(sql)?.name : undefined
+}
