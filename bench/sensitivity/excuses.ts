@@ -156,7 +156,7 @@ export const EXCUSES: Readonly<Record<GapReason, readonly [ExcuseCase, ...Excuse
   masked: [
     {
       name: 'the reads after a rejected write that a saved finding keeps',
-      text: `${CASE}-- @finding GE-00000000\n${BANK}CREATE TABLE t (i INT);\nINSERT INTO t VALUES (77);\nSELECT i FROM t;`,
+      text: `${CASE}-- finding: GE-00000000   oracle: differential   kind: outcome\n${BANK}CREATE TABLE t (i INT);\nINSERT INTO t VALUES (77);\nSELECT i FROM t;`,
       isInconclusive: true,
       standing: [{ match: /\(77\)/, act: reject }],
       outside: [LOST_UPDATE],

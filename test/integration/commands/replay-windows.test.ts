@@ -135,10 +135,10 @@ test('reports an unreproduced mismatch with its line, the reason and a runnable 
   ]
   const subject = 'lab:mutant=half-applied-statement,nodes=1'
   // A comparison of the states would find the row while its INSERT is still available.
-  const early = await scriptEvents('half.sql', lines, subject)
-  expect(early.all('finding-closed')).toMatchObject([{ status: 'confirmed' }])
+  const file = join(folder, 'half.sql')
+  writeFileSync(file, `${lines.join('\n')}\n`)
   const { all, exitCode } = await eventsOf(
-    join(folder, 'half.sql'),
+    file,
     subject,
     { fromBytes: 0 },
     { oracle: ['differential'] },

@@ -21,8 +21,8 @@ CREATE TABLE \${schema}.plain (k BIGINT, v INTEGER NOT NULL);
 CREATE TABLE \${schema}.counters (k INTEGER, n INTEGER);
 INSERT INTO \${schema}.counters VALUES (0, 0), (1, 0), (2, 0), (3, 0);
 -- @close home
--- @client s1 burst-writer {"number":5,"seed":1,"writes":40,"keys":true,"returning":true}
--- @client s2 burst-writer {"number":6,"seed":2,"writes":40,"keys":true,"returning":true}
+-- @client s1 burst-writer {"number":5,"seed":1,"writes":40,"kinds":"insert update"}
+-- @client s2 burst-writer {"number":6,"seed":2,"writes":40,"kinds":"insert update"}
 -- @close home
 -- @client r burst-reader {"readers":1}
 `
@@ -80,17 +80,14 @@ describe('an attempt that runs again is judged too', () => {
 
   test('in the triage of a known difference', async () => {
     const known = { match: /= upper\(/, act: rewrite('upper(', 'lower(') }
-    const text = `${BANK}${TOTAL}CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES ('a');\nUPDATE t SET v = upper(v);\nSELECT v FROM t;`
+    const text = `CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES ('a');\nUPDATE t SET v = upper(v);\nSELECT v FROM t;`
     const server = await useMisbehavingServer({ text, standing: [known] })
     const replay = `replay ${server.file} --reduce-budget 10m`
     const [id] = /GE-\w+/.exec(await server.run(replay, 1)) ?? []
     await server.runAsIs(`known add ${id} --issue https://example.org/1 --reason lower`, 0)
     await server.run(replay, 0)
-    await server.run(replay, 1, {
-      match: /^SELECT sum/,
-      act: rewrite(' AS total', ' + 1 AS total'),
-      nth: 2,
-    })
+    const crash = fail('INTERNAL Error: no such block', 'XX000')
+    await server.run(replay, 1, { match: /^INSERT INTO t\b/, act: crash, nth: 2 })
   })
 })
 
@@ -138,7 +135,7 @@ describe('check', () => {
     await server.record(1)
     await server.replay(3, unreadable)
     expect(await server.run('check', 1, unreadable)).toContain('table acct before step 4')
-    await server.record(1, unreadable)
+    await server.run('check --update --runs 1', 0, unreadable)
     await server.run('check', 0, unreadable)
   })
 

@@ -49,5 +49,6 @@ test('with shared tables, the state is read from every node', async () => {
   expect(target.profile.tables).toBe('shared')
   const scope = { schema: 'goldeneye_1', turn: 1 }
   await target.reset(scope)
-  expect(await target.state(scope)).toMatchObject(hosts.map((node) => ({ node })))
+  const states = await target.state(scope)
+  expect(states).toMatchObject(hosts.toReversed().map((node) => ({ kind: 'state', node })))
 })

@@ -481,13 +481,13 @@ const TRAPS: readonly Trap[] = [
     as: 'value',
   },
   {
-    trap: 'the clock in a condition',
+    trap: 'the clock in a condition excuses no value',
     sql: 'SELECT a FROM t WHERE d < current_date',
     columns: 'a',
     reference: '1; 2',
-    right: '3; 4',
-    wrong: '3',
-    as: 'row-count',
+    right: '2; 1',
+    wrong: '3; 4',
+    as: 'value',
   },
   {
     trap: 'approx_count_distinct() is an estimate',

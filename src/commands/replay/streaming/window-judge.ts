@@ -54,6 +54,9 @@ export class WindowJudge {
     const excuse = new Excuse(evidence, this.sides.profile, { ...this.diverged, steps })
     this.diverged = { objects: excuse.names, isEverything: excuse.isEverything }
     const verdicts = trial.verdicts.map(({ oracle, verdict }) => {
+      // A whole file runs again without the step, so the step is a gap, and decides nothing.
+      if (verdict.kind === 'inconclusive' && steps.includes(verdict.stepIndex ?? -1))
+        return { oracle, verdict: verdictOf([], verdict.ignored) }
       if (oracle.name !== STATE_ORACLE) return { oracle, verdict: dropExcused(verdict, excuse) }
       const rest = oracle.judge(excuse.hideObjects(evidence), this.sides.profile)
       const ignored = [...rest.ignored, ...excuse.listGaps(evidence, 'masked', ONE_SIDED)]
