@@ -243,9 +243,10 @@ export class Findings {
   }
 
   private async triage(waiting: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
-    const watch = new RerunWatch(waiting.trial, this.damageInReruns)
+    const watch = new RerunWatch(waiting.trial, this.damageInReruns, this.sides)
     const onTrial = (trial: Trial): void => {
-      if (trial.evidence.subject.target === this.sides.subject.facts) watch.observe(trial)
+      if (this.count === 0 && trial.evidence.subject.target === this.sides.subject.facts)
+        watch.observe(trial)
     }
     try {
       const cause = await this.losses.during(waiting, () =>

@@ -4,7 +4,8 @@ import { statementAt, statementsOf } from '../core/plan.js'
 import { isDataMismatch, isNewInternalError } from '../core/severity.js'
 import { type Mismatch, mismatchesIn } from '../core/verdict.js'
 import { listRuns } from '../execute/both-sides/other-runs.js'
-import type { Trial } from '../execute/both-sides/trial.js'
+import { judgeWithOracles, type Trial } from '../execute/both-sides/trial.js'
+import type { Sides } from '../execute/both-sides/trial-settings.js'
 
 /** One of them is enough to fail the command. */
 const KEPT_MAX = 8
@@ -22,13 +23,14 @@ export class RerunWatch {
   constructor(
     private readonly original: Trial,
     private readonly seen: Set<string>,
+    private readonly sides: Sides,
   ) {
     this.texts = new Set(statementsOf(original.evidence.plan).map(({ sql }) => sql))
     for (const one of listDamage(original)) seen.add(locate(one, original))
   }
 
   readonly observe = (rerun: Trial): void => {
-    for (const trial of listRuns(rerun)) {
+    for (const trial of listRuns(rerun).map((one) => this.addVerdicts(one))) {
       const added = listDamage(trial)
         .filter((one) => this.isComparable(one, trial))
         .map((one) => locate(one, trial))
@@ -37,6 +39,17 @@ export class RerunWatch {
       for (const place of added) this.seen.add(place)
       this.trials.push({ ...trial, otherRuns: undefined })
     }
+  }
+
+  /** Triage may ask only the oracle that found the mismatch. The others still judge the responses. */
+  private addVerdicts(trial: Trial): Trial {
+    const missing = this.original.verdicts
+      .map(({ oracle }) => oracle)
+      .filter(({ readsState, checks }) => !readsState && !checks)
+      .filter(({ name }) => !trial.verdicts.some(({ oracle }) => oracle.name === name))
+    if (missing.length === 0) return trial
+    const { verdicts } = judgeWithOracles(trial.evidence, this.sides, missing)
+    return { ...trial, verdicts: [...trial.verdicts, ...verdicts] }
   }
 
   private isComparable({ stepIndex }: Mismatch, { evidence }: Trial): boolean {

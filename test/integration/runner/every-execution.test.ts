@@ -87,7 +87,7 @@ describe('an attempt that runs again is judged too', () => {
     await server.runAsIs(`known add ${id} --issue https://example.org/1 --reason lower`, 0)
     await server.run(replay, 0)
     const crash = fail('INTERNAL Error: no such block', 'XX000')
-    await server.run(replay, 1, { match: /^INSERT INTO t\b/, act: crash, nth: 2 })
+    await server.run(replay, 1, { match: /^INSERT INTO \S*\bt\b/, act: crash, nth: 2 })
   })
 })
 
