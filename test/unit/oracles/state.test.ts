@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { nodeAgreement } from '../../../oracles/node-agreement/node-agreement.js'
 import { state } from '../../../oracles/state/state.js'
+import { statement } from '../../../src/core/statement.js'
 import { mismatchesIn } from '../../../src/core/verdict.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { DONE, evidenceOf, failed, type Side, stateOf } from './evidence.js'
@@ -69,13 +70,23 @@ test.each<[string, Side]>([
       state: [stateOf('n1', {})],
     },
   ],
-  [
-    'a statement that the subject does not support',
-    { answers: [{ outcomes: [failed('0A000')] }], state: [stateOf('n1', {})] },
-  ],
   ['no state at all', { answers }],
 ])('%s is inconclusive', (_, subject) => {
   expect(judge(subject).kind).toBe('inconclusive')
+})
+
+/** Judges a case of one statement, after which the subject lacks the table `t`. */
+function judgeAfter(sql: string, one: Side, other: Side) {
+  return state.judge(evidenceOf(one, other, [statement(sql)]), duckdb)
+}
+
+test('a write that the subject does not support excuses its own table, and no other', () => {
+  const rejected: Side = { answers: [{ outcomes: [failed('0A000')] }], state: [stateOf('n1', {})] }
+  expect(judgeAfter('CREATE TABLE t AS SELECT 1', reference, rejected)).toMatchObject({
+    kind: 'agree',
+    ignored: expect.arrayContaining([expect.objectContaining({ reason: 'unsupported' })]),
+  })
+  expect(judgeAfter('CREATE TABLE u AS SELECT 1', reference, rejected).kind).toBe('mismatch')
 })
 
 test.each([
@@ -98,12 +109,21 @@ test.each([
 })
 
 test.each([
-  ['succeeds', 'inconclusive', DONE, 'T'],
+  ['succeeds', 'agree', DONE, 'T'],
   ['aborts the transaction', 'inconclusive', failed('58030'), 'E'],
   ['fails without an effect', 'mismatch', failed('42P01'), 'T'],
-] as const)('wrong rows after a one-sided statement that %s: %s', (_, kind, outcome, status) => {
+] as const)('wrong rows after a one-sided write that %s: %s', (_, kind, outcome, status) => {
   const unsent = { kind: 'error', errorClass: 'not-sent', message: '' } as const
   const withheld: Side = { ...reference, answers: [{ outcomes: [unsent], status: 'T' }] }
   const sent: Side = { answers: [{ outcomes: [outcome], status }], state: [stateOf('n1', {})] }
-  expect([judge(sent, withheld).kind, judge(withheld, sent).kind]).toEqual([kind, kind])
+  for (const [one, other] of [
+    [sent, withheld],
+    [withheld, sent],
+  ]) {
+    const verdict = judgeAfter('CREATE TABLE t AS SELECT 1', one, other)
+    expect(verdict.kind).toBe(kind)
+    expect(verdict.ignored.some(({ reason }) => reason === 'not-sent')).toBe(kind !== 'mismatch')
+    const beside = judgeAfter('CREATE TABLE u AS SELECT 1', one, other)
+    expect(beside.kind).toBe(kind === 'agree' ? 'mismatch' : kind)
+  }
 })
