@@ -119,7 +119,7 @@ test.each([
   for (const [one, other] of [
     [sent, withheld],
     [withheld, sent],
-  ]) {
+  ] as const) {
     const verdict = judgeAfter('CREATE TABLE t AS SELECT 1', one, other)
     expect(verdict.kind).toBe(kind)
     expect(verdict.ignored.some(({ reason }) => reason === 'not-sent')).toBe(kind !== 'mismatch')
