@@ -9,7 +9,6 @@ import { hasMismatch } from '../execute/both-sides/other-runs.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
-import { isSmokeCheck } from '../report/case-tables.js'
 import type { EventBody } from '../report/events.js'
 import { buildNote } from '../report/note.js'
 import { KnownDifferences } from '../triage/accepted/known-differences.js'
@@ -21,6 +20,7 @@ import { dropMaskedStateMismatch } from './baseline-state.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { CaseJudge } from './case-judge.js'
 import { CaseLog, type CaseRun, type JudgedCase } from './case-log.js'
+import { CaseStarter, type StartedRun } from './case-starter.js'
 import { computeCaseHashes } from './events/hashes.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
@@ -37,13 +37,8 @@ import {
 import { reportStartupFaults } from './startup-faults.js'
 import { TimeShares, TURN_SHARE } from './time-shares.js'
 import { TriageTurns } from './triage-turns.js'
-import { WAITING, WaitingCases } from './waiting-cases.js'
+import { WAITING } from './waiting-cases.js'
 import { WorkerCases } from './worker-cases.js'
-
-/** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
-const SMOKE_CHECK_TIMEOUT_MS = 10_000
-
-type WorkerRun = CaseRun | typeof WAITING
 
 const TIME_IS_UP = 'the time limit was reached'
 
@@ -100,9 +95,7 @@ class Campaign {
   private readonly masked: MaskedSteps
   private readonly reruns: RerunBudget
   private readonly createTrials: (settings: Partial<TrialSettings>) => SupportedTrials
-  /** Undefined unless time is limited and the subject is the user's server. */
-  private readonly waiting: WaitingCases | undefined
-  private hasCutHang = false
+  private readonly starter: CaseStarter
   private current: CaseId = { workload: '', seed: '', index: 0 }
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
@@ -169,10 +162,13 @@ class Campaign {
         settings: { ...alone, ...own },
         signal: stop,
       })
-    const { times, facts, log: serverLog } = sides.subject
-    // A line of the server's log is attributed to the latest statement.
-    const mayWait = isTimed && facts.server !== undefined && !serverLog
-    this.waiting = mayWait ? new WaitingCases((one) => times.getUsualLimitMs(one)) : undefined
+    this.starter = new CaseStarter(sides.subject, {
+      options,
+      findings: this.findings,
+      log,
+      onResume: (id) => this.begin(id),
+      finish: (planned, run) => this.runCase(planned, run),
+    })
     this.masked = new MaskedSteps(this.findings, this.createTrials({}), (id, trial) =>
       this.caseLog.reportRerun(id, trial),
     )
@@ -184,7 +180,7 @@ class Campaign {
 
   async run(): Promise<RunEnd> {
     const { findings, options, cases } = this
-    const end = await runPipeline<PlannedCase, WorkerRun>({
+    const end = await runPipeline<PlannedCase, StartedRun>({
       source: cases,
       signal: options.signal,
       start: () => {
@@ -204,7 +200,7 @@ class Campaign {
         next: async (isLastTask) => {
           // Triage may repeat a fault. If no case is left, those that wait may still give it work.
           if (isLastTask ? !this.triage.hasWork : findings.mayInjectFault)
-            await this.waiting?.resumeAll()
+            await this.starter.waiting?.resumeAll()
           return this.triage.runNext(isLastTask)
         },
         // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
@@ -217,10 +213,10 @@ class Campaign {
       findLimit: () => this.findLimit(),
       aroundTurn: async (first, turn) => {
         await cases.chargeTurn(first, turn)
-        await this.waiting?.resumeAnswered()
+        await this.starter.waiting?.resumeAnswered()
       },
       finish: async (cut) => {
-        await ignoreLossOrInterrupt(async () => this.waiting?.resumeAll())
+        await ignoreLossOrInterrupt(async () => this.starter.waiting?.resumeAll())
         await this.caseJudge?.finish()
         await findings.end(cut, options.budget.maxFindings)
       },
@@ -236,12 +232,12 @@ class Campaign {
    * ignores the cleanup.
    */
   private get frozen(): TargetLost | undefined {
-    if (!this.options.end?.aborted || this.faulted === this.current || this.hasCutHang)
+    if (!this.options.end?.aborted || this.faulted === this.current || this.starter.hasCutHang)
       return undefined
     return this.sides.subject.frozen ?? this.workerCases.frozen
   }
 
-  private createConcurrency(): Concurrency<PlannedCase, WorkerRun> | undefined {
+  private createConcurrency(): Concurrency<PlannedCase, StartedRun> | undefined {
     const { workers, refusals, tell } = this.options
     if (!workers || this.caseJudge) return undefined
     // A workload's first case shows what an unknown server rejects, so it runs alone. So does the
@@ -267,7 +263,7 @@ class Campaign {
     }
   }
 
-  private executeOnWorker(planned: PlannedCase, sides: Sides): Promise<WorkerRun | undefined> {
+  private executeOnWorker(planned: PlannedCase, sides: Sides): Promise<StartedRun | undefined> {
     const { id } = planned
     this.current = id
     const watch = new MovableWatch(this.findings.watchWorker(id), this.findings.settings)
@@ -277,14 +273,14 @@ class Campaign {
         watch,
       })
     return this.workerCases.holdsLocks
-      ? this.time(() => execute({ timeoutMs: this.getTimeoutMs(id.workload) }))
-      : this.start(planned, execute, () => watch.leaveWorkers())
+      ? this.starter.runToEnd(planned, execute)
+      : this.starter.start(planned, execute, () => watch.leaveWorkers())
   }
 
   private async runCase(planned: PlannedCase, ran?: CaseRun): Promise<void> {
     const { id, plan } = planned
     // A fault would cut the connections of the waiting cases.
-    if (hasFaultSteps(plan) || findFaultClient(plan)) await this.waiting?.resumeAll()
+    if (hasFaultSteps(plan) || findFaultClient(plan)) await this.starter.waiting?.resumeAll()
     if (hasFaultSteps(plan)) this.faulted = id
     this.begin(id)
     if (this.caseJudge) {
@@ -293,7 +289,8 @@ class Campaign {
     }
     for (const [from, trial] of this.workerCases.takeDisturbedAttempts())
       await this.findings.consider(trial, from)
-    const run = ran ?? (await this.start(planned, (own) => this.createTrials(own).run(plan)))
+    const run =
+      ran ?? (await this.starter.start(planned, (own) => this.createTrials(own).run(plan)))
     if (run === undefined || run === WAITING) return
     if (!ran && hasMismatch(run.part.trial)) this.options.workers?.backOff()
     this.report(planned, run, await this.judge(planned, run.part))
@@ -303,41 +300,6 @@ class Campaign {
     this.current = id
     this.findings.begin(id)
     this.options.tell?.(`${id.workload} #${id.index}: running`)
-  }
-
-  /** Executes a case. If it has to wait for a response, it is judged and reported later. */
-  private start(
-    planned: PlannedCase,
-    execute: (own: Partial<TrialSettings>) => Promise<SupportedTrial | undefined>,
-    onWait?: () => void,
-  ): Promise<WorkerRun | undefined> {
-    const { id, plan } = planned
-    const timeoutMs = this.getTimeoutMs(id.workload)
-    if (!this.waiting) return this.time(() => execute({ timeoutMs }))
-    let isOverdue = false
-    const onCut = (cut: LostConnection): void => {
-      const isHang = isOverdue && !this.options.signal.aborted && this.findings.addCutHang(cut)
-      this.hasCutHang ||= isHang
-      if (!isHang) this.log.cut(cut)
-    }
-    return this.waiting.start({
-      plan,
-      execute: (awaitResponse) => this.time(() => execute({ timeoutMs, awaitResponse, onCut })),
-      onResponse: (wasOverdue) => {
-        isOverdue = wasOverdue
-      },
-      onWait,
-      onResume: () => this.begin(id),
-      finish: (run) => this.runCase(planned, run),
-    })
-  }
-
-  private async time(
-    execute: () => Promise<SupportedTrial | undefined>,
-  ): Promise<CaseRun | undefined> {
-    const startedMs = this.options.nowMs()
-    const part = await execute()
-    return part && { part, elapsedMs: this.options.nowMs() - startedMs }
   }
 
   /**
@@ -381,11 +343,6 @@ class Campaign {
       { ...run, alone: !this.workerCases.mayShare(planned.plan) },
       judged,
     )
-  }
-
-  private getTimeoutMs(workload: string): number {
-    const { timeoutMs } = this.options.settings
-    return isSmokeCheck(workload) ? Math.min(timeoutMs, SMOKE_CHECK_TIMEOUT_MS) : timeoutMs
   }
 
   private get durationMs(): number {
