@@ -197,7 +197,9 @@ describe('on a cluster', () => {
       text: `${STAGE}DROP TABLE stage;\n${REST}`,
     })
     await server.record(1)
-    await server.run('check', 1, { ...lost, on: isReplica, nth: 1 })
+    expect(await server.run('check', 1, { ...lost, on: isReplica, nth: 1 })).toContain(
+      'Two nodes differ in the rows of',
+    )
     downgrade(server)
     expect(await server.run('check', 0, { ...lost, on: isReplica })).toContain(
       'without a recorded result',

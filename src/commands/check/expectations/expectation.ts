@@ -161,4 +161,6 @@ export function describeFailure({ mismatch }: Pick<CheckFailure, 'mismatch'>): s
   return nodes
     .filter((node) => /:\d+$/.test(node))
     .reduce((rest, node) => rest.replaceAll(node, 'a node'), text)
+    .replace(/^Nodes a node and a node\b/, 'Two nodes')
+    .replace(/^Node a node\b/, 'A node')
 }
