@@ -345,6 +345,7 @@ export class Findings {
       again: (...seen) => this.conclusions.again(...seen),
       follows: (cause, trial, fromStep) =>
         this.conclusions.follows(cause, { trial, from }, fromStep),
+      reportAsSeen: (trial, observed) => this.reportAsSeen(trial, from, observed),
       conclude: (one, result) => this.conclusions.conclude(one, result),
     }
   }

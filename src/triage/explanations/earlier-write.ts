@@ -3,6 +3,7 @@ import { WriteKind } from '../identity/write-kind.js'
 import { attachWrongWrite, findWrongWriteOfKind, isStillWrong } from '../investigate/wrong-write.js'
 import { mayFollowWrite } from '../symptoms.js'
 import { type Explanation, retryUntilReachable, runPlan, type TriageTask } from './explanation.js'
+import { reportStrayData } from './stray-data.js'
 
 /** Traces wrong rows to the write that left them. */
 export const earlierWrite: Explanation = {
@@ -30,6 +31,7 @@ export async function findKnownWrite(task: TriageTask): Promise<KnownCase | unde
   if (!mayFollowWrite(difference.key)) return undefined
   const write = await retryUntilReachable(task, () => findWrongWrite(task))
   if (!write) return undefined
+  await retryUntilReachable(task, () => reportStrayData(task, write.kind, write.stepIndex))
   task.context.follows(write.cause, trial, write.stepIndex)
   await task.context.consider(await runPlan(task, write.kind.leftOutOf(trial.evidence.plan)))
   return write.cause

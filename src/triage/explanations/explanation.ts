@@ -66,6 +66,8 @@ export interface InvestigatorContext {
   readonly again: (cause: Cause, waiting: WaitingDifference, isConsequence: boolean) => void
   /** Logs a trial's wrong rows from `fromStep` onward under the known difference that caused them. */
   readonly follows: (known: KnownCase, trial: Trial, fromStep: number) => void
+  /** Reports a trial's differences as findings that did not reproduce. */
+  readonly reportAsSeen: (trial: Trial, observed: string) => void
   /**
    * Records the result. Returns its cause if it is a known difference or a finding that may explain
    * other mismatches.

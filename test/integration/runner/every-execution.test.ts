@@ -91,6 +91,19 @@ describe('an attempt that runs again is judged too', () => {
   })
 })
 
+test('a known wrong write excuses no rare bug in another table', async () => {
+  const known = { match: /= upper\(/, act: rewrite('upper(', 'lower(') }
+  const wrong = `CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES ('a');\nUPDATE t SET v = upper(v);\n`
+  const server = await useMisbehavingServer({ text: `${wrong}${BANK}`, standing: [known] })
+  const [id] = /GE-\w+/.exec(await server.run(`replay ${server.file} --reduce-budget 10m`, 1)) ?? []
+  await server.runAsIs(`known add ${id} --issue https://example.org/1 --reason lower`, 0)
+  for (const reads of ['', TOTAL, `SELECT v FROM t;\n${TOTAL}`]) {
+    server.write(server.file, `${wrong}${BANK}${reads}`)
+    await server.replay(0)
+    await server.replay(1, LOST_ONCE)
+  }
+})
+
 describe('check', () => {
   test('fails if a rare recorded failure becomes constant, or strikes another file', async () => {
     const server = await useMisbehavingServer({ text: `${BANK}${TOTAL}` })
