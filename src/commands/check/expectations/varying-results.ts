@@ -18,7 +18,8 @@ interface Recording {
 /**
  * An old bug can give random wrong results, such as struct fields in hash order, and some of its checks
  * have the same result in every recorded run by chance. A different result of such a check is a
- * regression unless the recorded result recurs in a rerun. If a rerun has a new crash, hang or other wrong data, its verdict is returned instead.
+ * regression unless the reruns have both the recorded result and another one: a rare bug also lets the
+ * recorded result recur. If a rerun has a new crash, hang or other wrong data, its verdict is returned instead.
  */
 export async function markVaryingResults(
   verdict: CaseVerdict,
@@ -27,6 +28,7 @@ export async function markVaryingResults(
 ): Promise<CaseVerdict> {
   const candidates = verdict.changes.filter((one) => mayBeVariant(one, recording))
   const [varying, recurred] = [new Set<Change>(), new Set<Change>()]
+  const differed = new Set<Change>()
   let fatal: CaseVerdict | undefined
   const run = async (): Promise<void> => {
     const later = await rerun()
@@ -39,17 +41,18 @@ export async function markVaryingResults(
       const id = formatCheckId(one)
       const [first, again] = [one.result?.failure, later.run.results.get(id)?.failure]
       if (first && again && digestFailure(first) !== digestFailure(again)) varying.add(one)
-      if (again && !changed.has(id)) recurred.add(one)
+      if (again) (changed.has(id) ? differed : recurred).add(one)
     }
   }
+  const isVariant = (one: Change) => recurred.has(one) && differed.has(one)
   const isOpen = (one: Change, runs: number) =>
-    !recurred.has(one) && (runs < RERUNS_MAX || varying.has(one))
+    !isVariant(one) && (runs < RERUNS_MAX || varying.has(one))
   await rerunUntil(run, {
     runsMax: VARYING_RERUNS_MAX,
     isDecided: (runs) => fatal !== undefined || !candidates.some((one) => isOpen(one, runs)),
   })
   const changes = verdict.changes.map(
-    (one): Change => (recurred.has(one) ? { ...one, kind: 'flaky' } : one),
+    (one): Change => (isVariant(one) ? { ...one, kind: 'flaky' } : one),
   )
   return fatal ?? { ...verdict, changes }
 }

@@ -37,6 +37,15 @@ test.each([
   expect(verdict.changes).toMatchObject([{ name: 'value:1', kind }])
 })
 
+test('a different result that no rerun has is a regression, although others vary', async () => {
+  const verdict = await markVaryingResults(
+    judge(run(58)),
+    { expectations, instability: Instability.of(record(57, 58)) },
+    async () => judge(run(57)),
+  )
+  expect(verdict.changes).toMatchObject([{ name: 'value:1', kind: 'regression' }])
+})
+
 test('a crash in a rerun is a regression, although the result varies', async () => {
   const reruns = [
     checkStatement(column(1, 2), { kind: 'unknown', reason: 'connection-lost', detail: 'closed' }),
@@ -64,17 +73,18 @@ function withParts(one: ReturnType<typeof run>, hashes: Record<string, string>) 
 test.each([
   ['other values in a column that was wrong', { 1: 'b' }, 'flaky'],
   ['lost rows beside that column', { 1: 'b', rows: 'c' }, 'regression'],
-])('%s, in one run', async (_, hashes, kind) => {
+])('%s, in two runs', async (_, hashes, kind) => {
   const before = withParts(run(57), { 1: 'a' })
   const recorded = recordExpectations([before.results, withParts(run(59), { 1: 'a' }).results])
   const judgeTable = (one: ReturnType<typeof run>) => ({
     ...judge(one),
     changes: compareResults(recorded, one.results),
   })
+  const reruns = [withParts(run(58), hashes)]
   const verdict = await markVaryingResults(
     judgeTable(withParts(run(58), hashes)),
     { expectations: recorded, instability: Instability.of(record(57, 58)) },
-    async () => judgeTable(before),
+    async () => judgeTable(reruns.pop() ?? before),
   )
   expect(verdict.changes).toMatchObject([{ name: 'value:1', kind }])
 })
