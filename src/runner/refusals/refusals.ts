@@ -6,6 +6,8 @@ import type { Refused } from '../../core/profile.js'
 import type { Delivery } from '../../core/statement.js'
 import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import { pluralize } from '../../report/numbers.js'
+import { isSelectOrDml } from '../../sql/statement-classes.js'
+import { controlsTransaction } from '../../sql/statement-kind.js'
 import { splitIntoSimpleQueries } from '../../triage/reduce/delivery.js'
 import { findRejection, hasWorkedAt, isLost, mayBreakLaterSteps } from './rejection.js'
 import { describeLikelyCause, FAILS, needsOfStep, needsOfSteps } from './statement-needs.js'
@@ -28,9 +30,6 @@ interface Refusal {
 const LOSSES_PER_MODE_MAX = 3
 
 const HUNG = 'a statement with % has hung'
-/** Almost no case can run without these. */
-const ESSENTIAL_KIND =
-  /^statement:(?:SELECT|INSERT|UPDATE|DELETE|CREATE TABLE|BEGIN|COMMIT|ROLLBACK)$/
 
 const DELIVERY_FORM = /^delivery:([a-z]+)( with parameters| of several)?$/
 
@@ -200,7 +199,7 @@ export class Refusals {
   /** A statement whose features have all worked may hang because of its data or its context. */
   private avoidHungKind(all: ReadonlySet<string>): void {
     const needs = new Set([...all].filter((need) => need.startsWith('statement:')))
-    if (needs.size === 0 || [...needs].some((need) => ESSENTIAL_KIND.test(need))) return
+    if (needs.size === 0 || [...needs].some(isEssential)) return
     if (!this.covers(all)) this.refusals.unshift({ needs, because: HUNG, times: 0, trust: 'sure' })
   }
 
@@ -291,4 +290,10 @@ export function describeRefusal(what: string, message: string): string {
 /** Whether a statement with the features `all` needs every one of `needs`. An empty set matches no statement. */
 function isWithin(needs: ReadonlySet<string>, all: ReadonlySet<string>): boolean {
   return needs.size > 0 && [...needs].every((need) => all.has(need))
+}
+
+/** Almost no case can run without these kinds of statement. */
+function isEssential(need: string): boolean {
+  const kind = need.replace('statement:', '')
+  return isSelectOrDml(kind) || controlsTransaction(kind) || kind === 'CREATE TABLE'
 }
