@@ -110,7 +110,7 @@ test('tables that no node can read are inconclusive, and those that one node can
       denying.has(node) && sql.includes('goldeneye_row') ? "SELECT error('denied')" : sql,
   })
   const project = createProject(toUrl(hosts))
-  expect(await project.replay(via(0), 3)).toContain('could not verify that the nodes agree')
+  expect(await project.replay(via(0), 3)).toContain('the nodes agree: 0 of 1 case')
   for (const node of [0, 1]) denying.delete(node)
   expect(await project.replay(via(0), 1, UNREDUCED)).toContain(
     'A node cannot read what the other nodes can',
