@@ -1,7 +1,10 @@
+import { listStepIdentifiers } from '../../compare/affected-objects.js'
 import { Excuse } from '../../compare/excuse.js'
+import { type Step, statementAt } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { type Mismatch, mismatchesIn, STATE_ORACLE, verdictOf } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
+import { readTarget } from '../../sql/statement-target.js'
 import { listCaseDifferences } from '../differences.js'
 import type { WriteKind } from '../identity/write-kind.js'
 import { runPlan, type TriageTask } from './explanation.js'
@@ -20,11 +23,17 @@ export async function reportStrayData(
   const { sides, known } = task.context
   const { trial } = task.waiting
   const { plan } = trial.evidence
+  const steps = kind.allIn(plan, plan.steps.length)
+  const written = steps.map((at) => readTarget(statementAt(plan, at)?.sql ?? '')?.name)
+  // An excuse also covers the tables that share a view with a written one, whose results must recur too.
+  const namesWritten = (step: Step | undefined): boolean =>
+    written.includes(undefined) ||
+    (step !== undefined && listStepIdentifiers(step).some((name) => written.includes(name)))
   const listUnaffected = ({ evidence, verdicts }: Trial, name: string): readonly Mismatch[] => {
-    const steps = kind.allIn(plan, plan.steps.length)
     const excuse = new Excuse(evidence, sides.profile, { steps })
     const isUnaffected = ({ stepIndex = -1 }: Mismatch) =>
-      stepIndex >= fromStep && !excuse.coversStep(stepIndex)
+      stepIndex >= fromStep &&
+      !(excuse.coversStep(stepIndex) && namesWritten(plan.steps[stepIndex]))
     return verdicts
       .filter(({ oracle, verdict }) => oracle.name === name && verdict.kind === 'mismatch')
       .flatMap(({ oracle, verdict }) =>

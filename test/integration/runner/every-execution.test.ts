@@ -97,7 +97,8 @@ test('a known wrong write excuses no rare bug in another table', async () => {
   const server = await useMisbehavingServer({ text: `${wrong}${BANK}`, standing: [known] })
   const [id] = /GE-\w+/.exec(await server.run(`replay ${server.file} --reduce-budget 10m`, 1)) ?? []
   await server.runAsIs(`known add ${id} --issue https://example.org/1 --reason lower`, 0)
-  for (const reads of ['', TOTAL, `SELECT v FROM t;\n${TOTAL}`]) {
+  const view = 'CREATE VIEW joined AS SELECT v, bal FROM t, acct;\n'
+  for (const reads of ['', `${view}${TOTAL}`, `SELECT v FROM t;\n${TOTAL}`]) {
     server.write(server.file, `${wrong}${BANK}${reads}`)
     await server.replay(0)
     await server.replay(1, LOST_ONCE)
