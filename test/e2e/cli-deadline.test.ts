@@ -49,8 +49,8 @@ test.each(IN_A_CASE)(
     const last = eventsOf(place).at(-1)
     const isHang =
       eventsOf(place).some(
-        (one) => one.type === 'finding-closed' && one.mismatch.mismatch === 'hang',
-      ) && (last?.t ?? 0) >= 5_000
+        (one) => one.type === 'finding-closed' && JSON.stringify(one).includes('"mismatch":"hang"'),
+      ) && Number(last?.t) >= 5_000
     expect(code, stdout).toBe(isHang ? 1 : expected)
     expect(last?.type).toBe('run-finished')
   },
