@@ -31,7 +31,7 @@ export async function findKnownWrite(task: TriageTask): Promise<KnownCase | unde
   if (!mayFollowWrite(difference.key)) return undefined
   const write = await retryUntilReachable(task, () => findWrongWrite(task))
   if (!write) return undefined
-  await retryUntilReachable(task, () => reportStrayData(task, write.kind, write.stepIndex))
+  await retryUntilReachable(task, () => reportStrayData(task))
   task.context.follows(write.cause, trial, write.stepIndex)
   await task.context.consider(await runPlan(task, write.kind.leftOutOf(trial.evidence.plan)))
   return write.cause

@@ -1,57 +1,68 @@
-import { listStepIdentifiers } from '../../compare/affected-objects.js'
-import { Excuse } from '../../compare/excuse.js'
-import { type Step, statementAt } from '../../core/plan.js'
+import { findNondeterministicResults, mergeNondeterministic } from '../../compare/unrepeated.js'
+import type { Evidence, History, Unrepeated } from '../../core/history.js'
 import { isDataMismatch } from '../../core/severity.js'
-import { type Mismatch, mismatchesIn, STATE_ORACLE, verdictOf } from '../../core/verdict.js'
+import { type Mismatch, mismatchesIn, type Verdict, verdictOf } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
-import { readTarget } from '../../sql/statement-target.js'
 import { listCaseDifferences } from '../differences.js'
-import type { WriteKind } from '../identity/write-kind.js'
 import { runPlan, type TriageTask } from './explanation.js'
 
-const OBSERVED = 'seen once, in rows that the known wrong write of this case does not affect'
+/** A known write may store random values, and these reruns show where. They stop once nothing is left to explain. */
+const FURTHER_RERUNS_MAX = 3
+const OBSERVED = `seen once, beside a known wrong write. The expected values are those of ${FURTHER_RERUNS_MAX + 1} reruns on the subject`
 
 /**
- * A known write is blamed for what a rerun without it lacks, but any rerun lacks a rare bug. So wrong data
- * in objects that the write does not affect is reported, unless it recurs with the write.
+ * A known write is blamed for what a rerun without it lacks, but any rerun lacks a rare bug. So the case
+ * also runs again with the write, and wrong data is reported unless it recurs with the same values.
  */
-export async function reportStrayData(
-  task: TriageTask,
-  kind: WriteKind,
-  fromStep: number,
-): Promise<void> {
-  const { sides, known } = task.context
+export async function reportStrayData(task: TriageTask): Promise<void> {
   const { trial } = task.waiting
-  const { plan } = trial.evidence
-  const steps = kind.allIn(plan, plan.steps.length)
-  const written = steps.map((at) => readTarget(statementAt(plan, at)?.sql ?? '')?.name)
-  // An excuse also covers the tables that share a view with a written one, whose results must recur too.
-  const namesWritten = (step: Step | undefined): boolean =>
-    written.includes(undefined) ||
-    (step !== undefined && listStepIdentifiers(step).some((name) => written.includes(name)))
-  const listUnaffected = ({ evidence, verdicts }: Trial, name: string): readonly Mismatch[] => {
-    const excuse = new Excuse(evidence, sides.profile, { steps })
-    const isUnaffected = ({ stepIndex = -1 }: Mismatch) =>
-      stepIndex >= fromStep &&
-      !(excuse.coversStep(stepIndex) && namesWritten(plan.steps[stepIndex]))
-    return verdicts
-      .filter(({ oracle, verdict }) => oracle.name === name && verdict.kind === 'mismatch')
-      .flatMap(({ oracle, verdict }) =>
-        name === STATE_ORACLE
-          ? mismatchesIn(oracle.judge(excuse.hideObjects(evidence), sides.profile))
-          : mismatchesIn(verdict).filter(isUnaffected),
-      )
-      .filter(({ mismatch }) => isDataMismatch(mismatch))
+  const { plan, unrepeated } = trial.evidence
+  const first = completeTables((await runPlan(task, plan)).evidence)
+  let varying = mergeNondeterministic(unrepeated ? [unrepeated] : [])
+  for (let reruns = 0; ; reruns += 1) {
+    const stray = findStrayData(task, first, varying)
+    if (!stray) return
+    if (reruns === FURTHER_RERUNS_MAX) return task.context.reportAsSeen(stray, OBSERVED)
+    const again = completeTables((await runPlan(task, plan)).evidence)
+    const found = findNondeterministicResults(plan, { first, again }, task.context.sides.profile)
+    varying = mergeNondeterministic([varying, found])
   }
-  let rerun: Trial | undefined
-  for (const { oracle } of trial.verdicts) {
-    const seen = listUnaffected(trial, oracle.name)
-    if (seen.length === 0) continue
-    rerun ??= await runPlan(task, plan)
-    const recurring = new Set(listUnaffected(rerun, oracle.name).map((one) => one.stepIndex))
-    const once = seen.filter((one) => !recurring.has(one.stepIndex))
-    const stray = { evidence: trial.evidence, verdicts: [{ oracle, verdict: verdictOf(once, []) }] }
-    if (listCaseDifferences(stray, sides.profile, known).all.some((one) => !one.known))
-      return task.context.reportAsSeen(stray, OBSERVED)
+}
+
+/** Returns the subject's history. A server sends only the rows of the tables that differ from the reference. */
+function completeTables({ reference, subject }: Evidence): History {
+  const [[expected], [own, ...others]] = [reference.state, subject.state]
+  if (expected?.kind !== 'state' || own?.kind !== 'state') return subject
+  const same = [...(expected.tables ?? [])].filter(
+    ([key]) => expected.objects.get(key) === own.objects.get(key),
+  )
+  const tables = new Map([...same, ...(own.tables ?? [])])
+  return { ...subject, state: [{ ...own, tables }, ...others] }
+}
+
+/** Judges the original execution again, with a rerun on the subject in place of the reference. */
+function findStrayData(
+  { waiting: { trial }, context: { sides, known } }: TriageTask,
+  rerun: History,
+  unrepeated: Unrepeated,
+): Trial | undefined {
+  const subject = completeTables(trial.evidence)
+  const evidence = { ...trial.evidence, reference: rerun, subject, unrepeated }
+  for (const { oracle, verdict } of trial.verdicts) {
+    const wrong = new Set(listWrongData(verdict).map(({ stepIndex }) => stepIndex))
+    if (wrong.size === 0) continue
+    // An oracle that judges the subject alone finds a recurring mismatch against any reference.
+    const recurring = oracle.judge({ ...evidence, subject: rerun }, sides.profile)
+    for (const { stepIndex } of listWrongData(recurring)) wrong.delete(stepIndex)
+    const once = listWrongData(oracle.judge(evidence, sides.profile)).filter(({ stepIndex }) =>
+      wrong.has(stepIndex),
+    )
+    const stray = { evidence, verdicts: [{ oracle, verdict: verdictOf(once, []) }] }
+    if (listCaseDifferences(stray, sides.profile, known).all.some((one) => !one.known)) return stray
   }
+  return undefined
+}
+
+function listWrongData(verdict: Verdict): readonly Mismatch[] {
+  return mismatchesIn(verdict).filter(({ mismatch }) => isDataMismatch(mismatch))
 }
