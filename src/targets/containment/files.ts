@@ -137,9 +137,7 @@ function setDatabaseAlias(
   const given = alias === undefined ? undefined : tokens[alias]
   if (given && toNamePart(given).isOwn) return
   const text = tokens[path]?.text ?? ''
-  const name = given
-    ? given.text.replace(/^"(.*)"$/, '$1').toLowerCase()
-    : databaseNameFromPath(parseStringLiteral(text))
+  const name = given ? toNamePart(given).name : databaseNameFromPath(parseStringLiteral(text))
   names.databases.add(name)
   if (alias === undefined)
     edits.set(path, `${edits.get(path) ?? text} AS ${buildDatabasePlaceholder(name)}`)

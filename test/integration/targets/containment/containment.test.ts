@@ -149,6 +149,10 @@ test.each([
     "ATTACH ':memory:' AS crm; ALTER DATABASE crm SET ALIAS TO prod; DROP TABLE prod.t",
     "ATTACH ':memory:' AS ${db:crm}; ALTER DATABASE ${db:crm} SET ALIAS TO ${db:prod}; DROP TABLE ${db:prod}.t",
   ],
+  [
+    `ATTACH ':memory:' AS "a""b"; DETACH "A""b"`,
+    "ATTACH ':memory:' AS ${db:a_22_b}; DETACH ${db:a_22_b}",
+  ],
   ['COPY FROM DATABASE crm TO prod', 'COPY FROM DATABASE ${db:crm} TO ${db:prod}'],
 ])('also maps the second object in a statement: %s', (sql, expected) => {
   expect(sent([sql])).toEqual([expected])
