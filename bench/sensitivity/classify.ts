@@ -35,7 +35,7 @@ interface Damage {
   readonly effects: readonly Effect[]
 }
 
-/** A gap that the summary counts. `line` is missing if it is in a table. */
+/** A gap that the summary counts. `line` is missing if it is in a table or in a streamed file. */
 interface CountedGap {
   readonly extent: 'statement' | 'column'
   readonly what: string
@@ -69,7 +69,8 @@ function listCountedGaps(
   ] as const
   return units.flatMap(([extent, unit]) => {
     const gaps = all.filter((gap) => gap.extent === extent && gap.reason !== 'tolerated')
-    const isPrinted = new RegExp(`\\b${gaps.length} ${unit}s? not compared`).test(
+    const total = gaps.reduce((sum, { count }) => sum + count, 0)
+    const isPrinted = new RegExp(`\\b${total} ${unit}s? not compared`).test(
       printed.replace(/\s+/g, ' '),
     )
     return (isPrinted ? gaps : []).map(({ what, stepIndex }) => ({
@@ -89,7 +90,8 @@ function isCovered(
   const here = gaps.filter((gap) =>
     place.at === undefined
       ? gap.line === undefined && place.table !== undefined && names(gap, place.table)
-      : gap.line === target.statements[place.at]?.line,
+      : gap.line === target.statements[place.at]?.line ||
+        (gap.line === undefined && gap.what.startsWith('values of column ')),
   )
   if (here.some(({ extent }) => extent === 'statement')) return true
   return columns?.every((column) => here.some((gap) => names(gap, column))) ?? false

@@ -73,6 +73,8 @@ export function listVaryingState(
 ): Gap[] {
   const because = 'the final state of the reference is nondeterministic'
   return (unrepeated?.objects ?? []).flatMap((key) => {
+    // A streamed file remembers tables that it has dropped since.
+    if (!left.objects.has(key) && !right.objects.has(key)) return []
     const names = excused?.get(key)
     if (!names || !compareColumns(key, [left, right], names)?.columns)
       return buildGap('nondeterministic', 'statement', key, because)

@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { type ReplayOptions, replayInputs } from '../../src/commands/replay/replay.js'
+import type { RunSummary } from '../../src/report/summary.js'
 import type { Place } from './cli.js'
 
 /** Replays a small file or folder as if it were large, with two steps in each window, and asserts the exit code. */
@@ -18,4 +19,5 @@ export async function replayStreamed(
   })
   const titles = outcome.report?.summary.findings.map(({ mismatch }) => mismatch.summary)
   expect(outcome.exitCode, `streamed: ${outcome.report?.summary.conclusion} ${titles}`).toBe(code)
+  return outcome.report?.summary as RunSummary
 }
