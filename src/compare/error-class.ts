@@ -39,7 +39,27 @@ export function listPossibleErrorClasses(failure: Failure): readonly ErrorClass[
 export function isSameErrorClass(reference: Failure, subject: Failure): boolean | undefined {
   const [left, right] = [listPossibleErrorClasses(reference), listPossibleErrorClasses(subject)]
   if (left.length === 0 || right.length === 0) return undefined
-  return left.some((name) => right.includes(name))
+  return left.some((name) => right.includes(name)) && !isOtherConflict(reference, subject)
+}
+
+/** DuckDB reports a duplicate key as a constraint error or, at COMMIT or beside another writer, as a transaction error. */
+const KEY_CONFLICT = /duplicate key|conflict|constraint violat|violates \w+ (?:key )?constraint/i
+const CLASS_OF_CONFLICT_STATE: Readonly<Record<string, ErrorClass>> = {
+  '23': 'constraint',
+  '40': 'transaction',
+}
+
+/**
+ * Whether one error is a constraint error and the other a transaction error, although DuckDB's is not
+ * about a key. Only for a key can a server report either class.
+ */
+export function isOtherConflict(reference: Failure, subject: Failure): boolean {
+  if (reference.sqlstate !== undefined) return false
+  const { errorClass, message } = reference
+  const own = CLASS_OF_CONFLICT_STATE[subject.sqlstate?.slice(0, 2) ?? '']
+  if (!own || own === errorClass || subject.errorClass === errorClass) return false
+  if (errorClass === 'constraint') return !/duplicate key/i.test(message)
+  return errorClass === 'transaction' && !KEY_CONFLICT.test(message)
 }
 
 const FEATURE_NOT_SUPPORTED = '0A000'

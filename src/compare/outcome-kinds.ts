@@ -262,7 +262,9 @@ function buildUnexpectedInternalError(reference: Failure, subject: Failure): Out
 export function buildWrongErrorClass(reference: Failure, subject: Failure): Difference {
   const facts = {
     expected: reference.errorClass,
-    actual: listPossibleErrorClasses(subject).join(' or '),
+    actual: listPossibleErrorClasses(subject)
+      .filter((name) => name !== reference.errorClass)
+      .join(' or '),
   }
   const summary = `${facts.expected} became ${facts.actual}`
   return buildDifference(

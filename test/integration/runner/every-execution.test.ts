@@ -11,6 +11,7 @@ import {
   rewrite,
   sabotageWith,
 } from '../../../bench/sensitivity/misbehavior.js'
+import { listRunGaps } from '../../../src/report/gaps.js'
 import { useMisbehavingServer } from '../bench/misbehaving.js'
 
 const LOST_ONCE = { ...LOST_UPDATE, nth: 1 }
@@ -91,7 +92,7 @@ describe('an attempt that runs again is judged too', () => {
   })
 })
 
-test('a known wrong write excuses no rare bug in another table', async () => {
+test('a known wrong write excuses no rare bug in another table or column', async () => {
   const known = { match: /= upper\(/, act: rewrite('upper(', 'lower(') }
   const wrong = `CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES ('a');\nUPDATE t SET v = upper(v);\n`
   const server = await useMisbehavingServer({ text: `${wrong}${BANK}`, standing: [known] })
@@ -103,9 +104,47 @@ test('a known wrong write excuses no rare bug in another table', async () => {
     await server.replay(0)
     await server.replay(1, LOST_ONCE)
   }
+  const beside = `ALTER TABLE t ADD n INTEGER;\nUPDATE t SET n = 1;\n`
+  server.write(server.file, `${wrong}${beside}`)
+  await server.replay(0)
+  await server.replay(1, { match: /SET n = 1/, act: loseWrite, nth: 1 })
+})
+
+test('a known write of random values passes, and excuses no rare bug in another column', async () => {
+  const known = { match: /= md5\(/, act: rewrite('md5(', 'md5(random()::VARCHAR || ') }
+  const wrong = `CREATE TABLE t (v VARCHAR, n INTEGER);\nINSERT INTO t VALUES ('a', 0);\nUPDATE t SET v = md5(v);\n`
+  const server = await useMisbehavingServer({ text: wrong, standing: [known] })
+  const [id] = /GE-\w+/.exec(await server.run(`replay ${server.file} --reduce-budget 10m`, 1)) ?? []
+  await server.runAsIs(`known add ${id} --issue https://example.org/1 --reason random`, 0)
+  server.write(server.file, `${wrong}UPDATE t SET n = 1;\nSELECT * FROM t;\n`)
+  await server.replay(0)
+  await server.replay(1, { match: /SET n = 1/, act: loseWrite, nth: 1 })
+})
+
+test('a streamed file counts no gap for a table that it has dropped', async () => {
+  const server = await useMisbehavingServer({
+    text: `CREATE TABLE t (k INTEGER, seen TIMESTAMP);\nINSERT INTO t VALUES (1, NULL);\nUPDATE t SET seen = now();\nSELECT * FROM t;\nDROP TABLE t;\n${BANK}${TOTAL}`,
+  })
+  const gaps = JSON.stringify(listRunGaps(await server.stream(0)))
+  expect(gaps).toContain('column seen of rows:')
+  expect(gaps).not.toMatch(/"rows:[^"]*\.t\b/)
 })
 
 describe('check', () => {
+  test('fails if a lost write turns a transaction error into a constraint error', async () => {
+    const server = await useMisbehavingServer({
+      extension: 'case.sql',
+      text: `-- goldeneye case 1\nCREATE TABLE t (k INTEGER, v INTEGER);\nINSERT INTO t VALUES (1, 1), (1, 2);\nBEGIN;\nUPDATE t SET k = v;\nCREATE UNIQUE INDEX ix ON t (k);\nROLLBACK;\n${BANK}${TOTAL}`,
+    })
+    const lost = { match: /SET k = v/, act: rewrite('k = v', 'v = v') }
+    const violation = { match: /^CREATE UNIQUE/, act: fail('duplicate key value', '23505') }
+    await server.record(1)
+    await server.run('check', 1, lost, violation)
+    downgrade(server)
+    expect(await server.run('check', 0, lost, violation)).toContain('without a recorded result')
+    await server.run('check', 1, { ...violation, act: fail('no such column', '42703') })
+  })
+
   test('fails if a rare recorded failure becomes constant, or strikes another file', async () => {
     const server = await useMisbehavingServer({ text: `${BANK}${TOTAL}` })
     server.write('cases/b.sql', `${BANK}${TOTAL}`.replaceAll('acct', 'other'))

@@ -38,3 +38,14 @@ test('a generic SQLSTATE is classified by the message prefix, or not at all', ()
   )
   expect(isSameErrorClass(duckdb('binder'), pg('XX000', 'something broke'))).toBeUndefined()
 })
+
+test.each([
+  ['transaction', 'Failed to commit: PRIMARY KEY or UNIQUE constraint violation', '23505', true],
+  ['transaction', 'write-write conflict on key: "1"', '23505', true],
+  ['constraint', 'Duplicate key "k: 1" violates primary key constraint', '40001', true],
+  ['transaction', 'Cannot create index with outstanding updates', '23505', false],
+  ['transaction', 'Current transaction is aborted (please ROLLBACK)', '23502', false],
+  ['constraint', 'NOT NULL constraint failed: t.v', '40001', false],
+] as const)('the %s error "%s" matches SQLSTATE %s: %s', (name, message, sqlstate, same) => {
+  expect(isSameErrorClass({ ...duckdb(name), message }, pg(sqlstate))).toBe(same)
+})

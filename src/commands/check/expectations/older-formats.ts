@@ -1,3 +1,4 @@
+import { isOtherConflict } from '../../../compare/error-class.js'
 import { isMisplacedMessage } from '../../../core/compat/outcomes.js'
 import type { Evidence } from '../../../core/history.js'
 import { readLeniently } from '../../../core/outcome.js'
@@ -51,7 +52,16 @@ function createFormat3Mask(expectations: Expectations, { trial: { evidence } }: 
   )
   return (one) => {
     const { section, name, result } = one
-    if (expectations.has(formatCheckId(one)) || isFatal(result?.failure)) return false
+    if (isFatal(result?.failure)) return false
+    if (result?.failure?.mismatch.code === 'wrong-error-class') {
+      // They took any constraint error for a transaction error, and the reverse.
+      const [left, right] = [evidence.reference, evidence.subject].map(({ records }) =>
+        records[result.stepIndex ?? -1]?.outcomes.at(-1),
+      )
+      if (left?.kind === 'error' && right?.kind === 'error' && isOtherConflict(left, right))
+        return true
+    }
+    if (expectations.has(formatCheckId(one))) return false
     if (name === UNCHECKED.name) return true
     // They compared no count behind a surplus result set.
     if (name === 'tag-count') return expectations.get(`${section} outcome`)?.status === 'fail'
