@@ -89,7 +89,9 @@ function isCovered(
   const names = (gap: CountedGap, name = ''): boolean => gap.what.split(/[\s.:"]+/).includes(name)
   const here = gaps.filter((gap) =>
     place.at === undefined
-      ? gap.line === undefined && place.table !== undefined && names(gap, place.table)
+      ? gap.line === undefined &&
+        place.table !== undefined &&
+        (names(gap, place.table) || gap.what.startsWith('final values of column '))
       : gap.line === target.statements[place.at]?.line ||
         (gap.line === undefined && gap.what.startsWith('values of column ')),
   )

@@ -44,7 +44,22 @@ export async function findEffects(
   // These always change the statement's own response, so they need no second run.
   if (['lost row', 'internal error', 'dropped connection'].includes(kind))
     return [{ place: { at } }]
-  return listDifferences(honest.visible, (await runPlain(one, options)).visible)
+  const effects = listDifferences(honest.visible, (await runPlain(one, options)).visible)
+  const noise = NOISE.get(honest) ?? (await listNoise(one, honest, options.hasBugs))
+  NOISE.set(honest, noise)
+  return effects.filter((effect) => !noise.has(JSON.stringify(effect)))
+}
+
+const NOISE = new WeakMap<PlainRun, ReadonlySet<string>>()
+
+/** Lists what differs even without a sabotage, because it reads a clock that is not fixed. */
+async function listNoise(
+  one: BenchCase,
+  honest: PlainRun,
+  hasBugs: boolean,
+): Promise<ReadonlySet<string>> {
+  const again = await runPlain(one, { hasBugs })
+  return new Set(listDifferences(honest.visible, again.visible).map((each) => JSON.stringify(each)))
 }
 
 /**
