@@ -1,6 +1,7 @@
 import {
   isDiskFull,
   isSuccess,
+  isTimeout,
   type Outcome,
   type Reply,
   readLeniently,
@@ -51,6 +52,8 @@ export interface PgSessionHost {
   readonly resetSql?: readonly string[]
   readonly onClose: () => void
   readonly isServing?: ResponseWait['isServing']
+  /** Called if a statement got no response in time, and may still be running. */
+  readonly onTimeout?: () => void
   /** Called with the final SQL of each statement, before it is sent. */
   readonly onSend?: (sql: string) => void
   /** Computed lazily, because a connection storm opens thousands of sessions. */
@@ -215,6 +218,7 @@ export class PgSession implements Session {
     const reply = await (awaitResponse && isServing
       ? awaitResponse(response, { statement, isServing })
       : response)
+    if (reply.outcomes.some(isTimeout)) this.host.onTimeout?.()
     const crash = await detectInvalidation(reply.outcomes.at(-1), (sql) => link.query(sql, within))
     if (crash) return { outcomes: [...reply.outcomes.slice(0, -1), crash], status: undefined }
     this.remember(wire, reply)

@@ -276,6 +276,7 @@ export class PgTarget implements Target {
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
       isServing: () => isServing(node),
+      onTimeout: () => this.dropped.markLocked(scope.schema),
       onSend: (sql) => {
         open.hasOtherNames ||= sql.includes(`${scope.schema}_`)
       },

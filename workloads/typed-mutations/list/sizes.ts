@@ -24,6 +24,10 @@ const INSERT = 'INSERT INTO t# (k, v)'
 const EXTENDED = { delivery: 'extended', expect: 'ok' } as const
 
 const SIZES = listEntries<Size>({
+  'large COPY in the extended protocol': {
+    needs: ['copy-from-stdin'],
+    write: ({ copyRows }) => [{ ...copyManyRows(copyRows), delivery: 'extended' }],
+  },
   'long literal': {
     write: ({ valueBytes }) => [`${INSERT} VALUES (1, '${countUpTo(valueBytes)}')`],
   },
@@ -62,9 +66,7 @@ const SIZES = listEntries<Size>({
   },
   'large COPY': {
     needs: ['copy-from-stdin'],
-    write: ({ copyRows }) => [
-      copyIn('COPY t# (k, v) FROM STDIN', repeat(copyRows, (at) => `${at}\té${at}\n`).join('')),
-    ],
+    write: ({ copyRows }) => [copyManyRows(copyRows)],
   },
   // Each update hashes the previous value, so the result shows whether one was lost or repeated.
   'long batch': {
@@ -101,7 +103,7 @@ export function listSizes(subject: WorkloadContext): Family {
     }
     return { parts: [size, shape, context], isBasic, write }
   })
-  return { name: 'sizes', combinations, repeatsEntries: true, perCaseMax: 3 }
+  return { name: 'sizes', combinations, repeatsEntries: true, perCaseMax: 4 }
 }
 
 /** The longest batch would be a sixth of all the statements of the basics. */
@@ -119,6 +121,10 @@ function chooseSizes(
     ...Object.fromEntries(entries),
     ...(isBasic && !hasExtremeSizes && { batchStatements: BASIC_BATCH_STATEMENTS }),
   }
+}
+
+function copyManyRows(count: number): ReturnType<typeof copyIn> {
+  return copyIn('COPY t# (k, v) FROM STDIN', repeat(count, (at) => `${at}\té${at}\n`).join(''))
 }
 
 function repeat<T>(length: number, build: (at: number) => T): readonly T[] {

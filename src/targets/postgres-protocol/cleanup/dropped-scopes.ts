@@ -6,6 +6,7 @@ import { pollUntil, spreadWaits } from '../poll.js'
 import { dropLeftovers, findLeftovers, type QueryableNode } from './leftovers.js'
 
 const RETRY_WAITS_MS = [100, 500]
+const LOCK_WAIT = "SET LOCAL lock_timeout = '500ms'"
 const SLOW_DROP_MS = 10_000
 
 /** Drops the scopes of one target, and checks at the end that they are gone. */
@@ -14,6 +15,9 @@ export class DroppedScopes {
   private readonly all = new Map<string, boolean>()
   /** For each name that was searched for: why objects were, or may have been, left behind. */
   private readonly failures = new Map<string, readonly string[]>()
+
+  /** The scopes in which a statement never ended, and may still hold its locks. */
+  private readonly locked = new Set<string>()
 
   /** Filled by finish(): the addresses of the nodes that still have objects. */
   readonly uncleanNodes: string[] = []
@@ -32,6 +36,11 @@ export class DroppedScopes {
     this.all.set(schema, this.all.get(schema) ?? false)
   }
 
+  /** Keeps the DROP of this scope from waiting for a statement that hangs. DuckDB never waits for a lock. */
+  markLocked(schema: string): void {
+    if (this.profile.sql === 'postgres') this.locked.add(schema)
+  }
+
   /** Returns true if the whole scope was dropped. */
   async drop(
     node: QueryableNode,
@@ -40,11 +49,15 @@ export class DroppedScopes {
     isOnlySchema = false,
   ): Promise<boolean> {
     const isRisky = hasAltered || this.all.get(schema) === true
-    const { kept } = await dropLeftovers(node, schema, {
-      profile: this.profile,
-      isRisky,
-      isOnlySchema,
-    })
+    const { kept } = await dropLeftovers(
+      this.locked.has(schema) ? limitLockWait(node) : node,
+      schema,
+      {
+        profile: this.profile,
+        isRisky,
+        isOnlySchema,
+      },
+    )
     this.all.set(schema, isRisky)
     if (kept.length > 0) this.failures.set(schema, kept)
     else this.failures.delete(schema)
@@ -105,5 +118,12 @@ export class DroppedScopes {
     return [...this.all.keys()].filter((schema) =>
       found.rows.some(([, name]) => isInScope(name ?? '', schema)),
     )
+  }
+}
+
+function limitLockWait(node: QueryableNode): QueryableNode {
+  return {
+    query: (sql, ...rest) =>
+      node.query(sql.startsWith('DROP ') ? `${LOCK_WAIT}; ${sql}` : sql, ...rest),
   }
 }
