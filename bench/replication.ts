@@ -14,6 +14,7 @@ import { benchmark, read } from './parts/arguments.js'
 import { exitOnSignals, startCommand } from './parts/command.js'
 import { BLIND_MISTAKES } from './replication/blind-mistakes.js'
 import { withCluster } from './replication/cluster.js'
+import { INDEPENDENT_MISTAKES, measureCombined } from './replication/combined.js'
 import { SCENARIOS, withFaultConfig } from './replication/control.js'
 import type { Mistake } from './replication/mistake.js'
 import { TUNED_MISTAKES } from './replication/mistakes.js'
@@ -65,6 +66,11 @@ const command = benchmark(
     'of the runs with faults, with commas (default: those of run)',
   )
   .option('--check', 'measure a default suite instead of a run, on the mistakes without a fault')
+  .option(
+    '--combine',
+    'one run on a cluster with all named mistakes (default: seven independent ones)',
+  )
+  .option('--reduce-budget <time>', 'of the combined run')
   .option('--verify-only', 'check the examples of the mistakes, and measure nothing')
   .option('--out <folder>', 'where runs are kept', 'reports/replication')
   .parse()
@@ -74,15 +80,19 @@ const options = command.opts<{
   duration?: string
   faultWorkloads?: string
   check?: true
+  combine?: true
+  reduceBudget?: string
   verifyOnly?: true
   out: string
 }>()
 const { seed = 1n, out } = options
 const faultWords = [...(options.faultWorkloads?.split(',') ?? []), '--faults', SCENARIOS.join(',')]
+const names =
+  options.combine && command.args.length === 0 ? Object.keys(INDEPENDENT_MISTAKES) : command.args
 const subjects = SUBJECTS.filter(
   ({ name, sets, hasFaults }) =>
-    !(options.check && hasFaults) &&
-    (command.args.length === 0 || command.args.includes(name)) &&
+    !((options.check || options.combine) && hasFaults) &&
+    (names.length === 0 || names.includes(name)) &&
     (options.set === undefined || sets.includes(options.set)),
 )
 if (subjects.length === 0) command.error(`error: none of the names is in the set ${options.set}`)
@@ -93,7 +103,17 @@ const mistakes = subjects.flatMap(({ mistake }) => mistake ?? [])
 for (const mistake of mistakes) await verifyMistake(mistake)
 if (options.verifyOnly) console.log(`Verified the examples of ${mistakes.length} mistakes.`)
 else if (options.check) await measureSuite(mistakes, { seed, out })
+else if (options.combine) await measureCombined(mistakes, { out, words: listCombinedWords() })
 else await measureAll()
+
+function listCombinedWords(): readonly string[] {
+  const { duration, reduceBudget } = options
+  return [
+    ...['--seed', String(seed)],
+    ...(duration ? ['--duration', duration] : []),
+    ...(reduceBudget ? ['--reduce-budget', reduceBudget] : []),
+  ]
+}
 
 async function measureAll(): Promise<void> {
   mkdirSync(out, { recursive: true })

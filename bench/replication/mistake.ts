@@ -54,3 +54,28 @@ export interface Replicated {
   /** State that all connections of this node share. */
   readonly shared: Map<string, string>
 }
+
+/** Returns a cluster's mistake that consists of all of these. If several affect one statement, the first does. */
+export function combineMistakes(all: readonly Mistake[]): Mistake {
+  const withFaults = all.flatMap(({ onChange }) => onChange ?? [])
+  return {
+    name: all.map(({ name }) => name).join('+'),
+    source: all.map(({ source }) => source).join(' '),
+    example: [],
+    logsVolatile: (sql) => all.some(({ logsVolatile }) => logsVolatile?.(sql)),
+    keepsBatches: all.some(({ keepsBatches }) => keepsBatches),
+    timeZones: all.find(({ timeZones }) => timeZones)?.timeZones,
+    async apply(replicated) {
+      for (const { apply } of all) {
+        const result = await apply?.(replicated)
+        if (result) return result
+      }
+      return undefined
+    },
+    ...(withFaults.length > 0 && {
+      async onChange(change, node) {
+        for (const onChange of withFaults) await onChange(change, node)
+      },
+    }),
+  }
+}
