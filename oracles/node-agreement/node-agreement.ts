@@ -3,6 +3,7 @@ import {
   assertNodes,
   buildStateMismatch,
   buildUndecidedState,
+  type ClientEvent,
   compareNodes,
   defineOracle,
   type Evidence,
@@ -14,11 +15,12 @@ import {
   listReadings,
   listReplicas,
   type Mismatch,
+  mismatchesIn,
   NODE_ORACLE,
   type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
-import { listNotes } from '../failover/history.js'
+import { describeFault, listFaultEvents, listNotes } from '../failover/history.js'
 
 export const nodeAgreement = defineOracle({
   name: NODE_ORACLE,
@@ -50,13 +52,31 @@ export const nodeAgreement = defineOracle({
 
 /** A series of faults also reads the nodes after each recovery. */
 function judgeRecoveries(evidence: Evidence): readonly Verdict[] {
-  return listNotes(evidence.concurrent?.clients.flat() ?? [], 'states').map(({ states: state }) =>
+  const events = evidence.concurrent?.clients.flat() ?? []
+  return listNotes(events, 'states').map(({ states: state, atNs }) =>
     state.length > 0
-      ? judgeNodes({ ...evidence, subject: { ...evidence.subject, state } })
+      ? addRound(judgeNodes({ ...evidence, subject: { ...evidence.subject, state } }), events, atNs)
       : buildUndecidedState({
           reason: 'unobservable',
           because: 'a transaction stayed open after a recovery, so the nodes could not be compared',
         }),
+  )
+}
+
+/** Names the round that had begun at this time, with its faults. */
+function addRound(verdict: Verdict, events: readonly ClientEvent[], atNs: bigint): Verdict {
+  const rounds = listNotes(events, 'round').filter((one) => one.atNs <= atNs)
+  const last = rounds.at(-1)
+  if (verdict.kind !== 'mismatch' || !last) return verdict
+  const faults = listFaultEvents(events)
+    .filter(
+      ({ invokedNs, action }) => last.atNs <= invokedNs && invokedNs <= atNs && action !== 'repair',
+    )
+    .map(describeFault)
+  const round = `round ${rounds.length} (${[...new Set(faults)].join(', ')})`
+  return verdictOf(
+    mismatchesIn(verdict).map((one) => ({ ...one, facts: { ...one.facts, round } })),
+    verdict.ignored,
   )
 }
 

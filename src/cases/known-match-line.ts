@@ -1,5 +1,6 @@
 import { normalizeToRootCause } from '../core/compat/diagnoses.js'
 import type { KnownMatch } from '../core/known.js'
+import { DATA_EFFECTS } from '../core/mismatch-code.js'
 import { VALUE_FORMATS } from '../core/value-format.js'
 import { MISMATCH_KINDS, type MismatchKind } from '../core/verdict.js'
 import { splitAtCommas } from '../sql/brackets.js'
@@ -8,7 +9,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 
@@ -18,7 +19,9 @@ export function readMatch(text: string): KnownMatch | undefined {
   const kinds = pairs && readKinds(pairs.get('kind') ?? '')
   const skeleton = pairs?.get('skeleton')?.trim()
   if (!pairs || !kinds || skeleton === undefined) return undefined
-  const { kind: _, types, uses, format: named, ...texts } = Object.fromEntries(pairs)
+  const { kind: _, types, uses, format: named, effect: given, ...texts } = Object.fromEntries(pairs)
+  const effect = DATA_EFFECTS.find((one) => one === given)
+  if (effect !== given) return undefined
   const format = VALUE_FORMATS.find((one) => one === named)
   if (format !== named || texts.cause !== normalizeToRootCause(texts.cause)) return undefined
   // A mismatch between concurrent clients has no single statement, so its skeleton is empty.
@@ -29,6 +32,7 @@ export function readMatch(text: string): KnownMatch | undefined {
     kinds,
     skeleton,
     ...(format && { format }),
+    ...(effect && { effect }),
     ...(types !== undefined && { types: splitTypes(types) }),
     ...(uses !== undefined && { uses: uses.split(' ').filter((use) => use !== '') }),
   }
@@ -75,6 +79,7 @@ export function printMatch(match: KnownMatch): string {
     change,
     uses: uses?.join(' '),
     after,
+    effect: match.effect,
     cause: match.cause,
   }
   return [

@@ -1,5 +1,6 @@
 import { type CombinationLabel, findOwnerNumber } from '../core/combination.js'
 import type { Evidence, History } from '../core/history.js'
+import { LOCATION } from '../core/mismatch-location.js'
 import { listCombinations, statementAt } from '../core/plan.js'
 import type { TableRows } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
@@ -14,11 +15,12 @@ import {
 /** Lists the combinations whose statement, objects or rows a mismatch concerns. */
 export function findMismatchOwners(
   evidence: Evidence,
-  { stepIndex, code }: Mismatch,
+  { stepIndex, code, [LOCATION]: location }: Mismatch,
 ): readonly CombinationLabel[] {
   const all = [...listCombinations(evidence.concurrent?.plan ?? evidence.plan).keys()]
   // A listed case with concurrent clients is one combination.
   if (all.length === 0 || evidence.concurrent) return all
+  if (location?.part) return all.filter(({ number }) => number === location.part?.owner)
   if (stepIndex !== undefined) {
     const own = statementAt(evidence.plan, stepIndex)?.combination
     if (own) return all.filter(({ number }) => number === own.number)
@@ -64,7 +66,10 @@ function findRowOwners(
   return all.filter((label) => differing.some((table) => ownsAnyRow(label, table)))
 }
 
-function ownsAnyRow({ rows: range }: CombinationLabel, { columns, rows }: TableRows): boolean {
+export function ownsAnyRow(
+  { rows: range }: CombinationLabel,
+  { columns, rows }: TableRows,
+): boolean {
   if (!range) return false
   const [column, first, last] = range
   const keys = rows.map((row) => Number.parseInt(row[columns.indexOf(column)] ?? '', 10))

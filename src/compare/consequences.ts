@@ -5,7 +5,9 @@ import type { Profile } from '../core/profile.js'
 import { isProtocolTestCode } from '../core/protocol-test.js'
 import { isDataMismatch } from '../core/severity.js'
 import type { Mismatch } from '../core/verdict.js'
-import { isRead } from '../sql/statement-kind.js'
+import { splitStatements } from '../sql/split.js'
+import { isDml } from '../sql/statement-classes.js'
+import { isRead, statementKind } from '../sql/statement-kind.js'
 import { findErrorInRows } from './error-in-rows.js'
 import { findUnreportedBegin, haveBothSucceeded } from './unreported-transactions.js'
 
@@ -90,6 +92,18 @@ export function hasMissingResults({ reference, subject }: Evidence, stepIndex: n
     ({ records }) => records[stepIndex]?.outcomes.length,
   )
   return right > 1 && said < right
+}
+
+/** Returns the first write of a multi-statement query that got neither a response nor an earlier error. */
+export function findUnansweredWrite(
+  { plan, subject }: Evidence,
+  { code, stepIndex = -1 }: Mismatch,
+): string | undefined {
+  const outcomes = subject.records[stepIndex]?.outcomes ?? []
+  if (code !== 'missing-results' || !outcomes.every(isSuccess)) return undefined
+  return splitStatements(statementAt(plan, stepIndex)?.sql ?? '')
+    .slice(outcomes.length)
+    .find(({ text }) => isDml(statementKind(text)))?.text
 }
 
 /** Whether the step's session gets no further response, or only the remainder of a malformed one. */

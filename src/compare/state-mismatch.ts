@@ -2,6 +2,7 @@ import { clipLine } from '../core/clip.js'
 import { buildGap, type Gap } from '../core/gap.js'
 import { groupBy } from '../core/group-by.js'
 import type { Evidence, History, Unrepeated } from '../core/history.js'
+import type { DataEffect, MismatchFacts } from '../core/mismatch-code.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
 import { parseKey, ROWS_KEY, type StateReport, type TableRows } from '../core/state.js'
@@ -22,6 +23,10 @@ export interface StateDifference {
   readonly keys: readonly string[]
   /** The columns that are not compared, by table. */
   readonly excused?: Unrepeated['columns']
+  /** For two nodes, the states of all nodes. */
+  readonly replicas?: readonly Replica[]
+  /** For two nodes, what shows which of them is right. Behind an entry point, `left` is just any node. */
+  readonly arbiter?: Replica | 'none'
 }
 
 /** Returns the first node's state of each history, with the points that both have. Empty if either was not read. */
@@ -85,13 +90,17 @@ export function listVaryingState(
 }
 
 /** Compares the first node with each of the others, and returns the pairs that differ. */
-export function compareNodes({ subject }: Evidence): readonly StateDifference[] {
+export function compareNodes({ reference, subject }: Evidence): readonly StateDifference[] {
   const all = listReplicas(subject.state)
   // An entry point stands for any of its nodes, so a finding should name the nodes themselves.
   const [left, ...others] = subject.target.topology?.hasEntry
     ? [...all.slice(1), ...all.slice(0, 1)]
     : all
   if (!left) return []
+  const [expected] = reference.state
+  const isUnknown = subject.target.topology?.hasEntry ? 'none' : undefined
+  const arbiter = expected?.kind === 'state' ? expected : isUnknown
+  const replicas = subject.target.topology?.hasEntry ? all.slice(1) : all
   return others
     .map(
       (right): StateDifference => ({
@@ -99,13 +108,16 @@ export function compareNodes({ subject }: Evidence): readonly StateDifference[] 
         left,
         right,
         keys: listDifferingObjects([left, right]),
+        replicas,
+        arbiter,
       }),
     )
     .filter(({ keys }) => keys.length > 0)
 }
 
 /** Builds the mismatch, which shows the definitions and rows that differ. The first key names it. */
-export function buildStateMismatch({ kind, keys, excused, ...states }: StateDifference): Mismatch {
+export function buildStateMismatch(difference: StateDifference): Mismatch {
+  const { kind, keys, excused, ...states } = difference
   const [left, right] = [hideColumns(states.left, excused), hideColumns(states.right, excused)]
   const [first = ''] = dropRepeatedKeys(keys)
   const [variant, name] = parseKey(first).key.split(/:(.*)/s)
@@ -118,7 +130,14 @@ export function buildStateMismatch({ kind, keys, excused, ...states }: StateDiff
     mismatch: kind,
     code: kind === 'nodes' ? 'nodes-diverge' : 'wrong-final-state',
     // `detail` is a node that has none of the tables.
-    facts: { variant, name, nodes: [left.node, right.node], ...(detail && { detail }) },
+    facts: {
+      variant,
+      name,
+      nodes: [left.node, right.node],
+      effect: findEffect(first, difference),
+      ...listAlikeNodes(first, difference),
+      ...(detail && { detail }),
+    },
     stepIndex: undefined,
     summary: `${first} differs between ${left.node} and ${right.node}`,
     reference: formatSide(left.node, keys, (key) => describeObject(key, left, right)),
@@ -128,8 +147,35 @@ export function buildStateMismatch({ kind, keys, excused, ...states }: StateDiff
   }
 }
 
+function findEffect(key: string, { left, right, arbiter }: StateDifference): DataEffect {
+  // An absent object counts as less than an empty table.
+  const measure = (state: Replica): number => {
+    const digest = state.objects.get(key)
+    if (digest === undefined) return -1
+    if (!key.startsWith(ROWS_KEY)) return 0
+    return findRows(key, state)?.rows.length ?? Number.parseInt(digest, 10)
+  }
+  const surplus = measure(right) - measure(left)
+  if (!surplus) return 'changed'
+  if (arbiter === 'none') return 'missing'
+  const isLeftWrong = arbiter !== undefined && measure(arbiter) === measure(right)
+  return surplus > 0 === isLeftWrong ? 'missing' : 'extra'
+}
+
+function listAlikeNodes(
+  key: string,
+  { left, right, replicas = [] }: StateDifference,
+): Pick<MismatchFacts, 'alikeNodes'> {
+  const alikeNodes = [left, right].map((one) =>
+    replicas
+      .filter(({ node, objects }) => node !== one.node && objects.get(key) === one.objects.get(key))
+      .map(({ node }) => node),
+  )
+  return alikeNodes.flat().length > 0 ? { alikeNodes } : {}
+}
+
 /** Keeps one key for each object. Those of the final state come first. */
-function dropRepeatedKeys(keys: readonly string[]): readonly string[] {
+export function dropRepeatedKeys(keys: readonly string[]): readonly string[] {
   const all = new Set([...keys.filter((key) => parseKey(key).point === undefined), ...keys])
   return [...groupBy([...all], (key) => parseKey(key).key).values()].flatMap(([key]) => key ?? [])
 }
@@ -147,7 +193,7 @@ function hideColumns(state: Replica, excused: StateDifference['excused']): Repli
   return { ...state, tables }
 }
 
-function hasTables({ objects }: Replica): boolean {
+export function hasTables({ objects }: Replica): boolean {
   return [...objects.keys()].some((key) => key.startsWith(ROWS_KEY))
 }
 
@@ -184,7 +230,9 @@ function describeObject(key: string, own: Replica, other: Replica): string {
   if (!key.startsWith(ROWS_KEY)) return digest
   const [table, otherTable] = [findRows(key, own), findRows(key, other)]
   if (!table || !otherTable) return digest
-  const count = `${table.rows.length} ${table.rows.length === 1 ? 'row' : 'rows'}`
+  // The table may hold only the rows of one combination.
+  const total = Number.parseInt(digest, 10)
+  const count = `${total} ${total === 1 ? 'row' : 'rows'}`
   const extra = subtractRows(table, otherTable)
   if (extra.length === 0) return count
   const shown = extra.slice(0, ROWS_SHOWN_MAX).map((row) => row.map(formatCell))

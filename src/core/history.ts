@@ -58,6 +58,8 @@ export interface History {
   readonly ownLoads?: readonly OwnLoad[]
   /** The number of acknowledged writes, by the address that they were sent to. */
   readonly writes?: ReadonlyMap<string, number>
+  /** On a cluster, the address to which each session sent its last statement. */
+  readonly sessionNodes?: ReadonlyMap<string, string>
   /** How often a statement, a transaction or the whole plan was repeated after a retryable error. */
   readonly retries?: number
   /** The other attempts, if the plan or one of its transactions ran again. */

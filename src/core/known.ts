@@ -1,3 +1,4 @@
+import type { DataEffect } from './mismatch-code.js'
 import type { ValueFormat } from './value-format.js'
 import type { MismatchKind } from './verdict.js'
 
@@ -73,6 +74,8 @@ export interface KnownMatch {
    * reads those rows, and only `known check` uses the other properties.
    */
   readonly after?: string
+  /** Whether the wrong table has missing, extra or changed rows. Absent: any of these. */
+  readonly effect?: DataEffect
   /**
    * A diagnosis (diagnoses.ts). The match covers the mismatches that a run traces to this cause.
    * For wrong rows after several steps, it covers only those.

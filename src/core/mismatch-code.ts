@@ -176,6 +176,14 @@ export interface MismatchFacts {
   readonly counts?: readonly string[]
   /** The two nodes whose final states differ. */
   readonly nodes?: readonly string[]
+  /** For each of `nodes`, the other nodes that have the same. */
+  readonly alikeNodes?: readonly (readonly string[])[]
+  /** For a final state, what the wrong side has, compared with the right one. */
+  readonly effect?: DataEffect
+  /** The statements of concurrent clients that name a wrong row, each with its session and node. */
+  readonly touches?: readonly string[]
+  /** In a series of faults, the round after which the data first differed: `round 2 (kill n3)`. */
+  readonly round?: string
   /** The two protocol modes in which the subject gave different results for one statement. */
   readonly modes?: readonly string[]
   /** The commit from which concurrent writers diverge from their serial replay, and the summary of that difference alone. */
@@ -187,6 +195,10 @@ export interface MismatchFacts {
   /** Set if the expected result follows from a rule of PostgreSQL, and standalone DuckDB cannot confirm it. */
   readonly postgresRule?: PostgresRule
 }
+
+export const DATA_EFFECTS = ['missing', 'extra', 'changed'] as const
+
+export type DataEffect = (typeof DATA_EFFECTS)[number]
 
 export const POSTGRES_RULES = [
   'command-tag',

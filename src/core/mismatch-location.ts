@@ -12,6 +12,8 @@ export interface MismatchLocation {
   readonly cell?: DifferingCell
   /** For a table's final state, a row that only one side has. */
   readonly row?: readonly Cell[]
+  /** Set for one of several differences in a final state. `owner` is the number of its combination. */
+  readonly part?: { readonly owner: number | undefined }
 }
 
 /** One cell of both results, in canonical text. */

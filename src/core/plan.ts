@@ -177,3 +177,9 @@ export const MODELLED_READS = 'modelled-reads'
 
 /** The feature of generated plans whose tables are small enough to be scanned after every write. */
 export const CHECKED_WRITES = 'checked-writes'
+
+export function listOwnSteps({ steps }: Plan, { number }: CombinationLabel): readonly Step[] {
+  return steps.filter(
+    (step) => step.kind === 'statement' && step.statement.combination?.number === number,
+  )
+}

@@ -74,6 +74,14 @@ export function markDeclaredRejection(
   return { ...reply, rejection: matching.every(({ during }) => during) ? 'upgrade' : 'declared' }
 }
 
+/** An entry point comes first among a target's addresses, but is no node. */
+export function listRealNodes(facts: {
+  readonly nodes: readonly string[]
+  readonly topology?: Pick<Topology, 'hasEntry'>
+}): readonly string[] {
+  return facts.nodes.slice(facts.topology?.hasEntry ? 1 : 0)
+}
+
 /** Whether the sessions of a case, except for concurrent writers, share one node, which differs from case to case. */
 export function rotatesCases(topology: Topology | undefined): boolean {
   if (!topology) return false

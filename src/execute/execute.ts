@@ -239,7 +239,7 @@ async function executeEachStep(
   await readLastReports(records, target)
   return {
     records,
-    ...(sessions.writes.size > 0 && { writes: sessions.writes }),
+    ...(sessions.writes.size > 0 && { writes: sessions.writes, sessionNodes: sessions.nodes }),
     ...(sessions.retries > 0 && { retries: sessions.retries }),
     ...(checks.records.length > 0 && { checks: checks.records }),
     ...(plan.clients && { clients: groups.events, ownLoads: groups.loads }),

@@ -14,6 +14,7 @@ const CONNECTED: Outcome = { kind: 'done', affected: undefined }
 export class OpenSessions {
   /** On a cluster, the number of acknowledged writes by node address. */
   readonly writes = new Map<string, number>()
+  readonly nodes = new Map<string, string>()
   retries = 0
   /** See `Scope.spreadsWriters`. */
   spreadsWriters = false
@@ -99,7 +100,9 @@ export class OpenSessions {
   recordWrites(name: string, statement: Statement, reply: Reply): void {
     this.retries += reply.retries ?? 0
     const node = this.target.facts.topology && this.get(name)?.session.node
-    if (node) this.writes.set(node, (this.writes.get(node) ?? 0) + countWrites(statement, reply))
+    if (!node) return
+    this.nodes.set(name, node)
+    this.writes.set(node, (this.writes.get(node) ?? 0) + countWrites(statement, reply))
   }
 
   /**

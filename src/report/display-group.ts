@@ -47,13 +47,14 @@ const COMMIT_TAG: AnyMismatch = { code: 'wrong-tag', facts: { actual: 'COMMIT' }
 
 /** What `getFindingGroup` reads of a `finding-closed` event. */
 export interface GroupedFinding {
+  readonly id?: string
   readonly mismatch: AnyMismatch & { readonly stepIndex?: number }
   readonly steps: readonly (Partial<StoredStep> & {
     readonly text: string
     readonly oid?: number
   })[]
   readonly sighting?: { readonly fault?: string }
-  readonly write?: { readonly stepIndex: number }
+  readonly write?: { readonly stepIndex: number; readonly kind?: string; readonly effect?: string }
   readonly diagnosis?: string
   readonly hasDied?: boolean
 }
@@ -78,6 +79,12 @@ function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions):
   // Concurrent clients expect rows only from RETURNING, and their mismatch has no statement.
   const implied = mismatch.code === 'missing-result-set' ? 'RETURNING' : ''
   const sql = steps[(write ?? mismatch).stepIndex ?? -1]?.text ?? implied
+  const { effect, detail: emptied } = mismatch.facts ?? {}
+  if (effect && emptied) return 'a node has no tables'
+  // Wrong data stays apart until its write is known.
+  if (effect && !write) return `wrong data | ${finding.id}`
+  if (write?.kind && write.stepIndex !== mismatch.stepIndex)
+    return `wrong data | ${write.kind} | ${write.effect}`
   if (write && write.stepIndex !== mismatch.stepIndex) {
     const code = mismatch.mismatch === 'nodes' ? 'nodes-diverge' : 'wrong-final-state'
     return getDisplayGroup({ code, facts: { variant: 'rows' }, summary: '' }, sql, options)

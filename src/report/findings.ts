@@ -103,7 +103,7 @@ export function listAliases(
 ): readonly string[] {
   const names = all
     .filter((one) => (one.cause ?? one.id) === id)
-    .flatMap((one) => [one.id, ...one.answers])
+    .flatMap((one) => [one.id, ...one.answers, ...(one.formerId ? [one.formerId] : [])])
   return [...new Set(names)].filter((name) => name !== id)
 }
 
@@ -111,18 +111,25 @@ export function listAliases(
 export function groupFindings(events: readonly RunEvent[]) {
   const eventGroups = groupEventsByFinding(events)
   const byId = new Map<string, FindingSummary>()
+  const newerIds = new Map<string, string>()
   for (const group of eventGroups) {
     const next = buildFindingSummary(group)
-    if (next) byId.set(next.id, mergeOccurrences(byId.get(next.id), next))
+    if (!next) continue
+    if (next.replaces !== undefined) {
+      newerIds.set(next.replaces, next.id)
+      byId.delete(next.replaces)
+    }
+    byId.set(next.id, mergeOccurrences(byId.get(next.id), next))
   }
   const open = eventGroups.filter((group) => !group.closed).flatMap((group) => group.opened ?? [])
   for (const event of events) {
-    const finding = event.type === 'finding-seen' ? byId.get(event.id) : undefined
-    if (event.type !== 'finding-seen' || !finding) continue
+    if (event.type !== 'finding-seen') continue
+    const finding = byId.get(newerIds.get(event.id) ?? event.id)
+    if (!finding) continue
     const { workload, index, answers = [], statement: sql } = event
     const isSeen = finding.seen.some((one) => one.workload === workload && one.index === index)
     const seen = isSeen ? finding.seen : [...finding.seen, { workload, index }]
-    byId.set(event.id, {
+    byId.set(finding.id, {
       ...addSymptom(finding, event),
       ...joinCombinations(finding, event),
       seen,

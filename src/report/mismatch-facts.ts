@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type MismatchFacts, POSTGRES_RULES } from '../core/mismatch-code.js'
+import { DATA_EFFECTS, type MismatchFacts, POSTGRES_RULES } from '../core/mismatch-code.js'
 
 const texts = z.array(z.string()).readonly()
 
@@ -20,6 +20,10 @@ const factsSchema = z
     counts: texts,
     operations: texts,
     nodes: texts,
+    alikeNodes: z.array(texts).readonly(),
+    effect: z.enum(DATA_EFFECTS),
+    touches: texts,
+    round: z.string(),
     modes: texts,
     divergence: z.object({
       snapshot: z.number(),

@@ -217,12 +217,21 @@ function formatBriefIncidents(
   all: RunSummary['incidents'],
   omitsSkips: boolean,
 ): readonly string[] {
-  const shown = all.filter((one) => !(omitsSkips && isSkipNote(one)))
-  return [...groupBy(shown, getIncidentKey).values()].flatMap(([first, ...others]) => {
+  const lacking = all.flatMap((one) => (isSkipNote(one) && LACKING.exec(one.detail)?.[1]) || [])
+  const isJoined = !omitsSkips && lacking.length > SKIPS_LISTED_MAX
+  const shown = all.filter(
+    (one) => !(isSkipNote(one) && (omitsSkips || (isJoined && LACKING.test(one.detail)))),
+  )
+  const lines = [...groupBy(shown, getIncidentKey).values()].flatMap(([first, ...others]) => {
     const more = others.length > 0 ? ` (and ${formatCount(others.length)} similar)` : ''
     return first ? formatIncident(first) + more : []
   })
+  const joined = `skipped wholly or in part, because the server lacks features: ${[...new Set(lacking)].join(', ')}`
+  return isJoined ? [...lines, joined] : lines
 }
+
+const SKIPS_LISTED_MAX = 2
+const LACKING = /^the (?:workload|oracle) (\S+) (?:is skipped|skips)\b/
 
 /** Masks counts and case numbers, but not the addresses and names of nodes. */
 export function getIncidentKey({ kind, target, detail }: FactsOf<'incident'>): string {

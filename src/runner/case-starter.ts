@@ -61,8 +61,7 @@ export class CaseStarter {
     }
     return this.waiting.start({
       plan: planned.plan,
-      execute: (awaitResponse) =>
-        this.runToEnd(planned, (own) => execute({ ...own, awaitResponse, onCut })),
+      execute: (waits) => this.runToEnd(planned, (own) => execute({ ...own, ...waits, onCut })),
       onResponse: (wasOverdue) => {
         isOverdue = wasOverdue
       },

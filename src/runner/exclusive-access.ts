@@ -24,6 +24,16 @@ export function findExclusiveAccessReason(
   return undefined
 }
 
+/** Whether a plan that stands still, with all its objects, could affect other cases. */
+export function changesSharedState({ steps }: Plan): boolean {
+  return steps.some(
+    (step) =>
+      step.kind === 'fault' ||
+      findExclusiveReasonInStep(step, {}) === STATEMENTS.PRAGMA ||
+      (step.kind === 'statement' && /\bSECRET\b/i.test(step.statement.sql)),
+  )
+}
+
 /** Whether a plan must not run beside others, because it uses shared server state or has its own clients. */
 export function mustRunAlone(plan: Plan, options?: SharingOptions): boolean {
   const isAlone =

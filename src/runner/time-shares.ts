@@ -27,6 +27,7 @@ const CLUSTER_SHARE = 0.2
 const MAIN_LEAD = 0.025
 
 const TRIAGE_SHARE = 0.25
+const DATA_TRIAGE_SHARE = 0.5
 /** Triage is due this long before the end of a round, which leaves room for a slow case to finish first. */
 const TRIAGE_LEAD = 0.35
 /** The part of a round's triage time that cases may use for reruns while mismatches wait. */
@@ -110,6 +111,11 @@ export class TimeShares {
   isTriageDue(elapsedMs: number, triagedMs: number): boolean {
     const { roundMs } = this
     return triagedMs < Math.floor(elapsedMs / roundMs + TRIAGE_LEAD) * roundMs * TRIAGE_SHARE
+  }
+
+  /** Whether wrong data may go before further cases. Until its write is known, it is of little use. */
+  hasTimeForData(triagedMs: number): boolean {
+    return triagedMs < DATA_TRIAGE_SHARE * this.durationMs
   }
 
   /** Whether a case may use triage time ahead of triage's turn, to run again without an unsupported feature. */

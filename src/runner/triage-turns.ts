@@ -44,6 +44,7 @@ export class TriageTurns {
     const elapsedMs = options.nowMs() - this.campaign.startedMs
     if (agenda.isOpening || (agenda.waitingBasics.length > 0 && !shares.isAboutToEnd(elapsedMs)))
       return false
+    if (findings.hasNewData && shares.hasTimeForData(findings.triagedMs)) return true
     return shares.isTriageDue(elapsedMs, findings.triagedMs)
   }
 

@@ -1,10 +1,13 @@
 import type { Plan } from '../core/plan.js'
 import type { Statement } from '../core/statement.js'
 import type { Limits, ResponseWait } from '../core/target.js'
-import { findExclusiveAccessReason } from './exclusive-access.js'
+import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
+import { changesSharedState, findExclusiveAccessReason } from './exclusive-access.js'
 
 /** Each waiting case keeps its sessions open, and a small server has few connections. */
 const WAITING_MAX = 3
+/** A case that waits for its nodes has usually closed its sessions. */
+const LAGGING_MAX = 6
 
 type AwaitResponse = NonNullable<Limits['awaitResponse']>
 
@@ -12,13 +15,14 @@ type AwaitResponse = NonNullable<Limits['awaitResponse']>
 export const WAITING = Symbol('waiting')
 
 interface WaitingCase {
+  readonly waitsFor: 'response' | 'nodes'
   isAnswered: boolean
   readonly resume: () => Promise<void>
 }
 
 interface CaseWork<T> {
   readonly plan: Plan
-  readonly execute: (awaitResponse: AwaitResponse) => Promise<T>
+  readonly execute: (waits: Pick<TrialSettings, 'awaitResponse' | 'waitAside'>) => Promise<T>
   /** Says for each statement whether it is overdue, although its node answers a new connection. */
   readonly onResponse: (isOverdue: boolean) => void
   /** Called each time that the case is set aside, and each time before it continues. */
@@ -29,8 +33,8 @@ interface CaseWork<T> {
 }
 
 /**
- * Sets a case aside while one of its statements takes far longer than the others. Only that statement
- * stays in flight: the case continues when `resume` is called, while no other case runs.
+ * Sets a case aside while one of its statements takes far longer than the others, or while its nodes get
+ * time to agree. Only that statement stays in flight: the case continues when `resume` is called, while no other case runs.
  */
 export class WaitingCases {
   private readonly waiting: WaitingCase[] = []
@@ -45,7 +49,10 @@ export class WaitingCases {
         leave = resolve
         result.then(resolve, reject)
       })
-    const setAside = (response: Promise<unknown>): Promise<void> =>
+    const setAside = (
+      response: Promise<unknown>,
+      waitsFor: WaitingCase['waitsFor'],
+    ): Promise<void> =>
       new Promise((proceed) => {
         const resume = async (): Promise<void> => {
           work.onResume()
@@ -54,7 +61,7 @@ export class WaitingCases {
           const done = await next
           if (done !== WAITING) await work.finish(done)
         }
-        const waiting = { isAnswered: false, resume }
+        const waiting = { waitsFor, isAnswered: false, resume }
         const markAnswered = (): void => {
           waiting.isAnswered = true
         }
@@ -63,13 +70,20 @@ export class WaitingCases {
         work.onWait?.()
         leave(WAITING)
       })
-    const result = work.execute(async (response, wait) => {
+    const awaitResponse: AwaitResponse = async (response, wait) => {
       const isOverdue = await this.isOverdue(response, wait)
       work.onResponse(isOverdue)
-      if (isOverdue && this.waiting.length < WAITING_MAX && mayWait(work.plan, wait.statement))
-        await setAside(response)
+      if (isOverdue && this.count('response') < WAITING_MAX && mayWait(work.plan, wait.statement))
+        await setAside(response, 'response')
       return response
-    })
+    }
+    const waitAside = async (over: Promise<void>): Promise<void> => {
+      const { plan } = work
+      const isAlone = plan.clients || changesSharedState(plan)
+      if (!isAlone && this.count('nodes') < LAGGING_MAX) await setAside(over, 'nodes')
+      await over
+    }
+    const result = work.execute({ awaitResponse, waitAside })
     return advance()
   }
 
@@ -86,6 +100,10 @@ export class WaitingCases {
   async resumeAll(): Promise<void> {
     const next = this.waiting.shift()
     await next?.resume().finally(() => this.resumeAll())
+  }
+
+  private count(waitsFor: WaitingCase['waitsFor']): number {
+    return this.waiting.filter((one) => one.waitsFor === waitsFor).length
   }
 
   private async isOverdue(

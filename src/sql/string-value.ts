@@ -1,3 +1,5 @@
+import { significantTokens } from './lexer.js'
+
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
 
 /** The text that a string literal stands for: `'it''s'`, `E'\t'` or `$$it's$$`. */
@@ -15,5 +17,12 @@ export function parseStringLiteral(literal: string): string {
         ? (ESCAPES[other] ?? other)
         : String.fromCharCode(Number.parseInt(code, 16))
     },
+  )
+}
+
+/** Lists the values of a text's numbers and strings. */
+export function listLiterals(sql: string): readonly string[] {
+  return significantTokens(sql).flatMap(({ kind, text }) =>
+    kind === 'string' ? parseStringLiteral(text) : kind === 'number' ? text : [],
   )
 }

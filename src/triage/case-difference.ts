@@ -1,3 +1,4 @@
+import type { WrongData } from '../compare/wrong-data.js'
 import type { Evidence } from '../core/history.js'
 import { statementAt } from '../core/plan.js'
 import type { Mismatch, Oracle } from '../core/verdict.js'
@@ -20,6 +21,8 @@ export interface CaseDifference {
   readonly regressionGroup?: string
   /** For a read in a smoke check, the kind of write that it verifies. It repeats only reads after the same kind. */
   readonly verifiedWrite?: string
+  /** For a final state, the part that this difference stands for. */
+  readonly data?: WrongData
 }
 
 /** Many smoke checks end with the same read, so only the statement before it tells their bugs apart. */

@@ -1,3 +1,4 @@
+import { LOCATION } from '../core/mismatch-location.js'
 import type { CaseId } from '../core/plan.js'
 import { formatValueSymptom } from '../core/value-format.js'
 import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
@@ -115,14 +116,18 @@ export class Conclusions {
       const symptom =
         difference.regressionGroup ??
         `${getWaitingGroup(waiting)} ${buildSymptomKey(difference.key)} ${difference.verifiedWrite ?? ''}`
-      const id = this.repeats.find(difference) ?? this.untriaged.get(symptom)
+      // Wrong data with the same symptom may have another cause, so it is listed instead of merged.
+      const isApart = difference.data !== undefined && this.untriaged.has(symptom)
+      const id =
+        this.repeats.find(difference) ?? (isApart ? undefined : this.untriaged.get(symptom))
+      const isListed = isApart || this.count >= countMax || this.repeats.mayRepeat(difference)
       this.queue.takeLike(difference)
       if (id !== undefined) this.again(id, waiting)
       else if (difference.oracle.needsRepetition && !difference.regressionGroup)
         this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
       // A connection lost during one of goldeneye's internal statements may only mean that someone
       // restarted the server.
-      else if (isInternalStatement(waiting) || this.count >= countMax) {
+      else if (isInternalStatement(waiting) || isListed) {
         if (!listed.has(symptom)) this.record.seen(difference, getDifferenceSql(difference), from)
         listed.add(symptom)
       } else {
@@ -140,7 +145,9 @@ export class Conclusions {
   }
 
   reportUnrepeatable(waiting: WaitingDifference, observed: string): void {
-    this.repeats.addSymptom(this.reportUnreduced(waiting, observed), waiting.difference.key)
+    const id = this.reportUnreduced(waiting, observed)
+    if (waiting.difference.key.effect) this.repeats.addMismatch(id, waiting.difference)
+    else this.repeats.addSymptom(id, waiting.difference.key)
   }
 
   private reportUnreduced(waiting: WaitingDifference, observed: string): string {
@@ -168,6 +175,7 @@ export class Conclusions {
     )
     for (const difference of all) {
       const { known, key, mismatch } = difference
+      if (mismatch[LOCATION]?.part) continue
       if (known || !mayFollowWrite(key) || (mismatch.stepIndex ?? fromStep) < fromStep) continue
       this.again(cause, { ...seen, difference }, true)
     }
@@ -196,6 +204,7 @@ export class Conclusions {
     const member = { id, key: reducedKey, plan: reduced.plan, isMinimal, elsewhere }
     this.repeats.addMismatch(id, difference)
     this.repeats.addReduced(member)
+    if (elsewhere === undefined && conclusion.write) this.repeats.addWrite(member, conclusion.write)
     if (elsewhere === undefined) this.groups.add(getGroup(conclusion, this.sides))
     this.record.finding(conclusion, waiting)
     this.learn(difference, id)
@@ -247,11 +256,18 @@ function buildKnownOccurrence(
 }
 
 function getGroup(finding: Finding, { profile }: LearningSides): string {
-  const { oracle, mismatch, write, trial, attribution } = finding
+  const { id, oracle, mismatch, write, trial, attribution } = finding
   const { evidence } = trial
   const steps = describeStepsForReport(evidence)
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: profile.types })
-  return getFindingGroup({ mismatch, write, steps, sighting, diagnosis: attribution?.diagnosis })
+  return getFindingGroup({
+    id,
+    mismatch,
+    write,
+    steps,
+    sighting,
+    diagnosis: attribution?.diagnosis,
+  })
 }
 
 function getDifferenceSql({ mismatch, evidence }: CaseDifference): string {

@@ -11,6 +11,7 @@ import { comparesServers, type Mismatch, mismatchesIn, type Verdict } from '../c
 import type { Trial } from '../execute/both-sides/trial.js'
 import { KnownDifferences } from './accepted/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
+import { dropEffectsOfEmptiedNode, markReadsOfWrongData, splitFinalStates } from './data-parts.js'
 import { dropLaterReads } from './diverged-tables.js'
 import { computeResultsId } from './identity/answers-id.js'
 import {
@@ -65,11 +66,12 @@ export function listCaseDifferences(
     oracle.judgesSubjectAlone &&
     !isConclusiveWithoutRerun(mismatch) &&
     (mismatch.stepIndex ?? 0) > (blockedAt ?? Infinity)
-  const all = dropLaterReads(
-    found.filter((one) => !mayFollow(one)),
+  const independent = dropLaterReads(
+    dropEffectsOfEmptiedNode(found.filter((one) => !mayFollow(one))),
     trial.evidence,
     known,
   )
+  const all = splitFinalStates(markReadsOfWrongData(independent), known)
   if (!all.some(({ mismatch }) => isOutage(mismatch))) return { all, blockedAt }
   // After an outage every statement is lost and every client stalls. Keep one such difference,
   // preferably the server's own report, which explains the most.
@@ -84,7 +86,7 @@ function rankVerdict({ verdict }: Trial['verdicts'][number]): number {
   return verdict.stepIndex === undefined ? 2 : 1
 }
 
-function leavesStateIntact(one: CaseDifference): boolean {
+export function leavesStateIntact(one: CaseDifference): boolean {
   return (
     one.known !== undefined ||
     isReportingDifference(one.key) ||

@@ -52,6 +52,8 @@ export function buildFindingEvents(
       type: 'finding-closed',
       finding,
       id: conclusion.id,
+      ...(conclusion.formerId && { formerId: conclusion.formerId }),
+      ...(conclusion.replaces && { replaces: conclusion.replaces }),
       status: conclusion.status,
       ...(conclusion.observed !== undefined && { observed: conclusion.observed }),
       ...(where.combinations && { combinations: where.combinations }),
@@ -84,18 +86,18 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
     ...((judge?.judgesSubjectAlone || mismatch.mismatch === 'nodes') && { subjectAlone: true }),
   }
   if (!write) return asJudged
-  const { stepIndex, table, code, facts, summary, reference, subject } = write
-  const shown =
-    mismatch.stepIndex === undefined ? { mismatch: { ...mismatch, reference, subject } } : asJudged
-  return { ...shown, write: { stepIndex, table, code, facts, summary } }
+  const { reference, subject, ...rest } = write
+  const isState = mismatch.stepIndex === undefined && mismatch.mismatch !== 'nodes'
+  const shown = isState ? { mismatch: { ...mismatch, reference, subject } } : asJudged
+  return { ...shown, write: rest }
 }
 
 /** The properties by which a known difference would match this finding, except for its oracle and kind. */
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
-  const { skeleton, types, shows, format, limit, fault, change, uses, edge } = sighting
-  return { skeleton, types, shows, format, limit, fault, change, uses, edge }
+  const { skeleton, types, shows, format, limit, fault, change, uses, edge, effect } = sighting
+  return { skeleton, types, shows, format, limit, fault, change, uses, edge, effect }
 }
 
 /**

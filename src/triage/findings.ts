@@ -1,7 +1,8 @@
 import { hasInjectedFault } from '../compare/unread-state.js'
 import { reportsTransactions } from '../compare/unreported-transactions.js'
+import { matchStaleDiagnosis } from '../core/compat/diagnoses.js'
 import type { CaseId, Step } from '../core/plan.js'
-import type { CutShort } from '../execute/both-sides/cut-short.js'
+import { type CutShort, ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
 import type { TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../execute/both-sides/until-reached.js'
@@ -12,10 +13,11 @@ import { judgeDeterministicResults, type Repetition } from './attribution/refere
 import { findClientBugs, findOptimizerBug } from './attribution/variant-bugs.js'
 import { type CaseDifference, markVerifiedWrite } from './case-difference.js'
 import { Conclusions } from './conclusions.js'
-import { type CaseDifferences, listCaseDifferences } from './differences.js'
+import { type CaseDifferences, leavesStateIntact, listCaseDifferences } from './differences.js'
 import type { Cause, InvestigatorContext } from './explanations/explanation.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
 import { isSystematicMismatch } from './identity/difference-key.js'
+import { RESERVES } from './investigate/budget.js'
 import type { Investigation } from './investigate/investigation.js'
 import { triageMismatch } from './investigator.js'
 import { toHang } from './loss.js'
@@ -30,6 +32,9 @@ import { UpstreamFindings } from './upstream.js'
 
 /** Each waiting mismatch keeps its trial in memory. Beyond this number, the less severe half is reported unreduced. */
 const WAITING_MAX = 2_000
+
+/** A finding's second case is of no use unless its reduction gets this far. */
+const LATE_REDUCTION_MS_MIN = 6_000
 
 /** If time is short, the whole triage of a mismatch may take this many times the limit of its reduction. */
 const TRIAGE_PER_REDUCTION = 2
@@ -48,6 +53,10 @@ export class Findings {
   /** The steps after whose response the server exited. */
   private readonly crashingSteps = new Set<Step | undefined>()
   private readonly damageInReruns = new Set<string>()
+  /** The findings whose reduction was put off, by id. */
+  private readonly unreduced = new Map<string, WaitingDifference>()
+  /** The differences of each trial that triage has accepted as known. */
+  private readonly accepted = new WeakSet<CaseDifference>()
   private readonly losses: Losses
   readonly upstream: UpstreamFindings
   readonly clock: TriageClock
@@ -77,7 +86,12 @@ export class Findings {
   }
 
   get waitingCount(): number {
-    return this.queue.size + this.upstream.waitingCount
+    return this.queue.size + this.upstream.waitingCount + this.unreduced.size
+  }
+
+  /** Whether a combination has wrong data of a kind that has had no triage yet. */
+  get hasNewData(): boolean {
+    return this.queue.hasNewData
   }
 
   /**
@@ -210,7 +224,7 @@ export class Findings {
   /** Adds an overdue statement that the time limit has cut off. Returns false if it has not waited long enough to be a hang. */
   addCutHang(cut: LostConnection): boolean {
     const hang = toHang(cut)
-    if (hang) this.losses.add(hang)
+    if (hang) this.losses.addCut(hang)
     return hang !== undefined
   }
 
@@ -229,9 +243,11 @@ export class Findings {
   /** Triages the most severe mismatch; returns false if none waits. `limitMs` caps its reduction. Throws TargetLost and Interrupted. */
   async next(limitMs = Number.POSITIVE_INFINITY): Promise<boolean> {
     if (this.waitingCount === 0) return false
-    const waiting = this.queue.take()
+    const [unreduced] = this.queue.hasNewGroup ? [] : this.unreduced
+    const waiting = unreduced ? undefined : this.queue.take()
     await this.clock.charge(async () => {
-      await (waiting ? this.triage(waiting, limitMs) : this.upstream.next(limitMs))
+      if (unreduced) await this.reduceAgain(...unreduced, limitMs)
+      else await (waiting ? this.triage(waiting, limitMs) : this.upstream.next(limitMs))
       for (const one of this.queue.all) {
         const id = this.repeats.find(one.difference)
         if (id === undefined) continue
@@ -240,6 +256,46 @@ export class Findings {
       }
     })
     return true
+  }
+
+  /** The reduced case joins the group of its finding, and becomes the example. */
+  private async reduceAgain(
+    id: string,
+    waiting: WaitingDifference,
+    limitMs: number,
+  ): Promise<void> {
+    this.unreduced.delete(id)
+    const timeMs = Math.max(limitMs, LATE_REDUCTION_MS_MIN)
+    const context = this.buildInvestigatorContext(waiting, timeMs, undefined)
+    const conclude: InvestigatorContext['conclude'] = (one, result) => {
+      const isBetter = result.kind === 'finding' && result.reduction && result.write
+      return isBetter ? this.conclusions.conclude(one, { ...result, replaces: id }) : undefined
+    }
+    await ignoreLossOrInterrupt(() => triageMismatch(waiting, { ...context, conclude }, []))
+  }
+
+  /**
+   * A wrong result hides a wrong final state, which may have the same cause. Once all wrong results
+   * of a case have turned out to be known, nothing explains that state.
+   */
+  private async revealFinalState(accepted: WaitingDifference): Promise<void> {
+    for (const { difference, others, trial, from } of [accepted, ...(accepted.alike ?? [])]) {
+      this.accepted.add(difference)
+      const isHiding = (one: CaseDifference): boolean =>
+        one.mismatch.stepIndex === undefined ? one.key.kind !== 'nodes' : !leavesStateIntact(one)
+      const isSettled = (one: CaseDifference): boolean =>
+        one.mismatch.stepIndex !== undefined &&
+        (this.accepted.has(one) || this.options.known.find(one.key) !== undefined)
+      const verdicts = trial.verdicts.filter(
+        ({ oracle, verdict }) =>
+          verdict.kind === 'mismatch' &&
+          verdict.stepIndex === undefined &&
+          !others.some((one) => one.oracle === oracle && one.mismatch.stepIndex === undefined),
+      )
+      if (verdicts.length === 0 || !others.filter(isHiding).every(isSettled)) continue
+      if (this.differencesIn(trial).blockedAt !== undefined) continue
+      await this.consider({ ...trial, verdicts, otherRuns: undefined }, from, true)
+    }
   }
 
   private async triage(waiting: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
@@ -252,6 +308,10 @@ export class Findings {
       const cause = await this.losses.during(waiting, () =>
         triageMismatch(waiting, this.buildInvestigatorContext(waiting, limitMs, onTrial)),
       )
+      // A known wrong write accounts for the final state in its own way.
+      const match = typeof cause === 'object' ? cause.known.match : undefined
+      if (match && match.after === undefined && !matchStaleDiagnosis(match.cause))
+        await this.revealFinalState(waiting)
       const mayPass = this.count === 0 && waiting.difference.regressionGroup === undefined
       for (const trial of mayPass ? watch.trials : [])
         await this.consider(trial, waiting.from, true)
@@ -313,7 +373,7 @@ export class Findings {
     return {
       ...options,
       settings: applyDeadline(settings, () => nowMs() > deadlineMs),
-      reduceBudgetMs: limitMs,
+      reduceBudgetMs: Math.min(options.reduceBudgetMs, limitMs / (1 - RESERVES.reduction)),
       confirm: Math.min(options.confirm, 1),
     }
   }
@@ -334,6 +394,10 @@ export class Findings {
       known: options.known,
       stale,
       crashingSteps: this.crashingSteps,
+      // A known difference may match only a reduced case.
+      isCrowded: limitMs < options.reduceBudgetMs && options.known.isEmpty,
+      reduceLater: (id, one) => this.unreduced.set(id, this.unreduced.get(id) ?? one),
+      reportedWrites: this.repeats.writes,
       investigation: { ...limited, settings: { ...limited.settings, onTrial }, tell },
       origin: this.conclusions.originOf(from),
       consider: (trial) => this.consider(trial, from, true),
@@ -343,6 +407,7 @@ export class Findings {
         return like && this.triage(like, limitMs)
       },
       again: (...seen) => this.conclusions.again(...seen),
+      repeat: (id, one) => this.repeats.addMismatch(id, one),
       follows: (cause, trial, fromStep) =>
         this.conclusions.follows(cause, { trial, from }, fromStep),
       reportAsSeen: (trial, observed) => this.reportAsSeen(trial, from, observed),

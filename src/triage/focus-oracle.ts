@@ -68,7 +68,8 @@ export function ignoreDifferences(
       isReportingDifference(other.key) || other.mismatch.stepIndex === sought.mismatch.stepIndex
     return isAnywhere && symptom !== buildBaseSymptomKey(sought.key)
       ? symptom === buildBaseSymptomKey(key)
-      : JSON.stringify(other.key) === JSON.stringify(key)
+      : JSON.stringify({ ...other.key, suspects: undefined }) ===
+          JSON.stringify({ ...key, suspects: undefined })
   }
   // Ignoring a difference that looks like the sought one would hide both.
   const own = others.filter(

@@ -7,8 +7,10 @@ import {
   type InvestigatorContext,
   retryUntilReachable,
   type TriageTask,
+  withinBudget,
 } from './explanations/explanation.js'
 import { EXPLANATIONS } from './explanations/explanations.js'
+import { FindingBudget } from './investigate/budget.js'
 import {
   enableReferenceRerunsIfUsed,
   investigateMismatch,
@@ -34,8 +36,12 @@ export async function triageMismatch(
   const found = { trial, oracle: difference.oracle, mismatch: difference.mismatch }
   const isExplained = (one: CaseDifference) =>
     (context.known.find(one.key) ?? context.findCause(one)) !== undefined
+  const factor = context.known.mayBecomeKnown(difference.key) ? KNOWN_BUDGET_FACTOR : 1
+  const reduceBudgetMs = context.investigation.reduceBudgetMs * factor
+  const { rerunBudget = new FindingBudget(reduceBudgetMs, context.investigation.nowMs) } =
+    context.investigation
   const investigation = enableReferenceRerunsIfUsed(
-    { ...context.investigation, isExplained },
+    { ...context.investigation, isExplained, reduceBudgetMs, rerunBudget },
     trial,
   )
   const untried = [...explanations]
@@ -46,7 +52,12 @@ export async function triageMismatch(
     investigation: shortenRerunTimeout(found, investigation),
     reduce: () => reduceAndRefine(task),
     report: () => reduceAndReport(task),
-    continueWith: (other) => triageMismatch(other, context, untried),
+    continueWith: (other, how) =>
+      triageMismatch(
+        other,
+        { ...context, investigation: { ...context.investigation, ...how, rerunBudget } },
+        untried,
+      ),
   }
   while (untried.length > 0) {
     const settled = await untried.shift()?.explain?.(task)
@@ -62,7 +73,9 @@ async function reduceAndReport(task: TriageTask): Promise<Cause | undefined> {
   const finding = typeof cause === 'string' && result.kind === 'finding' ? result : undefined
   for (const explanation of EXPLANATIONS)
     await ignoreLossOrInterrupt(async () => {
-      const rerun = await explanation.uncover?.(task, finding)
+      const rerun = await withinBudget(task, async (limited) =>
+        explanation.uncover?.(limited, finding),
+      )
       if (rerun) await context.consider(rerun)
     })
   return cause
@@ -73,8 +86,7 @@ async function reduceAndRefine(task: TriageTask): Promise<InvestigationResult> {
   const { sides, known, origin } = task.context
   const alone = await isolateDifference(waiting, { sides, known, investigation })
   const mayBeKnown = known.mayBecomeKnown(waiting.difference.key)
-  const reduceBudgetMs = investigation.reduceBudgetMs * (mayBeKnown ? KNOWN_BUDGET_FACTOR : 1)
-  const how = { ...investigation, oracles: alone.oracles, reduceBudgetMs }
+  const how = { ...investigation, oracles: alone.oracles }
   const result = await investigateMismatch(alone, origin, sides, how)
   if (result.kind !== 'finding' || (mayBeKnown && findKnownForFinding(task, result))) return result
   let finding = result

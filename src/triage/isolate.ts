@@ -6,11 +6,12 @@ import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { isRead } from '../sql/statement-kind.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
+import { focusOnPart } from './data-parts.js'
 import { listCaseDifferences } from './differences.js'
-import { focusOnDivergedObject } from './diverged-objects.js'
 import { ignoreDifferences } from './focus-oracle.js'
 import type { DifferenceKey } from './identity/difference-key.js'
 import type { FoundMismatch } from './identity/signature.js'
+import { spendBudget } from './investigate/budget.js'
 import type { Investigation } from './investigate/investigation.js'
 import type { WaitingDifference } from './queue.js'
 import { unanswered } from './unanswered.js'
@@ -18,7 +19,7 @@ import { unanswered } from './unanswered.js'
 export interface TriageContext {
   readonly sides: Sides
   readonly known: KnownDifferences
-  readonly investigation: Pick<Investigation, 'oracles' | 'settings'>
+  readonly investigation: Pick<Investigation, 'oracles' | 'settings' | 'rerunBudget'>
 }
 
 /**
@@ -40,11 +41,11 @@ export async function isolateDifference(
 ): Promise<IsolatedMismatch> {
   // The comparison of the nodes does not depend on what the other oracles find.
   if (comparesServers(difference.oracle, trial.evidence)) {
-    const oracle = focusOnDivergedObject(difference)
+    const oracle = focusOnPart(difference)
     return { trial, oracle, mismatch: difference.mismatch, oracles: [oracle] }
   }
   const { plan } = trial.evidence
-  const { oracles, settings } = context.investigation
+  const { oracles } = context.investigation
   const before = others.slice(0, others.indexOf(difference))
   for (const gone of [
     listStepsUnneededByQuery(difference, trial),
@@ -53,7 +54,10 @@ export async function isolateDifference(
     if (difference.mismatch.stepIndex !== undefined) gone.delete(difference.mismatch.stepIndex)
     if (gone.size === 0) continue
     const steps = plan.steps.filter((_, index) => !gone.has(index))
-    const shorter = await tryPlan({ ...plan, steps }, context.sides, oracles, settings)
+    const shorter = await spendBudget(context.investigation, (settings) =>
+      tryPlan({ ...plan, steps }, context.sides, oracles, settings),
+    )
+    if (!shorter) break
     const { all } = listCaseDifferences(shorter, context.sides.profile, context.known)
     const same = all.find((one) => !one.known && isSame(one, difference))
     if (same) return focusOnDifference(all.slice(0, all.indexOf(same)), same, shorter, context)
@@ -82,8 +86,11 @@ function collectMismatchStepIndexes(differences: readonly CaseDifference[]): Set
 
 function isSame(one: CaseDifference, other: CaseDifference): boolean {
   // The skeleton of an end-state key covers every statement, including the removed ones, so ignore it.
-  const partsOf = ({ mismatch, key }: CaseDifference): DifferenceKey =>
-    mismatch.stepIndex === undefined ? { ...key, skeleton: '' } : key
+  const partsOf = ({ mismatch, key, data }: CaseDifference): DifferenceKey => ({
+    ...key,
+    suspects: data?.object,
+    ...(mismatch.stepIndex === undefined && { skeleton: '' }),
+  })
   return JSON.stringify(partsOf(one)) === JSON.stringify(partsOf(other))
 }
 
@@ -97,7 +104,9 @@ function focusOnDifference(
   // For internal statements only the lost response is recorded, so other oracles' differences there
   // are unknown.
   const blind = (oracle === unanswered ? [oracle] : oracles).map((one) =>
-    ignoreDifferences(one, others, sought),
+    sought.data && one.name === oracle.name
+      ? focusOnPart({ ...sought, oracle: one })
+      : ignoreDifferences(one, others, sought),
   )
   const same = blind.find(({ name }) => name === oracle.name) ?? oracle
   return { trial, oracle: same, mismatch, oracles: blind }

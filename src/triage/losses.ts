@@ -153,6 +153,12 @@ export class Losses {
     this.log({ lost, from })
   }
 
+  /** Adds a statement whose case will never be judged, so that nothing else can report it. */
+  addCut(lost: LostConnection): void {
+    this.waiting.push({ lost, from: this.from })
+    this.log({ lost, from: this.from })
+  }
+
   /** Whether a difference was already logged when its connection was lost. */
   isWritten({ mismatch, evidence }: CaseDifference): boolean {
     return isUnanswered(mismatch) && this.written.has(getCulpritSql(mismatch, evidence.plan))

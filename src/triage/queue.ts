@@ -1,10 +1,13 @@
-import type { CaseId } from '../core/plan.js'
+import { LOCATION } from '../core/mismatch-location.js'
+import { type CaseId, listOwnSteps } from '../core/plan.js'
 import { FIRST_DEFERRABLE_RANK, severityRankForOracle } from '../core/severity.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import { getDisplayGroup } from '../report/display-group.js'
+import { controlsTransaction } from '../sql/statement-kind.js'
 import type { CaseDifference } from './case-difference.js'
 import { isSystematicMismatch } from './identity/difference-key.js'
 import { getCulpritSql } from './identity/signature.js'
+import { listWriteNames } from './identity/write-kind.js'
 import { buildMismatchFingerprint } from './repeats.js'
 
 /** A mismatch that waits for triage. */
@@ -13,6 +16,8 @@ export interface WaitingDifference {
   /** All differences of its case that are known without a rerun. */
   readonly others: readonly CaseDifference[]
   readonly trial: Trial
+  /** The original execution, if `trial` is a rerun with fewer steps. */
+  readonly whole?: Trial
   readonly from: CaseId
   /** Mismatches with the same fingerprint that were seen while this one was queued. */
   readonly alike?: readonly WaitingDifference[]
@@ -52,6 +57,13 @@ export class Queue {
     return [...this.waiting.values()].some((one) => !this.taken.has(getWaitingGroup(one)))
   }
 
+  /** Whether a combination has wrong data whose group has had no triage yet. */
+  get hasNewData(): boolean {
+    return [...this.waiting.values()].some(
+      (one) => one.difference.data?.owner && !this.taken.has(getWaitingGroup(one)),
+    )
+  }
+
   has(difference: CaseDifference): boolean {
     return this.waiting.has(buildMismatchFingerprint(difference))
   }
@@ -86,6 +98,8 @@ export class Queue {
   forget({ trial }: Pick<WaitingDifference, 'trial'>, fromStep = 0): void {
     for (const [name, one] of this.waiting) {
       const { stepIndex = Number.POSITIVE_INFINITY } = one.difference.mismatch
+      // Each part of a final state needs its own explanation.
+      if (one.difference.mismatch[LOCATION]?.part) continue
       if (one.trial === trial && stepIndex >= fromStep) this.waiting.delete(name)
     }
   }
@@ -106,9 +120,18 @@ export function getWaitingGroup({ difference }: WaitingDifference): string {
   const group =
     regressionGroup ??
     groups.get(difference) ??
-    getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan))
+    getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan)) + guessWrites(difference)
   groups.set(difference, group)
   return group
+}
+
+/** Wrong data gets a turn for each effect and each kind of write that its combination has. */
+function guessWrites({ data, evidence: { plan }, key }: CaseDifference): string {
+  if (!data) return ''
+  const steps = data.owner ? listOwnSteps(plan, data.owner) : []
+  const names = listWriteNames({ ...plan, steps }, key.effect)
+  const writes = names.filter((name) => name !== 'SELECT' && !controlsTransaction(name))
+  return ` | ${key.effect} | ${[...new Set(writes)].sort()}`
 }
 
 function rankDifferenceSeverity({
@@ -136,7 +159,11 @@ const STEP_WEIGHT = 10
 /** A bug is easier to understand with an ordinary value, so edge values count as large cases. */
 const EDGE_WEIGHT = 1_000
 
-function estimateDifferenceSize({ difference: { mismatch, key } }: WaitingDifference): number {
+function estimateDifferenceSize({
+  difference: { mismatch, key, data },
+}: WaitingDifference): number {
+  // A combination runs alone, and the one with the fewest features explains the most others.
+  if (data?.owner) return STEP_WEIGHT * data.owner.steps + (key.suspects?.length ?? 0)
   return (
     (key.edge === undefined ? 0 : EDGE_WEIGHT) +
     key.skeleton.length +

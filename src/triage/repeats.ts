@@ -1,6 +1,7 @@
 import { parseCase } from '../cases/case-file.js'
 import { FAULTS } from '../core/compat/symptoms.js'
-import type { Plan } from '../core/plan.js'
+import type { DataEffect } from '../core/mismatch-code.js'
+import { listOwnSteps, type Plan } from '../core/plan.js'
 import type { MismatchKind } from '../core/verdict.js'
 import type { RunEvent } from '../report/events.js'
 import { describeExternalBlame } from '../report/findings.js'
@@ -12,6 +13,7 @@ import {
   isSystematicMismatch,
 } from './identity/difference-key.js'
 import { moveToBlamedStep } from './identity/signature.js'
+import { listWriteNames, WriteKind } from './identity/write-kind.js'
 
 /** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
 export function buildSymptomKey(key: DifferenceKey): string {
@@ -28,13 +30,24 @@ export function buildMismatchFingerprint({
   evidence,
   regressionGroup,
   verifiedWrite,
+  data,
 }: CaseDifference): string {
   if (regressionGroup !== undefined) return regressionGroup
   const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
-  if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle])
+  const table = key.effect && [key.effect, mismatch.facts?.name]
+  // A node that lacks every table does so in every case.
+  if (key.kind === 'nodes' && mismatch.facts?.detail) return `${buildSymptomKey(key)} emptied`
+  if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle, table])
+  if (data?.owner) return JSON.stringify([buildSymptomKey(key), key.suspects])
   if (key.operations) return JSON.stringify([buildSymptomKey(key), key.operations])
   if (isSystematicMismatch(key) || key.kind === 'invariant') return buildSymptomKey(key)
-  return JSON.stringify([buildSymptomKey(key), key.skeleton, key.format, key.edge, verifiedWrite])
+  const { skeleton, format, edge, suspects } = key
+  return JSON.stringify([buildSymptomKey(key), skeleton, format, edge, verifiedWrite, suspects])
+}
+
+function buildReadFingerprint(difference: CaseDifference): string {
+  const key = { ...difference.key, suspects: undefined }
+  return buildMismatchFingerprint({ ...difference, key })
 }
 
 /** Whether a mismatch came after all the operations that a finding with the same symptom needs. */
@@ -51,6 +64,13 @@ interface ReducedFinding {
   readonly elsewhere?: string
 }
 
+/** A finding whose wrong write an experiment has confirmed. */
+export interface ReportedWrite {
+  readonly cause: string
+  readonly kind: WriteKind
+  readonly isMinimal: boolean
+}
+
 /** Recognizes further occurrences of a finding, so that triage does not reduce the same mismatch again. */
 export class Repeats {
   private readonly byKey = new Map<string, string>()
@@ -58,9 +78,47 @@ export class Repeats {
   private readonly bySymptom = new Map<string, (ReducedFinding & { needs: readonly string[] })[]>()
   /** The findings whose oracle lists operations. Their symptom alone does not identify them. */
   private readonly withOperations: ReducedFinding[] = []
+  readonly writes: ReportedWrite[] = []
+  /** The fingerprints of reads of wrong data, without what may have written it. */
+  private readonly reads = new Set<string>()
 
   addMismatch(id: string, difference: CaseDifference): void {
     this.byKey.set(buildMismatchFingerprint(difference), id)
+    if (!difference.data) this.reads.add(buildReadFingerprint(difference))
+  }
+
+  addWrite(
+    { id, plan, isMinimal }: Pick<ReducedFinding, 'id' | 'plan' | 'isMinimal'>,
+    { stepIndex, effect }: { readonly stepIndex: number; readonly effect?: DataEffect },
+  ): void {
+    this.writes.push({
+      cause: id,
+      kind: new WriteKind(plan, stepIndex, isMinimal, effect),
+      isMinimal,
+    })
+  }
+
+  /** Whether a finding may explain wrong data. Only an experiment could show that it does. */
+  mayRepeat(difference: CaseDifference): boolean {
+    const { key, data, evidence } = difference
+    if (data?.owner || (!key.suspects && !key.effect)) return false
+    if (this.reads.has(buildReadFingerprint(difference))) return true
+    return this.writes.some(
+      ({ kind }) =>
+        kind.effect === (key.effect ?? kind.effect) &&
+        kind.allIn(evidence.plan, Infinity).length > 0,
+    )
+  }
+
+  /** A combination owns its rows, so one of its own writes has left them. */
+  private findByOwner({ data, evidence, key }: CaseDifference): string | undefined {
+    if (!data?.owner) return undefined
+    const plan = { ...evidence.plan, steps: listOwnSteps(evidence.plan, data.owner) }
+    // The other features of a write that has not been reduced may be incidental.
+    const isLike = ({ kind, isMinimal }: ReportedWrite): boolean =>
+      kind.allIn(plan, Infinity).length > 0 ||
+      (!isMinimal && listWriteNames(plan, key.effect).includes(kind.name))
+    return this.writes.find((one) => one.kind.effect === key.effect && isLike(one))?.cause
   }
 
   /** Adds a finding that cannot be reduced. Its symptom is all that identifies it. */
@@ -92,7 +150,9 @@ export class Repeats {
       const { header, plan } = parseCase(event.case, id)
       const kind = mismatch.mismatch as MismatchKind
       const key = { ...sighting, oracle: header.oracle ?? '', kind }
-      this.addReduced({ id, key, plan, isMinimal, elsewhere: describeExternalBlame(event) })
+      const elsewhere = describeExternalBlame(event)
+      this.addReduced({ id, key, plan, isMinimal, elsewhere })
+      if (event.write?.effect && !elsewhere) this.addWrite({ id, plan, isMinimal }, event.write)
     }
   }
 
@@ -102,6 +162,8 @@ export class Repeats {
    */
   find(difference: CaseDifference): string | undefined {
     const { key } = difference
+    if (key.effect && !difference.mismatch.facts?.detail && !difference.regressionGroup)
+      return this.byKey.get(buildMismatchFingerprint(difference)) ?? this.findByOwner(difference)
     const same =
       this.byKey.get(buildMismatchFingerprint(difference)) ??
       this.byKey.get(buildSymptomKey(key)) ??

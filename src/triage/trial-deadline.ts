@@ -8,10 +8,14 @@ export class DeadlinePassed extends Interrupted {}
  * Returns settings that prevent executions from starting after the deadline. A running one
  * finishes, so nothing has to be canceled.
  */
-export function applyDeadline(settings: TrialSettings, isPassed: () => boolean): TrialSettings {
+export function applyDeadline(
+  settings: TrialSettings,
+  isPassed: () => boolean,
+  Passed: new () => Interrupted = DeadlinePassed,
+): TrialSettings {
   // Every execution starts by asking for a scope.
   const nextScope = () => {
-    if (isPassed()) throw new DeadlinePassed()
+    if (isPassed()) throw new Passed()
     return settings.nextScope()
   }
   return { ...settings, nextScope }

@@ -4,6 +4,7 @@ import { type CaseId, statementAt, statementsOf } from '../core/plan.js'
 import { judgeWithOracles, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { isRead } from '../sql/statement-kind.js'
+import type { CaseDifference } from './case-difference.js'
 import { listCaseDifferences } from './differences.js'
 import { hashFindingId } from './identity/fingerprint.js'
 import type { FoundMismatch } from './identity/signature.js'
@@ -84,10 +85,11 @@ function findMismatchOfKind(
   const { all } = listCaseDifferences(trial, sides.profile)
   const ofKind = all.filter(({ key }) => key.kind === header.kind)
   const origin = { sides, from: header.from }
+  const build = (one: CaseDifference) => buildUnreduced({ trial, difference: one }, origin)
   // An id includes the subject's profile, so it differs on another server.
   const difference =
-    ofKind.findLast(
-      (one) => buildUnreduced({ trial, difference: one }, origin).id === header.finding,
-    ) ?? ofKind.at(-1)
+    ofKind.findLast((one) => build(one).id === header.finding) ??
+    ofKind.find((one) => build(one).formerId === header.finding) ??
+    ofKind.at(-1)
   return difference && { difference, others: all, trial }
 }

@@ -77,11 +77,12 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     return EXIT.inconclusive
   }
   const known = buildKnownCase(found, said, flags)
-  const { change, skeleton, shows, after, edge } = known.header.known.match
+  const { change, skeleton, shows, after, edge, effect } = known.header.known.match
   const there = accepted.find(
     ({ known: { match } }) =>
       coversDifference(match, found.sighting) &&
       (match.after ?? after) === after &&
+      (match.effect ?? effect) === effect &&
       match.cause === found.cause,
   )
   if (there) {
@@ -98,7 +99,9 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
   const names = { name: flags.name, otherwise, flag: '--known' } as const
   printLine(writeCase(folder, printCase(known), names))
   if (after !== undefined)
-    printStderrLine(`this known difference accepts wrong rows after every write like ${after}`)
+    printStderrLine(
+      `this known difference accepts ${effect ?? 'wrong'} rows after every write like ${after}`,
+    )
   if (edge !== undefined)
     printStderrLine(`this known difference accepts only values of this class: ${edge}`)
   if (found.cause)

@@ -48,8 +48,9 @@ export interface ObservedDifference {
   readonly stepIndex: number | undefined
   /** Whether the case is minimal, so that all its features matter, including the result format. */
   readonly isMinimal?: boolean
-  /** In a minimal case, the index of the step that writes the wrong rows. */
+  /** The index of the step that writes the wrong rows. */
   readonly writeIndex?: number
+  readonly writeEffect?: KnownMatch['effect']
   readonly cause?: string
   readonly hasRightRows?: boolean
   readonly answers: readonly string[]
@@ -72,7 +73,7 @@ export function buildKnownCase(
   flags: { readonly anyTypes?: boolean } = {},
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
-  const { oracle, kind, types, shows, format, limit, edge } = sighting
+  const { oracle, kind, types, shows, format, limit, edge, effect } = sighting
   // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
   const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
   const habit = buildSystematicMatch(sighting, found.hasRightRows)
@@ -89,6 +90,7 @@ export function buildKnownCase(
     ...(edge !== undefined && { edge }),
     ...(kind === 'value' && found.isMinimal && format && { format }),
     ...(limit !== undefined && { limit }),
+    ...(effect && { effect }),
     ...(!isUpgrade && buildAfterWriteMatch(found)),
   }
   const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
@@ -109,10 +111,12 @@ export function buildKnownCase(
 function buildAfterWriteMatch({
   case: { plan },
   writeIndex = -1,
-}: ObservedDifference): Pick<KnownMatch, 'after'> {
+  writeEffect: effect,
+}: ObservedDifference): Pick<KnownMatch, 'after' | 'effect'> {
   const step = plan.steps[writeIndex]
-  const isTelling = step?.kind === 'statement' && new WriteKind(plan, writeIndex, true).isTelling
-  return isTelling ? { after: skeleton(step.statement.sql) } : {}
+  if (step?.kind !== 'statement') return {}
+  const { isTelling } = new WriteKind(plan, writeIndex, true, effect)
+  return isTelling ? { after: skeleton(step.statement.sql), ...(effect && { effect }) } : {}
 }
 
 /**
@@ -133,7 +137,9 @@ export function readRecordedDifference({
     sighting: { oracle: finding.oracle, kind, ...finding.sighting },
     stepIndex: finding.mismatch.stepIndex,
     isMinimal: finding.reduced?.minimal,
-    writeIndex: finding.reduced?.minimal ? finding.write?.stepIndex : undefined,
+    writeIndex:
+      finding.reduced?.minimal || finding.write?.effect ? finding.write?.stepIndex : undefined,
+    writeEffect: finding.write?.effect,
     hasRightRows:
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
     cause: isUpgrade(run.reference, run.subject)

@@ -5,9 +5,15 @@ import { LAUNCHER } from '../../core/launcher.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import type { CommandResult } from '../../report/command-result.js'
+import type { RunEvent } from '../../report/events.js'
+import { formatResults } from '../../report/evidence/results.js'
+import { formatScript, WRONG_WRITE } from '../../report/evidence/script.js'
+import { groupFindings } from '../../report/findings.js'
+import { buildTitle } from '../../report/headline/headline.js'
 import { formatCount, formatDuration, pluralize } from '../../report/numbers.js'
 import { splitStatements } from '../../sql/split.js'
 import { isAgreement } from '../../targets/absent.js'
+import { buildFindingEvents } from '../../triage/finding-events.js'
 import type { Finding } from '../../triage/investigate/finding.js'
 import type { ShrinkProgress } from '../../triage/investigate/investigation.js'
 import type { CommandOptions } from '../shared/options.js'
@@ -40,6 +46,7 @@ export function summarizeReduction(
   return {
     conclusion: `${id}: ${sizes.join(', ')}; ${end}`,
     rows: [
+      ...describeFinding(finding),
       ['note', former === id ? [] : [renamed]],
       ['flaky', finding.status === 'confirmed' ? [] : [`reproduced in ${seen} of ${of} runs`]],
       ['also tried', more > 0 ? [...tried, `and ${formatCount(more)} more`] : tried],
@@ -47,6 +54,20 @@ export function summarizeReduction(
     ],
     duration: formatDuration(finding.reduceMs),
   }
+}
+
+/** The title and the results, as `replay` shows them. */
+function describeFinding(finding: Finding): NonNullable<CommandResult['rows']> {
+  const events = buildFindingEvents(finding, 'F1', { workload: 'reduce', index: 0 })
+  const [logged] = groupFindings(
+    events.map((one, seq) => ({ ...one, v: 1, seq, t: 0 }) as RunEvent),
+  ).findings
+  if (!logged) return []
+  const write = formatScript(logged).filter((line) => line.includes(WRONG_WRITE))
+  return [
+    ['finding', [buildTitle(logged)]],
+    ['evidence', [...write, ...formatResults(logged)]],
+  ]
 }
 
 function formatReductionEffort({ reduction, tiers }: Finding): string {

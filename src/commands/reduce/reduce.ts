@@ -29,11 +29,18 @@ import { selectOracles } from '../../runner/registry.js'
 import { getAgreementMessage } from '../../targets/absent.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
 import { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import { listCaseDifferences } from '../../triage/differences.js'
 import { type FoundMismatch, serializeSignature } from '../../triage/identity/signature.js'
+import { FindingBudget } from '../../triage/investigate/budget.js'
 import { FLAKY_RUNS } from '../../triage/investigate/confirm.js'
 import type { Finding } from '../../triage/investigate/finding.js'
 import { investigateMismatch } from '../../triage/investigate/investigate.js'
-import type { InvestigationResult, ShrinkOptions } from '../../triage/investigate/investigation.js'
+import type {
+  Investigation,
+  InvestigationResult,
+  ShrinkOptions,
+} from '../../triage/investigate/investigation.js'
+import { attachWrongWrite } from '../../triage/investigate/wrong-write.js'
 import { type IsolatedMismatch, isolateDifference } from '../../triage/isolate.js'
 import { hashCandidatePlan } from '../../triage/reduce/search.js'
 import { findRecordedMismatch } from '../../triage/unreduced.js'
@@ -126,8 +133,10 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<Reduce
   if (typeof first === 'string') return notReduced(`${name}: ${first}`)
   const kept: KeptJournal = {}
   const target = await selectMismatch(first, loaded.case, both)
-  const result = await investigateMismatch(target, loaded.case.header.from, opened.sides, {
+  const rerunBudget = new FindingBudget(request.reduceBudgetMs, investigation.nowMs)
+  const how: Investigation = {
     ...investigation,
+    rerunBudget,
     oracles: target.oracles,
     confirm: CONFIRM,
     extraConfirmRuns: Math.max(FLAKY_RUNS, loaded.case.header.repeat ?? 0),
@@ -136,8 +145,14 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<Reduce
     shrinking: await buildShrinkOptions(opened, request, kept),
     // `onProgress` already reports the size of the case.
     tell: (phase) => phase.startsWith('reducing') || say(phase),
-  })
-  return saveReduction(result, request, kept)
+  }
+  const { sides } = opened
+  const result = await investigateMismatch(target, loaded.case.header.from, sides, how)
+  const traced =
+    result.kind === 'finding'
+      ? await attachWrongWrite(result, { sides, investigation: how })
+      : result
+  return saveReduction(traced, request, kept)
 }
 
 /** Selects the mismatch that the case's finding names, or else the first one. */
@@ -146,7 +161,12 @@ async function selectMismatch(
   saved: Case,
   { opened: { sides }, investigation }: BothSides,
 ): Promise<IsolatedMismatch> {
-  const recorded = findRecordedMismatch(saved, first.trial, sides)
+  const { all } = listCaseDifferences(first.trial, sides.profile)
+  // `replay` would report the first part of a final state.
+  const part = all.find((one) => one.data && one.oracle === first.oracle)
+  const recorded =
+    findRecordedMismatch(saved, first.trial, sides) ??
+    (part && { difference: part, others: all, trial: first.trial })
   const isOnlyMismatch = recorded?.trial === first.trial && recorded.others.length === 1
   if (!recorded || isOnlyMismatch) return { ...first, oracles: investigation.oracles }
   return isolateDifference(recorded, { sides, known: new KnownDifferences([]), investigation })

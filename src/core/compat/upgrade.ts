@@ -60,11 +60,13 @@ export function upgradeFinding<Mismatch extends AnyMismatch, Step extends Stored
 ): UpgradedFinding<Mismatch, Step> {
   const { mismatch, steps = [], sighting, shows = [], diagnosis, votes = [] } = finding
   const upgraded = upgradeMismatch(mismatch)
-  const isState = upgraded.code === 'wrong-final-state' || upgraded.code === 'nodes-diverge'
+  // With a write, the sides of a wrong final state hold the rows of a query.
+  const hasObjects =
+    upgraded.code === 'nodes-diverge' || (upgraded.code === 'wrong-final-state' && !finding.write)
   return {
     mismatch: { ...mismatch, ...upgraded, ...parseBoth(mismatch, parseOutcome) },
     steps: steps.map((step) => ({ ...step, ...upgradeStep(step) })),
-    objects: parseBoth(isState && !finding.write ? mismatch : {}, parseObjects),
+    objects: parseBoth(hasObjects ? mismatch : {}, parseObjects),
     violation: decodeViolation(upgraded.facts.detail ?? ''),
     symptom: sighting && { ...upgradeSymptom(sighting.shows), format: sighting.format },
     otherSymptoms: [...new Set(shows)].map(upgradeSymptom),

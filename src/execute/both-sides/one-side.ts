@@ -203,6 +203,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
       ...((hasFaultSteps(plan) || findFaultClient(plan)) && { isAfterFault: true }),
       expected: side.isAlone ? [] : (screened?.state ?? 'unknown'),
       isLagWaitShort: settings.isLagWaitShort,
+      waitAside: settings.waitAside,
       signal: settings.signal,
     },
     checks: collectOracleChecks(plan, target, side)

@@ -1,6 +1,7 @@
 import type { Gap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
 import type { Profile } from '../../core/profile.js'
+import type { StateOptions } from '../../core/state.js'
 import type { Scope, Target } from '../../core/target.js'
 import type { Oracle, Verdict } from '../../core/verdict.js'
 import type { ClientPrograms } from '../clients.js'
@@ -78,6 +79,7 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly stopsAfterFailedSetup?: boolean
   /** Set during triage, where waiting for the full replication lag in every rerun would take minutes. */
   readonly isLagWaitShort?: boolean
+  readonly waitAside?: StateOptions['waitAside']
   /** Set while cases with their own databases run concurrently on the subject. */
   readonly catalogLock?: CatalogLock
   /** Observers for the execution of a plan, one for each side. */

@@ -52,8 +52,8 @@ export function summarizeBasics(
   return { all, ...(finished >= (cases ?? Infinity) && { limit: 'cases' }) }
 }
 
-/** The log starts a little later than the run's clock. */
-const TIME_UP_SHARE = 0.9
+/** The log starts later than the run's clock, and a run keeps some time for its cleanup. */
+const TIME_UP_SHARE = 0.75
 /** Triage and the smoke checks also get more time in a longer run. */
 const MARGIN = 1.5
 /** The guess for a step if no case has finished. */

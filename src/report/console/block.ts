@@ -1,5 +1,6 @@
 import { formatBuild } from '../../core/build.js'
 import { clip } from '../../core/clip.js'
+import { listRealNodes } from '../../core/topology.js'
 import { formatMismatchKind, formatOccurrence, formatTargetAndVersion } from '../format.js'
 import { formatCount, formatDuration, formatPercent, formatRate, pluralize } from '../numbers.js'
 import { formatOnBothSuffix } from '../on-both.js'
@@ -51,8 +52,8 @@ function formatHeading({ started }: LiveState, elapsedMs: number): string {
 }
 
 function formatTargets({ reference, subject }: LiveState): string {
-  const nodes =
-    subject && subject.nodes.length > 1 ? ` (${pluralize(subject.nodes.length, 'node')})` : ''
+  const count = subject ? listRealNodes(subject).length : 0
+  const nodes = count > 1 ? ` (${pluralize(count, 'node')})` : ''
   const texts = [reference, subject].map((facts) => (facts ? formatTargetAndVersion(facts) : '…'))
   return `reference  ${texts[0]}   subject ${texts[1]}${nodes}`
 }

@@ -48,7 +48,9 @@ export function formatFindingList(
       const entries = findings.filter((one) => shown.has(one))
       const count = entries.length < findings.length ? `${entries.length} of ` : ''
       const lines = entries.flatMap((one) => shown.get(one) ?? [])
-      const heading = layout.paint('strong', `${name.toUpperCase()} (${count}${findings.length})`)
+      const place = entries.length === 0 ? ' in the report' : ''
+      const total = `${place ? '' : count}${findings.length}${place}`
+      const heading = layout.paint('strong', `${name.toUpperCase()} (${total})`)
       return [
         '',
         heading + (at === 0 ? legend : ''),

@@ -1,4 +1,5 @@
 import { formatBuild } from '../../core/build.js'
+import { listRealNodes } from '../../core/topology.js'
 import { formatCluster } from '../cluster/cluster-summary.js'
 import type { TargetFactsOfRun } from '../events.js'
 import { formatTargetAndVersion } from '../format.js'
@@ -34,7 +35,8 @@ export function formatOverview(summary: RunSummary, layout: Layout): readonly st
 
 function describeSubject(subject: TargetFactsOfRun | undefined): string {
   if (!subject) return 'not reached'
-  const { name, nodes, server, duckdb, version } = subject
+  const { name, server, duckdb, version } = subject
+  const nodes = listRealNodes(subject)
   const engine = formatServerFacts(server) ?? (duckdb ? `DuckDB ${duckdb}` : version)
   return [name, nodes.length > 1 && pluralize(nodes.length, 'node'), engine]
     .filter(Boolean)

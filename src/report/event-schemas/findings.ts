@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { DATA_EFFECTS } from '../../core/mismatch-code.js'
 import { VALUE_FORMATS } from '../../core/value-format.js'
 import { anomalyFields } from '../mismatch-facts.js'
 import { count, listOf, mismatchSchema, ofCase, stepSchema } from './common.js'
@@ -62,6 +63,10 @@ export const findingClosed = z.object({
   finding: z.string(),
   /** The fingerprint: `GE-` and eight hexadecimal digits. */
   id: z.string().regex(/^GE-[0-9a-f]{8}$/),
+  /** The id from releases that ignored the effect of wrong data, if it differs. */
+  formerId: z.string().optional(),
+  /** The id under which the same case was logged before it was reduced. Reports use only the later one. */
+  replaces: z.string().optional(),
   /** The id of the example of this finding's group. Only older logs have it; reports compute it. */
   cause: z.string().optional(),
   status: z.enum(['confirmed', 'flaky', 'unconfirmed']),
@@ -85,7 +90,17 @@ export const findingClosed = z.object({
   subjectAlone: z.boolean().optional(),
   /** If a table has wrong rows: the step of the minimal case that wrote them, and how they differ. */
   write: z
-    .object({ stepIndex: z.number(), table: z.string(), ...anomalyFields, summary: z.string() })
+    .object({
+      stepIndex: z.number(),
+      table: z.string(),
+      ...anomalyFields,
+      summary: z.string(),
+      /** Findings with the same kind of write and the same effect are one group. Absent in older logs. */
+      kind: z.string().optional(),
+      effect: z.enum(DATA_EFFECTS).optional(),
+      /** On a cluster, the address to which it was sent. */
+      node: z.string().optional(),
+    })
     .optional(),
   /** The match key: the properties by which a known difference recognizes the minimal case. */
   sighting: z
@@ -97,6 +112,7 @@ export const findingClosed = z.object({
       limit: z.string().optional(),
       fault: z.string().optional(),
       edge: z.string().optional(),
+      effect: z.enum(DATA_EFFECTS).optional(),
       change: z.string().optional(),
       uses: listOf(z.string()).optional(),
     })

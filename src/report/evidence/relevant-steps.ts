@@ -8,6 +8,7 @@ import {
   statementKind,
 } from '../../sql/statement-kind.js'
 import { readTarget } from '../../sql/statement-target.js'
+import { listLiterals } from '../../sql/string-value.js'
 import { isRejectedStep, type TypedFinding, type TypedStep } from '../headline/headline-input.js'
 import { SESSION_STEP } from '../headline/statement-format.js'
 
@@ -28,6 +29,7 @@ export function selectRelevantSteps(
   const { mismatch, reduced } = finding
   const all = finding.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
   const culprit = all[mismatch.stepIndex ?? -1]
+  const written = all[finding.write?.stepIndex ?? -1]
   const tables = listDifferingTables(finding, all)
   const isReduced = reduced?.minimal || (reduced && all.length <= NEARLY_MINIMAL_STEPS)
   // The other combinations of a listed case write other rows.
@@ -36,7 +38,7 @@ export function selectRelevantSteps(
   const steps = isNarrowed ? all.filter(({ combination = owner }) => combination === owner) : all
   // The first step usually creates the table.
   if (isReduced || (!culprit && tables.own.length === 0))
-    return steps.toSpliced(1, Math.max(0, steps.length - stepsMax))
+    return keepFirst(steps, [written, ...steps.slice(0, 1), ...steps.toReversed()], stepsMax)
   // A process may exit shortly after the statement that crashed it.
   const lead =
     mismatch.mismatch === 'crash' || isRejectedStep(steps.at(-2)) ? steps.at(-2) : undefined
@@ -49,7 +51,9 @@ export function selectRelevantSteps(
     .filter(
       ({ text }) => mismatch.facts.variant !== 'rows' || statementKind(text).startsWith('CREATE'),
     )
-  const direct = [culprit, own[0], lead, ...own.toReversed()].flatMap((step) => step ?? [])
+  const direct = [culprit, written, own[0], lead, ...rankWrites(own, finding)].flatMap(
+    (step) => step ?? [],
+  )
   const sessions = new Set([...direct, ...sources].map(({ session }) => session))
   const transactions = findTransactions(steps)
   const addTransaction = (step: TypedStep) => [step, ...(transactions.get(step) ?? [])]
@@ -60,13 +64,36 @@ export function selectRelevantSteps(
   const ranked = [
     ...direct.slice(0, 2),
     ...direct.flatMap(addTransaction),
-    ...context.filter(({ text }) => text.startsWith(FAULT_STEP)).toReversed(),
     ...sources.slice(0, 1),
     ...sources.toReversed().flatMap(addTransaction),
     ...context.toReversed(),
   ]
-  const chosen = new Set([...new Set(ranked)].slice(0, stepsMax))
-  return steps.filter((step) => chosen.has(step))
+  return keepFirst(steps, ranked, stepsMax)
+}
+
+/** Keeps the first `stepsMax` of the ranked steps, and every fault, without which no excerpt makes sense. */
+function keepFirst(
+  steps: readonly TypedStep[],
+  ranked: readonly (TypedStep | undefined)[],
+  stepsMax: number,
+): readonly TypedStep[] {
+  const isFault = ({ text }: TypedStep): boolean => text.startsWith(FAULT_STEP)
+  const chosen = new Set(
+    [...new Set(ranked)].filter((one) => one && !isFault(one)).slice(0, stepsMax),
+  )
+  return steps.filter((step) => chosen.has(step) || isFault(step))
+}
+
+/** The writes that name a differing row come first. If an INSERT does, the other INSERTs wrote other rows. */
+function rankWrites(own: readonly TypedStep[], { objects }: TypedFinding): readonly TypedStep[] {
+  const rows = [...objects.expected, ...objects.actual].flatMap(({ extraRows }) => extraRows)
+  const keys = rows.map((row) => row.split(' | ', 1)[0] ?? '')
+  const naming = own.filter(({ text, params = '' }) =>
+    listLiterals(`${text} ${params}`).some((value) => keys.includes(value)),
+  )
+  const isInsert = ({ text }: TypedStep): boolean => statementKind(text) === 'INSERT'
+  const others = naming.some(isInsert) ? own.filter((step) => !isInsert(step)) : own
+  return [...naming.toReversed(), ...others.toReversed()]
 }
 
 function changesTable(step: TypedStep, names: readonly string[]): boolean {

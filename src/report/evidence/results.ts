@@ -36,7 +36,8 @@ export function formatResults(
   const finding = readFinding(logged)
   const { code, facts } = finding.mismatch
   // Neither node is known to be the correct one.
-  const names = code === 'nodes-diverge' && facts.nodes ? facts.nodes : ['expected', 'got']
+  const nodes = facts.nodes?.map((node, at) => [node, ...(facts.alikeNodes?.[at] ?? [])].join(', '))
+  const names = code === 'nodes-diverge' && nodes ? nodes : ['expected', 'got']
   const labels = [...names, 'before'].map((name) => clip(escapeInvisible(name), columns / 2))
   const width = Math.max(...labels.map(({ length }) => length)) + 2
   return [...describeResults(finding), facts.previous ? [facts.previous] : []].flatMap(

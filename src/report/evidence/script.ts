@@ -4,7 +4,7 @@ import { isSignificant, tokenize } from '../../sql/lexer.js'
 import { controlsTransaction, listStatementKinds } from '../../sql/statement-kind.js'
 import type { FindingSummary } from '../findings.js'
 import { removePlaceholders } from '../headline/change-format.js'
-import { readFinding, type TypedStep } from '../headline/headline-input.js'
+import { readFinding, type TypedFinding, type TypedStep } from '../headline/headline-input.js'
 import { describeProtocolMode } from '../headline/statement-format.js'
 import { pluralize } from '../numbers.js'
 import { escapeInvisible, escapeInvisibleLines } from '../visible.js'
@@ -15,6 +15,8 @@ export interface ScriptLimits {
   readonly stepsMax: number
   readonly linesPerStepMax: number
 }
+
+export const WRONG_WRITE = 'the wrong write'
 
 /** For report files. The case file next to them has everything. */
 export const FULL_SCRIPT: ScriptLimits = { columns: 200, stepsMax: 12, linesPerStepMax: 12 }
@@ -28,6 +30,17 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
     return facts.inFlight.map((one) =>
       comment(`in flight in ${clipLine(removePlaceholders(one), limits.columns)}`),
     )
+  if (facts.touches)
+    return [
+      comment(
+        facts.touches.length > 0
+          ? 'the last statements of the clients that name a differing row'
+          : 'no statement of the clients names a differing row',
+      ),
+      ...facts.touches
+        .slice(-limits.stepsMax)
+        .map((one) => escapeInvisible(clipLine(removePlaceholders(one), limits.columns))),
+    ]
   const shown = selectRelevantSteps(typed, limits.stepsMax)
   const hasSessions = new Set(shown.map(({ session }) => session)).size > 1
   const omitted = Math.min(typed.steps.length, (stepIndex ?? Infinity) + 1) - shown.length
@@ -38,7 +51,7 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
       const notes = listNotes(step, {
         hasSessions,
         isCulprit: step === typed.steps[stepIndex ?? -1],
-      })
+      }).concat(describeWrite(step, typed))
       if (notes.length === 0) return lines
       const last = `${lines.at(-1)}  ${comment(notes.join(', '))}`
       return last.length <= limits.columns
@@ -48,7 +61,16 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
     ...(typed.mismatch.code === 'wrong-final-state' && endsInTransaction(selectRelevantSteps(typed))
       ? [comment('the client disconnects without COMMIT')]
       : []),
+    ...(facts.effect && !facts.detail && !typed.write && !typed.reduced?.minimal
+      ? [comment('it is not known which write causes the difference')]
+      : []),
   ]
+}
+
+function describeWrite(step: TypedStep, { write, steps, mismatch }: TypedFinding): string[] {
+  const isNamed = write?.kind !== undefined && write.stepIndex !== mismatch.stepIndex
+  if (!isNamed || step !== steps[write.stepIndex]) return []
+  return [`${WRONG_WRITE}${write.node ? `, through ${write.node}` : ''}`]
 }
 
 function describeOmitted(count: number, isMinimal: boolean | undefined): string {

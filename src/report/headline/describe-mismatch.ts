@@ -173,7 +173,7 @@ function renderNodes(facts: MismatchFacts): MismatchText | undefined {
 }
 
 function renderObject(
-  { variant, name, expected, actual }: MismatchFacts,
+  { variant, name, expected, actual, effect = 'changed' }: MismatchFacts,
   lead: string,
   formatPair: (one: string, other: string) => string,
 ): MismatchText | undefined {
@@ -181,6 +181,9 @@ function renderObject(
   const pair = clipAroundDifference(expected || 'present', actual || 'present')
   return {
     problem: `${lead} the ${variant} ${variant.endsWith('s') ? 'of ' : ''}${shortenObjectName(name)}`,
-    detail: expected === actual ? 'different values' : formatPair(...pair),
+    detail:
+      expected === actual
+        ? `different ${effect === 'changed' ? 'values' : 'rows'}`
+        : formatPair(...pair),
   }
 }

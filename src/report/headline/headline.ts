@@ -5,6 +5,7 @@ import { OUTAGE_ORACLE } from '../../core/verdict.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
+import { pluralize } from '../numbers.js'
 import { collapseToOneLine, escapeInvisible } from '../visible.js'
 import { describeBehavior } from './behavior.js'
 import {
@@ -84,16 +85,20 @@ function buildSentence(finding: TypedFinding, behavior?: string): string {
     : DESCRIBERS[mismatch.mismatch]
   const sentence =
     describeDataLoss(finding) ??
+    describeDivergingWrite(finding) ??
     describeWrongWrite(finding) ??
     describeIgnoredCancel(finding) ??
     behavior ??
     ofKind?.(finding) ??
     mismatch.summary
-  const said = [describeEngineBug(finding), refineDiagnosis(finding), sentence]
+  const round = mismatch.facts.round && `after ${mismatch.facts.round}`
+  const said = [round, describeEngineBug(finding), refineDiagnosis(finding), sentence]
     .filter(Boolean)
     .join(': ')
   const conditions = [
     finding.status === 'flaky' && 'intermittent',
+    mismatch.facts.effect && !finding.write && !finding.reduced && finding.combinations?.[0],
+    mismatch.facts.touches && !round && 'with concurrent clients',
     finding.rootCause ? undefined : describeDriverSession(finding),
     snapshot !== undefined
       ? `with concurrent writers, from snapshot ${snapshot} on`
@@ -175,13 +180,35 @@ function describeSessionCount({ steps, reduced, diagnosis }: TypedFinding): stri
   return reduced?.minimal && size > 1 ? `with ${size} sessions` : undefined
 }
 
+const ROW_EFFECTS = {
+  missing: 'missing rows on some nodes',
+  extra: 'extra rows on some nodes',
+  changed: 'different values on the nodes',
+} as const
+
+/** Names the write after which the nodes differ, and what it does to them. */
+function describeDivergingWrite(finding: TypedFinding): string | undefined {
+  const { write, steps, mismatch, reduced } = finding
+  const step = steps[write?.stepIndex ?? -1]
+  if (!write?.effect || !step || mismatch.mismatch !== 'nodes') return undefined
+  const { variant = 'rows' } = write.facts ?? {}
+  const object = `the ${variant} ${variant.endsWith('s') ? 'of ' : ''}${shortenObjectName(write.table)}`
+  const state = write.effect === 'changed' ? 'different on the' : 'on only some'
+  const effect = variant === 'rows' ? ROW_EFFECTS[write.effect] : `${object} ${state} nodes`
+  // The function may be clipped, or in the table's definition.
+  const call = / with (\S+)/.exec(write.kind ?? '')?.[1]
+  const sql = clip(collapseToOneLine(step.text), STATEMENT_LENGTH_MAX)
+  const hidden = call && !sql.toLowerCase().includes(call) ? `, which uses ${call},` : ''
+  const mode = describeProtocolMode(reduced?.minimal ? step : { delivery: step.delivery })
+  const lead = write.kind?.includes('in a batch') ? 'the batch ' : ''
+  return `${lead}${sql}${mode}${hidden} leaves ${effect}`
+}
+
 /** Names the write that left wrong rows, if the statement with the mismatch only reads them. */
-function describeWrongWrite({
-  write,
-  steps,
-  mismatch,
-  tablePresence: presence,
-}: TypedFinding): string | undefined {
+function describeWrongWrite(finding: TypedFinding): string | undefined {
+  const { write, steps, mismatch, tablePresence: presence } = finding
+  if (write && mismatch.code === 'missing-results')
+    return `a batch loses the writes after its first ${pluralize(getMismatchStep(finding)?.actual.length ?? 0, 'statement')}: ${getMismatchSql(finding)}`
   if (!write || write.stepIndex === mismatch.stepIndex) return undefined
   const where = mismatch.mismatch === 'nodes' ? ' on one node' : ''
   const table = shortenObjectName(write.table)

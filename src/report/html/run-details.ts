@@ -1,4 +1,5 @@
 import { formatBuild } from '../../core/build.js'
+import { listRealNodes } from '../../core/topology.js'
 import { listCheckRemarks } from '../checks/check-format.js'
 import type { TargetFactsOfRun } from '../events.js'
 import { formatEvidence, formatTargetAndVersion } from '../format.js'
@@ -39,7 +40,8 @@ ${renderEnvironment(summary)}`
 }
 
 function renderTarget(facts: TargetFactsOfRun | undefined): Html {
-  const nodes = facts && facts.nodes.length > 1 && html` · ${pluralize(facts.nodes.length, 'node')}`
+  const count = facts ? listRealNodes(facts).length : 0
+  const nodes = count > 1 && html` · ${pluralize(count, 'node')}`
   return html`${formatTargetAndVersion(facts)}${nodes}`
 }
 

@@ -39,6 +39,7 @@ export function coversDifference(match: KnownMatch, key: DifferenceKey): boolean
     (format === undefined || format === key.format) &&
     (limit === undefined || limit === key.limit) &&
     (match.edge === undefined || match.edge === key.edge) &&
+    (match.effect === undefined || match.effect === (key.effect ?? match.effect)) &&
     (missing === undefined || missing === key.missing) &&
     (change === undefined || isSameChange(change, key.change)) &&
     (uses === undefined || uses.every((use) => key.uses?.includes(use)))

@@ -51,7 +51,8 @@ export class KnownDifferences {
     this.writes = new Map(
       all.flatMap((one) => {
         const [at, needsTypes] = [findAfterStep(one), one.known.match.types !== undefined]
-        return at === undefined ? [] : [[one, new WriteKind(one.case.plan, at, needsTypes)]]
+        if (at === undefined) return []
+        return [[one, new WriteKind(one.case.plan, at, needsTypes, one.known.match.effect)]]
       }),
     )
     this.others = all.flatMap((one) =>
@@ -112,7 +113,8 @@ export class KnownDifferences {
       status,
       observed,
       attribution,
-    }: Pick<Finding, 'id' | 'status' | 'observed' | 'attribution'>,
+      formerId,
+    }: Pick<Finding, 'id' | 'formerId' | 'status' | 'observed' | 'attribution'>,
     key: DifferenceKey,
   ): KnownCase | undefined {
     if (status === 'unconfirmed' && observed === undefined) return undefined
@@ -122,7 +124,8 @@ export class KnownDifferences {
       this.find(key) ??
       this.all.find(({ case: { header }, known: { match } }) => {
         const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-        return header.finding === id && coversDifference(inAnyStatement, key)
+        const isSameId = header.finding === id || (!match.effect && header.finding === formerId)
+        return header.finding !== undefined && isSameId && coversDifference(inAnyStatement, key)
       })
     )
   }
@@ -218,5 +221,6 @@ function coversEveryResult({ known: { match } }: KnownCase): boolean {
 
 function serializeKey(key: DifferenceKey): string {
   const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
-  return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, key.edge])
+  const rest = [key.edge, key.effect, key.suspects]
+  return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, ...rest])
 }

@@ -10,6 +10,7 @@ import type { Trial } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { FoundMismatch } from '../identity/signature.js'
+import { RESERVES } from '../investigate/budget.js'
 import type { Investigation, ReferenceVariant } from '../investigate/investigation.js'
 import { isUnanswered } from '../unanswered.js'
 import { diagnoseMismatch } from './diagnosis.js'
@@ -36,7 +37,7 @@ interface ReducedMismatch extends FoundMismatch {
 }
 
 interface AttributionOptions
-  extends Pick<Investigation, 'settings' | 'nowMs' | 'signal' | 'isExplained'> {
+  extends Pick<Investigation, 'settings' | 'nowMs' | 'signal' | 'isExplained' | 'rerunBudget'> {
   readonly perturbed: readonly ReferenceVariant[]
 }
 
@@ -49,11 +50,25 @@ export async function attributeBlame(
   sides: Sides,
   options: AttributionOptions,
 ): Promise<Attribution | undefined> {
+  const attribute = () => runVariations(reduced, sides, options)
+  return options.rerunBudget ? options.rerunBudget.charge(attribute) : attribute()
+}
+
+async function runVariations(
+  reduced: ReducedMismatch,
+  sides: Sides,
+  options: AttributionOptions,
+): Promise<Attribution | undefined> {
+  // For diverging nodes, the write matters more than the component.
+  const reserve = RESERVES[reduced.mismatch.mismatch === 'nodes' ? 'reduction' : 'attribution']
+  const settings = options.rerunBudget?.limit(options.settings, reserve) ?? options.settings
   const startedMs = options.nowMs()
   const votes: AttributionRun[] = []
   for (const planned of planAttributionRuns(reduced, sides, options.perturbed)) {
     if (options.signal.aborted || options.nowMs() - startedMs > ATTRIBUTION_MS_MAX) break
-    votes.push(await executeAttributionRun(planned, reduced, sides, options.settings))
+    // The runs on the reference decide the verdict, because they can show that the subject is not at fault.
+    const own = planned.isOfSubject ? settings : options.settings
+    votes.push(await executeAttributionRun(planned, reduced, sides, own))
   }
   if (votes.length === 0) return undefined
   const { mismatch } = reduced.mismatch
@@ -66,7 +81,7 @@ export async function attributeBlame(
   })
   // Attribution runs of a flaky case agree or differ by chance, so a diagnosis would mean nothing.
   if (reduced.isFlaky) return blamed
-  const { settings, isExplained } = options
+  const { isExplained } = options
   const imitation = { sides, settings, isExplained }
   const isBehind = await ignoreLossOrInterrupt(() => missesLastWrite(reduced, imitation))
   const decided = isBehind ? { ...blamed, missesLastWrite: isBehind } : blamed
@@ -88,6 +103,7 @@ interface PlannedRun extends Pick<AttributionRun, 'voter' | 'about'> {
   readonly plan: Plan
   readonly open: () => Promise<Target>
   readonly asksAnew?: true
+  readonly isOfSubject?: boolean
   /** Compare this run's result with the subject's instead of the reference's. */
   readonly isLikeSubject?: boolean
 }
@@ -103,6 +119,7 @@ function planAttributionRuns(
       voter: `the subject ${what}`,
       about,
       open: async () => subject,
+      isOfSubject: true,
       ...way,
     }))
   const inside = hasRows(trial, mismatch.stepIndex)

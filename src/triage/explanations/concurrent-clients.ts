@@ -5,6 +5,7 @@ import {
   type Cause,
   type Explanation,
   retryUntilReachable,
+  searchCause,
   type TriageTask,
 } from './explanation.js'
 
@@ -38,8 +39,11 @@ async function tryReplay(
   task: TriageTask,
   order: typeof replayInterleaved,
 ): Promise<CaseDifference | undefined> {
-  const { context, found, investigation } = task
-  const replay = () => retryUntilReachable(task, () => order(found, { ...context, investigation }))
+  const { context, found } = task
+  const replay = () =>
+    retryUntilReachable(task, () =>
+      searchCause(task, ({ investigation }) => order(found, { ...context, investigation })),
+    )
   const first = await replay()
   if (!first) return undefined
   if (

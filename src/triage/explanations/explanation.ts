@@ -6,10 +6,12 @@ import type { KnownCase } from '../accepted/known-case.js'
 import type { KnownDifferences } from '../accepted/known-differences.js'
 import type { CaseDifference } from '../case-difference.js'
 import type { FoundMismatch } from '../identity/signature.js'
+import { spendBudget } from '../investigate/budget.js'
 import { buildFindingDifferenceKey, type Finding } from '../investigate/finding.js'
 import type { Investigation, InvestigationResult } from '../investigate/investigation.js'
 import type { StaleResultBug } from '../investigate/stale-answers.js'
 import type { WaitingDifference } from '../queue.js'
+import type { ReportedWrite } from '../repeats.js'
 
 /**
  * A special case of triage. Each method is a stage of `triageMismatch`. Known differences with
@@ -35,7 +37,10 @@ export interface TriageTask {
   /** Reduces and reports the mismatch, without trying further explanations. */
   report(): Promise<Cause | undefined>
   /** Triages a different mismatch in its place, with the explanations that follow. */
-  continueWith(other: WaitingDifference): Promise<Cause | undefined>
+  continueWith(
+    other: WaitingDifference,
+    how?: Pick<Investigation, 'skipsReduction'>,
+  ): Promise<Cause | undefined>
 }
 
 /** What explains a mismatch: the id of a finding, or a known difference. */
@@ -52,6 +57,12 @@ export interface InvestigatorContext {
   readonly stale: Map<StaleResultBug, Cause | undefined>
   /** The steps after whose response the server exited. */
   readonly crashingSteps: Set<Step | undefined>
+  /** Whether other mismatches wait, and the run has little time for each. */
+  readonly isCrowded: boolean
+  /** Reduces the case of a finding once nothing else waits. */
+  readonly reduceLater: (id: string, waiting: WaitingDifference) => void
+  /** The findings whose wrong write is known. */
+  readonly reportedWrites: readonly ReportedWrite[]
   /** The settings of triage, before they are adapted to one mismatch. */
   readonly investigation: Investigation
   /** The case that the finding records as its origin. */
@@ -64,6 +75,8 @@ export interface InvestigatorContext {
   readonly triageNow: (difference: CaseDifference) => Promise<Cause | undefined>
   /** Logs the difference as an occurrence of a finding or known difference. */
   readonly again: (cause: Cause, waiting: WaitingDifference, isConsequence: boolean) => void
+  /** Makes later differences with the same fingerprint count as occurrences of a finding. */
+  readonly repeat: (id: string, difference: CaseDifference) => void
   /** Logs a trial's wrong rows from `fromStep` onward under the known difference that caused them. */
   readonly follows: (known: KnownCase, trial: Trial, fromStep: number) => void
   /** Reports a trial's differences as findings that did not reproduce. */
@@ -77,6 +90,24 @@ export interface InvestigatorContext {
 
 export function runPlan({ context, investigation }: TriageTask, plan: Plan): Promise<Trial> {
   return tryPlan(plan, context.sides, investigation.oracles, investigation.settings)
+}
+
+/** Runs an experiment within the finding's budget. Returns undefined if the budget ends first. */
+export function withinBudget<T>(
+  task: TriageTask,
+  experiment: (limited: TriageTask) => Promise<T>,
+): Promise<T | undefined> {
+  return spendBudget(task.investigation, (settings) =>
+    experiment({ ...task, investigation: { ...task.investigation, settings } }),
+  )
+}
+
+/** Like `withinBudget`, except that an experiment that may match a known difference decides the verdict, and always runs. */
+export function searchCause<T>(
+  task: TriageTask,
+  experiment: (limited: TriageTask) => Promise<T>,
+): Promise<T | undefined> {
+  return task.context.known.isEmpty ? withinBudget(task, experiment) : experiment(task)
 }
 
 export function retryUntilReachable<T>({ context }: TriageTask, act: () => Promise<T>): Promise<T> {

@@ -1,22 +1,32 @@
-import { tryPlan } from '../../execute/both-sides/trial.js'
+import { NOT_TRIAGED } from '../../report/findings.js'
 import { tryOnBaseline } from '../attribution/baseline.js'
 import { locateDelayedCrash } from '../delayed-crash.js'
-import { removeDivergedObject } from '../diverged-objects.js'
+import { spendBudget } from '../investigate/budget.js'
 import { investigateMismatch } from '../investigate/investigate.js'
 import { blameCheckQueryIfWrong } from '../investigate/wrong-check.js'
+import { attachWrongWrite } from '../investigate/wrong-write.js'
+import { buildUnreduced } from '../unreduced.js'
 import { concurrentClients } from './concurrent-clients.js'
 import { earlierWrite } from './earlier-write.js'
 import { type Explanation, retryUntilReachable } from './explanation.js'
 import { knownCause } from './known-cause.js'
+import { ownSteps } from './own-steps.js'
 import { staleResult } from './stale-result.js'
 
 /** A regression is reduced with its own oracle, and nothing may excuse it. */
 const regression: Explanation = {
   async explain({ waiting, found, context, investigation }) {
     if (waiting.difference.regressionGroup === undefined) return undefined
-    const how = { ...investigation, oracles: [found.oracle] }
-    const result = await investigateMismatch(found, context.origin, context.sides, how)
-    return { cause: context.conclude(waiting, result) }
+    // The check has decided the verdict, so even the confirmation is part of the budget.
+    const result = await spendBudget(investigation, async (settings) => {
+      const how = { ...investigation, settings, oracles: [found.oracle] }
+      const one = await investigateMismatch(found, context.origin, context.sides, how)
+      const search = { sides: context.sides, investigation: how }
+      return one.kind === 'finding' ? attachWrongWrite(one, search) : one
+    })
+    const { origin: from, sides } = context
+    const unreduced = () => buildUnreduced(waiting, { from, sides, observed: NOT_TRIAGED })
+    return { cause: context.conclude(waiting, result ?? unreduced()) }
   },
 }
 
@@ -34,29 +44,23 @@ const delayedCrash: Explanation = {
 }
 
 const wrongCheckQuery: Explanation = {
-  refine: (finding, { context }, how) => blameCheckQueryIfWrong(finding, context.sides, how),
+  refine: async (finding, { context }, how) =>
+    (await spendBudget(how, (settings) =>
+      blameCheckQueryIfWrong(finding, context.sides, { ...how, settings }),
+    )) ?? finding,
 }
 
 const alsoInBaseline: Explanation = { refine: (finding, _, how) => tryOnBaseline(finding, how) }
-
-/** A finding names one object on which the nodes differ. Even if it is known, it must not hide the others. */
-const divergedObject: Explanation = {
-  async uncover({ waiting: { difference }, context, investigation }) {
-    const rest = removeDivergedObject(difference)
-    // The other objects have outlasted the full lag already.
-    return rest && tryPlan(rest, context.sides, [difference.oracle], investigation.settings)
-  },
-}
 
 /** Every stage of triage tries these in order. The order affects finding ids. */
 export const EXPLANATIONS: readonly Explanation[] = [
   regression,
   delayedCrash,
   concurrentClients,
+  ownSteps,
   knownCause,
   staleResult,
   wrongCheckQuery,
   earlierWrite,
   alsoInBaseline,
-  divergedObject,
 ]

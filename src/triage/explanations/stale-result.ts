@@ -10,12 +10,13 @@ import {
 } from '../investigate/stale-answers.js'
 import { isolateDifference } from '../isolate.js'
 import type { WaitingDifference } from '../queue.js'
-import { findKnownWrite } from './earlier-write.js'
+import { findAcceptedWrite } from './earlier-write.js'
 import {
   type Cause,
   type Explanation,
   findKnownForFinding,
   retryUntilReachable,
+  searchCause,
   type TriageTask,
 } from './explanation.js'
 
@@ -23,7 +24,9 @@ import {
 export const staleResult: Explanation = {
   async explain(task) {
     for (const bug of STALE_RESULT_BUGS) {
-      const cause = await retryUntilReachable(task, () => findStaleCause(task, bug))
+      const cause = await retryUntilReachable(task, () =>
+        searchCause(task, (limited) => findStaleCause(limited, bug)),
+      )
       if (cause) return { cause }
     }
     return undefined
@@ -69,7 +72,7 @@ async function findStaleCause(
  */
 async function matchLegacyKnown(task: TriageTask): Promise<Cause | undefined> {
   const { known, conclude } = task.context
-  const write = await findKnownWrite(task)
+  const write = await findAcceptedWrite(task)
   if (write || !known.mayBecomeKnown(task.waiting.difference.key)) return write
   const own = await task.reduce()
   return own.kind === 'finding' && findKnownForFinding(task, own)

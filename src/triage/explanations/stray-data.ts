@@ -4,23 +4,32 @@ import { isDataMismatch } from '../../core/severity.js'
 import { type Mismatch, mismatchesIn, type Verdict, verdictOf } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { listCaseDifferences } from '../differences.js'
-import { runPlan, type TriageTask } from './explanation.js'
+import { type InvestigatorContext, runPlan, type TriageTask } from './explanation.js'
 
 /** A known write may store random values, and these reruns show where. They stop once nothing is left to explain. */
 const FURTHER_RERUNS_MAX = 3
 const OBSERVED = `seen once, beside a known wrong write. The expected values are those of ${FURTHER_RERUNS_MAX + 1} reruns on the subject`
+
+/** Several parts of one final state may match known writes. */
+const examined = new WeakSet<Trial>()
 
 /**
  * A known write is blamed for what a rerun without it lacks, but any rerun lacks a rare bug. So the case
  * also runs again with the write, and wrong data is reported unless it recurs with the same values.
  */
 export async function reportStrayData(task: TriageTask): Promise<void> {
-  const { trial } = task.waiting
+  const trial = task.waiting.whole ?? task.waiting.trial
+  if (examined.has(trial)) return
+  await compareWithReruns(trial, task)
+  examined.add(trial)
+}
+
+async function compareWithReruns(trial: Trial, task: TriageTask): Promise<void> {
   const { plan, unrepeated } = trial.evidence
   const first = completeTables((await runPlan(task, plan)).evidence)
   let varying = mergeNondeterministic(unrepeated ? [unrepeated] : [])
   for (let reruns = 0; ; reruns += 1) {
-    const stray = findStrayData(task, first, varying)
+    const stray = findStrayData(trial, { ...task.context, rerun: first, unrepeated: varying })
     if (!stray) return
     if (reruns === FURTHER_RERUNS_MAX) return task.context.reportAsSeen(stray, OBSERVED)
     const again = completeTables((await runPlan(task, plan)).evidence)
@@ -42,9 +51,13 @@ function completeTables({ reference, subject }: Evidence): History {
 
 /** Judges the original execution again, with a rerun on the subject in place of the reference. */
 function findStrayData(
-  { waiting: { trial }, context: { sides, known } }: TriageTask,
-  rerun: History,
-  unrepeated: Unrepeated,
+  trial: Trial,
+  {
+    sides,
+    known,
+    rerun,
+    unrepeated,
+  }: InvestigatorContext & { rerun: History; unrepeated: Unrepeated },
 ): Trial | undefined {
   const subject = completeTables(trial.evidence)
   const evidence = { ...trial.evidence, reference: rerun, subject, unrepeated }

@@ -2,6 +2,7 @@ import { formatStoredSides } from '../../compare/state-mismatch.js'
 import { formatStoredSummary } from '../../core/compat/mismatches.js'
 import { isMisplacedMessage } from '../../core/compat/outcomes.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
+import { LOCATION } from '../../core/mismatch-location.js'
 import type { Outcome } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
 import { shortHash } from '../../core/short-hash.js'
@@ -25,6 +26,8 @@ export function computeResultsId(evidence: Evidence, mismatch: Mismatch): string
   // The same results can come with different server reports.
   if (concurrent || mismatch.mismatch === 'server-report') return undefined
   if (stepIndex === undefined) {
+    // The id covers the whole state, so accepting one part would accept the others.
+    if (mismatch[LOCATION]?.part) return undefined
     const texts = [formatStoredSummary(mismatch), ...formatStoredSides(mismatch, evidence)]
     return hashParts([
       mismatch.mismatch,

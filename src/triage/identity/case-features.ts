@@ -9,6 +9,8 @@ import type { Token } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { usesOf } from './uses.js'
 
+export const MULTI_STATEMENT = 'several statements in one text'
+
 /** Whether the server must split the text into statements. In a pipeline, the client splits it. */
 function isMultiStatement({ sql, delivery }: Statement): boolean {
   return delivery !== 'pipeline' && splitStatements(sql).length > 1
@@ -44,7 +46,7 @@ export function collectCaseFeatures(
     return words?.split(' ').map((word) => `delivery:${word.replaceAll(/\d+/g, 'n')}`) ?? []
   })
   const ofTexts = statementsOf(plan).flatMap((one) => {
-    if (isMultiStatement(one)) return 'several statements in one text'
+    if (isMultiStatement(one)) return MULTI_STATEMENT
     return splitStatements(one.sql).length === 0 ? 'an empty statement' : []
   })
   // Drop the context: a clause counts the same in a query and in INSERT ... SELECT, and a type the

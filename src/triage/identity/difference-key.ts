@@ -7,6 +7,7 @@ import {
   SYMPTOMS,
 } from '../../core/compat/symptoms.js'
 import type { Evidence, History } from '../../core/history.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
 import type { Outcome } from '../../core/outcome.js'
 import { statementsOf } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
@@ -57,6 +58,10 @@ export interface DifferenceKey {
   readonly edge?: string
   /** The operations that preceded the mismatch, if its oracle lists them. */
   readonly operations?: readonly string[]
+  /** For a final state, whether it has missing, extra or changed rows. */
+  readonly effect?: DataEffect
+  /** For wrong data in a table, what may have written it. It keeps bugs with one symptom apart until triage knows. */
+  readonly suspects?: string
 }
 
 export function buildDifferenceKey(
@@ -94,6 +99,7 @@ export function buildDifferenceKey(
     ...(fault !== undefined && { fault }),
     ...(format !== undefined && { format }),
     ...(mismatch.facts?.operations && { operations: mismatch.facts.operations }),
+    ...(mismatch.facts?.effect && { effect: mismatch.facts.effect }),
     ...findEdge(mismatch, evidence, types),
     missing: findMissingObject(mismatch, evidence),
     ...(mismatch.stepIndex === undefined

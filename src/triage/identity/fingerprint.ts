@@ -1,11 +1,13 @@
 import { volatileCall } from '../../compare/determined/volatile.js'
 import { toStoredOracleName } from '../../core/compat/oracles.js'
 import type { Evidence } from '../../core/history.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
+import { LOCATION } from '../../core/mismatch-location.js'
 import { statementAt, statementsOf } from '../../core/plan.js'
 import { shortHash } from '../../core/short-hash.js'
 import type { Mismatch, MismatchKind } from '../../core/verdict.js'
 import { skeleton } from '../../sql/skeleton.js'
-import { listStatementKinds, statementKind } from '../../sql/statement-kind.js'
+import { controlsTransaction, listStatementKinds, statementKind } from '../../sql/statement-kind.js'
 import { type DifferencePattern, describeOutcomeKind } from './difference-pattern.js'
 import { listPreconditions, listProtocolModes } from './preconditions.js'
 
@@ -38,6 +40,30 @@ export interface FindingFacts {
  */
 export function computeFindingId(facts: FindingFacts): string {
   return hashFindingId(listIdParts(facts))
+}
+
+/**
+ * Returns the id of wrong data, given the id that ignores its effect. That id stands for a minimal case whose
+ * last write was lost, or names a volatile function. Only reduction shows that two other cases are alike.
+ */
+export function computeDataId(id: string, facts: FindingFacts, isMinimal: boolean): string {
+  const { effect, variant, name, detail } = facts.mismatch.facts ?? {}
+  // A node without any table is one problem, whatever the case.
+  if (effect === undefined || detail !== undefined) return id
+  const { plan, concurrent } = facts.evidence
+  const texts = statementsOf(plan).map(({ sql }) => sql)
+  if (concurrent) return hashFindingId([id, effect, name])
+  const owner = facts.mismatch[LOCATION]?.part?.owner
+  if (!isMinimal) return hashFindingId([id, effect, name, owner, skeleton(texts.join(';'))])
+  const write = texts.flatMap(listStatementKinds).findLast((kind) => !controlsTransaction(kind))
+  const isLost = effect === predictLostWrite(write ?? '')
+  const isNamed = variant !== 'rows' || listVolatileCauses(facts).length > 0
+  return isLost || isNamed ? id : hashFindingId([id, effect])
+}
+
+function predictLostWrite(kind: string): DataEffect {
+  if (/^(?:DELETE|TRUNCATE|DROP)/.test(kind)) return 'extra'
+  return /^(?:UPDATE|ALTER)/.test(kind) ? 'changed' : 'missing'
 }
 
 export function hashFindingId(parts: readonly unknown[]): string {

@@ -1,8 +1,12 @@
+import { findUnansweredWrite } from '../../compare/consequences.js'
+import { volatileCall } from '../../compare/determined/volatile.js'
 import { SYMPTOMS } from '../../core/compat/symptoms.js'
 import type { Evidence, History } from '../../core/history.js'
 import { findBlamedStatement, isLivenessCheck } from '../../core/liveness-check.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
+import { LOCATION } from '../../core/mismatch-location.js'
 import type { Outcome } from '../../core/outcome.js'
-import { type Plan, statementAt } from '../../core/plan.js'
+import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
 import { listFirstOracleMismatches, type Trial } from '../../execute/both-sides/trial.js'
@@ -39,6 +43,12 @@ export interface MismatchSignature {
   readonly answers: readonly [reference: string, subject: string]
   /** How the results differ, without names and values. */
   readonly pattern: string
+  /** For a final state, whether it has missing, extra or changed rows. */
+  readonly effect?: DataEffect
+  /** Set if nodes differ in a long value. As a small integer, a random value would often be equal by chance. */
+  readonly needsLongValue?: boolean
+  /** Set if a multi-statement text lost a write. A smaller case must still lose one. */
+  readonly discardsWrite?: boolean
   /** How many statements of each kind fail on the reference. A smaller case must not have more failures. */
   readonly failures: ReadonlyMap<string, number>
   /**
@@ -68,10 +78,21 @@ export function buildMismatchSignature(
     verbs: getMismatchStatementKinds(mismatch, evidence.plan),
     answers: summarizeOutcomes(mismatch, evidence),
     pattern: formatMismatchPattern(mismatch, evidence, types),
+    effect: mismatch.facts?.effect,
+    needsLongValue:
+      hasLongValue(mismatch) && statementsOf(evidence.plan).some(({ sql }) => volatileCall(sql)),
+    discardsWrite: findUnansweredWrite(evidence, mismatch) !== undefined,
     failures: countFailures(evidence.plan, evidence.reference),
     ...(isCompared && !blamesReference(evidence.plan, evidence.reference) && { blamesReference }),
     types,
   }
+}
+
+const LONG_VALUE_LENGTH = 8
+
+function hasLongValue({ mismatch, facts, [LOCATION]: location }: Mismatch): boolean {
+  if (mismatch !== 'nodes' || facts?.effect !== 'changed') return false
+  return location?.row?.some((cell) => (cell?.length ?? 0) >= LONG_VALUE_LENGTH) === true
 }
 
 /** Serializes the finding-specific parts of a signature. Equal findings give equal texts. */
@@ -103,6 +124,9 @@ function differsFromSignature(
   return (
     oracle.name !== signature.oracle ||
     mismatch.mismatch !== signature.mismatch ||
+    (signature.effect !== undefined && mismatch.facts?.effect !== signature.effect) ||
+    (signature.needsLongValue === true && !hasLongValue(mismatch)) ||
+    (signature.discardsWrite === true && findUnansweredWrite(evidence, mismatch) === undefined) ||
     !isKindSubset(getMismatchStatementKinds(mismatch, evidence.plan), signature.verbs) ||
     !isSameTemplate(summarizeOutcomes(mismatch, evidence).join(), signature.answers.join()) ||
     normalizeFramingViolation(formatMismatchPattern(mismatch, evidence, signature.types)) !==

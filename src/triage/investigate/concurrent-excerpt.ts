@@ -1,6 +1,14 @@
+import { printParams } from '../../cases/directives.js'
 import { type Attempt, attemptsOf } from '../../compare/serial/attempts.js'
+import { clipLine } from '../../core/clip.js'
 import type { Concurrent, Evidence, StepRecord } from '../../core/history.js'
+import { LOCATION } from '../../core/mismatch-location.js'
+import { isSuccess } from '../../core/outcome.js'
+import { getObjectName } from '../../core/state.js'
 import type { Mismatch } from '../../core/verdict.js'
+import { listIdentifiers } from '../../sql/identifiers.js'
+import { isRead } from '../../sql/statement-kind.js'
+import { listLiterals } from '../../sql/string-value.js'
 import type { FoundMismatch } from '../identity/signature.js'
 
 const STEPS_MAX = 60
@@ -22,8 +30,41 @@ export function extractConcurrentExcerpt(
   return {
     trial: { ...trial, evidence },
     oracle,
-    mismatch: stepIndex === undefined ? mismatch : { ...mismatch, stepIndex: first },
+    mismatch:
+      stepIndex === undefined
+        ? addTouches(mismatch, concurrent)
+        : { ...mismatch, stepIndex: first },
   }
+}
+
+const TOUCHES_MAX = 12
+const TOUCH_LENGTH_MAX = 300
+
+/** Adds the writes that name the table and the first value of a differing row, which is usually its key. */
+function addTouches(mismatch: Mismatch, { clients }: Concurrent): Mismatch {
+  const { facts } = mismatch
+  if (!facts?.effect || facts.detail) return mismatch
+  const [key] = mismatch[LOCATION]?.row ?? []
+  const table = getObjectName(facts.name ?? '')
+  const touches = clients
+    .flat()
+    .flatMap((event) => (event.kind === 'statement' ? [event] : []))
+    .filter(({ statement: { sql, params } }) => {
+      if (isRead(sql) || !listIdentifiers(sql).includes(table)) return false
+      const values = [...listLiterals(sql), ...params.map(({ text }) => text)]
+      return key === undefined || values.includes(key)
+    })
+    .sort((one, other) => Number(one.invokedNs - other.invokedNs))
+    .slice(-TOUCHES_MAX)
+    .map(({ statement: { sql, params }, session, node, outcomes }) => {
+      const notes = [
+        `session ${session}${node ? ` through ${node}` : ''}`,
+        ...(params.length > 0 ? [`parameters: ${printParams(params)}`] : []),
+        ...(outcomes.every(isSuccess) ? [] : ['not acknowledged']),
+      ]
+      return `${clipLine(sql, TOUCH_LENGTH_MAX)};  -- ${notes.join(', ')}`
+    })
+  return { ...mismatch, facts: { ...facts, touches } }
 }
 
 function takeLastSteps(evidence: Evidence, last: number): Evidence {

@@ -1,4 +1,5 @@
 import type { Case } from '../../core/case.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
 import type { CaseId, Plan } from '../../core/plan.js'
 import type { Mismatch } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
@@ -6,7 +7,7 @@ import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { Attribution } from '../attribution/votes.js'
 import { buildDifferenceKey, type DifferenceKey } from '../identity/difference-key.js'
 import { collectFindingFacts } from '../identity/finding-facts.js'
-import { computeFindingId, formatSignatureLines } from '../identity/fingerprint.js'
+import { computeDataId, computeFindingId, formatSignatureLines } from '../identity/fingerprint.js'
 import type { FoundMismatch } from '../identity/signature.js'
 import type { Reduction } from '../reduce/reduce.js'
 import type { CandidateCounts } from './candidates.js'
@@ -19,6 +20,10 @@ import { type ReproductionCounts, repeatFor } from './confirm.js'
 export interface Finding extends Omit<ReproductionCounts, 'last'> {
   readonly kind: 'finding'
   readonly id: string
+  /** The id from releases that ignored the effect of wrong data, if it differs. */
+  readonly formerId?: string
+  /** The id under which the same case was reported before it was reduced. */
+  readonly replaces?: string
   /** The oracle that reports the reduced case. It may differ from the one that reported the original. */
   readonly oracle: string
   /** The facts from which the id is computed, in three lines. */
@@ -47,6 +52,11 @@ export interface WrongRows
   extends Pick<Mismatch, 'code' | 'facts' | 'summary' | 'reference' | 'subject'> {
   readonly stepIndex: number
   readonly table: string
+  /** `WriteKind.name`. */
+  readonly kind: string
+  readonly effect: DataEffect | undefined
+  /** On a cluster, the address to which the write was sent. */
+  readonly node: string | undefined
 }
 
 interface Circumstances {
@@ -67,7 +77,8 @@ export function buildFinding(
 ): Finding {
   const { evidence } = trial
   const facts = collectFindingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
-  const id = computeFindingId(facts)
+  const formerId = computeFindingId(facts)
+  const id = computeDataId(formerId, facts, reduction?.minimal === true)
   const { seen = 0, of = 0, instead = [] } = runs ?? {}
   // A case that is still large may hit a flaky bug in each of its few runs, and so only seem deterministic.
   const mayMiss = seen > 0 && (seen < of || plan.clients || reduction?.minimal === false)
@@ -78,6 +89,7 @@ export function buildFinding(
   return {
     kind: 'finding',
     id,
+    ...(formerId !== id && { formerId }),
     oracle: oracle.name,
     signature: formatSignatureLines(facts),
     mismatch,

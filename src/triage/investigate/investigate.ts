@@ -8,7 +8,7 @@ import type { Oracle } from '../../core/verdict.js'
 import { comparesServers } from '../../core/verdict.js'
 import { LONG_SILENCE_MS } from '../../execute/both-sides/answer-times.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
-import { findFirstMismatch, type Trial, tryPlan } from '../../execute/both-sides/trial.js'
+import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { describeMismatch } from '../../report/headline/describe-mismatch.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -24,9 +24,9 @@ import {
   type MismatchSignature,
 } from '../identity/signature.js'
 import { isUnanswered } from '../unanswered.js'
+import { FindingBudget, RESERVES, spendBudget } from './budget.js'
 import {
   computeCandidateTimeoutMs,
-  computeRequiredAttempts,
   countRuns,
   mergeCounts,
   type ReproductionCounts,
@@ -40,6 +40,7 @@ import type {
   InvestigationResult,
   ShrinkProgress,
 } from './investigation.js'
+import { isOnlyLag } from './only-lag.js'
 import { tryTemplates } from './repro-templates.js'
 import { reduceAndConfirmCase } from './shrink.js'
 import { embedChecksOfEarlierOracles, embedTriggeringChecks } from './triggering-checks.js'
@@ -60,8 +61,10 @@ export async function investigateMismatch(
   asFound: FoundMismatch,
   from: CaseId | undefined,
   sides: Sides,
-  asked: Investigation,
+  given: Investigation,
 ): Promise<InvestigationResult> {
+  const { rerunBudget = new FindingBudget(given.reduceBudgetMs, given.nowMs) } = given
+  const asked = { ...given, rerunBudget }
   const { concurrent } = asFound.trial.evidence
   const tell = asked.tell ?? (() => undefined)
   tell(`confirming: ${describeMismatch(asFound.mismatch)}`)
@@ -94,11 +97,19 @@ export async function investigateMismatch(
   const upToHere: Case = { ...original, plan: found.trial.evidence.plan }
   tell('trying simpler cases')
   const startedMs = all.nowMs()
-  const seen = { original: upToHere, signature, first, deadlineMs: startedMs + all.reduceBudgetMs }
-  const easy = await reproduceInTrivialCase(found, seen, { sides, all })
-  const reduced = easy ?? (await reduceConfirmed(seen, sides, investigation))
-  const small =
-    reduced && isOfNodes && (await isOnlyLag(reduced, sides, investigation)) ? undefined : reduced
+  const deadlineMs = rerunBudget.findDeadline(RESERVES.reduction)
+  const seen = { original: upToHere, signature, first, deadlineMs }
+  const { easy, small } =
+    (await rerunBudget.charge(async () => {
+      if (asked.skipsReduction) return undefined
+      // A journal must not store a candidate that the budget has cut off, and its reduction stops by itself.
+      const settings = asked.shrinking?.journal ? all.settings : rerunBudget.limit(all.settings)
+      const limited = { ...investigation, settings }
+      const easy = await reproduceInTrivialCase(found, seen, { sides, all: { ...all, settings } })
+      const reduced = easy ?? (await reduceConfirmed(seen, sides, limited))
+      const isLag = reduced && isOfNodes && (await isOnlyLag(reduced, sides, limited))
+      return { easy, small: isLag ? undefined : reduced }
+    })) ?? {}
   const shrunk =
     small && embedsQueryLast
       ? await embedQueryAfterReduction(small, found.oracle, sides, all)
@@ -108,10 +119,11 @@ export async function investigateMismatch(
   const isReliable = first.seen > 0 && first.seen === first.of
   const embedded =
     isReliable &&
-    (await embedChecksOfEarlierOracles(
-      { ...start, ...shrunk?.shown, oracle: start.oracle },
-      sides,
-      investigation,
+    (await spendBudget(investigation, (settings) =>
+      embedChecksOfEarlierOracles({ ...start, ...shrunk?.shown, oracle: start.oracle }, sides, {
+        ...investigation,
+        settings,
+      }),
     ))
   if (embedded) {
     // The journal's entries refer to the case without the added steps.
@@ -120,22 +132,6 @@ export async function investigateMismatch(
     return investigateMismatch(embedded.found, from, sides, again)
   }
   return concludeInvestigation(start, { ...seen, original, shrunk, reduceMs, sides }, investigation)
-}
-
-/** Reduction gives the nodes little time to agree, so its result is checked once with the declared lag. */
-async function isOnlyLag(
-  { reduction, runs }: ConfirmedReduction,
-  sides: Sides,
-  { oracles, settings }: Investigation,
-): Promise<boolean> {
-  const withFullWait = { ...settings, isLagWaitShort: false }
-  for (let left = computeRequiredAttempts(runs); left > 0; left -= 1) {
-    const trial = await ignoreLossOrInterrupt(() =>
-      tryPlan(reduction.case.plan, sides, oracles, withFullWait),
-    )
-    if (!trial || findFirstMismatch(trial)) return false
-  }
-  return true
 }
 
 async function embedQueryAfterReduction(
@@ -203,8 +199,8 @@ async function reproduceInTrivialCase(
   } = await tryTemplates(found, sides.profile, {
     isFlaky: !isSure,
     run: (plan) => tryPlan(plan, sides, all.oracles, all.settings),
-    // Keep half of the budget for reduction, so that an interrupted reduction makes progress when it resumes.
-    shouldStop: () => all.signal.aborted || all.nowMs() > deadlineMs - all.reduceBudgetMs / 2,
+    // Keep some of the budget for reduction, so that an interrupted reduction makes progress when it resumes.
+    shouldStop: () => all.signal.aborted || all.nowMs() > deadlineMs - all.reduceBudgetMs / 3,
   })
   if (!shown) return undefined
   // A different oracle may have reported the trivial case.
@@ -294,6 +290,7 @@ async function concludeInvestigation(
   const attribution =
     isUnseen ||
     investigation.reduceBudgetMs === 0 ||
+    investigation.skipsReduction ||
     found.oracle.readsLog ||
     usesSecondLogin(plan) ||
     hasFaultSteps(plan)

@@ -7,6 +7,7 @@ import type { CaseDifference } from '../case-difference.js'
 import type { MismatchSignature } from '../identity/signature.js'
 import type { Reduction } from '../reduce/reduce.js'
 import type { CandidateResult } from '../reduce/search.js'
+import type { FindingBudget } from './budget.js'
 import type { CandidateCounts, MismatchTrial } from './candidates.js'
 import type { ReproductionCounts } from './confirm.js'
 import type { Finding } from './finding.js'
@@ -63,8 +64,12 @@ export interface Investigation {
   readonly settings: TrialSettings
   readonly oracles: readonly Oracle[]
   readonly confirm: number
-  /** The time budget for reducing one finding. 0 disables both reduction and attribution. */
+  /** The time for the reruns of one finding that do not decide the verdict. 0 disables them. */
   readonly reduceBudgetMs: number
+  /** Set if the case is short already, and other wrong data needs the time. Its write is still looked for. */
+  readonly skipsReduction?: boolean
+  /** What is left of that time. Set once the triage of a mismatch has begun. */
+  readonly rerunBudget?: FindingBudget
   readonly nowMs: () => number
   readonly signal: AbortSignal
   /** References with different settings, started when the first mismatch needs them. */

@@ -1,13 +1,21 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
-import { compareWithReference } from '../../compare/state-mismatch.js'
+import { findUnansweredWrite } from '../../compare/consequences.js'
+import {
+  buildStateMismatch,
+  compareNodes,
+  compareWithReference,
+  type StateDifference,
+} from '../../compare/state-mismatch.js'
 import { DIAGNOSES } from '../../core/compat/diagnoses.js'
 import { TABLE_PRESENCE } from '../../core/compat/findings.js'
+import { hasFaultSteps } from '../../core/fault-step.js'
 import type { Evidence } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import { type Plan, type Step, statementsOf } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
-import { parseKey, ROWS_KEY } from '../../core/state.js'
+import { getObjectName, parseKey, ROWS_KEY } from '../../core/state.js'
 import { statement } from '../../core/statement.js'
+import type { Mismatch } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import {
   findFirstMismatch,
@@ -17,7 +25,9 @@ import {
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
-import type { WriteKind } from '../identity/write-kind.js'
+import { readTarget } from '../../sql/statement-target.js'
+import { WriteKind } from '../identity/write-kind.js'
+import { spendBudget } from './budget.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
 import type { Investigation } from './investigation.js'
@@ -25,6 +35,16 @@ import type { Investigation } from './investigation.js'
 interface Search {
   readonly sides: Sides
   readonly investigation: Investigation
+  /** Compares the nodes with each other instead of with the reference. */
+  readonly isOfNodes?: boolean
+  /** Ignores the other objects. */
+  readonly object?: string
+}
+
+/** An object that is wrong at the end of a plan. */
+interface WrongTable {
+  readonly table: string
+  readonly mismatch: Mismatch
 }
 
 /**
@@ -45,7 +65,8 @@ export async function findWrongWriteOfKind(
       search,
     )
   const first = await bisectWrongStep(writes, (at) => after(at + 1))
-  return first && (await after(first.stepIndex)) === undefined ? first.stepIndex : undefined
+  if (!first || (kind.effect && kind.effect !== first.mismatch.facts?.effect)) return undefined
+  return (await after(first.stepIndex)) === undefined ? first.stepIndex : undefined
 }
 
 /**
@@ -54,12 +75,26 @@ export async function findWrongWriteOfKind(
  * write is added.
  */
 export async function attachWrongWrite(finding: Finding, search: Search): Promise<Finding> {
+  const { investigation } = search
+  const traced = await spendBudget(investigation, (settings) =>
+    traceWrongWrite(finding, { ...search, investigation: { ...investigation, settings } }),
+  )
+  return traced ?? finding
+}
+
+async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding> {
   const { status, mismatch, trial } = finding
   // In a flaky case, the write that the search finds would be arbitrary.
-  if (status !== 'confirmed' || !isDataMismatch(mismatch.mismatch) || trial.evidence.concurrent)
-    return finding
-  // A mismatch between nodes shows their rows already, and the reference may be nondeterministic.
-  if (mismatch.mismatch === 'nodes') return finding
+  if (status !== 'confirmed' || trial.evidence.concurrent) return finding
+  const isOfNodes = mismatch.mismatch === 'nodes'
+  const isPart = mismatch.facts?.effect !== undefined && !finding.reduction?.minimal
+  const object = isPart ? getObjectName(mismatch.facts?.name ?? '') : undefined
+  const search = { ...given, isOfNodes, object }
+  const discarded = await ignoreLossOrInterrupt(() => readDiscardedWrite(finding, search))
+  if (discarded) return { ...finding, write: discarded }
+  if (!isDataMismatch(mismatch.mismatch) || mismatch.facts?.detail) return finding
+  // After a fault, the step that reveals wrong rows need not be the one that damaged them.
+  if (isOfNodes && hasFaultSteps(finding.case.plan)) return finding
   if (statementsOf(finding.case.plan).every(({ sql }) => isRead(sql))) return finding
   const write = await ignoreLossOrInterrupt(() => findFirstWrongWrite(finding, search))
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
@@ -81,7 +116,8 @@ export async function attachWrongWrite(finding: Finding, search: Search): Promis
 const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their digest differs'
 
 /** Whether a write's reduced case still leaves wrong rows. */
-export async function isStillWrong({ plan }: WriteKind, search: Search): Promise<boolean> {
+export async function isStillWrong({ plan }: WriteKind, given: Search): Promise<boolean> {
+  const search = { ...given, object: undefined }
   const { evidence } = await tryPlan(plan, search.sides, [], search.investigation.settings)
   return (
     (await findWrongTable(takeCommittedPrefix(evidence, plan.steps.length), search)) !== undefined
@@ -97,45 +133,79 @@ function countStepsToRerun({ trial, mismatch: { mismatch, stepIndex } }: Mismatc
   return isDataMismatch(mismatch) ? stepIndex + 1 : stepIndex
 }
 
-/** Also returns undefined if the search exceeds the reduction budget. */
 async function findFirstWrongWrite(finding: Finding, search: Search) {
-  const { nowMs, reduceBudgetMs } = search.investigation
-  const deadlineMs = nowMs() + reduceBudgetMs
   const { evidence } = finding.trial
-  const steps = Array.from({ length: countStepsToRerun(finding) }, (_, at) => at)
-  const asItIs = (at: number) => takePrefix(finding.case.plan, at + 1)
+  const { plan } = finding.case
+  const steps = [...plan.steps.keys()].slice(0, countStepsToRerun(finding))
+  const asItIs = (at: number) => takePrefix(plan, at + 1)
   // A reduced case may read the wrong rows before its COMMIT, but the end state shows only committed rows.
   const ended = (at: number) => takeCommittedPrefix(evidence, at + 1)
   const isOpen = ended(steps.length - 1).steps.length > steps.length
   for (const planOf of isOpen ? [asItIs, ended] : [asItIs]) {
-    const after = (at: number) => findWrongTable(planOf(at), search)
-    if ((await after(steps.length - 1)) === undefined) continue
-    const first = await bisectWrongStep(steps, after, () => nowMs() > deadlineMs)
-    if (!first) return undefined
-    const varying = evidence.unrepeated?.columns?.get(ROWS_KEY + first.table) ?? []
-    return compareTableRows({ ...first, varying }, planOf(first.stepIndex), search)
+    const first = await bisectWrongStep(steps, (at) => findWrongTable(planOf(at), search), true)
+    if (!first) continue
+    const { table, stepIndex, mismatch } = first
+    const varying = evidence.unrepeated?.columns?.get(ROWS_KEY + table) ?? []
+    const rows = search.isOfNodes
+      ? mismatch
+      : await compareTableRows({ table, varying }, planOf(stepIndex), search)
+    if (typeof rows !== 'object') return rows
+    return describeWrite(finding, { ...first, effect: mismatch.facts?.effect }, rows)
   }
   return undefined
 }
 
+function describeWrite(
+  { case: { plan }, reduction, trial }: Finding,
+  { table, stepIndex, effect }: Pick<WrongRows, 'table' | 'stepIndex' | 'effect'>,
+  { code, facts, summary, reference, subject }: RowDifference,
+): WrongRows {
+  const { name: kind } = new WriteKind(plan, stepIndex, reduction?.minimal === true, effect)
+  const node = trial.evidence.subject.sessionNodes?.get(plan.steps[stepIndex]?.session ?? '')
+  return { code, facts, summary, reference, subject, table, stepIndex, kind, effect, node }
+}
+
+/** If a batch got too few responses, reads the table of its first unanswered write. */
+async function readDiscardedWrite(
+  finding: Finding,
+  search: Search,
+): Promise<WrongRows | undefined> {
+  const { mismatch, trial } = finding
+  const sql = findUnansweredWrite(trial.evidence, mismatch)
+  const table = sql && readTarget(sql)?.name
+  const { stepIndex = -1 } = mismatch
+  if (!table) return undefined
+  const plan = takeCommittedPrefix(trial.evidence, stepIndex + 1)
+  const rows = await compareTableRows({ table, varying: [] }, plan, search)
+  // Other values could be those of a clock.
+  if (typeof rows !== 'object' || rows.code !== 'wrong-row-count') return undefined
+  const effect = Number(rows.facts?.actual) < Number(rows.facts?.expected) ? 'missing' : 'extra'
+  return describeWrite(finding, { table, stepIndex, effect }, rows)
+}
+
 /**
  * Finds the first of these steps after which a table is wrong. Short prefixes are tried first,
- * because they run faster.
+ * because they run faster. In a reduced case, the write is near the end instead.
  */
 async function bisectWrongStep(
   steps: readonly number[],
-  wrongAfter: (stepIndex: number) => Promise<string | undefined>,
-  isLate = () => false,
+  wrongAfter: (stepIndex: number) => Promise<WrongTable | undefined>,
+  startsAtEnd = false,
 ) {
   let right = -1
-  let wrong: { at: number; stepIndex: number; table: string } | undefined
+  let wrong: (WrongTable & { at: number; stepIndex: number }) | undefined
+  const choose = (): number => {
+    const last = steps.length - 1
+    if (!wrong) return startsAtEnd ? last : Math.min(2 * right + 2, last)
+    const half = (right + wrong.at) >> 1
+    return startsAtEnd && right < 0 ? Math.max(half, 2 * wrong.at - steps.length) : half
+  }
   while ((wrong?.at ?? steps.length) - right > 1) {
-    if (isLate()) return undefined
-    const at = wrong ? (right + wrong.at) >> 1 : Math.min(2 * right + 2, steps.length - 1)
+    const at = choose()
     const stepIndex = steps[at] as number
-    const table = await wrongAfter(stepIndex)
-    if (table === undefined) right = at
-    else wrong = { at, stepIndex, table }
+    const found = await wrongAfter(stepIndex)
+    if (found === undefined) right = at
+    else wrong = { ...found, at, stepIndex }
   }
   return wrong
 }
@@ -157,25 +227,45 @@ function takePrefix(plan: Plan, count: number): Plan {
 }
 
 /**
- * Runs a plan and returns a table with wrong rows. Definitions are ignored, because a server may
+ * Runs a plan and returns a wrong object. Against the reference, only rows count, because a server may
  * describe every table differently.
  */
-async function findWrongTable(plan: Plan, { sides, investigation }: Search) {
+async function findWrongTable(plan: Plan, search: Search): Promise<WrongTable | undefined> {
+  const { sides, investigation, isOfNodes, object } = search
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
   if (!findFirstMismatch(trial)) return undefined
-  // A prefix of a case may keep a clock value that the whole case rolls back.
-  const settings = { ...investigation.settings, repeatsReference: !trial.evidence.unrepeated }
-  const again = { settings, oracles: ofState }
-  const evidence = await markNondeterministicResults(trial.evidence, sides, again)
-  const { subject } = evidence
-  return subject.state
-    .map((node) => compareWithReference({ ...evidence, subject: { ...subject, state: [node] } }))
-    .flatMap((difference) => difference?.keys ?? [])
-    .find((key) => key.startsWith(ROWS_KEY) && parseKey(key).point === undefined)
-    ?.slice(ROWS_KEY.length)
+  const differences = isOfNodes
+    ? compareNodes(trial.evidence)
+    : await compareEachNode(trial.evidence, search)
+  const isSought = (key: string): boolean =>
+    parseKey(key).point === undefined &&
+    (isOfNodes || key.startsWith(ROWS_KEY)) &&
+    (object === undefined || getObjectName(key) === object)
+  for (const difference of differences) {
+    const keys = difference.keys.filter(isSought)
+    const mismatch = keys.length > 0 && buildStateMismatch({ ...difference, keys })
+    if (mismatch) return { table: mismatch.facts?.name ?? '', mismatch }
+  }
+  return undefined
 }
+
+async function compareEachNode(
+  asRun: Evidence,
+  { sides, investigation }: Search,
+): Promise<readonly StateDifference[]> {
+  // A prefix of a case may keep a clock value that the whole case rolls back.
+  const settings = { ...investigation.settings, repeatsReference: !asRun.unrepeated }
+  const oracles = investigation.oracles.filter(({ readsState }) => readsState === true)
+  const evidence = await markNondeterministicResults(asRun, sides, { settings, oracles })
+  const { subject } = evidence
+  return subject.state.flatMap(
+    (node) => compareWithReference({ ...evidence, subject: { ...subject, state: [node] } }) ?? [],
+  )
+}
+
+type RowDifference = Pick<WrongRows, 'code' | 'facts' | 'summary' | 'reference' | 'subject'>
 
 const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
 
@@ -184,17 +274,15 @@ const AS_BAG = { rows: 'bag', because: 'a table has no order' } as const
  * bugs cannot interfere. Returns undefined if reading fails.
  */
 async function compareTableRows(
-  {
-    table,
-    stepIndex,
-    varying,
-  }: Pick<WrongRows, 'table' | 'stepIndex'> & { readonly varying: readonly string[] },
+  { table, varying }: { readonly table: string; readonly varying: readonly string[] },
   plan: Plan,
   search: Search,
-): Promise<WrongRows | typeof RIGHT_ROWS | undefined> {
+): Promise<RowDifference | typeof RIGHT_ROWS | undefined> {
   const { sides, investigation } = search
   const name = table.replaceAll(/(?<=^|\.)(?!\$\{)[^.]+/g, (part) => quoteIdentifier(part))
-  const query = statement(`SELECT CAST(COLUMNS(*) AS VARCHAR) FROM ${name}`)
+  const query = statement(`SELECT CAST(COLUMNS(*) AS VARCHAR) FROM ${name}`, {
+    postgres: `SELECT * FROM ${name}`,
+  })
   const nodes = Array.from({ length: Math.max(1, sides.subject.facts.nodes.length) }, (_, at) => at)
   const readers = nodes.map((node) => ({ name: `goldeneye_reader_${node}`, node }))
   const reads = readers.map(
@@ -224,7 +312,7 @@ async function compareTableRows(
       stripColumnTypes(difference.subject),
     ]
     const { code, facts } = difference
-    return { code, facts, summary, reference, subject, table, stepIndex }
+    return { code, facts, summary, reference, subject }
   }
   return isRight ? RIGHT_ROWS : undefined
 }

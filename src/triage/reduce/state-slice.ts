@@ -3,13 +3,12 @@ import type { Step } from '../../core/plan.js'
 import type { Mismatch } from '../../core/verdict.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
-import { significantTokens } from '../../sql/lexer.js'
 import { hasSideEffects } from '../../sql/side-effects.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
-import { parseStringLiteral } from '../../sql/string-value.js'
+import { listLiterals } from '../../sql/string-value.js'
 import { findWrittenObject } from '../../sql/written-object.js'
 import { tablesChanged } from '../../sql/written-tables.js'
 import { dropEmptyTransactions, getStepSql } from './transactions.js'
@@ -75,9 +74,7 @@ function dropRepeatedWrites(
     const { sql, params } = step.statement
     const isFirst = !seen.has(skeleton(sql))
     seen.add(skeleton(sql))
-    const values = significantTokens(sql).map(({ kind, text }) =>
-      kind === 'string' ? parseStringLiteral(text) : text,
-    )
+    const values = listLiterals(sql)
     return isFirst || [...values, ...params.map(({ text }) => text)].some((value) => value === key)
   })
 }

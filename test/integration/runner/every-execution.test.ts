@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { BANK, EXCUSES, LOST_UPDATE, TOTAL } from '../../../bench/sensitivity/excuses.js'
 import {
@@ -119,6 +120,24 @@ test('a known write of random values passes, and excuses no rare bug in another 
   server.write(server.file, `${wrong}UPDATE t SET n = 1;\nSELECT * FROM t;\n`)
   await server.replay(0)
   await server.replay(1, { match: /SET n = 1/, act: loseWrite, nth: 1 })
+})
+
+test('a wrong result that only triage finds to be known hides no wrong final state', async () => {
+  const asNull: Misbehavior = {
+    match: /^SELECT/,
+    on: ({ schema }) => schema !== undefined,
+    act: async ({ execute }) => {
+      const result = await execute()
+      return { ...result, rows: result.rows.map((row) => row.map((cell) => cell || null)) }
+    },
+  }
+  const server = await useMisbehavingServer({
+    text: `CREATE TABLE t (e ENUM ('', 'a'));\nINSERT INTO t VALUES ('');\nSELECT e FROM t;\n${BANK}`,
+    standing: [asNull],
+    flags: ['--known', fileURLToPath(new URL('../../../bench/sensitivity/known', import.meta.url))],
+  })
+  await server.replay(0)
+  await server.replay(1, LOST_UPDATE)
 })
 
 test('a streamed file counts no gap for a table that it has dropped', async () => {

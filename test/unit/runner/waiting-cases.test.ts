@@ -13,8 +13,11 @@ function startCase(cases: WaitingCases, sql: string, isServing = true) {
   ) as [Promise<void>, Promise<void>]
   const started = cases.start({
     plan: planOfStatements([statement(sql)]),
-    execute: async (awaitResponse) => {
-      await awaitResponse(response, { statement: statement(sql), isServing: async () => isServing })
+    execute: async ({ awaitResponse }) => {
+      await awaitResponse?.(response, {
+        statement: statement(sql),
+        isServing: async () => isServing,
+      })
       log.push('continued')
       return 'result'
     },

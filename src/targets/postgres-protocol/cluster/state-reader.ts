@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../../core/errors.js'
 import type { Profile } from '../../../core/profile.js'
 import { isInAttachedDatabase, listReplicas } from '../../../core/replicas.js'
@@ -29,6 +30,8 @@ export class StateReader {
   private readonly receivers = new Set<string>()
   /** Set once the full wait has shown that some node receives nothing. Waiting again would only slow the run down. */
   private hasDisconnectedNode = false
+  /** Set once a difference has outlasted the full wait. The next one probably will too. */
+  private hasDiverged = false
 
   constructor(
     private readonly profile: Profile,
@@ -87,7 +90,15 @@ export class StateReader {
     const phase = isRecovering ? 'recovering' : 'healthy'
     let waitedMs = 0
     let previous: string | undefined
-    const readAll = () => {
+    const isShortWaitOver = (): boolean =>
+      waitedMs >= SHORT_WAIT_MS + SHORT_WAIT_LAGS * this.longestLagMs[phase]
+    let hasWaitedAside = false
+    const readAll = async () => {
+      if (this.hasDiverged && !isRecovering && isShortWaitOver() && request.waitAside) {
+        const over = pause(Math.max(0, limitMs - waitedMs), undefined, { signal: request.signal })
+        await request.waitAside(over.catch(() => undefined))
+        hasWaitedAside = true
+      }
       if (request.signal?.aborted && previous !== undefined) throw new Interrupted()
       waitedMs = performance.now() - startedMs
       return Promise.all(
@@ -102,7 +113,8 @@ export class StateReader {
       const current = JSON.stringify(listReplicas(states).map(({ objects }) => [...objects]))
       // Even without any lag, an error counts only if it persists.
       const isNewError = previous === undefined && listReplicas(states).length < states.length
-      if (current !== previous)
+      // How long the nodes took is unknown if nobody was watching.
+      if (current !== previous && !hasWaitedAside)
         this.longestLagMs[phase] = Math.max(this.longestLagMs[phase], waitedMs)
       previous = current
       const isDisconnected = this.trackReceivers(states)
@@ -110,11 +122,12 @@ export class StateReader {
       if (isNewError) return false
       if (waitedMs >= limitMs) {
         this.hasDisconnectedNode ||= isDisconnected
+        this.hasDiverged ||= limitMs > 0
         return true
       }
       const isShort =
         request.isLagWaitShort || (!isRecovering && isDisconnected && this.hasDisconnectedNode)
-      return isShort && waitedMs >= SHORT_WAIT_MS + SHORT_WAIT_LAGS * this.longestLagMs[phase]
+      return isShort && isShortWaitOver()
     }
     // The delays outlast the limit, so that `isDone` sees the last reading too.
     return pollUntil(readAll, isDone, [...spreadWaits(limitMs), SHORT_WAIT_MS])
