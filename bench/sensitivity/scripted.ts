@@ -25,8 +25,8 @@ function drawConcurrentCase(seed: number, index: number): ExcuseCase {
   const outside = Array.from(
     { length: CONCURRENT_SABOTAGES },
     (_, at): Misbehavior => ({
-      match: /^INSERT/,
-      on: ({ isIdle, schema }) => isIdle && schema !== undefined,
+      match: /\bINSERT\s+INTO\b.*\b(?:keyed|plain)\b/is,
+      on: ({ isIdle }) => isIdle,
       nth: 1 + dice.below(BURST_WRITES_MIN),
       // If a key rejects the second INSERT, the client gets an error for a write that was applied.
       act: at % 2 === 0 ? loseWrite : ({ execute }) => execute().then(() => execute()),
@@ -92,6 +92,7 @@ async function sabotageCase(one: ExcuseCase, place: Pick<Project, 'cli' | 'folde
       }
       script.reset(standing)
     }
+    if (results.length === 0) throw new Error(`no sabotage of ${one.name} was applied`)
     return results
   } finally {
     await server.close()
