@@ -76,7 +76,7 @@ export const CHECK = {
         },
       }),
       ...override(REDUCE_BUDGET, {
-        description: 'limit the time spent reducing each regression',
+        description: 'limit the time spent reducing and explaining each regression',
         api: {
           /** The time limit for reducing each regression. */
           reduceBudgetMs: true,

@@ -125,7 +125,7 @@ export const TARGETS = {
 
 export const REDUCE_BUDGET = {
   '--reduce-budget <time>': {
-    description: 'limit the time spent reducing each finding',
+    description: 'limit the time spent reducing and explaining each finding',
     default: '20s',
     // A budget of 0 turns reduction off.
     type: durationType(0),
