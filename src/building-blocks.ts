@@ -268,6 +268,7 @@ export * from './core/workload.js'
 
 /** @internal Reading SQL, types and values. */
 
+export { isTagOfOtherCommand } from './compare/tags.js'
 export { type Fault, NODE_FAULTS } from './core/fault-kinds.js'
 export { chooseNodes, FAULT_PROGRAM, listNeededActions } from './core/fault-step.js'
 export { defineDecimalType } from './generate/columns/numbers.js'

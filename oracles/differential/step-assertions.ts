@@ -6,11 +6,14 @@ import {
   isFatalMismatch,
   isInternalError,
   isNotSent,
+  isSuccess,
+  isTagOfOtherCommand,
   isTimeout,
   isUsableReference,
   type Mismatch,
   mismatchesIn,
   type Outcome,
+  readLeniently,
   type StepRecord,
   statementAt,
   statementKind,
@@ -62,6 +65,7 @@ function assertStep(
         .flatMap(({ assertions }) => assertions)
         .filter(({ failures }) => failures[0]?.code !== 'protocol-violation'),
       ...(step.status ? [step.status] : []),
+      ...assertOwnTag(statementKind(statement.sql), subject),
     )
   }
   if (statementKind(statement.sql) === 'COMMIT' || subject.lostOutcomes)
@@ -75,6 +79,19 @@ function assertStep(
     stepIndex,
     ...(step.isExempt && { failures: [] }),
   }))
+}
+
+/** No tag is the only right one for such a statement, so a search reports none. A suite still notices a change for the worse. */
+function assertOwnTag(kind: string, { outcomes, stepIndex }: StepRecord): Assertion<Mismatch>[] {
+  const outcome = readLeniently(outcomes[0])
+  const actual = isSuccess(outcome) ? outcome.tag : undefined
+  if (actual === undefined || !isTagOfOtherCommand(kind, actual)) return []
+  const failure: Mismatch = {
+    ...{ kind: 'mismatch', mismatch: 'tag', code: 'wrong-tag', stepIndex, ignored: [] },
+    ...{ facts: { expected: kind, actual }, reference: kind, subject: actual },
+    summary: `the command tag ${kind} became ${actual}`,
+  }
+  return [{ name: 'other:tag', failures: [failure], observed: actual }]
 }
 
 /** The statement that lost the connection has the failure. The later ones did not execute. */

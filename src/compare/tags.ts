@@ -24,3 +24,12 @@ export function isSameCommandTag(
   if (left === right || left.startsWith(`${right} `) || right.startsWith(`${left} `)) return true
   return ALIKE.some((names) => names.includes(left) && names.includes(right))
 }
+
+const WITHOUT_FIXED_TAG =
+  /^(?:ATTACH|DETACH|USE|SET|RESET|CHECKPOINT|VACUUM|ANALYZE|COMMENT|PREPARE|DEALLOCATE|(?:CREATE|DROP) (?:MACRO|FUNCTION))$/
+const ACTED_ON = /^(?:SELECT|INSERT|UPDATE|DELETE|MERGE|BEGIN|COMMIT|ROLLBACK)\b/i
+
+/** Servers choose their own tags for statements such as ATTACH, but drivers act on the tags of queries, writes and transactions. */
+export function isTagOfOtherCommand(kind: string, tag: string): boolean {
+  return WITHOUT_FIXED_TAG.test(kind) && ACTED_ON.test(tag)
+}

@@ -62,7 +62,7 @@ function createFormat3Mask(expectations: Expectations, { trial: { evidence } }: 
         return true
     }
     if (expectations.has(formatCheckId(one))) return false
-    if (name === UNCHECKED.name) return true
+    if (name === UNCHECKED.name || name === 'other:tag') return true
     // They compared no count behind a surplus result set.
     if (name === 'tag-count') return expectations.get(`${section} outcome`)?.status === 'fail'
     const { point } = parseKey(name)

@@ -262,3 +262,12 @@ test('a failure that a regression keeps from executing is not fixed', () => {
     'fixed other:format-1',
   )
 })
+
+test('an ATTACH may have any tag but that of another command, also behind a surplus result set', () => {
+  const attach = (actual: Outcome) => checkStatement(DONE, actual, "ATTACH ':memory:' AS a")
+  const plain = (tag: string) => attach({ kind: 'done', affected: 1, tag })
+  const surplus = (tag: string) => attach({ ...table([[5, 5]]), tag })
+  expect(listChanges([plain('ATTACH')], plain('OK'))).toEqual([])
+  expect(listChanges([plain('ATTACH')], plain('SELECT'))).toEqual(['regression other:tag'])
+  expect(listChanges([surplus('OK')], surplus('UPDATE'))).toEqual(['regression other:tag'])
+})
