@@ -69,6 +69,7 @@ export class Lake {
   /** Set once the model no longer knows the tables. */
   lostBecause: string | undefined
   private readonly sessions = new Map<string, Session>()
+  private mayRequireMessage = false
   private readonly views = new Set<string>()
   private access: { readonly isReadOnly: boolean; readonly snapshotId?: number } | undefined
 
@@ -116,6 +117,8 @@ export class Lake {
     if (actual.kind === 'error' && /^(?:not-sent|parser)$/.test(actual.errorClass)) return undefined
     if (isCommitOrRollback(kind)) return this.finish(session, kind, actual)
     if (session.status === 'failed') return undefined
+    if (isSuccess(actual) && /require_commit_message/i.test(sql.text))
+      this.mayRequireMessage = !/\bfalse\b/i.test(sql.text)
     if (/^(?:BEGIN|ATTACH|DETACH|USE|SET|RESET)$/.test(kind)) {
       if (isSuccess(actual)) await this.configure(sql, session)
       return undefined
@@ -186,12 +189,17 @@ export class Lake {
 
   private mayReject(kind: string, session: Session, { errorClass, message }: Failure): boolean {
     if (/^(?:interrupt|out-of-memory)$/.test(errorClass)) return true
-    if (kind !== 'SELECT' && this.access?.isReadOnly) return true
+    if (kind !== 'SELECT' && (this.access?.isReadOnly || this.lacksCommitMessage(message)))
+      return true
     if (changesSchema(kind)) return /conflict/i.test(message) && this.hasConcurrentWork(session)
     return (
       errorClass === 'not-implemented' ||
       /not (?:yet |currently )?supported|unsupported/i.test(message)
     )
+  }
+
+  private lacksCommitMessage(error: string): boolean {
+    return this.mayRequireMessage && /Commit Information for the snapshot is required/i.test(error)
   }
 
   private maintain(operation: string, session: Session, actual: Outcome): Outcome | undefined {
@@ -210,7 +218,9 @@ export class Lake {
     session.status = 'idle'
     if (!transaction || kind === 'ROLLBACK' || status === 'failed') return undefined
     const isConcurrent = transaction.snapshotId !== this.snapshots.newestId
-    const isUnsupported = actual.kind === 'error' && MIXES_COMPACTION.test(actual.message)
+    const isUnsupported =
+      actual.kind === 'error' &&
+      (MIXES_COMPACTION.test(actual.message) || this.lacksCommitMessage(actual.message))
     if (!isSuccess(actual)) return isConcurrent || isUnsupported ? undefined : SUCCESS
     const states = { base: transaction.base, own: transaction.tables, head: this.snapshots.head }
     this.snapshots.head = await mergeCommit(this.mirror, states)

@@ -58,6 +58,7 @@ export function markUpstreamBug(
     ...evidence,
     upstreamFrom,
     upstreamTables: tables.length === bugs.length ? tables : undefined,
+    isUpstreamByModel: bugs.every(({ code }) => code === 'lake-model'),
   }
 }
 
@@ -82,7 +83,9 @@ const UPSTREAM = 'the case hits an upstream bug'
 /** Judges the subject, without the steps and objects that a bug in the reference can have affected. */
 export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profile): Verdict {
   const { upstreamFrom, upstreamTables, plan } = evidence
-  if (upstreamFrom === undefined) return oracle.judge(evidence, profile)
+  const comparesSides = oracle.judgeEachStep !== undefined || oracle.name === STATE_ORACLE
+  if (upstreamFrom === undefined || (evidence.isUpstreamByModel && comparesSides))
+    return oracle.judge(evidence, profile)
   const excuse = new Excuse(evidence, profile, {
     objects: upstreamTables,
     isEverything: !upstreamTables,

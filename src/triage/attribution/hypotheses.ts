@@ -176,7 +176,7 @@ export function simulateNoEffect(
       )
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
       const diagnosis = printNoEffect(name, isSecond)
-      const proof = isIdle ? buildBeginProof(sql) : undefined
+      const proof = isIdle ? buildBeginProof(sql) : buildRepeatProof(plan, at)
       const alone = { diagnosis, plan: replaceWithNoOps(plan, [at]), proof }
       // An unreduced case may contain many statements of this kind, so also try removing all of them.
       const all = acting.flatMap((one) =>
@@ -190,6 +190,24 @@ export function simulateNoEffect(
       }
       return [alone, none]
     })
+}
+
+/** Statements that fail the second time, because their object then exists or is gone. */
+const FAILS_IF_REPEATED = /^(?:CREATE|DROP) /
+const MAY_REPEAT = /\b(?:OR\s+REPLACE|IF\s+(?:NOT\s+)?EXISTS)\b/i
+
+/** Checks that the subject accepts a CREATE or DROP twice. Otherwise the first one had its effect. */
+function buildRepeatProof(plan: Plan, at: number): Hypothesis['proof'] {
+  const step = plan.steps[at]
+  if (step?.kind !== 'statement') return undefined
+  const { sql } = step.statement
+  if (!FAILS_IF_REPEATED.test(statementKind(sql)) || MAY_REPEAT.test(sql)) return undefined
+  // A probe has no values if any step fails, so the steps that are meant to fail are left out.
+  const before = plan.steps
+    .slice(0, at)
+    .filter((one) => one.kind !== 'statement' || (one.statement.expect ?? 'ok') === 'ok')
+  const question = { ...plan, steps: [...before, step, step, buildNoOpStep(step.session)] }
+  return { question, holds: (values) => values.length > 0 }
 }
 
 export function replaceWithNoOps(plan: Plan, indices: readonly number[]): Plan {
