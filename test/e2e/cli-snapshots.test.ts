@@ -132,9 +132,8 @@ test('nodes that differ', async () => {
       ✗ corpus/a.sql  1 case  1 statement  1 finding
 
     LOST OR CORRUPTED DATA (1)
-    ✗ Nodes ADDRESS_OF_NODE and ADDRESS_OF_NODE differ in the rows of t after CREATE TABLE   GE-c8a4dacf
-      t AS SELECT uuid(): different values
-        CREATE TABLE t AS SELECT uuid();
+    ✗ CREATE TABLE t AS SELECT uuid() leaves different values on the nodes                   GE-202c69d2
+        CREATE TABLE t AS SELECT uuid();  -- the wrong write, through ADDRESS_OF_NODE
 
         ADDRESS_OF_NODE  table t: 1 row: (UUID)
         ADDRESS_OF_NODE  table t: 1 row: (UUID)
@@ -145,9 +144,9 @@ test('nodes that differ', async () => {
        verdict  1 finding after 1 case, 1 statement (100% executed on both)
       evidence  1 of 1 finding reproduced
     not tested  2 columns not compared
-     reproduce  npx --no-install goldeneye replay reports/RUN/findings/GE-c8a4dacf/case.sql --subject lab:nodes=2,mutant=volatile-per-node
+     reproduce  npx --no-install goldeneye replay reports/RUN/findings/GE-202c69d2/case.sql --subject lab:nodes=2,mutant=volatile-per-node
           next  fix it, or mark it as known:
-                npx --no-install goldeneye known add GE-c8a4dacf --issue URL --reason "..."
+                npx --no-install goldeneye known add GE-202c69d2 --issue URL --reason "..."
         report  reports/RUN
     "
   `)

@@ -34,7 +34,9 @@ test.each<readonly [oldBug: MutantName, newBug: MutantName, nodes: number, sql: 
   const check = ['check', '--reduce-budget', '0', '--subject']
   const subject = `lab:nodes=${nodes},mutant=${oldBug}`
   const record = ['--update', '--workload', 'fixed', '--cases', '1', '--accept-divergence']
-  await expectExit(place, [...check, subject, ...record], 0)
+  // Concurrent clients show a different mix of anomalies in each run.
+  const runs = sql === TRANSACTIONS ? ['--runs', '10'] : []
+  await expectExit(place, [...check, subject, ...record, ...runs], 0)
   expect(readSuite(place)['fixed/000.expected']).toMatch(/^(?:fail|unstable) /m)
   await expectExit(place, [...check, subject], 0)
   await expectExit(place, [...check, `${subject}+${newBug}`], 1)

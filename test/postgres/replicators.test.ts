@@ -1,4 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { buildTitle } from '../../src/report/headline/headline.js'
+import { readRun } from '../../src/report/render.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
 import { startPostgresCluster } from '../../src/targets/postgres-server/cluster.js'
 import { createProject, GENEROUS } from '../cluster/project.js'
@@ -59,5 +61,30 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
     // Pgpool-II replaces now() in an INSERT, but not in DDL.
     expect(reduced).toMatch(/ALTER TABLE .* DEFAULT .*now\(\)/)
     expect(reduced.match(/;$/gm)?.length).toBeLessThanOrEqual(4)
+  })
+
+  test('the basics find its three replication bugs and both hangs, with any seed and no profile', {
+    tags: 'rotating',
+  }, async () => {
+    const ports = [...(await usePostgres(0)), ...(await usePostgres(0))]
+    const pgpool = await startPgpool(ports)
+    onTestFinished(pgpool.stop)
+    const cluster = { nodes: ports.map(toAddress), maxLag: '100ms' }
+    const project = createProject(toUrl([pgpool.port]), { cluster })
+    await project.run(
+      'run typed-mutations --cases 14 --reduce-budget 0s --confirm 1 --timeout 4s',
+      1,
+    )
+    const titles = readRun(`${project.place.folder}/reports/latest`).findings.map((one) =>
+      buildTitle(one),
+    )
+    for (const bug of [
+      /differ .*\(random\(\) \/ INSERT VALUES/,
+      /differ .*insert \/ primary key \/ batch/,
+      /differ .*\(now\(\) \/ (?:DEFAULT|ALTER TYPE)/,
+      /^No response at .* row limit/,
+      /^No response at COPY/,
+    ])
+      expect(titles).toContainEqual(expect.stringMatching(bug))
   })
 })
