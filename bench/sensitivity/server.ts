@@ -105,6 +105,11 @@ class SabotagedSession extends DelegatingSession {
     super(all[options.node] as EngineSession)
   }
 
+  /** A single ALTER reaches `intercept` even if DuckDB's parser rejects it, so that a test can accept more. */
+  override async split(sql: string): Promise<readonly string[]> {
+    return /^ALTER [^;]*$/.test(sql) ? [sql] : super.split(sql)
+  }
+
   override execute(sql: string, parameters: readonly EngineParameter[]): Promise<EngineResult> {
     const { node, inOrder } = this.options
     this.schema ??= /^SET search_path = '(goldeneye_\w+)'/.exec(sql)?.[1]
@@ -138,7 +143,8 @@ class SabotagedSession extends DelegatingSession {
       node,
       isReplicated: node !== options.node,
       isIdle: plain.status() === 'I',
-      execute: (other) => session.execute(other ?? bound.sql, other ? [] : bound.parameters),
+      execute: (other) =>
+        session.execute(other ?? bound.sql, other && !other.includes('$1') ? [] : bound.parameters),
       dropConnection: () => options.connection.destroy(),
     })
   }

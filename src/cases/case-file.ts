@@ -135,7 +135,9 @@ function printStatement(statement: Statement): readonly string[] {
     ...(spelling?.length ? [`-- @spelling ${spelling.join(' ')}`] : []),
     ...(same === undefined ? [] : [`-- @same ${same}`]),
     ...(params.length === 0 ? [] : [`-- @params ${printParams(params)}`]),
-    ...(postgres === undefined ? [] : [`-- @postgres ${printSqlOnOneLine(postgres)}`]),
+    ...(postgres === undefined
+      ? []
+      : [`-- @${statement.isOriginal ? 'original' : 'postgres'} ${printSqlOnOneLine(postgres)}`]),
     ...(data.directive === undefined ? [] : [`-- @data ${data.directive}`]),
     ...(waits ? ['-- @waits'] : []),
     ...(statement.mayReject ? ['-- @may-reject'] : []),

@@ -63,6 +63,7 @@ export const DIRECTIVES = [
   'same',
   'params',
   'postgres',
+  'original',
   'data',
   'waits',
   'protocol',

@@ -196,6 +196,8 @@ export class PlanBuilder {
       same: () => this.addToNext(place, { same: read(readName, '`-- @same q1`') }),
       params: () => this.addToNext(place, { params: read(readParams, PARAMS_HINT) }),
       postgres: () => this.addToNext(place, { postgres: read(readWords, POSTGRES_HINT) }),
+      original: () =>
+        this.addToNext(place, { postgres: read(readWords, ORIGINAL_HINT), isOriginal: true }),
       data: () => this.data(place, read(readData, DATA_HINT)),
       waits: () =>
         this.addToNext(place, { waits: read(readNothing, '`-- @waits`, with nothing after it') }),
@@ -337,7 +339,14 @@ function readWords(value: string): string | undefined {
 }
 
 /** In a plain script, these are ordinary comments. */
-const ONLY_IN_CASE_FILES: ReadonlySet<string> = new Set(['via', 'volatile', 'combination'])
+const ONLY_IN_CASE_FILES: ReadonlySet<string> = new Set([
+  'via',
+  'volatile',
+  'combination',
+  'original',
+])
+
+const ORIGINAL_HINT = '`-- @original DROP TABLE a, b`, with the text that a server gets'
 
 const COMBINATION_HINT =
   '`-- @combination NAME {"family":"types","number":1,"steps":2}` or `-- @combination none`'

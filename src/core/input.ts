@@ -1,3 +1,5 @@
+import type { Parameter } from './statement.js'
+
 /** A position in the input of a replay. */
 export interface SourcePlace {
   /** Counted from 1. */
@@ -12,6 +14,18 @@ export interface SourceStatement extends SourcePlace {
   readonly mayFail?: boolean
   /** Its original SQL, if translation changed it. */
   readonly written?: string
+  /** The text that a client sent, if its steps differ from it in more than `written` shows. */
+  readonly recorded?: string
+  readonly original?: OriginalForm
+}
+
+/** A statement that DuckDB needs translated, but that has the same meaning on any server that accepts it. */
+export interface OriginalForm {
+  readonly sql: string
+  /** All parameters, if some are untyped. */
+  readonly params?: readonly Parameter[]
+  /** The SQL of its steps. If they have been changed since, for example to hide a secret, the original is not sent. */
+  readonly translation: readonly string[]
 }
 
 /** The possible results of an input statement. If it became several steps, the result latest in this list counts. */
@@ -24,3 +38,6 @@ export type InputUnit = (typeof INPUT_UNITS)[number]
 
 /** The most positions that are listed for one reason. Counts stay exact beyond it. */
 export const PLACES_MAX = 10_000
+
+/** Ends the reason for a skip that leaves the point of a file untested. */
+export const LIMITATION = '(a limitation of goldeneye)'

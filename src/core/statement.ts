@@ -81,6 +81,9 @@ export interface Parameter {
   readonly text: string | null
 }
 
+/** The type of a parameter for which the client declared none, so that the server infers it. */
+export const UNTYPED = 'UNKNOWN'
+
 /**
  * How the cells of a column are compared. NaN, infinities and NULL are always compared exactly.
  *
@@ -134,6 +137,11 @@ export interface Statement {
   readonly sql: string
   /** The same statement in PostgreSQL's dialect, for profiles that request it. */
   readonly postgres?: string
+  /**
+   * `postgres` is what the user wrote, and every server gets it with all `params`. `sql` is its
+   * translation for standalone DuckDB, in which the untyped parameters are literals.
+   */
+  readonly isOriginal?: true
   /** Applied to `sql` when the statement is sent, so that oracles and the reducer read the plain text. */
   readonly spelling?: readonly Spelling[]
   readonly params: readonly Parameter[]

@@ -3,6 +3,7 @@ import type { Outcome, Reply, Rows } from '../core/outcome.js'
 import type { Step } from '../core/plan.js'
 import type { Statement } from '../core/statement.js'
 import type { Limits } from '../core/target.js'
+import { dropOriginal, isOriginalCursor } from '../sql/original.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
 import type { DialectSession } from './dialect-session.js'
 
@@ -25,7 +26,7 @@ const ASK_MAX_MS = 2000
 
 /**
  * Runs right after the statement, so that it sees the same data. It is skipped inside a
- * transaction, which a failed query would abort.
+ * transaction, which a failed query would abort. A sorted cursor is the exception, because its query has just read all rows.
  */
 export async function findAllowedRows(
   step: Step,
@@ -40,15 +41,15 @@ export async function findAllowedRows(
 ): Promise<AllowedRows | undefined> {
   const { session, execution } = by
   const finder = execution.allowedRows
-  if (!finder || step.kind !== 'statement' || !session?.isIdle || outcomes.length !== 1) {
-    return undefined
-  }
-  const { statement } = step
+  if (!finder || step.kind !== 'statement' || !session || outcomes.length !== 1) return undefined
+  const statement = dropOriginal(step.statement)
+  const isSortedCursor = isOriginalCursor(step.statement) && /\bORDER\s+BY\b/i.test(statement.sql)
+  if (!session.isIdle && (!isSortedCursor || session.isAborted)) return undefined
   if (!finder.mayAsk(statement)) return undefined
   return finder.find(statement, outcomes[0], async (sql) => {
     const params = takeRequiredParameters(sql, statement.params)
     const delivery = params.length > 0 ? 'extended' : 'simple'
-    const wire = { cancelAfterMs: ASK_MAX_MS }
+    const wire = session.isIdle ? { cancelAfterMs: ASK_MAX_MS } : undefined
     const reply = await session.session.send({ sql, params, delivery, wire }, execution.limits)
     const [answer] = reply.outcomes
     return answer?.kind === 'rows' ? answer : undefined

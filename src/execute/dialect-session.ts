@@ -2,6 +2,8 @@ import type { Outcome, Reply, TransactionStatus } from '../core/outcome.js'
 import { isNotSent } from '../core/outcome.js'
 import { type Statement, statement } from '../core/statement.js'
 import type { BatchConditions, Limits, Session } from '../core/target.js'
+import { parseCopyToStdout } from '../sql/copy-to-stdout.js'
+import { dropOriginal } from '../sql/original.js'
 import { takeRequiredParameters } from '../sql/parameters.js'
 import { findExtensionSetting } from '../sql/setting.js'
 import { splitStatements } from '../sql/split.js'
@@ -58,7 +60,7 @@ export class DialectSession {
     const send = how.everyErrorFailsTransaction ? andFail : plainly
     const reply = await this.sendEmulated(one, how, { send, plainly })
     this.status = reply.status
-    return reply
+    return one.isOriginal ? answerOriginal(one, reply) : reply
   }
 
   private sendEmulated(
@@ -70,7 +72,7 @@ export class DialectSession {
       return sendExtensionSetting(one, send, how.ignoresExtensionSettings)
     const isIdle = this.status === 'I'
     if (how.batchesAreTransactions && isIdle && isBatch(one))
-      return sendAsOneTransaction(one, { send, plainly })
+      return sendAsOneTransaction(dropOriginal(one), { send, plainly })
     if (how.everyErrorFailsTransaction && isSyncedPipeline(one)) return sendEach(one, send)
     return send(one)
   }
@@ -87,6 +89,24 @@ export class DialectSession {
     const { status } = await send(FAIL_TRANSACTION)
     return { outcomes: reply.outcomes, status }
   }
+}
+
+/** Turns standalone DuckDB's reply to a translation into the reply that the user's statement should get. */
+function answerOriginal({ sql, postgres = '' }: Statement, reply: Reply): Reply {
+  const last = reply.outcomes.at(-1)
+  const isOwnResult = last?.kind === 'rows' && last.columns[0]?.type.kind === 'duckdb'
+  if (isOwnResult && /^(?:DECLARE|MOVE|CLOSE)$/.test(statementKind(postgres)))
+    return { ...reply, outcomes: [{ kind: 'done', affected: undefined }] }
+  const layout = isOwnResult ? parseCopyToStdout(postgres)?.layout : undefined
+  // In the text format, a value that equals a custom NULL text is written like NULL.
+  if (isOwnResult && layout?.format === 'text' && layout.nullText !== '\\N') {
+    const rows = last.rows.map((row) => row.map((cell) => (cell === layout.nullText ? null : cell)))
+    return { ...reply, outcomes: [{ ...last, rows }] }
+  }
+  const isSplit =
+    splitStatements(sql).length > 1 &&
+    reply.outcomes.slice(0, -1).every(({ kind }) => kind === 'done')
+  return last && isSplit && last.kind !== 'unknown' ? { ...reply, outcomes: [last] } : reply
 }
 
 type StatementSender = (statement: Statement) => Promise<Reply>
@@ -114,7 +134,8 @@ async function sendEach(batch: Statement, send: StatementSender): Promise<Reply>
 }
 
 /** Whether a text holds several statements that are sent in one message or before one Sync. */
-function isBatch({ sql, params, delivery, wire }: Statement): boolean {
+function isBatch(one: Statement): boolean {
+  const { sql, params, delivery, wire } = dropOriginal(one)
   if (wire?.describeOnly) return false
   const isOneMessage = delivery === 'simple' && params.length === 0
   const isOneSync = delivery === 'pipeline' && wire?.sync !== 'each'

@@ -34,7 +34,13 @@ export function countInconclusive(oracles: CaseTables['oracles']): number {
 }
 
 /** The totals count only what was sent, so they cannot show that a part of the input was skipped. */
-export function countExecuted({ input, totals }: ConclusionFacts) {
-  if (!input || input.skipped + input.failedOnBoth === 0) return totals
+export function countExecuted(facts: ConclusionFacts) {
+  const { input, totals } = facts
+  if (!input || input.skipped + input.failedOnBoth + countTranslated(facts) === 0) return totals
   return { statements: input.statements, executedOnBoth: input.compared + input.failedAsExpected }
+}
+
+/** The executed statements for which the subject got another text than the input has. */
+export function countTranslated({ input }: ConclusionFacts): number {
+  return (input?.translated ?? []).reduce((sum, { count }) => sum + count, 0)
 }

@@ -4,7 +4,12 @@ import { LAUNCHER } from '../core/launcher.js'
 import { countSmokeChecks } from './case-tables.js'
 import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
 import { hasFailed } from './checks/check-summary.js'
-import { type ConclusionFacts, countExecuted, countInconclusive } from './conclusion-facts.js'
+import {
+  type ConclusionFacts,
+  countExecuted,
+  countInconclusive,
+  countTranslated,
+} from './conclusion-facts.js'
 import type { TextColour } from './console/paint.js'
 import type { EventOf } from './events.js'
 import {
@@ -156,12 +161,15 @@ function formatTotals(evidence: ConclusionFacts, isBrief: boolean): string {
   const inconclusive = countInconclusive(oracles)
   const seen = listSeenKnownDifferences(evidence.known).length
   const { statements, executedOnBoth } = countExecuted(evidence)
-  const done = formatPercent(executedOnBoth, statements)
+  const translated = countTranslated(evidence)
+  const done = formatPercent(executedOnBoth - translated, statements)
+  const inTranslation =
+    translated > 0 ? `, ${formatPercent(translated, statements)} in translation` : ''
   return [
     `${pluralize(findings.filter(isCounted).length, 'finding')} after ${pluralize(totals.cases - smokeChecks, 'case')}`,
     ...(smokeChecks > 0 ? [pluralize(smokeChecks, 'smoke check')] : []),
     pluralize(statements, 'statement') +
-      (statements > 0 ? ` (${done} executed${formatOnBothSuffix(evidence)})` : ''),
+      (statements > 0 ? ` (${done} executed${formatOnBothSuffix(evidence)}${inTranslation})` : ''),
     ...(totals.clientStatements > (isBrief ? statements : 0)
       ? [pluralize(totals.clientStatements, 'concurrent statement')]
       : []),

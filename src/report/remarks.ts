@@ -120,6 +120,11 @@ export function listRemarks(
       '! first failure: ',
       'info',
     ],
+    [
+      'Not sent as written',
+      formatGroups({ groups: input.translated ?? [] }, 'compared', placesMax),
+      'translated: ',
+    ],
     ['Versions', [formatVersionWarning(summary)], ''],
     [
       'Hints',

@@ -77,6 +77,24 @@ export function parseCopyFromStdin(sql: string): CopyFromStdin | undefined {
   }
 }
 
+/** How the rows of a COPY are written. */
+export type CopyLayout = Pick<
+  CopyFromStdin,
+  'format' | 'delimiter' | 'nullText' | 'header' | 'quote' | 'escape'
+>
+
+/** Reads the options after `TO STDOUT`. Returns undefined for invalid or unsupported ones. */
+export function readCopyLayout(tokens: readonly Token[]): CopyLayout | undefined {
+  try {
+    const options = readOptions(tokens.filter(({ text }) => text !== ';'))
+    // A reader cannot tell whether a value had to be quoted.
+    return resolveCopyOptions(new Map([...options].filter(([name]) => name !== 'force_quote')))
+  } catch (error) {
+    if (error instanceof CopyOptionError) return undefined
+    throw error
+  }
+}
+
 /** Returns the index of FROM in `COPY ... FROM STDIN`, or -1 for any other statement. */
 function findFromStdin(tokens: readonly Token[]): number {
   if (!/^copy$/i.test(tokens[0]?.text ?? '')) return -1

@@ -53,7 +53,13 @@ CatalogMatch <- 'PG_CATALOG' '.' '~'
 ListOperator <- '&&' / '@>' / '<@' / '<->' / '<=>'
 SubstringParameters <- Expression 'FROM' Expression SubstringFor?
 SubstringFor <- 'FOR' Expression
-TypeLiteral <- (TimeOrTimestamp TypeModifiers? TimeZone StringLiteral) / (ColId StringLiteral)
+TypeLiteral <- (TimeOrTimestamp TypeModifiers? TimeZone StringLiteral) / (LiteralTypeName TypeModifiers? StringLiteral)
+LiteralTypeName <- ('DOUBLE' 'PRECISION') / (('CHARACTER' / 'CHAR' / 'BIT') 'VARYING') / ColId
+BaseTableRef <- TableAliasColon? 'ONLY'? BaseTableName TableAlias? AtClause? SampleClause?
+UpdateTarget <- 'ONLY'? (BaseTableSet / BaseTableAliasSet)
+TargetOptAlias <- 'ONLY'? BaseTableName 'AS'? ColId?
+TruncateStatement <- 'TRUNCATE' 'TABLE'? 'ONLY'? BaseTableName
+AlterTableStmt <- 'TABLE' IfExists? 'ONLY'? BaseTableName List(AlterTableOptions)
 PositionExpression <- 'POSITION' Parens(BaseExpression 'IN' BaseExpression)
 `
 

@@ -1,4 +1,4 @@
-import type { Parameter, Statement } from '../core/statement.js'
+import { type Parameter, type Statement, UNTYPED } from '../core/statement.js'
 import { quoteString } from './identifiers.js'
 import { type Token, tokenize } from './lexer.js'
 import { isSelectOrDml } from './statement-classes.js'
@@ -47,8 +47,10 @@ export function inlineParametersAsLiterals({
   params,
 }: Pick<Statement, 'sql' | 'params'>): string {
   if (params.length === 0) return sql
+  // The translation of an original has literals for its untyped parameters already.
+  const typed = params.filter(({ type }) => type !== UNTYPED)
   return replaceNumbered(numberPositionalParameters(sql), (number) => {
-    const param = params[number - 1]
+    const param = typed[number - 1]
     return param && formatParameterLiteral(param)
   })
 }

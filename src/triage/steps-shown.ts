@@ -33,7 +33,8 @@ function describeSending(sent: Statement, isOverWire: boolean) {
   const { delivery, params } = sent
   return {
     ...(sent.combination && { combination: sent.combination.name }),
-    ...(delivery !== 'simple' && { delivery: printDelivery(sent) }),
+    ...(delivery !== 'simple' &&
+      !(delivery === 'copy' && sent.isOriginal) && { delivery: printDelivery(sent) }),
     ...(params.length > 0 && { params: printParams(params) }),
     ...(params.some(({ text }) => text === null) && { hasNull: true }),
     ...(isOverWire && params.length > 0 && hasUndeclared(sent) && { hasUndeclared: true }),
@@ -44,7 +45,8 @@ function describeSending(sent: Statement, isOverWire: boolean) {
 export function formatStepText(step: Step): string {
   if (step.kind === 'fault') return `-- @fault ${printFault(step.fault)}`
   if (step.kind !== 'statement') return `-- ${step.kind} session ${step.session}`
-  const { sql, postgres, protocolTest } = applySpelling(step.statement)
+  const { sql, postgres, protocolTest, isOriginal } = applySpelling(step.statement)
+  if (isOriginal && postgres !== undefined) return postgres
   const text = protocolTest ? `${sql}\n-- after @protocol ${printProtocolTest(protocolTest)}` : sql
   return postgres === undefined ? text : `${text}\n-- in PostgreSQL's words:\n${postgres}`
 }

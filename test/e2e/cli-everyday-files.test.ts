@@ -24,7 +24,9 @@ test('executes typical driver statements, and counts those that it skips', async
       'DEALLOCATE ALL',
     ),
   })
-  expect(stdout).toContain('0 findings after 1 case, 7 statements (57% executed on both)')
+  expect(stdout).toContain(
+    '0 findings after 1 case, 7 statements (29% executed on both, 29% in translation)',
+  )
   expect(stdout).toContain('1 statement, only PostgreSQL has DEALLOCATE ALL')
   expect(code).toBe(0)
 })

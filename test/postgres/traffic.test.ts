@@ -198,7 +198,7 @@ CREATE SCHEMA other; BEGIN; SET LOCAL search_path = other; COMMIT; SELECT v FROM
     ])
     expect(stdout).toContain('14 statements: 13 compared, 1 skipped')
     expect(stdout).toMatch(/not executed: 1 statement, .*savepoint/i)
-    expect(stdout).toMatch(/verdict {2}0 findings.*93% executed on both/)
+    expect(stdout).toMatch(/verdict {2}0 findings.*64% executed on both, 29% in translation/)
     expect(code).toBe(0)
   })
 

@@ -1,5 +1,5 @@
 import { clipLine } from '../../core/clip.js'
-import type { SourcePlace } from '../../core/input.js'
+import { LIMITATION, type SourcePlace } from '../../core/input.js'
 import { readAttach } from '../../sql/attach.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { redactSecrets } from '../../sql/secrets.js'
@@ -9,7 +9,7 @@ import { findWrittenObject } from '../../sql/written-object.js'
 
 /** A statement that did not run, and that later statements may need. */
 export interface SkippedSetup extends SourcePlace {
-  readonly kind: 'load' | 'attach' | 'definition' | 'setting'
+  readonly kind: 'load' | 'attach' | 'definition' | 'setting' | 'rewrite'
   /** The lowercase name of the object. Undefined if the statement loads a whole database. */
   readonly name: string | undefined
   readonly sql: string
@@ -25,6 +25,14 @@ export function printInputSql(sql: string): string {
   return clipLine(redactSecrets(sql), SQL_LENGTH_MAX)
 }
 
+const HOUSEKEEPING = /\b(?:pg_\w+|information_schema|duckdb_\w+|setval|set_config|ctid)\b/i
+
+/** Whether a statement reads the input's own tables, unlike the queries with which tools inspect a server. */
+export function isUserQuery(sql: string): boolean {
+  const kind = statementKind(sql)
+  return kind === 'FETCH' || (kind === 'SELECT' && /\bfrom\b/i.test(sql) && !HOUSEKEEPING.test(sql))
+}
+
 /** Returns undefined if nothing can depend on the statement. */
 export function describeSkippedSetup(
   sql: string,
@@ -34,6 +42,8 @@ export function describeSkippedSetup(
   const setting = findExtensionSetting(sql)
   // Its value may be a credential.
   if (setting) return { kind: 'setting', name: setting, line, file, reason, sql: `SET ${setting}` }
+  if (reason.endsWith(LIMITATION))
+    return { kind: 'rewrite', name: '', line, file, reason, sql: printInputSql(sql) }
   const provided = findProvided(sql.replace(/^\\(?=copy)/, ''))
   return provided && { ...provided, line, file, reason, sql: printInputSql(sql) }
 }

@@ -1,8 +1,14 @@
 import { clipLine } from '../../core/clip.js'
 import type { GapReason } from '../../core/gap.js'
-import { type InputUnit, PLACES_MAX, type SourcePlace } from '../../core/input.js'
+import { type InputUnit, LIMITATION, PLACES_MAX, type SourcePlace } from '../../core/input.js'
 import { redactSecrets } from '../../sql/secrets.js'
-import { describeSkippedSetup, SETUPS_MAX, type SkippedSetup } from './skipped-setup.js'
+import {
+  describeSkippedSetup,
+  isUserQuery,
+  printInputSql,
+  SETUPS_MAX,
+  type SkippedSetup,
+} from './skipped-setup.js'
 
 export interface SkippedInput {
   /** Set if the results of a run decided the skip. */
@@ -13,6 +19,8 @@ export interface SkippedInput {
   readonly examples: readonly string[]
   readonly places: readonly SourcePlace[]
   readonly setups?: readonly SkippedSetup[]
+  /** The first of them that queries the input's own tables. */
+  readonly query?: SourcePlace & { readonly sql: string }
 }
 
 interface SkippedPlace extends SourcePlace {
@@ -26,6 +34,7 @@ export const INERT = {
   downMigration: 'is part of a down migration',
   verification: 'configures the internal verification of DuckDB',
   sleep: 'only sleeps',
+  canceled: 'was canceled with Ctrl+C',
 } as const
 
 const EXAMPLES_MAX = 3
@@ -34,6 +43,7 @@ const EXAMPLE_LENGTH_MAX = 120
 interface Skipped extends SkippedInput {
   count: number
   setups?: readonly SkippedSetup[]
+  query?: SkippedInput['query']
   readonly examples: string[]
   readonly places: SourcePlace[]
 }
@@ -53,7 +63,10 @@ export class SkipCount {
     if (unit === 'statement') this.total += 1
     if (group.places.length < PLACES_MAX) group.places.push({ line, file })
     const { setups = [] } = group
-    const isTracked = place.isNeeded && unit === 'statement' && setups.length < SETUPS_MAX
+    const isNeeded = place.isNeeded || reason.endsWith(LIMITATION)
+    if (place.isNeeded && unit === 'statement' && !group.query && isUserQuery(text))
+      group.query = { line, file, sql: printInputSql(text) }
+    const isTracked = isNeeded && unit === 'statement' && setups.length < SETUPS_MAX
     const setup = isTracked && describeSkippedSetup(text, reason, place)
     if (setup) group.setups = [...setups, setup]
     if (group.examples.length >= EXAMPLES_MAX) return

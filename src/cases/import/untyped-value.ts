@@ -9,11 +9,12 @@ const ARITHMETIC = /^[-+*/%]$/
  * unquoted.
  */
 export function printUntypedLiteral(value: string, tokens: readonly Token[], at: number): string {
-  const isTerm = ([-1, 1] as const).some((way) =>
-    ARITHMETIC.test(findAdjacentTokenText(tokens, at, way)),
-  )
-  if (!isTerm || !NUMBER.test(value)) return quoteString(value)
+  if (!isArithmeticTerm(tokens, at) || !NUMBER.test(value)) return quoteString(value)
   return value.startsWith('-') ? `(${value})` : value
+}
+
+export function isArithmeticTerm(tokens: readonly Token[], at: number): boolean {
+  return ([-1, 1] as const).some((way) => ARITHMETIC.test(findAdjacentTokenText(tokens, at, way)))
 }
 
 function findAdjacentTokenText(tokens: readonly Token[], from: number, way: -1 | 1): string {

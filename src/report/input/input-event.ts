@@ -16,8 +16,8 @@ const inputFailure = z.object({ file: z.string(), line: count, sql: z.string(), 
 
 /**
  * A statement that left a part of its input untested: a load, ATTACH, definition or setting that did not run,
- * one that rewriting broke, a write or query that the subject rejected, or the first of a majority
- * that failed on both sides.
+ * one that rewriting broke, a write or query that the subject rejected, the first of a majority
+ * that failed on both sides, an INSERT without which a queried table was empty, or the first of only skipped queries.
  */
 const inputGap = inputFailure.extend({
   kind: z.enum([
@@ -29,6 +29,8 @@ const inputGap = inputFailure.extend({
     'rejected',
     'failed',
     'setting',
+    'empty',
+    'queries',
   ]),
   /** The affected statements, including this one. */
   statements: count,
@@ -43,6 +45,8 @@ export const inputAccounted = z.object({
   name: z.string().optional(),
   found: count,
   groups: z.array(inputGroup),
+  /** The compared statements for which the subject got another text than the input has. */
+  translated: z.array(inputGroup).optional(),
   /** The compared statements that only begin or end a transaction. */
   transactionControl: count.optional(),
   /** The first statement that failed on both sides although the input does not expect it. */

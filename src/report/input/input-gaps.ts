@@ -9,6 +9,14 @@ const WORDING: Readonly<Record<InputGap['kind'], MissingEvidence>> = {
     reason: 'tables were empty or incomplete, because a load did not run',
     next: 'make its data available to both sides (docs/reference/formats.md#files-that-statements-read), or load it with INSERT',
   },
+  empty: {
+    reason: 'a table was empty, because its INSERT did not succeed',
+    next: 'correct the INSERT, or put -- @expect and its error class above it',
+  },
+  queries: {
+    reason: 'no query of a file was compared',
+    next: 'rephrase the query so that both sides can run it',
+  },
   attach: {
     reason: 'a database was missing, because an ATTACH did not run',
     next: "attach a database that both sides can create, such as ':memory:', or a file with --subject-files",

@@ -8,15 +8,8 @@ export type InputSummary = ReturnType<typeof summarizeInput>
 
 /** Adds up the accounts of all replayed inputs. */
 export function summarizeInput(accounts: readonly InputAccount[]) {
-  const all = accounts.flatMap(({ groups }) => groups)
-  const alike = groupBy(all, ({ status, unit, reason }) => `${status} ${unit} ${reason}`)
-  const groups = [...alike.values()].map(
-    (same): InputGroup => ({
-      ...(same[0] as InputGroup),
-      count: sumBy(same, ({ count }) => count),
-      places: same.flatMap(({ places }) => places),
-    }),
-  )
+  const groups = mergeGroups(accounts.flatMap(({ groups }) => groups))
+  const translated = mergeGroups(accounts.flatMap(({ translated = [] }) => translated))
   const countOf = (status: InputStatus) =>
     sumBy(groups, (group) =>
       group.unit === 'statement' && group.status === status ? group.count : 0,
@@ -31,7 +24,17 @@ export function summarizeInput(accounts: readonly InputAccount[]) {
     firstFailures: accounts.flatMap(({ firstFailure }) => firstFailure ?? []),
     gaps: accounts.flatMap(({ gaps = [] }) => gaps),
     groups,
+    ...(translated.length > 0 && { translated }),
   }
+}
+
+function mergeGroups(all: readonly InputGroup[]): InputGroup[] {
+  const alike = groupBy(all, ({ status, unit, reason }) => `${status} ${unit} ${reason}`)
+  return [...alike.values()].map((same) => ({
+    ...(same[0] as InputGroup),
+    count: sumBy(same, ({ count }) => count),
+    places: same.flatMap(({ places }) => places),
+  }))
 }
 
 /** Example: `5 statements: 3 compared, 1 failed on both sides, 1 skipped`. */
@@ -53,7 +56,7 @@ export function formatFailure({ file, line, sql, error }: InputFailure): string 
 
 /** One line for each reason, such as `2 statements, is part of a down migration (a.sql:7, 8)`. */
 export function formatGroups(
-  { groups }: InputSummary,
+  { groups }: Pick<InputSummary, 'groups'>,
   status: InputStatus,
   placesMax: number,
 ): readonly string[] {

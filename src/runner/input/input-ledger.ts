@@ -2,6 +2,7 @@ import type { FolderEntry } from '../../cases/import/folder.js'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import {
   describeSkippedSetup,
+  isUserQuery,
   printInputSql,
   type SkippedSetup,
 } from '../../cases/import/skipped-setup.js'
@@ -23,6 +24,8 @@ import type {
 import { splitStatements } from '../../sql/split.js'
 import { mayChangeRows } from '../../sql/statement-classes.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
+import { UNPARSED } from '../../targets/containment/containment.js'
+import { FilePoint } from './file-point.js'
 import { MissingSetup } from './missing-setup.js'
 import { NOT_REACHED, type StepResult, type StepResults } from './step-results.js'
 
@@ -36,10 +39,18 @@ export class InputLedger {
   private firstFailure: InputFailure | undefined
   /** The current input statement, which may still receive more steps. */
   private open:
-    | { readonly source: SourceStatement; result: StepResult; isControl: boolean }
+    | {
+        readonly source: SourceStatement
+        result: StepResult
+        isControl: boolean
+        translation?: string
+      }
     | undefined
 
   private readonly missing = new MissingSetup()
+  private readonly point: FilePoint
+  /** The statements for which the subject got another text. They are in `groups` too. */
+  private readonly translated = new Map<string, InputGroup>()
   /** The first statement of each kind of gap that the results show, with their number. */
   private readonly found = new Map<InputGap['kind'], InputGap>()
 
@@ -48,6 +59,8 @@ export class InputLedger {
     skipped: LoadedCase['skipped'] = [],
   ) {
     for (const setup of skipped.flatMap(({ setups = [] }) => setups)) this.missing.add(setup)
+    const [query] = skipped.flatMap(({ query, reason }) => (query ? { ...query, reason } : []))
+    this.point = new FilePoint(query)
   }
 
   /** Steps must be added in order. */
@@ -58,8 +71,10 @@ export class InputLedger {
     const result: StepResult = isExpected ? { status: 'failed-as-expected', reason: '' } : observed
     const isMeantToRun = !source.mayFail && expect === 'ok' && result.reason !== NOT_REACHED
     if (isMeantToRun) this.followCauses(sql, source, result)
+    if (result.reason !== NOT_REACHED) this.point.follow(sql, source, result)
     if (this.open?.source !== source) this.closeStatement()
     this.open ??= { source, result, isControl: true }
+    this.open.translation ??= explainTranslation(source, observed)
     this.open.isControl &&=
       controlsTransaction(statementKind(sql)) && splitStatements(sql).length === 1
     const rank = ({ status }: StepResult) => INPUT_STATUSES.indexOf(status)
@@ -73,7 +88,8 @@ export class InputLedger {
   ): void {
     const cause = this.missing.follow(sql, source)
     if (status === 'compared') return
-    const describe = () => this.toFailure({ ...source, sql: printInputSql(sql), reason })
+    const describe = () =>
+      this.toFailure({ ...source, sql: printInputSql(source.original?.sql ?? sql), reason })
     if (status === 'failed')
       this.firstFailure ??= cause
         ? this.toFailure({ ...cause, reason: `skipped: ${cause.reason}` })
@@ -86,7 +102,8 @@ export class InputLedger {
     if (gap === 'unsupported' && (isWriteOrQuery(kind) || controlsTransaction(kind)))
       count('rejected')
     if (gap === 'failed-on-both' && !cause && !controlsTransaction(kind)) count('failed')
-    if (isLimitation) count('rewrite')
+    if (isLimitation || (reason.startsWith(UNPARSED) && (isUserQuery(sql) || mayChangeRows(kind))))
+      count('rewrite')
     else if (!cause) {
       const setup = describeSkippedSetup(sql, reason, source)
       // A load that both sides reject leaves its table empty, too.
@@ -120,7 +137,18 @@ export class InputLedger {
       ({ kind, statements }) =>
         kind !== 'failed' || (!isTest && statements * 2 > sent - this.transactionControl),
     )
-    return [...setups, ...found].map((gap) => ({
+    // Any other gap already says why the queries tested nothing.
+    const isExplained = isTest || setups.length + found.length > 0
+    const lost = [
+      ['empty', this.point.findEmptyRead()],
+      ['queries', this.point.uncomparedQuery],
+    ] as const
+    const pointless = lost.flatMap(([kind, one]) =>
+      one && !isExplained
+        ? { ...this.toFailure({ ...one, sql: printInputSql(one.sql) }), kind, statements: 1 }
+        : [],
+    )
+    return [...setups, ...found, ...pointless].map((gap) => ({
       ...gap,
       isTest,
     }))
@@ -142,6 +170,7 @@ export class InputLedger {
       name: this.name,
       found,
       groups: [...this.groups.values()],
+      ...(this.translated.size > 0 && { translated: [...this.translated.values()] }),
       transactionControl: this.transactionControl,
       firstFailure: this.firstFailure,
       gaps: this.listGaps(isTest),
@@ -152,18 +181,35 @@ export class InputLedger {
     if (this.open?.isControl && this.open.result.status === 'compared') this.transactionControl += 1
     if (this.open)
       this.add({ ...this.open.result, unit: 'statement', count: 1 }, [this.open.source])
+    const reason = this.open?.result.status === 'compared' && this.open.translation
+    if (this.open && reason)
+      this.addTo(this.translated, { status: 'compared', unit: 'statement', reason, count: 1 }, [
+        this.open.source,
+      ])
     this.open = undefined
   }
 
   private add(entry: Omit<InputGroup, 'places'>, places: readonly SourcePlace[]): void {
+    this.addTo(this.groups, entry, places)
+    if (entry.unit === 'statement') this.statements += entry.count
+  }
+
+  private addTo(
+    groups: Map<string, InputGroup>,
+    entry: Omit<InputGroup, 'places'>,
+    places: readonly SourcePlace[],
+  ): void {
     const { status, unit, count } = entry
     const keyOf = (reason: string) => `${status} ${unit} ${reason}`
     // Error messages quote values, so a long log can have any number of different ones.
     const isFull =
-      status === 'failed' && this.groups.size >= GROUPS_MAX && !this.groups.has(keyOf(entry.reason))
+      status !== 'skipped' &&
+      entry.reason !== '' &&
+      groups.size >= GROUPS_MAX &&
+      !groups.has(keyOf(entry.reason))
     const reason = isFull ? 'other errors' : entry.reason
-    const group = this.groups.get(keyOf(reason)) ?? { status, unit, reason, count: 0, places: [] }
-    this.groups.set(keyOf(reason), group)
+    const group = groups.get(keyOf(reason)) ?? { status, unit, reason, count: 0, places: [] }
+    groups.set(keyOf(reason), group)
     for (const { line, file = this.name } of places.slice(
       0,
       Math.max(0, PLACES_MAX - group.count),
@@ -173,8 +219,19 @@ export class InputLedger {
       else group.places.push({ file, lines: [line] })
     }
     group.count += count
-    if (unit === 'statement') this.statements += count
   }
+}
+
+/** Says why the subject got another text than the user wrote, or returns undefined if it did not. */
+function explainTranslation(
+  { written, recorded = written, original }: SourceStatement,
+  { sent, rejection }: StepResult,
+): string | undefined {
+  if (recorded === undefined || sent === recorded || (original && sent === original.sql))
+    return undefined
+  return rejection === undefined
+    ? 'rewritten for both sides'
+    : `the server rejected the original: ${rejection}`
 }
 
 function isWriteOrQuery(kind: string): boolean {

@@ -47,7 +47,7 @@ export class MissingSetup {
     return [...this.dependents].filter(([setup, count]) =>
       setup.kind === 'definition'
         ? count > 0 && this.essential.has(setup)
-        : setup.kind === 'setting' || count > 0 || !this.hasQuery,
+        : setup.kind === 'setting' || setup.kind === 'rewrite' || count > 0 || !this.hasQuery,
     )
   }
 

@@ -1,10 +1,10 @@
 import { clipLine } from '../../core/clip.js'
 import type { GapReason } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
-import type { InputStatus } from '../../core/input.js'
+import { type InputStatus, LIMITATION } from '../../core/input.js'
 import { RESULT_TOO_LARGE } from '../../core/limits.js'
 import { isOversized } from '../../core/outcome.js'
-import type { Plan, Step } from '../../core/plan.js'
+import { type Plan, type Step, statementAt } from '../../core/plan.js'
 import type { SkipReason } from '../../execute/both-sides/step-skip-reason.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
@@ -18,6 +18,10 @@ export interface StepResult {
   readonly gap?: GapReason
   /** The statement failed only because goldeneye rewrote it. */
   readonly isLimitation?: boolean
+  /** The text that the subject got. */
+  readonly sent?: string
+  /** The error with which the subject rejected the original. */
+  readonly rejection?: string
 }
 
 export const NOT_REACHED = 'was not reached, because the case ended early'
@@ -26,12 +30,27 @@ const ERROR_LENGTH_MAX = 300
 /** The result of each step of a replay, collected over all runs of its case. */
 export class StepResults {
   private readonly results = new WeakMap<Step, StepResult>()
+  /** The step that was sent in place of a step of the file. */
+  private readonly originals = new WeakMap<Step, Step>()
+  private readonly rejections = new WeakMap<Step, string>()
 
   /** `fallback` is the skip reason of steps without a result. */
   constructor(private readonly fallback = NOT_REACHED) {}
 
   get(step: Step): StepResult {
-    return this.results.get(step) ?? { status: 'skipped', reason: this.fallback }
+    const result = this.results.get(step) ?? this.results.get(this.originals.get(step) ?? step)
+    const rejection = this.rejections.get(step)
+    if (!result) return { status: 'skipped', reason: this.fallback }
+    return rejection === undefined ? result : { ...result, rejection }
+  }
+
+  /** Makes a step of the file share the result of the step that was sent for it. */
+  replace(step: Step, sent: Step): void {
+    this.originals.set(step, sent)
+  }
+
+  reject(step: Step, error: string): void {
+    this.rejections.set(step, error)
   }
 
   skip(step: Step, reason: string, gap?: GapReason): void {
@@ -39,14 +58,12 @@ export class StepResults {
   }
 
   blameRewriting(step: Step): void {
-    const reason =
-      'it works as written, but fails after goldeneye rewrites it (a limitation of goldeneye)'
+    const reason = `it works as written, but fails after goldeneye rewrites it ${LIMITATION}`
     this.results.set(step, { status: 'skipped', reason, isLimitation: true })
   }
 
   blameGuard(step: Step): void {
-    const reason =
-      "the reference parses it, but goldeneye's guard does not (a limitation of goldeneye)"
+    const reason = `the reference parses it, but goldeneye's guard does not ${LIMITATION}`
     this.results.set(step, { status: 'skipped', reason, isLimitation: true })
   }
 
@@ -85,7 +102,15 @@ export class StepResults {
   }
 }
 
-function classifyStep({ reference, subject }: Evidence, index: number): StepResult | undefined {
+function classifyStep(evidence: Evidence, index: number): StepResult | undefined {
+  const result = classifyOutcomes(evidence, index)
+  const { sql, postgres = sql, isOriginal } = statementAt(evidence.plan, index) ?? {}
+  return (
+    result && { ...result, sent: isOriginal || !evidence.subject.target.duckdb ? postgres : sql }
+  )
+}
+
+function classifyOutcomes({ reference, subject }: Evidence, index: number): StepResult | undefined {
   const actual = subject.records[index]?.outcomes ?? []
   const expected = isAbsent(reference.target) ? actual : (reference.records[index]?.outcomes ?? [])
   if (actual.length === 0 || expected.length === 0) return undefined

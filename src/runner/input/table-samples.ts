@@ -4,7 +4,7 @@ import type { SourceStatement } from '../../core/input.js'
 import type { Step } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
-import { normalizeQualifiedName } from '../../sql/identifiers.js'
+import { listIdentifiers, normalizeQualifiedName } from '../../sql/identifiers.js'
 import { changesSearchPath } from '../../sql/setting.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
@@ -26,9 +26,9 @@ interface LoadedTable extends WrittenObject {
 }
 
 /**
- * Adds a query for each table to an input that only loads data. The final state is compared as
+ * Adds a query for each table that an input fills and never reads. The final state is compared as
  * checksums, which do not show what a client would receive. If the final state cannot be read, every
- * input gets these queries.
+ * filled table gets such a query.
  */
 export function addTableSamples(loaded: LoadedCase, sides: Sides): LoadedCase {
   const {
@@ -37,38 +37,27 @@ export function addTableSamples(loaded: LoadedCase, sides: Sides): LoadedCase {
     case: { plan },
   } = loaded
   if (!lines || !sources || loaded.isTest || plan.clients) return loaded
-  if (makesSamplesNeedless(plan.steps, sides)) return loaded
   const { steps, ...places } = new TableSampler(sides).extend(
     { steps: plan.steps, lines, sources },
     true,
   )
+  if (steps.length === plan.steps.length) return loaded
   return { ...loaded, ...places, case: { ...loaded.case, plan: { ...plan, steps } } }
 }
 
-/** Does the same for a streamed file, until its first query. */
+/** Does the same for a streamed file. */
 export async function* streamWithTableSamples(
   parts: AsyncIterable<StepsPart>,
   sides: Sides,
 ): AsyncGenerator<StepsPart> {
   const sampler = new TableSampler(sides)
   let last: StepsPart | undefined
-  let hasQuery = false
-  for await (last of parts) {
-    hasQuery ||= makesSamplesNeedless(last.steps, sides)
-    yield hasQuery ? last : { ...last, ...sampler.extend(last, false) }
-  }
-  if (last && !hasQuery)
-    yield { ...last, ...sampler.extend({ steps: [], lines: [], sources: [] }, true) }
-}
-
-function makesSamplesNeedless(steps: readonly Step[], { profile }: Sides): boolean {
-  return profile.capabilities.has('duckdb-catalog') && steps.some(readsRows)
+  for await (last of parts) yield { ...last, ...sampler.extend(last, false) }
+  if (last) yield { ...last, ...sampler.extend({ steps: [], lines: [], sources: [] }, true) }
 }
 
 /** Load scripts and dbt's tests often count rows, which shows none of their values. */
-function readsRows(step: Step): boolean {
-  if (step.kind !== 'statement') return false
-  const { sql } = step.statement
+function readsRows(sql: string): boolean {
   return (
     statementKind(sql) === 'SELECT' &&
     /\bfrom\b/i.test(sql) &&
@@ -80,9 +69,13 @@ function readsRows(step: Step): boolean {
 class TableSampler {
   private readonly tables = new Map<string, LoadedTable>()
   private readonly order: string
+  /** The filled tables that a query has read. */
+  private readonly read = new Set<string>()
+  private readonly hasFinalState: boolean
 
   /** The order makes the sample of a large table comparable. PostgreSQL sorts text differently, and some types not at all. */
-  constructor({ reference, subject }: Sides) {
+  constructor({ reference, subject, profile }: Sides) {
+    this.hasFinalState = profile.capabilities.has('duckdb-catalog')
     this.order = reference.facts.duckdb && subject.facts.duckdb ? ' ORDER BY 1 DESC NULLS LAST' : ''
   }
 
@@ -106,6 +99,7 @@ class TableSampler {
   }
 
   private follow(sql: string, place: Pick<LoadedTable, 'session' | 'line'>): void {
+    if (this.hasFinalState && this.tables.size > 0 && readsRows(sql)) this.followQuery(sql)
     const table = findWrittenObject(sql)
     if (!table) return
     const kind = statementKind(sql)
@@ -115,8 +109,15 @@ class TableSampler {
       /^(?:INSERT|COPY|MERGE)$/.test(kind) ||
       (kind === 'CREATE TABLE' && /\b(?:select|from|values|pivot)\b/i.test(sql))
     const loaded = isFilled ? table : wasLoaded && table.renamed
-    if (loaded && this.tables.size < TABLES_MAX)
+    if (loaded && !this.read.has(keyOf(loaded)) && this.tables.size < TABLES_MAX)
       this.tables.set(keyOf(loaded), { ...loaded, ...place })
+  }
+
+  private followQuery(sql: string): void {
+    const names = listIdentifiers(sql)
+    for (const [key, { name }] of this.tables)
+      if (names.includes(name) && this.tables.delete(key) && this.read.size < TABLES_MAX)
+        this.read.add(key)
   }
 
   private takeSamples(ofSession?: string): readonly PlacedStep[] {

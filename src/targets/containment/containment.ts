@@ -276,6 +276,9 @@ function buildRejection(because: string): ContainmentRefusal {
 
 const POOLED = 'it uses session state, which a pooler in transaction mode shares with other clients'
 
+/** Begins the reason for not sending a statement that the guard cannot parse. */
+export const UNPARSED = "DuckDB's grammar does not take this"
+
 const EMPTY_CATALOG = new FunctionCatalog()
 
 /** The words allowed in a plain query, including a misspelled SELECT. */
@@ -295,9 +298,7 @@ function checkUnparsed(
     kind === 'word' ? PLAIN_WORDS.test(text) : !/^(?:\(|;)/.test(text),
   )
   if (!isQuery || !isPlain || tokens.some(isBacktick))
-    return buildRejection(
-      `DuckDB's grammar does not take this ${first?.text.toUpperCase()}, so its effects are unknown`,
-    )
+    return buildRejection(`${UNPARSED} ${first?.text.toUpperCase()}, so its effects are unknown`)
   return { edits: new Map(), bareEdits: new Map(), changes: false, after: session }
 }
 

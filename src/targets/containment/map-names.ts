@@ -204,7 +204,9 @@ function findSchema(
   const places = names.places.get(buildObjectKey(kind, bare))
   if (view && view.name !== bare && places?.has(view.qualifier)) return view.qualifier
   if (use === 'creates' || database !== undefined || !places) return qualifier
-  return [qualifier, ...further, HOME].find((one) => places.has(one)) ?? qualifier
+  const found = [qualifier, ...further, HOME].find((one) => places.has(one))
+  // DuckDB also finds a column's type next to the table. Wherever the case has created it, it is the case's own.
+  return found ?? (kind === 'type' && use === 'reads' ? [...places].at(-1) : undefined) ?? qualifier
 }
 
 function mapDatabaseName({ isOwn, isTemporary, name, text }: NamePart): string {

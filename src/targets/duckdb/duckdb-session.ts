@@ -2,6 +2,7 @@ import { clipLine } from '../../core/clip.js'
 import type { Reply, Unknown } from '../../core/outcome.js'
 import type { Statement } from '../../core/statement.js'
 import type { BatchConditions, Limits, Session } from '../../core/target.js'
+import { dropOriginal } from '../../sql/original.js'
 import { readPaths } from '../../sql/read-paths.js'
 import type { Binder } from '../binder.js'
 import type {
@@ -108,7 +109,8 @@ export class DuckDBSession implements Session {
     return because === undefined ? contained : { kind: 'refuse', because }
   }
 
-  private bind({ params, delivery, wire, copyData }: Statement, sql: string): StatementRequest {
+  private bind(one: Statement, sql: string): StatementRequest {
+    const { params, delivery, wire, copyData } = dropOriginal(one)
     const { binder } = this.host
     return {
       session: this.number,

@@ -131,7 +131,7 @@ export class PgSession implements Session {
 
   async send(statement: Statement, limits: Limits): Promise<Reply> {
     const { binder, link, isNotLetIn, barrier, hooks, room = {} } = this.host
-    const isForPostgres = this.host.wantsPostgresWords || this.host.isDriver
+    const isForPostgres = this.host.wantsPostgresWords || this.host.isDriver || statement.isOriginal
     if (room.full)
       return this.guard.refusal({ kind: 'refuse', because: `the disk of ${this.node} is full` })
     if (isNotLetIn && typeof link === 'string')

@@ -2,6 +2,7 @@ import { isSuccess, type Outcome, type Reply, type Unknown } from '../../core/ou
 import { type Statement, statement } from '../../core/statement.js'
 import type { Limits, Session } from '../../core/target.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
+import { dropOriginal } from '../../sql/original.js'
 import { inlineParametersAsLiterals } from '../../sql/parameters.js'
 import { splitStatements } from '../../sql/split.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'
@@ -44,7 +45,8 @@ export class QuackSession implements Session {
     this.transaction = new TransactionState(async () => isSuccess(await this.ask('SELECT 1')))
   }
 
-  async send(one: Statement, limits: Limits): Promise<Reply> {
+  async send(given: Statement, limits: Limits): Promise<Reply> {
+    const one = dropOriginal(given)
     const { refusal, checkpoints } = this.host
     if (refusal !== undefined) return buildNotOpenedReply(refusal)
     if (this.crash) return { outcomes: [{ ...this.crash, isSent: false }], status: undefined }

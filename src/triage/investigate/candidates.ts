@@ -18,6 +18,7 @@ import {
   describeReferenceRejection,
 } from '../../execute/both-sides/trial-outcome.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { isOriginalCursor } from '../../sql/original.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
 import {
@@ -79,6 +80,8 @@ export function createCandidateRunner(
       : ((await ignoreLossOrInterrupt(() => ask(candidate, worker))) ?? NOT_RUN)
   const ask = async (candidate: Case, worker: number): Promise<CandidateResult> => {
     const sides = workerSides[worker] as Sides
+    if (!keepsOriginals(candidate.plan, options.original.plan))
+      return { fails: false, instead: 'a statement no longer matches its translation' }
     const side = { settings, oracles, profile: sides.profile }
     const reference = await executeOnTarget(candidate.plan, sides.reference, side)
     const isWireOracle = options.signature.oracle === 'wire'
@@ -96,6 +99,27 @@ export function createCandidateRunner(
 }
 
 const NOT_RUN: CandidateResult = { fails: false, instead: 'it could not be run' }
+
+/**
+ * The sides get different texts of an original, so an edit of one would create a mismatch. The
+ * translation of a FETCH also depends on all earlier statements of its cursor.
+ */
+function keepsOriginals(candidate: Plan, before: Plan): boolean {
+  const list = (plan: Plan, isListed: (one: Statement) => unknown): readonly string[] =>
+    statementsOf(plan)
+      .filter(isListed)
+      .map(({ sql, postgres, params, delivery }) =>
+        JSON.stringify([sql, postgres, params, delivery]),
+      )
+  const kept = list(candidate, ({ isOriginal }) => isOriginal)
+  if (kept.length === 0) return true
+  const known = new Set(list(before, ({ isOriginal }) => isOriginal))
+  const cursors = list(before, isOriginalCursor)
+  return (
+    kept.every((one) => known.has(one)) &&
+    list(candidate, isOriginalCursor).every((one, at) => one === cursors[at])
+  )
+}
 
 /**
  * Plans for which a healthy server may legitimately differ from the reference. Reduction must not

@@ -11,6 +11,7 @@ import {
   type Statement,
   type WireForm,
 } from '../../core/statement.js'
+import { dropOriginal } from '../../sql/original.js'
 import { inlineParametersAsLiterals } from '../../sql/parameters.js'
 import { splitStatements } from '../../sql/split.js'
 import type { Search } from './search.js'
@@ -156,6 +157,7 @@ function changeProtocolMode(statement: Statement, delivery: Delivery): Statement
  * Keeps it if the session emulates a driver.
  */
 function dropPostgresVariant(statement: Statement, session?: SessionSpec): Statement {
+  if (statement.isOriginal) return dropOriginal(statement)
   const { postgres: _, ...one } = statement
   return session?.driver ? statement : one
 }

@@ -1,6 +1,8 @@
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
+import { isCursorKind } from '../../../sql/original.js'
 import { endsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
+import { Cursors } from './cursors.js'
 import type { Translation } from './source.js'
 
 const ROLLED_BACK =
@@ -25,6 +27,7 @@ interface Transaction {
 /** Translates the statements that depend on a session's history: savepoints, SET LOCAL and DEALLOCATE. */
 export class SessionState {
   searchPath: readonly string[] = []
+  readonly cursors = new Cursors()
   /** Whether the input says that the current statement fails. */
   isFailing = false
   /** Lower-case names of the tables with uncommitted updates or deletes. DuckDB cannot alter those. */
@@ -121,7 +124,7 @@ export class SessionState {
   }
 
   private followWrites(sql: string): void {
-    if (this.open && !isRead(sql)) this.open.changes += 1
+    if (this.open && !isRead(sql) && !isCursorKind(statementKind(sql))) this.open.changes += 1
     if (UPDATES.test(sql))
       for (const [, quoted, plain = ''] of sql.matchAll(WRITTEN_TABLE))
         this.markUpdated(quoted ?? plain)
@@ -180,6 +183,7 @@ export class SessionState {
       this.undoDefinitions()
       this.settings = new Map(open.settingsBefore)
     }
+    this.cursors.endTransaction(statementKind(sql) !== 'ROLLBACK')
     this.undoLog.length = 0
     this.open = undefined
     const restored = [...open.changedSettings].flatMap((name) => {

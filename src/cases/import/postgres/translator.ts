@@ -1,8 +1,16 @@
 import type { TransactionStmt, VariableSetStmt } from 'libpg-query'
+import { LIMITATION } from '../../../core/input.js'
 import { memoizeByText } from '../../../sql/cached-by-text.js'
 import { quoteString } from '../../../sql/identifiers.js'
+import { isCursorKind } from '../../../sql/original.js'
 import { splitStatements } from '../../../sql/split.js'
-import { statementKind } from '../../../sql/statement-kind.js'
+import {
+  controlsTransaction,
+  isReadKind,
+  listStatementKinds,
+  statementKind,
+  writesInCte,
+} from '../../../sql/statement-kind.js'
 import { readTarget } from '../../../sql/statement-target.js'
 import { isPostgresOnlySetting } from '../../../targets/containment/settings.js'
 import type { OmittedForeignKey } from '../loaded-case.js'
@@ -18,6 +26,7 @@ import { createIndex } from './indexes.js'
 import { extractNameParts, quoteNames } from './names.js'
 import type { Origin } from './origin.js'
 import { renameObject } from './rename.js'
+import { rewriteRowSources } from './row-sources.js'
 import { alignResultTypes, keepPostgresSemantics } from './semantics.js'
 import { createSequence, translateSequenceOptions } from './sequences.js'
 import { SessionState } from './session-state.js'
@@ -65,9 +74,22 @@ export class Translator {
     const state = this.sessions.get(session) ?? new SessionState((one) => this.translateCached(one))
     this.sessions.set(session, state)
     this.context.session = state
+    this.followCursors(sql, state)
     const translate = () =>
       sql.includes(';') ? this.translateBatch(sql, state) : state.translate(sql)
     return fails ? state.translateFailing(translate) : translate()
+  }
+
+  private followCursors(sql: string, own: SessionState): void {
+    for (const state of this.sessions.values()) {
+      if (state.cursors.isEmpty) continue
+      const isHarmless = (kind: string): boolean =>
+        isReadKind(kind) ||
+        isCursorKind(kind) ||
+        kind === 'BEGIN' ||
+        (state === own && controlsTransaction(kind))
+      if (!listStatementKinds(sql).every(isHarmless)) state.cursors.markChanged()
+    }
   }
 
   /** Only a PostgreSQL server gets casts to DuckDB's result types. */
@@ -148,10 +170,16 @@ export class Translator {
       ? undefined
       : findUnsupported(source.tree, this.context)
     if (unsupported) return [unsupported]
+    // Without its cast, the name would be compared with an OID.
+    if (this.origin.isScript && /\battrelid\s*=\s*'[^']*'::regclass/i.test(sql))
+      return ['only PostgreSQL has regclass']
+    if (writesInCte(sql))
+      return [`writes in a WITH clause, which the reference cannot run ${LIMITATION}`]
     if (this.origin.isPostgres && !this.origin.keepsVolatile && writesRandomRows(source.tree))
       return ['stores a random value in each row, so the sides would differ']
     if (this.origin.isPostgres || !this.origin.isScript) quoteNames(source, this.origin.isPostgres)
     rewriteExpressions(source, types)
+    if (this.origin.isPostgres || this.origin.isScript) rewriteRowSources(source)
     if (this.origin.isPostgres) keepPostgresSemantics(source, tables)
     if (hasByteaLiteral(source, tables)) rewriteByteaLiterals(source)
     if (rule) return rule(source, node)
@@ -187,6 +215,12 @@ export class Translator {
       const other = names.find((name) => /^(?:ON_ERROR|DEFAULT)$/.test(name))
       return [other ? `only PostgreSQL has COPY with ${other}` : source.written()]
     },
+    DeclareCursorStmt: (source, node) => {
+      const { cursors, isInTransaction } = this.context.session
+      return cursors.declare(source, node, isInTransaction)
+    },
+    FetchStmt: (source, node) => this.context.session.cursors.fetch(source, node),
+    ClosePortalStmt: (_, node) => this.context.session.cursors.close(node),
     TransactionStmt: translateTransaction,
     VariableSetStmt: (source, node) => this.translateSetting(source, node),
     VariableShowStmt: (source, { name = '' }) =>
@@ -267,7 +301,9 @@ export class Translator {
     const schemas = values.filter((schema) => schema !== '' && schema !== 'pg_catalog')
     if (/^(?:search_path|schema)$/.test(name))
       this.context.session.searchPath = schemas.flatMap((list) => list.split(/\s*,\s*/))
-    if (name !== 'search_path' || !this.origin.isPostgres) return [source.written()]
+    // DuckDB takes a list of schemas only as one string.
+    if (name !== 'search_path' || !(this.origin.isPostgres || args.length > 1))
+      return [source.written()]
     if (kind === 'VAR_RESET' || kind === 'VAR_SET_DEFAULT') return [{ sql: 'RESET search_path' }]
     if (schemas.length === 0) return ['only PostgreSQL has these settings']
     return [{ sql: `SET search_path = ${quoteString(schemas.join(','))}` }]

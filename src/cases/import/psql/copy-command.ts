@@ -9,13 +9,19 @@ interface CopyCommand {
 }
 
 /** Parses the arguments of `\copy`, or returns the reason to skip the command. */
-export function readCopyCommand(line: string): CopyCommand | { readonly because: string } {
+export function readCopyCommand(
+  line: string,
+): CopyCommand | { readonly query: string } | { readonly because: string } {
   const tokens = significantTokens(line)
   const outer = [...iterateTopLevelIndexes(tokens, 0, tokens.length)]
   const at = outer.find((index) => /^(?:from|to)$/i.test(tokens[index]?.text ?? '')) ?? -1
   const direction = tokens[at]
   const source = tokens[at + 1]
   if (!direction || !source) return { because: 'is a malformed \\copy' }
+  if (/^to$/i.test(direction.text) && /^p?stdout$/i.test(source.text))
+    return {
+      query: `COPY ${line.slice(0, source.start).trim()} STDOUT${line.slice(source.start + source.text.length).replace(/;?\s*$/, '')}`,
+    }
   if (!/^from$/i.test(direction.text)) return { because: 'writes a file on the client' }
   if (/^program$/i.test(source.text)) return { because: 'reads the output of a shell command' }
   const isQuoted = source.kind === 'string'

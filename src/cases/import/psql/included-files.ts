@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
 import { realpathSync } from 'node:fs'
-import { isAbsolute, relative, resolve } from 'node:path'
+import { dirname, isAbsolute, relative, resolve } from 'node:path'
 import { UsageError } from '../../../core/errors.js'
 import { readBytes } from '../../../core/files/read-bytes.js'
 import { formatLimit, INCLUDED_FILES_MAX, TEXT_LENGTH_MAX } from '../../../core/limits.js'
@@ -15,6 +15,8 @@ export interface IncludeSearchPath {
   readonly folders: readonly string[]
   /** Only files in this folder and below it are read. */
   readonly root: string
+  /** Rows may also come from below the working directory, but not from a hidden file or folder there. */
+  readonly isData?: boolean
 }
 
 /**
@@ -30,12 +32,15 @@ export class IncludedFiles {
   constructor(private readonly scriptName: string) {}
 
   /** Throws UsageError if the path is not a regular file, or if a limit on included files is exceeded. */
-  read(name: string, { folders, root }: IncludeSearchPath): IncludedFile {
+  read(name: string, { folders, root, isData }: IncludeSearchPath): IncludedFile {
     let because: string = FILE_MISSING
     for (const path of new Set(folders.map((folder) => resolve(folder, name)))) {
       try {
         const real = realpathSync(path)
-        if (!isOutsideFolder(relative(realpathSync(root), real))) {
+        if (
+          !isOutsideFolder(relative(realpathSync(root), real)) ||
+          (isData && isVisibleHere(real))
+        ) {
           const bytes = this.bytesOf(real)
           this.paths.push(path)
           return { path, bytes }
@@ -63,6 +68,13 @@ export class IncludedFiles {
       'Replay the included files separately.',
     )
   }
+}
+
+/** From the root of the file system, every file would qualify. */
+function isVisibleHere(path: string): boolean {
+  const here = realpathSync('.')
+  const below = relative(here, path)
+  return dirname(here) !== here && !isOutsideFolder(below) && !/(?:^|[/\\])\./.test(below)
 }
 
 export function decodeIfUtf8(bytes: Buffer): string | undefined {

@@ -62,11 +62,15 @@ export class ScriptWriter {
   copy(line: string, place: Place): void {
     const command = readCopyCommand(line)
     if ('because' in command) this.skip(command.because, `\\copy${line}`, place)
+    else if ('query' in command) this.plan.push(command.query, place)
     else if (command.file === undefined)
       this.copying = { sql: command.sql, place, manner: {}, isBegun: false, mayLack: false }
     else {
       const folder = dirname(this.file.path)
-      const file = this.includes.read(command.file, this.searchPathFrom(folder))
+      const file = this.includes.read(command.file, {
+        ...this.searchPathFrom(folder),
+        isData: true,
+      })
       if ('because' in file) this.skip(file.because, `\\copy${line}`, place)
       else {
         const copyData = quoteEndMarkers(command.sql, toCopyData(file.bytes))
@@ -129,7 +133,7 @@ export class ScriptWriter {
   skip(because: string, text: string, place: Place): void {
     this.skips.add(because, text, {
       ...this.locate(place),
-      isNeeded: this.explainSkip() === undefined,
+      isNeeded: this.explainSkip() === undefined && because !== INERT.canceled,
     })
   }
 

@@ -1,11 +1,13 @@
 import { dirname } from 'node:path'
 import { recordTooLongError } from '../../../core/files/stream-text.js'
 import { TEXT_LENGTH_MAX } from '../../../core/limits.js'
+import { UNTYPED } from '../../../core/statement.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { isCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { isSignificant, type Token } from '../../../sql/lexer.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
+import { splitStatements } from '../../../sql/split.js'
 import { hasLinesAfter } from '../../copy-data.js'
 import { readDirective } from '../../directives.js'
 import {
@@ -384,7 +386,7 @@ export class ScriptReader {
     const sql = bound ? inlineBindValues(buffer.sql, bound) : buffer.sql
     this.writer.sections.followStatement(sql)
     const reason = this.writer.explainSkip() ?? this.transcript.explainSkip(sql) ?? because
-    const manner: StatementOptions = bound ? { ...how, delivery: 'extended' } : how
+    const manner: StatementOptions = bound ? { ...how, ...describeBinding(buffer.sql, bound) } : how
     this.buffer = createQueryBuffer()
     this.bound = undefined
     if (reason === undefined) this.last = buffer
@@ -421,6 +423,14 @@ function joinValues(values: ReturnType<typeof resolveWords>): Substitute {
 
 function createQueryBuffer(): QueryBuffer {
   return { sql: '', place: undefined, semicolons: new SemicolonRule(), because: undefined }
+}
+
+/** The script reader turns these options into the statement's original form. */
+function describeBinding(sql: string, values: readonly string[]): StatementOptions {
+  const [only, ...more] = splitStatements(sql)
+  if (values.length === 0 || !only || more.length > 0) return { delivery: 'extended' }
+  const params = values.map((text) => ({ type: UNTYPED, text }))
+  return { delivery: 'extended', isOriginal: true, postgres: only.text, params }
 }
 
 /** Inlines `\bind` values as string literals, since both are untyped. */

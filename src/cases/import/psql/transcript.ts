@@ -1,4 +1,5 @@
 import { isSignificant, scanTokenAt, type Token } from '../../../sql/lexer.js'
+import { INERT } from '../skips.js'
 
 const KEYWORDS =
   `abort alter analyze attach begin call checkpoint comment commit copy create deallocate declare delete desc
@@ -23,6 +24,11 @@ const OUTPUT = [
   /^(?:Run Time \(s\)|Time|ERROR|NOTICE|WARNING|DETAIL|HINT|LINE \d+|(?:[A-Za-z]+ ){0,2}Error): /,
   /^(?:INSERT \d+|UPDATE|DELETE|MERGE|COPY) \d+$/,
   /^(?:INFO|WARNI\w*) +\[alembic/,
+  // The shell line that starts a client, and the client's banner.
+  /^(?:\(\S+\) )?(?:\S*[$%#❯➜]|\[[^\]]*\][$#]|(?:PS )?[A-Z]:\\[^>]*>) ?.*\b(?:psql|pgcli|duckdb)\b/,
+  /^(?:psql \(\d.*\)|Type "help" for help\.|SSL connection \(.*\)|Password(?: for user .*)?:)$/,
+  /^(?:DuckDB )?v\d+\.\d+\.\d+\S* (?:\(.*\) ?)?[0-9a-f]*$/,
+  /^(?:Enter "\.help" for usage hints|Connected to a transient in-memory database|Use "\.open FILENAME" .*)\.$/,
 ]
 const COMMAND_TAG =
   /^(?:(?:CREATE|ALTER|DROP|TRUNCATE) [A-Z]+|BEGIN|COMMIT|ROLLBACK|SET|SELECT \d+)$/
@@ -122,7 +128,7 @@ export class Transcript {
   /** Why the shell did not run this input, or undefined if it did. */
   explainSkip(sql: string): string | undefined {
     const isCancelled = this.prompt !== undefined && /\^C[ \r]*\n\s*$/.test(sql)
-    return isCancelled ? 'was canceled with Ctrl+C' : undefined
+    return isCancelled ? INERT.canceled : undefined
   }
 
   /** Removes continuation prompts from a string literal of several lines. */

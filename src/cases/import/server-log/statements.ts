@@ -24,7 +24,6 @@ export interface LogFormat {
   readonly entriesIn: (text: string, place: LogPosition) => LogEntries
 }
 
-/** `logged` is the text as it is in the log, before parameters were inserted. */
 interface LoggedRecord extends TraceRecord {
   readonly startMs: number
   readonly endMs: number | undefined

@@ -1,9 +1,12 @@
-import type { SourcePlace } from '../../../core/input.js'
+import type { OriginalForm, SourcePlace, SourceStatement } from '../../../core/input.js'
 import type { ClientSpec, SessionSpec, Step } from '../../../core/plan.js'
+import { parseCopyToStdout } from '../../../sql/copy-to-stdout.js'
 import { hasSqlcAnnotation, numberPlaceholders } from '../../../sql/named-parameters.js'
+import { dropOriginal } from '../../../sql/original.js'
 import { type Place, PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
 import type { OmittedForeignKey } from '../loaded-case.js'
+import { type BoundForm, findOriginalForm } from '../original-form.js'
 import { detectOrigin } from '../postgres/origin.js'
 import { Translator } from '../postgres/translator.js'
 import { ScriptReader } from '../psql/script.js'
@@ -77,19 +80,26 @@ export class ScriptSteps {
     if (isLast) plan.end()
     const read = plan.steps.map((given, index) => {
       const place = plan.places[index] as Place
-      const step = this.isFuzzed ? this.numberParameters(given) : given
+      const { inlined, bound } = separateBinding(given)
+      const step = this.isFuzzed ? this.numberParameters(inlined) : inlined
       const sql = step.kind === 'statement' ? step.statement.sql : ''
-      return { ...place, ...this.script.writer.locate(place), step, sql }
+      return { ...place, ...this.script.writer.locate(place), step, sql, bound }
     })
     plan.steps = []
     plan.places = []
     if (!this.isCounted) this.choice.count(read)
     const placed = this.choice
       .select(read, this.skips)
-      .flatMap(({ step, sql, mainLine, line, file }) => {
-        const steps = this.translateStep(step, { line, file })
+      .flatMap(({ step, sql, bound, mainLine, line, file }) => {
+        const { steps, original } = this.translateStep(step, { line, file }, bound)
         const isChanged = steps.some((one) => one.kind === 'statement' && one.statement.sql !== sql)
-        const source = { line, file, ...(isChanged && { written: sql }) }
+        const source: SourceStatement = {
+          line,
+          file,
+          ...(isChanged && { written: sql }),
+          ...(bound && { recorded: bound.sql }),
+          ...(original && { original }),
+        }
         return steps.map((one) => ({ step: one, mainLine, source }))
       })
     return {
@@ -132,12 +142,17 @@ export class ScriptSteps {
   }
 
   /** Translates one step into zero or more steps that both sides can run. */
-  private translateStep(step: Step, place: SourcePlace): readonly Step[] {
+  private translateStep(
+    step: Step,
+    place: SourcePlace,
+    bound: BoundForm | undefined,
+  ): { readonly steps: readonly Step[]; readonly original?: OriginalForm } {
     if (step.kind === 'close') this.translator.forget(step.session)
-    if (step.kind !== 'statement' || step.statement.postgres !== undefined) return [step]
+    if (step.kind !== 'statement' || step.statement.postgres !== undefined) return { steps: [step] }
     const { statement } = step
     const fails = (statement.expect ?? 'ok') !== 'ok'
-    const parts = this.translator.translate(statement.sql, step.session, { fails })
+    const sql = parseCopyToStdout(statement.sql)?.query ?? statement.sql
+    const parts = this.translator.translate(sql, step.session, { fails })
     const texts = parts.filter((part) => typeof part !== 'string')
     const reasons = parts.filter((part) => typeof part === 'string')
     this.skips.addRemoved(reasons, statement.sql, {
@@ -145,8 +160,18 @@ export class ScriptSteps {
       isNeeded: true,
       runs: texts.length > 0,
     })
-    return texts.map((text) => ({ ...step, statement: { ...statement, ...text } }))
+    return {
+      steps: texts.map((text) => ({ ...step, statement: { ...statement, ...text } })),
+      original: reasons.length === 0 ? findOriginalForm(statement.sql, texts, bound) : undefined,
+    }
   }
+}
+
+/** Takes the values of psql's `\bind` out of a step, whose SQL has them as literals. */
+function separateBinding(step: Step): { readonly inlined: Step; readonly bound?: BoundForm } {
+  if (step.kind !== 'statement' || !step.statement.isOriginal) return { inlined: step }
+  const { postgres: sql = '', params } = step.statement
+  return { inlined: { ...step, statement: dropOriginal(step.statement) }, bound: { sql, params } }
 }
 
 /** Reads plain SQL as psql does (see ScriptReader). */

@@ -1,7 +1,14 @@
 import { UsageError } from '../../../core/errors.js'
 import { formatLimit } from '../../../core/limits.js'
-import type { Delivery, Parameter, Statement, WireForm } from '../../../core/statement.js'
+import {
+  type Delivery,
+  type Parameter,
+  type Statement,
+  UNTYPED,
+  type WireForm,
+} from '../../../core/statement.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
+import type { BoundForm } from '../original-form.js'
 import { printUntypedLiteral } from '../untyped-value.js'
 import type { TracedParameter } from './trace-lines.js'
 
@@ -10,6 +17,8 @@ export interface SentForm {
   readonly delivery?: Delivery
   readonly sent?: Partial<Pick<Statement, 'params' | 'wire' | 'copyData'>>
   readonly leftOut?: string
+  /** Set if `sql` has literals in place of untyped parameters. */
+  readonly bound?: BoundForm
 }
 
 type Fields = Readonly<Record<string, unknown>>
@@ -26,7 +35,17 @@ export function readSentForm(fields: Fields, place: string): SentForm {
   const bound = inlineUntypedParameters(sql, params)
   const wire = parseWireForm(fields, bound.params, place)
   const sent = { params: bound.params, ...(wire && { wire }) }
-  return { sql: bound.sql, delivery, sent, leftOut: leftOut ?? why }
+  const all = params.map(
+    (one) => toTypedParameter(one) ?? { type: UNTYPED, text: one.text ?? null },
+  )
+  const isInlined = bound.params.length < all.length
+  return {
+    sql: bound.sql,
+    delivery,
+    sent,
+    leftOut: leftOut ?? why,
+    ...(isInlined && { bound: { sql, params: all } }),
+  }
 }
 
 function readParameters(value: unknown, place: string): readonly TracedParameter[] {

@@ -10,6 +10,8 @@ export interface TraceRecord extends SentForm {
   readonly database?: string
   readonly timeUs: bigint | undefined
   readonly failed: ErrorClass | undefined
+  /** The text as it is in a log, before parameters were inserted. */
+  readonly logged?: string
   /** Whether it waited for a lock that the previous record released. */
   readonly waits?: true
   /** The reader added it as setup, so it is not a statement of the input. */

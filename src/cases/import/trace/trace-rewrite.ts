@@ -29,6 +29,21 @@ export function rewriteTracedSql(sql: string, values: BoundValues): string {
   return text
 }
 
+/** Replaces only the names. */
+export function replaceTracedNames(sql: string): string {
+  return tokenize(sql)
+    .map((token, at, all) => replaceNamesInToken(token, all[at + 1]?.text === '.'))
+    .join('')
+}
+
+export function hasVolatileValue(sql: string): boolean {
+  return tokenize(sql).some(
+    (token, at, all) =>
+      isClock(token) &&
+      (/^current_timestamp$/i.test(token.text) || findEmptyCallEnd(all, at) !== undefined),
+  )
+}
+
 function isClock({ kind, text }: Token): boolean {
   return kind === 'word' && (NOW.test(text) || UUID.test(text))
 }
@@ -70,21 +85,6 @@ function formatTimestamp(timeUs: bigint): string {
   return `${seconds.replace('T', ' ')}.${fraction}+00`
 }
 
-/** Rewrites COPY ... TO STDOUT as the equivalent query. Other statements are unchanged. */
-export function rewriteCopyToStdout(sql: string): string {
-  const tokens = tokenize(sql).filter(isSignificant)
-  const to = tokens.findLastIndex((token) => /^STDOUT$/i.test(token.text)) - 1
-  const last = tokens[to - 1]
-  const [copy, first] = tokens
-  if (!/^COPY$/i.test(copy?.text ?? '') || !/^TO$/i.test(tokens[to]?.text ?? '')) return sql
-  if (!first || !last) return sql
-  if (first.text === '(') return sql.slice(first.start + 1, last.start).trim()
-  const columns = tokens.findIndex(({ text }) => text === '(')
-  const open = columns > 0 && columns < to ? tokens[columns] : undefined
-  const table = sql.slice(first.start, open?.start ?? last.start + last.text.length).trim()
-  return `SELECT ${open ? sql.slice(open.start + 1, last.start).trim() : '*'} FROM ${table}`
-}
-
 const READS_FILES = /^(?:read_\w+|parquet_\w+|glob)$/i
 const UNREPLAYABLE_CALLS: readonly (readonly [RegExp, string])[] = [
   [/^duckdb_secrets$/i, 'reads the client’s secrets'],
@@ -104,6 +104,7 @@ const UNREPLAYABLE_KINDS: Readonly<Record<string, string>> = {
 /** Objects that belong to the whole server. A replay must neither create nor drop them. */
 const SERVER_WIDE =
   /^(?:create|drop|alter) (?:database|role|user|group|tablespace|system|extension|server|publication|subscription)$/i
+const SHARED_CATALOG = 'reads the catalog of the whole server'
 const OUTSIDE_THE_CASE = 'changes objects outside the schema of the case'
 
 /**
@@ -125,7 +126,9 @@ export function explainUnreplayable(
     if (token.kind !== 'word' || (hasLocalFiles && READS_FILES.test(token.text))) continue
     const rules = tokens[index + 1]?.text === '(' ? UNREPLAYABLE_CALLS : UNREPLAYABLE_WORDS
     const reason = rules.find(([pattern]) => pattern.test(token.text))?.[1]
-    if (reason !== undefined) return reason
+    if (reason === undefined) continue
+    // DuckDB has these views too, but they list more than the case's own objects, under other names.
+    return hasLocalFiles && /^information_schema$/i.test(token.text) ? SHARED_CATALOG : reason
   }
   return undefined
 }

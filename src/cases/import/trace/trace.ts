@@ -1,7 +1,9 @@
 import type { SourceStatement } from '../../../core/input.js'
 import type { Plan, SessionSpec, Step } from '../../../core/plan.js'
 import { statement } from '../../../core/statement.js'
+import { parseCopyToStdout } from '../../../sql/copy-to-stdout.js'
 import { endsTransaction, statementKind } from '../../../sql/statement-kind.js'
+import { findOriginalForm } from '../original-form.js'
 import type { Origin } from '../postgres/origin.js'
 import type { DialectTexts } from '../postgres/source.js'
 import { Translator } from '../postgres/translator.js'
@@ -11,7 +13,8 @@ import { isConnectionReset, SessionPool } from './session-pool.js'
 import type { TraceRecord } from './trace-record.js'
 import {
   explainUnreplayable,
-  rewriteCopyToStdout,
+  hasVolatileValue,
+  replaceTracedNames,
   rewriteTracedSql,
   splitStatementTexts,
 } from './trace-rewrite.js'
@@ -91,7 +94,7 @@ export class TraceConverter {
     if (isUsed) this.reopen(session, line)
     const texts = this.textsOf(record, session)
     if (record.kind === 'statement') this.statements += 1
-    const source = { line, mayFail: record.failed !== undefined }
+    const source = { line, mayFail: record.failed !== undefined, ...describeChange(record, texts) }
     for (const text of texts) {
       if (!record.isAdded) this.sources.set(this.steps.length, source)
       this.push(session, text, record)
@@ -172,7 +175,7 @@ export class TraceConverter {
     const kept: string[] = []
     const reasons: string[] = []
     for (const original of originals) {
-      const sql = rewriteCopyToStdout(original)
+      const sql = parseCopyToStdout(original)?.query ?? original
       const hasData = record.sent?.copyData !== undefined
       const reason = explainUnreplayable(sql, { hasData, hasLocalFiles: this.isDuckDB })
       if (reason !== undefined) reasons.push(reason)
@@ -219,6 +222,28 @@ export class TraceConverter {
     const plan = { sessions, steps, features: [] }
     return { plan, lines, sources, statements, skipped: this.skips.list(), remarks: this.remarks() }
   }
+}
+
+/** Says what the client sent, if the steps differ from it. Qualified names are no difference. */
+function describeChange(
+  { sql, bound, logged }: TraceRecord,
+  texts: readonly DialectTexts[],
+): Pick<SourceStatement, 'recorded' | 'original'> {
+  const normalize = (text: string): string => {
+    const all = splitStatementTexts(replaceTracedNames(text))
+    return all.length > 1 ? `${all.join(';\n')};` : all.join()
+  }
+  const sent = bound?.sql ?? logged ?? sql
+  const [first, second] = texts
+  const isAs = (text: string): boolean =>
+    !second && first?.sql === text && first.postgres === undefined
+  if (!first || isAs(sent)) return {}
+  const recorded = normalize(sent)
+  if (isAs(recorded)) return {}
+  // A log has lost the parameters, and a clock in the original would differ between the sides.
+  if (sql !== (logged ?? sql) || hasVolatileValue(sent)) return { recorded }
+  const original = findOriginalForm(normalize(sql), texts, bound && { ...bound, sql: recorded })
+  return { recorded, ...(original && { original }) }
 }
 
 const NO_TIME_US = 946_684_800_000_000n

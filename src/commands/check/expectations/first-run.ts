@@ -20,8 +20,8 @@ export async function runUnrecordedFile<Case extends SuiteCase>(
 ): Promise<{ readonly one: Case; readonly run: CheckedRun }> {
   const recorded = new Set(one.old?.plan.steps.map((step) => printStep(one.plan, step)))
   const mustRun = (step: Step): boolean => recorded.has(printStep(one.plan, step))
-  const { trial, skipped } = await runFile(file, withFullTimeout(context), mustRun)
-  const plan = { ...one.plan, steps: one.plan.steps.filter((_, at) => !(at in skipped)) }
+  const { trial, skipped, sent } = await runFile(file, withFullTimeout(context), mustRun)
+  const plan = { ...one.plan, steps: sent.map(({ step }) => step) }
   // The file is stored by its own steps, without the queries that goldeneye added.
   const own = [...one.plan.steps.entries()].filter(([, step]) => !isSample(step))
   const entries = own.flatMap(([at], index) => (skipped[at] ? [[index, skipped[at]]] : []))

@@ -1,7 +1,7 @@
 import { findStepLineNumber, type LoadedCase } from '../../../cases/import/loaded-case.js'
 import { clock } from '../../../config/surroundings.js'
 import type { SourcePlace } from '../../../core/input.js'
-import type { CaseId } from '../../../core/plan.js'
+import type { CaseId, Step } from '../../../core/plan.js'
 import { isCutShort } from '../../../execute/both-sides/cut-short.js'
 import { keepOtherRuns, listRuns } from '../../../execute/both-sides/other-runs.js'
 import {
@@ -71,7 +71,7 @@ export async function executeCase(
   const { kept, notSent } = run.known.withoutKnownReads(plan)
   const loaded = keepSteps(whole.loaded, kept, describeKnownSkips(notSent))
   const note = `${whole.name}: a login failed, so the case ran again`
-  const { trial, skipped } = await runFile(
+  const { trial, skipped, sent, findRejection } = await runFile(
     isOnce ? { ...loaded, case: { ...loaded.case, header: { ...header, repeat: 1 } } } : loaded,
     {
       ...{ sides, oracles, signal, settings: { ...settings, signal, watches } },
@@ -82,8 +82,17 @@ export async function executeCase(
   results.skipAll(loaded.case.plan, skipped)
   results.observe(trial.evidence)
   const reasons = Object.values(skipped).map((one) => ({ ...one, what: 'statement', count: 1 }))
-  const sent = [...loaded.case.plan.steps.keys()].filter((at) => !(at in skipped))
-  const one = { name: whole.name, loaded: keepSteps(loaded, sent, mergeReasons(reasons)) }
+  const steps = [...loaded.case.plan.steps]
+  for (const { step, indexes } of sent)
+    for (const at of indexes) {
+      const [own, rejection] = [steps[at] as Step, findRejection(at)]
+      if (own !== step) results.replace(own, step)
+      if (rejection !== undefined) results.reject(own, rejection)
+      steps[at] = step
+    }
+  const asSent = { ...loaded, case: { ...loaded.case, plan: { ...loaded.case.plan, steps } } }
+  const firsts = sent.flatMap(({ indexes }) => indexes.slice(0, 1))
+  const one = { name: whole.name, loaded: keepSteps(asSent, firsts, mergeReasons(reasons)) }
   return { one, trial, results, elapsedMs: clock.nowMs() - startedMs }
 }
 
@@ -296,8 +305,8 @@ function keepSteps(
   kept: readonly number[],
   reasons: readonly CountedReason[],
 ): LoadedCase {
-  if (reasons.length === 0) return loaded
   const { header, plan } = loaded.case
+  if (reasons.length === 0 && kept.length === plan.steps.length) return loaded
   const more = reasons.map(({ because: reason, count, reason: gap }) => ({
     gap,
     reason,

@@ -1,7 +1,8 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
 import type { Column, Notice, Outcome, TransactionStatus } from '../../../core/outcome.js'
 import type { Delivery, WireForm } from '../../../core/statement.js'
-import { hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
+import { type CopyLayout, hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
+import { parseCopyToStdout } from '../../../sql/copy-to-stdout.js'
 import { takeRequiredParameters } from '../../../sql/parameters.js'
 import { splitStatements } from '../../../sql/split.js'
 import type { WireParameter } from '../parameter-oids.js'
@@ -45,9 +46,13 @@ export interface Paging {
 export type ExpectedResponse =
   /**
    * `asRows`: the format of the COPY in which goldeneye wrapped the statement. The COPY's data is
-   * the statement's result.
+   * the statement's result. `layout`: the options of a COPY that the user wrote.
    */
-  | { readonly kind: 'query'; readonly asRows: CopyOutFormat | undefined }
+  | {
+      readonly kind: 'query'
+      readonly asRows: CopyOutFormat | undefined
+      readonly layout?: CopyLayout
+    }
   | { readonly kind: 'parse' | 'sync' }
   /** `columns`: the result columns that a driver has cached and does not request again. */
   | { readonly kind: 'bind'; readonly formats: string; readonly columns?: readonly Column[] }
@@ -136,10 +141,16 @@ const COPY_OPTIONS = { text: '', csv: ' (FORMAT csv)', binary: ' (FORMAT "binary
 export type CopyOutFormat = keyof typeof COPY_OPTIONS
 
 /**
- * Wraps a statement in COPY TO STDOUT. If the text is not exactly one statement, it is wrapped
+ * Wraps a statement in COPY TO STDOUT, unless it is one. If the text is not exactly one statement, it is wrapped
  * whole and the endpoint rejects it.
  */
 function buildCopyOutMessage({ text, wire }: WireStatement): Part {
+  const layout = parseCopyToStdout(text)?.layout
+  if (layout)
+    return {
+      bytes: [serialize.query(text)],
+      owed: [{ kind: 'query', asRows: layout.format, layout }],
+    }
   const slices = splitStatements(text)
   const asRows = wire?.results ?? (wire?.syntax === 'csv' ? 'csv' : 'text')
   const query = (slices.length === 1 && slices[0]?.text) || text

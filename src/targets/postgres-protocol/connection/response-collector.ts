@@ -415,9 +415,16 @@ export class ResponseCollector {
     if (!copy || copy.rows) throw this.unexpectedMessage(frame)
     copy.rows = []
     if (!copy.format) return
-    const read = { text: parseTextCopy, csv: parseCsvCopy, binary: parseBinaryCopy }[copy.format]
+    const head = this.owed[0]
+    const read = copy.format === 'csv' ? parseCsvCopy : parseTextCopy
     try {
-      copy.rows = read(Buffer.concat(copy.data), copy.columns)
+      const layout = head?.kind === 'query' ? head.layout : undefined
+      const bytes = Buffer.concat(copy.data)
+      const rows =
+        copy.format === 'binary'
+          ? parseBinaryCopy(bytes, copy.columns)
+          : read(bytes, copy.columns, layout)
+      copy.rows = layout && layout.header !== 'no' ? rows.slice(1) : rows
     } catch (error) {
       this.keepViolation(error)
     }
