@@ -14,7 +14,7 @@ export const INDEPENDENT_MISTAKES: Readonly<Record<string, RegExp>> = {
   'truncate-skipped': /^TRUNCATE: extra$/,
   'create-as-fills-twice': /^CREATE TABLE AS: extra$/,
   'timestamp-parameter-truncated': /^INSERT in the extended protocol: changed$/,
-  'select-nextval-skipped': /with nextval\(\): changed$/,
+  'select-nextval-skipped': /^SELECT: changed$/,
   'order-by-random': /with random\(\): changed$/,
 }
 

@@ -85,5 +85,5 @@ async function findReportedWrite(task: TriageTask): Promise<string | undefined> 
 
 function buildSearch({ context: { sides }, investigation, waiting: { difference } }: TriageTask) {
   const isOfNodes = difference.key.kind === 'nodes'
-  return { sides, investigation, isOfNodes, object: difference.data?.object }
+  return { sides, investigation, isOfNodes, objects: difference.data && [difference.data.object] }
 }

@@ -138,6 +138,22 @@ export function listWriteNames(plan: Plan, effect: DataEffect | undefined): read
   return plan.steps.map((_, at) => new WriteKind(plan, at, false, effect).name)
 }
 
+/** Lists the other objects that a write reads, also through views, macros and the defaults of its table. */
+export function listInputs({ steps }: Plan, stepIndex: number): readonly string[] {
+  const write = steps[stepIndex]
+  if (write?.kind !== 'statement') return []
+  const names = new Set(listStepIdentifiers(write))
+  const inputs = new Set<string>()
+  for (const step of steps.slice(0, stepIndex).reverse()) {
+    const defined = findDefinedName(step)
+    if (defined === undefined || !names.has(defined)) continue
+    inputs.add(defined)
+    for (const name of listStepIdentifiers(step)) names.add(name)
+  }
+  inputs.delete(readTarget(write.statement.sql)?.name ?? '')
+  return [...inputs]
+}
+
 function findCall(step: Step | undefined): string | undefined {
   if (step?.kind !== 'statement') return undefined
   return volatileCall(step.statement.sql.replaceAll('"', ''))?.toLowerCase()

@@ -26,7 +26,7 @@ import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { quoteIdentifier } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { readTarget } from '../../sql/statement-target.js'
-import { WriteKind } from '../identity/write-kind.js'
+import { listInputs, WriteKind } from '../identity/write-kind.js'
 import { spendBudget } from './budget.js'
 import type { MismatchTrial } from './candidates.js'
 import type { Finding, WrongRows } from './finding.js'
@@ -38,13 +38,17 @@ interface Search {
   /** Compares the nodes with each other instead of with the reference. */
   readonly isOfNodes?: boolean
   /** Ignores the other objects. */
-  readonly object?: string
+  readonly objects?: readonly string[]
 }
 
 /** An object that is wrong at the end of a plan. */
 interface WrongTable {
   readonly table: string
   readonly mismatch: Mismatch
+}
+
+interface WrongStep extends WrongTable {
+  readonly stepIndex: number
 }
 
 /**
@@ -88,8 +92,8 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   if (status !== 'confirmed' || trial.evidence.concurrent) return finding
   const isOfNodes = mismatch.mismatch === 'nodes'
   const isPart = mismatch.facts?.effect !== undefined && !finding.reduction?.minimal
-  const object = isPart ? getObjectName(mismatch.facts?.name ?? '') : undefined
-  const search = { ...given, isOfNodes, object }
+  const objects = isPart ? [getObjectName(mismatch.facts?.name ?? '')] : undefined
+  const search = { ...given, isOfNodes, objects }
   const discarded = await ignoreLossOrInterrupt(() => readDiscardedWrite(finding, search))
   if (discarded) return { ...finding, write: discarded }
   if (!isDataMismatch(mismatch.mismatch) || mismatch.facts?.detail) return finding
@@ -117,7 +121,7 @@ const RIGHT_ROWS = 'a SELECT shows the right rows, and only the query for their 
 
 /** Whether a write's reduced case still leaves wrong rows. */
 export async function isStillWrong({ plan }: WriteKind, given: Search): Promise<boolean> {
-  const search = { ...given, object: undefined }
+  const search = { ...given, objects: undefined }
   const { evidence } = await tryPlan(plan, search.sides, [], search.investigation.settings)
   return (
     (await findWrongTable(takeCommittedPrefix(evidence, plan.steps.length), search)) !== undefined
@@ -142,7 +146,7 @@ async function findFirstWrongWrite(finding: Finding, search: Search) {
   const ended = (at: number) => takeCommittedPrefix(evidence, at + 1)
   const isOpen = ended(steps.length - 1).steps.length > steps.length
   for (const planOf of isOpen ? [asItIs, ended] : [asItIs]) {
-    const first = await bisectWrongStep(steps, (at) => findWrongTable(planOf(at), search), true)
+    const first = await findOrigin(steps, planOf, search)
     if (!first) continue
     const { table, stepIndex, mismatch } = first
     const varying = evidence.unrepeated?.columns?.get(ROWS_KEY + table) ?? []
@@ -153,6 +157,20 @@ async function findFirstWrongWrite(finding: Finding, search: Search) {
     return describeWrite(finding, { ...first, effect: mismatch.facts?.effect }, rows)
   }
   return undefined
+}
+
+/** A correct write copies wrong data from the objects that it reads, so the search continues with those. */
+async function findOrigin(
+  steps: readonly number[],
+  planOf: (stepIndex: number) => Plan,
+  search: Search,
+): Promise<WrongStep | undefined> {
+  const first = await bisectWrongStep(steps, (at) => findWrongTable(planOf(at), search), true)
+  if (!first || !search.objects) return first
+  const objects = listInputs(planOf(first.stepIndex), first.stepIndex)
+  if (objects.length === 0) return first
+  const earlier = steps.filter((at) => at < first.stepIndex)
+  return (await findOrigin(earlier, planOf, { ...search, objects })) ?? first
 }
 
 function describeWrite(
@@ -231,7 +249,7 @@ function takePrefix(plan: Plan, count: number): Plan {
  * describe every table differently.
  */
 async function findWrongTable(plan: Plan, search: Search): Promise<WrongTable | undefined> {
-  const { sides, investigation, isOfNodes, object } = search
+  const { sides, investigation, isOfNodes, objects } = search
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
@@ -242,7 +260,7 @@ async function findWrongTable(plan: Plan, search: Search): Promise<WrongTable | 
   const isSought = (key: string): boolean =>
     parseKey(key).point === undefined &&
     (isOfNodes || key.startsWith(ROWS_KEY)) &&
-    (object === undefined || getObjectName(key) === object)
+    (objects === undefined || objects.includes(getObjectName(key)))
   for (const difference of differences) {
     const keys = difference.keys.filter(isSought)
     const mismatch = keys.length > 0 && buildStateMismatch({ ...difference, keys })

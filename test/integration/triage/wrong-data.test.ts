@@ -91,6 +91,17 @@ test('two files with the same symptom and different writes give two findings', a
   expect(listWrites(server)).toEqual(['DELETE: extra', 'UPDATE: extra'])
 })
 
+test('a write that only copies wrong rows is not blamed, but a wrong write beside it is', async () => {
+  const copy = 'CREATE VIEW v AS FROM a;\nINSERT INTO b FROM v;\n'
+  const server = await useMisbehavingServer({
+    text: `${fill('a')}${fill('b')}${fill('c')}UPDATE a SET v = 5;\n${copy}DELETE FROM c WHERE k = 1;\n`,
+    nodes: 2,
+    standing: BUGS,
+  })
+  await server.run(`replay ${server.file} --reduce-budget 10m`, 1)
+  expect([...new Set(listWrites(server))]).toEqual(['DELETE: extra', 'UPDATE: changed'])
+})
+
 test('a long script that loses one write gives one finding, which names it', async () => {
   const writes = Array.from({ length: 400 }, (_, k) => `INSERT INTO t VALUES (${k}, 'v${k}');\n`)
   const server = await useMisbehavingServer({
