@@ -126,7 +126,7 @@ export interface Evidence {
   readonly upstreamFrom?: number
   /** The tables that the reference's bug has damaged. Undefined if it may have affected any. */
   readonly upstreamTables?: readonly string[]
-  /** Only a model contradicts the reference. The model may be the one that is wrong, so the two sides are still compared. */
+  /** Only a model contradicts the reference, and it also contradicts the subject. The model may be the one that is wrong, so the two sides are still compared. */
   readonly isUpstreamByModel?: boolean
   /** Set for a window of a streamed file, whose tables are read between the windows. */
   readonly isWindow?: boolean

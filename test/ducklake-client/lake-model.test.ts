@@ -340,6 +340,21 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
     expect(verdicts[0]?.verdict.kind).toBe('inconclusive')
   })
 
+  test('still compares the sides if both contradict the model', async () => {
+    const [wrong, wrongReference] = [mutate(client, '=> 2', '=> 3'), mutate(other, '=> 2', '=> 3')]
+    const script = `${TRAVEL}\nSELECT count(*) FROM LAKE.t WHERE k = 2`
+    const trial = await runScript(script, mutate(wrong, 'k = 2', 'k = 9'), wrongReference)
+    expect(findFirstMismatch(trial)?.mismatch.stepIndex).toBe(trial.evidence.plan.steps.length - 1)
+  })
+
+  test('accepts a rejected write only while the lake requires a commit message', async () => {
+    const require = (value: boolean) => `CALL LAKE.set_option('require_commit_message', ${value})`
+    const script = `${require(true)}\nINSERT INTO LAKE.t VALUES (5, 'e')\nFROM LAKE.t`
+    expect((await runScript(script, client)).verdicts[0]?.verdict.kind).toBe('agree')
+    const strict = await runScript(script.replace('true', 'false'), mutate(client, 'false', 'true'))
+    expect(findFirstMismatch(strict)?.mismatch.stepIndex).toBe(4)
+  })
+
   test('blames the subject only if the reference matches the model', async () => {
     const [wrong, wrongReference] = [mutate(client, '=> 2', '=> 3'), mutate(other, '=> 2', '=> 3')]
     expect(findFirstMismatch(await runScript(TRAVEL, wrong, other))?.mismatch.stepIndex).toBe(4)

@@ -58,8 +58,26 @@ export function markUpstreamBug(
     ...evidence,
     upstreamFrom,
     upstreamTables: tables.length === bugs.length ? tables : undefined,
-    isUpstreamByModel: bugs.every(({ code }) => code === 'lake-model'),
+    isUpstreamByModel:
+      bugs.every(({ code }) => code === 'lake-model') &&
+      contradictsSubject(oracles, { ...evidence, upstreamFrom }, profile),
   }
+}
+
+/** If the subject agrees with the model where the reference first does not, the model is not the one that is wrong. */
+function contradictsSubject(
+  oracles: readonly Oracle[],
+  evidence: Evidence,
+  profile: Profile,
+): boolean {
+  const { upstreamFrom, plan } = evidence
+  return oracles
+    .filter((oracle) => oracle.reportsUpstream && oracle.appliesTo?.(evidence, profile) !== false)
+    .flatMap((oracle) => mismatchesIn(oracle.judge(evidence, profile)))
+    .some(
+      ({ code, stepIndex = plan.steps.length }) =>
+        code === 'lake-model' && stepIndex === upstreamFrom,
+    )
 }
 
 function findTable(mismatch: Mismatch): string | undefined {
