@@ -63,7 +63,10 @@ test('syntax that only the guard lacks makes a script inconclusive', async () =>
   const valid = await replay(script('DELETE FROM `t`'), STANDALONE)
   expect(valid.stdout).toContain("goldeneye's guard does not")
   expect(valid.code).toBe(3)
-  expect((await replay(script('DELETE FROM FROM'), STANDALONE)).code).toBe(0)
+  // A write that nothing parses is not sent either, but the guard is not to blame.
+  const invalid = await replay(script('DELETE FROM FROM'), STANDALONE)
+  expect(invalid.stdout).not.toContain("goldeneye's guard does not")
+  expect(invalid.code).toBe(3)
 })
 
 const MODELED = `-- goldeneye case 1

@@ -66,8 +66,9 @@ export class InputLedger {
   /** Steps must be added in order. */
   addStep(step: Step, source: SourceStatement | undefined, observed: StepResult): void {
     if (step.kind !== 'statement' || !source) return
-    const { sql, expect = 'ok' } = step.statement
-    const isExpected = observed.status === 'failed' && (source.mayFail || expect !== 'ok')
+    const { sql, expect = 'ok', mayReject } = step.statement
+    const isExpected =
+      observed.status === 'failed' && (source.mayFail || mayReject || expect !== 'ok')
     const result: StepResult = isExpected ? { status: 'failed-as-expected', reason: '' } : observed
     const isMeantToRun = !source.mayFail && expect === 'ok' && result.reason !== NOT_REACHED
     if (isMeantToRun) this.followCauses(sql, source, result)

@@ -116,7 +116,7 @@ test.each([
     const file = join(folder, `${mutant}.sql`)
     // The query prevents a sample of the table, so only the final state shows the bug.
     const writes =
-      'CREATE TABLE t (k INTEGER DEFAULT 4); SELECT k::TEXT AS k FROM t; INSERT INTO t VALUES (DEFAULT); COMMIT;'
+      'CREATE TABLE t (k INTEGER DEFAULT 4); INSERT INTO t VALUES (DEFAULT); SELECT 1::TEXT AS x FROM t; COMMIT;'
     writeFileSync(file, `${first} ${writes}`)
     const subject = `postgres://me@127.0.0.1:${lab.endpoints[0]?.port}/lab`
     const { all } = await eventsOf(file, subject, { fromBytes: 0 }, { mutant })
