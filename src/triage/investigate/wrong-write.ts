@@ -104,6 +104,7 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
   const { attribution } = finding
   if (!attribution || mismatch.mismatch !== 'state' || !finding.reduction?.minimal) return finding
+  if (!mismatch.reference.includes(`\n${ROWS_KEY}`)) return finding
   const { plan } = trial.evidence
   const ended = takeCommittedPrefix(trial.evidence, plan.steps.length)
   const isOpen = ended.steps.length > plan.steps.length

@@ -92,7 +92,10 @@ test('a known difference needs no rerun, and a later mismatch is still found', a
     executions: 0,
     unknown: undefined,
   })
-  const behind = await follow(`${only}\nSELECT s FROM t;`, together(wrongInteger, wrongText), known)
+  const followBoth = (budgetMs: number) =>
+    follow(`${only}\nSELECT s FROM t;`, together(wrongInteger, wrongText), known, budgetMs)
+  expect(await followBoth(0)).toMatchObject({ seen: ['integers'], unknown: 'value' })
+  const behind = await followBoth(SMALLER)
   expect(behind).toMatchObject({ seen: ['integers'], unknown: 'value' })
   expect(behind.smallest?.join()).not.toContain('max')
 })

@@ -416,7 +416,11 @@ test('no write is blamed if the rows are correct and only their digest is wrong'
   const { writes } = await triageText(`${COUNTER} SELECT sum(c) FROM t;`, NO_LIE, wrongDigest, BOTH)
   expect(writes).toEqual([undefined])
   const { diagnoses } = await triageText(COUNTER, NO_LIE, wrongDigest, [state])
-  expect(diagnoses).toEqual([expect.stringMatching(/^a SELECT shows the right rows/)])
+  // The entry of the schema is wrong too. It is a separate finding, which no SELECT explains.
+  expect(diagnoses.sort()).toEqual([
+    expect.stringMatching(/^a SELECT shows the right rows/),
+    undefined,
+  ])
 })
 
 /** Builds the known difference that `known add` would write. */
