@@ -1,5 +1,8 @@
 import type { Failure } from './outcome.js'
 
+/** PostgreSQL's syntax that a server may add to DuckDB. Standalone DuckDB gets a translation. */
+export const SYNTAX_CAPABILITIES = ['cursors', 'several-alter-actions', 'write-in-with'] as const
+
 /**
  * `optimistic-writes`: if two transactions write the same key, neither blocks and one fails, as in
  * DuckDB.
@@ -23,7 +26,12 @@ export const CAPABILITIES = [
   'copy-from-stdin',
   'copy-from-stdin-binary',
   'optimistic-writes',
+  ...SYNTAX_CAPABILITIES,
 ] as const
+
+export function isSyntaxCapability(capability: Capability): boolean {
+  return SYNTAX_CAPABILITIES.some((one) => one === capability)
+}
 
 /** The capabilities of every DuckDB, whichever protocol exposes it. */
 export const ENGINE_CAPABILITIES: readonly EndpointCapability[] = [

@@ -4,10 +4,15 @@ import { constraints } from '../../oracles/integrity/constraints.js'
 import { wire } from '../../oracles/wire/wire.js'
 import { parseCase } from '../../src/cases/case-file.js'
 import type { StepRecord } from '../../src/core/history.js'
-import { statementAt } from '../../src/core/plan.js'
+import { mapStatements, type Plan, statementAt } from '../../src/core/plan.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { planOf } from '../../src/generate/sample.js'
 import { absentTarget } from '../../src/targets/absent.js'
+import { defineList } from '../../workloads/typed-mutations/list/list.js'
+import {
+  listFurtherPostgresForms,
+  listPostgresForms,
+} from '../../workloads/typed-mutations/list/postgres-forms.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import type { Postgres } from './server.js'
 import { hitsUpstreamBug, openWithDuckDB, settingsOf } from './workload.js'
@@ -49,6 +54,30 @@ export function typedChanges(postgres: Postgres): void {
       settingsOf(CASES + 1),
     )
     expect(evidence.subject.records[1]?.outcomes).toMatchObject([{ rows: [['t']] }])
+  })
+
+  test('cursors, several ALTER actions and writes in WITH pass, and a changed original fails', async () => {
+    const sides = opened()
+    const supports = sides.profile.capabilities.has.bind(sides.profile.capabilities)
+    const context = { supports, maxSteps: MAX_STEPS }
+    const { basics, listRest } = defineList(listPostgresForms, listFurtherPostgresForms)(context)
+    const plans = [...basics, ...listRest(1).map((build) => build())]
+    let scope = CASES + 2
+    const judge = async (plan: Plan) =>
+      (await tryPlan(plan, sides, [differential], settingsOf(scope++))).verdicts[0]?.verdict.kind
+    expect(plans).toHaveLength(3)
+    for (const plan of plans) expect(await judge(plan)).toBe('agree')
+    for (const [right, wrong] of [
+      ['FETCH 3', 'FETCH 2'],
+      ['DEFAULT 7', 'DEFAULT 8'],
+      ["v = 'x'", "v = 'y'"],
+    ] as const) {
+      const changed = mapStatements(basics[0] as Plan, (one) => ({
+        ...one,
+        postgres: one.postgres?.replace(right, wrong),
+      }))
+      expect(await judge(changed)).toBe('mismatch')
+    }
   })
 
   test.each(Array.from({ length: CASES }, (_, seed) => seed))('seed %i', async (seed) => {

@@ -1,5 +1,5 @@
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
-import { CAPABILITIES } from '../../core/profile.js'
+import { CAPABILITIES, isSyntaxCapability } from '../../core/profile.js'
 import { pluralize } from '../../report/numbers.js'
 import { escapeInvisible } from '../../report/visible.js'
 import { formatOneLineJson, type ProfileFile } from '../../targets/profile/profile-file.js'
@@ -29,7 +29,11 @@ function diffFacts(before: Facts, after: Facts): readonly ProbeChange[] {
  * probe does not test.
  */
 export function diffProfiles(before: ProfileFile, after: ProfileFile): readonly ProbeChange[] {
-  return diffFacts(flattenProfile(before), flattenProfile(after))
+  // An older profile lacks these capabilities because they were not probed, so only their loss is a change.
+  const capabilities = after.capabilities.filter(
+    (one) => !isSyntaxCapability(one) || before.capabilities.includes(one),
+  )
+  return diffFacts(flattenProfile(before), flattenProfile({ ...after, capabilities }))
 }
 
 function flattenProfile(file: ProfileFile): Facts {

@@ -92,8 +92,10 @@ function writeCombination(
 
 function nameOwnObjects(step: Step, number: number): Step {
   if (step.kind !== 'statement') return step
-  const sql = step.statement.sql.replaceAll(/(?<=\w)#/g, formatOwnerSuffix(number))
-  return { ...step, statement: { ...step.statement, sql } }
+  const name = (text: string): string => text.replaceAll(/(?<=\w)#/g, formatOwnerSuffix(number))
+  const { sql, postgres } = step.statement
+  const named = { sql: name(sql), ...(postgres && { postgres: name(postgres) }) }
+  return { ...step, statement: { ...step.statement, ...named } }
 }
 
 function shareTables(all: readonly SharedRows[]): Record<'setup' | 'reads', readonly Step[]> {

@@ -120,6 +120,8 @@ function keepOwnRows(fill: Statement, { rows = ['', 0, 0] }: CombinationLabel): 
 
 function shorten({
   sql,
+  postgres,
+  isOriginal,
   params,
   delivery,
   wire,
@@ -130,6 +132,7 @@ function shorten({
   const cut = (text: string): string => clip(text, TEXT_LENGTH_MAX)
   return {
     sql: cut(sql),
+    ...(isOriginal && { postgres, isOriginal }),
     params: params.slice(0, 20).map(({ type, text }) => ({ type, text: text && cut(text) })),
     delivery,
     wire,

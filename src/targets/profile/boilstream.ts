@@ -25,6 +25,7 @@ export const boilstream: Profile = {
     'binary-parameters',
     'portals',
     'cancel',
+    'cursors',
   ]),
   types: buildTypeSpellingMap(COMMON_TYPES),
   statusAfterError: 'duckdb',

@@ -1,4 +1,4 @@
-import { CAPABILITIES, type Profile } from '../../core/profile.js'
+import { CAPABILITIES, isSyntaxCapability, type Profile } from '../../core/profile.js'
 import { buildTypeSpellingMap, COMMON_TYPES } from '../../values/types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../values/types/sql-types.js'
 
@@ -9,7 +9,7 @@ import { ARRAY_OIDS, OID } from '../../values/types/sql-types.js'
 export const lab: Profile = {
   name: 'lab',
   summary: 'The local cluster of goldeneye: DuckDB with a replicated log.',
-  capabilities: new Set(CAPABILITIES),
+  capabilities: new Set(CAPABILITIES.filter((one) => !isSyntaxCapability(one))),
   types: buildTypeSpellingMap({
     ...COMMON_TYPES,
     UTINYINT: OID.int2,

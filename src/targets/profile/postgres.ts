@@ -1,4 +1,4 @@
-import type { Profile } from '../../core/profile.js'
+import { type Profile, SYNTAX_CAPABILITIES } from '../../core/profile.js'
 import { buildTypeSpellingMap } from '../../values/types/profile-oids.js'
 import { ARRAY_OIDS, OID } from '../../values/types/sql-types.js'
 
@@ -23,6 +23,7 @@ export const postgres: Profile = {
     'copy-binary',
     'copy-from-stdin',
     'copy-from-stdin-binary',
+    ...SYNTAX_CAPABILITIES,
   ]),
   sql: 'postgres',
   types: buildTypeSpellingMap({

@@ -12,7 +12,7 @@ import type { ProfileProbeConnection } from './probe-connection.js'
 import { probeCopyCapabilities, probeWireCapabilities } from './probe-wire.js'
 
 /**
- * Runs about three dozen statements and drops what they create. Returns `base` with the detected
+ * Runs about four dozen statements and drops what they create. Returns `base` with the detected
  * capabilities.
  */
 export async function probeProfile(
@@ -66,8 +66,16 @@ export async function probeProfile(
       'optimistic-writes',
       hasTable && hasSessions && (await writesOptimistically(session, table)),
     )
+    const write = `WITH added AS (INSERT INTO ${table} VALUES (6) RETURNING a) SELECT a FROM added`
+    found.set('write-in-with', hasTable && (await has(write)))
     batches = hasKeys ? await probeBatchSemantics(session, table) : undefined
+    const alter = `ALTER TABLE ${table} ADD COLUMN b INTEGER, ADD COLUMN c INTEGER`
+    found.set('several-alter-actions', hasTable && (await has(alter)))
     await can(`DROP SCHEMA ${name} CASCADE`)
+  }
+  if (found.get('transactions')) {
+    found.set('cursors', await has('BEGIN', `DECLARE ${name} CURSOR FOR SELECT 1`))
+    await can('ROLLBACK')
   }
   await checkOrder(session)
   const status = await probeStatusAfterError(session)

@@ -6,7 +6,6 @@ import pg from 'pg'
 import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
 import { TargetLost } from '../../../src/core/errors.js'
 import type { Outcome } from '../../../src/core/outcome.js'
-import { CAPABILITIES } from '../../../src/core/profile.js'
 import { type Statement, statement } from '../../../src/core/statement.js'
 import type { Session } from '../../../src/core/target.js'
 import { UNPROTECTED } from '../../../src/targets/containment/rules.js'
@@ -14,6 +13,7 @@ import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import type { PgTargetOptions } from '../../../src/targets/postgres-protocol/pg-target-options.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
+import { lab } from '../../../src/targets/profile/lab.js'
 import { unrulyServer } from '../../e2e/unruly-server.js'
 import { startServer } from '../../unit/targets/lab-server.js'
 
@@ -76,7 +76,7 @@ const INVALIDATING = [
 test('probes an unknown endpoint and leaves nothing behind', async () => {
   const { port } = await startServer()
   const target = await openTarget(port)
-  expect([...target.profile.capabilities].sort()).toEqual(CAPABILITIES.toSorted())
+  expect([...target.profile.capabilities].sort()).toEqual([...lab.capabilities].sort())
   expect(target.profile.batches).toBe('each')
   expect(target.profile.statusAfterError).toBe('duckdb')
   expect(await ownNames(port)).toEqual([])

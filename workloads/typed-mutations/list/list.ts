@@ -10,6 +10,7 @@ import {
 } from '../../../src/building-blocks.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
 import { listObjects } from './objects.js'
+import { listFurtherPostgresForms, listPostgresForms } from './postgres-forms.js'
 import { listRareForms } from './rare-forms.js'
 import { drawRowSequences, listRowPairs, listRowWrites } from './row-combinations.js'
 import { SHAPES } from './shapes.js'
@@ -30,6 +31,7 @@ export const FAMILIES: readonly ListFamily[] = [
   listTablePairs,
   listObjects,
   listRareForms,
+  listPostgresForms,
   listSizes,
 ]
 
@@ -44,7 +46,10 @@ export function defineList(
 }
 
 export function listTypedMutations(subject: WorkloadContext): CaseList {
-  return { ...defineList(...FAMILIES)(subject), drawLonger: (seed) => drawLonger(seed, subject) }
+  return {
+    ...defineList(...FAMILIES, listFurtherPostgresForms)(subject),
+    drawLonger: (seed) => drawLonger(seed, subject),
+  }
 }
 
 /** About half of them fit together. */
