@@ -60,6 +60,7 @@ UpdateTarget <- 'ONLY'? (BaseTableSet / BaseTableAliasSet)
 TargetOptAlias <- 'ONLY'? BaseTableName 'AS'? ColId?
 TruncateStatement <- 'TRUNCATE' 'TABLE'? 'ONLY'? BaseTableName
 AlterTableStmt <- 'TABLE' IfExists? 'ONLY'? BaseTableName List(AlterTableOptions)
+ColumnDefinition <- DottedIdentifier (GeneratedColumn / (Type? GeneratedColumn?)) ConstraintNameClause? ColumnConstraint*
 PositionExpression <- 'POSITION' Parens(BaseExpression 'IN' BaseExpression)
 `
 

@@ -126,7 +126,7 @@ export function scanTokenAt(text: string, start: number): Token {
   }
 }
 
-const NUMBER = /(?:\d[\d_]*(?:\.(?!\.)[\d_]*)?|\.\d[\d_]*)(?:[eE][+-]?\d+)?/y
+const NUMBER = /(?:\d[\d_]*(?:\.(?!\.)[\d_]*)?|\.\d[\d_]*)(?:[eE][+-]?\d+(?:_\d+)*)?/y
 
 function createToken(kind: TokenKind, text: string, start: number, end: number): Token {
   return { kind, text: text.slice(start, end), start }
@@ -251,6 +251,12 @@ function scanOperator(text: string, start: number): Token {
   let found = text.slice(start, end)
   const comment = found.slice(1).search(/--|\/\*/)
   if (comment >= 0) found = found.slice(0, comment + 1)
+  // `#2` is DuckDB's reference to a column by position.
+  if (
+    found.length > 1 &&
+    /^#\d/.test(text.slice(start + found.length - 1, start + found.length + 1))
+  )
+    found = found.slice(0, -1)
   while (found.length > 1 && /[+-]$/.test(found) && !KEEPS_SIGN.test(found)) {
     found = found.slice(0, -1)
   }

@@ -148,6 +148,11 @@ shop=# select k from t;
       `${FILL}SELECT timestamp(3) '2020-01-02', double precision '1' FROM ONLY t;\nUPDATE ONLY t SET k = 5;\nDELETE FROM ONLY t WHERE v = '';\n`,
       5,
     ],
+    [
+      "rare forms of DuckDB's own tests",
+      'CREATE TABLE g (a INT, b GENERATED ALWAYS AS (a + 1));\nINSERT INTO g VALUES (1_2e0_1);\nSELECT #1+#2 AS n FROM g;\n',
+      3,
+    ],
   ])('%s is compared in full', async (_, text, count) => {
     const server = await useMisbehavingServer({ text })
     expect(await server.replay(0)).toContain(`${count} statements (100% executed on both)`)
