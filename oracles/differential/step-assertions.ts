@@ -87,8 +87,14 @@ function assertOwnTag(kind: string, { outcomes, stepIndex }: StepRecord): Assert
   const actual = isSuccess(outcome) ? outcome.tag : undefined
   if (actual === undefined || !isTagOfOtherCommand(kind, actual)) return []
   const failure: Mismatch = {
-    ...{ kind: 'mismatch', mismatch: 'tag', code: 'wrong-tag', stepIndex, ignored: [] },
-    ...{ facts: { expected: kind, actual }, reference: kind, subject: actual },
+    kind: 'mismatch',
+    mismatch: 'tag',
+    code: 'wrong-tag',
+    stepIndex,
+    ignored: [],
+    facts: { expected: kind, actual },
+    reference: kind,
+    subject: actual,
     summary: `the command tag ${kind} became ${actual}`,
   }
   return [{ name: 'other:tag', failures: [failure], observed: actual }]

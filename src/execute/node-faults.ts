@@ -118,7 +118,9 @@ export class NodeFaults {
   ): Promise<ActionResult> {
     if (action === 'upgrade')
       return upgradeNode(node, {
-        ...{ control: this.control, signal, withinMs: this.getWaitLimitMs('restart') },
+        control: this.control,
+        signal,
+        withinMs: this.getWaitLimitMs('restart'),
         act: () => this.act(action, node, { signal }),
       })
     const damage =

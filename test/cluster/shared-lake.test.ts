@@ -62,7 +62,9 @@ async function useSharedLake() {
   const servers = await Promise.all(
     [0, 1].map((node) =>
       startPgServer({
-        ...{ host: '127.0.0.1', port: 0, mutations: NO_MUTATIONS },
+        host: '127.0.0.1',
+        port: 0,
+        mutations: NO_MUTATIONS,
         engine: { open: async () => new Session(await open(node), node) },
       }),
     ),

@@ -55,8 +55,11 @@ test('the corrupt command runs only with --faults corrupt-follower', async () =>
   const { hosts } = await useLab()
   const faults = {
     nodes: nameNodes(hosts),
-    ...{ kill: 'touch killed #{node}', start: 'true {node}', reseed: 'true {node}' },
-    ...{ corrupt: 'touch damaged #{node}', verify: { kill: 'true', corrupt: 'true' } },
+    kill: 'touch killed #{node}',
+    start: 'true {node}',
+    reseed: 'true {node}',
+    corrupt: 'touch damaged #{node}',
+    verify: { kill: 'true', corrupt: 'true' },
   }
   const project = createProject(toUrl(hosts), { faults })
   const hasRun = (file: string) => existsSync(join(project.place.folder, file))

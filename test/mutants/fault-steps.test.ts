@@ -26,7 +26,10 @@ beforeAll(async () => {
     name: 'lab',
     profile: 'lab',
     endpoints: lab.endpoints.map(({ host, port }) => ({
-      ...{ host, port, user: 'me', database: 'lab' },
+      host,
+      port,
+      user: 'me',
+      database: 'lab',
       sslMode: 'disable',
     })),
     files: { kind: 'endpoint', directory: '.' },

@@ -53,7 +53,12 @@ test('a finding is confirmed, reduced and replayed, and its headline names the c
     'CREATE TABLE other (n INTEGER);\n$&',
   )
   const { events } = await runBenchCampaign(await sides.opened(mutant), {
-    ...{ seed: 1n, cases: 1, maxFindings: 1, confirm: 1, perturbs: false, reduceBudgetMs: 600_000 },
+    seed: 1n,
+    cases: 1,
+    maxFindings: 1,
+    confirm: 1,
+    perturbs: false,
+    reduceBudgetMs: 600_000,
     workloads: [defineFixedWorkload('introspection', text)],
   })
   const [finding] = events.filter((event) => event.type === 'finding-closed')

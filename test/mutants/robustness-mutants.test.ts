@@ -50,7 +50,10 @@ const TOO_FEW: ProtocolTest = { kind: 'invalid', name: 'bind-too-few-parameters'
 /** Runs a campaign with reduction, and returns its findings. */
 async function findAll(request: Partial<Parameters<typeof runBenchCampaign>[1]>) {
   const { events } = await runBenchCampaign(opened, {
-    ...{ seed: 1n, reduceBudgetMs: 120_000, confirm: 1, perturbs: false },
+    seed: 1n,
+    reduceBudgetMs: 120_000,
+    confirm: 1,
+    perturbs: false,
     oracles: INVESTIGATION.oracles.filter(({ name }) =>
       /^(robustness|differential|wire)$/.test(name),
     ),

@@ -158,7 +158,10 @@ else describe('connects the same way as psql', () => besidePsql(postgres))
 function besidePsql(server: Postgres): void {
   const { settings, directory, certificate } = server
   const known: Readonly<Record<string, string>> = {
-    ...{ port: String(settings.port), home, directory, socket: encodeURIComponent(directory) },
+    port: String(settings.port),
+    home,
+    directory,
+    socket: encodeURIComponent(directory),
     authority: certificate?.certificatePath ?? '',
   }
   const filled = (text: string) => text.replace(/\{(\w+)\}/g, (_, name) => known[name] ?? '')

@@ -52,7 +52,10 @@ if (found.kind === 'none') {
       continue: signal('CONT'),
     }
     const target = await openPgTarget({
-      ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER },
+      name: 'subject',
+      profile: postgres,
+      files: undefined,
+      containment: OWN_SERVER,
       endpoints: cluster.endpoints,
       control: (nodes) => createCommandControl(commands, nodes),
     })
@@ -70,7 +73,10 @@ if (found.kind === 'none') {
   test('a standby that follows a different primary is unhealthy, even if it is ahead', async () => {
     const [first, ...others] = cluster.endpoints
     const target = await openPgTarget({
-      ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER },
+      name: 'subject',
+      profile: postgres,
+      files: undefined,
+      containment: OWN_SERVER,
       endpoints: others,
       control: (nodes) => createCommandControl({ nodes: { n2: formatAddress(first) } }, nodes),
     })

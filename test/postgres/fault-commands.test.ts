@@ -61,7 +61,11 @@ type Commands = Omit<NodeCommands, 'nodes'>
 /** Injects a fault into the last node. Returns "done", or why the fault does not count. */
 async function inject({ endpoints, nodes }: Cluster, action: NodeAction, commands: Commands) {
   const target = await openPgTarget({
-    ...{ name: 'subject', profile: postgres, files: undefined, containment: OWN_SERVER, endpoints },
+    name: 'subject',
+    profile: postgres,
+    files: undefined,
+    containment: OWN_SERVER,
+    endpoints,
     control: (all) => createCommandControl({ nodes, healed: 'true', ...commands }, all),
   })
   const faults = new NodeFaults(target.control)

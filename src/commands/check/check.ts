@@ -130,7 +130,10 @@ function buildContext(
   const awayMsMax = specs.waitMs ?? sides.profile.awayMsMax
   const subject = new ReconnectingTarget(sides.subject, { ...patience, restart, awayMsMax })
   return {
-    ...{ oracles, signal, perturbed, takeInternalLoss },
+    oracles,
+    signal,
+    perturbed,
+    takeInternalLoss,
     describeLateCrash: () => describeLateCrash(opened),
     nowMs: clock.nowMs,
     grammar: duckdbGrammar,

@@ -32,7 +32,10 @@ export function toCorpusCase({ file: path, loaded, broken }: InputCase) {
   return {
     name: CORPUS_PREFIX + toFileName(workload),
     id: { workload, seed: '0', index: 0 },
-    ...{ plan, repeat, file: loaded, isUnrecorded: true },
+    plan,
+    repeat,
+    file: loaded,
+    isUnrecorded: true,
     source: { hash: hashCase({ plan, repeat }), skipped: {} },
   } satisfies SuiteCase
 }

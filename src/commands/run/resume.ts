@@ -127,7 +127,9 @@ function reconstructRunFlags({
     config.corpusFlags ?? {}
   return {
     ...parseTargetFlags(targetFlags),
-    ...{ workload: workloads, oracle: oracles, seed },
+    workload: workloads,
+    oracle: oracles,
+    seed,
     shard: shard && `${shard.part}/${shard.of}`,
     cases: text('cases'),
     duration: time('durationMs'),

@@ -128,7 +128,9 @@ export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
   return executeRun(
     {
       kind: 'search',
-      ...{ output, description, signal: flags.signal },
+      output,
+      description,
+      signal: flags.signal,
       specs: {
         ...specs,
         skipsCancelProbe:

@@ -43,7 +43,11 @@ export function listUnfinishedSteps(plan: Plan, reference: History | undefined):
 export function listUnasked(plan: Plan, history: History, reference: History | undefined) {
   const because = 'the reference could not finish the query'
   const unfinished = (oracle: string, what: string): OracleGap => ({
-    ...{ oracle, reason: 'reference-failed', extent: 'statement', what, because },
+    oracle,
+    reason: 'reference-failed',
+    extent: 'statement',
+    what,
+    because,
   })
   const gaps = listUnfinishedChecks(reference).map(({ oracle }) =>
     unfinished(oracle, `a query of the oracle ${oracle}`),

@@ -64,7 +64,9 @@ export class ProbeSession {
   private async open(): Promise<Session> {
     const { hooks: care } = this
     const patience: RetryPolicy = {
-      ...{ nowMs: () => performance.now(), pause, awayMsMax: care.awayMsMax },
+      nowMs: () => performance.now(),
+      pause,
+      awayMsMax: care.awayMsMax,
       restart: async (trouble) =>
         (await care.restart?.(care, this.isKnown ? trouble : 'doubt')) === true,
     }

@@ -79,7 +79,13 @@ async function openClient({ extensionDirectory, ...options }: QuackClientOptions
   const { files: extensions, module } = found
   const { name, label, directory, secrets, onReplaced } = options
   return openDuckDBTarget({
-    ...{ name, label, directory, secrets, onReplaced, extensions, module },
+    name,
+    label,
+    directory,
+    secrets,
+    onReplaced,
+    extensions,
+    module,
     reachesEndpoint: true,
     // QuackSession already checks the statement inside the call.
     containment: UNPROTECTED,

@@ -89,7 +89,11 @@ export class QuackTarget implements Target {
       (await server.connect(connection)) ?? (await this.setUpConnection(connection, scope))
     const session: QuackSession = new QuackSession(
       {
-        ...{ client, connection, refusal, reader: this.parts.reader, ...open },
+        client,
+        connection,
+        refusal,
+        reader: this.parts.reader,
+        ...open,
         onClose: async () => {
           open.sessions.delete(session)
           await server.disconnect(connection)

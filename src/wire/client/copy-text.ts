@@ -31,7 +31,9 @@ export function parseCsvCopy(bytes: Buffer, columns: number, layout?: CopyLayout
   if (text === undefined) throw new WireViolation('a row of COPY is not UTF-8', bytes)
   try {
     const rows: Cell[][] = parse(text, {
-      ...{ delimiter, quote, escape: escapeCharacter },
+      delimiter,
+      quote,
+      escape: escapeCharacter,
       relax_column_count: true,
       cast: (field, { quoting }) => (field === nullText && !quoting ? null : field),
     })

@@ -29,10 +29,17 @@ async function setUp(overrides: Partial<NodeCommands> = {}) {
   const log = (text: string) => `echo ${text} >> '${file}'`
   const address = `127.0.0.1:${(await findFreePorts(1))[0]}`
   const commands: NodeCommands = {
-    ...{ nodes: { n1: address }, healed: 'true', verify: { kill: 'true', corrupt: 'true' } },
-    ...{ kill: log('kill'), start: log('start'), corrupt: log('{damage}'), reseed: log('reseed') },
+    nodes: { n1: address },
+    healed: 'true',
+    verify: { kill: 'true', corrupt: 'true' },
+    kill: log('kill'),
+    start: log('start'),
+    corrupt: log('{damage}'),
+    reseed: log('reseed'),
     allowsCorruption: true,
-    ...{ restore: log('restore'), 'discard-restore': log('discard'), ...overrides },
+    restore: log('restore'),
+    'discard-restore': log('discard'),
+    ...overrides,
   }
   const endpoints = parsePgUrl(`postgres://me@${address}/db`, { environment: {} })
   const cluster = new ClusterNodes(
@@ -104,7 +111,9 @@ test('an upgrade counts only if the version changes', async () => {
   const file = join(newPlace().folder, 'version')
   writeFileSync(file, '')
   const { faults } = await setUp({
-    ...{ version: `cat '${file}'`, upgrade: `echo 2.0 > '${file}'`, verify: { upgrade: 'true' } },
+    version: `cat '${file}'`,
+    upgrade: `echo 2.0 > '${file}'`,
+    verify: { upgrade: 'true' },
   })
   const upgrade = () => faults.perform('upgrade', 'n1', {})
   expect((await upgrade()).outcome).toMatchObject({
@@ -124,8 +133,14 @@ test('an upgrade counts only if the version changes', async () => {
 function runAlone(faults: NodeFaults, start: () => Client, events: ClientEvent[] = []) {
   const unused = () => expect.unreachable()
   const place = {
-    ...{ share: unused, send: unused, reopen: unused, open: unused, close: unused, cut: unused },
-    ...{ faults, nowNs: process.hrtime.bigint },
+    share: unused,
+    send: unused,
+    reopen: unused,
+    open: unused,
+    close: unused,
+    cut: unused,
+    faults,
+    nowNs: process.hrtime.bigint,
     programs: new Map([['p', { name: 'p', summary: '', start }]]),
   }
   return runClients([{ session: 'f', program: 'p', args: {}, at: 0 }], place, events)
@@ -133,8 +148,12 @@ function runAlone(faults: NodeFaults, start: () => Client, events: ClientEvent[]
 
 test('the time limits come from the config', async () => {
   const { faults } = await setUp({
-    ...{ isolate: 'true', reconnect: 'true', verify: { isolate: 'false' } },
-    ...{ verifyWithin: { isolate: 100 }, takeoverWithin: 1, restartWithin: 1 },
+    isolate: 'true',
+    reconnect: 'true',
+    verify: { isolate: 'false' },
+    verifyWithin: { isolate: 100 },
+    takeoverWithin: 1,
+    restartWithin: 1,
   })
   expect(await faults.act('isolate', 'n1')).toMatchObject({
     message: expect.stringContaining('0.1 s later'),
@@ -154,8 +173,10 @@ test('the time limits come from the config', async () => {
 test('the leader is recorded while a fault takes longer to verify than resumeWithin', async () => {
   const file = join(newPlace().folder, 'verified')
   const { faults } = await setUp({
-    ...{ leader: 'echo n1', resumeWithin: 1 },
-    ...{ verify: { kill: `test -e '${file}'` }, verifyWithin: { kill: 600_000 } },
+    leader: 'echo n1',
+    resumeWithin: 1,
+    verify: { kill: `test -e '${file}'` },
+    verifyWithin: { kill: 600_000 },
   })
   const events: ClientEvent[] = []
   function* kill(): Client {

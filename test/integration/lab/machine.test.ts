@@ -21,7 +21,9 @@ afterEach(() => engine.close())
 function start({ readsEarly = false } = {}): Machine {
   log = []
   const made: Machine = new Machine({
-    ...{ engine, gate: new ReadGate(), index: 0 },
+    engine,
+    gate: new ReadGate(),
+    index: 0,
     log: (entry) => {
       log.push(entry)
       made.push([entry])

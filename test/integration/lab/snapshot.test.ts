@@ -29,7 +29,9 @@ async function start(snapshot?: Snapshot) {
   engines.push(engine)
   const taker = await SnapshotTaker.open(await engine.open(), join(directory, 'snapshots'))
   const machine: Machine = new Machine({
-    ...{ engine, gate: new ReadGate(), index: snapshot?.index ?? 0 },
+    engine,
+    gate: new ReadGate(),
+    index: snapshot?.index ?? 0,
     log: (entry) => machine.push([entry]),
     readsEarly: () => false,
   })

@@ -114,8 +114,13 @@ test('a mismatch is an unreduced finding if the run ends during its triage', asy
   const { trial } = await tried("SELECT DATE '2024-01-02';", wrong)
   const subject = { ...wrong, reset: () => Promise.reject(new Interrupted()) }
   const options = {
-    ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
-    ...{ confirm: 1, reduceBudgetMs: 0, nowMs: () => 0, perturbed: async () => [] },
+    settings: two.settings,
+    oracles: [differential],
+    known: new KnownDifferences([]),
+    confirm: 1,
+    reduceBudgetMs: 0,
+    nowMs: () => 0,
+    perturbed: async () => [],
     signal: new AbortController().signal,
   }
   const record = new Recorded()

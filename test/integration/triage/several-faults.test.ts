@@ -525,8 +525,13 @@ test('the search for a wrong write does not resend a statement that got no respo
   const trial = await tryPlan(plan, sides, oracles, two.settings)
   const found = findFirstMismatch(trial)
   const how = {
-    ...{ settings: two.settings, oracles, confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
-    ...{ signal: new AbortController().signal, perturbed: async () => [] },
+    settings: two.settings,
+    oracles,
+    confirm: 1,
+    reduceBudgetMs: 1,
+    nowMs: () => 0,
+    signal: new AbortController().signal,
+    perturbed: async () => [],
   }
   expect(found?.mismatch.mismatch).toBe('hang')
   const search = { sides, investigation: how }
@@ -557,9 +562,14 @@ test.each([
   const subject = lyingTarget(two.honest, hangs)
   const sides = { reference: two.reference, subject, profile: duckdb }
   const options = {
-    ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
-    ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
-    ...{ signal: new AbortController().signal, perturbed: async () => [] },
+    settings: two.settings,
+    oracles: [differential],
+    known: new KnownDifferences([]),
+    confirm: 1,
+    reduceBudgetMs: 1,
+    nowMs: () => 0,
+    signal: new AbortController().signal,
+    perturbed: async () => [],
   }
   const record = new Recorded()
   const findings = new Findings(sides, options, record)

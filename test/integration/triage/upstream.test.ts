@@ -34,8 +34,13 @@ async function triage(
 ) {
   const sides = { reference, subject, profile: duckdb }
   const options = {
-    ...{ settings: two.settings, oracles: [differential], known: new KnownDifferences([]) },
-    ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0, signal: new AbortController().signal },
+    settings: two.settings,
+    oracles: [differential],
+    known: new KnownDifferences([]),
+    confirm: 1,
+    reduceBudgetMs: 1,
+    nowMs: () => 0,
+    signal: new AbortController().signal,
     perturbed: async () => [{ what: 'in another way', ...variant }],
   }
   const record = new Recorded()

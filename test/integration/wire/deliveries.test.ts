@@ -36,7 +36,9 @@ beforeAll(async () => {
   const engine = await openLocalEngine({ path: ':memory:' })
   closings.unshift(() => engine.close())
   const server = await startPgServer({
-    ...{ host: '127.0.0.1', port: 0, engine },
+    host: '127.0.0.1',
+    port: 0,
+    engine,
     mutations: NO_MUTATIONS,
   })
   closings.unshift(() => server.close())

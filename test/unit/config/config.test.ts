@@ -62,7 +62,9 @@ test('accepts comments, trailing commas, a BOM and CRLF', () => {
   "targets": { "p": { "kind": "pg", "url": "POSTGRESQL://h/d" } },
 }`
   expect(loadConfig(configFile(text.replaceAll('\n', '\r\n')))).toMatchObject({
-    ...{ seed: '42', timeout: '5', targets: { p: { url: 'POSTGRESQL://h/d' } } },
+    seed: '42',
+    timeout: '5',
+    targets: { p: { url: 'POSTGRESQL://h/d' } },
   })
 })
 

@@ -12,8 +12,12 @@ import {
 const NODES = { n1: 'a:5432', n2: 'b:5432' }
 
 const CORRUPT = {
-  ...{ nodes: NODES, kill: 'k {node}', start: 's {node}', reseed: 'r {node}' },
-  ...{ corrupt: 'c {node} {damage}', verify: { corrupt: 'v {node}' } },
+  nodes: NODES,
+  kill: 'k {node}',
+  start: 's {node}',
+  reseed: 'r {node}',
+  corrupt: 'c {node} {damage}',
+  verify: { corrupt: 'v {node}' },
 }
 const BACKUP = {
   nodes: NODES,

@@ -14,8 +14,10 @@ test.each([
   [
     'duckdb:threads=2,perturbed=order',
     {
-      ...{ kind: 'duckdb', name: 'duckdb:threads=2,perturbed=order' },
-      ...{ threads: 2, perturbation: 'order' },
+      kind: 'duckdb',
+      name: 'duckdb:threads=2,perturbed=order',
+      threads: 2,
+      perturbation: 'order',
     },
   ],
   [
@@ -25,7 +27,9 @@ test.each([
   [
     'duckdb:build/libduckdb.so',
     {
-      ...{ kind: 'duckdb', name: 'duckdb:build/libduckdb.so', threads: 1 },
+      kind: 'duckdb',
+      name: 'duckdb:build/libduckdb.so',
+      threads: 1,
       library: 'build/libduckdb.so',
     },
   ],
@@ -40,15 +44,22 @@ test.each([
   [
     'postgres:async,reads=local,standbys=1',
     {
-      ...{ ...POSTGRES, name: 'postgres:reads=local,standbys=1' },
-      ...{ replication: 'async', reads: 'local', standbys: 1 },
+      ...POSTGRES,
+      name: 'postgres:reads=local,standbys=1',
+      replication: 'async',
+      reads: 'local',
+      standbys: 1,
     },
   ],
   [
     'postgres:mutant=m,sync',
     {
-      ...{ ...POSTGRES, name: 'postgres:sync,mutant=m', mutant: 'm' },
-      ...{ replication: 'sync', reads: 'linearizable', standbys: 2 },
+      ...POSTGRES,
+      name: 'postgres:sync,mutant=m',
+      mutant: 'm',
+      replication: 'sync',
+      reads: 'linearizable',
+      standbys: 2,
     },
   ],
   ['ducklake', { kind: 'ducklake', name: 'ducklake', catalog: undefined }],

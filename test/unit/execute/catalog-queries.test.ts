@@ -20,7 +20,10 @@ const COLUMNS = buildQuery('columns', "SELECT '${oid}'")
 async function sendLast(statements: readonly Statement[], cell: string | null) {
   const stepIndex = statements.length - 1
   const records = statements.slice(0, -1).map((_, at) => ({
-    ...{ stepIndex: at, session: 'a', invokedNs: 0n, completedNs: 0n },
+    stepIndex: at,
+    session: 'a',
+    invokedNs: 0n,
+    completedNs: 0n,
     ...buildRows([cell]),
   }))
   let sent: Statement | undefined

@@ -33,8 +33,12 @@ function buildEvidence(ddl: readonly string[], result: Outcome): Evidence {
     target: { ...absentTarget.facts, profile: 'lab' },
     state: [],
     records: [...ddl.map(() => DONE), last].map((outcome, stepIndex) => ({
-      ...{ stepIndex, session: 'a', invokedNs: 0n, completedNs: 0n },
-      ...{ outcomes: [outcome], status: 'I' as const },
+      stepIndex,
+      session: 'a',
+      invokedNs: 0n,
+      completedNs: 0n,
+      outcomes: [outcome],
+      status: 'I' as const,
     })),
   })
   const plan = planOfStatements([...ddl.map((sql) => statement(sql)), query])

@@ -19,7 +19,10 @@ function buildEvidence(script: string, message?: string): Evidence {
     target: { ...absentTarget.facts, profile: 'ducklake' },
     state: [],
     records: lines.map((_, at) => ({
-      ...{ stepIndex: at, session: 'a', invokedNs: 0n, completedNs: 0n },
+      stepIndex: at,
+      session: 'a',
+      invokedNs: 0n,
+      completedNs: 0n,
       status: lines.lastIndexOf('BEGIN', at) > lines.lastIndexOf('COMMIT', at) ? 'T' : 'I',
       outcomes:
         message && at === lines.length - 1 ? [{ kind: 'error', errorClass: 'other', message }] : [],

@@ -12,12 +12,17 @@ const refusal = (sqlstate: string) =>
   ({ kind: 'error', errorClass: 'other', sqlstate, message: '' }) as const
 
 const STATEMENTS: Record<string, Outcome> = {
-  ...{ done, lost, late },
+  done,
+  lost,
+  late,
   over: { ...late, isCut: true },
   fatal: { ...lost, reason: 'crash', isInvalidated: true, detail: 'by INTERNAL Error: no vector' },
 }
 const LOGINS: Record<string, Outcome> = {
-  ...{ closed: lost, mute: late, full: refusal('53300'), recovers: refusal('57P03') },
+  closed: lost,
+  mute: late,
+  full: refusal('53300'),
+  recovers: refusal('57P03'),
   absent: { ...lost, detail: 'Nothing listens on 127.0.0.1:1: the connection was refused.' },
 }
 

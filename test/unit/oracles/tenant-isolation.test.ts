@@ -50,8 +50,12 @@ function judge(turns: readonly Turn[], tenants: TenantFacts | null = SEPARATE) {
     features: [],
   }
   const records = turns.map(([tenant, , outcome], stepIndex) => ({
-    ...{ stepIndex, session: `${tenant}`, invokedNs: 0n, completedNs: 0n },
-    ...{ outcomes: [outcome], status: 'I' as const },
+    stepIndex,
+    session: `${tenant}`,
+    invokedNs: 0n,
+    completedNs: 0n,
+    outcomes: [outcome],
+    status: 'I' as const,
   }))
   const reference = { target: absentTarget.facts, records: [], state: [] }
   const target = { ...absentTarget.facts, ...(tenants && { tenants }) }

@@ -13,7 +13,10 @@ type Finished = Extract<EventBody, { type: 'case-finished' }>
 
 const CAUSED: Caused = {
   type: 'faults-caused',
-  ...{ workload: 'failover', index: 0, at: 1, elapsedMs: 9_000 },
+  workload: 'failover',
+  index: 0,
+  at: 1,
+  elapsedMs: 9_000,
   leaders: [
     { node: 'n1', atMs: 0 },
     { node: 'n2', atMs: 2_400 },
@@ -53,7 +56,11 @@ function said(...given: Parameters<typeof summaryOf>): string | undefined {
 }
 
 const fault = (action: string, more: Partial<Caused['faults'][number]> = {}) => ({
-  ...{ action, atMs: 10, ms: 1, acknowledged: 7, silence: { atMs: 9, ms: 30 } },
+  action,
+  atMs: 10,
+  ms: 1,
+  acknowledged: 7,
+  silence: { atMs: 9, ms: 30 },
   ...more,
 })
 

@@ -209,8 +209,11 @@ test.each([
   (kind, of, left, right, end) => {
     const name = `${of}:\${schema}.t`
     const mismatch = {
-      ...{ mismatch: kind, stepIndex: undefined, summary: `${name} differs between n1 and n2` },
-      ...{ reference: `n1\n${name}: ${left}`, subject: `n2\n${name}: ${right}` },
+      mismatch: kind,
+      stepIndex: undefined,
+      summary: `${name} differs between n1 and n2`,
+      reference: `n1\n${name}: ${left}`,
+      subject: `n2\n${name}: ${right}`,
     }
     expect(headline(mismatch, UPDATE).slice(-end.length)).toBe(end)
     expect(headline(mismatch, UPDATE, { reduced: { minimal: true } })).toContain(
@@ -385,7 +388,10 @@ test('a wrong status mentions that its statement failed', () => {
 
 test('a query that is wrong only when repeated names the statement in between', () => {
   const steps = ['SELECT max(c) FROM t', 'DELETE FROM t', 'SELECT max(c) FROM t'].map((text) => ({
-    ...{ session: 'a', reference: '', subject: '', text },
+    session: 'a',
+    reference: '',
+    subject: '',
+    text,
   }))
   expect(headline({ mismatch: 'hang', stepIndex: 2 }, {}, { steps, ...SMALLEST })).toBe(
     'No response at a repeated SELECT max(c) FROM t after DELETE FROM t',

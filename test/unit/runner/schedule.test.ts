@@ -4,7 +4,10 @@ import type { Workload } from '../../../src/core/workload.js'
 import { buildCaseKey, Schedule } from '../../../src/runner/schedule.js'
 
 const workload = (name: string, isShownOnce: boolean): Workload => ({
-  ...{ name, summary: '', requires: [], features: [] },
+  name,
+  summary: '',
+  requires: [],
+  features: [],
   ...(isShownOnce && { isShownOnce }),
   plan: () => fc.constant({ sessions: [], steps: [], features: [] }),
 })

@@ -25,9 +25,13 @@ export function createTriage(two: ReturnType<typeof twoDuckDBs>) {
   ) => {
     const sides = { reference: two.reference, subject: lyingTarget(honest, lie), profile: duckdb }
     const options = {
-      ...{ settings: two.settings, oracles, known },
+      settings: two.settings,
+      oracles,
+      known,
       // The clock is frozen, so that no reduction ends early.
-      ...{ confirm: 1, reduceBudgetMs: 1, nowMs: () => 0 },
+      confirm: 1,
+      reduceBudgetMs: 1,
+      nowMs: () => 0,
       ...{
         signal: new AbortController().signal,
         perturbed: async () => [],

@@ -27,9 +27,21 @@ function concludedBy(oracle: string): Extract<InvestigationResult, { kind: 'find
     plan: PLAN,
   }
   return {
-    ...{ kind: 'finding', id: 'GE-00000001', oracle, signature: [], status: 'confirmed' },
-    ...{ seen: 1, of: 1, instead: [], reduction: undefined, tiers: undefined, reduceMs: 0 },
-    ...{ case: one, original: one, mismatch: MISMATCH, attribution: undefined },
+    kind: 'finding',
+    id: 'GE-00000001',
+    oracle,
+    signature: [],
+    status: 'confirmed',
+    seen: 1,
+    of: 1,
+    instead: [],
+    reduction: undefined,
+    tiers: undefined,
+    reduceMs: 0,
+    case: one,
+    original: one,
+    mismatch: MISMATCH,
+    attribution: undefined,
     trial: { evidence: { plan: PLAN, reference: HISTORY, subject: HISTORY }, verdicts: [] },
   }
 }

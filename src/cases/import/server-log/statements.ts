@@ -180,7 +180,14 @@ export class LogReader implements RecordReader {
     const timeUs = timeMs === undefined ? undefined : BigInt(Math.round(startMs * 1000))
     const isDone = how.durationMs !== undefined || how.failed !== undefined
     const record: LoggedRecord = {
-      ...{ line, kind: 'statement', connection: session, database, sql, timeUs, startMs, logged },
+      line,
+      kind: 'statement',
+      connection: session,
+      database,
+      sql,
+      timeUs,
+      startMs,
+      logged,
       endMs: isDone ? timeMs : undefined,
       delivery: how.delivery,
       failed: how.failed,

@@ -69,8 +69,13 @@ async function readScript(
   known: KindsByName,
 ): Promise<ScriptObjects> {
   const script: ScriptObjects = {
-    ...{ creates: new Map(), claims: new Set(), needs: new Set(), additions: new Map() },
-    ...{ words: new Set(), hasQueries: false, isDestructive: false },
+    creates: new Map(),
+    claims: new Set(),
+    needs: new Set(),
+    additions: new Map(),
+    words: new Set(),
+    hasQueries: false,
+    isDestructive: false,
   }
   const own = listCreatedNames(statements)
   /** The names whose origin is decided. */

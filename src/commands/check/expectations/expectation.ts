@@ -59,7 +59,11 @@ function summarizeResult({ section, name, sqlstate, failure }: CheckResult): Exp
   const { missing = [], parts, symptoms } = failure
   const values = [...new Set(missing.map(digestValue))].sort()
   return {
-    ...{ section, name, status: 'fail', parts, symptoms },
+    section,
+    name,
+    status: 'fail',
+    parts,
+    symptoms,
     ...(missing.length > 0 && {
       positions: sortPositions(missing.map(({ position }) => position)),
     }),

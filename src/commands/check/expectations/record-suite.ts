@@ -159,7 +159,9 @@ async function startCase(
     const isLast = origin === 'stored' || part > continuationsMax
     const plan: Plan | undefined = isLast ? undefined : findContinuation(run.trial.evidence)
     next = plan && {
-      ...{ plan, repeat: source.repeat, lake: source.lake },
+      plan,
+      repeat: source.repeat,
+      lake: source.lake,
       name: `${source.name}-part${part + 1}`,
       id: { ...source.id, index: source.id.index + part * CONTINUATION_INDEX_STEP },
     }

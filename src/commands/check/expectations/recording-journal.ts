@@ -74,7 +74,10 @@ export class RecordingJournal {
 
   addCase(source: SuiteCase, { parts, events }: StartedCase): void {
     const stored = parts.map(({ name, id, plan, repeat, source, changes, runs }) => ({
-      ...{ name, id, repeat, source },
+      name,
+      id,
+      repeat,
+      source,
       plan: printCase({ header: {}, plan }),
       changes: changes.map((one) => ({ ...one, detail: this.mask(one.detail) })),
       runs: runs.map((run) => this.toStoredRun(run, plan)),

@@ -74,7 +74,10 @@ export async function executeCase(
   const { trial, skipped, sent, findRejection } = await runFile(
     isOnce ? { ...loaded, case: { ...loaded.case, header: { ...header, repeat: 1 } } } : loaded,
     {
-      ...{ sides, oracles, signal, settings: { ...settings, signal, watches } },
+      sides,
+      oracles,
+      signal,
+      settings: { ...settings, signal, watches },
       onLoginRetry: isOnce ? undefined : () => emitSubjectNote(run, note),
       takeInternalLoss: run.opened.takeInternalLoss,
     },

@@ -124,7 +124,10 @@ async function replayFile(
   const inspection = isVariant ? undefined : inspect?.(one, run)
   const removeKnown = (trial: Trial) => removeKnownDifferences(trial, createChangesSearch(run))
   const place = {
-    ...{ run, index, isNamed: !isVariant, isOnce: inspection !== undefined },
+    run,
+    index,
+    isNamed: !isVariant,
+    isOnce: inspection !== undefined,
     watches: inspection?.watches ?? { subject: watchProgress(one, run), reference: IDLE },
     behindAccepted: upgrade && !run.known.isEmpty ? removeKnown : undefined,
   }

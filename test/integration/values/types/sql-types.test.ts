@@ -32,7 +32,11 @@ const EXCEPTIONS: Readonly<
 
 /** Types in DuckDB's catalog that are not in the table, and why. */
 const NOT_SCALAR: Readonly<Record<string, string>> = {
-  ...{ ARRAY: 'nested', LIST: 'nested', MAP: 'nested', STRUCT: 'nested', UNION: 'nested' },
+  ARRAY: 'nested',
+  LIST: 'nested',
+  MAP: 'nested',
+  STRUCT: 'nested',
+  UNION: 'nested',
   ENUM: 'each has labels of its own',
   GEOMETRY: "compared by DuckDB's text",
   VARIANT: "compared by DuckDB's text",

@@ -27,7 +27,10 @@ const FILES = {
   }),
   'two.json': SENT.map(([session_id, dbname, sql]) =>
     JSON.stringify({
-      ...{ timestamp: TIME, session_id, dbname, error_severity: 'LOG' },
+      timestamp: TIME,
+      session_id,
+      dbname,
+      error_severity: 'LOG',
       message: `statement: ${sql}`,
     }),
   ),

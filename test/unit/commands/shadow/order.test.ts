@@ -10,7 +10,11 @@ function newOrder(nowMs = () => performance.now()) {
   const order = new ReplayScheduler(nowMs)
   const add = (name: string, turn: Partial<ReplayTask>, act: () => unknown = () => undefined) =>
     order.push({
-      ...{ session: 1, sentAt: 0, answeredAt: 0, onlyReads: false, ...turn },
+      session: 1,
+      sentAt: 0,
+      answeredAt: 0,
+      onlyReads: false,
+      ...turn,
       run: async () => {
         await act()
         done.push(name)

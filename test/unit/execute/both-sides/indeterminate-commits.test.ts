@@ -26,7 +26,10 @@ function counted(count: number): Outcome {
 function history(commit: Outcome, read: Outcome): History {
   const done: Outcome = { kind: 'done', affected: undefined }
   const records = [done, done, commit, read].map((outcome, stepIndex) => ({
-    ...{ stepIndex, session: 'a', invokedNs: 0n, completedNs: 0n },
+    stepIndex,
+    session: 'a',
+    invokedNs: 0n,
+    completedNs: 0n,
     outcomes: [outcome],
     status: outcome === LOST ? undefined : ('I' as const),
   }))

@@ -63,7 +63,10 @@ function recordOf([session, sql, answer, status = 'T']: Line, stepIndex: number)
   const own = answer ?? usualAnswer(sql)
   const isWhole = own === DONE && sql.includes(';')
   return {
-    ...{ stepIndex, session, invokedNs: at, completedNs: at },
+    stepIndex,
+    session,
+    invokedNs: at,
+    completedNs: at,
     outcomes: isWhole ? [DONE, DONE] : [own],
     status: status === 'gone' ? undefined : endsTransaction(sql) ? 'I' : status,
   }

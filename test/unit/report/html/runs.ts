@@ -35,7 +35,10 @@ export function buildChecks(
     { type: 'checks-started', mode, source: 'corpus/expected' },
     {
       type: 'case-checked',
-      ...{ workload: 'queries', index: 0, name: 'queries/000', changes },
+      workload: 'queries',
+      index: 0,
+      name: 'queries/000',
+      changes,
       counts: { ...none, unstable: 0, unverified: 0, nondeterministic: 0, ...counts },
     },
   ]
@@ -56,7 +59,10 @@ export function buildFailover(index: number, lost: number): readonly EventBody[]
   return [
     {
       type: 'faults-caused',
-      ...{ workload: 'failover', index, at: 1, elapsedMs: 5_000 },
+      workload: 'failover',
+      index,
+      at: 1,
+      elapsedMs: 5_000,
       leaders: [
         { node: 'n1', atMs: 0 },
         { node: 'n2', atMs: 2_400 },

@@ -69,7 +69,10 @@ test("reports the write outage around each fault, and merges each session's writ
   ]
   expect(buildFaultsCausedEvent(id, { at: 2, events })).toEqual({
     type: 'faults-caused',
-    ...{ workload: 'failover', index: 3, at: 2, elapsedMs: 1_000 },
+    workload: 'failover',
+    index: 3,
+    at: 2,
+    elapsedMs: 1_000,
     leaders: [
       { node: 'n1', atMs: 1 },
       { node: undefined, atMs: 350 },

@@ -104,8 +104,14 @@ const told: readonly EventBody[] = [
   },
   { type: 'finding-confirmed', finding: 'F1', times: 2, of: 2 },
   {
-    ...{ type: 'finding-reduced', finding: 'F1', stepsBefore: 9, stepsAfter: 3, executions: 1 },
-    ...{ elapsedMs: 1, minimal: true, mattered: [{ what: PLANTED, instead: PLANTED }] },
+    type: 'finding-reduced',
+    finding: 'F1',
+    stepsBefore: 9,
+    stepsAfter: 3,
+    executions: 1,
+    elapsedMs: 1,
+    minimal: true,
+    mattered: [{ what: PLANTED, instead: PLANTED }],
   } as EventBody,
   {
     type: 'finding-closed',
@@ -129,7 +135,10 @@ const told: readonly EventBody[] = [
   { type: 'incident', kind: 'target-died', target: 'x', detail: `it ran SELECT '${PLANTED}'` },
   { type: 'incident', kind: 'other', target: 'x', detail: `no answer to SELECT '${PLANTED}'` },
   {
-    ...{ type: 'case-not-run', workload: 'x', index: 1, isLeftOut: false },
+    type: 'case-not-run',
+    workload: 'x',
+    index: 1,
+    isLeftOut: false,
     because: `both sides returned error conversion: ${PLANTED} is out of range`,
   },
   { type: 'target-lost', target: 'x', reason: PLANTED },

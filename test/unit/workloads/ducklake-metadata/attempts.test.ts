@@ -37,7 +37,9 @@ test.each([
     const plan = { writers: [writer], turns: [], style: 'batch', reader: undefined } as const
     const race: Race = {
       plan: { ...plan, rollsBackAlways: false },
-      ...{ world: createMvccState(lake), steps: [], features: [] },
+      world: createMvccState(lake),
+      steps: [],
+      features: [],
     }
     const running = startWriter(race, writer)
     let batches = 0

@@ -21,16 +21,24 @@ const wanted = (make: OperationMaker) => ({ make, pick: { target: 0, value: 0, f
 /** In `turns`, `0` lets the first runnable writer take a step, and `1` the second. */
 function racing(first: OperationMaker, second: OperationMaker, turns: readonly number[]): Plan {
   const race = planRaceAction({
-    ...{ wanted: [wanted(first), wanted(second)], turns, style: 'batch' },
-    ...{ session: 0, watched: false, rollsBackAlways: false },
+    wanted: [wanted(first), wanted(second)],
+    turns,
+    style: 'batch',
+    session: 0,
+    watched: false,
+    rollsBackAlways: false,
   })
   const opening = [createTable, inlinedInsert].map((make) =>
     planOperationAction({ wanted: wanted(make), session: 0 }, commitScene),
   )
   const plan = planOf({
     sessions: ['a', 'b'].map((name) => ({ name, node: 'leader' as const })),
-    ...{ actions: [...opening, race], waits: true },
-    ...{ maxSteps: 80, attached: false, hidden: false, birth: DEFAULT_CREATION },
+    actions: [...opening, race],
+    waits: true,
+    maxSteps: 80,
+    attached: false,
+    hidden: false,
+    birth: DEFAULT_CREATION,
   })
   return rewritePlanForPostgres(plan, 'copy-binary')
 }

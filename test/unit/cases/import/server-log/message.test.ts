@@ -15,7 +15,9 @@ test.each([
   ['zh_CN', '语句: SELECT 1', '执行时间: 1.5 ms 执行S_1: SELECT 1'],
 ])('parses logged statements in %s', (_, simple, extended) => {
   expect(readMessage(simple)).toEqual({
-    ...{ durationMs: undefined, what: 'statement', sql: 'SELECT 1' },
+    durationMs: undefined,
+    what: 'statement',
+    sql: 'SELECT 1',
   })
   expect(readMessage(extended)).toEqual({ durationMs: 1.5, what: 'execute', sql: 'SELECT 1' })
 })

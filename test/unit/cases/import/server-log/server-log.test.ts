@@ -91,7 +91,9 @@ test('merges several entries about one statement', () => {
     { ms: 5, session: 't', message: 'duration: 1 ms  parse <unnamed>: SELECT $1' },
     { ms: 6, session: 't', message: 'duration: 1 ms  bind <unnamed>: SELECT $1' },
     {
-      ...{ ms: 7, session: 't', message: 'duration: 1 ms  execute <unnamed>: SELECT $1' },
+      ms: 7,
+      session: 't',
+      message: 'duration: 1 ms  execute <unnamed>: SELECT $1',
       detail: "Parameters: $1 = '7'",
     },
     { ms: 8, session: 't', ...error, state: '42601', query: 'SELEC' },

@@ -12,7 +12,10 @@ const recorded = { name: 'a', id: { workload: 'a', seed: '0', index: 0 }, plan }
 
 function toHistory(times: number[]): History {
   const records = times.map((ms, stepIndex) => ({
-    ...{ stepIndex, session: 'a', status: undefined, invokedNs: 0n },
+    stepIndex,
+    session: 'a',
+    status: undefined,
+    invokedNs: 0n,
     completedNs: BigInt(ms) * 1_000_000n,
     outcomes: [{ kind: 'done' as const, affected: undefined }],
   }))
