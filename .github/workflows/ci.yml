@@ -22,7 +22,7 @@ jobs:
         with:
           node-version: "20.19"
           cache: npm
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: .ci/run ${{ github.event_name == 'schedule' && 'all' || '' }}
