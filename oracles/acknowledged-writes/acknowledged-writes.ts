@@ -100,13 +100,13 @@ function checkReadYourWrites({
   outcomes,
 }: AskedStatement): Mismatch | undefined {
   const last = outcomes.at(-1)
-  const said = last?.kind === 'rows' ? (last.rows[0] ?? []) : []
-  if (describeRow(said) === describeRow(row)) return undefined
+  const actual = last?.kind === 'rows' ? (last.rows[0] ?? []) : []
+  if (describeRow(actual) === describeRow(row)) return undefined
   const summary = `a session does not see its own writes: ${session}`
   return buildWriteMismatch(
     'stale-read',
     { code: 'own-write-invisible', summary },
-    { right: describeRow(row), found: describeRow(said) },
+    { right: describeRow(row), found: describeRow(actual) },
   )
 }
 

@@ -31,11 +31,11 @@ export function* checkConcurrentReads(
   for (const read of inOrder) {
     const last = read.outcomes.at(-1)
     if (last?.kind !== 'rows') continue
-    const said = new Map(
+    const sumsByWriter = new Map(
       last.rows.map((row) => [owners.get(row[0] ?? ''), parseCountAndTotal(row)]),
     )
     for (const [writer, states] of bySession) {
-      const sums = said.get(writer) ?? NO_ROWS
+      const sums = sumsByWriter.get(writer) ?? NO_ROWS
       const isShown = buildStateMatcher(states, sums, read.completedNs)
       if (!isShown) continue
       const acked = countUntil(states, ({ completedNs }) => completedNs < read.invokedNs) - 1

@@ -78,10 +78,10 @@ function checkReturningRows(write: AnsweredWrite): Mismatch | undefined {
   const { session, expected, outcome } = write
   if (expected.kind !== 'changes' || !expected.returns) return undefined
   const right = expected.rows.map(({ key, before, after }): Row => [key, after ?? before])
-  const said = outcome?.kind === 'rows' ? outcome.rows : []
-  if (formatSortedRows(right) === formatSortedRows(said)) return undefined
+  const actual = outcome?.kind === 'rows' ? outcome.rows : []
+  if (formatSortedRows(right) === formatSortedRows(actual)) return undefined
   const summary = `RETURNING did not return the rows that the statement wrote: session ${session}`
-  const found = outcome?.kind === 'done' ? 'no result set' : formatSortedRows(said) || 'no rows'
+  const found = outcome?.kind === 'done' ? 'no result set' : formatSortedRows(actual) || 'no rows'
   const code = outcome?.kind === 'done' ? 'missing-result-set' : 'wrong-value'
   return buildWriteMismatch(
     'value',

@@ -123,14 +123,14 @@ function* findUnexplainedListings(
     for (const name of new Set([...list, ...byName.keys()])) {
       const own = byName.get(name) ?? []
       if (listPossibleFinalStates(own).has(list.has(name))) continue
-      const [what, right, said] = list.has(name)
+      const [what, right, actual] = list.has(name)
         ? ['an unexpected database is listed', 'not listed', 'listed']
         : ['an acknowledged database is missing', 'listed', 'not listed']
       const last = own.at(-1)
       const by = last ? `, last ${last.makes ? 'made' : 'dropped'} by ${last.session}` : ''
       const summary = `${what}: ${name} in the list of ${session}${by}`
       const code = list.has(name) ? 'database-unexpected' : 'database-missing'
-      const sides = { reference: `${name} ${right}`, subject: `${name} ${said}` }
+      const sides = { reference: `${name} ${right}`, subject: `${name} ${actual}` }
       yield { name, mismatch: buildMismatch('state', { code, summary }, sides) }
     }
   }

@@ -31,7 +31,7 @@ export interface Invariant {
 
 export function defineInvariant(
   id: string,
-  said: Pick<Invariant, 'says' | 'why' | 'sql'> & Partial<Invariant>,
+  definition: Pick<Invariant, 'says' | 'why' | 'sql'> & Partial<Invariant>,
 ): Invariant {
-  return { severity: 'hard', ...said, id }
+  return { severity: 'hard', ...definition, id }
 }

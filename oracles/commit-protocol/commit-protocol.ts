@@ -92,7 +92,7 @@ function readCommitProtocolTrace(
 }
 
 function isEmptyTrace({ attempts, reads, hollow, probes, copies }: CommitProtocolTrace): boolean {
-  return [attempts, reads, hollow, probes, copies].every((said) => said.length === 0)
+  return [attempts, reads, hollow, probes, copies].every((found) => found.length === 0)
 }
 
 function sortByStepIndex(found: readonly Mismatch[]): readonly Mismatch[] {
@@ -113,16 +113,16 @@ function orderByResponse(
   { plan, clients }: Concurrent,
   { target }: History,
 ): { readonly plan: Plan; readonly history: History } {
-  const said = clients
+  const statements = clients
     .flatMap(markFaultRejections)
     .flatMap((event) => (event.kind === 'statement' ? [event] : []))
     .sort((a, b) => Number(a.completedNs - b.completedNs))
-  const steps: Plan['steps'] = said.map(({ session, statement }) => ({
+  const steps: Plan['steps'] = statements.map(({ session, statement }) => ({
     kind: 'statement',
     session,
     statement,
   }))
-  const records = said.map(({ statement: _, kind: __, ...record }, stepIndex): StepRecord => {
+  const records = statements.map(({ statement: _, kind: __, ...record }, stepIndex): StepRecord => {
     const isRejected = record.rejection === 'transient' || record.rejection === 'declared'
     return { ...record, ...(isRejected && UNDECIDED), stepIndex }
   })

@@ -100,7 +100,7 @@ class Reader {
       this.isStatusUnreliable ||= status === 'I'
     for (const [at, outcome] of record.outcomes.entries()) {
       const sql = texts[at]?.text ?? statement.sql
-      this.said({ session, stepIndex, sql, statement, outcome, status, warning })
+      this.recordResult({ session, stepIndex, sql, statement, outcome, status, warning })
     }
     const isOver = isOne && status === 'I' && this.open.has(session)
     if (isOver) this.acknowledged(session, stepIndex, warning)
@@ -117,17 +117,17 @@ class Reader {
     return { attempts, reads, hollow, atRisk, probes, copies, skippedCount }
   }
 
-  private said(said: StatementResult): void {
-    const { session, stepIndex, outcome } = said
+  private recordResult(result: StatementResult): void {
+    const { session, stepIndex, outcome } = result
     if (isNotSent(outcome)) return
-    const kind = statementKind(said.sql)
-    if (outcome.kind === 'unknown') this.lost(said)
+    const kind = statementKind(result.sql)
+    if (outcome.kind === 'unknown') this.lost(result)
     else if (kind === 'BEGIN' && isSuccess(outcome)) {
-      this.begin(session, stepIndex, this.isRepeatable(said))
-    } else if (kind === 'COMMIT') this.commit(said)
+      this.begin(session, stepIndex, this.isRepeatable(result))
+    } else if (kind === 'COMMIT') this.commit(result)
     else if (kind === 'ROLLBACK') {
       if (isSuccess(outcome)) this.end(session, this.endOf(session, stepIndex, 'rolled-back'))
-    } else this.work(said)
+    } else this.work(result)
   }
 
   private isRepeatable({ sql }: StatementResult): boolean {
@@ -189,27 +189,27 @@ class Reader {
     for (const claim of claims) this.attempts.push({ ...claim, session, beganAt, end })
   }
 
-  private lost(said: StatementResult): void {
-    const { session, stepIndex, sql, statement } = said
+  private lost(result: StatementResult): void {
+    const { session, stepIndex, sql, statement } = result
     const claim = this.claimIn(sql, statement)
     if (claim && !this.open.has(session)) this.begin(session, stepIndex, true)
     this.remember(session, claim)
     this.end(session, { kind: 'unknown', stepIndex })
   }
 
-  private work(said: StatementResult): void {
-    const { session, stepIndex, sql, statement, outcome, status } = said
+  private work(result: StatementResult): void {
+    const { session, stepIndex, sql, statement, outcome, status } = result
     const claim = this.claimIn(sql, statement)
     if (!claim && outcome.kind !== 'error' && isSnapshotInsert(sql)) this.skippedCount += 1
     const isOpen = this.open.has(session)
     if (claim && !isOpen) this.begin(session, stepIndex, true)
-    if (outcome.kind === 'error') this.failed(said, outcome)
+    if (outcome.kind === 'error') this.failed(result, outcome)
     // If the transaction survives a failed INSERT, its COMMIT does not commit that snapshot.
     if (outcome.kind !== 'error' || this.open.get(session)?.failed) this.remember(session, claim)
     if (claim && !isOpen) this.end(session, this.endOf(session, stepIndex))
     const catalog = parseLatestSnapshotQuery(sql)
     const isRead = outcome.kind === 'rows' && !statement.wire?.describeOnly
-    if (catalog !== undefined && isRead) this.read(said, catalog)
+    if (catalog !== undefined && isRead) this.read(result, catalog)
     const renewed = isSuccess(outcome) ? findResetCatalog(sql) : undefined
     if (renewed !== undefined) this.renewals.set(renewed, (this.renewals.get(renewed) ?? 0) + 1)
     if (status === undefined) this.leave(session, stepIndex)

@@ -61,16 +61,17 @@ function checkSessionState(
 ): readonly Mismatch[] {
   const last = outcomes.at(-1)
   if (last?.kind !== 'rows') return []
-  const said = last.rows[0] ?? []
+  const actual = last.rows[0] ?? []
   const wrong = CLEAN_SESSION_CHECKS.get(about)
   if (wrong !== undefined) {
-    const leaked = said.find((cell) => own.has(cell))
+    const leaked = actual.find((cell) => own.has(cell))
     if (leaked === undefined) return []
     const summary = `${wrong.summary}: ${session} has ${leaked}`
-    return [buildLeakMismatch({ ...wrong, summary }, ['nothing that a session has set'], said)]
+    return [buildLeakMismatch({ ...wrong, summary }, ['nothing that a session has set'], actual)]
   }
-  if (!row || (said.length === row.length && said.every((cell, at) => cell === row[at]))) return []
-  const seen = describeRow(said) || 'nothing'
+  if (!row || (actual.length === row.length && actual.every((cell, at) => cell === row[at])))
+    return []
+  const seen = describeRow(actual) || 'nothing'
   // The name of the check is part of finding ids.
   const state = about === 'own place' ? 'own default database and time zone' : about
   const summary = `a session does not see its ${state}: ${session} sees ${seen}`
@@ -78,7 +79,7 @@ function checkSessionState(
     buildLeakMismatch(
       { code: 'session-state-lost', facts: { variant: about }, summary },
       row,
-      said,
+      actual,
     ),
   ]
 }
@@ -100,14 +101,14 @@ function getLastErrorMessage({ outcomes }: ClientStatement): string | undefined 
   return last?.kind === 'error' ? last.message : undefined
 }
 
-function buildLeakMismatch(described: Described, right: Row, said: Row): Mismatch {
+function buildLeakMismatch(described: Described, right: Row, actual: Row): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: 'leak',
     stepIndex: undefined,
     ...described,
     reference: describeRow(right),
-    subject: describeRow(said),
+    subject: describeRow(actual),
     ignored: [],
   }
 }

@@ -56,13 +56,19 @@ export async function predictHistory(
       for (const session of listResetSessions(step, record)) follower.tables.rollback(session)
       continue
     }
-    const said = await follower.step(step.statement, record)
-    if (!said) continue
-    const { isWrite } = said
+    const prediction = await follower.step(step.statement, record)
+    if (!prediction) continue
+    const { isWrite } = prediction
     predictions.push(
-      'outcome' in said
-        ? { kind: 'predicted', stepIndex, isWrite, outcomes: [said.outcome], compare: said.compare }
-        : { kind: 'unpredicted', stepIndex, isWrite, because: said.because },
+      'outcome' in prediction
+        ? {
+            kind: 'predicted',
+            stepIndex,
+            isWrite,
+            outcomes: [prediction.outcome],
+            compare: prediction.compare,
+          }
+        : { kind: 'unpredicted', stepIndex, isWrite, because: prediction.because },
     )
   }
   return predictions
@@ -143,13 +149,16 @@ class HistoryPredictor {
     const explained = local.replace(EXPLAIN_ANALYZE, '')
     const inner = isDml(statementKind(explained)) ? explained : local
     const expanded = mayChangeRows(statementKind(inner)) ? this.macros.expand(inner) : inner
-    const said = await this.predictStatement({ ...statement, sql: expanded }, { session, outcome })
+    const prediction = await this.predictStatement(
+      { ...statement, sql: expanded },
+      { session, outcome },
+    )
     if (outcome.kind === 'error' && this.tables.isOpen(session)) {
       if (status === 'E') this.tables.abort(session)
       else if (status !== 'T') this.tables.lose(session, status)
     }
     // EXPLAIN ANALYZE has the effect of its write, but returns a plan.
-    return inner === local ? said : undefined
+    return inner === local ? prediction : undefined
   }
 
   private async predictStatement(
@@ -165,8 +174,12 @@ class HistoryPredictor {
     const copy = knownCopyFromStdin(statement.sql)
     if (copy) {
       const name = readTarget(statement.sql)?.name ?? normalizeIdentifier(copy.table)
-      const said = await this.write(name, (now) => copyIn(copy, statement.copyData, now), answer)
-      return { ...said, isWrite: true }
+      const prediction = await this.write(
+        name,
+        (now) => copyIn(copy, statement.copyData, now),
+        answer,
+      )
+      return { ...prediction, isWrite: true }
     }
     const tree = parseText(statement.sql, this.grammar)
     const [root, ...others] = tree?.statements ?? []
@@ -197,8 +210,8 @@ class HistoryPredictor {
       }
       return { ...(await this.write(name, work, answer)), isWrite: true }
     }
-    const said = await this.other(command, answer)
-    return said && { ...said, isWrite: false }
+    const prediction = await this.other(command, answer)
+    return prediction && { ...prediction, isWrite: false }
   }
 
   private async other(command: Command, answer: Answer): Promise<StatementPrediction | undefined> {
@@ -271,17 +284,17 @@ class HistoryPredictor {
     const isContended = this.tables.isContended(session, name)
     const isLimited = this.tables.isReferenced(name)
     const before = new Map(this.sequences)
-    let said: StatementPrediction
+    let prediction: StatementPrediction
     try {
       if (this.settings.isChanged(session)) throw new NotPredicted(OTHER_SETTINGS)
       const mayBeStale = (row?: number): boolean => this.tables.mayBeStale(session, name, row)
       const { change, due } = await apply({ ...this.getModelContext(session), mayBeStale })
       if (isSuccess(outcome)) this.tables.put(session, name, change.table)
-      said = due
+      prediction = due
         ? this.due(due, session)
         : { because: 'DuckDB is known to return a wrong result for it' }
     } catch (error) {
-      said = predictFromError(error)
+      prediction = predictFromError(error)
       const columns = this.tables.seenBy(session).get(name)?.columns
       if (
         !columns ||
@@ -291,7 +304,7 @@ class HistoryPredictor {
         this.forgetSequences()
       if (isSuccess(outcome)) this.tables.forget(session, [name])
     }
-    if (isSuccess(outcome)) return said
+    if (isSuccess(outcome)) return prediction
     for (const [key, { next, by }] of this.sequences)
       if (next !== before.get(key)?.next) this.sequences.set(key, { next: undefined, by })
     if (isRejectedBeforeExecution(outcome)) return { because: NOT_RUN }
@@ -300,11 +313,11 @@ class HistoryPredictor {
       outcome.kind === 'error' &&
       outcome.errorClass === 'constraint' &&
       isLimited &&
-      'outcome' in said &&
-      said.outcome.kind !== 'error'
+      'outcome' in prediction &&
+      prediction.outcome.kind !== 'error'
     )
       return { because: FOREIGN_KEY_LIMITS }
-    return isContended ? { because: IN_OTHER_ORDER } : said
+    return isContended ? { because: IN_OTHER_ORDER } : prediction
   }
 
   /** Follows writes with unknown effects, which may also fire triggers and advance sequences. */

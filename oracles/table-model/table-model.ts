@@ -87,19 +87,19 @@ function adoptNameCase(predicted: Outcome, actual: Outcome | undefined): Outcome
 
 /** Rewords a verdict to say "the model" instead of "the reference". */
 function rewordForModel(verdict: Verdict): Verdict {
-  const said = (text: string) => text.replaceAll('the reference', 'the model')
+  const reword = (text: string) => text.replaceAll('the reference', 'the model')
   switch (verdict.kind) {
     case 'agree':
       return verdict
     case 'inconclusive':
-      return { ...verdict, because: said(verdict.because) }
+      return { ...verdict, because: reword(verdict.because) }
     case 'mismatch':
       return verdictOf(
         mismatchesIn(verdict).map((one) => {
           // An unpredicted result is compared with itself, which can only reveal a protocol violation.
           const isBroken = one.mismatch === 'protocol'
           const reference = isBroken ? 'an answer that keeps to the protocol' : one.reference
-          return { ...one, summary: said(one.summary), reference }
+          return { ...one, summary: reword(one.summary), reference }
         }),
       )
   }

@@ -88,10 +88,10 @@ export function mayHaveDivergedRows(mismatch: Mismatch, evidence: Evidence): boo
  * not have executed the remaining statements.
  */
 export function hasMissingResults({ reference, subject }: Evidence, stepIndex: number): boolean {
-  const [right = 0, said = 0] = [reference, subject].map(
+  const [right = 0, actual = 0] = [reference, subject].map(
     ({ records }) => records[stepIndex]?.outcomes.length,
   )
-  return right > 1 && said < right
+  return right > 1 && actual < right
 }
 
 /** Returns the first write of a multi-statement query that got neither a response nor an earlier error. */

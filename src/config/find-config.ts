@@ -178,10 +178,10 @@ function wrapCustomOracle(oracle: Oracle): Oracle {
 /** Formats a module's load error with its location: `Unexpected token (lib/money.ts, line 5)`. */
 function loadError(error: unknown, path: string): string {
   const message = error instanceof Error ? error.message : String(error)
-  const [said = ''] = message.replace(/^ParseError: /, '').split('\n')
+  const [firstLine = ''] = message.replace(/^ParseError: /, '').split('\n')
   const place = findStackLocation(error instanceof Error ? `${error.stack}` : '')
-  if (!place) return said.trim()
-  return `${said.trim()} (${relative(dirname(path), place.file)}, line ${place.line})`
+  if (!place) return firstLine.trim()
+  return `${firstLine.trim()} (${relative(dirname(path), place.file)}, line ${place.line})`
 }
 
 const STACK_LOCATION =

@@ -299,8 +299,8 @@ export class Lab implements LabOfNodes {
   }
 
   log(entry: Entry, from: NodeProcess): void {
-    if ('sql' in entry && this.writesAlone(from)) from.tell('execute', [entry])
-    else if ('sql' in entry && !this.acceptsWrites(from)) from.tell('refuse', entry.session)
+    if ('sql' in entry && this.writesAlone(from)) from.notify('execute', [entry])
+    else if ('sql' in entry && !this.acceptsWrites(from)) from.notify('refuse', entry.session)
     else this.replicator.send(entry, from)
   }
 

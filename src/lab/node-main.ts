@@ -16,7 +16,7 @@ let node: Promise<StartingNode>
 /** After `stop`, the process may serve another lab, which must not hear from the old node. */
 function linkToLab(own: CurrentDuties): LabLink {
   return {
-    tell: (...call) => (own === duties ? lab.tell(...call) : undefined),
+    notify: (...call) => (own === duties ? lab.notify(...call) : undefined),
     ask: (...call) => (own === duties ? lab.ask(...call) : Promise.resolve(undefined)),
   }
 }

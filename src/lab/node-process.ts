@@ -92,11 +92,11 @@ export class NodeProcess {
   async start(start: NodeStart): Promise<void> {
     this.failure = undefined
     if (start.entries.some(isAltered)) this.lab.acted()
-    let said = ''
+    let stderr = ''
     this.hasBundledDuckDB = start.library === undefined
     const child = (this.hasBundledDuckDB && takeIdleProcess(NODE_KIND)) || forkNode(start)
     child.stderr?.on('data', (chunk) => {
-      said = (said + String(chunk)).slice(-STDERR_LENGTH_MAX)
+      stderr = (stderr + String(chunk)).slice(-STDERR_LENGTH_MAX)
     })
     child.once('exit', () => {
       this.forgetProcess()
@@ -116,11 +116,11 @@ export class NodeProcess {
     this.hasStarted = answer !== undefined && answer.failure === undefined
     if (this.isUp) return
     await this.kill()
-    this.failure = answer?.failure ?? said.trim().split('\n').at(-1) ?? ''
+    this.failure = answer?.failure ?? stderr.trim().split('\n').at(-1) ?? ''
     throw new Error(`${this.name} failed to start: ${this.failure || 'it exited'}`)
   }
 
-  tell: Channel<NodeCalls>['tell'] = (...call) => this.channel?.tell(...call)
+  notify: Channel<NodeCalls>['notify'] = (...call) => this.channel?.notify(...call)
 
   /** A closing node is not asked, because its process may have another owner before it responds. */
   ask: Channel<NodeCalls>['ask'] = (...call) =>
@@ -130,7 +130,7 @@ export class NodeProcess {
   replicate(entries: readonly Entry[]): void {
     if (entries.some(isAltered)) this.lab.acted()
     if (this.withheld) this.withheld.push(...entries)
-    else this.tell('execute', entries)
+    else this.notify('execute', entries)
   }
 
   isolate(isLeader: boolean): void {

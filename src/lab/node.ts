@@ -34,7 +34,7 @@ export interface StartingNode {
 }
 
 /** A node's connection to the lab that started it. */
-export type LabLink = Pick<Channel<LabCalls>, 'tell' | 'ask'>
+export type LabLink = Pick<Channel<LabCalls>, 'notify' | 'ask'>
 
 export async function startNode(
   start: NodeStart,
@@ -61,14 +61,14 @@ export async function startNode(
     engine: local,
     gate,
     index: first,
-    log: (entry) => lab.tell('log', entry),
+    log: (entry) => lab.notify('log', entry),
     readsEarly: () => duties.readsEarly,
     between: async (index) => {
       if (index < due || !duties.leads || !machine.isQuiet) return
       if (index < due + (await taker.countIntervalsToWait()) * snapshotEvery) return
       due = index + snapshotEvery
       const taken = await gate.exclusively(() => taker.take(index, machine.sessions))
-      if (taken) lab.tell('keep', taken)
+      if (taken) lab.notify('keep', taken)
     },
   })
   for (const session of snapshot?.sessions ?? []) await machine.restore(session)
@@ -86,12 +86,12 @@ export async function startNode(
           const mutant = [...duties.mutants].find(
             (one) => getClusterFault(one)?.kind === 'logs-volatile',
           )
-          if (mutant && listVolatileWrites(sql).length > 0) lab.tell('acted', mutant)
+          if (mutant && listVolatileWrites(sql).length > 0) lab.notify('acted', mutant)
           return mutant !== undefined
         },
-        end: () => lab.tell('log', { kind: 'close', sessions: id }),
+        end: () => lab.notify('log', { kind: 'close', sessions: id }),
         catchUp: async () => {
-          if (duties.readsEarly) return lab.tell('acted', undefined)
+          if (duties.readsEarly) return lab.notify('acted', undefined)
           if (!(await lab.ask('confirm'))) throw NO_MAJORITY
           await machine.done
         },
@@ -106,7 +106,7 @@ export async function startNode(
       port: start.port,
       engine,
       mutations: duties.mutants,
-      onActed: (mutant) => lab.tell('acted', mutant),
+      onActed: (mutant) => lab.notify('acted', mutant),
       follows: () => !duties.leads,
     })
   }

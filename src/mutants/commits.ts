@@ -123,8 +123,8 @@ function fakeSuccessOnLostRace(): Interceptor {
     await connection.ask('ROLLBACK')
     await connection.ask('BEGIN ISOLATION LEVEL REPEATABLE READ')
     isPretending = true
-    const said = answer.slice(0, at)
-    return [...said, ...fakeSuccess(request, said), buildReadyForQuery('T')]
+    const earlier = answer.slice(0, at)
+    return [...earlier, ...fakeSuccess(request, earlier), buildReadyForQuery('T')]
   }
 }
 

@@ -126,8 +126,8 @@ export class Binder {
   }
 
   /** Replaces bound values with their placeholders, and paths of copies with the original paths. */
-  redact(said: string): string {
-    const text = this.copies === undefined ? said : said.replaceAll(this.copies, '')
+  redact(original: string): string {
+    const text = this.copies === undefined ? original : original.replaceAll(this.copies, '')
     if (!text.includes(this.schema) && !this.secrets.some((secret) => text.includes(secret))) {
       return text
     }
@@ -194,8 +194,8 @@ export class Binder {
    */
   private redactHex(hex: string): string {
     let clean = hex
-    for (const [said, placeholder] of this.bound)
-      clean = clean.replaceAll(encodeUtf8AsHex(said), encodeUtf8AsHex(placeholder))
+    for (const [value, placeholder] of this.bound)
+      clean = clean.replaceAll(encodeUtf8AsHex(value), encodeUtf8AsHex(placeholder))
     const begun = this.secrets.flatMap((secret) =>
       Array.from(secret, (_, i) => encodeUtf8AsHex(secret.slice(0, i + 1)))
         .slice(SECRET_FRAGMENT_MAX)

@@ -117,9 +117,9 @@ export function expectUsageError(
   expected: { readonly says: string; readonly next: string },
 ): void {
   // Ignore the progress lines that are printed while waiting for a slow endpoint.
-  const said = stderr.replaceAll(/^(?:starting|[^\n]+ Waiting up to) [^\n]+ \.\.\.\n/gm, '')
-  expect(said).toMatch(/^goldeneye: [^\n]+\n {2}next: [^\n]+\n$/)
-  const [sentence = '', next = ''] = said.split('\n')
+  const message = stderr.replaceAll(/^(?:starting|[^\n]+ Waiting up to) [^\n]+ \.\.\.\n/gm, '')
+  expect(message).toMatch(/^goldeneye: [^\n]+\n {2}next: [^\n]+\n$/)
+  const [sentence = '', next = ''] = message.split('\n')
   expect(sentence).toContain(expected.says)
   expect(next).toContain(expected.next)
   expect(stdout).toBe('')

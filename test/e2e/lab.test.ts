@@ -258,14 +258,14 @@ test.each([
 
 test('mutants can be toggled while the lab is up, and survive a node restart', async () => {
   const [follower] = followers()
-  const said = () => everywhere("SELECT '', 1.5::double")
+  const readEverywhere = () => everywhere("SELECT '', 1.5::double")
   const before = await connect(follower)
   await lab.mutate(new Set(['empty-text-as-null']))
   await lab.restart(follower)
-  expect(await said()).toEqual(NAMES.map(() => [[null, '1.5']]))
+  expect(await readEverywhere()).toEqual(NAMES.map(() => [[null, '1.5']]))
   const kept = await connect(follower)
   await lab.mutate(new Set())
-  expect(await said()).toEqual(NAMES.map(() => [['', '1.5']]))
+  expect(await readEverywhere()).toEqual(NAMES.map(() => [['', '1.5']]))
   expect(await rows(kept, "SELECT ''")).toEqual([[null]])
   await expect(rows(before, 'SELECT 1')).rejects.toThrow()
 })

@@ -87,7 +87,7 @@ if (found.kind === 'none') {
       ]
       await all(loser, [REPEATABLE, NEWEST], delivery)
       await all(winner, commitOf(1), delivery)
-      const said = await all(
+      const responses = await all(
         loser,
         [
           'INSERT INTO ducklake_snapshot VALUES (1)',
@@ -98,7 +98,7 @@ if (found.kind === 'none') {
         ],
         delivery,
       )
-      expect(said).toEqual([
+      expect(responses).toEqual([
         'INSERT 1, T',
         'INSERT 2, T',
         'SELECT [1], T',
@@ -229,13 +229,16 @@ INSERT INTO ducklake_snapshot VALUES (1); INSERT INTO ducklake_snapshot_changes 
     const texts = ["SELECT i, repeat('x', i) FROM generate_series(1, 3) AS s(i)", 'SELECT 1/0', '']
     const lines = async (session: Session) => {
       const pages = { delivery: 'extended', wire: { fetchRows: 2 } } as const
-      const said = [lineOf(await send(session, texts[0] ?? '', pages))]
+      const responses = [lineOf(await send(session, texts[0] ?? '', pages))]
       for (const delivery of DELIVERIES) {
-        said.push(
+        responses.push(
           ...(await all(session, delivery === 'copy' ? texts.slice(0, 1) : texts, delivery)),
         )
       }
-      return [...said, ...(await all(session, ['BEGIN', 'SELECT nothing', 'SELECT 1', 'COMMIT']))]
+      return [
+        ...responses,
+        ...(await all(session, ['BEGIN', 'SELECT nothing', 'SELECT 1', 'COMMIT'])),
+      ]
     }
     const [bent] = (await sessionsOf('commit-lost', 'leader')) as [Session]
     const { endpoints } = cluster

@@ -87,13 +87,13 @@ export function typedChanges(postgres: Postgres): void {
     const trial = await tryPlan(plan, sides, [wire, differential], settingsOf(seed))
     if (hitsUpstreamBug(trial)) return
     const { verdicts, evidence } = trial
-    expect(verdicts.map(({ verdict: { ignored, ...said } }) => said)).toEqual([
+    expect(verdicts.map(({ verdict: { ignored, ...rest } }) => rest)).toEqual([
       { kind: 'agree' },
       { kind: 'agree' },
     ])
-    const said = evidence.subject.records.map(answerOf)
-    const asPlanned = plan.steps.map((_, at) => statementAt(plan, at)?.expect ?? said[at])
-    expect(said).toEqual(asPlanned)
+    const answers = evidence.subject.records.map(answerOf)
+    const asPlanned = plan.steps.map((_, at) => statementAt(plan, at)?.expect ?? answers[at])
+    expect(answers).toEqual(asPlanned)
   })
 }
 

@@ -61,10 +61,10 @@ export function workload(postgres: Postgres): void {
     if (hitsUpstreamBug(trial)) return
     expect(trial.evidence.subject.records).toHaveLength(plan.steps.length)
     for (const { oracle, verdict } of trial.verdicts) {
-      const { ignored, ...said } = verdict
+      const { ignored, ...judgment } = verdict
       const mayBeOpen = oracle === differential && plan.features.some((name) => OPEN.has(name))
-      if (!mayBeOpen || said.kind === 'agree') expect(said).toEqual({ kind: 'agree' })
-      else expect(said).toEqual(UNDECIDED)
+      if (!mayBeOpen || judgment.kind === 'agree') expect(judgment).toEqual({ kind: 'agree' })
+      else expect(judgment).toEqual(UNDECIDED)
     }
   })
 }

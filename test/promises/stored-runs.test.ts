@@ -59,13 +59,13 @@ test('looks up a finding by id, with its original target', () => {
 })
 
 test('a finding is accepted as a known difference from the record of its run', async () => {
-  const said = {
+  const metadata = {
     issue: 'https://example.org/1',
     reason: 'the lab puts NULLs at the other end',
     owner: 'storage',
     expires: '2999-12-31',
   }
-  const flags = { ...said, out: storedPath('runs'), known: newFolder() }
+  const flags = { ...metadata, out: storedPath('runs'), known: newFolder() }
   const { code, stdout } = await printedBy(() => addKnownDifference('GE-fa5f5fab', flags))
   expect(code).toBe(0)
   const written = readFileSync(stdout.trim(), 'utf8')

@@ -16,8 +16,8 @@ function compare(left, right, rule = 'bag') {
   // Not every endpoint says how many rows changed, or DuckDB's type of exception.
   const isOther = (one, two) => one !== undefined && two !== undefined && one !== two
   if (isOther(left.affected, right.affected)) return 'the number of rows changed'
-  const [type, said] = [left, right].map(({ message }) => /^([A-Za-z ]+) Error:/.exec(message)?.[1])
-  return said !== undefined && type !== said ? 'the kind of error' : undefined
+  const [type, actualType] = [left, right].map(({ message }) => /^([A-Za-z ]+) Error:/.exec(message)?.[1])
+  return actualType !== undefined && type !== actualType ? 'the kind of error' : undefined
 }
 
 function compareColumns({ columns: left }, { columns: right }) {

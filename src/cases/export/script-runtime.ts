@@ -181,7 +181,7 @@ class PgSide extends Side {
   async connect() {
     const url = process.argv[2]
     const client = new pg.Client(url === undefined ? {} : { connectionString: url })
-    client.on('error', () => undefined) // A lost connection is said by the statement that meets it.
+    client.on('error', () => undefined) // A lost connection is reported by the statement that meets it.
     await client.connect()
     // Only PostgreSQL itself has this function; it is sent the words that steps have for it.
     this.isPostgres ??= await client.query('SELECT pg_current_xact_id_if_assigned()').then(

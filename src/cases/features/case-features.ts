@@ -245,7 +245,10 @@ export function toMessageTemplate(message: string, tokens: readonly Token[]): st
     .replaceAll(/\$\{[^{}]*\}/g, '_')
     .replaceAll(/\b\w+(?:\.\w+)+\b/g, '_')
     .replaceAll(/"(?:[^"]|"")*"|'(?:[^']|'')*'|`[^`]*`/g, '_')
-  const plain = listQuotedTexts(tokens).reduce((text, said) => text.replaceAll(said, '_'), sentence)
+  const plain = listQuotedTexts(tokens).reduce(
+    (text, quoted) => text.replaceAll(quoted, '_'),
+    sentence,
+  )
   return plain
     .replaceAll(
       new RegExp(

@@ -63,7 +63,7 @@ export async function addKnownDifferences(
  * record is run first.
  */
 export async function addKnownDifference(word: string, flags: KnownAddFlags): Promise<number> {
-  const said = parseKnownMetadata(flags)
+  const metadata = parseKnownMetadata(flags)
   const folder = resolveKnownFolder(flags, loadConfig(flags.config).knownDifferences)
   const accepted = existsSync(folder) ? await loadKnown(folder) : []
   const { file, loaded } = await loadOnlyCase(word, { reports: resolveReportsFolder(flags) })
@@ -76,7 +76,7 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     printStderrLine(`${getCaseDisplayName(word)}: ${found}`)
     return EXIT.inconclusive
   }
-  const known = buildKnownCase(found, said, flags)
+  const known = buildKnownCase(found, metadata, flags)
   const { change, skeleton, shows, after, edge, effect } = known.header.known.match
   const there = accepted.find(
     ({ known: { match } }) =>
@@ -88,7 +88,7 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
   if (there) {
     printLine(`this is already a known difference: ${there.file}`)
     const { issue, reason } = there.known
-    if (issue !== said.issue || reason !== said.reason)
+    if (issue !== metadata.issue || reason !== metadata.reason)
       printStderrLine('its issue and reason are unchanged; to change them, edit that file')
     return EXIT.agree
   }
@@ -119,11 +119,11 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     printStderrLine(
       `this difference may be flaky; at any statement other than ${skeleton} it is reported as a new finding`,
     )
-  if (said.issue === 'URL' || said.reason === '...')
+  if (metadata.issue === 'URL' || metadata.reason === '...')
     printStderrLine('URL and ... are placeholders: write the issue and the reason into that file')
-  if (isExpired(said.expires, getTodayIsoDate()))
+  if (isExpired(metadata.expires, getTodayIsoDate()))
     printStderrLine(
-      `--expires ${said.expires} is in the past; known check will report it as expired`,
+      `--expires ${metadata.expires} is in the past; known check will report it as expired`,
     )
   return EXIT.agree
 }

@@ -34,8 +34,8 @@ export function readRunAsKnownCases(folder: string): readonly KnownCase[] {
     const observation = readRecordedDifference({ finding, run })
     // A mismatch that did not reproduce is not evidence.
     if (!observation || (status === 'unconfirmed' && observed === undefined)) return []
-    const said = { issue: `in ${folder}, too`, reason: buildTitle(finding), applies: [] }
-    const whole = buildKnownCase(observation, said)
+    const metadata = { issue: `in ${folder}, too`, reason: buildTitle(finding), applies: [] }
+    const whole = buildKnownCase(observation, metadata)
     const { known } = whole.header
     return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
   })
@@ -69,7 +69,7 @@ export type KnownMetadata = Pick<Known, 'issue' | 'reason' | 'owner' | 'expires'
 /** Turns an observed difference into a case with a `known` header that matches it. */
 export function buildKnownCase(
   found: ObservedDifference,
-  said: KnownMetadata,
+  metadata: KnownMetadata,
   flags: { readonly anyTypes?: boolean } = {},
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
@@ -94,9 +94,9 @@ export function buildKnownCase(
     ...(!isUpgrade && buildAfterWriteMatch(found)),
   }
   const match = found.cause === undefined ? seen : { ...seen, cause: found.cause }
-  const { applies = [{ about: 'profile', names: [profile] } as const] } = said
+  const { applies = [{ about: 'profile', names: [profile] } as const] } = metadata
   const known = {
-    ...said,
+    ...metadata,
     applies,
     match,
     ...(answers.length > 0 && { answers }),

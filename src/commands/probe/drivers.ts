@@ -63,13 +63,14 @@ export async function probeDrivers(
 }
 
 function checkServerVersion({ habits: { versionMin } }: RecordedDriver, { subject }: Sides) {
-  const said = subject.reported?.get('server_version')
-  if (versionMin === undefined || Number.parseInt(said ?? '', 10) >= versionMin) return undefined
+  const reported = subject.reported?.get('server_version')
+  if (versionMin === undefined || Number.parseInt(reported ?? '', 10) >= versionMin)
+    return undefined
   return {
     statement: START_UP,
     because: 'the driver needs the server to report server_version at startup',
     reference: versionMin > 0 ? `${versionMin} or newer` : 'a version',
-    subject: said ?? 'none',
+    subject: reported ?? 'none',
   }
 }
 

@@ -34,8 +34,8 @@ export async function probeDriversOf(flags: ProbeFlags): Promise<CommandResult> 
       onDriver: (driver, done) =>
         progress(`${done}/${recorded.length} drivers  ${driver}`, done === recorded.length),
     })
-    const { name, version: said } = subject.target.facts
-    const endpoint = { name, version: said, profile: profile.name }
+    const { name, version: serverVersion } = subject.target.facts
+    const endpoint = { name, version: serverVersion, profile: profile.name }
     const report = { endpoint, reference: reference.target.facts.version, date, drivers }
     const claim = buildDriversClaim(report)
     const { document, result } = concludeProbe(buildDriversDocument(report), claim)

@@ -81,7 +81,7 @@ function formatFileNameTimestamp(): string {
 }
 
 function summarizeRecording({ counts }: TraceLog, file: TraceFile, to: string): CommandResult {
-  const { sessions, statements, unfollowed } = counts
+  const { sessions, statements, abandoned } = counts
   const what = `${pluralize(sessions, 'session')} and ${pluralize(statements, 'statement')}`
   const claim = {
     what: 'the traffic was recorded',
@@ -97,7 +97,7 @@ function summarizeRecording({ counts }: TraceLog, file: TraceFile, to: string): 
     conclusion: file.isEmpty
       ? 'no client connected, so no file was written'
       : `${what} in ${file.path}`,
-    rows: [['not recorded', [...new Set(unfollowed)], 'info']],
+    rows: [['not recorded', [...new Set(abandoned)], 'info']],
     claims: [claim],
     next: `${LAUNCHER} replay ${quoteShellWord(file.path)} --subject ${quoteShellWord(stripUrlPassword(to))}`,
   }

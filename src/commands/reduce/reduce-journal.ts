@@ -56,8 +56,8 @@ export function openJournal(
       return {
         known: new Map(ofSignature.map(([key, answer]) => [key.slice(prefix.length), answer])),
         remember: (key, { fails, instead }) => {
-          const said = instead === undefined ? {} : { instead: mask(instead) }
-          appendJournalEntry(file, { key: prefix + key, fails, ...said })
+          const alternative = instead === undefined ? {} : { instead: mask(instead) }
+          appendJournalEntry(file, { key: prefix + key, fails, ...alternative })
         },
       }
     },

@@ -203,7 +203,7 @@ async function buildShrinkOptions(
 function openReduceJournal({ sides, secrets }: OpenedSides, request: ReduceRequest): ReduceJournal {
   const { flags, specs, loaded, say } = request
   const key = hashCandidatePlan(loaded.case.plan)
-  const said = {
+  const identity = {
     tool: JOURNAL_KEY_VERSION,
     case: key,
     sides: [specs.reference, specs.subject].map(stripSpecPassword),
@@ -211,7 +211,7 @@ function openReduceJournal({ sides, secrets }: OpenedSides, request: ReduceReque
   }
   const file = flags.journal ?? join(resolveReportsFolder(flags), 'reductions', `${key}.ndjson`)
   const mask = createMasker(secrets)
-  const journal = openJournal(file, said, { isOwn: flags.journal === undefined, mask })
+  const journal = openJournal(file, identity, { isOwn: flags.journal === undefined, mask })
   if (journal.unused) say(`${file} is not used: ${journal.unused}`)
   if (journal.size > 0) say(`resuming from ${file}: ${journal.size} results are cached`)
   return journal

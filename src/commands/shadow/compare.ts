@@ -197,7 +197,7 @@ async function compareTraffic(
     sample: parseSampleShare(flags.sample),
     nowMs: clock.nowMs,
     nowUs: clock.microseconds(),
-    tell: (statements) =>
+    onProgress: (statements) =>
       record.within(
         `${formatCount(statements)} statements, ${formatRate(statements, clock.nowMs() - startedMs)}, ${pluralize(log.shown.size, 'finding')}`,
       ),
@@ -219,8 +219,8 @@ async function compareTraffic(
 
 /** Redacts an event, but keeps a finding's `observed` text, which contains no data values. */
 function redactShadowEvent(redactor: Redactor, event: EventBody): EventBody {
-  const said = redactor.event(event)
-  return event.type === 'finding-closed' && said.type === 'finding-closed'
-    ? { ...said, observed: event.observed }
-    : said
+  const redacted = redactor.event(event)
+  return event.type === 'finding-closed' && redacted.type === 'finding-closed'
+    ? { ...redacted, observed: event.observed }
+    : redacted
 }

@@ -59,8 +59,8 @@ export function getUnstableFunctionNames(functions = NONE_REPORTED): UnstableFun
 }
 
 function mergeWithBuiltInLists(functions: UnstableFunctions): UnstableFunctionNames {
-  const merged = (floor: readonly string[], said: ReadonlySet<string>) =>
-    new Set([...floor, ...said].filter((name) => !DETERMINED_HERE.has(name)))
+  const merged = (floor: readonly string[], reported: ReadonlySet<string>) =>
+    new Set([...floor, ...reported].filter((name) => !DETERMINED_HERE.has(name)))
   return {
     volatile: merged(VOLATILE, functions.volatile),
     withinQuery: merged(WITHIN_QUERY, functions.withinQuery),

@@ -173,9 +173,9 @@ function findMisreadModifier({ name, type: left }: Column, { type: right }: Colu
   if (left.kind !== 'duckdb' || right.kind !== 'pg') return undefined
   const misread = describeWrongModifier(parseDuckType(left.name), right.oid, right.modifier)
   if (misread === undefined) return undefined
-  const said = `a type with the modifier ${right.modifier}`
-  const summary = `column ${name} has ${said}, from which clients read ${misread}`
-  return buildDifference('type', { code: 'wrong-type-modifier', summary }, [left.name, said])
+  const actual = `a type with the modifier ${right.modifier}`
+  const summary = `column ${name} has ${actual}, from which clients read ${misread}`
+  return buildDifference('type', { code: 'wrong-type-modifier', summary }, [left.name, actual])
 }
 
 /** Describes a wrong column type and how clients would read it. Returns undefined if the type is correct. */

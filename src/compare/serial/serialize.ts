@@ -141,8 +141,8 @@ function hasLostConflict({ statements }: Attempt): boolean {
   if (last?.kind !== 'error') return true
   const isClass = last.errorClass === 'constraint' || last.errorClass === 'transaction'
   // If the endpoint does not distinguish error classes, clients rely on the message.
-  const isSaid = listPossibleErrorClasses(last).length === 0 && isToldToRetry(last.message)
-  return isClass || isSaid || LOST_STATES.has(last.sqlstate ?? '')
+  const asksForRetry = listPossibleErrorClasses(last).length === 0 && isToldToRetry(last.message)
+  return isClass || asksForRetry || LOST_STATES.has(last.sqlstate ?? '')
 }
 
 function isCommit({ statement: { sql } }: ClientStatement): boolean {
@@ -155,14 +155,14 @@ function buildTransactionSteps(
   hasWon: boolean,
 ): SerialStep[] {
   const { session, statements, readCount, endedNs, position = 0 } = attempt
-  const replayed = how === 'wholly' ? statements.filter(isSaid) : statements.slice(0, readCount)
+  const replayed = how === 'wholly' ? statements.filter(isReplayed) : statements.slice(0, readCount)
   const rejectedAt = hasWon ? -1 : replayed.findIndex(isRejected)
   const sent = rejectedAt < 0 ? replayed : replayed.slice(0, rejectedAt)
   // A failed COMMIT is not replayed, because it must not succeed on the reference.
-  function isSaid(one: ClientStatement): boolean {
+  function isReplayed(one: ClientStatement): boolean {
     return hasWon || attempt.write === undefined || !isCommit(one)
   }
-  const said = sent.map((one): SerialStep => {
+  const steps = sent.map((one): SerialStep => {
     const { statement: text, ...reply } = one
     const record =
       hasWon && one === sent.at(-1) ? { ...reply, ...resolveCommitOutcome(reply) } : reply
@@ -172,11 +172,11 @@ function buildTransactionSteps(
     (was, one) => isInUnreportedTransaction(was, one.statement.sql, one),
     false,
   )
-  if (hasWon || (sent.at(-1)?.status === 'I' && !isUntold)) return said
+  if (hasWon || (sent.at(-1)?.status === 'I' && !isUntold)) return steps
   const step: Step = { kind: 'statement', session, statement: statement('ROLLBACK') }
   // The client's own transaction ended with its failure, or with a ROLLBACK that is not part of the attempt.
   const record = { session, invokedNs: endedNs, completedNs: endedNs, ...ROLLED_BACK }
-  return [...said, { step, record, position }]
+  return [...steps, { step, record, position }]
 }
 
 const ROLLED_BACK: Reply = {

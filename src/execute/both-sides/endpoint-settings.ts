@@ -89,8 +89,8 @@ async function readUnstableFunctions(session: Asked): Promise<UnstableFunctions 
   )
   const named = (stability: string) =>
     new Set(
-      (rows ?? []).flatMap(([name, said]) =>
-        said === stability && name ? [toLowercase(name)] : [],
+      (rows ?? []).flatMap(([name, reported]) =>
+        reported === stability && name ? [toLowercase(name)] : [],
       ),
     )
   return rows && { volatile: named('VOLATILE'), withinQuery: named('CONSISTENT_WITHIN_QUERY') }

@@ -120,9 +120,16 @@ function replaceCommitWithRollback(plan: Plan, stepIndex: number): Plan {
 /** Returns the subject's history with the lost responses filled in from the reference. */
 function fillLostResponses(subject: History, reference: History, lost: readonly number[]): History {
   const records = subject.records.map((record): StepRecord => {
-    const said = lost.includes(record.stepIndex) ? reference.records[record.stepIndex] : undefined
-    return said
-      ? { ...record, outcomes: said.outcomes, status: said.status, lostOutcomes: record.outcomes }
+    const expected = lost.includes(record.stepIndex)
+      ? reference.records[record.stepIndex]
+      : undefined
+    return expected
+      ? {
+          ...record,
+          outcomes: expected.outcomes,
+          status: expected.status,
+          lostOutcomes: record.outcomes,
+        }
       : record
   })
   return {
@@ -171,16 +178,16 @@ function measureStepDistances({ plan, reference, subject }: Evidence, profile: P
 function measureOutcomeDistance(
   sent: Statement,
   right: Outcome,
-  said: Outcome | undefined,
+  actual: Outcome | undefined,
   profile: Profile,
 ) {
   const comparison = determinedBy(sent, right, profile.unstable)
-  const compared = compareOutcomes(right, said, { comparison, profile })
+  const compared = compareOutcomes(right, actual, { comparison, profile })
   if (compared.kind !== 'different') return DISTANCE.none
-  if (!said || isSuccess(right) !== isSuccess(said)) return DISTANCE.rows
-  if (right.kind !== 'rows' || said.kind !== 'rows') return DISTANCE.reporting
-  if (right.rows.length !== said.rows.length) return DISTANCE.rows
-  return findDifferingCells(right, said, profile.types).length > 0
+  if (!actual || isSuccess(right) !== isSuccess(actual)) return DISTANCE.rows
+  if (right.kind !== 'rows' || actual.kind !== 'rows') return DISTANCE.reporting
+  if (right.rows.length !== actual.rows.length) return DISTANCE.rows
+  return findDifferingCells(right, actual, profile.types).length > 0
     ? DISTANCE.values
     : DISTANCE.reporting
 }

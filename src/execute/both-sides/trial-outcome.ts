@@ -41,8 +41,8 @@ export function describeReferenceRejection(
     const { sql } = step.statement
     if (kinds && !kinds.has(statementKind(sql))) continue
     const kind = statementKind(splitStatements(sql)[outcomes.indexOf(error)]?.text ?? sql)
-    const [said] = error.message.trimStart().split('\n', 1)
-    return clipLine(`the reference rejects ${kind}: ${said}`, SHOWN_MAX)
+    const [firstLine] = error.message.trimStart().split('\n', 1)
+    return clipLine(`the reference rejects ${kind}: ${firstLine}`, SHOWN_MAX)
   }
   return 'no remaining statement could reproduce it'
 }

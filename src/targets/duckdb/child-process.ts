@@ -176,7 +176,7 @@ export class DuckDBChild {
       })
     return {
       last,
-      interrupt: (index) => this.batches.has(id) && this.channel.tell('interrupt', { id, index }),
+      interrupt: (index) => this.batches.has(id) && this.channel.notify('interrupt', { id, index }),
     }
   }
 

@@ -151,9 +151,9 @@ function buildInstallError(
       `npm has no DuckDB ${version}`,
       `\`npm view ${bindings} versions\` lists the available versions; or ${library}`,
     )
-  const said = /^npm (?:error|ERR!) (?!(?:code|errno|syscall|path) )(.+)$/m.exec(stderr)?.[1]
+  const reason = /^npm (?:error|ERR!) (?!(?:code|errno|syscall|path) )(.+)$/m.exec(stderr)?.[1]
   return new UsageError(
-    `DuckDB ${version} cannot be installed: ${said ?? message.split('\n')[0]}`,
+    `DuckDB ${version} cannot be installed: ${reason ?? message.split('\n')[0]}`,
     `npm needs network access for the first install; to work offline, ${library}`,
   )
 }

@@ -35,10 +35,10 @@ export class Transaction {
   ): Promise<Extract<Outcome, { kind: 'error' }>> {
     if (error instanceof UnreadAnswer)
       return { kind: 'error', errorClass: 'not-sent', message: error.message, isUnread: true }
-    const said = extractDuckDBMessage(error)
-    const outside = explainConfinementError(said)
-    const message = outside ?? said
-    const errorClass = outside === undefined ? classifyDuckDBError(said) : 'not-sent'
+    const original = extractDuckDBMessage(error)
+    const outside = explainConfinementError(original)
+    const message = outside ?? original
+    const errorClass = outside === undefined ? classifyDuckDBError(original) : 'not-sent'
     await this.state.failed(sql, how)
     return { kind: 'error', errorClass, message }
   }

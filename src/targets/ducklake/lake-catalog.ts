@@ -94,10 +94,10 @@ function buildEndpointSecret(endpoints: readonly ConnectionSettings[]): string {
   const [first] = endpoints as readonly [ConnectionSettings]
   const { host, port, dbname, user } = toLibpqParameters(endpoints)
   const options = { host, port, dbname, user, password: first.password }
-  const said = Object.entries(options).flatMap(([name, value]) =>
+  const settings = Object.entries(options).flatMap(([name, value]) =>
     value === undefined ? [] : [`${name.toUpperCase()} ${quoteString(value)}`],
   )
-  return `CREATE SECRET ${ENDPOINT_SECRET} (TYPE postgres, ${said.join(', ')})`
+  return `CREATE SECRET ${ENDPOINT_SECRET} (TYPE postgres, ${settings.join(', ')})`
 }
 
 /** Creates the catalog's schema on an endpoint. For a file catalog, the client creates it. */

@@ -49,13 +49,13 @@ const STACK = /\n+Stack Trace:[\s\S]*$/
  * line, because reports show only the first.
  */
 export function moveCauseFirst(message: string): string {
-  const [, kind = '', said = message] = /^([A-Za-z ]+ Error: )?([\s\S]*)$/.exec(message) ?? []
-  const text = said
+  const [, kind = '', body = message] = /^([A-Za-z ]+ Error: )?([\s\S]*)$/.exec(message) ?? []
+  const text = body
     .replace(STACK, '')
     .replaceAll(/\s*\n\s*/g, ' ')
     .trim()
   const cause = /ERROR:\s+(.+?)(?:\s+(?:LINE \d+:|CONTEXT:|DETAIL:|HINT:).*)?$/m.exec(
-    said.replace(STACK, ''),
+    body.replace(STACK, ''),
   )?.[1]
   return cause === undefined ? `${kind}${text}` : `${kind}the endpoint says "${cause}": ${text}`
 }

@@ -19,18 +19,18 @@ type Query = (sql: string) => Promise<Outcome>
 
 interface KnownFacts {
   /** The endpoint's result for `SELECT version()`, which may name a PostgreSQL version. */
-  readonly said: string
+  readonly versionText: string
   readonly profile: Profile
   readonly overrides?: ServerFacts
 }
 
 export async function detectEmbeddedDuckDB(
   query: Query,
-  { said, profile, overrides = {} }: KnownFacts,
+  { versionText, profile, overrides = {} }: KnownFacts,
 ): Promise<EmbeddedDuckDB | undefined> {
   const hasCatalog = profile.capabilities.has('duckdb-catalog')
   const version =
-    overrides.duckdb ?? (hasCatalog ? await detectDuckDBVersion(query, said) : undefined)
+    overrides.duckdb ?? (hasCatalog ? await detectDuckDBVersion(query, versionText) : undefined)
   if (version === undefined) return undefined
   if (overrides.storage && overrides.storage !== 'file') return { version }
   const detected = hasCatalog ? findStorageVersion(await query(DATABASES)) : undefined
@@ -40,10 +40,13 @@ export async function detectEmbeddedDuckDB(
 /** The space keeps a server from mistaking this for a call of `version()`, and the second column shows if it does. */
 const LIBRARY = 'SELECT library_version, source_id FROM pragma_version( )'
 
-/** Asks the library itself. Falls back to `said`, the result of `SELECT version()`, which a server may hard-code. */
-export async function detectDuckDBVersion(query: Query, said: string): Promise<string | undefined> {
+/** Asks the library itself. Falls back to `versionText`, the result of `SELECT version()`, which a server may hard-code. */
+export async function detectDuckDBVersion(
+  query: Query,
+  versionText: string,
+): Promise<string | undefined> {
   const library = readShapedValue(await query(LIBRARY), /^v?\d+\.\d+\.\d+\S*$/, ANY_CELL)
-  return extractDuckDBVersion(library ?? said)
+  return extractDuckDBVersion(library ?? versionText)
 }
 
 const DATABASES = `SELECT coalesce(database_name = current_database(), false)::INTEGER, path, tags['storage_version']

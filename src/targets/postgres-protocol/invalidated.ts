@@ -24,15 +24,15 @@ export async function detectInvalidation(
   if (earlier) return earlier
   const next = await ask('SELECT 1')
   if (next.kind !== 'error' || !INVALIDATED.test(next.message)) return undefined
-  const [said] = outcome.message.split('\n', 1)
-  return { ...CRASH, detail: `its database was invalidated by ${said}` }
+  const [firstLine] = outcome.message.split('\n', 1)
+  return { ...CRASH, detail: `its database was invalidated by ${firstLine}` }
 }
 
 /** Returns a crash outcome if the message says that the database was already invalidated. */
 export function parseEarlierInvalidation(message: string): Unknown | undefined {
   if (!INVALIDATED.test(message)) return undefined
-  const [said] = message.split('\n', 1)
-  const original = ORIGINAL.exec(message)?.[1] ?? said
+  const [firstLine] = message.split('\n', 1)
+  const original = ORIGINAL.exec(message)?.[1] ?? firstLine
   const detail = `its database answers nothing until it is started again: ${original}`
   return { ...CRASH, detail, isSent: false }
 }

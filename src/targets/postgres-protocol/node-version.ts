@@ -23,10 +23,10 @@ export async function queryNodeVersion(endpoint: ConnectionSettings): Promise<st
     return outcome
   }
   try {
-    const said = getFirstCell(await query('SELECT version()')) ?? ''
-    const label = (name: string, part = '') => (said.includes(part) ? '' : `${name} ${part}`)
-    const duckdb = label('DuckDB', await detectDuckDBVersion(query, said))
-    const parts = [said, duckdb, label('server', witness.serverVersion)].filter(Boolean)
+    const versionText = getFirstCell(await query('SELECT version()')) ?? ''
+    const label = (name: string, part = '') => (versionText.includes(part) ? '' : `${name} ${part}`)
+    const duckdb = label('DuckDB', await detectDuckDBVersion(query, versionText))
+    const parts = [versionText, duckdb, label('server', witness.serverVersion)].filter(Boolean)
     if (parts.length === 0) throw new Error('the node reports none; add a "version" command')
     return parts.join(', ')
   } finally {

@@ -108,7 +108,11 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const isCreated = Boolean(left?.dropped.length)
     const reader = await getSharedStatementReader()
     const { overrides } = leader.settings
-    const duckdb = await detectEmbeddedDuckDB(ask, { said: version, profile: found, overrides })
+    const duckdb = await detectEmbeddedDuckDB(ask, {
+      versionText: version,
+      profile: found,
+      overrides,
+    })
     await containment.functions?.learnFrom(ask, reader)
     const seen = {
       profile: {

@@ -32,11 +32,11 @@ export class Channel<Theirs extends Calls> {
     })
   }
 
-  tell<K extends keyof Theirs & string>(call: K, argument: Parameters<Theirs[K]>[0]): void {
+  notify<K extends keyof Theirs & string>(call: K, argument: Parameters<Theirs[K]>[0]): void {
     this.send({ call, argument })
   }
 
-  /** Like `tell`, but resolves once the message would survive a crash of this process. */
+  /** Like `notify`, but resolves once the message would survive a crash of this process. */
   deliver<K extends keyof Theirs & string>(
     call: K,
     argument: Parameters<Theirs[K]>[0],

@@ -100,9 +100,9 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
   for (const marker of MARKERS) {
     const { outcomes } = await session.ask(statement(`SELECT '${marker}' AS marker`))
     const [answer] = outcomes
-    const said = getFirstCell(answer)
+    const actual = getFirstCell(answer)
     const isOther = answer?.kind === 'rows' || answer?.kind === 'done'
-    if (isOther && said !== marker)
+    if (isOther && actual !== marker)
       throw new UsageError(
         `The server's responses are out of sync: SELECT '${marker}' returned the result of an earlier statement.`,
         'Look for a duplicate or missing protocol message in its responses to the first queries.',

@@ -39,8 +39,8 @@ function translateCallFailure({ errorClass, message }: Failure): Outcome {
   const text = message.replace(CALL, '')
   if (LOST.test(text)) return { kind: 'unknown', reason: 'connection-lost', detail: text }
   if (!SERVER_ERROR_PREFIX.test(text)) return { kind: 'error', errorClass, message: text }
-  const said = text
+  const cleaned = text
     .replace(SERVER_ERROR_PREFIX, STACK.test(text) ? 'INTERNAL Error: ' : '')
     .replace(STACK, '')
-  return { kind: 'error', errorClass: classifyDuckDBError(said), message: said }
+  return { kind: 'error', errorClass: classifyDuckDBError(cleaned), message: cleaned }
 }

@@ -107,13 +107,13 @@ async function createTarget(server: QuackServer, options: QuackOptions): Promise
   const catalogs = await narrowCatalogs(candidates, `${probe.schema}_home`, ask)
   const deployment = { catalogs, scratch }
   for (const trait of findTraits(deployment, quack)) containment.traits?.add(trait)
-  const said = getFirstCell(await ask('SELECT version()')) ?? 'unknown'
-  const duckdb = await detectEmbeddedDuckDB(ask, { said, profile: quack })
+  const versionText = getFirstCell(await ask('SELECT version()')) ?? 'unknown'
+  const duckdb = await detectEmbeddedDuckDB(ask, { versionText, profile: quack })
   const reader = await getSharedStatementReader()
   await containment.functions?.learnFrom(ask, reader)
   await server.client.clean(probe)
   const { name } = server.client.facts
-  const known = { name, version: said, duckdb: duckdb?.version, profile: quack.name }
+  const known = { name, version: versionText, duckdb: duckdb?.version, profile: quack.name }
   const facts = { ...known, address, nodes: [address] }
   return new QuackTarget({ server, reader, containment, duckdb, facts, deployment, probe })
 }

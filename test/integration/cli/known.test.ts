@@ -45,14 +45,16 @@ afterAll(async () => {
 })
 
 /** Runs a command and returns its exit code and stdout. */
-async function said(verb: () => Promise<number>): Promise<readonly [code: number, text: string]> {
+async function captureOutput(
+  verb: () => Promise<number>,
+): Promise<readonly [code: number, text: string]> {
   const { code, stdout } = await printedBy(verb)
   return [code, stdout]
 }
 
 function replayed() {
   const flags = { ...targets, out, known, reporter: 'json,junit', reduceBudget: '0s', quiet: true }
-  return said(() =>
+  return captureOutput(() =>
     runReplayCommand([file], existsSync(known) ? flags : { ...flags, known: false }),
   )
 }
@@ -76,7 +78,7 @@ test('a known difference is counted instead of reported, and becomes stale after
   const [first] = await replayed()
   expect(first).toBe(1)
   const id = JSON.parse(latest('report.json')).findings[0].id as string
-  const add = (more: object) => said(() => addKnownDifference(id, { out, known, ...more }))
+  const add = (more: object) => captureOutput(() => addKnownDifference(id, { out, known, ...more }))
   await expect(add({ reason: 'no' })).rejects.toThrow('needs an issue')
   await expect(add({ issue: '#7', reason: ' ' })).rejects.toThrow('needs a reason')
   const both = addKnownDifferences([id, 'GE-00000000'], { out, known, issue: '#7', reason: 'no' })
@@ -105,7 +107,7 @@ test('a known difference is counted instead of reported, and becomes stale after
   expect(report.verdict.conclusion).toContain('1 known difference')
   expect(latest('junit.xml')).toMatch(/<testsuite name="known differences"[^>]*skipped="1"/)
 
-  const [, list] = await said(() => runKnownListCommand({ known }))
+  const [, list] = await captureOutput(() => runKnownListCommand({ known }))
   expect(list).toContain('expired 2020-01-01')
 
   await lab.mutate(new Set())
@@ -115,7 +117,9 @@ test('a known difference is counted instead of reported, and becomes stale after
   const text = readFileSync(path.trim(), 'utf8').replace('profile=lab', 'profile=duckdb')
   writeFileSync(join(known, 'elsewhere.case.sql'), text.replace('2020-01-01', '2999-01-01'))
   const check = { ...targets, out, known, config, quiet: true }
-  const [code, checked] = await said(() => runKnownCheckCommand({ ...check, strict: true }))
+  const [code, checked] = await captureOutput(() =>
+    runKnownCheckCommand({ ...check, strict: true }),
+  )
   expect(code).toBe(3)
   expect(checked).toContain('! elsewhere  agrees now on own ')
   expect(checked).toContain('! value-select  agrees now on postgres://goldeneye@127.0.0.1:')

@@ -60,8 +60,8 @@ function acceptedAs(finding: FindingSummary): KnownCase {
     finding,
     run: { subject: { profile: 'duckdb' }, oracles: [] },
   })
-  const said = { issue: '#7', reason: 'a test', applies: [] }
-  const file = parseCase(seen ? printCase(buildKnownCase(seen, said)) : '', finding.id)
+  const metadata = { issue: '#7', reason: 'a test', applies: [] }
+  const file = parseCase(seen ? printCase(buildKnownCase(seen, metadata)) : '', finding.id)
   const { known } = file.header
   if (!known) throw new Error(`${finding.id} cannot be accepted`)
   return { name: finding.id, file: finding.id, known, case: file }

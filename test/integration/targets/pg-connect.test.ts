@@ -109,10 +109,12 @@ test('redacts the password if the server echoes it after the login', async () =>
   const scope = { schema: 'goldeneye_x' }
   await target.reset(scope)
   const session = await target.open('any', scope)
-  const said = async (sql: string) =>
+  const getErrorMessage = async (sql: string) =>
     JSON.stringify((await session.send(statement(sql), { timeoutMs: 20_000 })).outcomes)
-  expect(await said("SELECT error('no entry with sta' || 'ple')")).toContain('no entry with ***')
-  expect(await said('SELECT staple')).toContain('staple')
+  expect(await getErrorMessage("SELECT error('no entry with sta' || 'ple')")).toContain(
+    'no entry with ***',
+  )
+  expect(await getErrorMessage('SELECT staple')).toContain('staple')
 })
 
 test('rejects an unknown profile name', () => {
@@ -130,7 +132,7 @@ test('explains that GSSAPI is unsupported', async () => {
       })
     }),
   )
-  const said = await refusal(`postgres://u@127.0.0.1:${port}/db`)
-  expect(said).toContain('asks for GSSAPI, which goldeneye does not support')
-  expect(said).toContain('scram-sha-256')
+  const message = await refusal(`postgres://u@127.0.0.1:${port}/db`)
+  expect(message).toContain('asks for GSSAPI, which goldeneye does not support')
+  expect(message).toContain('scram-sha-256')
 })

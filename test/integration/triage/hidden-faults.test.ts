@@ -78,13 +78,13 @@ test('a transaction that does not begin is diagnosed by the row that its ROLLBAC
   expect(diagnoses[0]).toBe('an earlier START TRANSACTION has no effect')
 })
 
-/** Wraps a target so that it reports the transaction status `right` as `said`. */
-function reporting(target: Target, right: string, said: 'I' | 'T'): Target {
+/** Wraps a target so that it reports the transaction status `right` as `reported`. */
+function reporting(target: Target, right: string, reported: 'I' | 'T'): Target {
   const open: Target['open'] = async (...where) => {
     const session = await target.open(...where)
     const send: typeof session.send = async (...sent) => {
       const reply = await session.send(...sent)
-      return reply.status === right ? { ...reply, status: said } : reply
+      return reply.status === right ? { ...reply, status: reported } : reply
     }
     return { ...session, send }
   }
@@ -132,7 +132,7 @@ test('a wrong tag does not hide which statement has no effect', async () => {
 
 test.each(['T', 'I'] as const)(
   'a commit on disconnect is diagnosed, with the status %s',
-  async (said) => {
+  async (reported) => {
     const open: Target['open'] = async (...where) => {
       const session = await two.honest.open(...where)
       const close = async () => {
@@ -141,7 +141,7 @@ test.each(['T', 'I'] as const)(
       }
       return { send: (...sent) => session.send(...sent), cancel: () => session.cancel(), close }
     }
-    const subject = reporting({ ...mistakenTarget(two.honest, (sql) => sql), open }, 'T', said)
+    const subject = reporting({ ...mistakenTarget(two.honest, (sql) => sql), open }, 'T', reported)
     const text = 'CREATE TABLE t AS SELECT 1; BEGIN; DELETE FROM t;'
     const { diagnoses } = await triageText(text, NO_LIE, subject, ORACLES)
     expect(diagnoses.filter(Boolean)).toEqual([

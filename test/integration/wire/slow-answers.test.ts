@@ -43,8 +43,8 @@ async function answeredSlowly(text: string, pieces: readonly Buffer[], end: Buff
 
 test('does not time out while rows keep arriving', async () => {
   const pieces = [Buffer.concat([rowDescription(['v']), dataRow('a')]), dataRow('b'), dataRow('c')]
-  const said = await answeredSlowly('SELECT v FROM t', pieces, complete('SELECT 3'))
-  expect(said).toEqual({ lines: ['SELECT [["a"],["b"],["c"]]'], cancels: 0 })
+  const result = await answeredSlowly('SELECT v FROM t', pieces, complete('SELECT 3'))
+  expect(result).toEqual({ lines: ['SELECT [["a"],["b"],["c"]]'], cancels: 0 })
 })
 
 test('notices do not count as progress', async () => {

@@ -168,14 +168,14 @@ describe('parsing the changes of other clients', () => {
     ['created_table:"main"."we\'ird ""s"', 1],
     ['created_schema:"a,b:c"', 1],
     ['', 0],
-  ])('%s', (said, count) => {
-    const changes = readChanges(said, catalog)
+  ])('%s', (text, count) => {
+    const changes = readChanges(text, catalog)
     expect(changes?.length).toBe(count)
-    expect(changes?.map(printChange).join(',')).toBe(said)
+    expect(changes?.map(printChange).join(',')).toBe(text)
   })
 
-  test.each(['inserted_into_table', 'created_table:main.t', 'x:1;y:2'])('%s is invalid', (said) => {
-    expect(readChanges(said, catalog)).toBeUndefined()
+  test.each(['inserted_into_table', 'created_table:main.t', 'x:1;y:2'])('%s is invalid', (text) => {
+    expect(readChanges(text, catalog)).toBeUndefined()
   })
 
   test.each([
@@ -185,7 +185,7 @@ describe('parsing the changes of other clients', () => {
     ['created_table:"main"."T"', 'created_table:"main"."t"', 'created_table met created_table'],
     ['deleted_from_table:4', 'inlined_insert:4', 'deleted_from_table met inlined_insert'],
   ])('%s after %s', (mine, theirs, why) => {
-    const read = (said: string) => readChanges(said, catalog) ?? []
+    const read = (text: string) => readChanges(text, catalog) ?? []
     expect(findConflictReason(read(mine), read(theirs))).toBe(why)
   })
 })

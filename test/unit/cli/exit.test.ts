@@ -6,16 +6,16 @@ import { EXIT } from '../../../src/core/exit-codes.js'
 test.runIf(process.platform === 'linux')(
   'reports a full disk as inconclusive, not as a goldeneye bug',
   () => {
-    let said = ''
+    let stderr = ''
     let exitCode: number | undefined
     try {
       writeFileSync('/dev/full', 'x')
     } catch (error) {
       exitCode = reportCommandError(error, (text) => {
-        said += text
+        stderr += text
       })
     }
     expect(exitCode).toBe(EXIT.inconclusive)
-    expect(said).toMatch(/^goldeneye: the disk is full: [^\n]+\n {2}next: free up space[^\n]+\n$/)
+    expect(stderr).toMatch(/^goldeneye: the disk is full: [^\n]+\n {2}next: free up space[^\n]+\n$/)
   },
 )

@@ -21,8 +21,8 @@ test.each([
   ['role "postgres" is not permitted to log in', 'postgres', ['postgres'], undefined],
   ['table orders does not exist', 'orders', ['SELECT * FROM orders'], undefined],
   ['cannot log in with s3cret', 's3cret', ["SELECT 's3cret'"], 'cannot log in with ***'],
-])('masks "%s" correctly if the password is %s', (message, secret, said, expected = message) => {
-  expect(maskEchoedSecret(message, secret, said)).toBe(expected)
+])('masks "%s" correctly if the password is %s', (message, secret, sent, expected = message) => {
+  expect(maskEchoedSecret(message, secret, sent)).toBe(expected)
 })
 
 test.each([

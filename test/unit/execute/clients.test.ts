@@ -143,13 +143,13 @@ test("records each statement's node, and the leader after a repair", async () =>
   const programs = new Map([['killer', program]])
   const at = place({ programs, faults, nodeOf: () => 'n2' })
   const events = await runClients([{ session: 'f', program: 'killer', args: {}, at: 0 }], at)
-  const said = events.map((event) => {
+  const names = events.map((event) => {
     if (event.kind === 'note')
       return event.note.kind === 'leader' ? event.note.node : event.note.kind
     return event.kind === 'fault' ? event.action : event.kind === 'statement' && event.node
   })
-  expect(said.slice(0, 4)).toEqual(['cluster', 'n1', 'kill', 'n2'])
-  expect(said.slice(4)).toEqual(['repair', nodes[0]])
+  expect(names.slice(0, 4)).toEqual(['cluster', 'n1', 'kill', 'n2'])
+  expect(names.slice(4)).toEqual(['repair', nodes[0]])
 })
 
 test('an interrupted repair still undoes the fault, exactly once', async () => {

@@ -30,10 +30,10 @@ function asks(
   [from, to]: readonly [number, number],
 ) {
   const times = { invokedNs: BigInt(from), completedNs: BigInt(to) }
-  const said = { statement: statement('...'), outcomes: [outcome], status: 'I' as const }
+  const result = { statement: statement('...'), outcomes: [outcome], status: 'I' as const }
   return [
     { kind: 'note', session, atNs: BigInt(from), note },
-    { kind: 'statement', session, ...times, ...said },
+    { kind: 'statement', session, ...times, ...result },
   ] satisfies ClientEvent[]
 }
 

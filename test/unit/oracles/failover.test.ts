@@ -18,8 +18,8 @@ const between = (from: number, to: number) => ({
 })
 
 function write(from: number, to: number, outcome = DONE): ClientEvent {
-  const said = { statement: statement('INSERT INTO t VALUES (1)'), outcomes: [outcome] }
-  return { kind: 'statement', session: 'w', ...between(from, to), ...said, status: 'I' }
+  const result = { statement: statement('INSERT INTO t VALUES (1)'), outcomes: [outcome] }
+  return { kind: 'statement', session: 'w', ...between(from, to), ...result, status: 'I' }
 }
 
 function fault(action: FaultEvent['action'], from: number, to: number, outcome = DONE) {

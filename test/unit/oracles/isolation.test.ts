@@ -27,7 +27,7 @@ const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: 'it 
  */
 function historyOf(text: string): readonly ClientEvent[] {
   return text.split(' ').flatMap((word, at): readonly ClientEvent[] => {
-    const [, session = '', end, name = '', how, said = ''] =
+    const [, session = '', end, name = '', how, cell = ''] =
       /^(\w)(?:([()!?~])|(\w)([+=:])([\d,]+))$/.exec(word) ?? []
     const table = 'xy'.includes(name) ? 'lists' : 'registers'
     const key = 'xyrs'.indexOf(name) % 2
@@ -36,8 +36,8 @@ function historyOf(text: string): readonly ClientEvent[] {
         ? { kind: end === '(' ? 'begin' : 'end' }
         : how === ':'
           ? { kind: 'read', table }
-          : { kind: how === '+' ? 'append' : 'write', table, key, value: Number(said) }
-    const rows: Outcome = { kind: 'rows', columns: [], rows: [[String(key), said]] }
+          : { kind: how === '+' ? 'append' : 'write', table, key, value: Number(cell) }
+    const rows: Outcome = { kind: 'rows', columns: [], rows: [[String(key), cell]] }
     const outcome = end === '~' ? CANCELLED : end === '?' ? LOST : how === ':' ? rows : DONE
     const sent = statement(end === '!' ? 'ROLLBACK' : word)
     const times = { invokedNs: BigInt(at), completedNs: BigInt(at) }

@@ -47,8 +47,8 @@ test.each([
   ['done lost closed', 1, 'closes every connection'],
   ['done late mute', 1, 'stops responding'],
   ['done kill fatal done', 3, 'invalidates the database under concurrent clients: no vector'],
-])('"%s" on %i nodes is an outage', (words, nodes, said) => {
-  expect(outageIn(eventsOf(words), nodes)?.summary).toContain(said)
+])('"%s" on %i nodes is an outage', (words, nodes, expected) => {
+  expect(outageIn(eventsOf(words), nodes)?.summary).toContain(expected)
 })
 
 test.each([

@@ -15,13 +15,13 @@ function waits(session: string, sql: string, [from, to]: readonly [number, numbe
   const times = { invokedNs: BigInt(from) * 1_000_000n, completedNs: BigInt(to) * 1_000_000n }
   if (sql === 'connect')
     return { kind: 'connection', session, ...times, outcome: end } satisfies ClientEvent
-  const said = { outcomes: [end], status: 'I' as const }
+  const result = { outcomes: [end], status: 'I' as const }
   return {
     kind: 'statement',
     session,
     ...times,
     statement: statement(sql),
-    ...said,
+    ...result,
   } satisfies ClientEvent
 }
 

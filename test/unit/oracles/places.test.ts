@@ -12,8 +12,8 @@ test.each([
   ['42501', [false]],
 ])('a database may exist after an ATTACH that failed with %s: %j', (sqlstate, ends) => {
   const times = { invokedNs: 1n, completedNs: 2n, status: 'I' } as const
-  const said = { statement: statement("ATTACH ':memory:' AS ${db:a}"), ...times }
+  const sent = { statement: statement("ATTACH ':memory:' AS ${db:a}"), ...times }
   const outcomes = [failed(sqlstate)]
-  const changes = listDatabaseChanges([{ kind: 'statement', session: 's', ...said, outcomes }])
+  const changes = listDatabaseChanges([{ kind: 'statement', session: 's', ...sent, outcomes }])
   expect([...listPossibleFinalStates(changes)]).toEqual(ends)
 })

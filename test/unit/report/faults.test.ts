@@ -46,7 +46,7 @@ function summaryOf(
   return summarizeRun(numbered([started, { ...CAUSED, ...caused }, finished]))
 }
 
-function said(...given: Parameters<typeof summaryOf>): string | undefined {
+function describeFaults(...given: Parameters<typeof summaryOf>): string | undefined {
   const lines = formatFinalSummary(summaryOf(...given), {
     color: false,
     folder: 'reports/a-run',
@@ -65,15 +65,17 @@ const fault = (action: string, more: Partial<Caused['faults'][number]> = {}) => 
 })
 
 test('a terminal gets one line for each case with faults', () => {
-  expect(said()).toBe(
+  expect(describeFaults()).toBe(
     'n1 (leader) killed after 203 writes, writes unavailable for 400 ms, 1,203 writes acknowledged, none lost',
   )
   const lost = { session: 's9', what: 'row 7', atMs: 1_900 }
-  expect(said({}, { count: 12, first: lost, last: lost })).toMatch(/acknowledged, 12 lost$/)
+  expect(describeFaults({}, { count: 12, first: lost, last: lost })).toMatch(
+    /acknowledged, 12 lost$/,
+  )
 })
 
 test('draws no conclusion about faults if no write was ever acknowledged', () => {
-  expect(said({ sessions: [] })).toBe(
+  expect(describeFaults({ sessions: [] })).toBe(
     'n1 (leader) killed, which proves nothing: no write was ever acknowledged',
   )
 })
@@ -100,7 +102,7 @@ test.each([
     'kill of leader failed after 7 writes, writes unavailable for 30 ms',
   ],
 ])('names the faults: %s', (_what, faults, text) => {
-  expect(said({ faults })).toContain(text)
+  expect(describeFaults({ faults })).toContain(text)
 })
 
 test('names the first and the last lost write', () => {
@@ -143,7 +145,7 @@ test('a fault that works does not hide one that does nothing', () => {
     fault('pause', { node: 'n2' }),
     fault('kill', { node: 'n1', because: 'it still answers' }),
   ]
-  expect(said({ faults })).toMatch(/^n2 paused, kill of n1 failed /)
+  expect(describeFaults({ faults })).toMatch(/^n2 paused, kill of n1 failed /)
   expect(findMissingEvidence(summaryOf({ faults }).claims)?.reason).toBe(
     'could not verify that acknowledged writes survive "kill" (0 of 1 fault): it still answers',
   )
@@ -168,7 +170,7 @@ test('an upgrade names both versions, and is no evidence without the new one', (
   const upgrade = (after?: string) => ({
     faults: [fault('upgrade', { node: 'n2', versions: { before: '1.0', after } })],
   })
-  expect(said(upgrade('2.0'))).toMatch(/^n2 upgraded from 1.0 to 2.0 after/)
+  expect(describeFaults(upgrade('2.0'))).toMatch(/^n2 upgraded from 1.0 to 2.0 after/)
   expect(findMissingEvidence(summaryOf(upgrade('2.0')).claims)).toBeUndefined()
   expect(findMissingEvidence(summaryOf(upgrade()).claims)?.reason).toContain('its new version')
   expect(renderReportPage(summaryOf(upgrade(HOSTILE)), 'r')).not.toContain('<img')
@@ -188,7 +190,7 @@ test('does not say "none lost" if an oracle found wrong data', () => {
 test('long versions are clipped around their difference', () => {
   const prefix = 'PostgreSQL 15.0 on x86_64-pc-linux-gnu, compiled by gcc, 64-bit, DuckDB'
   const versions = { before: `${prefix} 1.4.4`, after: `${prefix} 1.5.2` }
-  expect(said({ faults: [fault('upgrade', { node: 'n2', versions })] })).toMatch(
+  expect(describeFaults({ faults: [fault('upgrade', { node: 'n2', versions })] })).toMatch(
     /1\.4\.4 to .*1\.5\.2/,
   )
 })

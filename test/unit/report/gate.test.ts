@@ -30,8 +30,8 @@ const RUN: GateRun = {
 }
 
 function gateOf(run: Partial<GateRun>, exitCode = 0) {
-  const said = { again: '', conclusion: '', elapsedMs: 1, exitCode }
-  const groups = [{ name: 'answers', exitCode, commands: [{ ...said, run: { ...RUN, ...run } }] }]
+  const result = { again: '', conclusion: '', elapsedMs: 1, exitCode }
+  const groups = [{ name: 'answers', exitCode, commands: [{ ...result, run: { ...RUN, ...run } }] }]
   const facts = { tool: '1', platform: '', startedAt: '', elapsedMs: 1, images: {} }
   return buildGateRecord({ ...facts, groups })
 }

@@ -79,9 +79,9 @@ test('the empty statement of a driver is named', () => {
 
 test('a type that is only wrong for one function names the function', () => {
   const sighting = { types: ['BIGINT'], shows: 'BIGINT became oid 16' }
-  const said = (text: string, uses: readonly string[]) =>
+  const title = (text: string, uses: readonly string[]) =>
     headline({ mismatch: 'type' }, { text }, { sighting: { ...sighting, uses } })
-  expect([said('SELECT xor(0, 0)', ['xor']), said('SELECT NULL::BIGINT', [])]).toEqual([
+  expect([title('SELECT xor(0, 0)', ['xor']), title('SELECT NULL::BIGINT', [])]).toEqual([
     'Wrong column type: expected BIGINT, got bool, at SELECT xor(0, 0)',
     'Wrong column type: expected BIGINT, got bool',
   ])
@@ -108,10 +108,10 @@ test('two sessions are mentioned only if the case is minimal', () => {
     { ...sides, session: 'a', text: 'USE m' },
     { ...sides, session: 'b', text: 'SELECT 0 FROM t' },
   ]
-  const said = (minimal: boolean) =>
+  const title = (minimal: boolean) =>
     headline({ mismatch: 'crash', stepIndex: 1 }, {}, { steps, reduced: { minimal } })
-  expect(said(true)).toBe(`${said(false)} (with 2 sessions)`)
-  expect(said(false)).toBe('Connection closed at SELECT 0 FROM t after USE m')
+  expect(title(true)).toBe(`${title(false)} (with 2 sessions)`)
+  expect(title(false)).toBe('Connection closed at SELECT 0 FROM t after USE m')
 })
 
 test('a text that no client is known to misread is reported as a format error', () => {
@@ -342,8 +342,8 @@ test.each([
   ],
 ] as const)(
   'the headline of %j names what its minimal case needs',
-  (mismatch, step, more, said) => {
-    expect(headline(mismatch, step, more)).toContain(said)
+  (mismatch, step, more, expected) => {
+    expect(headline(mismatch, step, more)).toContain(expected)
   },
 )
 
@@ -526,9 +526,9 @@ test('a long commit name does not crowd out the mismatch of concurrent writers',
 test('a skipped pipeline statement is not reported as a stray message', () => {
   const summary = "the endpoint broke the protocol: a message of type '1' has no place here"
   const step = { text: 'SELECT 1; SELECT 2; SELECT 3', delivery: 'pipeline' }
-  const said = (subject: string) => headline({ mismatch: 'protocol', summary, subject }, step)
-  expect(said('(bytes 31)')).toMatch(/^Missing response to Execute: .* in a pipeline$/)
-  expect(said('(bytes 31); Bind is not answered')).toMatch(/; no response to Bind$/)
+  const title = (subject: string) => headline({ mismatch: 'protocol', summary, subject }, step)
+  expect(title('(bytes 31)')).toMatch(/^Missing response to Execute: .* in a pipeline$/)
+  expect(title('(bytes 31); Bind is not answered')).toMatch(/; no response to Bind$/)
 })
 
 test('an error that needs an earlier cancel request names it', () => {
@@ -547,7 +547,7 @@ test('a statement after a line comment does not look like part of it', () => {
 })
 
 test('rows that survive a ROLLBACK only after an error mention that error', () => {
-  const said = (reference: string) => {
+  const title = (reference: string) => {
     const sides = { session: 'a', reference: 'done', subject: '' }
     const steps = [
       { ...sides, text: 'INSERT INTO t VALUES (0)', reference },
@@ -556,7 +556,7 @@ test('rows that survive a ROLLBACK only after an error mention that error', () =
     const write = { stepIndex: 1, table: 't', summary: 'the reference has 0 rows, the subject 1' }
     return headline({ mismatch: 'state', stepIndex: undefined }, {}, { steps, write })
   }
-  expect([said('error constraint: no'), said('1 row changed')]).toEqual([
+  expect([title('error constraint: no'), title('1 row changed')]).toEqual([
     'Wrong rows in t after an error and ROLLBACK: expected 0 rows, got 1',
     'Wrong rows in t after ROLLBACK: expected 0 rows, got 1',
   ])
@@ -694,13 +694,13 @@ test.each([
   ['c INTEGER', 'INSERT INTO t VALUES ($1)', ['BOOLEAN'], ', with type BOOLEAN'],
   ['c INTEGER', 'COPY t FROM STDIN', [], ''],
   ['c INTEGER UNIQUE', 'COPY t FROM STDIN', [], ''],
-])('a failed write names the type that it depends on: %s, %s', (column, text, types, said) => {
+])('a failed write names the type that it depends on: %s, %s', (column, text, types, expected) => {
   const sides = { session: 'a', reference: '', subject: '' }
   const steps = [`CREATE TABLE t (${column})`, text].map((one) => ({ ...sides, text: one }))
   const sighting = { skeleton: text.replace('$1', '?'), types, shows: '' }
   const more = { steps, sighting, reduced: { minimal: true } }
   expect(headline({ mismatch: 'outcome', subject: 'error no', stepIndex: 1 }, {}, more)).toBe(
-    `Unexpected error at ${text}${said}: no`,
+    `Unexpected error at ${text}${expected}: no`,
   )
 })
 
@@ -874,12 +874,12 @@ test.each([
 })
 
 test('reports a failed statement without effect as a transaction that was not aborted', () => {
-  const said = (answer: string) => {
+  const title = (answer: string) => {
     const { steps, stepIndex } = history('a: BEGIN', `a: DROP TABLE u -> ${answer}`, 'a: FROM t')
     const diagnosis = 'an earlier DROP TABLE has no effect'
     return headline({ mismatch: 'order', stepIndex }, {}, { steps, diagnosis }).split(': ')[0]
   }
-  expect([said('error catalog: no'), said('done')]).toEqual([
+  expect([title('error catalog: no'), title('done')]).toEqual([
     'An error does not abort its transaction',
     'An earlier DROP TABLE has no effect',
   ])
@@ -915,14 +915,14 @@ test('does not describe a UNION with a NULL member as text', () => {
 })
 
 test("adds the protocol mode that the minimal case needs to an oracle's own summary", () => {
-  const said = (delivery: string | undefined, more: object) =>
+  const title = (delivery: string | undefined, more: object) =>
     headline(
       { mismatch: 'tag', summary: 'it lies' },
       { text: 'COMMIT', delivery },
       { oracle: 'commit-protocol', ...more },
     )
-  expect(said('prepared', SMALLEST)).toBe('It lies, at COMMIT as a prepared statement')
-  expect([said('prepared', {}), said(undefined, SMALLEST)]).toEqual(['It lies', 'It lies'])
+  expect(title('prepared', SMALLEST)).toBe('It lies, at COMMIT as a prepared statement')
+  expect([title('prepared', {}), title(undefined, SMALLEST)]).toEqual(['It lies', 'It lies'])
 })
 
 test.each(['lost-update', undefined])(

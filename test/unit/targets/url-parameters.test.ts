@@ -63,8 +63,8 @@ test.each<[string, string]>([
     'password=se&cret=1',
     'may be part of an unescaped password. Write / as %2F, ? as %3F, & as %26',
   ],
-])('rejects ?%s and names the problem: %s', (query, said) => {
-  expect(refusalOf(`postgres://h/db?${query}`)).toContain(said)
+])('rejects ?%s and names the problem: %s', (query, expected) => {
+  expect(refusalOf(`postgres://h/db?${query}`)).toContain(expected)
 })
 
 test('rejects unsupported settings from the environment and names the variable', () => {

@@ -32,11 +32,9 @@ export function createTriage(two: ReturnType<typeof twoDuckDBs>) {
       confirm: 1,
       reduceBudgetMs: 1,
       nowMs: () => 0,
-      ...{
-        signal: new AbortController().signal,
-        perturbed: async () => [],
-        grammar: duckdbGrammar,
-      },
+      signal: new AbortController().signal,
+      perturbed: async () => [],
+      grammar: duckdbGrammar,
     }
     const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, options.oracles, two.settings)
     const record = new Recorded()
@@ -58,7 +56,7 @@ export function createTriage(two: ReturnType<typeof twoDuckDBs>) {
       ).size,
       diagnoses: record.findings.map(({ attribution }) => attribution?.diagnosis),
       rewritten: record.findings.map(({ attribution }) => attribution?.rewritten),
-      seen: record.unfollowed,
+      seen: record.untriaged,
       doubts: record.doubts,
       explained: record.explained,
       writes: record.findings.map(({ write }) => write && `${write.table}: ${write.summary}`),

@@ -253,12 +253,12 @@ test('a read is skipped only if known differences cover all of its possible mism
 
 test('the oracle reports the sought mismatch first if the earlier ones are masked', () => {
   const cell = fc.constantFrom('1', '-1', '7', '9')
-  const said = fc.record({
+  const oneAnswer = fc.record({
     cells: fc.tuple(cell, cell),
     column: fc.constantFrom('b BIGINT', 'b HUGEINT', 'c BIGINT'),
     tag: fc.constantFrom('SELECT', 'DELETE'),
   })
-  const answers = fc.array(said, { minLength: 1, maxLength: 3 })
+  const answers = fc.array(oneAnswer, { minLength: 1, maxLength: 3 })
   const sql = fc.constantFrom('SELECT a, b FROM t', 'UPDATE t SET a = 1 RETURNING a, b')
   const answer = ({ cells = ['1', '1'], column = 'b BIGINT', tag = 'SELECT' }) =>
     row(['a INTEGER', column], cells, tag)

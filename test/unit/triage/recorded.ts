@@ -9,7 +9,7 @@ export class Recorded implements FindingsRecord {
   readonly findings: Finding[] = []
   readonly known: KnownOccurrence[] = []
   readonly doubts: string[] = []
-  readonly unfollowed: string[] = []
+  readonly untriaged: string[] = []
   /** The steps of the differences that a finding explains. */
   readonly explained: (number | undefined)[] = []
   readonly explainedKinds: string[] = []
@@ -27,7 +27,7 @@ export class Recorded implements FindingsRecord {
   }
 
   seen(_: unknown, text: string): void {
-    this.unfollowed.push(text)
+    this.untriaged.push(text)
   }
 
   again(_id: string, { difference }: SeenDifference): void {

@@ -41,7 +41,7 @@ export interface StepsPart {
 }
 
 export interface StreamObserver {
-  readonly tell: (share: number) => void
+  readonly onProgress: (share: number) => void
   /**
    * Called in the first pass with a script's steps, and may throw UsageError. Not called for logs
    * and traces.
@@ -68,10 +68,10 @@ export async function openCaseStream(
   options: StreamOptions = {},
   watch: Partial<StreamObserver> = {},
 ): Promise<CaseStream> {
-  const { tell = () => undefined, see = () => undefined } = watch
+  const { onProgress = () => undefined, see = () => undefined } = watch
   const head = await readHead(path, options)
   const format = chooseReader(head, path, options)
-  if (!('open' in format)) return openScriptStream(path, options, { tell, see })
+  if (!('open' in format)) return openScriptStream(path, options, { onProgress, see })
   const { countByConnection, TraceConverter } = await import('../trace/trace.js')
   const { size } = statSync(path)
   const left = new Map<string, number>()
@@ -91,7 +91,7 @@ export async function openCaseStream(
     choice.count(piece.records)
     statements += countRecords(piece.records)
     ofReader = piece.remarks()
-    tell(piece.bytesRead / size)
+    onProgress(piece.bytesRead / size)
   }
   const ofFile = [...ofReader, ...choice.remarks()]
   const skips = new SkipCount()
@@ -123,7 +123,7 @@ export async function openCaseStream(
 async function openScriptStream(
   path: string,
   options: StreamOptions,
-  { tell, see }: StreamObserver,
+  { onProgress, see }: StreamObserver,
 ) {
   const head = await readHead(path, options)
   const { size } = statSync(path)
@@ -164,7 +164,7 @@ async function openScriptStream(
     for await (const part of readStepBatches()) {
       statements += part.steps.length
       see(part)
-      tell(part.share)
+      onProgress(part.share)
     }
     return statements
   }

@@ -21,7 +21,7 @@ export function rewriteTracedSql(sql: string, values: BoundValues): string {
   for (let index = 0; index < tokens.length; index += 1) {
     const token = tokens[index]
     if (!token) break
-    const call = isClock(token) ? findEmptyCallEnd(tokens, index) : undefined
+    const call = isClockOrUuid(token) ? findEmptyCallEnd(tokens, index) : undefined
     const bound = bindVolatileValue(token, call !== undefined, values)
     text += bound ?? replaceNamesInToken(token, tokens[index + 1]?.text === '.')
     if (bound !== undefined && call !== undefined) index = call
@@ -39,17 +39,17 @@ export function replaceTracedNames(sql: string): string {
 export function hasVolatileValue(sql: string): boolean {
   return tokenize(sql).some(
     (token, at, all) =>
-      isClock(token) &&
+      isClockOrUuid(token) &&
       (/^current_timestamp$/i.test(token.text) || findEmptyCallEnd(all, at) !== undefined),
   )
 }
 
-function isClock({ kind, text }: Token): boolean {
+function isClockOrUuid({ kind, text }: Token): boolean {
   return kind === 'word' && (NOW.test(text) || UUID.test(text))
 }
 
 function bindVolatileValue(token: Token, isCall: boolean, values: BoundValues): string | undefined {
-  if (!isClock(token)) return undefined
+  if (!isClockOrUuid(token)) return undefined
   if (isCall && UUID.test(token.text)) return `UUID '${values.nextUuid()}'`
   const isNow = isCall || /^current_timestamp$/i.test(token.text)
   return isNow ? `TIMESTAMPTZ '${formatTimestamp(values.nowUs)}'` : undefined

@@ -62,12 +62,12 @@ async function runOnce(
       state: isRefused ? await inspectStateAfterRejection(example, session, played) : undefined,
     }
   })
-  const { answer, said, failedSetup } = played
+  const { answer, errorMessage, failedSetup } = played
   switch (answer.kind) {
     case 'violation':
       return { details: { behaviour: 'differs', differsIn: 'protocol', because: answer.what } }
     case 'unknown': {
-      const error = said?.trimStart().split('\n', 1)[0]
+      const error = errorMessage?.trimStart().split('\n', 1)[0]
       const details = { behaviour: 'refused badly', error, because: answer.detail } as const
       return { details, isLost: answer.reason !== 'timeout' }
     }

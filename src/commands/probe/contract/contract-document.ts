@@ -82,7 +82,7 @@ export function formatContractJson(report: ContractReport): string {
 function formatContractConclusion({ features, ended }: ContractReport): string {
   const counts = countBehaviours(features)
   const unasked = counts['not asked']
-  const said = [
+  const differences = [
     `${formatCount(counts.differs)} ${counts.differs === 1 ? 'differs' : 'differ'}`,
     `${formatCount(counts.refused)} rejected`,
     pluralize(counts['refused badly'], 'unclean rejection'),
@@ -90,7 +90,7 @@ function formatContractConclusion({ features, ended }: ContractReport): string {
   const asked = pluralize(features.length - unasked, 'feature')
   const rest = `${formatCount(unasked)} not tested`
   const end = ended === undefined ? '' : `. The probe ended early: ${ended}`
-  return `${formatCount(counts.same)} of ${asked} behave the same: ${said.join(', ')}; ${rest}${end}`
+  return `${formatCount(counts.same)} of ${asked} behave the same: ${differences.join(', ')}; ${rest}${end}`
 }
 
 const KIND_WIDTH = 16

@@ -61,7 +61,7 @@ export interface ExampleResult {
   /** The outcome of the example's statement, or of the setup statement that failed. */
   readonly answer: Outcome
   /** The error that the endpoint sent before it closed the connection. */
-  readonly said?: string
+  readonly errorMessage?: string
   readonly failedSetup?: string
   readonly before?: TransactionStatus
   readonly after?: TransactionStatus
@@ -80,8 +80,8 @@ export async function runExample(
     before = reply.status
   }
   const reply = await session.reply(sql)
-  const said = reply.outcomes.find((outcome) => outcome.kind === 'error')?.message
-  const played = { answer: getLastOutcome(reply), said, before, after: reply.status }
+  const errorMessage = reply.outcomes.find((outcome) => outcome.kind === 'error')?.message
+  const played = { answer: getLastOutcome(reply), errorMessage, before, after: reply.status }
   if (!isSuccess(played.answer) || shows === undefined) return played
   if (tries !== undefined) await session.ask(tries)
   return { ...played, shown: await session.ask(shows) }

@@ -116,9 +116,9 @@ export function formatSuitabilityLines(needs: readonly DuckLakeRequirement[]): r
     const all = needs.filter((need) => need.group === group)
     const missing = all.filter(({ state }) => state === 'missing')
     if (missing.length === 0) return `suitable for ${what}: all ${all.length} requirements are met`
-    const said = `${missing.length} of ${all.length} requirements are not met`
+    const unmet = `${missing.length} of ${all.length} requirements are not met`
     const settings = new Set(missing.map(({ setting }) => setting))
-    if (settings.has(undefined)) return `not suitable for ${what}: ${said}`
-    return `suitable for ${what} only after ${[...settings].join('; ')}: ${said} without it`
+    if (settings.has(undefined)) return `not suitable for ${what}: ${unmet}`
+    return `suitable for ${what} only after ${[...settings].join('; ')}: ${unmet} without it`
   })
 }

@@ -33,7 +33,7 @@ export class TraceLog {
   private sessions = 0
   private statements = 0
   private order = 0
-  private readonly unfollowed: string[] = []
+  private readonly abandoned: string[] = []
 
   /** `write` gets one line at a time. `nowUs` is the time in microseconds since 1970. */
   constructor(
@@ -42,8 +42,8 @@ export class TraceLog {
   ) {}
 
   get counts() {
-    const { sessions, statements, unfollowed } = this
-    return { sessions, statements, unfollowed }
+    const { sessions, statements, abandoned } = this
+    return { sessions, statements, abandoned }
   }
 
   /**
@@ -54,13 +54,13 @@ export class TraceLog {
     this.sessions += 1
     const timeUs = this.nowUs()
     const session = `${Math.floor(timeUs / 1e6).toString(16)}.${this.sessions.toString(16)}`
-    const said = Object.entries(startup).map(([name, value]) => [name, maskPasswords(value)])
-    this.client(session, { ts_us: timeUs, startup: Object.fromEntries(said) })
+    const masked = Object.entries(startup).map(([name, value]) => [name, maskPasswords(value)])
+    this.client(session, { ts_us: timeUs, startup: Object.fromEntries(masked) })
     return session
   }
 
   closed(session: string, how: string, isAbandoned = false): void {
-    if (isAbandoned) this.unfollowed.push(how)
+    if (isAbandoned) this.abandoned.push(how)
     this.client(session, { ts_us: this.nowUs(), closed: how })
   }
 

@@ -43,13 +43,13 @@ export async function openLargeFile(
   name: string,
   options: WindowOptions & Pick<StreamObserver, 'see'> & { readonly quiet?: boolean },
 ): Promise<LargeFile> {
-  let saidMs = clock.nowMs()
-  const tell = (share: number) => {
-    if (options.quiet || clock.nowMs() - saidMs < PROGRESS_INTERVAL_MS) return
-    saidMs = clock.nowMs()
+  let reportedMs = clock.nowMs()
+  const onProgress = (share: number) => {
+    if (options.quiet || clock.nowMs() - reportedMs < PROGRESS_INTERVAL_MS) return
+    reportedMs = clock.nowMs()
     printStderrLine(`reading ${name}: ${formatPercent(share, 1)}`)
   }
-  const stream = await openCaseStream(name, options, { tell, see: options.see })
+  const stream = await openCaseStream(name, options, { onProgress, see: options.see })
   if (stream.statements > 0) return { name, stream }
   throw new UsageError(
     `${name}: there is no statement to run in it.`,
@@ -90,7 +90,7 @@ export async function replayLargeFile(
   const nameOf = (count: number) => (count === 1 ? `F${index + 1}` : `F${index + 1}.${count}`)
   const log = new FileLog(sides, emit, { withholding: record.withholding, nameOf })
   let at: WindowsProgress | undefined
-  const tell = (progress: WindowsProgress) => {
+  const onProgress = (progress: WindowsProgress) => {
     at = progress
     onWindow?.(progress)
     const { statements, share, findings } = progress
@@ -106,7 +106,7 @@ export async function replayLargeFile(
       log,
       totals,
       ledger,
-      tell,
+      onProgress,
       windowSteps,
       from: { ...id, seed: '0' },
       remark: say,

@@ -66,7 +66,7 @@ export async function replayWindows(
           place.ledger.addStep(step, window.sources[index], run.results.get(step))
         windows.consume(done)
         const line = window.lines[done - 1] ?? 0
-        place.tell({
+        place.onProgress({
           statements: totals.statements,
           share: window.share,
           line,

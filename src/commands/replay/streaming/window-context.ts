@@ -28,7 +28,7 @@ export interface WindowReplayContext {
   /** Called for each step that makes the file inconclusive. */
   readonly onVacuous: (reason: NotRunReason) => void
   readonly windowSteps?: number
-  readonly tell: (progress: WindowsProgress) => void
+  readonly onProgress: (progress: WindowsProgress) => void
   readonly remark: (text: string) => void
   /** Called for each conclusive statement mismatch, in file order. */
   readonly differs?: (difference: WindowDifference) => void

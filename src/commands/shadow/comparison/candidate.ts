@@ -87,16 +87,16 @@ export class Candidate {
     const { made, timeoutMs } = this.options
     const { request, answer, texts } = exchange
     if (isReadOnlyExchange(exchange)) return this.send(session, exchange)
-    const said = await this.retryWhileDiskFull(session, exchange)
-    if (said.kind !== 'answered' || !answer || !texts.some(GeneratedValues.isReturned)) {
+    const response = await this.retryWhileDiskFull(session, exchange)
+    if (response.kind !== 'answered' || !answer || !texts.some(GeneratedValues.isReturned)) {
       for (const sql of new Set(texts)) await made.note(sql)
-      return said
+      return response
     }
     const send = async (more: Buffer) => {
       const done = await session.connection?.ask(more, timeoutMs)
       return done?.kind === 'answered' && !hasFailed(done.bytes)
     }
-    const theirs = parseExchangeStatements(session.candidate, request, said.bytes)
+    const theirs = parseExchangeStatements(session.candidate, request, response.bytes)
     for (const [at, { statement, outcomes }] of parseExchangeStatements(
       session.today,
       request,
@@ -107,7 +107,7 @@ export class Candidate {
         candidate: theirs[at]?.outcomes[0],
         send,
       })
-    return said
+    return response
   }
 
   /** If the candidate's disk is full, retries the write and its transaction until there is space. */
@@ -117,10 +117,10 @@ export class Candidate {
   ): Promise<CandidateAnswer> {
     const { doubts, say } = this.options
     for (let attempt = 1; ; attempt += 1) {
-      const said = await this.sendWithKeys(session, exchange)
-      if (said.kind !== 'answered' || !isDiskFull(said.bytes)) {
+      const response = await this.sendWithKeys(session, exchange)
+      if (response.kind !== 'answered' || !isDiskFull(response.bytes)) {
         if (attempt > 1) this.isFull = false
-        return said
+        return response
       }
       if (!this.isFull) say('its disk is full; traffic is queued')
       this.isFull = true
@@ -183,11 +183,12 @@ export class Candidate {
     for (const { statement, outcomes } of asked)
       left.push((await this.keys.give(statement.sql, outcomes[0])) ?? '')
     const renumbering = left.filter((sql) => sql !== '').join('; ')
-    const said = await this.send(session, exchange)
-    if (renumbering === '' || said.kind !== 'answered' || hasFailed(said.bytes)) return said
+    const response = await this.send(session, exchange)
+    if (renumbering === '' || response.kind !== 'answered' || hasFailed(response.bytes))
+      return response
     await session.connection?.ask(serialize.query(renumbering), this.options.timeoutMs)
     // The rows now have production's keys, so return production's response.
-    return { ...said, bytes: answer }
+    return { ...response, bytes: answer }
   }
 
   private async send(session: ShadowedSession, exchange: Exchange): Promise<CandidateAnswer> {
@@ -195,16 +196,16 @@ export class Candidate {
     for (let attempt = 1; ; attempt += 1) {
       const connection = await this.connect(session)
       if (!connection) return ENDED
-      const said = await connection.ask(exchange.request, timeoutMs)
-      if (said.kind === 'answered') return said
+      const response = await connection.ask(exchange.request, timeoutMs)
+      if (response.kind === 'answered') return response
       session.drop()
       // The write may or may not have been committed.
       if (exchange.after === 'I' && !isReadOnlyExchange(exchange)) {
         const texts = [...session.transaction, exchange].flatMap((one) => one.texts)
         doubts.add(LOST, texts)
-        return said
+        return response
       }
-      if (attempt === 2) return said
+      if (attempt === 2) return response
       doubts.add(LOST, exchange.texts.filter(GeneratedKeys.isIn))
     }
   }

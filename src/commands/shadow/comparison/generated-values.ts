@@ -231,8 +231,9 @@ export function maskGenerated(
 }
 
 /** Whether the SQL filters, sorts or computes on these columns, rather than only selecting them. */
-export function usesGenerated(text: string, made: ReadonlySet<string>, said?: Outcome): boolean {
-  const selected = said?.kind === 'rows' ? said.columns.map(({ name }) => name.toLowerCase()) : []
+export function usesGenerated(text: string, made: ReadonlySet<string>, outcome?: Outcome): boolean {
+  const selected =
+    outcome?.kind === 'rows' ? outcome.columns.map(({ name }) => name.toLowerCase()) : []
   const named = listTokenNames(text)
   const count = (names: readonly string[], name: string) =>
     names.filter((one) => one === name).length

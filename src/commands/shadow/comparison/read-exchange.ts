@@ -207,9 +207,9 @@ class ResponseCursor {
     else if (kind === 'command-complete') this.completed(message.tag)
     else if (kind === 'portal-suspended' || kind === 'empty-query') this.completed(undefined)
     else if (kind === 'error') {
-      const { sqlstate, message: said } = message.report
-      const errorClass = classifyPgError(sqlstate, said)
-      this.current?.outcomes.push({ kind: 'error', errorClass, sqlstate, message: said })
+      const { sqlstate, message: text } = message.report
+      const errorClass = classifyPgError(sqlstate, text)
+      this.current?.outcomes.push({ kind: 'error', errorClass, sqlstate, message: text })
     } else if (kind === 'ready') {
       this.status = message.status
       this.ready()

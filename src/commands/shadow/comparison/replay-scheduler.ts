@@ -92,7 +92,7 @@ export class ReplayScheduler {
       this.take(next.turn)
       this.start(next)
     }
-    for (const tell of this.listeners.splice(0)) tell()
+    for (const listener of this.listeners.splice(0)) listener()
   }
 
   /** Finds the earliest queued task whose session is idle. */

@@ -195,12 +195,12 @@ export class ShadowFindings {
   }
 
   private evidenceOf({ statement, today, candidate }: BothResults): Evidence {
-    const record = (said: BothResults['today']): StepRecord => ({
+    const record = (results: BothResults['today']): StepRecord => ({
       stepIndex: 0,
       session: 'a',
       invokedNs: 0n,
       completedNs: 0n,
-      ...said,
+      ...results,
     })
     return {
       plan: planOfStatements([statement]),

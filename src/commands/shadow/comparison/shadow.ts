@@ -48,7 +48,7 @@ export interface ShadowOptions
   readonly nowUs: () => number
   /** Prints a sentence immediately. */
   readonly warn: (sentence: string) => void
-  readonly tell: (statements: number) => void
+  readonly onProgress: (statements: number) => void
 }
 
 /** What a comparison has left unverified. */
@@ -88,7 +88,7 @@ export class Shadow {
   private readonly tables: TableTracker
   private readonly missed = new Map<string, number>()
   /** Sessions whose traffic is missing at present. They may write to any table. */
-  private readonly unfollowed = new Set<number>()
+  private readonly sessionsWithGap = new Set<number>()
   /** After the stop, traffic is read only to validate the final table scan. */
   private isStopped = false
   private at = 0
@@ -149,7 +149,7 @@ export class Shadow {
     }
     if (this.isDone) return
     await this.order.room()
-    this.options.tell(this.options.totals.statements)
+    this.options.onProgress(this.options.totals.statements)
   }
 
   private async stop(): Promise<void> {
@@ -160,7 +160,7 @@ export class Shadow {
   }
 
   private async scanTables(): Promise<void> {
-    if (this.isOver || this.unfollowed.size > 0) return
+    if (this.isOver || this.sessionsWithGap.size > 0) return
     await this.tables.quietPoints?.start(this.overlaps.unanswered, this.isStopped)
   }
 
@@ -188,10 +188,10 @@ export class Shadow {
     if (kind === 'again' || kind === 'closed') {
       const leftOut = Number(bytes.toString())
       if (leftOut > 0) this.options.totals.skip(TOO_FAR, leftOut)
-      this.unfollowed.delete(id)
+      this.sessionsWithGap.delete(id)
     }
     if (kind === 'gap') {
-      this.unfollowed.add(id)
+      this.sessionsWithGap.add(id)
       this.tables.quietPoints?.discard()
     }
     if (kind === 'gap' || kind === 'closed') this.leave(session, event)
@@ -256,12 +256,12 @@ export class Shadow {
     const { executions } = operation.activity
     const left = isTruncated ? TOO_LARGE : this.explainSkip(exchange)
     if (left === undefined) {
-      const said = await this.candidate.ask(session, exchange)
+      const response = await this.candidate.ask(session, exchange)
       this.overlaps.finish(operation)
       const races = this.tables.findRaces(operation, session.snapshots)
       const findExcuse = () =>
-        this.findExcuse(session, exchange, { said, races }) ?? this.tables.findDoubt(executions)
-      await this.compare(session, exchange, { said, findExcuse })
+        this.findExcuse(session, exchange, { response, races }) ?? this.tables.findDoubt(executions)
+      await this.compare(session, exchange, { response, findExcuse })
       await this.tables.noteReplayed(operation, races)
       session.noteSnapshot(operation)
       session.remember(exchange)
@@ -334,7 +334,7 @@ export class Shadow {
   private async compare(
     session: ShadowedSession,
     exchange: Exchange,
-    { said, findExcuse }: { said: CandidateAnswer; findExcuse: () => string | undefined },
+    { response, findExcuse }: { response: CandidateAnswer; findExcuse: () => string | undefined },
   ): Promise<void> {
     const { totals, speeds } = this.options
     const { request, answer, texts } = exchange
@@ -342,7 +342,7 @@ export class Shadow {
       this.miss(ENDED, exchange)
       return
     }
-    if (answer === undefined || (said.kind === 'answered' && said.bytes.length === 0)) {
+    if (answer === undefined || (response.kind === 'answered' && response.bytes.length === 0)) {
       totals.skip('its result is larger than 64 MiB')
       return
     }
@@ -351,26 +351,26 @@ export class Shadow {
       totals.skip(session.apart, texts.length)
       return
     }
-    if (said.kind === 'answered') {
+    if (response.kind === 'answered') {
       if (hasNamedObjects(request)) {
         session.today.prepares(request, answer)
-        session.candidate.prepares(request, said.bytes)
+        session.candidate.prepares(request, response.bytes)
       }
-      if (isSameResponse(answer, said.bytes) && !hasFailed(answer)) {
+      if (isSameResponse(answer, response.bytes) && !hasFailed(answer)) {
         const [sql] = texts
         // Time only reads, because a write may have waited for a lock.
         if (texts.length === 1 && sql !== undefined && isReadOnlyExchange(exchange))
-          speeds.add(sql, exchange.tookUs, said.tookUs)
+          speeds.add(sql, exchange.tookUs, response.tookUs)
         totals.agreed(texts.length)
         return
       }
     }
-    await this.read(session, exchange, said, findExcuse())
+    await this.read(session, exchange, response, findExcuse())
     // One server committed the transaction and the other did not.
     if (
       exchange.after === 'I' &&
-      said.kind === 'answered' &&
-      hasFailed(said.bytes) !== hasFailed(answer)
+      response.kind === 'answered' &&
+      hasFailed(response.bytes) !== hasFailed(answer)
     )
       this.markDiverged(session, 'I')
   }
@@ -378,13 +378,16 @@ export class Shadow {
   private findExcuse(
     session: ShadowedSession,
     exchange: Exchange,
-    { said, races }: { said: CandidateAnswer; races: Races },
+    { response, races }: { response: CandidateAnswer; races: Races },
   ): string | undefined {
     const { doubts } = this.options
-    const answers = [exchange.answer ?? NOTHING, said.kind === 'answered' ? said.bytes : NOTHING]
-    const isConflict = said.kind === 'late' || answers.some(hasConflict)
+    const answers = [
+      exchange.answer ?? NOTHING,
+      response.kind === 'answered' ? response.bytes : NOTHING,
+    ]
+    const isConflict = response.kind === 'late' || answers.some(hasConflict)
     if (races.explainsResult() || (isConflict && races.isContended)) return RACED
-    if (said.kind === 'lost' && !isReadOnlyExchange(exchange)) return LOST
+    if (response.kind === 'lost' && !isReadOnlyExchange(exchange)) return LOST
     // The referenced row may be one that the candidate has missed.
     if (answers.some(hasForeignKeyViolation)) return doubts.any
     // A COMMIT names no table, so check the statements of its transaction.
@@ -397,7 +400,7 @@ export class Shadow {
   private async read(
     session: ShadowedSession,
     { request, answer = NOTHING, after }: Exchange,
-    said: CandidateAnswer,
+    response: CandidateAnswer,
     doubt: string | undefined,
   ): Promise<void> {
     const today = readOrViolation(session.today, request, answer)
@@ -408,9 +411,9 @@ export class Shadow {
       return
     }
     const other =
-      said.kind === 'answered'
-        ? readOrViolation(session.candidate, request, said.bytes)
-        : buildNoResponseOutcome(said)
+      response.kind === 'answered'
+        ? readOrViolation(session.candidate, request, response.bytes)
+        : buildNoResponseOutcome(response)
     for (const [at, { statement, outcomes }] of today.asked.entries()) {
       const theirs = 'asked' in other ? (other.asked[at]?.outcomes ?? []) : [other]
       if (outcomes.length + theirs.length === 0) continue

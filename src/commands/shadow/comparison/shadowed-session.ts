@@ -40,10 +40,10 @@ export class ShadowedSession {
     startup: Buffer,
     readonly capture: Capture,
   ) {
-    const said = JSON.parse(startup.toString('utf8')) as Readonly<Record<string, string>>
-    this.startup = dropLoginParameters(said)
-    this.database = said.database || said.user
-    this.server = said[SERVER_KEY]
+    const parameters = JSON.parse(startup.toString('utf8')) as Readonly<Record<string, string>>
+    this.startup = dropLoginParameters(parameters)
+    this.database = parameters.database || parameters.user
+    this.server = parameters[SERVER_KEY]
   }
 
   /** Whether the transaction was too large to keep, so that `transaction` lacks its end. */
@@ -77,9 +77,11 @@ export class ShadowedSession {
 }
 
 function dropLoginParameters(
-  said: Readonly<Record<string, string>>,
+  parameters: Readonly<Record<string, string>>,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    Object.entries(said).filter(([name]) => !OWN_PARAMETERS.has(name) && !name.startsWith('_pq_')),
+    Object.entries(parameters).filter(
+      ([name]) => !OWN_PARAMETERS.has(name) && !name.startsWith('_pq_'),
+    ),
   )
 }

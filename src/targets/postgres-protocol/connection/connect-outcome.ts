@@ -14,8 +14,8 @@ export const DEADLINE_OUTCOME: Outcome = {
 export function connectFailureToOutcome({ message, sqlstate, obstacle }: ConnectFailure): Outcome {
   if (obstacle === 'banned') return { kind: 'error', errorClass: 'not-sent', message }
   if (sqlstate !== undefined) {
-    const said = message.replace(/^.*? does not accept the connection: /, '')
-    return { kind: 'error', errorClass: 'other', sqlstate, message: said }
+    const reason = message.replace(/^.*? does not accept the connection: /, '')
+    return { kind: 'error', errorClass: 'other', sqlstate, message: reason }
   }
   if (obstacle === 'starting' || /\btime/.test(message))
     return { kind: 'unknown', reason: 'timeout', detail: 'no answer to the login', isSent: false }

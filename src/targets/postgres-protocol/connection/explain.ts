@@ -85,26 +85,26 @@ export function buildNotPostgresFailure(
   error?: unknown,
 ): ConnectFailure {
   const nothing = error instanceof NoAnswer ? 'silence' : 'closed'
-  const said = text === '' ? nothing : text.startsWith('HTTP') ? 'http' : 'garbage'
-  if (said === 'silence')
+  const received = text === '' ? nothing : text.startsWith('HTTP') ? 'http' : 'garbage'
+  if (received === 'silence')
     return new ConnectFailure(
       `${formatAddress(settings)} accepts connections but does not respond.`,
       'Check whether the server is hung, and that this is its PostgreSQL protocol port.',
-      OBSTACLE_OF[said],
+      OBSTACLE_OF[received],
     )
-  if (said === 'closed')
+  if (received === 'closed')
     return new ConnectFailure(
       `${formatAddress(settings)} closes new connections without a response.`,
       'Check whether the server has reached its connection limit, and that this is its PostgreSQL protocol port.',
-      OBSTACLE_OF[said],
+      OBSTACLE_OF[received],
       true,
     )
-  const what = { http: 'it speaks HTTP', garbage: 'it sent an invalid response' }[said]
+  const what = { http: 'it speaks HTTP', garbage: 'it sent an invalid response' }[received]
   return new ConnectFailure(
     `${formatAddress(settings)} is not a PostgreSQL server: ${what}.`,
     'Use the port that serves the PostgreSQL protocol.',
-    OBSTACLE_OF[said],
-    said === 'garbage',
+    OBSTACLE_OF[received],
+    received === 'garbage',
   )
 }
 

@@ -120,6 +120,6 @@ class LoginMessages {
 
 function toLoginError(frame: BufferedMessage): Error {
   const message = readMessage(frame)
-  const { message: said, sqlstate } = 'report' in message ? message.report : { message: '' }
-  return Object.assign(new Error(said), { code: sqlstate })
+  const { message: text, sqlstate } = 'report' in message ? message.report : { message: '' }
+  return Object.assign(new Error(text), { code: sqlstate })
 }

@@ -64,10 +64,10 @@ async function openFirstMatch<T extends QueryableConnection>(
   }
   const [only, ...more] = failures as [ConnectFailure, ...ConnectFailure[]]
   if (more.length === 0) throw only
-  const said = failures.map(({ message }) => message).join(' ')
+  const reasons = failures.map(({ message }) => message).join(' ')
   // Keep a transient obstacle, so that the caller waits for a server that may still be starting.
   const obstacle = failures.find((failure) => failure.obstacle)?.obstacle
-  throw new ConnectFailure(said, only.hint, obstacle)
+  throw new ConnectFailure(reasons, only.hint, obstacle)
 }
 
 async function isWanted(

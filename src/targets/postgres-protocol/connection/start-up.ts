@@ -12,10 +12,10 @@ export interface StartedConnection extends Pick<LoggedInConnection, 'key' | 'rep
 
 /** Connects and logs in. Throws ConnectFailure. */
 export async function startUp(settings: ConnectionSettings): Promise<StartedConnection> {
-  const { socket, reader, ...said } = await connectEndpoint(settings)
+  const { socket, reader, ...greeting } = await connectEndpoint(settings)
   const connection = new WireConnection(socket, reader)
   abandonAtDeadline(connection, socket, settings)
-  return { connection, ...said, isTls: socket instanceof TLSSocket }
+  return { connection, ...greeting, isTls: socket instanceof TLSSocket }
 }
 
 function abandonAtDeadline(

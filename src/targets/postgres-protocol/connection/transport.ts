@@ -92,7 +92,7 @@ async function sendSslRequest(
   untilMs: number,
 ): Promise<string> {
   let text = ''
-  const said = new Promise<string>((resolve) => {
+  const received = new Promise<string>((resolve) => {
     const receive = (bytes: Buffer) => {
       text += bytes.toString('latin1')
       if (isIncompleteError(text)) return
@@ -104,7 +104,7 @@ async function sendSslRequest(
   const ended = once(socket, 'end').then(() => Promise.reject(new Error('it ended')))
   socket.write(serialize.requestSsl())
   const limit = { untilMs, over: settings.over }
-  return awaitWithDeadline(socket, limit, Promise.race([said, ended])).catch((error) => {
+  return awaitWithDeadline(socket, limit, Promise.race([received, ended])).catch((error) => {
     if (text !== '') return text
     throw buildNotPostgresFailure(settings, '', error)
   })

@@ -65,7 +65,7 @@ const filesIn = (folder: string): readonly string[] =>
 async function minimize(folder: string, flags: MinimizeFlags = {}) {
   const stdout = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-  const said = (spy: typeof stdout) =>
+  const readOutput = (spy: typeof stdout) =>
     spy.mock.calls
       .map(([text]) => String(text))
       .join('')
@@ -75,7 +75,7 @@ async function minimize(folder: string, flags: MinimizeFlags = {}) {
   try {
     const own = { index: join(folder, 'index.ndjson'), workers: '1', quiet: true }
     const code = await runCorpusMinimizeCommand([join(folder, 'corpus')], { ...own, ...flags })
-    return { code, stdout: said(stdout), stderr: said(stderr) }
+    return { code, stdout: readOutput(stdout), stderr: readOutput(stderr) }
   } finally {
     stdout.mockRestore()
     stderr.mockRestore()

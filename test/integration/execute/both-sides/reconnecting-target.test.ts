@@ -26,7 +26,7 @@ function away(target: Target, times: number): Target {
 
 /** Builds a PatientTarget with a fake clock, so that its waits take no real time. */
 function patient(target: Target, signal = new AbortController().signal, restartsAt = 'doubt') {
-  const said: string[] = []
+  const notices: string[] = []
   let nowMs = 0
   const waited = new ReconnectingTarget(target, {
     nowMs: () => nowMs,
@@ -34,44 +34,48 @@ function patient(target: Target, signal = new AbortController().signal, restarts
       nowMs += ms
     },
     signal,
-    onAway: ({ reason }) => said.push(`away: ${reason}`),
-    onGone: () => said.push('gone'),
-    restart: async (trouble) => trouble === restartsAt && said.push('restart') > 0,
+    onAway: ({ reason }) => notices.push(`away: ${reason}`),
+    onGone: () => notices.push('gone'),
+    restart: async (trouble) => trouble === restartsAt && notices.push('restart') > 0,
   })
-  return { waited, said, elapsedMs: () => nowMs }
+  return { waited, notices, elapsedMs: () => nowMs }
 }
 
 test('a target that recovers causes a pause and one restart', async () => {
   const scope = both.settings.nextScope()
-  const { waited, said } = patient(away(both.honest, 3))
+  const { waited, notices } = patient(away(both.honest, 3))
   await waited.reset(scope)
-  expect(said).toEqual(['away: Nothing listens', 'restart'])
+  expect(notices).toEqual(['away: Nothing listens', 'restart'])
   await waited.clean(scope)
 })
 
 test('a target that stays unreachable is given up, and later calls do not wait', async () => {
-  const { waited, said, elapsedMs } = patient(away(both.honest, Number.POSITIVE_INFINITY))
+  const { waited, notices, elapsedMs } = patient(away(both.honest, Number.POSITIVE_INFINITY))
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
   const waitedMs = elapsedMs()
   expect(waitedMs).toBeGreaterThan(AWAY_MS_MAX)
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
   expect(elapsedMs()).toBe(waitedMs)
-  expect(said).toEqual(['away: Nothing listens', 'restart', 'gone'])
+  expect(notices).toEqual(['away: Nothing listens', 'restart', 'gone'])
 })
 
 test('a target that is restarted after the first timeout gets a second timeout', async () => {
   const never = away(both.honest, Number.POSITIVE_INFINITY)
-  const { waited, said, elapsedMs } = patient(never, undefined, 'stays')
+  const { waited, notices, elapsedMs } = patient(never, undefined, 'stays')
   waited.isSuspect = true
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
   expect(elapsedMs()).toBeGreaterThan(2 * AWAY_MS_MAX)
-  expect(said).toEqual(['away: Nothing listens', 'restart', 'gone'])
+  expect(notices).toEqual(['away: Nothing listens', 'restart', 'gone'])
 })
 
 test('a listening target is not restarted unless a statement got no response', async () => {
-  const { waited, said } = patient(away(both.honest, Number.POSITIVE_INFINITY), undefined, 'stays')
+  const { waited, notices } = patient(
+    away(both.honest, Number.POSITIVE_INFINITY),
+    undefined,
+    'stays',
+  )
   await expect(waited.reset(both.settings.nextScope())).rejects.toThrow(TargetLost)
-  expect(said).toEqual(['away: Nothing listens', 'gone'])
+  expect(notices).toEqual(['away: Nothing listens', 'gone'])
 })
 
 test('there is no wait after the run has ended', async () => {

@@ -347,8 +347,8 @@ describe('extended query', () => {
     client.send(...good, ...each("select 'x'::int"), ...good, sync)
     expect(await client.summary()).toBe('1 2 C:INSERT 0 1 1 2 E:22P02 Z:I')
     client.send(...good, sync, ...each("select 'x'::int"), sync, ...good, sync)
-    const said = [await client.summary(), await client.summary(), await client.summary()]
-    expect(said).toEqual(['1 2 C:INSERT 0 1 Z:I', '1 2 E:22P02 Z:I', '1 2 C:INSERT 0 1 Z:I'])
+    const responses = [await client.summary(), await client.summary(), await client.summary()]
+    expect(responses).toEqual(['1 2 C:INSERT 0 1 Z:I', '1 2 E:22P02 Z:I', '1 2 C:INSERT 0 1 Z:I'])
   })
 
   test('COMMIT of an aborted transaction has the tag ROLLBACK', async () => {

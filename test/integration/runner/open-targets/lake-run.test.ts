@@ -75,7 +75,7 @@ test('a configured target can host the catalog, and keeps its password and flags
     'hunter2',
   )
   expect(extensionDirectory).toBe('ext')
-  const said = listTargetFlags({ ...flags, subject: 'ducklake:postgres://u:hunter2@h/d' })
-  expect(said.join(' ')).toContain('--subject ducklake:postgres://u@h/d')
-  expect(said.join(' ')).toContain('--extension-dir ext')
+  const args = listTargetFlags({ ...flags, subject: 'ducklake:postgres://u:hunter2@h/d' })
+  expect(args.join(' ')).toContain('--subject ducklake:postgres://u@h/d')
+  expect(args.join(' ')).toContain('--extension-dir ext')
 })

@@ -46,20 +46,20 @@ async function labOf(library: string): Promise<string> {
 }
 
 async function opened(subject: string, reference?: string) {
-  const said: string[] = []
+  const notes: string[] = []
   const specs = resolveSides({ subject, ...(reference && { reference }) })
-  const sides = await openSides(specs, ({ detail }) => said.push(detail))
+  const sides = await openSides(specs, ({ detail }) => notes.push(detail))
   onTestFinished(() => sides.close())
-  return { ...sides, said }
+  return { ...sides, notes }
 }
 
 test('compares a server with the DuckDB version that it runs', async () => {
   installedBefore('1.5.5')
   const url = await labOf(OTHER_LIBRARY)
-  const { sides, said, perturbed } = await opened(url)
+  const { sides, notes, perturbed } = await opened(url)
   expect(sides.subject.facts.duckdb).toBe('1.5.5')
   expect(sides.reference.facts).toMatchObject({ name: 'duckdb@1.5.5', duckdb: '1.5.5' })
-  expect(said).toEqual([])
+  expect(notes).toEqual([])
   expect((await perturbed()).map(({ path }) => path)).not.toContain('version')
 
   const fixed = await opened(url, 'duckdb')
@@ -74,12 +74,12 @@ test('falls back to the bundled DuckDB if that version cannot be installed', asy
   onTestFinished(() => void registry.close())
   const { port } = registry.address() as AddressInfo
   vi.stubEnv('npm_config_registry', `http://127.0.0.1:${port}/`)
-  const { sides, said } = await opened(await labOf(OTHER_LIBRARY))
+  const { sides, notes } = await opened(await labOf(OTHER_LIBRARY))
   expect(sides.reference.facts.duckdb).toBe(BUNDLED)
-  expect(said.join('\n')).toMatch(
+  expect(notes.join('\n')).toMatch(
     /the server runs DuckDB 1\.5\.5 but is compared with [\d.]+, because .*; name the server's library/,
   )
-  expect(said.join('\n')).not.toContain('duckdb@1.5.5')
+  expect(notes.join('\n')).not.toContain('duckdb@1.5.5')
 })
 
 test('uses the nearest patch release if npm lacks the version', async () => {

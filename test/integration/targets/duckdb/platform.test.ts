@@ -20,10 +20,10 @@ test.each([
 test('the platform name matches PRAGMA platform', async () => {
   const instance = await DuckDBInstance.create(':memory:')
   const connection = await instance.connect()
-  const said = await connection.runAndReadAll('PRAGMA platform')
+  const result = await connection.runAndReadAll('PRAGMA platform')
   connection.closeSync()
   instance.closeSync()
-  expect(said.getRows()).toEqual([[detectDuckDBPlatform()]])
+  expect(result.getRows()).toEqual([[detectDuckDBPlatform()]])
 })
 
 test("the package names are those of DuckDB's bindings, whatever the layout of node_modules", () => {

@@ -16,25 +16,28 @@ import { significantTokens } from '../../../../src/sql/lexer.js'
 const FUNCTIONS = new Set(['sum', 'list', 'lower', 'range'])
 const DONE: Outcome = { kind: 'done', affected: undefined }
 
-interface Said {
+interface Exchange {
   readonly step: Step
   readonly reply?: Partial<Reply>
 }
 
 /** Builds a step of a session with its reply. */
-function sent(session: string, one: string | Statement, reply: Partial<Reply> = {}): Said {
+function sent(session: string, one: string | Statement, reply: Partial<Reply> = {}): Exchange {
   const text = typeof one === 'string' ? statement(one) : one
   return { step: { kind: 'statement', session, statement: text }, reply }
 }
 
-function features(said: readonly Said[], explained: readonly string[] = []): readonly string[] {
-  const names = [...new Set(said.map(({ step }) => step.session))]
+function features(
+  exchanges: readonly Exchange[],
+  explained: readonly string[] = [],
+): readonly string[] {
+  const names = [...new Set(exchanges.map(({ step }) => step.session))]
   const plan: Plan = {
     sessions: names.map((name) => ({ name, node: 'any' })),
-    steps: said.map(({ step }) => step),
+    steps: exchanges.map(({ step }) => step),
     features: ['declared'],
   }
-  const records = said.map(
+  const records = exchanges.map(
     ({ step, reply }, stepIndex): StepRecord => ({
       stepIndex,
       session: step.session,
@@ -99,7 +102,7 @@ describe('features from the SQL text', () => {
   })
 
   test('lists a DDL statement with its modifiers, transaction state and outcome', () => {
-    const said = [
+    const exchanges = [
       sent('a', 'BEGIN', { status: 'T' }),
       sent('a', 'CREATE OR REPLACE TEMP TABLE t (k INTEGER PRIMARY KEY)', { status: 'T' }),
       sent('a', 'DROP TABLE u', {
@@ -107,7 +110,7 @@ describe('features from the SQL text', () => {
         outcomes: [failure('catalog', 'Catalog Error: x')],
       }),
     ]
-    expect(ofKinds(features(said), 'catalog')).toMatchInlineSnapshot(`
+    expect(ofKinds(features(exchanges), 'catalog')).toMatchInlineSnapshot(`
       [
         "catalog:CREATE TABLE PRIMARY",
         "catalog:CREATE TABLE REPLACE",
@@ -155,7 +158,7 @@ describe('types', () => {
       { type: 'DATE', text: null },
       { type: 'DECIMAL(9,2)', text: '1' },
     ]
-    const said = [
+    const exchanges = [
       sent(
         'a',
         'CREATE TABLE t (k INT PRIMARY KEY, v mood DEFAULT 1, UNIQUE (k), w STRUCT(a DATE))',
@@ -169,7 +172,9 @@ describe('types', () => {
         rows(['VARCHAR[]'], [[null]]),
       ),
     ]
-    expect(ofKinds(features(said), 'result', 'parameter', 'column', 'cast')).toMatchInlineSnapshot(`
+    expect(
+      ofKinds(features(exchanges), 'result', 'parameter', 'column', 'cast'),
+    ).toMatchInlineSnapshot(`
       [
         "cast:BIT",
         "cast:BLOB",
@@ -240,7 +245,7 @@ describe('errors', () => {
 
 describe('sessions', () => {
   test("lists two sessions using the same table, with the first one's transaction state", () => {
-    const said = [
+    const exchanges = [
       sent('a', 'BEGIN', { status: 'T' }),
       sent('a', 'INSERT INTO s.t VALUES (1)', { status: 'T' }),
       sent('b', 'SELECT * FROM t'),
@@ -249,14 +254,14 @@ describe('sessions', () => {
       sent('b', 'UPDATE "t" SET x = 1'),
       sent('a', 'DELETE FROM t'),
     ]
-    expect(ofKinds(features(said), 'meeting')).toEqual([
+    expect(ofKinds(features(exchanges), 'meeting')).toEqual([
       'meeting:INSERT open > SELECT',
       'meeting:UPDATE > DELETE',
     ])
   })
 
   test('lists transaction outcomes, closed sessions and cancellations', () => {
-    const said: readonly Said[] = [
+    const exchanges: readonly Exchange[] = [
       sent('a', 'BEGIN', { status: 'T' }),
       sent('a', 'INSERT INTO t VALUES (1)', {
         status: 'E',
@@ -268,7 +273,7 @@ describe('sessions', () => {
       { step: { kind: 'cancel', session: 'a' }, reply: { outcomes: [], status: undefined } },
       sent('c', statement('BEGIN', { wire: { cancelAfterMs: 5 } }), { status: 'T' }),
     ]
-    expect(ofKinds(features(said), 'transaction', 'fault')).toMatchInlineSnapshot(`
+    expect(ofKinds(features(exchanges), 'transaction', 'fault')).toMatchInlineSnapshot(`
       [
         "fault:cancel of a statement",
         "fault:cancel when idle",
@@ -347,7 +352,7 @@ test('lists the edges of a query plan with join and scan types, but no table nam
 })
 
 test("never includes a case's identifiers or literals in its features", () => {
-  const said = [
+  const exchanges = [
     sent('a', 'CREATE TABLE hush (quiet secretype, n INTEGER DEFAULT 4711)'),
     sent('a', "INSERT INTO hush VALUES ('hunter2', 4711)", {
       outcomes: [failure('constraint', 'Constraint Error: Duplicate key "n: 4711" hunter2')],
@@ -355,6 +360,6 @@ test("never includes a case's identifiers or literals in its features", () => {
     sent('a', 'SELECT hunter(quiet) AS hush FROM hush', rows(["ENUM('hunter2')"], [['hunter2']])),
   ]
   expect(
-    features(said).filter((feature) => /hush|quiet|secretype|4711|hunter/.test(feature)),
+    features(exchanges).filter((feature) => /hush|quiet|secretype|4711|hunter/.test(feature)),
   ).toEqual([])
 })

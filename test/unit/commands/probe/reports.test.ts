@@ -58,8 +58,8 @@ test('color adds only escape sequences', () => {
 
 test('the HTML page is complete, escaped and self-contained', () => {
   const page = probePage(buildMatrixDocument(REPORT), '1.2.3')
-  for (const said of ['4 differences in 350 cell comparisons', 'out of range', 'no such cast'])
-    expect(page).toContain(said)
+  for (const phrase of ['4 differences in 350 cell comparisons', 'out of range', 'no such cast'])
+    expect(page).toContain(phrase)
   expect(page).toContain('&lt;v2&gt;')
   expect(page).not.toMatch(/<b>\s*<\/?b>|<v2>/)
   expect(page).not.toMatch(/(?:src|href)="(?!data:)/)

@@ -148,8 +148,8 @@ function* say(sql: string): Part<Reply> {
   return yield { kind: 'send', statement: statement(sql, { compare: ORDERED }) }
 }
 
-function* note(said: Note): Part<void> {
-  yield { kind: 'note', note: said }
+function* note(content: Note): Part<void> {
+  yield { kind: 'note', note: content }
 }
 
 const ALL = 'SELECT p, k FROM c ORDER BY p'

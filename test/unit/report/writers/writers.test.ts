@@ -161,21 +161,21 @@ test('a secret appears in no report file, wherever it was logged', () => {
     now: () => 0,
     mask: createMasker([secret]),
   })
-  const said = `dsn postgres://u:${encodeURIComponent(secret)}@h/d and '${secret.replace("'", "''")}'`
-  log.append({ ...started, config: { url: said, deep: [{ password: secret }] } })
+  const leak = `dsn postgres://u:${encodeURIComponent(secret)}@h/d and '${secret.replace("'", "''")}'`
+  log.append({ ...started, config: { url: leak, deep: [{ password: secret }] } })
   log.append(finishedCase(1))
   const events = findingEvents({
     id: 'GE-7f3a9c21',
     index: 1,
     kind: 'value',
-    summary: said,
-    reference: said,
+    summary: leak,
+    reference: leak,
     subject: secret,
-    steps: [{ session: 'a', text: said, reference: said, subject: said }],
+    steps: [{ session: 'a', text: leak, reference: leak, subject: leak }],
   })
   for (const event of events) {
     const isClosed = event.type === 'finding-closed'
-    log.append(isClosed ? { ...event, case: `SELECT '${secret}' -- ${said}\n;\n` } : event)
+    log.append(isClosed ? { ...event, case: `SELECT '${secret}' -- ${leak}\n;\n` } : event)
   }
   log.close()
   writeLastRunFile(log.folder, renderRun(log.folder))

@@ -11,8 +11,8 @@ const REFUSED: Outcome = { kind: 'error', errorClass: 'other', sqlstate: '25006'
 
 const ns = (ms: number) => BigInt(ms) * 1_000_000n
 
-function note(session: string, ms: number, said: Note): ClientEvent {
-  return { kind: 'note', session, atNs: ns(ms), note: said }
+function note(session: string, ms: number, content: Note): ClientEvent {
+  return { kind: 'note', session, atNs: ns(ms), note: content }
 }
 
 function answered(session: string, ms: number, node: string, outcome: Outcome): ClientEvent {

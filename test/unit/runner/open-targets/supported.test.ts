@@ -39,10 +39,10 @@ test.each([
       'the workload typed-mutations skips upserts, keys and CHECK constraints: INSERT ... ON CONFLICT is not supported',
     ],
   ],
-] as const)('runs %s of a workload, and reports what is skipped', (_, profile, count, said) => {
+] as const)('runs %s of a workload, and reports what is skipped', (_, profile, count, expected) => {
   const events: EventBody[] = []
   const sides = { reference: absentTarget, subject: absentTarget, profile }
   const emit = (event: EventBody) => void events.push(event)
   expect(filterSupported([typedMutations], { noun: 'workload', sides }, emit)).toHaveLength(count)
-  expect(events.map((event) => event.type === 'incident' && event.detail)).toEqual(said)
+  expect(events.map((event) => event.type === 'incident' && event.detail)).toEqual(expected)
 })

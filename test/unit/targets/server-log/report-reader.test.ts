@@ -97,9 +97,9 @@ test('ignores routine log lines', () => {
 })
 
 test('masks secrets in a statement that a report quotes', () => {
-  const said =
+  const log =
     "thread 'main' panicked at a.rs:1:2:\nno answer to CREATE SECRET s (TYPE s3, SECRET 'hunter2')\n"
-  expect(reportsIn(said)[0]?.text).not.toContain('hunter2')
+  expect(reportsIn(log)[0]?.text).not.toContain('hunter2')
 })
 
 const namesIn = (log: string) => reportsIn(log).map(({ name }) => name)

@@ -88,8 +88,8 @@ describe('plans for PostgreSQL', () => {
 
   test('use no syntax that PostgreSQL lacks', () => {
     const unknown = /\bLIST\(|TRY_CAST|UBIGINT|AS DOUBLE\)|\browid\b|duckdb_\w+\(|STRUCT_PACK/
-    const said = statements.map(({ statement }) => words(statement))
-    expect(said.filter((text) => unknown.test(text))).toEqual([])
+    const texts = statements.map(({ statement }) => words(statement))
+    expect(texts.filter((text) => unknown.test(text))).toEqual([])
   })
 
   test('send only reads to a read-only session', () => {

@@ -56,8 +56,8 @@ SELECT 'the end' AS e;`
 /** Steps through the case with these input lines, and returns the output. */
 async function stepThrough(keys: readonly string[]) {
   const input = new PassThrough()
-  const said: string[] = []
-  const output = { write: (text: string) => said.push(text) }
+  const written: string[] = []
+  const output = { write: (text: string) => written.push(text) }
   const dialogue = new Dialogue(input, output, new AbortController().signal)
   const watches = { reference: none(), subject: none() }
   const { one, trial } = run(CASE, watches)
@@ -77,7 +77,7 @@ async function stepThrough(keys: readonly string[]) {
     (error: unknown) => (error instanceof Interrupted ? 'interrupted' : Promise.reject(error)),
   )
   dialogue.close()
-  const text = said
+  const text = written
     .join('')
     .replaceAll(/\[Enter[^\]]*\] /g, '> ')
     .replaceAll(directory, '')

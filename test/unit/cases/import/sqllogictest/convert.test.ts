@@ -136,7 +136,7 @@ test('resets settings in a separate session', () => {
 test('an error has the class that the file names', () => {
   const text =
     'statement error\nSELECT x\n----\nBinder Error: no x\n\nstatement error\nSELECT y\n----\nno y\n'
-  expect(statementsOf(convert(text).case.plan).map(({ expect: said }) => said)).toEqual([
+  expect(statementsOf(convert(text).case.plan).map(({ expect: expected }) => expected)).toEqual([
     ...['binder', undefined],
   ])
 })
