@@ -2,6 +2,8 @@ import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadConfig } from '../../config/config.js'
 import { getConfigPathFromEnv } from '../../config/find-config.js'
+import { COMMANDS } from '../../config/options/commands.js'
+import { listFlags } from '../../config/options/flag.js'
 import { resolveSetting } from '../../config/options/resolve.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { stripUrlPassword, type TargetSpec } from '../../config/target-spec.js'
@@ -121,7 +123,6 @@ function reconstructRunFlags({
   seed,
 }: EventOf<'run-started'>): SearchOptions {
   const text = (name: string) => (name in config ? String(config[name]) : undefined)
-  const time = (name: string) => (name in config ? `${config[name]}ms` : undefined)
   const shard = config.shard as RunRequest['search']['shard']
   const { corpus, ...corpusFlags }: SearchOptions & { readonly corpus?: readonly string[] } =
     config.corpusFlags ?? {}
@@ -131,18 +132,7 @@ function reconstructRunFlags({
     oracle: oracles,
     seed,
     shard: shard && `${shard.part}/${shard.of}`,
-    cases: text('cases'),
-    duration: time('durationMs'),
-    maxFindings: text('maxFindings'),
-    timeout: time('timeoutMs'),
-    confirm: text('confirm'),
-    reduceBudget: time('reduceBudgetMs'),
-    workers: text('workers'),
-    writers: text('writers'),
-    commits: text('commits'),
-    sessions: text('sessions'),
-    ducklakeVersion: text('ducklake'),
-    faults: text('faults'),
+    ...restoreSearchFlags(config),
     mutate: corpus,
     ...corpusFlags,
     guidance: text('guidance'),
@@ -151,15 +141,26 @@ function reconstructRunFlags({
   }
 }
 
+const RUN_FLAGS = listFlags(COMMANDS.run?.flags)
+
+/** Converts logged settings back to the text of their flags. */
+export function restoreSearchFlags(settings: Readonly<Record<string, unknown>>): SearchOptions {
+  return Object.fromEntries(
+    RUN_FLAGS.flatMap(({ name, setting }) => {
+      if (setting === undefined || settings[setting] === undefined) return []
+      return [[name, `${settings[setting]}${setting.endsWith('Ms') ? 'ms' : ''}`]]
+    }),
+  )
+}
+
 /** A baseline is a target, or the folder of a run. */
 function getBaselineName(baseline: unknown): string | undefined {
   return typeof baseline === 'string' ? baseline : (baseline as TargetSpec | undefined)?.name
 }
 
-/** Settings that may change on resume, because they do not affect which cases are generated. */
-const MAY_CHANGE: ReadonlySet<string> = new Set([
-  ...['durationMs', 'maxFindings', 'timeoutMs', 'confirm', 'reduceBudgetMs', 'workers'],
-])
+const MAY_CHANGE = new Set(
+  RUN_FLAGS.filter(({ mayChangeOnResume }) => mayChangeOnResume).map(({ setting }) => setting),
+)
 
 function requireSameCases(started: EventOf<'run-started'>, request: RunRequest): void {
   const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name)

@@ -20,6 +20,13 @@ export interface Flag {
   readonly config?: Readonly<Record<string, string>>
   /** Its name in the API. Editors show the doc comment of that key. */
   readonly api?: Readonly<Record<string, true>>
+  /**
+   * The setting of `resolveSearch` that has its parsed value. A run logs it under this name, and
+   * `run --resume` restores the flag from it. A name that ends in `Ms` is a time.
+   */
+  readonly setting?: string
+  /** Whether a resumed run may get a different value, because it does not affect the cases. */
+  readonly mayChangeOnResume?: true
 }
 
 /**

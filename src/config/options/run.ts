@@ -65,16 +65,20 @@ export const RUN = {
           /** How many cases run concurrently. By default, goldeneye chooses. */
           workers: true,
         },
+        setting: 'workers',
+        mayChangeOnResume: true,
       },
       '--writers <n>': {
         description: 'use this many concurrent writers (ducklake-writers)',
         // Each writer is a connection to the server.
         type: countType({ max: 256 }),
+        setting: 'writers',
       },
       '--commits <n>': {
         description:
           'make this many commits in total (ducklake-writers, write-bursts, transactions)',
         type: countType({ max: 1_000_000 }),
+        setting: 'commits',
       },
       '--faults <names>': {
         description:
@@ -84,16 +88,19 @@ export const RUN = {
           /** Restricts the `failover` workload to these scenarios, like `--faults`. */
           faults: true,
         },
+        setting: 'faults',
       },
       '--ducklake-version <version>': {
         description:
           'create DuckLake catalogs of this version: 1.0 or 1.1 (default: chosen by the seed, or by the real client)',
         type: DUCKLAKE_VERSION,
+        setting: 'ducklake',
       },
       '--sessions <n>': {
         description:
           'open this many concurrent sessions, 2 to 500 (attach-storm, write-bursts, transactions)',
         type: countType({ min: 2, max: 500 }),
+        setting: 'sessions',
       },
       '--last-failed': {
         description: "rerun only the reduced cases of the last run's findings",
@@ -147,6 +154,8 @@ export const RUN = {
             'The time after which `run` stops, such as `90s` or `10m`. A number means seconds. Default: `60s`, or no limit if `cases` is set.',
         },
         api: { durationMs: true },
+        setting: 'durationMs',
+        mayChangeOnResume: true,
       },
       '--cases <n>': {
         description: 'stop after this many cases',
@@ -154,6 +163,7 @@ export const RUN = {
         hasVariable: true,
         config: { cases: 'The number of cases after which `run` stops.' },
         api: { cases: true },
+        setting: 'cases',
       },
       '--max-findings <n>': {
         description: 'stop after this many distinct findings',
@@ -161,6 +171,8 @@ export const RUN = {
         hasVariable: true,
         config: { maxFindings: 'The number of distinct findings after which `run` stops.' },
         api: { maxFindings: true },
+        setting: 'maxFindings',
+        mayChangeOnResume: true,
       },
       ...TIMEOUT,
       '--confirm <n>': {
@@ -168,6 +180,8 @@ export const RUN = {
         default: '3',
         type: countType(),
         hasVariable: true,
+        setting: 'confirm',
+        mayChangeOnResume: true,
       },
       ...REDUCE_BUDGET,
       ...KNOWN,

@@ -24,6 +24,8 @@ export const TIMEOUT = {
     type: durationType(),
     hasVariable: true,
     config: { timeout: 'The time limit for each statement.' },
+    setting: 'timeoutMs',
+    mayChangeOnResume: true,
   },
 } satisfies Flags
 export const QUIET = { '--quiet': 'hide progress output' } satisfies Flags
@@ -130,6 +132,8 @@ export const REDUCE_BUDGET = {
     // A budget of 0 turns reduction off.
     type: durationType(0),
     hasVariable: true,
+    setting: 'reduceBudgetMs',
+    mayChangeOnResume: true,
   },
 } satisfies Flags
 

@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { readOptions } from '../../../src/api/read-options.js'
 import { buildGateContext } from '../../../src/commands/gate/context.js'
 import { resumeCommand } from '../../../src/commands/reduce/reduce-format.js'
+import { restoreSearchFlags } from '../../../src/commands/run/resume.js'
 import { resolveOutput } from '../../../src/commands/shared/output.js'
 import { loadConfig } from '../../../src/config/config.js'
 import { COMMANDS } from '../../../src/config/options/commands.js'
@@ -115,4 +116,25 @@ test.each([
     message: `the option ${Object.keys(options)} must be ${expected}`,
     hint,
   })
+})
+
+test('--resume restores every setting of a search from its flag', () => {
+  const flags = {
+    cases: '7',
+    duration: '90s',
+    writers: '2',
+    commits: '30',
+    sessions: '4',
+    workers: '5',
+    ducklakeVersion: '1.1',
+    faults: 'kill-leader,rebuild-follower',
+    maxFindings: '6',
+    timeout: '1500ms',
+    confirm: '8',
+    reduceBudget: '0',
+  }
+  // The log has the seed and the shard in a form of their own.
+  const { seed, shard, ...settings } = resolveSearch(flags, config)
+  expect(Object.values(settings)).not.toContain(undefined)
+  expect(resolveSearch(restoreSearchFlags(settings), config)).toMatchObject(settings)
 })
