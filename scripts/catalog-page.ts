@@ -39,14 +39,24 @@ async function renderMutants(): Promise<readonly string[]> {
     const hint = TRIGGER_HINTS[area]
     const rows = mutants
       .filter((mutant) => mutant.area === area)
-      .map(({ name, summary, targets = [] }) => [formatName(name), summary, targets.join(', ')])
+      .map(({ name, summary, targets = [] }) => [
+        formatName(name),
+        summary + formatTargets(targets),
+      ])
     return [
       `### Area \`${area}\``,
       ...(hint ? [`Most workloads miss these mutants. Run ${formatRunArguments(hint)}.`] : []),
-      renderTable(['Mutant', 'Bug', 'Targets'], rows),
+      renderTable(['Mutant', 'Bug'], rows),
     ]
   })
-  return ['## Mutants', '[The lab](lab.md#mutants) explains how to inject a mutant.', ...sections]
+  const introduction =
+    '[The lab](lab.md#mutants) explains how to inject a mutant. It works on `lab`, on `postgres` and by URL, unless its row ends with a list of targets.'
+  return ['## Mutants', introduction, ...sections]
+}
+
+function formatTargets(targets: readonly string[]): string {
+  const list = targets.join(', ')
+  return list === 'lab, postgres, url' ? '' : ` [${list}]`
 }
 
 function formatName(name: string): string {

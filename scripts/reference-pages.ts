@@ -48,75 +48,108 @@ const SHARED_FLAGS: Readonly<Record<string, Flags>> = {
 
 function renderCliPage(): readonly string[] {
   const commands = Object.entries(COMMANDS)
-  const summaries = listCommandGroups().flatMap(([title, names]) =>
-    names.map((name, at) => [
-      at === 0 ? title : '',
-      renderLink(`\`${name}\``, name),
-      formatHelp(COMMANDS[name]?.description ?? ''),
-    ]),
-  )
+  const uses = listCommandGroups().map(([title, names]) => [
+    title,
+    names.map((name) => renderLink(`\`${name}\``, name)).join(', '),
+  ])
+  const common = findCommonRows(commands.map(([, { flags }]) => listOwnRows(flags)))
   const exitCodes = Object.entries(EXIT_MEANINGS).map(([name, meaning]) => [
     String(EXIT[name as keyof typeof EXIT]),
     meaning,
   ])
-  const variables = new Map(
+  const variables = new Set(
     commands
       .flatMap(([, { flags }]) => listFlags(flags))
       .filter(({ hasVariable }) => hasVariable)
-      .map(({ long, name }) => [`\`${long}\``, `\`${toVariableName(name)}\``]),
+      .map(({ name }) => `\`${toVariableName(name)}\``),
   )
   return [
     '# Command line reference',
     'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags. The *subject* is the target that you test,\nand the *reference* is the target whose results count as correct. [Config file reference](config.md) lists the settings.',
-    renderTable(['Use', 'Command', 'Description'], summaries),
+    renderTable(['Use', 'Commands'], uses),
     '## Exit codes',
     renderTable(['Code', 'Meaning'], exitCodes),
     '## Commands',
-    ...commands.flatMap(([name, command]) => renderCommand(name, command)),
+    ...commands.flatMap(([name, command]) => renderCommand(name, command, common)),
     '## Shared flags',
+    renderTable(FLAG_HEADER, [...common]),
     ...Object.entries(SHARED_FLAGS).flatMap(([title, flags]) => [
       `### ${title}`,
-      renderFlags(listFlags(flags)),
+      renderTable(FLAG_HEADER, listFlags(flags).map(formatFlagRow)),
     ]),
     '## Environment variables',
-    'A flag overrides its variable, and a variable overrides the [config file](config.md).',
-    renderTable(['Flag', 'Variable'], [...variables]),
+    'Each variable sets the flag of the same name. A flag overrides its variable, and a variable overrides the [config file](config.md).',
+    [...variables].join(', '),
   ]
 }
 
-function renderCommand(name: string, { description, takes = {}, flags = {} }: Commands[string]) {
-  const shared = Object.entries(SHARED_FLAGS).filter(([, group]) =>
+type FlagRow = readonly [syntax: string, description: string]
+
+const FLAG_HEADER = ['Name', 'Description']
+
+/** A flag that this many commands describe in the same words is listed once. */
+const COMMON_USES_MIN = 3
+
+/** Returns the descriptions of the common flags by their syntax. If a flag has several, the most frequent wins. */
+function findCommonRows(tables: readonly (readonly FlagRow[])[]): ReadonlyMap<string, string> {
+  const rows = tables.flat()
+  const countUses = (row: FlagRow) => rows.filter((other) => other.join() === row.join()).length
+  const frequent = rows.filter((row) => countUses(row) >= COMMON_USES_MIN)
+  const bySyntax = new Map(frequent.toSorted((a, b) => countUses(a) - countUses(b)))
+  return new Map([...bySyntax].toSorted(([a], [b]) => (a < b ? -1 : 1)))
+}
+
+function listSharedGroups(flags: Flags) {
+  return Object.entries(SHARED_FLAGS).filter(([, group]) =>
     listFlags(group).every(({ syntax }) => syntax in flags),
   )
-  // A command may override the description of a shared flag, and then lists the flag itself.
-  const own = listFlags(flags).filter(({ syntax }) =>
-    shared.every(([, group]) => group[syntax] !== flags[syntax]),
-  )
-  const rows = [...listFlags(takes), ...own]
+}
+
+/** A command may override the description of a flag in a shared group, and then lists the flag itself. */
+function listOwnRows(flags: Flags = {}): readonly FlagRow[] {
+  const groups = listSharedGroups(flags)
+  return listFlags(flags)
+    .filter(({ syntax }) => groups.every(([, group]) => group[syntax] !== flags[syntax]))
+    .map(formatFlagRow)
+}
+
+function renderCommand(
+  name: string,
+  { description, takes = {}, flags = {} }: Commands[string],
+  common: ReadonlyMap<string, string>,
+) {
+  const isCommon = ([syntax, text]: FlagRow) => common.get(syntax) === text
+  const own = listOwnRows(flags)
+  const rows = [...listFlags(takes).map(formatFlagRow), ...own.filter((row) => !isCommon(row))]
   const usage = [name, ...Object.keys(takes), '[flags]']
-  const links = shared.map(([title]) => renderLink(title.toLowerCase(), title))
+  const links = [
+    ...own
+      .filter(isCommon)
+      .map(([syntax]) => renderLink(syntax.replace(/ .*/, '`'), 'Shared flags')),
+    ...listSharedGroups(flags).map(([title]) => renderLink(title.toLowerCase(), title)),
+  ]
   return [
     `### ${name}`,
     `${formatHelp(description)}.`,
-    ...(listFlags(flags).length > 0 ? [`\`\`\`\ngoldeneye ${usage.join(' ')}\n\`\`\``] : []),
-    ...(rows.length > 0 ? [renderFlags(rows)] : []),
-    ...(links.length > 0 ? [`Also accepts: ${links.join(', ')}.`] : []),
+    ...(listFlags(flags).length > 0 ? [`    goldeneye ${usage.join(' ')}`] : []),
+    ...(rows.length > 0 ? [renderTable(FLAG_HEADER, rows)] : []),
+    ...(links.length > 0
+      ? [`${rows.length > 0 ? 'Also accepts' : 'Accepts'}: ${links.join(', ')}.`]
+      : []),
   ]
 }
 
-function renderFlags(flags: ReturnType<typeof listFlags>): string {
-  const rows = flags.map(({ syntax, description, choices, default: value, isRequired }) => {
-    const notes = [
-      isRequired && 'required',
-      choices && `choices: ${choices.join(', ')}`,
-      value && `default: ${value}`,
-    ].filter(Boolean)
-    return [
-      `\`${syntax}\``,
-      formatHelp(notes.length > 0 ? `${description} (${notes.join('; ')})` : description),
-    ]
-  })
-  return renderTable(['Name', 'Description'], rows)
+function formatFlagRow(flag: ReturnType<typeof listFlags>[number]): FlagRow {
+  const { syntax, description, choices, default: value, isRequired } = flag
+  const notes = [
+    isRequired && 'required',
+    choices && `choices: ${choices.join(', ')}`,
+    value && `default: ${value}`,
+  ].filter(Boolean)
+  return [
+    `\`${syntax}\``,
+    formatHelp(notes.length > 0 ? `${description} (${notes.join('; ')})` : description),
+  ]
 }
 
 /** A command in single quotes, or a flag. */
@@ -134,8 +167,8 @@ function renderLink(text: string, heading: string): string {
   return `[${text}](#${heading.toLowerCase().replaceAll(' ', '-')})`
 }
 
-const CONFIG_INTRODUCTION = `\`goldeneye.config.json\` defines named targets and default values for [flags](cli.md). Flags override environment variables, which
-override the config file. goldeneye looks for the file in the working directory, and then in its parents within the same repository.
+const CONFIG_INTRODUCTION = `\`goldeneye.config.json\` defines named targets and default values for [flags](cli.md).
+goldeneye looks for the file in the working directory, and then in its parents within the same repository.
 
 \`\`\`json
 {
@@ -186,7 +219,11 @@ function listSettings({ properties = {}, required = [] }: Schema, prefix: string
       setting.description,
       hasDefault && `Default: \`${JSON.stringify(setting.default)}\`.`,
     ]
-    const row = [`\`${prefix}${key}\``, formatType(setting), sentences.filter(Boolean).join(' ')]
+    const text = sentences.filter(Boolean).join(' ')
+    // A secret is an object whose only key names an environment variable.
+    if (Object.keys(setting.properties ?? {}).join() === 'env')
+      return [[`\`${prefix}${key}\``, '`{"env":"VARIABLE"}`', text]]
+    const row = [`\`${prefix}${key}\``, formatType(setting), text]
     return [row, ...listSettings(setting, `${prefix}${key}.`)]
   })
 }
