@@ -36,7 +36,7 @@ function findCommit(cwd: string, env: NodeJS.ProcessEnv = {}): string {
 test('a checkout knows its commit, and marks changes to tracked files', () => {
   const checkout = copySources(newPlace().folder)
   const commit = commitAll(checkout)
-  writeFileSync(join(checkout, 'goldeneye-0.2.0.tgz'), '')
+  writeFileSync(join(checkout, 'goldeneye-0.3.0.tgz'), '')
   expect(findCommit(checkout)).toBe(commit)
   expect(findCommit(checkout, { PATH: '' })).toBe('undefined')
 
