@@ -12,7 +12,7 @@ const PAGE = readFileSync(join(ROOT, 'docs/tutorial.md'), 'utf8')
 const [INSTALLATION = '', STEPS = ''] = PAGE.split(/^(?=## 2\. )/m)
 
 /**
- * With `packed` or `git`, the test follows that part of the first section with the real npm and npx,
+ * With `packed` or `git`, the test follows those installation steps with the real npm and npx,
  * for the committed sources. That takes several minutes, so CI does not do it.
  */
 const REAL_INSTALL = process.env.TUTORIAL_INSTALL
@@ -70,15 +70,16 @@ function installPackage(project: string): string {
   return file
 }
 
-/** Runs the npm commands of the first section. */
+/** Runs the commands of the first section, or those for git from the reference page. */
 function installWithNpm(project: string, env: NodeJS.ProcessEnv): void {
-  const [packed = '', fromGit = ''] = [...INSTALLATION.matchAll(/^```sh\n(.*?)^# pnpm/gms)].map(
-    ([, commands]) => commands,
+  const reference = readFileSync(join(ROOT, 'docs/reference/running.md'), 'utf8')
+  const [packed = '', fromGit = ''] = [INSTALLATION, reference].map(
+    (page) => /^```sh\n(.*?)^```/ms.exec(page)?.[1],
   )
   const [, pack, file] = /Run `(.+?)` in a checkout.*?copy `(.+?)`/s.exec(INSTALLATION) ?? []
   const script =
     REAL_INSTALL === 'git'
-      ? fromGit.replace(/git\+https\S+/, 'git+file://$ROOT#$(git -C "$ROOT" rev-parse HEAD)')
+      ? `npm init -y\n${fromGit.replace(/git\+https\S+/, 'git+file://$ROOT#$(git -C "$ROOT" rev-parse HEAD)')}`
       : `git clone "$ROOT" ../checkout\n(cd ../checkout && ${pack})\ncp ../checkout/${file} .\n${packed}`
   mkdirSync(project)
   execFileSync('sh', ['-ec', script], { cwd: project, env: { ...env, ...NETWORK_SETTINGS, ROOT } })
