@@ -65,14 +65,17 @@ function renderCliPage(): readonly string[] {
   )
   return [
     '# Command line reference',
-    'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags. The *subject* is the target that you test,\nand the *reference* is the target whose results count as correct. [Config file reference](config.md) lists the settings.',
+    'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags. [Running goldeneye](running.md) explains the terms and targets.',
     renderTable(['Use', 'Commands'], uses),
     '## Exit codes',
     renderTable(['Code', 'Meaning'], exitCodes),
     '## Commands',
     ...commands.flatMap(([name, command]) => renderCommand(name, command, common)),
     '## Shared flags',
-    renderTable(FLAG_HEADER, [...common]),
+    renderTable(
+      FLAG_HEADER,
+      [...common].filter((row) => findGroupOf(row) === undefined),
+    ),
     ...Object.entries(SHARED_FLAGS).flatMap(([title, flags]) => [
       `### ${title}`,
       renderTable(FLAG_HEADER, listFlags(flags).map(formatFlagRow)),
@@ -99,6 +102,13 @@ function findCommonRows(tables: readonly (readonly FlagRow[])[]): ReadonlyMap<st
   return new Map([...bySyntax].toSorted(([a], [b]) => (a < b ? -1 : 1)))
 }
 
+/** Returns the title of the shared group that already has this row. */
+function findGroupOf(row: FlagRow): string | undefined {
+  return Object.keys(SHARED_FLAGS).find((title) =>
+    listFlags(SHARED_FLAGS[title]).some((flag) => formatFlagRow(flag).join() === row.join()),
+  )
+}
+
 function listSharedGroups(flags: Flags) {
   return Object.entries(SHARED_FLAGS).filter(([, group]) =>
     listFlags(group).every(({ syntax }) => syntax in flags),
@@ -121,17 +131,17 @@ function renderCommand(
   const isCommon = ([syntax, text]: FlagRow) => common.get(syntax) === text
   const own = listOwnRows(flags)
   const rows = [...listFlags(takes).map(formatFlagRow), ...own.filter((row) => !isCommon(row))]
-  const usage = [name, ...Object.keys(takes), '[flags]']
+  const usage = Object.keys(takes).join(' ')
   const links = [
     ...own
       .filter(isCommon)
-      .map(([syntax]) => renderLink(syntax.replace(/ .*/, '`'), 'Shared flags')),
+      .map((row) => renderLink(row[0].replace(/ .*/, '`'), findGroupOf(row) ?? 'Shared flags')),
     ...listSharedGroups(flags).map(([title]) => renderLink(title.toLowerCase(), title)),
   ]
   return [
     `### ${name}`,
     `${formatHelp(description)}.`,
-    ...(listFlags(flags).length > 0 ? [`    goldeneye ${usage.join(' ')}`] : []),
+    ...(usage ? [`    goldeneye ${name} ${usage}`] : []),
     ...(rows.length > 0 ? [renderTable(FLAG_HEADER, rows)] : []),
     ...(links.length > 0
       ? [`${rows.length > 0 ? 'Also accepts' : 'Accepts'}: ${links.join(', ')}.`]
@@ -168,7 +178,7 @@ function renderLink(text: string, heading: string): string {
 }
 
 const CONFIG_INTRODUCTION = `\`goldeneye.config.json\` defines named targets and default values for [flags](cli.md).
-goldeneye looks for the file in the working directory, and then in its parents within the same repository.
+goldeneye looks for the file in the working directory, and then in its parents within the same repository. Its paths are relative to its own folder.
 
 \`\`\`json
 {
@@ -206,7 +216,20 @@ function renderConfigPage(): readonly string[] {
 }
 
 function renderSettings(schema: Schema): string {
-  return renderTable(['Key', 'Type', 'Description'], listSettings(schema, ''))
+  return renderTable(['Key', 'Type', 'Description'], mergeSimilarRows(listSettings(schema, '')))
+}
+
+/** Merges the keys of one object whose rows differ only in the key's own name, such as those of `faults.verify`. */
+function mergeSimilarRows(rows: readonly string[][]): string[][] {
+  const merged = new Map<string, string[]>()
+  for (const [path = '', type = '', text = ''] of rows) {
+    const [, parent, key] = /^`(.*?)([^.]*)`$/.exec(path) ?? []
+    const general = text.replace(`\`${key}\``, 'that command')
+    const id = [parent, type, general].join('\n')
+    const [earlier] = merged.get(id) ?? []
+    merged.set(id, earlier ? [`${earlier}, \`.${key}\``, type, general] : [path, type, text])
+  }
+  return [...merged.values()]
 }
 
 /** Lists one row for each key, followed by rows such as `faults.kill` for its nested keys. */
