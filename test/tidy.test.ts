@@ -200,6 +200,7 @@ const SQL_READING: readonly (readonly [
     [
       // Command tags, log text and names of actions, which are not statements.
       'src/cases/import/psql/transcript.ts',
+      'src/compare/tags.ts',
       'src/generate/writes/migrations.ts',
       'src/generate/dimensions/ordinary-writes.ts',
       'src/generate/dimensions/rare-forms.ts',
@@ -319,7 +320,9 @@ test('docs/README.md links to every guide and reference page', () => {
 
 test('pages for users need no checkout: only pages for contributors name sources and scripts', () => {
   const pages = PAGES.filter((page) => !/architecture|benchmarks|CONTRIBUTING/.test(page))
-  expect(pages.filter((page) => /npm run|\b(?:src|bench|test)\/\w/.test(textOf(page)))).toEqual([])
+  // DuckDB's own test folder is an input that users replay.
+  const ownSource = /npm run|(?<!duckdb\/)\b(?:src|bench|test)\/\w/
+  expect(pages.filter((page) => ownSource.test(textOf(page)))).toEqual([])
 })
 
 test('no local path or registry URL is committed', () => {
