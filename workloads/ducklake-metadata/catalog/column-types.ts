@@ -120,6 +120,7 @@ export const LAKE_TYPES: readonly LakeType[] = [
   defineIntegerType('uint16', 'USMALLINT', 60_000),
   defineIntegerType('uint32', 'UINTEGER'),
   defineWideIntegerType('int128', 'HUGEINT', 2n ** 127n - 1n),
+  defineWideIntegerType('uint128', 'UHUGEINT', 2n ** 128n - 1n),
   defineFloatType('float32', 'FLOAT'),
   {
     ...defineCastType('blob', 'BLOB', formatNthBlob),

@@ -62,7 +62,7 @@ const TEMPLATES: readonly (readonly ColumnPlan[])[] = [
       'b boolean, i8 int8, i16 int16, i32 int32, i64 int64, u8 uint8, u16 uint16',
     ),
     ...parseColumnPlans(
-      'u32 uint32, u64 uint64, i128 int128, f4 float32, f8 float64, dec decimal(18,3)',
+      'u32 uint32, u64 uint64, i128 int128, u128 uint128, f4 float32, f8 float64, dec decimal(18,3)',
     ),
     ...parseColumnPlans('s varchar, bl blob, dt date, t time, ts timestamp, tstz timestamptz'),
     ...parseColumnPlans(
