@@ -9,6 +9,7 @@ import {
 } from '../../src/building-blocks.js'
 import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
 import { failOnAnyRow } from '../contradictions/rule.js'
+import { buildInternalError } from '../internal-errors/internal-errors.js'
 import { endWithCheck, INTEGRITY_FEATURE, listCheckRecords, listInPlan } from './in-plan.js'
 import { listLookups, ORACLE } from './index-lookups.js'
 
@@ -35,9 +36,23 @@ export const indexReads = defineOracle({
     const isShown = listInPlan(ORACLE, evidence.plan).length > 0
     return check && !isShown ? [endWithCheck(evidence.plan, check)] : []
   },
-  appliesTo: (evidence) => listResults(evidence).length > 0,
-  judge: (evidence) => verdictOf(listMismatches(evidence)),
+  appliesTo: (evidence) => listResults(evidence).length + listLostEntries(evidence).length > 0,
+  judge: (evidence) => verdictOf([...listLostEntries(evidence), ...listMismatches(evidence)]),
 })
+
+const LOST_ENTRY = 'Failed to delete all rows from index'
+
+/** DuckDB calls this invalid input, but no statement is at fault if an index lacks a row of its table. */
+function listLostEntries({ subject }: Evidence): readonly Mismatch[] {
+  return subject.records.flatMap(({ stepIndex, outcomes }) => {
+    const last = outcomes.at(-1)
+    const isLost =
+      last?.kind === 'error' &&
+      last.errorClass === 'invalid-input' &&
+      last.message.includes(LOST_ENTRY)
+    return isLost ? buildInternalError(last, stepIndex, LOST_ENTRY) : []
+  })
+}
 
 function listMismatches(evidence: Evidence): readonly Mismatch[] {
   const failures = distinctBy(listFailures(evidence), ({ check }) => check.about)

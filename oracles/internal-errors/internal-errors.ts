@@ -32,15 +32,19 @@ function judgeInternalErrors({ subject }: Evidence): Verdict {
   return agree()
 }
 
-export function buildInternalError(failure: Outcome, stepIndex: number | undefined): Mismatch {
+export function buildInternalError(
+  failure: Outcome,
+  stepIndex: number | undefined,
+  detail: string = extractErrorDetail(failure),
+): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: failure.kind === 'unknown' ? 'crash' : 'invariant',
     stepIndex,
     code: 'internal-error',
     // The message is part of the finding's id, so that each DuckDB bug gets its own id.
-    facts: { detail: extractErrorDetail(failure) },
-    summary: `an internal error, ${extractErrorDetail(failure)}`,
+    facts: { detail },
+    summary: `an internal error, ${detail}`,
     reference: 'any other answer',
     subject: describeOutcome(failure),
     ignored: [],
