@@ -26,7 +26,17 @@ export * from './generate/kysely.js'
 export * from './generate/plan-generator.js'
 export * from './generate/plan-state.js'
 export * from './generate/script.js'
-export { drawStorageSteps, STORAGE_SESSION } from './generate/storage/storage-steps.js'
+export {
+  buildAttach,
+  buildFileOperation,
+  drawStorageSteps,
+  type FileOperation,
+  NEWEST_TYPES,
+  STORAGE_SESSION,
+  STORE,
+  STORE_ALIAS,
+  VOLATILE_ROWS,
+} from './generate/storage/storage-steps.js'
 export { addStorage } from './generate/storage/with-storage.js'
 export * from './generate/table.js'
 export * from './generate/writer.js'
@@ -46,6 +56,7 @@ export {
   recountCombinations,
   SCRATCH,
 } from './generate/combinations/listed-plan.js'
+export * from './generate/combinations/stored-cases.js'
 export { IDLE_MS_MAX } from './generate/dimensions/repetition.js'
 export { replaceKeywords, VOLATILE_EXPRESSIONS } from './generate/dimensions/volatile-calls.js'
 
@@ -127,7 +138,7 @@ export { listPaths } from './generate/writes/scope.js'
 export { drawWriteStyle, isAvailable } from './generate/writes/style.js'
 export { createEmptyTable, createFilledTable } from './generate/writes/tables.js'
 export { beginTransaction, finishTransaction } from './generate/writes/transactions.js'
-export { drawCell, drawNewRow, getValue, isInteger } from './generate/writes/values.js'
+export { drawNewRow } from './generate/writes/values.js'
 export {
   type Action,
   type Actor,
@@ -233,6 +244,7 @@ export {
 /** @internal The model: plans, results and targets. */
 
 export { listLakeFaultFailures } from './compare/lake-fault-failures.js'
+export * from './compare/read-pairs.js'
 export * from './core/case.js'
 export * from './core/catalog-query.js'
 export * from './core/check.js'

@@ -40,7 +40,7 @@ ducklake-client add-column alter-default alter-not-null alter-struct-field alter
   attach-again attach-inlining attach-read-only checked-writes checkpoint cleanup comment commit
   commit-message conflict count create-object-again create-table create-table-as default-value
   delete delete-using dependent-object drop-column drop-object drop-schema drop-table duplicate-rows
-  expire expression filter flush generated-query history-in-transaction hot-rows initial-option
+  expire expression filter flush generated-query history-in-transaction initial-option
   insert insert-by-name insert-select invalid-ddl invalid-row literal macro merge merge-adjacent
   merge-by-source merge-shorthand mixed-case-names modelled-reads order-by partition quoted-names
   read read-as-text rename-column rename-object rename-table rewrite rollback schema set-option

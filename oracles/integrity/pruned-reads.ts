@@ -4,6 +4,7 @@ import {
   CHECKED_WRITES,
   type Check,
   type CheckRecord,
+  type ColumnReads,
   comparableRows,
   defineOracle,
   diceOf,
@@ -14,9 +15,11 @@ import {
   isInternalError,
   type Mismatch,
   MODELLED_READS,
+  PRUNED_READS_ORACLE as ORACLE,
   type Outcome,
   type Plan,
   type Profile,
+  printComparison,
   type Rows,
   SCRATCH_DATABASE,
   statement,
@@ -27,13 +30,7 @@ import { sampleEvenly } from '../contradictions/contradiction-oracle.js'
 import { buildInternalError } from '../internal-errors/internal-errors.js'
 import { hasCollations } from './catalog.js'
 import { endWithCheck, listCheckRecords, listInPlan } from './in-plan.js'
-import {
-  type ColumnReads,
-  drawColumnReads,
-  findScannedColumn,
-  ORACLE,
-  printComparison,
-} from './pruned-queries.js'
+import { drawColumnReads, findScannedColumn } from './pruned-queries.js'
 import { listWritePoints } from './write-points.js'
 
 const CHECKS_MAX = 40

@@ -70,6 +70,15 @@ export interface CaseList {
   readonly listRest: (seed: number) => readonly (() => Plan)[]
   /** Draws longer sequences from the same tables. */
   readonly drawLonger?: (seed: number) => Plan | undefined
+  readonly stored?: StoredCases
+}
+
+/** An endless sequence of cases that cross the combinations with the operations of a file or a lake. */
+export interface StoredCases {
+  /** After the basics, one case in this many comes from here. */
+  readonly period: number
+  /** Returns undefined if none of the combinations at this position fits together. */
+  readonly build: (seed: bigint, position: number) => Plan | undefined
 }
 
 /** A named source of plans. Generation does no I/O. */

@@ -2,7 +2,7 @@ import { type Dice, printTable, reach } from '../../src/building-blocks.js'
 import { type Actions, emitStatement, LAKE, type LakeState, shouldUseFeature } from './state.js'
 
 /** The secret with the lake's name tells each side where its lake is. */
-const ATTACH = `ATTACH 'ducklake:${LAKE}' AS ${LAKE}`
+export const ATTACH = `ATTACH 'ducklake:${LAKE}' AS ${LAKE}`
 
 /** A statement that changes more rows than this writes a file. */
 const INLINING_LIMITS = [0, 0, 0, 2, 100]

@@ -28,6 +28,7 @@ import { CATALOG_READS } from './catalog-reads.js'
 import { CHANGES, drawChange, drawFeatures, listEnabled, ROW_CHANGES } from './families.js'
 import { LAKE_LANGUAGE } from './language.js'
 import { LAYOUTS } from './layouts.js'
+import { listLakeCases } from './list/list.js'
 import { setOption } from './maintenance.js'
 import { addBookmark, listHistoryReads, READS, readBookmark } from './reads.js'
 import {
@@ -53,6 +54,7 @@ export const ducklakeClient = defineWorkload({
   requires: ['ducklake-client'],
   makesLakes: true,
   features: listWorkloadFeatures('ducklake-client'),
+  list: listLakeCases,
   plan: (context) =>
     story<LakeState>({
       begin: (dice) => startCase(context, dice),

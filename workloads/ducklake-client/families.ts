@@ -8,7 +8,6 @@ import {
   SCHEMA_CHANGES,
 } from '../../src/building-blocks.js'
 import { REATTACH } from './attach.js'
-import { changeHotRows } from './hot-rows.js'
 import { LAKE_LANGUAGE } from './language.js'
 import { LAYOUTS } from './layouts.js'
 import { CLEANUP, COMPACTION } from './maintenance.js'
@@ -39,9 +38,6 @@ export const ROW_CHANGES: Actions = { ...PLAIN_CHANGES, ...OTHER_CHANGES }
 const COLUMN_DDL = inherit(({ name }) => /^alter-|-column$/.test(name))
 const TABLE_DDL = inherit(({ name }) => name.includes('table'))
 const OBJECTS = inherit((action) => OBJECT_ACTIONS.includes(action))
-const HOT_ROWS: Actions = {
-  'hot-rows': (turn) => changeHotRows(turn, { ...COLUMN_DDL, ...LAYOUTS }),
-}
 const OTHER_DDL = inherit(
   ({ kind, name }) =>
     kind === 'ddl' && !(name in COLUMN_DDL || name in TABLE_DDL || name in OBJECTS),
@@ -56,7 +52,6 @@ const FAMILIES: readonly Family[] = [
   { actions: TABLE_DDL, percent: 25, weight: 6, inTransaction: 'transaction' },
   { actions: OTHER_DDL, percent: 15, weight: 2, inTransaction: 'transaction' },
   { actions: OBJECTS, percent: 25, weight: 6, inTransaction: 'transaction' },
-  { actions: HOT_ROWS, percent: 25, weight: 8, inTransaction: 'transaction' },
   { actions: COMPACTION, percent: 65, weight: 4, inTransaction: 'compaction-in-transaction' },
   { actions: CLEANUP, percent: 30, weight: 3, inTransaction: undefined },
   { actions: REATTACH, percent: 20, weight: 1, inTransaction: undefined },

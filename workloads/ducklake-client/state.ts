@@ -23,8 +23,6 @@ export interface LakeState extends WriteWorld {
   /** The features that this case may use. */
   readonly enabled: ReadonlySet<string>
   lastChange?: string
-  /** See `changeHotRows`. */
-  hotTableId?: number
   /** The maintenance operations since the last other change. Repeating one would mostly do nothing. */
   readonly maintained: Set<string>
   readonly schemas: string[]

@@ -8,6 +8,7 @@ import {
   SCRATCH_DATABASE,
   type Step,
 } from '../../core/plan.js'
+import { STORAGE_SESSION } from '../storage/storage-steps.js'
 import {
   type Combination,
   KEYS_PER_COMBINATION,
@@ -57,17 +58,21 @@ export function buildListedPlan(family: string, combinations: readonly Combinati
   const { setup, reads } = shareTables(scripts.flatMap(({ shared }) => shared ?? []))
   const own = [...setup, ...orderByNode(scripts.map(({ steps }) => steps)), ...reads]
   const isScratch = combinations.some(({ needsScratch }) => needsScratch)
-  const steps = isScratch ? moveToScratch(own) : own
+  return isScratch ? toListedPlan(moveToScratch(own), [SCRATCH_DATABASE]) : toListedPlan(own, [])
+}
+
+/** Declares the sessions and the volatile column that these steps use. */
+export function toListedPlan(steps: readonly Step[], features: readonly string[]): Plan {
   const isVolatile = steps.some(
     (step) => step.kind === 'statement' && NAMES_VOLATILE_COLUMN.test(step.statement.sql),
   )
   return {
-    sessions: Object.entries(NODES)
+    sessions: Object.entries({ ...NODES, [STORAGE_SESSION]: 'leader' } as const)
       .filter(([name]) => steps.some(({ session }) => session === name))
       .map(([name, node]) => ({ name, node })),
     steps,
     ...(isVolatile && { volatileColumns: [VOLATILE_COLUMN] }),
-    features: [LISTED, ...(isScratch ? [SCRATCH_DATABASE] : [])],
+    features: [LISTED, ...features],
   }
 }
 
@@ -90,7 +95,7 @@ function writeCombination(
   return { steps, shared }
 }
 
-function nameOwnObjects(step: Step, number: number): Step {
+export function nameOwnObjects(step: Step, number: number): Step {
   if (step.kind !== 'statement') return step
   const name = (text: string): string => text.replaceAll(/(?<=\w)#/g, formatOwnerSuffix(number))
   const { sql, postgres } = step.statement

@@ -32,8 +32,12 @@ export function findListedPlan(
   { seed, index }: CaseTurn,
 ): Plan | undefined {
   const { list, restBySeed } = getCachedList(workload, context)
-  const position = index - list.basics.length
-  if (position < 0) return list.basics[index]
+  const later = index - list.basics.length
+  if (later < 0) return list.basics[index]
+  const { period = Infinity, build } = list.stored ?? {}
+  const storedCount = Math.floor(later / period)
+  if (later % period === period - 1) return build?.(seed, storedCount)
+  const position = later - storedCount
   const turn = TURNS[position % TURNS.length]
   if (turn === 'random') return undefined
   const derive = (purpose: string | number): number =>
@@ -46,7 +50,7 @@ export function findListedPlan(
 
 /**
  * Removes the lists that would add nothing: one that is a part of another selected workload's list,
- * and all of them if no reference says what their results should be.
+ * and those whose results neither a reference nor the model of a lake predicts.
  */
 export function dropUselessLists(
   workloads: readonly Workload[],
@@ -54,6 +58,7 @@ export function dropUselessLists(
 ): readonly Workload[] {
   return workloads.map((one) => {
     const isRepeated = workloads.some(({ name }) => name === one.partOf)
-    return one.list && (isRepeated || !hasReference) ? { ...one, list: undefined } : one
+    const isJudged = hasReference || one.requires.includes('ducklake-client')
+    return one.list && (isRepeated || !isJudged) ? { ...one, list: undefined } : one
   })
 }

@@ -8,6 +8,12 @@ export const STORAGE_SESSION = 'storage'
 export const STORE_ALIAS = 'store'
 export const STORE = `\${db:${STORE_ALIAS}}`
 
+/** `reopening` still compares the values before and after, and `state` compares the other columns with the reference. */
+export const VOLATILE_ROWS = { rows: 'count', because: 'the table has a volatile column' } as const
+
+/** A file holds these types only with the latest storage version. */
+export const NEWEST_TYPES = /\b(?:VARIANT|GEOMETRY)\b/i
+
 /** A database file that the case has attached for writing. */
 export interface StoredDatabase {
   /** The name inside `${db:...}`. */
@@ -46,24 +52,32 @@ const PARQUET_OPTIONS = [
  * tables. No transaction may be open. `id` must be unique in the plan, because it names new files.
  */
 export function drawStorageSteps(database: StoredDatabase, id: number, dice: Dice): StorageSteps {
-  const name = `\${db:${database.alias}}`
-  const reads = database.tables.map((table) => `SELECT * FROM ${name}.${table}`)
+  const reads = database.tables.map((table) => `SELECT * FROM \${db:${database.alias}}.${table}`)
   const features = Array.from({ length: 1 + dice.below(2) }, () => dice.pick(OPERATIONS))
   const texts: string[] = []
   let { file } = database
   for (const [at, operation] of features.entries()) {
     const copy = `copy_${id}_${at}`
-    if (operation === 'checkpoint') texts.push(`CHECKPOINT ${name}`)
-    else if (operation === 'parquet-round-trip') texts.push(...buildRoundTrip(reads, copy, dice))
-    else {
-      if (operation === 'wal-replay') {
-        texts.push(...buildCrashImage(file, copy))
-        file = copy
-      }
-      texts.push(`DETACH ${name}`, buildAttach({ ...database, file }))
-    }
+    if (operation === 'parquet-round-trip') texts.push(...buildRoundTrip(reads, copy, dice))
+    else texts.push(...buildFileOperation(operation, { ...database, file }, copy))
+    if (operation === 'wal-replay') file = copy
   }
   return { statements: [...reads, ...texts, ...reads].map((sql) => statement(sql)), features, file }
+}
+
+export type FileOperation = 'checkpoint' | 'reopen' | 'wal-replay'
+
+/** After a WAL replay, the attached file is the one named `copy`. */
+export function buildFileOperation(
+  operation: FileOperation,
+  database: Omit<StoredDatabase, 'tables'>,
+  copy: string,
+): readonly string[] {
+  const name = `\${db:${database.alias}}`
+  if (operation === 'checkpoint') return [`CHECKPOINT ${name}`]
+  if (operation === 'reopen') return [`DETACH ${name}`, buildAttach(database)]
+  const image = buildCrashImage(database.file, copy)
+  return [...image, `DETACH ${name}`, buildAttach({ ...database, file: copy })]
 }
 
 export function buildAttach({ alias, file, options }: Omit<StoredDatabase, 'tables'>): string {

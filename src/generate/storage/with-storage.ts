@@ -11,7 +11,9 @@ import {
   buildAttach,
   STORE as DATABASE,
   drawStorageSteps,
+  NEWEST_TYPES,
   STORAGE_SESSION,
+  VOLATILE_ROWS,
 } from './storage-steps.js'
 
 /**
@@ -98,10 +100,9 @@ export function addStorage(
   return { ...plan, sessions, steps, features: [...features].sort() }
 }
 
-/** `reopening` still compares the values before and after, and `state` compares the other columns with the reference. */
 function maskVolatileRead(sent: Statement, { volatileColumns }: Plan): Statement {
   if (!volatileColumns || !sent.sql.startsWith('SELECT * ')) return sent
-  return { ...sent, compare: { rows: 'count', because: 'the table has a volatile column' } }
+  return { ...sent, compare: VOLATILE_ROWS }
 }
 
 function toStep(session: string, sent: string | Statement): Step {
@@ -130,7 +131,7 @@ function isMovable(plan: Plan): boolean {
 
 /** Small blocks keep files small, and small row groups let a few thousand rows fill several. */
 function drawOptions(plan: Plan, dice: Dice): readonly string[] {
-  const needsLatest = statementsOf(plan).some(({ sql }) => /\b(?:VARIANT|GEOMETRY)\b/i.test(sql))
+  const needsLatest = statementsOf(plan).some(({ sql }) => NEWEST_TYPES.test(sql))
   return [
     ...(dice.chance(3, 4) ? ['ROW_GROUP_SIZE 2048'] : []),
     ...(dice.chance(3, 4) ? ['BLOCK_SIZE 16384'] : []),

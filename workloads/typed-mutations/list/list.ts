@@ -8,6 +8,7 @@ import {
   type Plan,
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
+import { listFileCases } from '../stored/list.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
 import { listObjects } from './objects.js'
 import { listFurtherPostgresForms, listPostgresForms } from './postgres-forms.js'
@@ -49,6 +50,7 @@ export function listTypedMutations(subject: WorkloadContext): CaseList {
   return {
     ...defineList(...FAMILIES, listFurtherPostgresForms)(subject),
     drawLonger: (seed) => drawLonger(seed, subject),
+    stored: listFileCases(subject),
   }
 }
 
