@@ -2,8 +2,7 @@ import { nextScope } from '../../src/config/surroundings.js'
 import { type Plan, statementsOf } from '../../src/core/plan.js'
 import type { Mismatch } from '../../src/core/verdict.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
-import { planOf } from '../../src/generate/sample.js'
-import { caseSeed } from '../../src/generate/seed.js'
+import { planOfCase } from '../../src/generate/sample.js'
 import { selectByName, WORKLOADS } from '../../src/runner/registry.js'
 import { Schedule } from '../../src/runner/schedule.js'
 import { probeSharedSql } from '../../src/runner/shared-sql.js'
@@ -20,18 +19,19 @@ export interface NamedPlan {
   readonly plan: Plan
 }
 
-/** Generates the same cases as `goldeneye run --seed`: from each workload in turn, without end. */
+/** Generates the same cases as `goldeneye run --seed`: the basics, and then from each workload in turn, without end. */
 export async function* generatePlans(
   target: SearchTarget,
   { sides }: OpenedRelease,
   { seed, skip }: { readonly seed: bigint; readonly skip: number },
 ): AsyncIterable<NamedPlan> {
   const context = { ...contextOf(sides), sql: await probeSharedSql(sides, nextScope) }
-  const schedule = new Schedule(selectByName(WORKLOADS, target.workloads, 'workload'), seed)
+  const workloads = selectByName(WORKLOADS, target.workloads, 'workload')
+  const schedule = new Schedule(workloads, seed, Infinity, { context })
   schedule.take(skip)
   for (;;)
     for (const { workload, id } of schedule.take(1)) {
-      const plan = planOf(workload, context, caseSeed(seed, workload.name, id.index))
+      const plan = planOfCase(workload, context, { seed, index: id.index })
       yield { name: `${workload.name}-${id.index}`, plan }
     }
 }
