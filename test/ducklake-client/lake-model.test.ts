@@ -5,15 +5,23 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { differential } from '../../oracles/differential/differential.js'
 import { lakeModel } from '../../oracles/lake-model/lake-model.js'
 import { predictLakeOutcomes } from '../../oracles/lake-model/predict.js'
-import { type Plan, planOfSessions, type Step } from '../../src/core/plan.js'
+import { type Plan, planOfSessions, type Step, statementAt } from '../../src/core/plan.js'
 import type { Target } from '../../src/core/target.js'
 import { mismatchesIn } from '../../src/core/verdict.js'
 import { wrapWithOverrides } from '../../src/core/wrap.js'
 import { executeOnTarget } from '../../src/execute/both-sides/one-side.js'
 import { findFirstMismatch, type Trial, tryPlan } from '../../src/execute/both-sides/trial.js'
+import { buildStoredPlan } from '../../src/generate/combinations/stored-cases.js'
 import { absentTarget } from '../../src/targets/absent.js'
 import { openLakeTarget } from '../../src/targets/ducklake/open-lake.js'
 import { ducklake } from '../../src/targets/profile/ducklake.js'
+import {
+  buildLakeStorage,
+  INLINING,
+  LAYOUTS,
+  MAINTENANCE,
+} from '../../workloads/ducklake-client/list/storage.js'
+import { buildPair, FIRST_CHOICE, findEntry } from '../harness/fixed-pairs.js'
 import { findExtensions } from './extensions.js'
 
 const extensions = findExtensions()
@@ -334,6 +342,32 @@ describe.skipIf('missing' in extensions)('the lake model', () => {
       expect(mismatchesIn(verdict).map(({ facts }) => facts?.variant)).toEqual(problems)
     },
   )
+
+  test('predicts every read of listed combinations, and notices a wrong one', async () => {
+    const scripts = [
+      'update-several / delete / dropped column / autocommit',
+      'drop-and-add-column / insert-row / quoted names / committed transaction',
+    ].map(buildPair)
+    const [first, second] = ['flush and compaction', 'expiry'].map((name) =>
+      findEntry(MAINTENANCE, name),
+    )
+    const choice = {
+      inlining: findEntry(INLINING, 'files and inlined rows'),
+      layout: findEntry(LAYOUTS, 'partitioned'),
+      maintenance: { first, second },
+    }
+    const plan = buildStoredPlan('f', scripts, buildLakeStorage(choice, FIRST_CHOICE))
+    const run = (subject: Target) =>
+      tryPlan(plan, { reference: absentTarget, subject, profile: ducklake }, [lakeModel], SETTINGS)
+    const { verdicts, evidence } = await run(client)
+    expect(verdicts[0]?.verdict).toMatchObject({ kind: 'agree', ignored: [] })
+    const predicted = evidence.subject.predictions?.get(lakeModel.name)?.map((one) => one.stepIndex)
+    const reads = [...plan.steps.keys()].filter((at) =>
+      /^SELECT .*t_c/.test(statementAt(plan, at)?.sql ?? ''),
+    )
+    expect(predicted).toEqual(expect.arrayContaining(reads))
+    expect(findFirstMismatch(await run(mutate(client, 'n + 20', 'n + 21')))).toBeDefined()
+  })
 
   test('is inconclusive after a write that it cannot follow', async () => {
     const { verdicts } = await runScript('DELETE FROM LAKE.t WHERE rowid = 0\nFROM LAKE.t', client)

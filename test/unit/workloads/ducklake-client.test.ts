@@ -19,14 +19,12 @@ describe('plans for the real DuckLake client', () => {
     expect(sampleOf(ducklakeClient, { ...EVERYTHING }).take(5)).toEqual(plans.slice(0, 5))
   })
 
-  test.each([
-    /^BEGIN\nCREATE SCHEMA/m,
-    /^DROP SCHEMA .* CASCADE/m,
-    /'per_thread_output', true/,
-    /BETWEEN 2\d\d .*\n.*ducklake_flush.*\n(?:.*\n)*.*BETWEEN 2\d\d/,
-  ])('cases contain %s', (form) => {
-    expect(sample.findMissingForms([form])).toEqual([])
-  })
+  test.each([/^BEGIN\nCREATE SCHEMA/m, /^DROP SCHEMA .* CASCADE/m, /'per_thread_output', true/])(
+    'cases contain %s',
+    (form) => {
+      expect(sample.findMissingForms([form])).toEqual([])
+    },
+  )
 
   test('every schema belongs to its case, even without the guard', () => {
     expect(plans.flatMap(listForeignSchemas)).toEqual([])
