@@ -1,5 +1,6 @@
 import { questionIn } from '../../compare/oracle-query-header.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
+import type { Statement } from '../../core/statement.js'
 import { findFirstMismatch, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { FoundMismatch } from '../identity/signature.js'
@@ -39,19 +40,21 @@ export async function embedOracleQuery(
 
 /**
  * Returns a predicate that checks whether a smaller plan still contains the oracle's queries
- * verbatim, or undefined if the plan has none.
+ * verbatim, or undefined if the plan has none. Those of a combination may be removed, but not changed.
  */
 export function buildOracleQueryFilter(plan: Plan): ((smaller: Plan) => boolean) | undefined {
-  const asked = listOracleQueries(plan)
-  if (asked.length === 0) return undefined
+  const all = listOracleQueries(plan)
+  if (all.length === 0) return undefined
+  const optional = new Set(all.filter(({ combination }) => combination).map(({ sql }) => sql))
+  const listRequired = (one: Plan): readonly string[] =>
+    listOracleQueries(one).flatMap(({ sql }) => (optional.has(sql) ? [] : sql))
+  const asked = listRequired(plan)
   return (smaller) => {
-    const left = listOracleQueries(smaller)
+    const left = listRequired(smaller)
     return left.length === asked.length && left.every((sql, at) => sql === asked[at])
   }
 }
 
-function listOracleQueries(plan: Plan): readonly string[] {
-  return statementsOf(plan)
-    .map(({ sql }) => sql)
-    .filter((sql) => questionIn(sql) !== undefined)
+function listOracleQueries(plan: Plan): readonly Statement[] {
+  return statementsOf(plan).filter(({ sql }) => questionIn(sql) !== undefined)
 }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import {
   listCombinations,
+  mapStatements,
   type Plan,
   SCRATCH_DATABASE,
   statementsOf,
@@ -12,9 +13,11 @@ import {
   type StoredFamily,
 } from '../../../src/generate/combinations/stored-cases.js'
 import { planOfCase } from '../../../src/generate/sample.js'
+import { buildOracleQueryFilter } from '../../../src/triage/investigate/embed-oracle-query.js'
 import { ducklakeClient } from '../../../workloads/ducklake-client/ducklake-client.js'
 import { listLakeFamilies } from '../../../workloads/ducklake-client/list/list.js'
 import { drawLakeStorage } from '../../../workloads/ducklake-client/list/storage.js'
+import { buildFileStorage } from '../../../workloads/typed-mutations/stored/files.js'
 import { listFileFamilies } from '../../../workloads/typed-mutations/stored/list.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { buildPair, FIRST_CHOICE } from '../../harness/fixed-pairs.js'
@@ -117,6 +120,14 @@ test('a lake is maintained between two writes to the rows of one file', () => {
   const plan = buildStoredPlan('f', [script], drawLakeStorage(FIRST_CHOICE))
   const texts = statementsOf(plan).map(({ sql }) => sql)
   expect(texts.join('\n')).toMatch(/DELETE .*ducklake_flush.*DELETE .*AT \(VERSION/s)
+})
+
+test('the reducer may remove the oracle queries of a combination, but not change them', () => {
+  const script = buildPair('insert / delete / no key / autocommit')
+  const plan = buildStoredPlan('f', [script], buildFileStorage({}, [], FIRST_CHOICE))
+  const accepts = buildOracleQueryFilter(plan) ?? expect.unreachable()
+  const changed = mapStatements(plan, (one) => ({ ...one, sql: one.sql.replace('array_agg', 'f') }))
+  expect([plan, { ...plan, steps: [] }, changed].map(accepts)).toEqual([true, true, false])
 })
 
 test('without a reference, only the list that the lake model judges remains', () => {
