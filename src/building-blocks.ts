@@ -43,7 +43,7 @@ export * from './generate/writer.js'
 
 /** @internal Listed combinations. */
 
-export { type CombinationLabel, PART_SEPARATOR } from './core/combination.js'
+export { type CombinationLabel, formatOwnerSuffix, PART_SEPARATOR } from './core/combination.js'
 export {
   buildCaseList,
   isSupportedCombination,
@@ -53,6 +53,7 @@ export * from './generate/combinations/combination.js'
 export {
   buildListedPlan,
   labelSteps,
+  nameCombination,
   recountCombinations,
   SCRATCH,
 } from './generate/combinations/listed-plan.js'

@@ -15,6 +15,8 @@ export class OpenSessions {
   /** On a cluster, the number of acknowledged writes by node address. */
   readonly writes = new Map<string, number>()
   readonly nodes = new Map<string, string>()
+  /** On a cluster, the number of requests that wrote outside a transaction. Each is at least one entry of its log. */
+  autocommits = 0
   retries = 0
   /** See `Scope.spreadsWriters`. */
   spreadsWriters = false
@@ -102,7 +104,9 @@ export class OpenSessions {
     const node = this.target.facts.topology && this.get(name)?.session.node
     if (!node) return
     this.nodes.set(name, node)
-    this.writes.set(node, (this.writes.get(node) ?? 0) + countWrites(statement, reply))
+    const count = countWrites(statement, reply)
+    this.writes.set(node, (this.writes.get(node) ?? 0) + count)
+    if (count > 0 && this.get(name)?.isIdle) this.autocommits += 1
   }
 
   /**

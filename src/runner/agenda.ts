@@ -1,5 +1,7 @@
+import { hasFaultSteps } from '../core/fault-step.js'
 import type { Plan } from '../core/plan.js'
 import type { Workload } from '../core/workload.js'
+import { getCaseList } from '../generate/combinations/sequence.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import {
   type Budget,
@@ -64,8 +66,8 @@ export function trackOf(workload: string): Track {
 
 /**
  * Decides which case runs next. With a time limit, the smoke checks run first, then on a cluster a case with racing writers,
- * then the first case of each main workload, then the case that counts writes, then the case with the faults
- * that the user named, then the remaining basics, and then the tracks take turns by their share of the time. Without a time limit, every case runs anyway,
+ * then the first case of each main workload, then the case that counts writes, then, with `--faults`, some
+ * basics and the series, then the remaining basics, and then the tracks take turns by their share of the time. Without a time limit, every case runs anyway,
  * so the order is fixed: smoke checks, then the workloads in turn.
  */
 export class Agenda {
@@ -80,6 +82,7 @@ export class Agenda {
   private readonly opening: WorkloadTrack[]
   /** The workloads that go first in their track, even if others have smaller cases. */
   private readonly leading: readonly string[]
+  private readonly hasFaults: (basic: ScheduledCase) => boolean
   private readonly postponed: Readonly<Record<WorkloadTrack, ScheduledCase[]>> = {
     main: [],
     other: [],
@@ -111,6 +114,8 @@ export class Agenda {
       other: schedule('other'),
       cluster: schedule('cluster'),
     }
+    this.hasFaults = ({ workload, id }) =>
+      !!context && hasFaultSteps(getCaseList(workload, context).basics[id.index] as Plan)
     this.countWorkloads = (track) => workloads.filter(isIn(track)).length
     const later = [WRITE_COUNTING_WORKLOAD, ...(options.context?.faults ? [FAULT_WORKLOAD] : [])]
     this.leading = [RACING_WORKLOAD, ...later]
@@ -142,7 +147,8 @@ export class Agenda {
     if (this.isSmokeDue) return this.smokeChecks.shift()
     const basics = this.waitingBasics.map(({ id }) => this.findSchedule(id.workload))
     const ranked = this.shares?.rankTracks(this.hasUntried) ?? (['other'] as const)
-    for (const track of [...this.opening.splice(0, 1), ...basics, ...ranked]) {
+    const opening = this.delaysSeries ? [] : this.opening.splice(0, 1)
+    for (const track of [...opening, ...basics, ...ranked]) {
       const next =
         track === 'smoke'
           ? this.smokeChecks.shift()
@@ -150,6 +156,12 @@ export class Agenda {
       if (next) return next
     }
     return undefined
+  }
+
+  /** A series may take all the remaining time, so the cases that carry the basics through faults get theirs first. */
+  private get delaysSeries(): boolean {
+    const isNext = this.leading.includes(FAULT_WORKLOAD) && this.opening.length === 1
+    return isNext && this.shares?.isSeriesDue === false && this.waitingBasics.some(this.hasFaults)
   }
 
   private readonly hasUntried = (track: WorkloadTrack): boolean =>

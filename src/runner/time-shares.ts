@@ -26,6 +26,9 @@ const CLUSTER_SHARE = 0.2
 /** The main workloads stay this fraction of the run's time ahead of their share, so that they still have it after another case. */
 const MAIN_LEAD = 0.025
 
+/** Basics with faults go before a series until the main workloads have had this fraction of the run's time. */
+const BEFORE_SERIES_SHARE = 0.5
+
 const TRIAGE_SHARE = 0.25
 const DATA_TRIAGE_SHARE = 0.5
 /** Triage is due this long before the end of a round, which leaves room for a slow case to finish first. */
@@ -58,6 +61,10 @@ export class TimeShares {
 
   charge(track: Track, elapsedMs: number): void {
     this.testedMs[track] += elapsedMs
+  }
+
+  get isSeriesDue(): boolean {
+    return this.testedMs.main >= BEFORE_SERIES_SHARE * this.durationMs
   }
 
   get hasSmokeTime(): boolean {

@@ -51,13 +51,16 @@ export const LISTS = buildCase(
   ['r1', 'transactions-reader', LIST_SIZES],
 )
 
+/** The names that the case files of 0.2 have. */
+const SCRIPTS = { scripts: 'sequence alter-table bulk-writes merge view enum' }
+
 /** One writer continues until the faults are over. `faults` are the arguments of the client that injects them. */
 export function buildFaultCase(faults: { schedule: string } | { series: string }): string {
   return buildCase(
     buildBurstTables({ hasKeys: false }),
     [
       ['f1', 'faults', { ...faults, before: 3, between: 2 }],
-      ...('series' in faults ? [['ddl', 'schema-writer', {}] as const] : []),
+      ...('series' in faults ? [['ddl', 'schema-writer', SCRIPTS] as const] : []),
       ['s1', 'burst-writer', { number: 2 }],
     ],
     BURST_READER,

@@ -133,11 +133,24 @@ test('a series passes on a healthy cluster, and stops at the first bug', async (
   expect(listCommands()).toHaveLength(2)
 
   options.rewrite = (sql, node) =>
-    node === 2 && listCommands().length > 0 ? sql.replace('a view', 'lost') : sql
+    node === 2 && listCommands().length > 0 ? sql.replace("IS 'it''s'", "IS 'lost'") : sql
   expect((await run(twice, { isLagWaitShort: true })).map(({ code }) => code)).toContain(
     'nodes-diverge',
   )
   expect(listCommands().length).toBeLessThan(3)
+})
+
+test("fill-log adds only the writes that the case's own fall short of", async () => {
+  const { run, options } = await openCluster()
+  let fillers = 0
+  options.before = (sql) => {
+    if (/^INSERT INTO \S+filler/.test(sql)) fillers += 1
+  }
+  const writes = 'INSERT INTO t VALUES (1);\n'.repeat(30)
+  const text = `CREATE TABLE t (a INT);\n-- @fault kill n3\n${writes}-- @fault fill-log\n`
+  expect(await run(parse(text))).toEqual([])
+  // With its margin, the outage needs 36 writes, besides the first row of the filler.
+  expect(fillers).toBe(7)
 })
 
 test('a node that keeps rejecting writes is a stall, although the others accept them', async () => {
@@ -165,7 +178,7 @@ test('check runs the cases with faults only if it is asked to', async () => {
   expect(project.read('corpus/expected/goldeneye-suite.json')).not.toContain('echo')
   project.write('commands', '')
   options.rewrite = (sql) =>
-    project.read('commands') ? sql.replace('added INTEGER DEFAULT 5', 'added INTEGER') : sql
+    project.read('commands') ? sql.replace('DECIMAL(9,3) DEFAULT 1.5', 'DECIMAL(9,3)') : sql
   for (const command of ['check', 'check --update --runs 1'])
     expect(await run(command, 0)).toContain('left out 1 case with faults')
   expect(project.read('commands')).toBe('')

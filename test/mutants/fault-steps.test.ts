@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseCase, printCase } from '../../src/cases/case-file.js'
 import type { Fault } from '../../src/core/fault-kinds.js'
-import { type Plan, planOfStatements } from '../../src/core/plan.js'
+import { type Plan, planOfStatements, statementsOf } from '../../src/core/plan.js'
 import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
 import { insertFaults } from '../../src/generate/faults/insert-faults.js'
-import { listPersistedObjects } from '../../src/generate/faults/persisted-objects.js'
+import { splitFamilies } from '../../src/generate/faults/with-faults.js'
 import { type Lab, startLab } from '../../src/lab/lab.js'
 import { createLabNodeControl } from '../../src/lab/lab-control.js'
 import { LOST_OBJECTS } from '../../src/mutants/lost-objects.js'
@@ -14,7 +14,9 @@ import { selectOracles } from '../../src/runner/registry.js'
 import { openPgTarget } from '../../src/targets/postgres-protocol/open-pg-target.js'
 import type { PgTarget } from '../../src/targets/postgres-protocol/pg-target.js'
 import { reduceCase } from '../../src/triage/reduce/reduce.js'
+import { listLastingObjects } from '../../workloads/typed-mutations/list/lasting-objects.js'
 import { twoDuckDBs } from '../unit/runner/two-duckdbs.js'
+import { EVERYTHING } from '../unit/workloads/samples.js'
 
 const two = twoDuckDBs('faults')
 let lab: Lab
@@ -49,13 +51,11 @@ async function run(plan: Plan, mutant?: string, oracles = ['differential', 'stat
   return tryPlan(plan, sides, selectOracles(oracles), settings)
 }
 
-const buildPlan = (fault: Fault) =>
-  insertFaults(
-    planOfStatements([]),
-    [fault],
-    { starts: [0], end: 0 },
-    listPersistedObjects(() => true),
-  )
+const OBJECTS = splitFamilies(listLastingObjects(EVERYTHING), EVERYTHING)
+const buildPlan = (fault: Fault, objects: Partial<typeof OBJECTS> = OBJECTS): Plan => ({
+  ...insertFaults(planOfStatements([]), [fault], { starts: [0], end: 0 }, objects),
+  volatileColumns: ['vol'],
+})
 const REBUILD = buildPlan({ action: 'rebuild', node: 'follower' })
 const COMMIT = buildPlan({ action: 'kill-in-commit' })
 
@@ -68,7 +68,10 @@ test.each([
   const errors = evidence.subject.records
     .flatMap(({ outcomes }) => outcomes)
     .flatMap((one) => (one.kind === 'error' ? one.errorClass : []))
-  expect(errors).toEqual(Array(5).fill('constraint'))
+  expect(errors).toContain('constraint')
+  expect(errors).toEqual(
+    statementsOf(plan).flatMap((one) => (one.expect === 'ok' ? [] : (one.expect ?? []))),
+  )
   // The first state is that of the node on which the case ended.
   expect(evidence.subject.state[0]?.node).toBe(evidence.subject.faults?.at(-1)?.nodes[0]?.address)
 })
@@ -98,7 +101,8 @@ test('only the sessions of a killed node lose their transactions, and a wrong va
 })
 
 test('half of a transaction matches neither run of the reference', async () => {
-  expect(findFirstMismatch(await run(COMMIT, 'commit-half-applied'))?.mismatch.code).toBe(
+  const plan = buildPlan({ action: 'kill-in-commit' }, {})
+  expect(findFirstMismatch(await run(plan, 'commit-half-applied'))?.mismatch.code).toBe(
     'wrong-value',
   )
 })
@@ -123,7 +127,7 @@ test.each([
   ['types', 'type:'],
   ['sequences', 'sequence:'],
   ['comments', 'view:'],
-  ['alters', 'kept_altered'],
+  ['alters', 't_c'],
   ['databases', 'database:'],
 ])('one rebuild shows that a node loses %s', { tags: 'rotating' }, async (what, key) => {
   expect(LOST_OBJECTS).toHaveProperty(`rebuild-loses-${what}`)

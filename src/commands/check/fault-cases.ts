@@ -1,4 +1,6 @@
 import { failover } from '../../../workloads/failover/failover.js'
+import { listLastingObjects } from '../../../workloads/typed-mutations/list/lasting-objects.js'
+import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { UsageError } from '../../core/errors.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { listFaultActions, type Target } from '../../core/target.js'
@@ -49,7 +51,7 @@ export function generateFaultCases(
   { seed, context }: GenerationOptions,
 ): readonly FaultCase[] {
   const fits = ({ requires }: Workload): boolean => requires.every(context.supports)
-  const sequential = workloads.filter((one) => acceptsFaultSteps(one) && fits(withFaults(one, [])))
+  const sequential = workloads.filter((one) => acceptsFaultSteps(one) && fits(addFaults(one, [])))
   const recipes = [
     ...pairWithWorkloads(
       names.filter((name) => STEP_SCENARIOS.has(name)),
@@ -65,7 +67,10 @@ export function generateFaultCases(
     )
   return recipes.map(({ workload, faults }, at) => {
     const id = { workload: workload.name, seed: seed.toString(), index: FIRST_INDEX + at }
-    const plan = planOf(workload, { ...context, faults }, caseSeed(seed, workload.name, id.index))
+    const own = { ...context, faults }
+    const plan =
+      workload.list?.(own).basics[0] ??
+      planOf(workload, own, caseSeed(seed, workload.name, id.index))
     const name = `${FAULTS_FOLDER}/${workload.name}-${faults.length > 1 ? 'series' : faults[0]}`
     return { name, id, faults, plan: dropSessionsAtFaults(plan) }
   })
@@ -76,13 +81,25 @@ interface Recipe {
   readonly faults: readonly string[]
 }
 
-/** Uses each scenario and each main workload at least once. */
+function addFaults(workload: Workload, names: readonly string[]): Workload {
+  return withFaults(workload, { names, listLasting: listLastingObjects })
+}
+
+/** Uses each scenario and each main workload at least once. The basics of `typed-mutations` go through every scenario. */
 function pairWithWorkloads(names: readonly string[], all: readonly Workload[]): readonly Recipe[] {
   const main = all.filter(({ name }) => MAIN_WORKLOADS.includes(name))
   const workloads = main.length > 0 ? main : all
-  return Array.from({ length: Math.max(names.length, workloads.length) }, (_, at) => {
-    const [name, workload] = [names[at % names.length], workloads[at % workloads.length]]
-    return name && workload ? [{ workload: withFaults(workload, [name]), faults: [name] }] : []
+  const length = workloads.includes(typedMutations)
+    ? workloads.length
+    : Math.max(names.length, workloads.length)
+  return Array.from({ length }, (_, at) => {
+    const workload = workloads[at % workloads.length]
+    const own = names.filter(
+      (_, index) => workload === typedMutations || index === at % names.length,
+    )
+    return workload
+      ? own.map((name) => ({ workload: addFaults(workload, [name]), faults: [name] }))
+      : []
   }).flat()
 }
 

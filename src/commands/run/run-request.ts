@@ -1,7 +1,10 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { attachStorm } from '../../../workloads/attach-storm/attach-storm.js'
 import { corpusWorkload } from '../../../workloads/corpus/corpus.js'
 import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
+import { listLastingObjects } from '../../../workloads/typed-mutations/list/lasting-objects.js'
+import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { loadConfig } from '../../config/config.js'
 import { getConfigPathFromEnv } from '../../config/find-config.js'
 import { resolveSearch, type SearchSettings } from '../../config/search-settings.js'
@@ -11,7 +14,9 @@ import { UsageError } from '../../core/errors.js'
 import type { Plan } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { Workload } from '../../core/workload.js'
-import { STEP_SCENARIOS } from '../../generate/faults/scenarios.js'
+import { takeInTurn } from '../../generate/combinations/case-list.js'
+import { getCaseList } from '../../generate/combinations/sequence.js'
+import { isRepeatable, STEP_SCENARIOS } from '../../generate/faults/scenarios.js'
 import { acceptsFaultSteps, withFaults } from '../../generate/faults/with-faults.js'
 import {
   type Guidance,
@@ -150,14 +155,16 @@ function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Work
 }
 
 /**
- * Adds fault steps to the sequential workloads that the user named. In a default run, `--faults` only
- * restricts the one case of `failover`. Throws UsageError if a fault would never be injected.
+ * Adds fault steps to the sequential workloads that the user named. In a default run, `--faults`
+ * applies to the listed combinations and to `failover`. Throws UsageError if a fault would never be injected.
  */
 function applyFaults(
   workloads: readonly Workload[],
   faults: readonly string[] | undefined,
 ): readonly Workload[] {
-  if (!faults || isDefaultRun(workloads)) return workloads
+  if (!faults) return workloads
+  if (isDefaultRun(workloads))
+    return workloads.map((one) => (one === typedMutations ? carryMainLists(faults) : one))
   const hasFailover = workloads.some(injectsOwnFaults)
   if (!hasFailover && !workloads.some(acceptsFaultSteps))
     throw new UsageError(
@@ -166,8 +173,30 @@ function applyFaults(
     )
   const names = hasFailover ? faults.filter((name) => STEP_SCENARIOS.has(name)) : faults
   return workloads.map((one) =>
-    names.length > 0 && acceptsFaultSteps(one) ? withFaults(one, names) : one,
+    names.length > 0 && acceptsFaultSteps(one)
+      ? withFaults(one, { names, listLasting: listLastingObjects })
+      : one,
   )
+}
+
+/** Faults are slow, so the same cases carry the combinations of two workloads. The usual basics follow them. */
+function carryMainLists(faults: readonly string[]): Workload {
+  // An upgrade, for example, may work only once, and is left to `failover`.
+  const names = faults.filter(isRepeatable)
+  const sources = [typedMutations, attachStorm]
+  const { list } = withFaults(typedMutations, { names, listLasting: listLastingObjects, sources })
+  if (!list || names.length === 0) return typedMutations
+  return {
+    ...typedMutations,
+    list: (context) => {
+      const [faulty, usual] = [list(context), getCaseList(typedMutations, context)]
+      return {
+        ...usual,
+        basics: [...faulty.basics, ...usual.basics],
+        listRest: (seed) => takeInTurn([faulty.listRest(seed), usual.listRest(seed)]),
+      }
+    },
+  }
 }
 
 function injectsOwnFaults({ name, isShownOnce }: Workload): boolean {

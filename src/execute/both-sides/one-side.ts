@@ -195,7 +195,9 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
       !hasUnfinishedState(screened) &&
       oracles.some(
         ({ readsState, name }) =>
-          readsState && (name !== NODE_ORACLE || target.facts.nodes.length > 1),
+          readsState &&
+          // After a fault, the case's own node may be the wrong one, which only the reference shows.
+          (name !== NODE_ORACLE || target.facts.nodes.length > 1 || hasFaultSteps(plan)),
       ),
     stateOptions: {
       volatileColumns: plan.volatileColumns,

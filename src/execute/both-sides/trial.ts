@@ -1,6 +1,6 @@
 import { listUncovered } from '../../compare/required/uncovered.js'
 import { findNondeterministicResults } from '../../compare/unrepeated.js'
-import { findFaultClient } from '../../core/fault-step.js'
+import { findFaultClient, hasFaultSteps } from '../../core/fault-step.js'
 import { buildGap } from '../../core/gap.js'
 import type { Evidence, History } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
@@ -44,7 +44,12 @@ export async function tryPlan(
   oracles: readonly Oracle[],
   settings: TrialSettings,
 ): Promise<Trial> {
-  const trial = await executeAndJudge(pinToNode(given, sides.subject), sides, oracles, settings)
+  const plan = pinToNode(given, sides.subject)
+  const { outlastTimeLimit, ...inner } = settings
+  // Without the reference's rerun, the faults of a long case would have been in vain.
+  const trial = await (outlastTimeLimit && hasFaultSteps(plan)
+    ? outlastTimeLimit(() => executeAndJudge(plan, sides, oracles, inner))
+    : executeAndJudge(plan, sides, oracles, settings))
   settings.onTrial?.(trial)
   return trial
 }

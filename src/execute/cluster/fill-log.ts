@@ -8,10 +8,11 @@ const MARGIN = 1.2
 export async function fillLog(
   compactionAfter: number | undefined,
   write: () => Promise<boolean>,
+  writtenCount = 0,
 ): Promise<boolean> {
   const untilMs = compactionAfter === undefined ? performance.now() + DEFAULT_MS_MAX : Infinity
   const count = (compactionAfter ?? DEFAULT_WRITES) * MARGIN
-  for (let done = 0; done < count && performance.now() < untilMs; done += 1)
+  for (let done = writtenCount; done < count && performance.now() < untilMs; done += 1)
     if (!(await write())) return false
   return true
 }

@@ -16,6 +16,7 @@ export class ActiveFault {
   /** Runs once before the recovery, unless the case is cut short. */
   beforeRecovery: (() => Promise<void>) | undefined
   private readonly faults: NodeFaults
+  private readonly earlierAutocommits: number
 
   constructor(
     public record: FaultRecord,
@@ -23,11 +24,17 @@ export class ActiveFault {
     private readonly limits: Limits,
   ) {
     const { control, lake } = sessions.target
+    this.earlierAutocommits = sessions.autocommits
     this.faults = new NodeFaults(record.action === 'storage-outage' ? lake?.storage : control)
   }
 
   get addresses(): readonly string[] {
     return this.record.nodes.flatMap(({ address }) => address ?? [])
+  }
+
+  /** How many of the case's own writes the node has missed, at least. */
+  get missedWrites(): number {
+    return this.sessions.autocommits - this.earlierAutocommits
   }
 
   /** Returns whether every command had its effect. It stops at the first that did not, so a running node is never wiped. */

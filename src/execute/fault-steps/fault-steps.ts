@@ -41,6 +41,8 @@ interface Running {
 export class FaultSteps {
   private readonly all: ActiveFault[] = []
   private active: ActiveFault | undefined
+  /** Whether the last step was `recover`. Even a reference then knows that the next one ends no fault. */
+  private isRecovered = false
 
   constructor(
     private readonly plan: Plan,
@@ -62,7 +64,10 @@ export class FaultSteps {
     const effect = await (this.context.injectsFaults
       ? this.perform(step, running)
       : this.repeatEffect(getEffect(step), running))
-    await this.readRecoveredState(stepIndex + 1)
+    const { action } = step.fault
+    if (action !== 'use-recovered' || !this.isRecovered)
+      await this.readRecoveredState(stepIndex + 1, action === 'recover')
+    this.isRecovered = action === 'recover'
     return effect
   }
 
@@ -85,10 +90,10 @@ export class FaultSteps {
   }
 
   /** A reference cannot know when the subject recovers, so it reads around every fault step. */
-  private async readRecoveredState(point: number): Promise<void> {
+  private async readRecoveredState(point: number, isAsked = false): Promise<void> {
     const ended = this.all.filter((one) => one !== this.active && !('recoveredAt' in one.record))
     for (const one of ended) one.record = { ...one.record, recoveredAt: point }
-    const isDue = this.context.injectsFaults ? ended.length > 0 && !this.active : true
+    const isDue = this.context.injectsFaults ? (isAsked || ended.length > 0) && !this.active : true
     if (isDue && point < this.plan.steps.length)
       await this.context.earlier?.readWhole(point, this.context.sessions, this.active?.addresses)
   }

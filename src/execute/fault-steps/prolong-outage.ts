@@ -8,7 +8,7 @@ import type { ActiveFault } from './active-fault.js'
 
 const TABLE = '${schema}.goldeneye_filler'
 
-/** Executes `@fault fill-log`. It leaves nothing behind, so the reference has nothing to repeat. */
+/** Executes `@fault fill-log`: adds the writes that the case's own fall short of. It leaves nothing behind, so the reference has nothing to repeat. */
 export async function prolongOutage(
   active: ActiveFault,
   {
@@ -28,7 +28,8 @@ export async function prolongOutage(
     if (!(await send(`CREATE TABLE ${TABLE} (k INTEGER)`))) return
     // Only the first row has to wait until the node shows the previous write.
     const insert = `INSERT INTO ${TABLE} VALUES (1)`
-    if (await send(insert)) await fillLog(target.control?.compactionAfter, () => send(insert, true))
+    if (await send(insert))
+      await fillLog(target.control?.compactionAfter, () => send(insert, true), active.missedWrites)
     await send(`DROP TABLE ${TABLE}`)
   } finally {
     await session.close()

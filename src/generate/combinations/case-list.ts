@@ -8,8 +8,13 @@ import { buildListedPlan, nameCombination } from './listed-plan.js'
 /** Each case costs a schema and a read of the catalog on every node, but a long one is slow to triage. */
 const PER_CASE_MAX = 32
 
+/** A list that also gives its combinations, so that they can be placed around faults. */
+export interface FamilyList extends CaseList {
+  readonly chosen: readonly { readonly family: Family; readonly basics: ReadonlySet<Combination> }[]
+}
+
 /** Packs the combinations that the subject supports into cases. The families take turns, in the given order. */
-export function buildCaseList(families: readonly Family[], context: WorkloadContext): CaseList {
+export function buildCaseList(families: readonly Family[], context: WorkloadContext): FamilyList {
   const isSupported = (one: Combination): boolean => isSupportedCombination(one, context)
   const chosen = families.map((family) => ({ family, basics: chooseBasics(family, isSupported) }))
   const packBasics = chosen.map(({ family, basics }) =>
@@ -19,6 +24,7 @@ export function buildCaseList(families: readonly Family[], context: WorkloadCont
     ),
   )
   return {
+    chosen,
     basics: takeInTurn(packBasics).map((build) => build()),
     unsupported: chosen.flatMap(({ family, basics }) =>
       [...basics]

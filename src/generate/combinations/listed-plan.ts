@@ -24,9 +24,9 @@ const NODES: Readonly<Record<ListSession, NodeChoice>> = { a: 'leader', b: 'lead
 export const SCRATCH = '${db:scratch}'
 
 /** A plan without any feature would be taken for a user's own SQL. */
-const LISTED = 'listed'
+export const LISTED = 'listed'
 
-const NAMES_VOLATILE_COLUMN = new RegExp(`\\b${VOLATILE_COLUMN}\\b`)
+export const NAMES_VOLATILE_COLUMN = new RegExp(`\\b${VOLATILE_COLUMN}\\b`)
 
 export function nameCombination({ parts }: Pick<Combination, 'parts'>): string {
   return parts.map(({ name }) => name).join(PART_SEPARATOR)
@@ -76,7 +76,7 @@ export function toListedPlan(steps: readonly Step[], features: readonly string[]
   }
 }
 
-function writeCombination(
+export function writeCombination(
   combination: Combination,
   { family, number }: Pick<CombinationLabel, 'family' | 'number'>,
 ): { readonly steps: readonly Step[]; readonly shared: SharedRows | undefined } {
@@ -103,7 +103,9 @@ export function nameOwnObjects(step: Step, number: number): Step {
   return { ...step, statement: { ...step.statement, ...named } }
 }
 
-function shareTables(all: readonly SharedRows[]): Record<'setup' | 'reads', readonly Step[]> {
+export function shareTables(
+  all: readonly SharedRows[],
+): Record<'setup' | 'reads', readonly Step[]> {
   const [setup, reads]: [string[], string[]] = [[], []]
   for (const same of groupBy(all, ({ table }) => table.name).values()) {
     const { name, create, columns, read } = (same[0] as SharedRows).table

@@ -2,9 +2,13 @@ import type { Fault } from '../../core/fault-kinds.js'
 import { FAULT_SESSION } from '../../core/fault-step.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
-import type { AroundFault } from './persisted-objects.js'
 
 const COMMIT_TABLES = ['kept_debit', 'kept_credit', 'kept_audit']
+
+/** What is sent before a fault, while the node is away, and after its return. */
+export type AroundFault<T = Statement> = Readonly<
+  Record<'before' | 'during' | 'after', readonly T[]>
+>
 
 /** Where a scenario goes, as the number of the plan's steps that come before each part. */
 export interface FaultPositions {
@@ -52,7 +56,7 @@ export function insertFaults(
   }
 }
 
-function buildFaultSteps(fault: Fault, schema?: string): readonly Step[] {
+export function buildFaultSteps(fault: Fault, schema?: string): readonly Step[] {
   const step: Step = { kind: 'fault', session: FAULT_SESSION, fault }
   if (fault.action !== 'kill-in-commit') return [step]
   const prefix = schema === undefined ? '' : `${schema}.`

@@ -4,8 +4,7 @@ import { statement } from '../../core/statement.js'
 import { changesSchema, isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { Dice } from '../dice.js'
-import { insertFaults } from './insert-faults.js'
-import type { AroundFault } from './persisted-objects.js'
+import { type AroundFault, insertFaults } from './insert-faults.js'
 
 const SCHEMA = '${db:lake}.main'
 const ATTACH = /^\s*ATTACH\s+'ducklake:\$\{db:lake\}'\s+AS\s+\$\{db:lake\}/i

@@ -1,13 +1,18 @@
 import fc from 'fast-check'
 import type { Fault } from '../../core/fault-kinds.js'
 import { DAMAGES } from '../../core/node-control.js'
-import type { Plan } from '../../core/plan.js'
+import type { Plan, Step } from '../../core/plan.js'
 import type { Capability } from '../../core/profile.js'
-import type { Workload, WorkloadContext } from '../../core/workload.js'
+import type { Statement } from '../../core/statement.js'
+import type { CaseList, Workload, WorkloadContext } from '../../core/workload.js'
+import { type Family, VOLATILE_COLUMN } from '../combinations/combination.js'
+import { recountCombinations } from '../combinations/listed-plan.js'
 import { type Dice, diceOf } from '../dice.js'
-import { insertFaults } from './insert-faults.js'
+import { Cargo } from './cargo.js'
+import { listCarried } from './choose-carried.js'
+import { buildFaultList } from './fault-list.js'
+import { type AroundFault, insertFaults } from './insert-faults.js'
 import { attachesLake, insertLakeFaults } from './lake-faults.js'
-import { listPersistedObjects } from './persisted-objects.js'
 import { drawPositions } from './positions.js'
 import { isRepeatable, resolveScenario } from './scenarios.js'
 
@@ -35,20 +40,26 @@ function drawSeries(
   return dice.chance(1, 3) ? faults.toSpliced(1, 0, { action: 'fill-log' }) : faults
 }
 
-/** Returns the workload with a series of these scenarios in each plan. */
-export function withFaults(workload: Workload, names: readonly string[]): Workload {
+export interface FaultOptions {
+  readonly names: readonly string[]
+  /** Lists the combinations that every case carries: a few for each kind of object that must survive. */
+  readonly listLasting: (context: WorkloadContext) => readonly Family[]
+  /** The workloads whose lists go through the faults. Default: the workload itself. */
+  readonly sources?: readonly Workload[]
+}
+
+/** Returns the workload with faults in each plan. Its list becomes one of combinations and pairs of scenarios. */
+export function withFaults(workload: Workload, options: FaultOptions): Workload {
+  const { names, listLasting, sources = [workload] } = options
   const isClient = workload.requires.includes('ducklake-client')
   const needsReplicas = !isClient && workload.requires.some(isAttach)
   const more: readonly Capability[] = needsReplicas ? ['replicas'] : []
   const addFaults = (given: WorkloadContext, generate: Workload['plan']): fc.Arbitrary<Plan> => {
-    const keepsAttached = isClient || given.supports('replicas')
-    const supports = (one: Capability): boolean =>
-      given.supports(one) && (keepsAttached || !isAttach(one))
-    const context = { ...given, supports }
+    const context = isClient ? given : limitAttach(given)
     const scenarios = names.map((name) => resolveScenario(name, context))
     const repeatable = scenarios.filter((_, at) => isRepeatable(names[at] ?? ''))
     // In a DuckLake client, these objects would never reach the server.
-    const objects = isClient ? undefined : listPersistedObjects(context.supports)
+    const lasting = isClient ? [] : listLasting(context)
     return fc.tuple(generate(context), fc.integer()).map(([plan, seed]) => {
       const dice = diceOf(seed)
       const first = dice.pick(scenarios)
@@ -57,16 +68,51 @@ export function withFaults(workload: Workload, names: readonly string[]): Worklo
         fault.action === 'corrupt' ? { ...fault, damage: dice.pick(DAMAGES) } : fault,
       )
       if (attachesLake(plan)) return insertLakeFaults(plan, faults, dice)
-      return insertFaults(plan, faults, drawPositions(plan, faults.length, dice), objects)
+      const positions = drawPositions(plan, faults.length, dice)
+      const carrying = insertFaults(plan, faults, positions, splitFamilies(lasting, context))
+      const volatileColumns = [...new Set([...(plan.volatileColumns ?? []), VOLATILE_COLUMN])]
+      return recountCombinations({ ...carrying, volatileColumns })
     })
+  }
+  const list = (given: WorkloadContext): CaseList => {
+    const context = limitAttach(given)
+    const lists = sources.flatMap((one) =>
+      one.requires.every(context.supports) ? (one.list?.(context) ?? []) : [],
+    )
+    return buildFaultList(lists, { names, context, lasting: listLasting(context) })
   }
   const { planAt } = workload
   return {
     ...workload,
-    list: undefined,
+    list: workload.list && !isClient ? list : undefined,
     firstPlan: undefined,
     requires: [...new Set([...workload.requires, 'multi-session', 'schemas', ...more] as const)],
     plan: (given) => addFaults(given, (context) => workload.plan(context)),
     planAt: planAt && ((given, turn) => addFaults(given, (context) => planAt(context, turn))),
+  }
+}
+
+function limitAttach(context: WorkloadContext): WorkloadContext {
+  const keepsAttached = context.supports('replicas')
+  return {
+    ...context,
+    supports: (one) => context.supports(one) && (keepsAttached || !isAttach(one)),
+  }
+}
+
+/** Splits the combinations of some families at a fault, for a case that has other steps too. */
+export function splitFamilies(families: readonly Family[], context: WorkloadContext): AroundFault {
+  const cargo = new Cargo()
+  const { before, during, after, writes } = cargo.split(
+    listCarried(families, context),
+    'across a fault',
+  )
+  const { setup, reads } = cargo.shareTables()
+  const extract = (...steps: readonly Step[]): readonly Statement[] =>
+    steps.flatMap((step) => (step.kind === 'statement' ? step.statement : []))
+  return {
+    before: extract(...setup, ...before),
+    during: extract(...during),
+    after: extract(...after, ...writes, ...reads),
   }
 }

@@ -9,6 +9,7 @@ import { drawPositions, spreadPositions } from '../../../src/generate/faults/pos
 import { resolveScenario } from '../../../src/generate/faults/scenarios.js'
 import { withFaults } from '../../../src/generate/faults/with-faults.js'
 import { LAB_ACTIONS } from '../../../src/lab/lab-control.js'
+import { listLastingObjects } from '../../../workloads/typed-mutations/list/lasting-objects.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 
 const toPlan = (sql: string) => parseCase(sql, 'case').plan
@@ -51,10 +52,15 @@ test.each([true, false])(
   (isReplicated) => {
     const supports = (name: string) => isReplicated || name !== 'replicas'
     const context = { supports, maxSteps: 80, nodeActions: LAB_ACTIONS }
-    const plans = fc.sample(withFaults(typedMutations, ['kill-all']).plan(context), {
-      seed: 1,
-      numRuns: 20,
-    })
+    const plans = fc.sample(
+      withFaults(typedMutations, { names: ['kill-all'], listLasting: listLastingObjects }).plan(
+        context,
+      ),
+      {
+        seed: 1,
+        numRuns: 20,
+      },
+    )
     const attaches = plans.map((plan) =>
       statementsOf(plan).some(({ sql }) => sql.startsWith('ATTACH')),
     )

@@ -6,8 +6,11 @@ import { LAB_ACTIONS } from '../../../src/lab/lab-control.js'
 import { buildTrialSettings } from '../../../src/runner/build-trial-settings.js'
 import { listRounds, reduceSeries } from '../../../src/triage/reduce/fault-series.js'
 import { failover } from '../../../workloads/failover/failover.js'
+import { listRunnable } from '../../../workloads/failover/series/combination-runs.js'
+import { translateReleasedNames } from '../../../workloads/failover/series/released-names.js'
 import { parseSeries } from '../../../workloads/failover/series/rounds.js'
 
+const MERGE = 'merge/primary-key/committed-transaction'
 const faults = ['kill-leader', 'rebuild-follower', 'kill-all']
 
 function generate(seed: bigint, hasQuorum: boolean): Plan {
@@ -54,16 +57,22 @@ test('reduction removes faults first, and then clients and their statements', as
     expect(print(parseCase(print(candidate), 'case').plan)).toBe(print(candidate))
     return (
       listRounds(candidate).some((one) => one.startsWith('rebuild')) &&
-      sends(candidate, 'ddl', 'scripts', 'merge') &&
+      sends(candidate, 'ddl', 'scripts', MERGE) &&
       sends(candidate, 's3', 'kinds', 'delete')
     )
   }
   const plan = await reduceSeries(original, { roundsRun: Infinity, programs, stillFails })
   expect(listRounds(plan)).toEqual(['rebuild-follower'])
   expect(plan.clients?.filter(({ program }) => program.endsWith('-writer'))).toMatchObject([
-    { session: 'ddl', args: { scripts: 'merge' } },
+    { session: 'ddl', args: { scripts: MERGE } },
     { session: 's3', args: { kinds: 'delete' } },
   ])
   expect(new Set(plan.steps.map(({ session }) => session))).toEqual(new Set(['home']))
   expect(new Set(plan.clients?.map(({ at }) => plan.steps.length - at))).toEqual(new Set([0, 1]))
+})
+
+test('each script that a series of 0.2 may name stands for combinations that exist', () => {
+  const released = 'sequence add-column alter-table bulk-writes upsert merge view enum macro'
+  const names = translateReleasedNames(released).split(' ')
+  expect(names.filter((name) => !listRunnable().has(name))).toEqual([])
 })

@@ -77,6 +77,7 @@ function* useOutage(
   if (isServing && variant === 'long') {
     // Some servers compact their log only while no transaction is open.
     storm.throttled = ['transactions']
+    changes.isContinuous = true
     if (!isDone(yield { kind: 'fill-log' }))
       yield* hasTime(`the long outage of ${node} ended before the log was filled`)
     storm.throttled = ALL_WRITERS

@@ -1,5 +1,7 @@
 import {
+  type Capability,
   type ClientCall,
+  type Combination,
   defineProgram,
   describeOutcome,
   EFFECT_OF,
@@ -18,41 +20,46 @@ import {
 import { newStorm } from '../../attach-storm/at-once/storm.js'
 import { parseNameList } from '../../write-bursts/name-list.js'
 import { POLL_MS, pollUntil } from '../routines.js'
-import { fillScriptSql, SCHEMA_SCRIPTS, type SchemaScript } from './schema-scripts.js'
+import {
+  type CombinationRun,
+  listRunnable,
+  listSupportedNames,
+  writeRun,
+} from './combination-runs.js'
+import { translateReleasedNames } from './released-names.js'
 
 /** Each attempt uses the next node. */
 const ATTEMPTS_MAX = 3
 /** Limits the objects that pile up during a slow recovery. */
 const UNVERIFIED_MAX = 60
 const CONTINUOUS_PAUSE_MS = 100
-const SCRIPT_NAMES = SCHEMA_SCRIPTS.map(({ name }) => name)
-
-interface Execution {
-  readonly script: SchemaScript
-  readonly number: number
-}
+/** After the first fault, each request runs the next this many combinations. */
+const PER_REQUEST = 16
 
 /** The state that a series shares with the schema writer. */
 export class SchemaChanges {
-  /** The scripts that the server accepts. Empty if the case has no schema writer. */
-  scripts: readonly SchemaScript[] = []
-  /** The number of scripts that must still run. */
+  /** The names of the combinations that the server accepts. Empty if the case has no schema writer. */
+  names: readonly string[] = []
+  /** The number of combinations that must still run. */
   due = 0
   isRunning = false
   /** Set while a node recovers, which takes an unknown time. */
   isContinuous = false
   /** The executions whose statements were all acknowledged since the last `verify`. */
-  readonly acknowledged: Execution[] = []
-  readonly toClean: Execution[] = []
+  readonly acknowledged: CombinationRun[] = []
+  readonly toClean: CombinationRun[] = []
   /** The executions from before the first fault. Their objects stay. */
-  lasting: readonly Execution[] | undefined
+  lasting: readonly CombinationRun[] | undefined
 
-  /** Has the writer run every script once from now on. */
+  /** What each combination's query returned before the first fault. */
+  private readonly expected = new Map<string, string | null>()
+
+  /** Has the writer run more combinations from now on. The first request runs them all. */
   request(): void {
-    this.due = this.scripts.length
+    this.due = Math.min(this.names.length, this.lasting ? PER_REQUEST : Infinity)
   }
 
-  /** Waits until the writer is idle. It gets no further script once the time limit has expired. */
+  /** Waits until the writer is idle. It gets no further combination once the time limit has expired. */
   *finish(): ClientRoutine<void> {
     this.isContinuous = false
     yield { kind: 'start-limit', limit: 'restart' }
@@ -60,66 +67,78 @@ export class SchemaChanges {
     while (this.isRunning) yield* waitMilliseconds(POLL_MS)
   }
 
-  /** Queries the effect of each acknowledged script, for the oracle. Call it once the nodes agree. Returns false if one is wrong. */
+  /** Queries the effect of each acknowledged execution, for the oracle. Call it once the nodes agree. Returns false if one is wrong. */
   *verify(): ClientRoutine<boolean> {
+    const { expected, lasting } = this
     const recent = this.acknowledged.splice(0)
-    const left = [...(this.lasting ?? []), ...recent]
+    const left = [...(lasting ?? []), ...recent]
     let isRight = true
     yield* pollUntil('restart', POLL_MS, function* () {
       yield* withConnection(function* () {
-        for (const execution of [...left]) {
-          const outcome = yield* queryEffect(execution)
+        for (const run of [...left]) {
+          const outcome = yield* queryEffect(run, expected.get(run.name))
           if (outcome?.kind === 'unknown') return
-          isRight &&= outcome?.kind !== 'rows' || outcome.rows[0]?.[0] === execution.script.expected
+          const value = outcome?.kind === 'rows' ? outcome.rows[0]?.[0] : undefined
+          if (value !== undefined && !lasting) expected.set(run.name, value)
+          isRight &&= value === undefined || value === expected.get(run.name)
           left.shift()
         }
       })
       return left.length === 0
     })
-    if (this.lasting) this.toClean.push(...recent)
-    else this.scripts = recent.map(({ script }) => script)
-    this.lasting ??= recent
+    if (lasting) this.toClean.push(...recent)
+    this.lasting ??= recent.filter(({ name }) => expected.has(name))
+    this.names = [...expected.keys()]
     return isRight
   }
 }
 
 export const newSchemaChanges = (): SchemaChanges => new SchemaChanges()
 
-function* queryEffect({ script, number }: Execution): ClientRoutine<Outcome | undefined> {
-  const about = EFFECT_OF + fillScriptSql(script.statements.join(';\n'), number)
-  yield { kind: 'note', note: { kind: 'asks', about, row: [script.expected] } }
-  const { outcomes } = yield {
-    kind: 'send',
-    statement: statement(fillScriptSql(script.query, number)),
-  }
+function* queryEffect(
+  { name, statements, query }: CombinationRun,
+  expected: string | null | undefined,
+): ClientRoutine<Outcome | undefined> {
+  const about = `${EFFECT_OF}${name}:\n${statements.join(';\n')}`
+  if (expected !== undefined) yield { kind: 'note', note: { kind: 'asks', about, row: [expected] } }
+  const { outcomes } = yield { kind: 'send', statement: statement(query) }
   return outcomes.at(-1)
+}
+
+/** The default for a case file that names no combinations. */
+function assumeCapabilities(isDuckDB: boolean): (one: Capability) => boolean {
+  return (one) => isDuckDB || one !== 'duckdb-types'
 }
 
 export const schemaWriter = defineProgram({
   name: 'schema-writer',
-  summary: 'Sends DDL and the rarer kinds of write around each fault of a series.',
+  summary: 'Sends combinations of DDL and writes around each fault of a series.',
   connects: true,
-  reducible: { argument: 'scripts', names: SCRIPT_NAMES },
-  read: (args) => {
-    const defaults = { duckdb: false, scripts: SCRIPT_NAMES.join(' ') }
-    const { duckdb, scripts } = readArguments('schema-writer', args, defaults)
-    return { duckdb, names: parseNameList(scripts, SCRIPT_NAMES) }
+  reducible: {
+    argument: 'scripts',
+    get names() {
+      return [...listRunnable().keys()]
+    },
   },
-  start: function* ({ duckdb, names }, { share }: ClientCall): Client {
+  read: (args) => {
+    const { duckdb, scripts } = readArguments('schema-writer', args, { duckdb: false, scripts: '' })
+    return scripts === ''
+      ? listSupportedNames(assumeCapabilities(duckdb))
+      : [...new Set(parseNameList(translateReleasedNames(scripts), [...listRunnable().keys()]))]
+  },
+  start: function* (names, { share }: ClientCall): Client {
     const [storm, changes] = [share(newStorm), share(newSchemaChanges)]
-    const writer = new ScriptRunner(changes)
-    changes.scripts = SCHEMA_SCRIPTS.filter(
-      ({ name, isOnlyDuckDB }) => names.includes(name) && (duckdb || !isOnlyDuckDB),
-    )
+    const writer = new CombinationRunner(changes)
+    changes.names = names
     for (let turn = 0; storm.isHeld; ) {
-      const script = changes.scripts[turn % changes.scripts.length]
+      const combination = listRunnable().get(changes.names[turn % changes.names.length] ?? '')
       const isWanted =
         changes.due > 0 || (changes.isContinuous && changes.acknowledged.length < UNVERIFIED_MAX)
-      if (script && isWanted) {
+      if (combination && isWanted) {
         turn += 1
         changes.due = Math.max(changes.due - 1, 0)
         changes.isRunning = true
-        yield* writer.run(script)
+        yield* writer.run(combination)
         changes.isRunning = false
       }
       if (changes.due === 0) yield* waitMilliseconds(CONTINUOUS_PAUSE_MS)
@@ -128,21 +147,21 @@ export const schemaWriter = defineProgram({
   },
 })
 
-class ScriptRunner {
+class CombinationRunner {
   private executions = 0
   private isConnected = false
   private lastFailure = ''
 
   constructor(private readonly changes: SchemaChanges) {}
 
-  /** A script that fails starts again with new names, so an unknown outcome affects nothing that is verified. */
-  *run(script: SchemaScript): ClientRoutine<void> {
+  /** A combination that fails starts again with new names, so an unknown outcome affects nothing that is verified. */
+  *run(combination: Combination): ClientRoutine<void> {
     const { acknowledged, toClean, lasting } = this.changes
-    for (const old of toClean.splice(0, 2)) yield* this.sendAll(old.script.cleanup, old.number)
+    for (const old of toClean.splice(0, 2)) yield* this.sendAll(old.cleanup)
     for (let left = ATTEMPTS_MAX; left > 0; left -= 1) {
       this.executions += 1
-      const execution = { script, number: this.executions }
-      const isAcknowledged = yield* this.sendAll(script.statements, execution.number)
+      const execution = writeRun(combination, this.executions) as CombinationRun
+      const isAcknowledged = yield* this.sendAll(execution.statements)
       if (isAcknowledged) return void acknowledged.push(execution)
       toClean.push(execution)
       yield* waitMilliseconds(POLL_MS)
@@ -154,11 +173,11 @@ class ScriptRunner {
       }
   }
 
-  private *sendAll(texts: readonly string[], number: number): ClientRoutine<boolean> {
+  private *sendAll(texts: readonly string[]): ClientRoutine<boolean> {
     this.isConnected ||= isDone(yield { kind: 'open' })
     for (const sql of texts) {
       if (!this.isConnected) return false
-      const reply = yield { kind: 'send', statement: statement(fillScriptSql(sql, number)) }
+      const reply = yield { kind: 'send', statement: statement(sql) }
       if (endOfWrite(reply.outcomes.at(-1), reply) === 'done') continue
       this.lastFailure = describeOutcome(reply.outcomes.at(-1))
       this.isConnected = false

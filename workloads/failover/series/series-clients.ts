@@ -3,6 +3,7 @@ import type { ClientSpec, Plan, WorkloadContext } from '../../../src/building-bl
 import { ducklakeWriters } from '../../ducklake-writers/ducklake-writers.js'
 import { transactions } from '../../transactions/transactions.js'
 import { writeBursts } from '../../write-bursts/write-bursts.js'
+import { listSupportedNames } from './combination-runs.js'
 import { schemaWriter } from './schema-writer.js'
 
 /** One for each protocol mode. */
@@ -35,7 +36,7 @@ export function generateSeriesClients(context: WorkloadContext): fc.Arbitrary<Pl
     )
     .map(([lake, bursts, lists]) => {
       const plan = mergePlans([bursts, prefixSessions(lists, 't'), prefixSessions(lake, 'l')])
-      const args = { duckdb: context.supports('duckdb-types') }
+      const args = { scripts: listSupportedNames(context.supports).join(' ') }
       const ddl = { session: 'ddl', program: schemaWriter.name, args, at: findStart(plan) }
       return {
         ...plan,
