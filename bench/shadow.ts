@@ -84,8 +84,10 @@ function findPrograms() {
 async function startServer(): Promise<number> {
   const settings = { shared_buffers: '128MB' }
   const cluster = await startPostgresCluster({
-    ...{ programs, settings },
-    ...{ standbys: 0, replication: 'async' },
+    programs,
+    settings,
+    standbys: 0,
+    replication: 'async',
   })
   stops.push(cluster.stop)
   const [{ port }] = cluster.endpoints

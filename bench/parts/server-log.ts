@@ -103,7 +103,11 @@ function lineOf({ session, sql }: LoggedText, timeMs: number, format: LogFormat)
     }
     case 'json':
       return JSON.stringify({
-        ...{ timestamp: time, session_id: id, error_severity: 'LOG', state_code: '00000', message },
+        timestamp: time,
+        session_id: id,
+        error_severity: 'LOG',
+        state_code: '00000',
+        message,
       })
     case 'log':
       return `${time} [${4096 + session}] LOG:  ${message}`

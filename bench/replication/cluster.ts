@@ -125,7 +125,9 @@ export class Cluster {
       this.replicate({ kind: 'close', sessions: id }, origin)
     }
     const inner = new ClusterSession(id, await origin.openSession(id, login), {
-      ...{ machine, gate, end },
+      machine,
+      gate,
+      end,
       catchUp: () => machine.done,
       logsVolatile: () => this.options.mistake?.logsVolatile?.(client.sql) ?? false,
     })

@@ -43,7 +43,10 @@ const STATEMENT_LENGTH_MAX = 160
 type Started = Pick<EventOf<'run-started'>, 'targetFlags'>
 
 const KINDS = createLookupTable({
-  ...{ crash: 'crash', hang: 'hang', nodes: 'nodes disagree', invariant: 'broken invariant' },
+  crash: 'crash',
+  hang: 'hang',
+  nodes: 'nodes disagree',
+  invariant: 'broken invariant',
   'server-report': 'server-reported error',
   'tenant-leak': 'tenant leak',
 })

@@ -48,7 +48,10 @@ const MUTANT = 'mutant'
 /** A mutant that never acted leaves a healthy server, whose pass says nothing about the mutant. */
 export function buildMutantClaims(names: readonly string[], acted: ReadonlySet<string>): Claim[] {
   return names.map((name) => ({
-    ...{ what: `"${name}" is detected`, unit: MUTANT, asked: 1, verified: acted.has(name) ? 1 : 0 },
+    what: `"${name}" is detected`,
+    unit: MUTANT,
+    asked: 1,
+    verified: acted.has(name) ? 1 : 0,
     because: 'the mutant never acted',
     next: `run SQL or faults that trigger it (see ${LAUNCHER} list mutants), or remove it`,
   }))

@@ -17,7 +17,11 @@ export function buildCommit(operation: Operation, base: Catalog, number: number)
   const snapshotId = base.snapshotId + 1
   const draft: Draft = {
     ...counters,
-    ...{ base, operation: number, snapshotId, statements: [], changes: [] },
+    base,
+    operation: number,
+    snapshotId,
+    statements: [],
+    changes: [],
   }
   operation.write(draft)
   const { spec, schemaVersion, nextCatalogId, nextFileId, changes } = draft

@@ -83,8 +83,12 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
     weight: 5,
     arbitrary: fc
       .record({
-        ...{ wanted: rivals, turns, style, session },
-        ...{ watched: fc.boolean(), rollsBackAlways: fc.boolean() },
+        wanted: rivals,
+        turns,
+        style,
+        session,
+        watched: fc.boolean(),
+        rollsBackAlways: fc.boolean(),
       })
       .map(planRaceAction),
   },
@@ -93,7 +97,10 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
     arbitrary: fc
       .record({
         reader: fc.constantFrom(...READERS),
-        ...{ target: number, value: number, session, inTransaction: fc.boolean() },
+        target: number,
+        value: number,
+        session,
+        inTransaction: fc.boolean(),
       })
       .map(({ reader, session: one, inTransaction, ...numbers }) =>
         planSceneInSession(one, (base, name) =>
@@ -132,7 +139,8 @@ const action: fc.Arbitrary<PlannedAction> = fc.oneof(
             make: fc.constantFrom(mergeFiles, deletePartial, flushInlined),
             pick,
           }),
-          ...{ session, keeps: fc.boolean() },
+          session,
+          keeps: fc.boolean(),
         })
         .map(({ keeps, ...planned }) =>
           planOperationAction(planned, keeps ? buildNowCommitScene : buildNowRollbackScene),

@@ -125,7 +125,10 @@ function drawOutline(preset: Preset, context: WorkloadContext, dice: Dice): Case
   const language = chooseSqlDialect(context)
   const base = {
     ...drawWriteStyle(language, filterAllowedActions(ORDINARY_ACTIONS, dimensions), dice),
-    ...{ isSmall: true, sessionCount: 2, beginPercent: 10, stepCount: context.maxSteps },
+    isSmall: true,
+    sessionCount: 2,
+    beginPercent: 10,
+    stepCount: context.maxSteps,
     ...preset.style,
   }
   const style = applyDimensionsToStyle(base, dimensions, dice)

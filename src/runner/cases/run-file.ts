@@ -53,7 +53,9 @@ export async function runFile(
     const trial = await runCase({ header, plan: { ...plan, steps } }, context)
     const { evidence } = trial
     const finish = (): FileRun => ({
-      ...{ trial: keepOtherRuns(trial, abandoned), skipped, sent },
+      trial: keepOtherRuns(trial, abandoned),
+      skipped,
+      sent,
       findRejection: (index) => originals.findRejection(index),
     })
     const isLast = reruns === RERUNS_MAX || header.finding !== undefined

@@ -42,7 +42,11 @@ const plain = { numeric: false, hasNan: false }
 function defineIntegerType(name: string, ddl: string, period?: number): LakeType {
   const nth = (n: number) => (period === undefined ? n : n % period)
   return {
-    ...{ name, ddl, numeric: true, hasNan: false, ...(period === undefined ? {} : { period }) },
+    name,
+    ddl,
+    numeric: true,
+    hasNan: false,
+    ...(period === undefined ? {} : { period }),
     statistic: (n) => String(nth(n)),
     value: (n) => nth(n),
   }
@@ -52,7 +56,11 @@ function defineIntegerType(name: string, ddl: string, period?: number): LakeType
 function defineWideIntegerType(name: string, ddl: string, largest: bigint): LakeType {
   const spell = (n: number) => String(largest - BigInt(WIDE_PERIOD - 1) + BigInt(n % WIDE_PERIOD))
   return {
-    ...{ name, ddl, numeric: true, hasNan: false, period: WIDE_PERIOD },
+    name,
+    ddl,
+    numeric: true,
+    hasNan: false,
+    period: WIDE_PERIOD,
     statistic: spell,
     value: (n) => ({ form: 'plain', type: ddl, text: spell(n) }),
   }
@@ -63,7 +71,9 @@ const WIDE_PERIOD = 1_000_000
 /** A type whose values are written as `CAST('text' AS TYPE)`. */
 function defineCastType(name: string, ddl: string, spell: (n: number) => string): LakeType {
   return {
-    ...{ name, ddl, ...plain },
+    name,
+    ddl,
+    ...plain,
     statistic: spell,
     value: (n) => ({ form: 'cast', type: ddl, text: spell(n) }),
   }
@@ -74,7 +84,10 @@ const NOT_FINITE = ['nan', 'inf', '-inf', '-0.0'] as const
 /** One in five values of a floating-point column is NaN, infinite or negative zero. */
 function defineFloatType(name: string, ddl: string): LakeType {
   return {
-    ...{ name, ddl, numeric: true, hasNan: true },
+    name,
+    ddl,
+    numeric: true,
+    hasNan: true,
     statistic: (n) => `${n}.5`,
     value: (n) => {
       const odd = NOT_FINITE[Math.floor(n / 5) % NOT_FINITE.length] ?? 'nan'
@@ -104,13 +117,19 @@ export const LAKE_TYPES: readonly LakeType[] = [
   defineCastType('date', 'DATE', formatNthDate),
   defineCastType('timestamp', 'TIMESTAMP', (n) => `${formatNthTimestamp(n)}.000678`),
   {
-    ...{ name: 'decimal(18,3)', ddl: 'DECIMAL(18,3)', numeric: true, hasNan: false },
+    name: 'decimal(18,3)',
+    ddl: 'DECIMAL(18,3)',
+    numeric: true,
+    hasNan: false,
     statistic: (n) => `${n}.250`,
     value: (n) => ({ form: 'plain', type: 'DECIMAL(18,3)', text: `${n}.250` }),
   },
   defineWideIntegerType('uint64', 'UBIGINT', 2n ** 64n - 1n),
   {
-    ...{ name: 'boolean', ddl: 'BOOLEAN', ...plain, period: 2 },
+    name: 'boolean',
+    ddl: 'BOOLEAN',
+    ...plain,
+    period: 2,
     statistic: (n) => String(n % 2),
     value: (n) => n % 2 === 1,
   },

@@ -79,7 +79,10 @@ export interface RunningWriter extends RaceWriter {
 export function startWriter(race: Race, writer: RaceWriter): RunningWriter {
   const running: RunningWriter = {
     ...writer,
-    ...{ next: undefined, seen: 0, prelude: [], effects: [] },
+    next: undefined,
+    seen: 0,
+    prelude: [],
+    effects: [],
     turns: { next: () => protocol.next() },
   }
   const protocol = runCommitProtocol(race, running)

@@ -52,7 +52,9 @@ export const ARRANGEMENTS = listEntries<Arrangement>({
   'transaction that creates the table': {
     arrange: (pair) => ({
       ...join(pair, ['BEGIN', ...pair.create, ...pair.fill.lines, ...listChanges(pair), 'COMMIT']),
-      ...{ create: NOTHING, fill: NOTHING, first: NOTHING },
+      create: NOTHING,
+      fill: NOTHING,
+      first: NOTHING,
     }),
   },
   'overlapping transactions': {
@@ -75,7 +77,9 @@ function separate({ create, fill, first, second, probe }: Pair): StagedScript['s
   const [before, after] = [fill.table, second.table]
   return {
     create: { lines: create, table: before },
-    ...{ fill, first, second },
+    fill,
+    first,
+    second,
     probe: { lines: probe(true), table: after },
   }
 }

@@ -37,7 +37,9 @@ function stage(
   if (!lines?.every(isSelfContained)) return []
   const before = { lines: [] }
   const stages = {
-    ...{ create: before, fill: before, first: before },
+    create: before,
+    fill: before,
+    first: before,
     second: { lines, table },
     probe: { lines: probe(lines), table },
   }
