@@ -12,11 +12,12 @@ import { eventsOfType } from '../src/report/summary.js'
 import { readNullVectors } from '../src/targets/duckdb/node-api-fixes.js'
 import { benchmark, read } from './parts/arguments.js'
 import { exitOnSignals, startCommand } from './parts/command.js'
-import { BLIND_MISTAKES } from './replication/blind-mistakes.js'
+import { BLIND_MISTAKES } from './replication/blind/mistakes.js'
 import { withCluster } from './replication/cluster.js'
 import { INDEPENDENT_MISTAKES, measureCombined } from './replication/combined.js'
 import { SCENARIOS, withFaultConfig } from './replication/control.js'
-import type { Mistake } from './replication/mistake.js'
+import { EDGE_CASE_MISTAKES } from './replication/edge-case-mistakes.js'
+import { type Mistake, needsFault } from './replication/mistake.js'
 import { TUNED_MISTAKES } from './replication/mistakes.js'
 import { measureSuite } from './replication/suite.js'
 import { verifyMistake } from './replication/verify.js'
@@ -34,13 +35,13 @@ interface Run {
   readonly exitCode: number | null
 }
 
-const SETS = { tuned: TUNED_MISTAKES, blind: BLIND_MISTAKES }
+const SETS = { tuned: [...TUNED_MISTAKES, ...EDGE_CASE_MISTAKES], blind: BLIND_MISTAKES }
 const SUBJECTS: readonly Subject[] = [
   { name: 'healthy', sets: ['tuned', 'blind'], mistake: undefined, hasFaults: false },
-  { name: 'healthy-with-faults', sets: ['blind'], mistake: undefined, hasFaults: true },
+  { name: 'healthy-with-faults', sets: ['tuned', 'blind'], mistake: undefined, hasFaults: true },
   ...Object.entries(SETS).flatMap(([set, mistakes]) =>
     mistakes.map((mistake) => {
-      return { name: mistake.name, sets: [set], mistake, hasFaults: mistake.onChange !== undefined }
+      return { name: mistake.name, sets: [set], mistake, hasFaults: needsFault(mistake) }
     }),
   ),
 ]

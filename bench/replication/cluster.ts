@@ -4,6 +4,7 @@ import { ClusterSession } from '../../src/lab/session.js'
 import { markEntrySkipped } from '../../src/lab/wrong-entries.js'
 import type { Fault, Mistake } from './mistake.js'
 import { HOST, type LogRecord, Node } from './node.js'
+import type { ClusterState, Protocol } from './protocol.js'
 import { ClientSession } from './sessions.js'
 import { Store } from './store.js'
 
@@ -41,19 +42,22 @@ export async function withCluster<T>(
  * In-memory DuckDBs in this process. Each accepts writes, and all execute them in the same order.
  * The log is outside the nodes and is never lost, so a write needs no quorum.
  */
-export class Cluster {
+export class Cluster implements ClusterState {
   readonly nodes: readonly Node[]
   /** When the leader fails, the first serving node takes over. Only mistakes treat it differently. */
   leader: Node | undefined
+  term = 0
   /** How often a node was killed, drained or paused. */
   faultCount = 0
-  private readonly log: LogRecord[] = []
+  readonly log: LogRecord[] = []
+  private readonly protocol: Protocol
   private readonly clients = new Map<string, ClientSession>()
   private readonly lastActions = new Map<Node, Promise<unknown>>()
   private clientCount = 0
 
   constructor(private readonly options: ClusterOptions) {
     this.nodes = NODE_NAMES.map((name, index) => this.createNode(name, index))
+    this.protocol = options.mistake?.createProtocol?.(this) ?? {}
   }
 
   get url(): string {
@@ -71,6 +75,7 @@ export class Cluster {
     const node = this.getNode(name)
     const done = Promise.allSettled([this.lastActions.get(node)]).then(async () => {
       const wasServing = node.isServing
+      this.protocol.beforeFault?.(fault, node)
       await ACTIONS[fault](node)
       if (wasServing && !node.isServing) this.faultCount += 1
       this.elect()
@@ -90,6 +95,7 @@ export class Cluster {
     const node: Node = new Node(name, {
       log: this.log,
       openStore: () => Store.open({ mistake, log, timeZone: mistake.timeZones?.[index] }),
+      restore: (store) => this.protocol.restore?.(node, store),
       connect: (store, login) => this.connect(node, store, login),
     })
     return node
@@ -99,6 +105,7 @@ export class Cluster {
     if (this.leader?.isServing) return
     this.leader?.store?.announce('deposed')
     this.leader = this.nodes.find(({ isServing }) => isServing)
+    this.term += 1
     this.leader?.store?.announce('elected')
   }
 
@@ -110,7 +117,8 @@ export class Cluster {
   private replicate(entry: Entry, origin: Store): void {
     const isInBatch = entry.kind === 'execute' && this.clients.get(entry.session)?.isInBatch
     const sent = this.options.mistake?.keepsBatches && isInBatch ? markEntrySkipped(entry) : entry
-    this.append((store) => store.machine.push([store === origin ? entry : sent]))
+    const record: LogRecord = (store) => store.machine.push([store === origin ? entry : sent])
+    this.append(this.protocol.buildRecord?.(entry, origin) ?? record)
   }
 
   private async connect(node: Node, origin: Store, login: Login): Promise<EngineSession> {
@@ -140,6 +148,6 @@ export class Cluster {
     // Every node has a connection for this client, even if it never wrote.
     client.close = async () => end()
     this.clients.set(id, client)
-    return client
+    return this.protocol.wrapClient?.(client, node) ?? client
   }
 }

@@ -1,12 +1,15 @@
 import type { EngineParameter, EngineResult, EngineSession } from '../../src/lab/engine.js'
 import type { MachineSession } from '../../src/lab/machine.js'
+import type { ClusterState, Protocol } from './protocol.js'
 
 /** A publicly reported replication mistake, adapted to DuckDB. Without hooks, a cluster is correct. */
 export interface Mistake {
   readonly name: string
   readonly source: string
   /** For each client in turn, what it sends to the first node. Afterwards table `t` must diverge. */
-  readonly example: readonly (readonly (ExampleQuery | ExampleFault)[])[]
+  readonly example: readonly (readonly ExampleStep[])[]
+  /** How many rows the example must leave in `t`, for a mistake on which all nodes agree. */
+  readonly rowCount?: number
   /** Whether a statement is replicated with its volatile functions unevaluated. */
   readonly logsVolatile?: (sql: string) => boolean
   /** Whether a query with several statements runs only on the node that received it. */
@@ -17,6 +20,12 @@ export interface Mistake {
   readonly apply?: (replicated: Replicated) => Applied
   /** Runs between two log entries. A mistake with this hook shows only after a fault. */
   readonly onChange?: (change: Change, node: ChangedNode) => Promise<void>
+  /** Called once for each cluster. A mistake with this hook shows only after a fault. */
+  readonly createProtocol?: (cluster: ClusterState) => Protocol
+}
+
+export function needsFault({ onChange, createProtocol }: Mistake): boolean {
+  return onChange !== undefined || createProtocol !== undefined
 }
 
 export type Applied = Promise<EngineResult | undefined>
@@ -24,7 +33,15 @@ export type Applied = Promise<EngineResult | undefined>
 export const FAULTS = ['kill', 'drain', 'wipe', 'start', 'pause', 'continue'] as const
 export type Fault = (typeof FAULTS)[number]
 
+export type ExampleStep = ExampleQuery | ExampleFault | ExampleBackground
+
 type ExampleQuery = string | { readonly text: string; readonly values: string[] }
+
+/** A statement on a connection of its own. If it takes long, the example continues meanwhile. */
+export interface ExampleBackground {
+  readonly background: string
+  readonly node: string
+}
 
 export interface ExampleFault {
   readonly fault: Fault
@@ -65,6 +82,7 @@ export function combineMistakes(all: readonly Mistake[]): Mistake {
     logsVolatile: (sql) => all.some(({ logsVolatile }) => logsVolatile?.(sql)),
     keepsBatches: all.some(({ keepsBatches }) => keepsBatches),
     timeZones: all.find(({ timeZones }) => timeZones)?.timeZones,
+    createProtocol: all.find(({ createProtocol }) => createProtocol)?.createProtocol,
     async apply(replicated) {
       for (const { apply } of all) {
         const result = await apply?.(replicated)

@@ -14,6 +14,8 @@ export type LogRecord = (store: Store) => void
 interface NodeHost {
   readonly log: readonly LogRecord[]
   readonly openStore: () => Promise<Store>
+  /** Called before a node that was wiped or is behind the compacted log catches up. */
+  readonly restore: (store: Store) => void
   readonly connect: (store: Store, login: Login) => Promise<EngineSession>
 }
 
@@ -42,12 +44,12 @@ export class Node {
     return this.awake
   }
 
-  /** Queues the records that the store lacks, unless the node is stopped or paused. */
-  receive(): void {
+  /** Queues the records that the store lacks before `end`, unless the node is stopped or paused. */
+  receive(end = this.host.log.length): void {
     const { store } = this
     if (!store || !this.isReceiving) return
-    for (const record of this.host.log.slice(store.position)) record(store)
-    store.position = this.host.log.length
+    for (const record of this.host.log.slice(store.position, end)) record(store)
+    store.position = Math.max(store.position, end)
   }
 
   /** Catches up, from the first record after a wipe, and then accepts clients. */
@@ -106,9 +108,11 @@ export class Node {
   }
 
   private catchUp(store: Store, isWiped: boolean): void {
-    if (isWiped) store.announce('rebuilding')
-    else if (this.host.log.length - store.position > COMPACTION_AFTER) store.announce('resyncing')
     this.isReceiving = true
+    if (isWiped || this.host.log.length - store.position > COMPACTION_AFTER) {
+      store.announce(isWiped ? 'rebuilding' : 'resyncing')
+      this.host.restore(store)
+    }
     this.receive()
     store.announce('caught-up')
   }

@@ -29,6 +29,17 @@ export function findTable(
   return { name: texts.slice(first, end).join(''), alias: texts[set - 1] }
 }
 
+/** Returns the offsets of the possibly qualified name that follows a keyword. */
+export function locateTable(sql: string, keyword: string): { start: number; end: number } {
+  const offset = findKeyword(sql, keyword) ?? 0
+  const tokens = tokenizeWithDepth(sql.slice(offset)).slice(1)
+  const first = tokens.findIndex(({ word }) => !BEFORE_NAME.has(word))
+  let last = first
+  while (tokens[last + 1]?.word === '.') last += 2
+  const { start = 0, text = '' } = tokens[last]?.token ?? {}
+  return { start: offset + (tokens[first]?.token.start ?? 0), end: offset + start + text.length }
+}
+
 /** Returns the table whose rows a statement changes. */
 export function findWrittenTable(sql: string): string | undefined {
   const keyword = KEYWORD_BEFORE_TARGET[statementKind(sql)]

@@ -60,10 +60,17 @@ export class Store {
   /** Tells the mistake about a change, after the entries received so far. */
   announce(change: Change): void {
     const { machine, shared, options } = this
-    void machine.betweenEntries(async () => {
-      this.admin ??= await this.engine.open()
+    this.administer(async (admin) => {
       const sessions = [...machine.sessions.values()]
-      await options.mistake.onChange?.(change, { admin: this.admin, sessions, shared })
+      await options.mistake.onChange?.(change, { admin, sessions, shared })
+    })
+  }
+
+  /** Runs a call on a connection that belongs to no client, after the entries received so far. */
+  administer(call: (admin: EngineSession) => Promise<void>): void {
+    void this.machine.betweenEntries(async () => {
+      this.admin ??= await this.engine.open()
+      await call(this.admin)
     })
   }
 

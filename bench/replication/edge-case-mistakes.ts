@@ -5,7 +5,7 @@ import {
   keepOldKeys,
   skipSelectedNextval,
   stopAtEmptyBlob,
-} from './blind-applies.js'
+} from './edge-case-applies.js'
 import type { Mistake } from './mistake.js'
 import { COMPACTION_AFTER } from './node.js'
 import {
@@ -22,8 +22,8 @@ const CREATE_WITH_SEQUENCE = "CREATE SEQUENCE s; CREATE TABLE t (a INTEGER DEFAU
 const INSERT = 'INSERT INTO t VALUES (1)'
 const INSERT_DEFAULT = 'INSERT INTO t DEFAULT VALUES'
 
-/** These were chosen without knowledge of the generators, workloads and oracles. */
-export const BLIND_MISTAKES: readonly Mistake[] = [
+/** These need an unusual value, a particular sequence of statements, or a fault. goldeneye was tuned on them. */
+export const EDGE_CASE_MISTAKES: readonly Mistake[] = [
   {
     name: 'key-update-keeps-old-row',
     source: 'https://github.com/pingcap/docs-cn/pull/16621',
