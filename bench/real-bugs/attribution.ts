@@ -1,11 +1,19 @@
+import { tableModel } from '../../oracles/table-model/table-model.js'
 import { ADDED_BUGS } from './added-bugs.js'
 import { BLIND_BUGS } from './blind-bugs.js'
 import type { Bug } from './bug.js'
+import { EARLIER_BUGS } from './earlier-bugs.js'
 import { LISTED_BUGS, UNFIXED_BUGS } from './listed-bugs.js'
 import type { Release } from './releases.js'
 import type { CaseShape, Finding } from './run-folder.js'
 
-export const BUGS: readonly Bug[] = [...LISTED_BUGS, ...UNFIXED_BUGS, ...ADDED_BUGS, ...BLIND_BUGS]
+export const BUGS: readonly Bug[] = [
+  ...LISTED_BUGS,
+  ...UNFIXED_BUGS,
+  ...ADDED_BUGS,
+  ...EARLIER_BUGS,
+  ...BLIND_BUGS,
+]
 
 export function listBugsOf({ product, version }: Release, bugs = BUGS): readonly Bug[] {
   return bugs.filter((bug) => bug.product === product && bug.brokenIn.includes(version))
@@ -44,6 +52,22 @@ export function findDetections(
     if (bug && !detections.has(bug)) detections.set(bug, finding.cpuSeconds)
   }
   return detections
+}
+
+export function omitTableModel(findings: readonly Finding[]): readonly Finding[] {
+  return findings.filter(({ oracle }) => oracle !== tableModel.name)
+}
+
+/**
+ * Lists the findings that can make the reduction of the one at `index` unnecessary. Those of the table model do not count
+ * against another oracle, because the report says which bugs only the table model found.
+ */
+export function listEarlierFindings(
+  findings: readonly Finding[],
+  index: number,
+): readonly Finding[] {
+  const earlier = findings.slice(0, index)
+  return findings[index]?.oracle === tableModel.name ? earlier : omitTableModel(earlier)
 }
 
 /** Lists the bugs of which an unreduced finding may be the first detection. Without any, it is not worth reducing. */

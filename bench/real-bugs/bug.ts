@@ -3,10 +3,10 @@ import type { Product } from './releases.js'
 
 /**
  * `listed`: known when the generators were written. `unfixed`: also known then, and still in the newest DuckLake.
- * `added`: collected afterwards. `blind`: sampled later still, without reading the generators. Never tune a generator on
- * the added or blind bugs, because they estimate recall on unknown bugs.
+ * `added`: collected afterwards. `earlier`: once blind, and tuned on since. `blind`: sampled last, without reading the
+ * generators. Never tune a generator on the added or blind bugs, because they estimate recall on unknown bugs.
  */
-export const BUG_SETS = ['listed', 'unfixed', 'added', 'blind'] as const
+export const BUG_SETS = ['listed', 'unfixed', 'added', 'earlier', 'blind'] as const
 
 export type BugSet = (typeof BUG_SETS)[number]
 

@@ -11,7 +11,7 @@ import {
 import { reduceAndConfirmCase } from '../../src/triage/investigate/shrink.js'
 import { truncateAtMismatch } from '../../src/triage/investigate/up-to-mismatch.js'
 import { isolateDifference } from '../../src/triage/isolate.js'
-import { listCandidates, matchesPatterns } from './attribution.js'
+import { listCandidates, listEarlierFindings, matchesPatterns } from './attribution.js'
 import type { Bug } from './bug.js'
 import { type OpenedRelease, SETTINGS } from './open-release.js'
 import { listLaterReleases, type Release } from './releases.js'
@@ -47,7 +47,7 @@ export async function reduceFindings(
   const run = readRun(folder)
   const findings = [...run.findings]
   for (const [index, finding] of findings.entries()) {
-    const earlier = findings.slice(0, index)
+    const earlier = listEarlierFindings(findings, index)
     const candidates = listCandidates(finding, earlier, bugs)
     if (finding.reduced !== undefined || candidates.length === 0) continue
     const tried = earlier.filter(

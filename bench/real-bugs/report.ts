@@ -1,4 +1,4 @@
-import { BUGS, findDetections, listBugsOf } from './attribution.js'
+import { BUGS, findDetections, listBugsOf, omitTableModel } from './attribution.js'
 import { BUG_SETS, type Bug } from './bug.js'
 import { formatRelease, type Release } from './releases.js'
 import type { Run } from './run-folder.js'
@@ -9,7 +9,10 @@ export interface ReleaseRuns {
   readonly runs: readonly Run[]
 }
 
-/** Formats the work done, the time to each bug's first detection, and the recall of each set, as Markdown. */
+/**
+ * Formats the work done, the time to each bug's first detection, the recall of each set, and the bugs that only the table
+ * model found, as Markdown.
+ */
 export function formatReport(results: readonly ReleaseRuns[], catalog = BUGS): string {
   const searched = results.filter(({ runs }) => runs.some(({ cases }) => cases > 0))
   const rows = catalog
@@ -20,6 +23,10 @@ export function formatReport(results: readonly ReleaseRuns[], catalog = BUGS): s
     const found = ofSet.filter(({ times }) => times.some(({ isFound }) => isFound))
     return `${set}: found ${found.length} of ${ofSet.length}`
   })
+  const modelOnly = rows
+    .filter(({ times }) => times.some(({ isFound }) => isFound))
+    .filter(({ times }) => !times.some(({ isFoundWithoutModel }) => isFoundWithoutModel))
+    .map(({ bug }) => `${bug.name} (${bug.set})`)
   return [
     formatTable(
       ['Release', 'CPU seconds', 'Cases', 'Statements', 'Cases with a mismatch'],
@@ -30,6 +37,7 @@ export function formatReport(results: readonly ReleaseRuns[], catalog = BUGS): s
       rows.map(({ bug, times }) => [bug.set, bug.name, times.map(({ text }) => text).join('; ')]),
     ),
     recalls.join('\n'),
+    `Found only by the oracle table-model: ${modelOnly.join(', ') || 'none'}`,
   ].join('\n\n')
 }
 
@@ -41,6 +49,9 @@ function listDetectionTimes(bug: Bug, results: readonly ReleaseRuns[], catalog: 
     const seconds = runs.map(({ findings }) => findDetections(findings, bugs).get(bug))
     return {
       isFound: seconds.some((one) => one !== undefined),
+      isFoundWithoutModel: runs.some(({ findings }) =>
+        findDetections(omitTableModel(findings), bugs).has(bug),
+      ),
       text: `${release.version}: ${seconds.map((one) => one?.toFixed(0) ?? '-').join(', ')}`,
     }
   })

@@ -5,6 +5,7 @@ import {
   BUGS,
   findDetections,
   listCandidates,
+  listEarlierFindings,
 } from '../../../bench/real-bugs/attribution.js'
 import {
   atEnd,
@@ -45,6 +46,8 @@ function reduceTo(changes: Partial<Finding['reduced']> = {}, cpuSeconds = 7): Fi
   const reduced = { sql: SQL, symptom: SYMPTOM, sessionCount: 1, fixedIn: '1.5.2', ...changes }
   return { ...UNREDUCED, cpuSeconds, reduced }
 }
+
+const BY_MODEL: Finding = { ...reduceTo(), oracle: 'table-model' }
 
 describe('attribution', () => {
   test('counts a finding with the fixing release and the patterns of a bug', () => {
@@ -90,6 +93,12 @@ describe('attribution', () => {
     expect(listCandidates(UNREDUCED, [reduceTo()], [BUG])).toEqual([])
     expect(listCandidates({ ...UNREDUCED, sql: 'SELECT 1' }, [], [BUG])).toEqual([])
   })
+
+  test('still reduces the finding of another oracle after a detection by the table model', () => {
+    const findings = [BY_MODEL, UNREDUCED, BY_MODEL]
+    expect(listEarlierFindings(findings, 1)).toEqual([])
+    expect(listEarlierFindings(findings, 2)).toEqual([BY_MODEL, UNREDUCED])
+  })
 })
 
 test('the report has a time for each seed, and a recall for each set of the searched releases', () => {
@@ -111,8 +120,19 @@ test('the report has a time for each seed, and a recall for each set of the sear
   )
   expect(report).toContain('| listed | duckdb-1-lost-delete | 1.5.0: -, 7 |')
   expect(report).toContain(
-    'listed: found 1 of 1\nunfixed: found 0 of 0\nadded: found 0 of 1\nblind: found 0 of 0',
+    'listed: found 1 of 1\nunfixed: found 0 of 0\nadded: found 0 of 1\nearlier: found 0 of 0\nblind: found 0 of 0',
   )
+})
+
+test.each<[string, Finding[][], string]>([
+  ['only the table model found', [[BY_MODEL], []], 'duckdb-1-lost-delete (listed)'],
+  ['another oracle found later', [[BY_MODEL, reduceTo()]], 'none'],
+  ['another oracle found with another seed', [[BY_MODEL], [reduceTo()]], 'none'],
+  ['no oracle found', [[UNREDUCED]], 'none'],
+])('the report credits the table model correctly for a bug that %s', (_, seeds, expected) => {
+  const runs = seeds.map((findings) => ({ ...EMPTY_RUN, cases: 1, findings }))
+  const report = formatReport([{ release: { product: 'duckdb', version: '1.5.0' }, runs }], [BUG])
+  expect(report).toContain(`Found only by the oracle table-model: ${expected}`)
 })
 
 describe('the catalog', () => {
