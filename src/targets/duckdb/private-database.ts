@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
+import pLimit from 'p-limit'
 import type { Outcome } from '../../core/outcome.js'
 import type { Step } from '../../core/plan.js'
 import { Binder } from '../binder.js'
@@ -24,15 +25,26 @@ const GUARDED: ContainmentRules = { isOwnServer: true, hasFiles: true, copies: '
 export const PRIVATE_SCHEMA = 'goldeneye_private'
 const TIMEOUT_MS = 20_000
 
+/** The files of a folder are loaded concurrently, and each database is a process that may use 1 GB. */
+const inTurn = pLimit(4)
+
 /**
  * Lends `work` an empty DuckDB that is neither side of a run. It can access only a temporary
  * folder, which gets copies of the files that statements read. After a timeout or a crash, every
- * outcome is `unknown`.
+ * outcome is `unknown`. Only a few exist at a time, so `work` must not wait for another.
  */
-export async function withPrivateDatabase<T>(
+export function withPrivateDatabase<T>(
   mode: PrivateMode,
   work: (run: RunStep) => Promise<T>,
   library?: string,
+): Promise<T> {
+  return inTurn(() => lendDatabase(mode, work, library))
+}
+
+async function lendDatabase<T>(
+  mode: PrivateMode,
+  work: (run: RunStep) => Promise<T>,
+  library: string | undefined,
 ): Promise<T> {
   const folder = createManagedFolder('goldeneye-')
   let child: DuckDBChild | undefined
