@@ -206,6 +206,7 @@ const SQL_READING: readonly (readonly [
       'src/generate/dimensions/rare-forms.ts',
       'src/generate/dimensions/sizes.ts',
       'workloads/features.ts',
+      'workloads/typed-mutations/list/lasting-objects.ts',
       'workloads/typed-mutations/presets.ts',
       'src/lab/pgwire/connection.ts',
       'src/targets/server-log/report-reader.ts',

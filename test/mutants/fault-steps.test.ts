@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { parseCase, printCase } from '../../src/cases/case-file.js'
+import { parseCase } from '../../src/cases/case-file.js'
 import type { Fault } from '../../src/core/fault-kinds.js'
 import { type Plan, planOfStatements, statementsOf } from '../../src/core/plan.js'
 import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
@@ -115,9 +115,11 @@ test('a lost object is reduced to its CREATE and the fault', { tags: 'rotating' 
     async ({ plan }) => ({ fails: (await find(plan)) !== undefined }),
     { maxExecutions: 100, onlySteps: true, shouldStop: () => false, mismatch: await find(REBUILD) },
   )
-  expect(printCase(reduction.case)).toMatch(
-    /faults\nCREATE MACRO .*\n-- @fault rebuild follower\n$/,
-  )
+  // The macro is created while the node is away, and the end of the case rebuilds the node.
+  expect(reduction.case.plan.steps).toMatchObject([
+    { fault: { action: 'rebuild', node: 'follower' } },
+    { statement: { sql: expect.stringMatching(/^CREATE MACRO /) } },
+  ])
 })
 
 test.each([

@@ -107,7 +107,7 @@ test('the text of a list keeps only the elements that matter', async () => {
   expect((await triageText(text, lie)).cases).toEqual([`SELECT '[[2024-01-01]]'::DATE[][]`])
 })
 
-test('a cast that succeeds because a wrong write has changed its row is found', {
+test('a cast that succeeds because a wrong write has changed its row is traced to that write', {
   tags: 'rotating',
 }, async () => {
   const text = `
@@ -117,8 +117,11 @@ SELECT * FROM t; SELECT v::INTEGER FROM t;`
     sql.replace(/^(INSERT.*), \('lost'\)/, "$1, ('2')"),
   )
   const other = text.replaceAll(/\bt\b/g, 'u').replace('SELECT * FROM u;', '')
-  const { causes } = await triageText(other + text, HONEST, losing, [differential, state])
-  expect(causes).toBe(2)
+  expect(await triageText(other + text, HONEST, losing, [differential, state])).toMatchObject({
+    causes: 1,
+    writes: [expect.stringContaining('(lost) became (2)')],
+    seen: ['SELECT v::INTEGER FROM u', 'SELECT * FROM t', 'SELECT v::INTEGER FROM t'],
+  })
 })
 
 test('an empty string that becomes NULL before a real NULL is not a wrong order', async () => {
