@@ -12,6 +12,7 @@ import type { CutShort } from '../execute/both-sides/cut-short.js'
 import { executeOnTarget } from '../execute/both-sides/one-side.js'
 import { findFirstMismatch, judgeWithOracles } from '../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
+import { endsConnection } from '../execute/ends-connection.js'
 import type { LostConnection } from '../execute/execute.js'
 import { type FoundMismatch, getCulpritSql } from './identity/signature.js'
 import type { JointLoss } from './joint-loss.js'
@@ -58,6 +59,21 @@ export function toHang({ plan, records }: LostConnection): LostConnection | unde
   if (!last || timeoutMs < CUT_HANG_MS_MIN) return undefined
   const outcomes = [...last.outcomes.slice(0, -1), lateAnswer({ timeoutMs })]
   return { plan, records: [...records.slice(0, -1), { ...last, outcomes }] }
+}
+
+/**
+ * Returns the COMMITs at which the subject dropped its connection although no fault was injected.
+ * The evidence has the results that later reads imply, so no oracle reports them.
+ */
+export function listDroppedCommits(evidence: Evidence): readonly LostConnection[] {
+  const { subject, sentPlan: plan = evidence.plan } = evidence
+  if (subject.faults?.length) return []
+  return subject.records.flatMap((record, at) => {
+    if (!record.lostOutcomes) return []
+    const received = { ...record, outcomes: record.lostOutcomes, status: undefined }
+    const records = [...subject.records.slice(0, at), received]
+    return endsConnection(plan, records) ? { plan, records } : []
+  })
 }
 
 export function getLostSql({ plan, records }: LostConnection): string {

@@ -9,6 +9,7 @@ import type { CutShort } from '../execute/both-sides/cut-short.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import { hasCrashed } from '../execute/both-sides/reference-crash.js'
 import type { Sides, TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
+import { isCommitText } from '../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../execute/execute.js'
 import type { KnownDifferences } from './accepted/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
@@ -145,7 +146,9 @@ export class Losses {
     const text = getLostSql(lost)
     this.times.set(text, (this.times.get(text) ?? 0) + 1)
     // If statements only end sessions, the case's own differences already report these losses.
-    if (subject instanceof ReconnectingTarget && survivesLostConnections(subject)) {
+    // They omit a COMMIT, whose result is inferred from later reads.
+    const isReported = !isCommitText(text)
+    if (isReported && subject instanceof ReconnectingTarget && survivesLostConnections(subject)) {
       this.harmless = { lost, from, survived: subject.survived }
       return
     }

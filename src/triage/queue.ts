@@ -1,6 +1,6 @@
 import { LOCATION } from '../core/mismatch-location.js'
 import { type CaseId, listOwnSteps } from '../core/plan.js'
-import { FIRST_DEFERRABLE_RANK, severityRankForOracle } from '../core/severity.js'
+import { FIRST_DEFERRABLE_RANK, isFatalMismatch, severityRankForOracle } from '../core/severity.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import { getDisplayGroup } from '../report/display-group.js'
 import { controlsTransaction } from '../sql/statement-kind.js'
@@ -94,12 +94,13 @@ export class Queue {
     return like
   }
 
-  /** Removes a trial's mismatches from `fromStep` onward. */
+  /** Removes a trial's mismatches from `fromStep` onward, except crashes and internal errors, which wrong data does not excuse. */
   forget({ trial }: Pick<WaitingDifference, 'trial'>, fromStep = 0): void {
     for (const [name, one] of this.waiting) {
       const { stepIndex = Number.POSITIVE_INFINITY } = one.difference.mismatch
       // Each part of a final state needs its own explanation.
       if (one.difference.mismatch[LOCATION]?.part) continue
+      if (isFatalMismatch(one.difference.mismatch)) continue
       if (one.trial === trial && stepIndex >= fromStep) this.waiting.delete(name)
     }
   }

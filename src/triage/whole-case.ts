@@ -3,6 +3,7 @@ import { isCutShort } from '../execute/both-sides/cut-short.js'
 import { type Trial, tryPlan } from '../execute/both-sides/trial.js'
 import { Findings } from './findings.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
+import { listDroppedCommits } from './loss.js'
 import { buildInternalLoss } from './own-losses.js'
 import { type CaseInParts, FILE_PARTS_MAX, runCaseInParts } from './rest-of-case.js'
 
@@ -37,6 +38,7 @@ export async function triageCase(
         buildInternalLoss(subject.internalLoss.statements, subject.internalLoss.outcome),
       )
     }
+    for (const lost of listDroppedCommits(trial.evidence)) findings.lost(lost)
     const first = await triagePart(trial)
     const whole = await runCaseInParts(first, async (rest, parts) =>
       parts > FILE_PARTS_MAX

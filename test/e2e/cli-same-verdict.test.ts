@@ -176,6 +176,23 @@ SELECT id FROM pier.boats;`,
     }
   })
 
+  test('a connection that is dropped at COMMIT is a finding, although both outcomes are valid', async () => {
+    const place = createProject({
+      'a.sql': 'CREATE TABLE t (i INTEGER);\nBEGIN;\nINSERT INTO t VALUES (12345);\nCOMMIT;',
+    })
+    const relay = await startRelay()
+    await record(place, relay.flags)
+    let hasWritten = false
+    relay.rewrite = (sql, { closeSession }) => {
+      if (hasWritten && sql.startsWith('COMMIT')) closeSession()
+      hasWritten = sql.includes('12345') || (hasWritten && !sql.startsWith('COMMIT'))
+      return sql
+    }
+    const [replayed] = await expectAll(place, relay.flags, 1)
+    expect(replayed).toContain('Connection closed at COMMIT')
+    expect(replayed).not.toMatch(/not reached|LOST OR CORRUPTED/)
+  })
+
   test('a bug is found behind many statements that end the session', async () => {
     const fatal = Array.from({ length: 10 }, (_, at) => `INSERT INTO t VALUES (${at}, 'fatal');`)
     const place = createProject({
@@ -265,6 +282,22 @@ test('a wrong write is found on a server whose catalog cannot be read', async ()
   relay.rewrite = (sql) => hideCatalog(sql).replace('- 30', '- 3')
   await expectExit(place, ['replay', 'files', '--reduce-budget', '0', ...relay.flags], 1)
   await replayStreamed(place, 'files', { subject: relay.flags[1] }, 1)
+})
+
+test('a known wrong write does not excuse a later crash that does not recur', async () => {
+  const place = createProject({ 'a.sql': `${TRANSFER}SELECT 12345 AS n;` })
+  let dropsLeft = 0
+  const relay = await startRelay((sql, { closeSession }) => {
+    if (sql.includes('12345') && dropsLeft-- > 0) closeSession()
+    return sql.replace('- 30', '- 31')
+  })
+  const replay = ['replay', 'files', ...relay.flags]
+  const [id = ''] = /GE-\w{8}/.exec(await expectExit(place, replay, 1)) ?? []
+  const accept = ['known', 'add', id, '--issue', 'https://example.org/1', '--reason', 'rounding']
+  await expectExit(place, accept, 0)
+  await expectExit(place, replay, 0)
+  dropsLeft = 1
+  expect(await expectExit(place, replay, 1)).toContain('12345')
 })
 
 test('a hang that does not recur passes no command', async () => {

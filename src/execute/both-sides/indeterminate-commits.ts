@@ -36,7 +36,7 @@ export interface ResolvedEvidence {
 /**
  * Determines whether commits whose response was lost were applied. The reference has run the plan
  * with the COMMIT, and now reruns it with a ROLLBACK instead. The first subject result that is
- * closer to one of the two runs decides. A lost response is not a finding by itself.
+ * closer to one of the two runs decides. Triage reports the lost connection separately.
  */
 export async function resolveLostCommits(
   evidence: Evidence,

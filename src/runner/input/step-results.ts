@@ -86,7 +86,10 @@ export class StepResults {
   }
 
   /** Records a run, which replaces earlier results. `sent` has the step that each record belongs to. */
-  observe(evidence: Evidence, sent: readonly (Step | undefined)[] = evidence.plan.steps): void {
+  observe(
+    evidence: Evidence,
+    sent: readonly (Step | undefined)[] = (evidence.sentPlan ?? evidence.plan).steps,
+  ): void {
     for (const [index, step] of sent.entries()) {
       const result = classifyStep(evidence, index)
       if (step && result) this.results.set(step, result)

@@ -29,6 +29,7 @@ import { listKnownWriteGaps } from '../../../triage/accepted/known-write-gaps.js
 import { checkCrashAfterCase, findEndStateLoss } from '../../../triage/delayed-crash.js'
 import { FindingsLog } from '../../../triage/findings-log.js'
 import type { Investigation } from '../../../triage/investigate/investigation.js'
+import { listDroppedCommits } from '../../../triage/loss.js'
 import type { CaseInParts } from '../../../triage/rest-of-case.js'
 import { unanswered } from '../../../triage/unanswered.js'
 import { findUpstreamBugs } from '../../../triage/upstream.js'
@@ -225,7 +226,7 @@ async function triageReplayedTrial(
   const first = findFirstMismatch(ofAnswers)
   // Failures among concurrent clients are left to the concurrency oracles.
   if (!first || trial.evidence.concurrent)
-    return trial.evidence.subject.internalLoss
+    return trial.evidence.subject.internalLoss || listDroppedCommits(trial.evidence).length > 0
       ? triageReplayedMismatch('lost connection', trial, one, place)
       : { trial, because: undefined, events: [] }
   const triaged = await triageReplayedMismatch(formatMismatchKind(first.mismatch), ofAnswers, one, {
