@@ -35,11 +35,12 @@ function buildCommands(hosts: readonly string[], log: string) {
   }
 }
 
-async function openCluster() {
+async function openCluster(compactionAfter = 30) {
   const cluster = await useAsyncCluster()
   const log = join(newPlace().folder, 'commands')
   const commands = {
     ...buildCommands(cluster.hosts, log),
+    compactionAfter,
     takeoverWithin: 1_000,
     restartWithin: 600_000,
   }
@@ -110,10 +111,11 @@ test('writers meet across nodes, and a write that all nodes lose is found', asyn
 })
 
 test('a series passes on a healthy cluster, and stops at the first bug', async () => {
-  const { run, options, incidents, listCommands, isAway } = await openCluster()
+  const { run, options, incidents, listCommands, isAway } = await openCluster(200)
   let missed = 0
   options.after = (sql) => {
-    if (/^(?:INSERT INTO|UPDATE|DELETE FROM) \S+plain/.test(sql) && isAway()) missed += 1
+    const isWrite = /^(?:INSERT|UPDATE|DELETE|TRUNCATE|MERGE|CREATE|ALTER|DROP|COMMENT)/.test(sql)
+    if (isWrite && isAway() && listCommands().length === 1) missed += 1
   }
   // The duration ends during the second round.
   const isTimeUp = () => listCommands().length > 2
@@ -121,7 +123,7 @@ test('a series passes on a healthy cluster, and stops at the first bug', async (
     await run(buildSeries('kill-follower+long kill-follower+leader kill-all'), { isTimeUp }),
   ).toEqual([])
   expect(listCommands().join()).toBe('kill n3,start n3,kill n3,start n3,kill n1,start n1')
-  expect(missed).toBeGreaterThan(30)
+  expect(missed).toBeGreaterThan(200)
   expect(JSON.stringify(incidents)).toContain('ended after 2 of 3 rounds, before kill-all')
 
   const twice = buildSeries('kill-follower kill-follower')

@@ -63,6 +63,7 @@ export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   const workloads = applyFaults(
     search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload),
     search.faults,
+    resumed,
   )
   return {
     flags,
@@ -161,8 +162,11 @@ function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Work
 function applyFaults(
   workloads: readonly Workload[],
   faults: readonly string[] | undefined,
+  resumed: ResumedRun | undefined,
 ): readonly Workload[] {
   if (!faults) return workloads
+  // Before 0.3, only `failover` got the faults of a default run, and resuming one must not add any.
+  if (isDefaultRun(workloads) && /^0\.[12]\./.test(resumed?.started.tool ?? '')) return workloads
   if (isDefaultRun(workloads))
     return workloads.map((one) => (one === typedMutations ? carryMainLists(faults) : one))
   const hasFailover = workloads.some(injectsOwnFaults)
