@@ -10,6 +10,8 @@ export interface Misbehavior {
   readonly nth?: number
   /** Default: on every node. */
   readonly on?: (arrival: Arrival) => boolean
+  /** Skips a write that fails anyway, because losing or repeating it would have no effect. */
+  readonly needsSuccess?: true
 }
 
 type Act = Misbehavior['act']
@@ -53,9 +55,10 @@ export class MisbehaviorScript {
     this.applied.clear()
   }
 
-  readonly intercept = (arrival: Arrival): Promise<EngineResult> => {
+  readonly intercept = async (arrival: Arrival): Promise<EngineResult> => {
     for (const [one, counts] of this.counts) {
       if (!one.match.test(arrival.sql) || one.on?.(arrival) === false) continue
+      if (one.needsSuccess && !this.applied.has(one)) await loseWrite(arrival)
       const at = one.on ? 0 : arrival.node
       counts[at] = (counts[at] ?? 0) + 1
       if ((one.nth ?? counts[at]) !== counts[at]) continue

@@ -27,6 +27,7 @@ function drawConcurrentCase(seed: number, index: number): ExcuseCase {
     (_, at): Misbehavior => ({
       match: /\bINSERT\s+INTO\b.*\b(?:keyed|plain)\b/is,
       on: ({ isIdle }) => isIdle,
+      needsSuccess: true,
       nth: 1 + dice.below(BURST_WRITES_MIN),
       // If a key rejects the second INSERT, the client gets an error for a write that was applied.
       act: at % 2 === 0 ? loseWrite : ({ execute }) => execute().then(() => execute()),
