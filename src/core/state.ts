@@ -75,6 +75,8 @@ export interface StateOptions {
   readonly isAfterFault?: boolean
   /** Waits for the nodes to agree only a little longer than they have needed so far. */
   readonly isLagWaitShort?: boolean
+  /** The keys of the objects that differed after an earlier full wait in this case. They get only the short wait. */
+  readonly differedEarlier?: ReadonlySet<string>
   /** Lets other cases run while this one waits for the nodes to agree. Resolves after `over`. */
   readonly waitAside?: (over: Promise<void>) => Promise<void>
   /** Reads the servers at these addresses instead of the case's nodes. With `mayLag`, they get time to agree as far as the profile allows. */

@@ -37,6 +37,8 @@ export class EarlierStates {
   private readonly due: ReadonlyMap<number, readonly RequiredRead[]>
   private readonly diverged = new Set<string>()
   private divergedReads = 0
+  /** See `StateOptions.differedEarlier`. */
+  readonly differedEarlier = new Set<string>()
   private expectedByPoint: ReadonlyMap<number | undefined, readonly [string, string][]> | undefined
 
   constructor(
@@ -90,6 +92,7 @@ export class EarlierStates {
     const addresses = target.facts.nodes.filter((address) => !away.includes(address))
     const states = await target.state(scope, {
       ...this.options,
+      differedEarlier: this.differedEarlier,
       expected: this.getExpected(point),
       ...(away.length > 0 && { servers: { addresses, mayLag: true } }),
     })
@@ -98,6 +101,7 @@ export class EarlierStates {
     else if (states.length > 0) {
       this.byPoint.set(point, states)
       this.wholePoints.push(point)
+      for (const key of listDifferingObjects(listReplicas(states))) this.differedEarlier.add(key)
     }
   }
 

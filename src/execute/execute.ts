@@ -138,7 +138,8 @@ async function executeInScope(plan: Plan, target: Target, execution: Execution):
     const done = await executeIn(sessions, plan, execution, earlier).finally(() =>
       sessions.closeAll(),
     )
-    const final = readState ? await target.state(execution.scope, stateOptions) : []
+    const finalOptions = { ...stateOptions, differedEarlier: earlier?.differedEarlier }
+    const final = readState ? await target.state(execution.scope, finalOptions) : []
     const { state, ...points } = earlier?.finish(final) ?? { state: final }
     const lakeReads = await lake?.audit(execution.scope, execution.limits, stateOptions)
     return {

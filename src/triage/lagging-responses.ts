@@ -1,4 +1,5 @@
 import { compareOutcomes } from '../compare/compare-outcomes.js'
+import { hasFaultSteps } from '../core/fault-step.js'
 import type { Evidence } from '../core/history.js'
 import type { Plan, Step } from '../core/plan.js'
 import { statement } from '../core/statement.js'
@@ -20,7 +21,8 @@ export function findFirstLagging(
   { evidence }: Pick<Trial, 'evidence'>,
   sides: Sides,
 ): CaseDifference | undefined {
-  if (evidence.concurrent) return undefined
+  // Confirming the guess would repeat the faults, and the cases without any show this bug too.
+  if (evidence.concurrent || hasFaultSteps(evidence.plan)) return undefined
   return all.find(({ mismatch: { stepIndex }, known }) => {
     return !known && stepIndex !== undefined && looksLikeLaggingResponse(evidence, stepIndex, sides)
   })

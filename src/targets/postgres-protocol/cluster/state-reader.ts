@@ -126,7 +126,9 @@ export class StateReader {
         return true
       }
       const isShort =
-        request.isLagWaitShort || (!isRecovering && isDisconnected && this.hasDisconnectedNode)
+        request.isLagWaitShort ||
+        hasOnlyEarlierDifferences(states, request) ||
+        (!isRecovering && isDisconnected && this.hasDisconnectedNode)
       return isShort && isShortWaitOver()
     }
     // The delays outlast the limit, so that `isDone` sees the last reading too.
@@ -166,6 +168,15 @@ function hideDatabasesFromNodes({ state, withRows }: StateReading): StateReading
     return { ...one, replica: { ...replica, objects } }
   }
   return { state: hide(state), withRows: async (wanted) => hide(await withRows(wanted)) }
+}
+
+function hasOnlyEarlierDifferences(
+  states: readonly NodeState[],
+  { differedEarlier }: StateOptions,
+): boolean {
+  const replicas = listReplicas(states)
+  if (!differedEarlier || replicas.length < states.length) return false
+  return listDifferingObjects(replicas).every((key) => differedEarlier.has(key))
 }
 
 /** A query can fail on a lagging node alone, because a table changed after the catalog was read. */
