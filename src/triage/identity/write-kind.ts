@@ -133,9 +133,13 @@ export class WriteKind {
   }
 }
 
-/** Returns the name that each step would have as a wrong write with this effect. */
+/** Returns the name that each step would have as a wrong write with this effect. A query writes only to sequences. */
 export function listWriteNames(plan: Plan, effect: DataEffect | undefined): readonly string[] {
-  return plan.steps.map((_, at) => new WriteKind(plan, at, false, effect).name)
+  return plan.steps.flatMap((step, at) => {
+    const sql = step.kind === 'statement' ? step.statement.sql : ''
+    const isQuery = listStatementKinds(sql).join() === 'SELECT' && !/\bnextval\b/i.test(sql)
+    return isQuery ? [] : new WriteKind(plan, at, false, effect).name
+  })
 }
 
 /** Lists the other objects that a write reads, also through views, macros and the defaults of its table. */
