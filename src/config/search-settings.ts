@@ -5,6 +5,8 @@ import { createOptionReader } from './options/resolve.js'
 import { parseShard } from './shard.js'
 
 const DEFAULT_DURATION_MS = 60_000
+/** A minute is often too short to find the write behind each wrong row. */
+const DEFAULT_OVERTIME_MS = 120_000
 
 export type SearchSettings = Readonly<ReturnType<typeof resolveSearch>>
 
@@ -21,6 +23,7 @@ export function resolveSearch(flags: FlagsOf<'run'>, config: Config) {
     cases,
     shard: shard === undefined ? undefined : parseShard(shard, seed),
     durationMs: durationMs ?? (cases === undefined ? DEFAULT_DURATION_MS : undefined),
+    ...(durationMs === undefined && cases === undefined && { overtimeMs: DEFAULT_OVERTIME_MS }),
     // The workload or the seed decides those that are undefined.
     writers: read('writers'),
     commits: read('commits'),

@@ -24,6 +24,8 @@ export interface CampaignSettings extends Investigation {
   readonly budget: Budget
   /** Milliseconds until statements are canceled. If connecting was slow, this is less than the duration. */
   readonly leftMs?: number
+  /** Postpones that moment, so that triage can trace wrong data. Unset if the user chose the duration. */
+  readonly allowOvertime?: () => void
   readonly shard?: Shard
   /** When resuming, the progress of the run's earlier process. */
   readonly before?: RunProgress

@@ -89,6 +89,7 @@ class Campaign {
   private readonly caseLog: CaseLog
   private readonly triage: TriageTurns
   private readonly startedMs: number
+  private hasOvertime = false
   private readonly known: KnownDifferences
   private readonly findings: Findings
   private readonly caseJudge: CaseJudge | undefined
@@ -195,19 +196,20 @@ class Campaign {
       triage: {
         isDue: () => {
           if (findings.waitingCount === 0 && !this.caseLog.hasEarlierMismatches) this.log.settled()
+          this.hasOvertime ||= this.needsOvertime
+          if (this.hasOvertime) options.allowOvertime?.()
           return this.triage.isDue()
         },
         next: async (isLastTask) => {
           // Triage may repeat a fault. If no case is left, those that wait may still give it work.
-          if (isLastTask ? !this.triage.hasWork : findings.mayInjectFault)
+          if (isLastTask ? !this.triage.hasWork || this.hasOvertime : findings.mayInjectFault)
             await this.starter.waiting?.resumeAll()
           return this.triage.runNext(isLastTask)
         },
         // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
         mayOverrun: (limit) =>
           limit === TIME_IS_UP &&
-          findings.count === 0 &&
-          this.triage.hasWork &&
+          ((findings.count === 0 && this.triage.hasWork) || this.needsOvertime) &&
           !options.stop.aborted,
       },
       findLimit: () => this.findLimit(),
@@ -225,6 +227,13 @@ class Campaign {
     this.caseLog.reportSkippedChecks(this.agenda)
     this.caseLog.reportMaskedSteps(this.masked.untestedCount)
     return this.frozen ? this.toRunEnd(this.frozen) : end
+  }
+
+  /** Wrong data is of little use without its write, so a run with the default duration goes on to find it. */
+  private get needsOvertime(): boolean {
+    // A case that waits for its nodes to agree may be about to show more.
+    const mayShowMore = this.hasOvertime && this.starter.waiting?.isEmpty === false
+    return this.options.allowOvertime !== undefined && (this.findings.hasDataToTrace || mayShowMore)
   }
 
   /**
@@ -360,7 +369,10 @@ class Campaign {
 
   private findLimit(): string | undefined {
     const { budget, nowMs } = this.options
-    if (nowMs() - this.startedMs >= this.durationMs) return TIME_IS_UP
+    // Nodes that differ make every case wait, and another wrong write may be among the remaining basics.
+    const finishesBasics =
+      this.hasOvertime && !this.options.context.faults && this.agenda.waitingBasics.length > 0
+    if (nowMs() - this.startedMs >= this.durationMs * (finishesBasics ? 2 : 1)) return TIME_IS_UP
     const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
     if (budget.maxFindings === undefined || count < budget.maxFindings) return undefined
     return `the findings limit was reached (${count} found)`

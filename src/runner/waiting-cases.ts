@@ -41,6 +41,10 @@ export class WaitingCases {
 
   constructor(private readonly getUsualLimitMs: (statement: Statement) => number) {}
 
+  get isEmpty(): boolean {
+    return this.waiting.length === 0
+  }
+
   /** Resolves when the case has ended, or has been set aside. */
   start<T>(work: CaseWork<T>): Promise<T | typeof WAITING> {
     let leave: (value: typeof WAITING) => void = () => undefined

@@ -94,6 +94,13 @@ export class Findings {
     return this.queue.hasNewData
   }
 
+  /** Whether wrong data waits whose triage repeats no fault. */
+  get hasDataToTrace(): boolean {
+    return [...this.queue.all, ...this.unreduced.values()].some(
+      ({ difference, trial }) => difference.data && !hasInjectedFault(trial.evidence),
+    )
+  }
+
   /**
    * Whether reruns can wait for triage's turn, which may never come. They cannot while the run might
    * still pass, because its verdict would depend on them.

@@ -190,6 +190,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
     emit(buildSkipNote(sides.subject.facts.name, detail))
   }
   const workers = chooseWorkers(parts, async (count) => (await opened.lanes(count)).map(asking))
+  const { overtimeMs } = search
   const end = await runCampaign(
     asking(sides),
     {
@@ -223,6 +224,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
       },
       budget: search,
       leftMs: limit.leftMs,
+      allowOvertime: overtimeMs === undefined ? undefined : () => limit.allowOvertime(overtimeMs),
       shard: search.shard,
       before: parts.resumed,
       settings: {

@@ -25,6 +25,7 @@ export class TimeLimit {
   private readonly timers = new Set<NodeJS.Timeout>()
   private isOpen = false
   private isExtended = false
+  private overtimeMs = 0
   private closing: NodeJS.Timeout | undefined
   private closingMs = CLOSING_MS
   private running: { readonly timer: NodeJS.Timeout; readonly endMs: number } | undefined
@@ -65,12 +66,21 @@ export class TimeLimit {
   }
 
   private get graceMs(): number {
-    return this.hasKnown ? GRACE_WITH_KNOWN_MS : GRACE_MS
+    return this.overtimeMs + (this.hasKnown ? GRACE_WITH_KNOWN_MS : GRACE_MS)
   }
 
   start(durationMs: number | undefined, elapsedMs = 0): void {
     if (durationMs === undefined) return
     this.stopIn(Math.max(durationMs - elapsedMs, 0) + this.graceMs)
+  }
+
+  /** Lengthens the grace period, once. The duration stays as it is. */
+  allowOvertime(overtimeMs: number): void {
+    const { running } = this
+    if (!running || this.overtimeMs > 0 || this.cut.aborted) return
+    this.overtimeMs = overtimeMs
+    clearTimeout(running.timer)
+    this.stopIn(running.endMs - performance.now() + overtimeMs)
   }
 
   /** Runs `work` with the time limit paused. A signal still ends the run. */

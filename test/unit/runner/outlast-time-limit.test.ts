@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { resolveSearch } from '../../../src/config/search-settings.js'
 import { Interrupted } from '../../../src/core/errors.js'
 import { computeWrapUpMs } from '../../../src/execute/cluster/wrap-up.js'
 import { TimeLimit } from '../../../src/runner/lifecycle/time-limit.js'
@@ -50,4 +51,26 @@ test.each([
   for (; !limit.isUp(computeWrapUpMs(minutes * 60_000)); minutes += 1)
     vi.advanceTimersByTime(60_000)
   expect(minutes).toBe(stopMinutes)
+})
+
+test('overtime postpones the cut once, and does not lengthen the duration', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const limit = new TimeLimit(new AbortController().signal)
+  limit.start(60_000)
+  limit.allowOvertime(120_000)
+  limit.allowOvertime(120_000)
+  vi.advanceTimersByTime(60_000)
+  expect(limit.isUp()).toBe(true)
+  vi.advanceTimersByTime(124_999)
+  expect(limit.cut.aborted).toBe(false)
+  vi.advanceTimersByTime(1)
+  expect(limit.cut.aborted).toBe(true)
+})
+
+test('only a run with the default duration gets overtime', () => {
+  const all = [{}, { duration: '60s' }, { cases: '5' }].map((flags) =>
+    resolveSearch(flags, { targets: {} }),
+  )
+  expect(all.map(({ overtimeMs }) => overtimeMs)).toEqual([120_000, undefined, undefined])
 })
