@@ -21,6 +21,7 @@ const READS_FILES = /^(?:READ_\w+|PARQUET_\w+|SNIFF_CSV|GLOB|ST_READ\w*)$/
 /** DuckDB treats a table name as a file only if it has one of these extensions. */
 const DATA_FILE = /\.(?:csv|tsv|parquet|json|ndjson|jsonl|txt|xlsx|arrow|db|duckdb)(?:\.\w+)?$/i
 const BEFORE_TABLE = new Set(['FROM', 'JOIN', 'TABLE', 'SUMMARIZE', 'DESCRIBE', 'PIVOT', 'UNPIVOT'])
+const CALLS_WITH_FROM = new Set(['TRIM', 'EXTRACT', 'SUBSTRING', 'OVERLAY'])
 const ENDS_TABLES = new Set([
   ...['SELECT', 'WHERE', 'BY', 'HAVING', 'SET', 'VALUES', 'LIMIT', 'QUALIFY'],
   ...['WINDOW', 'RETURNING'],
@@ -66,9 +67,24 @@ function classifyRead(
   return isTable ? 'data' : undefined
 }
 
+/** Whether a statement reads a file or another system, even if the path is computed or has no extension. */
+export function readsExternalData(sql: string): boolean {
+  if (!/read|_scan|\b(?:from|join)\s*['"]/i.test(sql)) return false
+  const tokens = tokenizeWithDepth(sql)
+  return tokens.some(({ token, word }, at) => {
+    const before = tokens[at - 1]?.word
+    if (before === 'INTO' || before === 'TABLE') return false
+    if (/^(?:READ_\w+|\w+_SCAN|ST_READ)$/.test(word)) return tokens[at + 1]?.word === '('
+    const isPath =
+      token.kind === 'string' || (token.kind === 'quoted-identifier' && /\.\w+"$/.test(token.text))
+    return isPath && (before === 'JOIN' || (before === 'FROM' && !isInExpression(tokens, at)))
+  })
+}
+
 /** `a IS DISTINCT FROM 'a.csv'`, `trim('a' FROM 'a.csv')` */
 function isInExpression(tokens: readonly TokenWithDepth[], at: number): boolean {
-  return tokens[at - 2]?.word === 'DISTINCT' || findEnclosingCall(tokens, at) === 'TRIM'
+  const isDistinctFrom = tokens[at - 2]?.word === 'DISTINCT'
+  return isDistinctFrom || CALLS_WITH_FROM.has(findEnclosingCall(tokens, at))
 }
 
 /** Only the first argument names files, alone or in a list. */

@@ -2,6 +2,7 @@ import { clipLine } from '../../core/clip.js'
 import { LIMITATION, type SourcePlace } from '../../core/input.js'
 import { readAttach } from '../../sql/attach.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
+import { readsExternalData } from '../../sql/read-paths.js'
 import { redactSecrets } from '../../sql/secrets.js'
 import { findExtensionSetting } from '../../sql/setting.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -19,7 +20,6 @@ export interface SkippedSetup extends SourcePlace {
 /** The most skipped setup statements that are tracked for one input or reason. */
 export const SETUPS_MAX = 200
 const SQL_LENGTH_MAX = 80
-const READS_FILE = /\b(?:read_\w+|\w+_scan|st_read)\s*\(|\b(?:from|join)\s+(?:'|"[^"]*\.\w+")/i
 
 export function printInputSql(sql: string): string {
   return clipLine(redactSecrets(sql), SQL_LENGTH_MAX)
@@ -58,7 +58,8 @@ function findProvided(sql: string): Pick<SkippedSetup, 'kind' | 'name'> | undefi
   const name = findWrittenObject(sql)?.name
   if (name === undefined) return undefined
   // dbt inserts the rows of a seed as parameters, and ends the logged statement with three dots.
-  if (kind === 'COPY' || READS_FILE.test(sql) || sql.endsWith('...')) return { kind: 'load', name }
+  if (kind === 'COPY' || readsExternalData(sql) || sql.endsWith('...'))
+    return { kind: 'load', name }
   return kind.startsWith('CREATE') ? { kind: 'definition', name } : undefined
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findEnclosingCall, readPaths } from '../../../src/sql/read-paths.js'
+import { findEnclosingCall, readPaths, readsExternalData } from '../../../src/sql/read-paths.js'
 import { tokenizeWithDepth } from '../../../src/sql/token-depth.js'
 
 test.each([
@@ -34,4 +34,18 @@ test('finds the enclosing call without reading the rest of a long statement', ()
   })
   expect(findEnclosingCall(counted, 3)).toBe('F')
   expect(reads).toBeLessThan(10)
+})
+
+test.each([
+  ["INSERT INTO t FROM 'data'", true],
+  ['INSERT INTO t SELECT * FROM a JOIN "b.csv" USING (k)', true],
+  ["INSERT INTO t FROM read_csv(getvariable('path'))", true],
+  ["INSERT INTO t FROM sqlite_scan('a.db', 't')", true],
+  ["UPDATE t SET a = 1 WHERE b IS NOT DISTINCT FROM '2000-01-04'::DATE", false],
+  ["INSERT INTO t VALUES (extract(year FROM '2000-01-04'::DATE))", false],
+  ["INSERT INTO t VALUES (trim(BOTH FROM ' a '), substring('ab' FROM 'b'))", false],
+  ["INSERT INTO t VALUES ('copied from ''a'' with read_csv(x)')", false],
+  ['INSERT INTO read_marks (k) VALUES (1)', false],
+])('whether %s reads external data: %s', (sql, expected) => {
+  expect(readsExternalData(sql)).toBe(expected)
 })
