@@ -62,14 +62,14 @@ export function toHang({ plan, records }: LostConnection): LostConnection | unde
 }
 
 /**
- * Returns the COMMITs at which the subject dropped its connection although no fault was injected.
+ * Returns the COMMITs at which the subject dropped its connection before any fault was injected.
  * The evidence has the results that later reads imply, so no oracle reports them.
  */
 export function listDroppedCommits(evidence: Evidence): readonly LostConnection[] {
   const { subject, sentPlan: plan = evidence.plan } = evidence
-  if (subject.faults?.length) return []
+  const firstFault = subject.faults?.[0]?.stepIndex ?? Number.POSITIVE_INFINITY
   return subject.records.flatMap((record, at) => {
-    if (!record.lostOutcomes) return []
+    if (!record.lostOutcomes || record.stepIndex >= firstFault) return []
     const received = { ...record, outcomes: record.lostOutcomes, status: undefined }
     const records = [...subject.records.slice(0, at), received]
     return endsConnection(plan, records) ? { plan, records } : []
