@@ -35,7 +35,7 @@ interface Damage {
   readonly effects: readonly Effect[]
 }
 
-/** A gap that the summary counts. `line` is missing if it is in a table or in a streamed file. */
+/** A gap that the summary counts. `line` is missing if it is in a table. */
 interface CountedGap {
   readonly extent: 'statement' | 'column'
   readonly what: string
@@ -73,11 +73,10 @@ function listCountedGaps(
     const isPrinted = new RegExp(`\\b${total} ${unit}s? not compared`).test(
       printed.replace(/\s+/g, ' '),
     )
-    return (isPrinted ? gaps : []).map(({ what, stepIndex }) => ({
-      extent,
-      what,
-      line: stepIndex === undefined ? undefined : (lines[stepIndex] ?? 0),
-    }))
+    return (isPrinted ? gaps : []).flatMap(({ what, stepIndex, lines: streamed }) => {
+      const places = streamed ?? [stepIndex === undefined ? undefined : (lines[stepIndex] ?? 0)]
+      return places.map((line) => ({ extent, what, line }))
+    })
   })
 }
 
@@ -92,8 +91,7 @@ function isCovered(
       ? gap.line === undefined &&
         place.table !== undefined &&
         (names(gap, place.table) || gap.what.startsWith('final values of column '))
-      : gap.line === target.statements[place.at]?.line ||
-        (gap.line === undefined && gap.what.startsWith('values of column ')),
+      : gap.line === target.statements[place.at]?.line,
   )
   if (here.some(({ extent }) => extent === 'statement')) return true
   return columns?.every((column) => here.some((gap) => names(gap, column))) ?? false

@@ -14,6 +14,8 @@ export const counted = z.object({
   reason: z.enum(GAP_REASONS).optional().catch('other'),
   extent: z.enum(GAP_EXTENTS).optional(),
   stepIndex: count.optional(),
+  /** Replaces `stepIndex` for a streamed file: the first lines at which the gap applies. */
+  lines: z.array(count).optional(),
 })
 
 /** A mismatch as reported by an oracle (model/verdict.ts). Its kind is any string, so that old logs can be read. */

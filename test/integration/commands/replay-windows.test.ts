@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import type { WindowOptions } from '../../../src/commands/replay/files/large-file.js'
 import { replayInputs } from '../../../src/commands/replay/replay.js'
+import type { Gap } from '../../../src/core/gap.js'
 import { startLab } from '../../../src/lab/lab.js'
 import { OTHER_LIBRARY } from '../../other-library.js'
 
@@ -193,3 +194,19 @@ test('a session that lost its connection continues with a new one, which has its
   expect(statements).toBe(lines.length)
   expect(executedOnBoth).toBe(statements - 1)
 }, 300_000)
+
+test('a streamed file logs the line of a result that was not compared', async () => {
+  const file = join(folder, 'gap.sql')
+  const lines = [
+    'CREATE TABLE t AS FROM range(9) AS r (k);',
+    ...Array.from({ length: 10 }, (_, at) => `SELECT k + ${at} FROM t;`),
+    'BEGIN;',
+    'SELECT k FROM t LIMIT 2;',
+    'COMMIT;',
+  ]
+  writeFileSync(file, lines.join('\n'))
+  const { exitCode, all } = await eventsOf(file, 'duckdb', { fromBytes: 0 })
+  expect(exitCode).toBe(0)
+  const gaps = all('case-finished')[0].ignored.filter(({ extent }: Gap) => extent === 'statement')
+  expect(gaps).toMatchObject([{ what: 'row contents', count: 1, lines: [13] }])
+})

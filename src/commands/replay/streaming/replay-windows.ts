@@ -234,7 +234,7 @@ class LongReplay {
     const { sides, investigation, totals, log } = this.context
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
     let trial = judgeWithOracles(window, sides, oracles)
-    totals.addGaps(trial.uncovered ?? [])
+    totals.addGaps(trial.uncovered ?? [], (at) => log.lines.get(window.plan.steps[at] as Step))
     const vacuous = findVacuousStep(trial, sides, true)
     if (vacuous)
       this.context.onVacuous({
@@ -274,6 +274,7 @@ class LongReplay {
       totals.addVerdict(
         oracle.name,
         isInconclusive ? { kind: 'inconclusive', because, ignored } : verdict,
+        (at) => log.lines.get(evidence.plan.steps[at] as Step),
       )
     }
   }

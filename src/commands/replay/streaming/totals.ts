@@ -13,6 +13,10 @@ import {
 } from '../../../runner/events/case-events.js'
 
 const REASONS_MAX = 200
+const LINES_PER_REASON_MAX = 20
+
+/** Returns the line of the file that a step of the current window came from. */
+type FindLine = (stepIndex: number) => number | undefined
 
 /** The summary of a long replay. It holds counts and reasons, but no statements or results. */
 export class Totals {
@@ -49,11 +53,11 @@ export class Totals {
   }
 
   /** Keeps each oracle's worst verdict: mismatch, then inconclusive, then agree. */
-  addVerdict(oracle: string, verdict: Verdict): void {
+  addVerdict(oracle: string, verdict: Verdict, findLine?: FindLine): void {
     const known = this.verdicts.get(oracle)
     if (!known || RANK[verdict.kind] > RANK[known.kind])
       this.verdicts.set(oracle, { ...verdict, ignored: [] })
-    this.addGaps(listGaps(verdict))
+    this.addGaps(listGaps(verdict), findLine)
   }
 
   addTrial({ verdicts, uncovered = [] }: Trial): void {
@@ -61,7 +65,7 @@ export class Totals {
     this.addGaps(uncovered)
   }
 
-  addGaps(gaps: readonly Gap[]): void {
+  addGaps(gaps: readonly Gap[], findLine?: FindLine): void {
     for (const { reason, extent, ...one } of countGaps(gaps)) {
       // Step numbers are relative to a window, so they mean nothing in the file.
       const what = maskStepNumbers(one.what)
@@ -70,7 +74,9 @@ export class Totals {
       const key =
         this.ignored.has(own) || this.ignored.size < REASONS_MAX ? own : `${reason} ${extent}`
       const entry = this.ignored.get(key) ?? { what, because, reason, extent, count: 0 }
-      this.ignored.set(key, { ...entry, count: entry.count + 1 })
+      const line = one.stepIndex === undefined ? undefined : findLine?.(one.stepIndex)
+      const lines = [...(entry.lines ?? []), ...(line ? [line] : [])].slice(0, LINES_PER_REASON_MAX)
+      this.ignored.set(key, { ...entry, count: entry.count + 1, ...(line && { lines }) })
     }
   }
 
