@@ -8,6 +8,8 @@ export interface OwnedTable {
   k: string
   n: string
   hasKey: boolean
+  /** The new name of the table that had this one's name before. */
+  predecessor?: string
   /** Returns a number that is new to the combination, for a key or a name. */
   readonly next: () => number
 }
@@ -18,6 +20,8 @@ export interface TableChange extends Entry {
   readonly apply: (table: OwnedTable) => readonly Write[] | undefined
   /** Uses what the change made possible, or tries what it forbids. By default, a row is inserted. */
   readonly probe?: (table: OwnedTable) => readonly Write[]
+  /** A replica has to find the rows from before the change in a new way, and this write makes it do so. */
+  readonly changeOldRows?: (table: OwnedTable) => Write
   readonly changesRows?: true
   /** It scans the rows to build an index, validate a constraint or convert a column. */
   readonly scansRows?: true
@@ -32,11 +36,12 @@ export const TABLE_CHANGES = listEntries<TableChange>({
   'update-all': {
     isCommon: true,
     changesRows: true,
-    apply: (t) => [`UPDATE ${t.name} SET ${t.n} = ${t.n} * 3`],
+    apply: (t) => [updateAll(t)],
   },
   'delete-last': {
     changesRows: true,
     apply: (t) => [`DELETE FROM ${t.name} WHERE ${t.k} = (SELECT max(${t.k}) FROM ${t.name})`],
+    changeOldRows: updateAll,
   },
   'delete-all': { changesRows: true, apply: (t) => [`DELETE FROM ${t.name}`, ...refill(t)] },
   truncate: { changesRows: true, apply: (t) => [`TRUNCATE ${t.name}`, ...refill(t)] },
@@ -88,6 +93,7 @@ export const TABLE_CHANGES = listEntries<TableChange>({
     scansRows: true,
     apply: addPrimaryKey,
     probe: (t) => [expectError('constraint', insertFirstKey(t))],
+    changeOldRows: updateAll,
   },
   'create-index': {
     needs: KEYS,
@@ -116,7 +122,11 @@ export const TABLE_CHANGES = listEntries<TableChange>({
   },
   'rename-and-create': {
     namesTable: true,
-    apply: (t) => [alter(t, `RENAME TO old${t.next()}#`), ...recreate(t, 'CREATE')],
+    apply: (t) => {
+      t.predecessor = `old${t.next()}#`
+      return [alter(t, `RENAME TO ${t.predecessor}`), ...recreate(t, 'CREATE')]
+    },
+    changeOldRows: (t) => `DELETE FROM ${t.predecessor} WHERE ${t.k} = 1`,
   },
   'drop-and-create': {
     namesTable: true,
@@ -141,6 +151,10 @@ export const TABLE_CHANGES = listEntries<TableChange>({
 
 export function insertRow(t: OwnedTable, value = '5', key = t.next()): string {
   return `INSERT INTO ${t.name} (${t.k}, ${t.n}) VALUES (${key}, ${value})`
+}
+
+function updateAll(t: OwnedTable): string {
+  return `UPDATE ${t.name} SET ${t.n} = ${t.n} * 3`
 }
 
 function insertFirstKey(t: OwnedTable): string {

@@ -98,6 +98,7 @@ function writeChanges(
       `INSERT INTO ${name} (k, v, n) VALUES ${printRows(shape, [1, 2, 3]).join(', ')}`,
       ...body,
       ...(last?.probe?.(after) ?? (last?.changesRows ? [] : [insertRow(after)])),
+      ...(last?.changeOldRows && changes.length === 1 ? [last.changeOldRows(after)] : []),
       ...readUnlessStateIsRead(`SELECT * FROM ${after.name}`, subject),
     ],
   }
