@@ -63,6 +63,26 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
     expect(reduced.match(/;$/gm)?.length).toBeLessThanOrEqual(4)
   })
 
+  test('a random value and a lost write in two files give two findings, each with its write', {
+    tags: 'rotating',
+  }, async () => {
+    const ports = [...(await usePostgres(0)), ...(await usePostgres(0))]
+    const pgpool = await startPgpool(ports)
+    onTestFinished(pgpool.stop)
+    const project = createProject(toUrl([pgpool.port]), {
+      profile: 'postgres',
+      cluster: { nodes: ports.map(toAddress), maxLag: '100ms' },
+    })
+    const create = 'CREATE TABLE t (v DOUBLE PRECISION);'
+    project.write('random.sql', `${create}\nINSERT INTO t VALUES (random());`)
+    project.write('batch.sql', `${create}\nSELECT 1 \\; INSERT INTO t VALUES (2);`)
+    const output = await project.run('replay random.sql batch.sql --reduce-budget 10m', 1)
+    const writes = readRun(`${project.place.folder}/reports/latest`).findings.map(
+      ({ write }) => write?.effect,
+    )
+    expect(writes, output).toEqual(['changed', 'missing'])
+  })
+
   test('the basics find its three replication bugs and both hangs, with any seed and no profile', {
     tags: 'rotating',
   }, async () => {
