@@ -10,7 +10,7 @@ export interface MismatchLocation {
   /** The table that an oracle's query found damaged, as the SQL names it. */
   readonly table?: string
   readonly cell?: DifferingCell
-  /** For a table's final state, a row that only one side has. */
+  /** A row of the result or of the table's final state that only one side has. */
   readonly row?: readonly Cell[]
   /** Set for one of several differences in a final state. `owner` is the number of its combination. */
   readonly part?: { readonly owner: number | undefined }

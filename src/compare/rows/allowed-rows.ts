@@ -1,4 +1,5 @@
 import type { AllowedPart, AllowedValues } from '../../core/allowed-rows.js'
+import { LOCATION } from '../../core/mismatch-location.js'
 import type { Column, Row, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import type { ColumnRule } from '../../core/statement.js'
@@ -102,6 +103,7 @@ function describeDisallowedRow(
       [part.rows, [row]],
       (rows, side) => (side === 0 ? heading : '') + describeRows(columns, rows),
     ),
+    [LOCATION]: { row },
   }
 }
 

@@ -32,10 +32,11 @@ export function buildWrongRowCount(
   if (results?.diff.kind !== 'content')
     return buildDifference('row-count', described, [facts.expected, facts.actual])
   const { columns, diff } = results
-  return buildRowDifference('row-count', described, {
-    columns,
-    sides: [diff.onlyReference, diff.onlySubject],
-  })
+  const sides = [diff.onlyReference, diff.onlySubject]
+  return {
+    ...buildRowDifference('row-count', described, { columns, sides }),
+    [LOCATION]: { row: diff.onlyReference[0] ?? diff.onlySubject[0] },
+  }
 }
 
 function buildRowDifference(
@@ -79,7 +80,7 @@ export function buildWrongValue(results: MatchedResults, { at, pair }: WrongCell
   const summary = describeChange(columns, pair, at)
   return {
     ...buildRowDifference('value', { code: 'wrong-value', facts, summary }, { columns, sides }),
-    [LOCATION]: { cell },
+    [LOCATION]: { cell, row: pair[0] },
   }
 }
 

@@ -85,9 +85,10 @@ function keepFirst(
 }
 
 /** The writes that name a differing row come first. If an INSERT does, the other INSERTs wrote other rows. */
-function rankWrites(own: readonly TypedStep[], { objects }: TypedFinding): readonly TypedStep[] {
+function rankWrites(own: readonly TypedStep[], finding: TypedFinding): readonly TypedStep[] {
+  const { objects, mismatch } = finding
   const rows = [...objects.expected, ...objects.actual].flatMap(({ extraRows }) => extraRows)
-  const keys = rows.map((row) => row.split(' | ', 1)[0] ?? '')
+  const keys = [...rows.map((row) => row.split(' | ', 1)[0]), mismatch.facts.expectedRow?.[0]]
   const naming = own.filter(({ text, params = '' }) =>
     listLiterals(`${text} ${params}`).some((value) => keys.includes(value)),
   )

@@ -4,13 +4,11 @@ import type { Mismatch } from '../../core/verdict.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { hasSideEffects } from '../../sql/side-effects.js'
-import { skeleton } from '../../sql/skeleton.js'
 import { splitStatements } from '../../sql/split.js'
-import { isDml } from '../../sql/statement-classes.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
-import { listLiterals } from '../../sql/string-value.js'
 import { findWrittenObject } from '../../sql/written-object.js'
 import { tablesChanged } from '../../sql/written-tables.js'
+import { sliceToRow } from './row-slice.js'
 import { dropEmptyTransactions, getStepSql } from './transactions.js'
 
 interface Access {
@@ -36,8 +34,7 @@ export function* generateStateSlices(
     .filter((name) => path.includes(`.${name}.`))
   if (objects.length === 0) return
   const slice = sliceBackward(accesses, objects)
-  const [key] = mismatch[LOCATION]?.row ?? []
-  yield dropEmptyTransactions(dropRepeatedWrites(slice, key))
+  yield sliceToRow(slice, mismatch[LOCATION]?.row ?? [])
   yield dropEmptyTransactions(slice)
 }
 
@@ -61,22 +58,6 @@ function sliceBackward(accesses: readonly Access[], objects: readonly string[]):
     uses.forEach(need)
   }
   return kept.reverse()
-}
-
-/** Of the writes that differ only in their values, keeps the first, and those that mention the row's key. */
-function dropRepeatedWrites(
-  steps: readonly Step[],
-  key: string | null | undefined,
-): readonly Step[] {
-  const seen = new Set<string>()
-  return steps.filter((step) => {
-    if (step.kind !== 'statement' || !isDml(statementKind(step.statement.sql))) return true
-    const { sql, params } = step.statement
-    const isFirst = !seen.has(skeleton(sql))
-    seen.add(skeleton(sql))
-    const values = listLiterals(sql)
-    return isFirst || [...values, ...params.map(({ text }) => text)].some((value) => value === key)
-  })
 }
 
 function readAccess(step: Step): Access {

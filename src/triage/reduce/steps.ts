@@ -1,7 +1,10 @@
 import { FAULT_SESSION, hasFaultSteps } from '../../core/fault-step.js'
+import { LOCATION } from '../../core/mismatch-location.js'
+import type { Row } from '../../core/outcome.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { extractPlans, listSessionMerges } from './removals.js'
+import { sliceToRow } from './row-slice.js'
 import type { ReduceOptions, Search } from './search.js'
 import { findSmallestSlice, generateDependencySlices, generateStatementSlices } from './slice.js'
 import { generateStateSlices } from './state-slice.js'
@@ -59,6 +62,7 @@ export async function cutToMismatch(
       : [...generateStatementSlices(own, isOfStep ? undefined : summary), own]
   const guesses = [
     ...ofOwner,
+    ...(isOfStep ? guessStepsOfRow(upToIt, mismatch[LOCATION]?.row) : []),
     ...generateStatementSlices(upToIt, isOfStep ? undefined : summary),
     upToIt,
   ]
@@ -66,6 +70,14 @@ export async function cutToMismatch(
   const slices = isOfStep ? [] : [...generateStateSlices(search.plan.steps, mismatch)]
   if (!search.beganWithout(slices)) await tryStepLists(search, slices)
   return isOfStep && search.plan.steps.length <= upToIt.length
+}
+
+/** In a shorter case, a sweep finds the writes of a row almost as quickly. */
+const ROW_GUESS_STEPS_MIN = 100
+
+/** A query's wrong row in a long script usually depends only on the writes that mention its key. */
+function guessStepsOfRow(steps: readonly Step[], row: Row | undefined): (readonly Step[])[] {
+  return row && steps.length >= ROW_GUESS_STEPS_MIN ? [sliceToRow(steps, row)] : []
 }
 
 /**

@@ -117,6 +117,41 @@ test('a long script that loses one write gives one finding, which names it', asy
   expect(output).toMatch(/'v77'\); {2}-- the wrong write/)
 })
 
+test.each([
+  ['SELECT v, k FROM t', 'UPDATE'],
+  ['SELECT * FROM t ORDER BY k LIMIT 78', 'UPDATE'],
+  ['SELECT * FROM t', 'INSERT'],
+])(
+  'if %s shows a lost %s of a long script, the first guess of the reducer keeps that write',
+  async (query, verb) => {
+    const keys = Array.from({ length: 100 }, (_, k) => k)
+    let lastWrites = 0
+    const server = await useMisbehavingServer({
+      text: [
+        'CREATE TABLE t (k INTEGER, v INTEGER)',
+        ...keys.map((k) => `INSERT INTO t (v, k) VALUES (0, ${k})`),
+        ...keys.map((k) => `UPDATE t SET v = v + 1 WHERE k = ${k}`),
+        query,
+      ].join(';\n'),
+      standing: [
+        { match: new RegExp(`^${verb}.* 77\\b`), act: loseWrite },
+        {
+          match: /^UPDATE.* = 99\b/,
+          act: ({ execute }) => {
+            lastWrites += 1
+            return execute()
+          },
+        },
+      ],
+    })
+    const output = await server.run(`replay ${server.file} --reduce-budget 10m`, 1)
+    expect(listWrites(server)).toEqual([verb === 'UPDATE' ? 'UPDATE: changed' : 'INSERT: missing'])
+    expect(output).toMatch(/77\)?; {2}-- the wrong write/)
+    // Only the confirmation needs the whole script. A lost INSERT also gives the UPDATE a wrong count to confirm.
+    expect(lastWrites).toBeLessThanOrEqual(verb === 'UPDATE' ? 3 : 7)
+  },
+)
+
 test('a row of concurrent clients is shown with the statements that name it', async () => {
   const server = await useMisbehavingServer({
     extension: 'case.sql',
