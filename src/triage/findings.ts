@@ -3,20 +3,14 @@ import { reportsTransactions } from '../compare/unreported-transactions.js'
 import { matchStaleDiagnosis } from '../core/compat/diagnoses.js'
 import type { CaseId, Step } from '../core/plan.js'
 import { type CutShort, ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
-import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
+import type { Trial } from '../execute/both-sides/trial.js'
 import type { TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
-import { retryAfterTargetLoss } from '../execute/both-sides/until-reached.js'
 import type { LostConnection } from '../execute/execute.js'
-import { isSmokeCheck } from '../report/case-tables.js'
-import { isAbsent } from '../targets/absent.js'
-import { judgeDeterministicResults, type Repetition } from './attribution/reference-stability.js'
-import { findClientBugs, findOptimizerBug } from './attribution/variant-bugs.js'
-import { type CaseDifference, markVerifiedWrite } from './case-difference.js'
+import type { CaseDifference } from './case-difference.js'
 import { Conclusions } from './conclusions.js'
 import { type CaseDifferences, leavesStateIntact, listCaseDifferences } from './differences.js'
 import type { Cause, InvestigatorContext } from './explanations/explanation.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
-import { isSystematicMismatch } from './identity/difference-key.js'
 import { RESERVES } from './investigate/budget.js'
 import type { Investigation } from './investigate/investigation.js'
 import { triageMismatch } from './investigator.js'
@@ -26,6 +20,7 @@ import type { Queue, WaitingDifference } from './queue.js'
 import type { Repeats } from './repeats.js'
 import { RerunWatch } from './rerun-watch.js'
 import type { JudgedPart } from './rest-of-case.js'
+import { Screening } from './screening.js'
 import { TriageClock } from './triage-clock.js'
 import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
 import { UpstreamFindings } from './upstream.js'
@@ -58,6 +53,7 @@ export class Findings {
   /** The differences of each trial that triage has accepted as known. */
   private readonly accepted = new WeakSet<CaseDifference>()
   private readonly losses: Losses
+  private readonly screening: Screening
   readonly upstream: UpstreamFindings
   readonly clock: TriageClock
 
@@ -75,6 +71,8 @@ export class Findings {
     this.conclusions = new Conclusions(sides, options, record, this.losses)
     this.queue = this.conclusions.queue
     this.repeats = this.conclusions.repeats
+    const { conclusions, upstream, clock, settings } = this
+    this.screening = new Screening(sides, options, { conclusions, upstream, clock, settings })
   }
 
   get count(): number {
@@ -139,18 +137,8 @@ export class Findings {
     this.conclusions.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     this.upstream.consider(asRun, from)
-    // Smoke checks are written to be deterministic.
-    const isFixed = this.options.isTimed && isSmokeCheck(from.workload)
-    const trial =
-      isFixed || (this.defersReruns && !isFurther)
-        ? asRun
-        : await this.clock.charge(() => this.excludeNondeterministic(asRun, from))
-    const { all: found, blockedAt } = this.differencesIn(trial)
-    const all = isSmokeCheck(from.workload) ? found.map(markVerifiedWrite) : found
-    const own = await this.clock.charge(() => this.withoutClientBugs(all, from))
-    const lateFrom = await this.clock.charge(() =>
-      this.conclusions.reportLag(own, { trial, from }, this.settings),
-    )
+    const how = { from, isFurther, defersReruns: this.defersReruns }
+    const { trial, all, own, blockedAt, lateFrom } = await this.screening.screen(asRun, how)
     const isRight = ({ mismatch: { stepIndex } }: CaseDifference) =>
       lateFrom === undefined || (stepIndex !== undefined && stepIndex < lateFrom)
     for (const difference of own.filter(isRight))
@@ -175,52 +163,6 @@ export class Findings {
 
   private differencesIn(trial: Trial): CaseDifferences {
     return listCaseDifferences(trial, this.sides.profile, this.options.known)
-  }
-
-  /**
-   * Excludes nondeterministic reference results from a trial. This costs reruns, so it is done only
-   * if the trial has a new difference that depends on the reference's values.
-   */
-  private async excludeNondeterministic(trial: Trial, from: CaseId): Promise<Trial> {
-    const { evidence } = trial
-    const isNew = (one: CaseDifference) =>
-      !one.known &&
-      !isSystematicMismatch(one.key) &&
-      !this.queue.has(one) &&
-      !this.repeats.find(one)
-    if (evidence.unrepeated || evidence.concurrent || isAbsent(this.sides.reference.facts))
-      return trial
-    if (!findFirstMismatch(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
-    const { signal, settings, oracles, perturbed } = this.options
-    const onReruns = (reruns: readonly Repetition[]) => {
-      const bug = findOptimizerBug(trial, reruns, this.sides)
-      if (bug) this.upstream.add(bug, from)
-    }
-    const variants = { settings, oracles, perturbed: await perturbed(), onReruns }
-    return retryAfterTargetLoss(this.sides, signal, () =>
-      judgeDeterministicResults(trial, this.sides, variants),
-    )
-  }
-
-  /** Reports the bugs that the DuckLake client has with any catalog server as upstream, and returns the other differences. */
-  private async withoutClientBugs(
-    all: readonly CaseDifference[],
-    from: CaseId,
-  ): Promise<readonly CaseDifference[]> {
-    const unexplained = all.filter(
-      (one) => !one.known && !one.evidence.concurrent && !this.repeats.find(one),
-    )
-    if (this.sides.reference.facts.profile !== 'ducklake' || unexplained.length === 0) return all
-    const { settings, oracles, perturbed } = this.options
-    const { timeoutMs, nowNs, nextScope, checkpointsMax, signal } = settings
-    const bugs = await findClientBugs(unexplained, this.sides, {
-      // The listeners in the run's settings would attribute this server's events to the subject.
-      settings: { timeoutMs, nowNs, nextScope, checkpointsMax, signal },
-      oracles,
-      perturbed: await perturbed(),
-    })
-    for (const bug of bugs.values()) this.upstream.add(bug, from)
-    return all.filter((one) => !bugs.has(one))
   }
 
   /** Called for any statement that the subject never answered, including goldeneye's internal ones. */

@@ -231,7 +231,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
         ...settings,
         stopsAfterFailedSetup: !opened.baseline,
         isTimeUp: (withinMs) => limit.isUp(withinMs),
-        outlastTimeLimit: (work) => limit.outlast(work),
+        outlastTimeLimit: (work, options) => limit.outlast(work, options),
         watches: watchLongCases((text) => record.within(text)),
       },
       nowMs: clock.nowMs,

@@ -48,8 +48,14 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly nextScope: () => Scope
   /** Aborting this signal stops a running trial, which throws Interrupted. */
   readonly signal?: AbortSignal
-  /** Keeps the run's time limit from ending a case during a fault, when its objects could not be dropped. */
-  readonly outlastTimeLimit?: <T>(work: () => Promise<T>) => Promise<T>
+  /**
+   * Keeps the run's time limit from ending a case during a fault, when its objects could not be dropped.
+   * Work that `isRequired` to judge a finished case runs even if the limit has been extended before.
+   */
+  readonly outlastTimeLimit?: <T>(
+    work: () => Promise<T>,
+    options?: { readonly isRequired: boolean },
+  ) => Promise<T>
   /** Whether the run's duration is over. A series of faults then ends after the current one. */
   readonly isTimeUp?: (withinMs?: number) => boolean
   /** Called with every judged execution, so that triage misses nothing that happens in its reruns. */

@@ -98,19 +98,19 @@ export class TimeLimit {
 
   /**
    * Lets `work` finish even after the time limit, and then allows one more grace period. A signal still
-   * ends the run. Throws Interrupted if the limit has been extended before.
+   * ends the run. Throws Interrupted if the limit has been extended before, unless the work `isRequired`.
    */
-  async outlast<T>(work: () => Promise<T>): Promise<T> {
+  async outlast<T>(work: () => Promise<T>, { isRequired = false } = {}): Promise<T> {
     const { running } = this
     if (!running) return work()
-    if (this.isExtended) throw new Interrupted()
+    if (this.isExtended && !isRequired) throw new Interrupted()
     clearTimeout(running.timer)
     const startedMs = performance.now()
     try {
       return await work()
     } finally {
       const leftMs = running.endMs - performance.now()
-      this.isExtended = leftMs < GRACE_MS
+      this.isExtended ||= leftMs < GRACE_MS
       const reportingMs = (performance.now() - startedMs) * REPORTING_SHARE
       this.closingMs = Math.max(this.closingMs, reportingMs)
       this.stopIn(this.isExtended ? Math.max(GRACE_MS, reportingMs) : leftMs)

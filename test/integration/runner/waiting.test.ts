@@ -22,6 +22,8 @@ async function summarizeRun(
     defineFixedWorkload('texts', "SELECT 'x';"),
   ],
   perturbMs = 100_000,
+  /** Ends the run like its time limit, just before the reference runs again. */
+  limit?: { readonly isFirm: boolean },
 ): Promise<readonly string[]> {
   const subject = lyingTarget(two.honest, (sql, outcome) => {
     now += sql.includes('slow') ? 700_000 : 1_000
@@ -33,6 +35,12 @@ async function summarizeRun(
   // A statement takes 1 second. Triage runs the perturbed reference, which takes 100.
   let now = 0
   const events: EventBody[] = []
+  const cut = new AbortController()
+  let isOutlasting = false
+  const outlastTimeLimit = async <T>(work: () => Promise<T>) => {
+    isOutlasting = !limit?.isFirm
+    return work().finally(() => cut.abort())
+  }
   await runCampaign(
     { reference: two.reference, subject, profile: { ...generic, types: duckdb.types } },
     {
@@ -43,7 +51,7 @@ async function summarizeRun(
       smokeChecks: smokeChecks?.map((sql) => parseCase(sql, 'question').plan),
       refusals: new Refusals(),
       pause: async () => undefined,
-      settings: two.settings,
+      settings: { ...two.settings, ...(limit && { signal: cut.signal, outlastTimeLimit }) },
       oracles: ORACLES.filter(({ name }) => name === 'differential'),
       confirm: 1,
       reduceBudgetMs: 0,
@@ -51,6 +59,7 @@ async function summarizeRun(
       signal: new AbortController().signal,
       perturbed: async () => {
         now += perturbMs
+        if (!isOutlasting) cut.abort()
         return []
       },
     },
@@ -86,6 +95,19 @@ describe('triage', () => {
       defineFixedWorkload('both', "SELECT 7; SELECT 'x';"),
     ])
     expect(events.slice(-3)).toEqual(['finding both', 'finding both', 'not reduced yet'])
+  })
+
+  test('reports a mismatch if the time limit cuts off the rerun of the reference', async () => {
+    const events = await summarizeRun({ durationMs: 1_000 }, undefined, 0, { isFirm: true })
+    expect(events).toContain('finding numbers')
+  })
+
+  test('lets that rerun outlast the time limit, so that a random value is no finding', async () => {
+    const sql = 'CREATE TABLE r AS SELECT uuid() AS u; SELECT u FROM r;'
+    const run = (text: string) =>
+      summarizeRun({ durationMs: 1_000 }, [defineFixedWorkload('last', text)], 0, { isFirm: false })
+    expect(await run(sql)).toEqual(['case last'])
+    expect(await run(`${sql} SELECT 7;`)).toContain('finding last')
   })
 
   test('ignores results that are nondeterministic on the reference', async () => {

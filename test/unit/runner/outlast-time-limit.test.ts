@@ -13,6 +13,8 @@ test('one case with a fault may outlast the time limit, and no second one starts
   await limit.outlast(async () => vi.advanceTimersByTime(50_000))
   expect(limit.cut.aborted).toBe(false)
   await expect(limit.outlast(async () => undefined)).rejects.toThrow(Interrupted)
+  await limit.outlast(async () => vi.advanceTimersByTime(50_000), { isRequired: true })
+  expect(limit.cut.aborted).toBe(false)
   vi.advanceTimersByTime(5_000)
   expect(limit.cut.aborted).toBe(true)
 })
