@@ -184,5 +184,9 @@ test('check runs the cases with faults only if it is asked to', async () => {
   for (const command of ['check', 'check --update --runs 1'])
     expect(await run(command, 0)).toContain('left out 1 case with faults')
   expect(project.read('commands')).toBe('')
-  await run('check faults --faults kill-follower --reduce-budget 0', 1)
+  await run('check faults --faults kill-follower --reduce-budget 1s', 1)
+  // The case has two kills. No rerun starts once the budget is spent, and every node is started again.
+  const commands = project.read('commands')
+  expect(commands.match(/^kill/gm)?.length).toBeLessThanOrEqual(4)
+  expect(commands).toMatch(/^(?:kill (n\d)\nstart \1\n)+$/)
 })
