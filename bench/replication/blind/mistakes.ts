@@ -22,7 +22,7 @@ const REBUILD: readonly ExampleFault[] = [
 
 /**
  * These were chosen by a fixed rule, without knowledge of the generators, workloads and oracles. The
- * set stays blind only while nobody who changes those reads this folder.
+ * generators have since been tuned on them, so only the figure in docs/benchmarks.md is blind.
  */
 export const BLIND_MISTAKES: readonly Mistake[] = [
   {
