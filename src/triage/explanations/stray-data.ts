@@ -8,7 +8,8 @@ import { type InvestigatorContext, runPlan, type TriageTask } from './explanatio
 
 /** A known write may store random values, and these reruns show where. They stop once nothing is left to explain. */
 const FURTHER_RERUNS_MAX = 3
-const OBSERVED = `seen once, beside a known wrong write. The expected values are those of ${FURTHER_RERUNS_MAX + 1} reruns on the subject`
+const SEEN_ONCE = 'seen once, beside a known wrong write'
+const OBSERVED = `${SEEN_ONCE}. The expected values are those of ${FURTHER_RERUNS_MAX + 1} reruns on the subject`
 
 /** Several parts of one final state may match known writes. */
 const examined = new WeakSet<Trial>()
@@ -26,7 +27,10 @@ export async function reportStrayData(task: TriageTask): Promise<void> {
 
 async function compareWithReruns(trial: Trial, task: TriageTask): Promise<void> {
   const { plan, unrepeated } = trial.evidence
-  const first = completeTables((await runPlan(task, plan)).evidence)
+  const rerun = await runPlan(task, plan)
+  const disallowed = findStrayChoice(trial, rerun, task.context)
+  if (disallowed) return task.context.reportAsSeen(disallowed, SEEN_ONCE)
+  const first = completeTables(rerun.evidence)
   let varying = mergeNondeterministic(unrepeated ? [unrepeated] : [])
   for (let reruns = 0; ; reruns += 1) {
     const stray = findStrayData(trial, { ...task.context, rerun: first, unrepeated: varying })
@@ -36,6 +40,28 @@ async function compareWithReruns(trial: Trial, task: TriageTask): Promise<void> 
     const found = findNondeterministicResults(plan, { first, again }, task.context.sides.profile)
     varying = mergeNondeterministic([varying, found])
   }
+}
+
+/**
+ * If a query has several correct results, as with LIMIT, only the reference knows them. A wrong one
+ * is therefore stray if the rerun's result is correct.
+ */
+function findStrayChoice(
+  { evidence, verdicts }: Trial,
+  rerun: Trial,
+  { sides, known }: InvestigatorContext,
+): Trial | undefined {
+  const hasChoice = ({ stepIndex = -1 }: Mismatch): boolean =>
+    evidence.reference.records[stepIndex]?.allowed !== undefined
+  return verdicts
+    .flatMap(({ oracle, verdict }) => {
+      const wrong = listWrongData(verdict).filter(hasChoice)
+      if (wrong.length === 0) return []
+      const recurring = mismatchesIn(oracle.judge(rerun.evidence, sides.profile))
+      const once = wrong.filter((one) => !recurring.some((it) => it.stepIndex === one.stepIndex))
+      return { evidence, verdicts: [{ oracle, verdict: verdictOf(once, []) }] }
+    })
+    .find((stray) => listCaseDifferences(stray, sides.profile, known).all.some((one) => !one.known))
 }
 
 /** Returns the subject's history. A server sends only the rows of the tables that differ from the reference. */

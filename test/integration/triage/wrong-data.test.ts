@@ -176,3 +176,17 @@ INSERT INTO \${schema}.counters VALUES (0, 0), (1, 0), (2, 0), (3, 0);
   expect(output).toMatch(/Nodes .* differ in the rows of plain.*with concurrent clients/)
   expect(output).toMatch(/INSERT INTO plain .*-- session s\d through 127\.0\.0\.1/)
 })
+
+test('a known wrong write excuses a LIMIT query that shows its rows, but not one that is wrong once', async () => {
+  const server = await useMisbehavingServer({
+    text: `${fill('a')}${fill('b')}UPDATE a SET v = 5;\nSELECT v FROM a LIMIT 1;\nSELECT k FROM b LIMIT 1;\n`,
+    standing: [{ match: /^UPDATE/, act: loseWrite }],
+  })
+  const replay = `replay ${server.file} --reduce-budget 10m`
+  await server.run(replay, 1)
+  const ids = listFindings(server).map(({ id }) => id)
+  await server.runAsIs(`known add ${ids.join(' ')} --issue https://example.org/1 --reason x`, 0)
+  await server.run(replay, 0)
+  const once = { match: /^SELECT k FROM \S*b LIMIT/, nth: 1, act: rewrite('k', 'k + 7 AS k') }
+  expect(await server.run(replay, 1, once)).toContain('seen once')
+})
