@@ -17,7 +17,7 @@ interface ObjectKind extends Entry {
   /** Returns what follows the name in CREATE. Each version gives `use` a different result. */
   readonly define: (version: number) => string
   readonly use: Write
-  /** The catalog stores it like the kind before it, so the basics only create, use and drop it. */
+  /** The catalog stores it like the kind before it, so the basics do not drop it. */
   readonly isVariant?: true
 }
 
@@ -86,7 +86,8 @@ export function listObjects(): Family {
   const contexts = CONTEXTS.filter(({ isCommon }) => isCommon)
   const combinations = cross(KINDS, CHANGES, contexts).map(([kind, change, context]) => ({
     parts: [change, kind, context],
-    isBasic: (kind.isVariant ? change.removes : change.isCommon) && context.name === 'autocommit',
+    isBasic:
+      change.isCommon && !(kind.isVariant && change.removes) && context.name === 'autocommit',
     write: () => writeChange(kind, change, context),
   }))
   return { name: 'catalog objects', combinations }
