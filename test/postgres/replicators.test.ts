@@ -22,6 +22,15 @@ async function usePostgres(standbys: number) {
 const toAddress = (port: unknown) => `127.0.0.1:${port}`
 const toUrl = (ports: unknown[]) => `postgres://goldeneye@${ports.map(toAddress)}/postgres`
 
+/** A project whose subject is Pgpool-II in front of two independent servers. */
+async function usePgpoolProject(settings: object = {}) {
+  const ports = [...(await usePostgres(0)), ...(await usePostgres(0))]
+  const pgpool = await startPgpool(ports)
+  onTestFinished(pgpool.stop)
+  const cluster = { nodes: ports.map(toAddress), maxLag: '100ms' }
+  return createProject(toUrl([pgpool.port]), { ...settings, cluster })
+}
+
 describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool-II', () => {
   test('asynchronous standbys agree with their primary, which is last in the URL', async () => {
     const project = createProject(toUrl((await usePostgres(2)).reverse()), { cluster: GENEROUS })
@@ -37,14 +46,8 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
   test('statement replication agrees on an inserted now(), and other volatile writes are found and reduced', {
     tags: 'rotating',
   }, async () => {
-    const ports = [...(await usePostgres(0)), ...(await usePostgres(0))]
-    const pgpool = await startPgpool(ports)
-    onTestFinished(pgpool.stop)
     // The profile skips the capability probe, in which Pgpool-II hangs on a row limit.
-    const project = createProject(toUrl([pgpool.port]), {
-      profile: 'postgres',
-      cluster: { nodes: ports.map(toAddress), maxLag: '100ms' },
-    })
+    const project = await usePgpoolProject({ profile: 'postgres' })
     const store = (value: string) => `CREATE TABLE t (v TEXT); INSERT INTO t VALUES (${value});`
     await project.replay(store('now()'), 0)
     for (const value of ['random()', 'gen_random_uuid()'])
@@ -66,13 +69,7 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
   test('a random value and a lost write in two files give two findings, each with its write', {
     tags: 'rotating',
   }, async () => {
-    const ports = [...(await usePostgres(0)), ...(await usePostgres(0))]
-    const pgpool = await startPgpool(ports)
-    onTestFinished(pgpool.stop)
-    const project = createProject(toUrl([pgpool.port]), {
-      profile: 'postgres',
-      cluster: { nodes: ports.map(toAddress), maxLag: '100ms' },
-    })
+    const project = await usePgpoolProject({ profile: 'postgres' })
     const create = 'CREATE TABLE t (v DOUBLE PRECISION);'
     project.write('random.sql', `${create}\nINSERT INTO t VALUES (random());`)
     project.write('batch.sql', `${create}\nSELECT 1 \\; INSERT INTO t VALUES (2);`)
@@ -86,11 +83,7 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
   test('the basics find its three replication bugs and both hangs, with any seed and no profile', {
     tags: 'rotating',
   }, async () => {
-    const ports = [...(await usePostgres(0)), ...(await usePostgres(0))]
-    const pgpool = await startPgpool(ports)
-    onTestFinished(pgpool.stop)
-    const cluster = { nodes: ports.map(toAddress), maxLag: '100ms' }
-    const project = createProject(toUrl([pgpool.port]), { cluster })
+    const project = await usePgpoolProject()
     await project.run(
       'run typed-mutations --cases 14 --reduce-budget 0s --confirm 1 --timeout 4s',
       1,
