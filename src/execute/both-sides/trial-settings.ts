@@ -50,7 +50,7 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly signal?: AbortSignal
   /**
    * Keeps the run's time limit from ending a case during a fault, when its objects could not be dropped.
-   * Work that `isRequired` to judge a finished case runs even if the limit has been extended before.
+   * With `isRequired`, the work runs even if the limit has been extended before. Judging a finished case needs that.
    */
   readonly outlastTimeLimit?: <T>(
     work: () => Promise<T>,

@@ -98,7 +98,7 @@ export class TimeLimit {
 
   /**
    * Lets `work` finish even after the time limit, and then allows one more grace period. A signal still
-   * ends the run. Throws Interrupted if the limit has been extended before, unless the work `isRequired`.
+   * ends the run. Throws Interrupted if the limit has been extended before, unless `isRequired` is set.
    */
   async outlast<T>(work: () => Promise<T>, { isRequired = false } = {}): Promise<T> {
     const { running } = this

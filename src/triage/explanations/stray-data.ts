@@ -43,8 +43,8 @@ async function compareWithReruns(trial: Trial, task: TriageTask): Promise<void> 
 }
 
 /**
- * If a query has several correct results, as with LIMIT, only the reference knows them. A wrong one
- * is therefore stray if the rerun's result is correct.
+ * If a query has several correct results, as with LIMIT, only the reference knows them. So both
+ * executions are compared with the reference, and a result that is wrong only in the first is returned.
  */
 function findStrayChoice(
   { evidence, verdicts }: Trial,

@@ -6,7 +6,7 @@ import { statementKind } from '../../sql/statement-kind.js'
 import { listLiterals } from '../../sql/string-value.js'
 import { dropEmptyTransactions, getStepSql } from './transactions.js'
 
-/** A value that more of the steps mention does not identify a row. */
+/** A value counts as a row's key only if at most this share of the steps mention it. */
 const KEY_SHARE_MAX = 0.1
 
 /** Of the writes that differ only in their values, keeps the first, and those that mention the row's key. */
