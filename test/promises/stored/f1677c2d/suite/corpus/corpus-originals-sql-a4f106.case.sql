@@ -1,0 +1,16 @@
+-- goldeneye case 1
+-- @session a
+CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER);
+INSERT INTO t VALUES (1, 10), (2, 20), (3, 30);
+-- @delivery copy
+-- @original COPY t TO STDOUT
+SELECT * FROM t;
+SELECT n FROM t ORDER BY id;
+COPY t FROM STDIN;
+4	40
+\.
+BEGIN;
+SELECT id, n FROM t ORDER BY id LIMIT 0;
+SELECT id, n FROM t ORDER BY id LIMIT 2;
+SELECT id, n FROM t ORDER BY id LIMIT 2 OFFSET 2;
+COMMIT;
