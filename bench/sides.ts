@@ -3,7 +3,7 @@ import { parseTargetSpec, type TargetSpec } from '../src/config/target-spec.js'
 import { type OpenedSides, openSides } from '../src/runner/open-targets/sides.js'
 import { ORACLES } from '../src/runner/registry.js'
 import { duckdbGrammar } from '../src/targets/duckdb/grammar.js'
-import type { Investigation } from '../src/triage/investigate/investigation.js'
+import type { Investigation } from '../src/triage/confirm/investigation.js'
 
 type OnIncident = Parameters<typeof openSides>[1]
 

@@ -20,7 +20,7 @@ const LAYERS = [
   ['mutants'],
   ['targets'],
   ['cases', 'lab'],
-  ['cases/features', 'cases/anonymize', 'execute', 'compare', 'triage/reduce', 'report'],
+  ['cases/features', 'cases/anonymize', 'execute', 'compare', 'triage/reduce/plans', 'report'],
   ['building-blocks.ts', 'report/terminal'],
   ['execute/both-sides'],
   ['triage'],
@@ -146,8 +146,8 @@ const FORBIDDEN_IMPORTS: readonly (readonly [rule: string, from: RegExp, to: Reg
   ['oracles import no workload', /^oracles\//, /^workloads\//],
   [
     'in triage, only the loader of known differences imports the importers',
-    /^src\/triage\/(?!accepted\/load\.ts)/,
-    /^src\/(?:cases\/import\/|triage\/accepted\/load\.js)/,
+    /^src\/triage\/(?!excuse\/known\/load\.ts)/,
+    /^src\/(?:cases\/import\/|triage\/excuse\/known\/load\.js)/,
   ],
   [
     'the registry only lists workloads and oracles',
@@ -252,7 +252,7 @@ test('only core/compat/ decodes stored symptoms and outcomes', () => {
     // The results of `probe` are not findings.
     'src/commands/probe/contract/contract-document.ts: parseMisformattedType',
     // An id must not depend on the facts that `upgradeMismatch` infers for display.
-    'src/triage/identity/difference-pattern.ts: decodeMismatch',
+    'src/triage/group/identity/difference-pattern.ts: decodeMismatch',
   ])
   const frozen = '(?:became|was right|has no effect|has no place)'
   const search = new RegExp(

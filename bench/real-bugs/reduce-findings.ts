@@ -1,16 +1,16 @@
 import type { Plan } from '../../src/core/plan.js'
 import { tryPlan } from '../../src/execute/both-sides/trial.js'
 import { duckdbGrammar } from '../../src/targets/duckdb/grammar.js'
-import { KnownDifferences } from '../../src/triage/accepted/known-differences.js'
-import { listCaseDifferences } from '../../src/triage/differences.js'
+import { isolateDifference } from '../../src/triage/confirm/isolate.js'
+import { KnownDifferences } from '../../src/triage/excuse/known/known-differences.js'
+import { listCaseDifferences } from '../../src/triage/group/differences.js'
 import {
   buildMismatchSignature,
   type FoundMismatch,
   findReproducedMismatch,
-} from '../../src/triage/identity/signature.js'
-import { reduceAndConfirmCase } from '../../src/triage/investigate/shrink.js'
-import { truncateAtMismatch } from '../../src/triage/investigate/up-to-mismatch.js'
-import { isolateDifference } from '../../src/triage/isolate.js'
+} from '../../src/triage/group/identity/signature.js'
+import { reduceAndConfirmCase } from '../../src/triage/reduce/shrink.js'
+import { truncateAtMismatch } from '../../src/triage/reduce/up-to-mismatch.js'
 import { listCandidates, listEarlierFindings, matchesPatterns } from './attribution.js'
 import type { Bug } from './bug.js'
 import { type OpenedRelease, SETTINGS } from './open-release.js'

@@ -13,7 +13,7 @@ export interface Known {
   readonly applies: readonly KnownCondition[]
   readonly match: KnownMatch
   /**
-   * The result ids of the original finding (triage/identity/answers-id.ts). A mismatch with one of
+   * The result ids of the original finding (triage/group/identity/answers-id.ts). A mismatch with one of
    * these ids needs no reduction.
    */
   readonly answers?: readonly string[]
@@ -49,9 +49,9 @@ export interface KnownMatch {
   readonly skeleton: string
   /** The distinct types of the statement's columns and parameters, in order of appearance. */
   readonly types?: readonly string[]
-  /** The symptom (triage/identity/difference-pattern.ts), such as `DOUBLE: rounded`. */
+  /** The symptom (triage/group/identity/difference-pattern.ts), such as `DOUBLE: rounded`. */
   readonly shows?: string
-  /** The class of the expected value, such as `BC` (triage/accepted/edge-value.ts). Absent: any value. */
+  /** The class of the expected value, such as `BC` (triage/excuse/known/edge-value.ts). Absent: any value. */
   readonly edge?: string
   /** Absent: any format. */
   readonly format?: ValueFormat
@@ -63,7 +63,7 @@ export interface KnownMatch {
    */
   readonly missing?: string
   /**
-   * The change between two DuckDB versions (triage/identity/change-text.ts), such as `an error:
+   * The change between two DuckDB versions (triage/group/identity/change-text.ts), such as `an error:
    * Binder Error: ...`.
    */
   readonly change?: string

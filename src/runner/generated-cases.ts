@@ -1,7 +1,7 @@
 import type { CaseId, Plan } from '../core/plan.js'
 import { planOfCase } from '../generate/sample.js'
 import { isSmokeCheck } from '../report/case-tables.js'
-import type { KnownDifferences } from '../triage/accepted/known-differences.js'
+import type { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import type { TriageClock } from '../triage/triage-clock.js'
 import { type Agenda, type SmokeCheck, trackOf } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'

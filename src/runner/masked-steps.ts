@@ -1,7 +1,7 @@
 import type { CaseId, Plan } from '../core/plan.js'
 import type { Trial } from '../execute/both-sides/trial.js'
+import { buildNextPart } from '../triage/confirm/rest-of-case.js'
 import type { Findings } from '../triage/findings.js'
-import { buildNextPart } from '../triage/rest-of-case.js'
 import type { SupportedTrials } from './refusals/supported-trials.js'
 
 /** The maximum number of parts per case. Each further part resumes after a mismatch that masks the later steps. */

@@ -2,9 +2,8 @@ import { type CaseId, planOfStatements } from '../core/plan.js'
 import { statement } from '../core/statement.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import { isAbsent } from '../targets/absent.js'
+import { buildInternalLoss, judgeLostConnection } from '../triage/confirm/lost-connection.js'
 import type { Findings } from '../triage/findings.js'
-import { judgeLostConnection } from '../triage/loss.js'
-import { buildInternalLoss } from '../triage/own-losses.js'
 import { type CaseContext, runCase } from './cases/run-case.js'
 
 /** No workaround changes a driver's statement. */

@@ -1,10 +1,10 @@
 import { groupBy } from '../core/group-by.js'
 import type { Mismatch, Oracle } from '../core/verdict.js'
 import type { Trial } from '../execute/both-sides/trial.js'
+import { isUnanswered } from '../execute/both-sides/unanswered.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { NOT_TRIAGED } from '../report/findings.js'
 import { eventsOfType } from '../report/summary.js'
-import { isUnanswered } from '../triage/unanswered.js'
 import { buildCaseKey } from './schedule.js'
 
 /** The progress of a killed run, read from its log so that another process can resume it. */

@@ -2,12 +2,12 @@ import type { CaseId } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { RunEvent } from '../report/events.js'
-import type { KnownDifferences } from './accepted/known-differences.js'
-import type { KnownOccurrence } from './accepted/known-events.js'
-import type { CaseDifference } from './case-difference.js'
-import type { Finding } from './investigate/finding.js'
-import type { Investigation } from './investigate/investigation.js'
-import type { WaitingDifference } from './queue.js'
+import type { Investigation } from './confirm/investigation.js'
+import type { KnownDifferences } from './excuse/known/known-differences.js'
+import type { KnownOccurrence } from './excuse/known/known-events.js'
+import type { CaseDifference } from './group/case-difference.js'
+import type { Finding } from './group/finding.js'
+import type { WaitingDifference } from './group/queue.js'
 
 /** Both sides, with a subject profile that is updated as the run learns about the subject. */
 export interface LearningSides extends Sides {

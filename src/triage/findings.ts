@@ -6,24 +6,28 @@ import { type CutShort, ignoreLossOrInterrupt } from '../execute/both-sides/cut-
 import type { Trial } from '../execute/both-sides/trial.js'
 import type { TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
-import type { CaseDifference } from './case-difference.js'
-import { Conclusions } from './conclusions.js'
-import { type CaseDifferences, leavesStateIntact, listCaseDifferences } from './differences.js'
-import type { Cause, InvestigatorContext } from './explanations/explanation.js'
+import { RESERVES } from './confirm/budget.js'
+import type { Investigation } from './confirm/investigation.js'
+import { Losses } from './confirm/losses.js'
+import { toHang } from './confirm/lost-connection.js'
+import type { JudgedPart } from './confirm/rest-of-case.js'
+import { applyDeadline, DeadlinePassed } from './confirm/trial-deadline.js'
+import { RerunWatch } from './excuse/rerun-watch.js'
+import { Screening } from './excuse/screening.js'
+import { UpstreamFindings } from './excuse/upstream.js'
+import type { Cause, InvestigatorContext } from './explain/explanation.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
-import { RESERVES } from './investigate/budget.js'
-import type { Investigation } from './investigate/investigation.js'
+import type { CaseDifference } from './group/case-difference.js'
+import { Conclusions } from './group/conclusions.js'
+import {
+  type CaseDifferences,
+  leavesStateIntact,
+  listCaseDifferences,
+} from './group/differences.js'
+import type { Queue, WaitingDifference } from './group/queue.js'
+import type { Repeats } from './group/repeats.js'
 import { triageMismatch } from './investigator.js'
-import { toHang } from './loss.js'
-import { Losses } from './losses.js'
-import type { Queue, WaitingDifference } from './queue.js'
-import type { Repeats } from './repeats.js'
-import { RerunWatch } from './rerun-watch.js'
-import type { JudgedPart } from './rest-of-case.js'
-import { Screening } from './screening.js'
 import { TriageClock } from './triage-clock.js'
-import { applyDeadline, DeadlinePassed } from './trial-deadline.js'
-import { UpstreamFindings } from './upstream.js'
 
 /** Each waiting mismatch keeps its trial in memory. Beyond this number, the less severe half is reported unreduced. */
 const WAITING_MAX = 2_000

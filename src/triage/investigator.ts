@@ -1,5 +1,12 @@
 import { ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
-import type { CaseDifference } from './case-difference.js'
+import { FindingBudget } from './confirm/budget.js'
+import {
+  enableReferenceRerunsIfUsed,
+  investigateMismatch,
+  shortenRerunTimeout,
+} from './confirm/investigate.js'
+import type { InvestigationResult } from './confirm/investigation.js'
+import { isolateDifference } from './confirm/isolate.js'
 import {
   type Cause,
   type Explanation,
@@ -8,17 +15,10 @@ import {
   retryUntilReachable,
   type TriageTask,
   withinBudget,
-} from './explanations/explanation.js'
-import { EXPLANATIONS } from './explanations/explanations.js'
-import { FindingBudget } from './investigate/budget.js'
-import {
-  enableReferenceRerunsIfUsed,
-  investigateMismatch,
-  shortenRerunTimeout,
-} from './investigate/investigate.js'
-import type { InvestigationResult } from './investigate/investigation.js'
-import { isolateDifference } from './isolate.js'
-import type { WaitingDifference } from './queue.js'
+} from './explain/explanation.js'
+import { EXPLANATIONS } from './explain/explanations.js'
+import type { CaseDifference } from './group/case-difference.js'
+import type { WaitingDifference } from './group/queue.js'
 
 /**
  * Reduction budget multiplier for cases that may match a known difference. They match only once

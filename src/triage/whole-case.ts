@@ -1,11 +1,10 @@
 import type { CaseId } from '../core/plan.js'
 import { isCutShort } from '../execute/both-sides/cut-short.js'
 import { type Trial, tryPlan } from '../execute/both-sides/trial.js'
+import { buildInternalLoss, listDroppedCommits } from './confirm/lost-connection.js'
+import { type CaseInParts, FILE_PARTS_MAX, runCaseInParts } from './confirm/rest-of-case.js'
 import { Findings } from './findings.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
-import { listDroppedCommits } from './loss.js'
-import { buildInternalLoss } from './own-losses.js'
-import { type CaseInParts, FILE_PARTS_MAX, runCaseInParts } from './rest-of-case.js'
 
 /**
  * Triages every difference of one case, including those masked by others, and returns the trial

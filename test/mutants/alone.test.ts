@@ -8,7 +8,7 @@ import { listFirstOracleMismatches, tryPlan } from '../../src/execute/both-sides
 import type { MutantName } from '../../src/mutants/mutants.js'
 import { ORACLES } from '../../src/runner/registry.js'
 import { absentTarget } from '../../src/targets/absent.js'
-import { investigateMismatch } from '../../src/triage/investigate/investigate.js'
+import { investigateMismatch } from '../../src/triage/confirm/investigate.js'
 
 let mutants: MutantSides
 beforeAll(async () => {

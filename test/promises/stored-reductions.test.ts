@@ -5,7 +5,7 @@ import { runReduceCommand } from '../../src/cli/handlers/reduce/reduce.js'
 import { openJournal } from '../../src/commands/reduce/reduce-journal.js'
 import { parseTargetSpec } from '../../src/config/target-spec.js'
 import { readBundledDuckDBVersion } from '../../src/targets/duckdb/installed.js'
-import { hashCandidatePlan } from '../../src/triage/reduce/search.js'
+import { hashCandidatePlan } from '../../src/triage/reduce/plans/search.js'
 import { printedBy, storedCopy, storedPath } from './stored.js'
 
 const CASE = storedPath('reductions/interrupted.sql')

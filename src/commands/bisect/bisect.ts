@@ -19,7 +19,7 @@ import { type BothSides, withBothSides } from '../../runner/lifecycle/both-sides
 import { getDuckDBCacheFolder } from '../../runner/open-targets/duckdb-side.js'
 import { getBundledDuckDBVersion } from '../../runner/open-targets/own-version.js'
 import { listAvailableVersions } from '../../targets/duckdb/other-versions.js'
-import { KnownDifferences } from '../../triage/accepted/known-differences.js'
+import { KnownDifferences } from '../../triage/excuse/known/known-differences.js'
 import {
   createChangesSearch,
   findVersionChanges,

@@ -14,7 +14,7 @@ import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
 import { runPipeline } from '../../runner/loop/run-loop.js'
 import { createFixedWorkers } from '../../runner/loop/workers.js'
 import { findMissingCapability } from '../../runner/required-capabilities.js'
-import { findUpstreamBugs } from '../../triage/upstream.js'
+import { findUpstreamBugs } from '../../triage/excuse/upstream.js'
 import { type ExecutedCase, executeCase, judgeExecutedCase } from '../replay/files/replay-case.js'
 import {
   type LakeRun,

@@ -5,7 +5,7 @@ import { findArchive, isFolder } from '../../core/files/file-tree.js'
 import { findUnusedPath } from '../../core/files/new-files.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
-import { slugify } from '../../triage/identity/case-name.js'
+import { slugify } from '../../triage/group/identity/case-name.js'
 import { looksLikeFolder } from '../shared/inputs/case-files.js'
 import { type Inputs, type InputsOptions, loadInputs } from '../shared/inputs/load-inputs.js'
 

@@ -26,9 +26,9 @@ import { renderFindingMarkdown } from '../../report/writers/markdown.js'
 import { type BothSides, withBothSides } from '../../runner/lifecycle/both-sides.js'
 import { buildRunStartEvents } from '../../runner/lifecycle/run-record.js'
 import { getAgreementMessage } from '../../targets/absent.js'
-import { buildFindingEvents } from '../../triage/finding-events.js'
-import { investigateMismatch } from '../../triage/investigate/investigate.js'
-import { collectReferenceResults } from '../../triage/reference-answers.js'
+import { investigateMismatch } from '../../triage/confirm/investigate.js'
+import { collectReferenceResults } from '../../triage/explain/reference-answers.js'
+import { buildFindingEvents } from '../../triage/group/finding-events.js'
 import {
   applyAnonymiseFlag,
   checkAnonymise,

@@ -10,11 +10,11 @@ import { listSeenKnownDifferences } from '../../report/known.js'
 import { readRun } from '../../report/render.js'
 import type { RunSummary } from '../../report/summary.js'
 import { skeleton } from '../../sql/skeleton.js'
-import { buildCauseMatch } from '../../triage/accepted/cause-match.js'
-import type { KnownCase } from '../../triage/accepted/known-case.js'
-import { buildSystematicMatch } from '../../triage/accepted/systematic-match.js'
-import type { DifferenceKey } from '../../triage/identity/difference-key.js'
-import { WriteKind } from '../../triage/identity/write-kind.js'
+import { buildCauseMatch } from '../../triage/excuse/known/cause-match.js'
+import type { KnownCase } from '../../triage/excuse/known/known-case.js'
+import { buildSystematicMatch } from '../../triage/excuse/known/systematic-match.js'
+import type { DifferenceKey } from '../../triage/group/identity/difference-key.js'
+import { WriteKind } from '../../triage/group/identity/write-kind.js'
 
 interface RecordedFinding {
   readonly finding: FindingSummary

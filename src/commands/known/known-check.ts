@@ -1,7 +1,7 @@
 import { EXIT } from '../../core/exit-codes.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
-import type { ReviewReason } from '../../triage/accepted/health.js'
+import type { ReviewReason } from '../../triage/excuse/known/health.js'
 import type { CommandOptions } from '../shared/options.js'
 import { type Checked, reviewKnownDifferences } from './review-known.js'
 

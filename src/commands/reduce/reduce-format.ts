@@ -13,9 +13,9 @@ import { buildTitle } from '../../report/headline/headline.js'
 import { formatCount, formatDuration, pluralize } from '../../report/numbers.js'
 import { splitStatements } from '../../sql/split.js'
 import { isAgreement } from '../../targets/absent.js'
-import { buildFindingEvents } from '../../triage/finding-events.js'
-import type { Finding } from '../../triage/investigate/finding.js'
-import type { ShrinkProgress } from '../../triage/investigate/investigation.js'
+import type { ShrinkProgress } from '../../triage/confirm/investigation.js'
+import type { Finding } from '../../triage/group/finding.js'
+import { buildFindingEvents } from '../../triage/group/finding-events.js'
 import type { CommandOptions } from '../shared/options.js'
 
 const MATTERED_SHOWN_MAX = 6

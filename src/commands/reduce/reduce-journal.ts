@@ -3,8 +3,8 @@ import { dirname } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import { shortHash } from '../../core/short-hash.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
-import type { ReductionJournal } from '../../triage/investigate/investigation.js'
-import type { CandidateResult } from '../../triage/reduce/search.js'
+import type { ReductionJournal } from '../../triage/confirm/investigation.js'
+import type { CandidateResult } from '../../triage/reduce/plans/search.js'
 
 /** Everything that a journal's results depend on. They are reused only if all of it is unchanged. */
 export interface ReduceJournalKey {

@@ -6,10 +6,10 @@ import { listGaps, mismatchesIn, type Oracle, verdictOf } from '../../core/verdi
 import { listRuns } from '../../execute/both-sides/other-runs.js'
 import { followSubject, judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { unanswered } from '../../execute/both-sides/unanswered.js'
 import { hasSideEffects } from '../../sql/side-effects.js'
 import { isRead } from '../../sql/statement-kind.js'
-import { truncateEvidenceAfterStep } from '../../triage/investigate/up-to-mismatch.js'
-import { unanswered } from '../../triage/unanswered.js'
+import { truncateEvidenceAfterStep } from '../../triage/reduce/up-to-mismatch.js'
 import { NEVER_EXECUTED } from '../events/case-events.js'
 import { findRejection } from '../refusals/rejection.js'
 

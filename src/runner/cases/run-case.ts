@@ -5,7 +5,7 @@ import { hasMismatch, keepOtherRuns } from '../../execute/both-sides/other-runs.
 import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../../execute/both-sides/until-reached.js'
-import { rerunUntil } from '../../triage/confirmation-rule.js'
+import { rerunUntil } from '../../triage/confirm/confirmation-rule.js'
 import { judgeAbandonedAttempt } from './abandoned-attempt.js'
 
 const LOGIN_RETRIES_MAX = 2

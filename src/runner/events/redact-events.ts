@@ -7,7 +7,7 @@ import type { Case } from '../../core/case.js'
 import type { Evidence } from '../../core/history.js'
 import type { Column, Outcome, Row, Rows } from '../../core/outcome.js'
 import type { EventBody } from '../../report/events.js'
-import { formatStepText } from '../../triage/steps-shown.js'
+import { formatStepText } from '../../triage/explain/steps-shown.js'
 import { columnReader } from '../../values/postgres/column-reader.js'
 import { parseDuckType } from '../../values/types/duck-type.js'
 

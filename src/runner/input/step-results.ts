@@ -7,8 +7,8 @@ import { isOversized } from '../../core/outcome.js'
 import { type Plan, type Step, statementAt } from '../../core/plan.js'
 import type { SkipReason } from '../../execute/both-sides/step-skip-reason.js'
 import { isAbsent } from '../../targets/absent.js'
-import type { KnownDifferences } from '../../triage/accepted/known-differences.js'
-import { describeKnownSkips } from '../../triage/accepted/known-events.js'
+import type { KnownDifferences } from '../../triage/excuse/known/known-differences.js'
+import { describeKnownSkips } from '../../triage/excuse/known/known-events.js'
 import { NEVER_EXECUTED } from '../events/case-events.js'
 
 export interface StepResult {

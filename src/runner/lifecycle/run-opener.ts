@@ -3,15 +3,20 @@ import type { TargetSpec } from '../../config/target-spec.js'
 import { TargetLost } from '../../core/errors.js'
 import type { TargetFacts } from '../../core/target.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { unanswered } from '../../execute/both-sides/unanswered.js'
 import type { LostConnection } from '../../execute/execute.js'
 import { PROBE_WORKLOAD } from '../../report/case-tables.js'
 import { buildTargetDescribedEvent } from '../../report/events.js'
 import { withStartupNotice } from '../../report/terminal/startup-notice.js'
 import { absentTarget } from '../../targets/absent.js'
 import { generic } from '../../targets/profile/generic.js'
-import { buildLossMismatch, getLostSql } from '../../triage/loss.js'
-import { buildEarlyFindings, buildInternalLoss, OwnLosses } from '../../triage/own-losses.js'
-import { unanswered } from '../../triage/unanswered.js'
+import {
+  buildEarlyFindings,
+  buildInternalLoss,
+  buildLossMismatch,
+  getLostSql,
+  OwnLosses,
+} from '../../triage/confirm/lost-connection.js'
 import { type LakeRunSides, openSidesForRun } from '../open-targets/lake-run.js'
 import type { TargetIncident } from '../open-targets/opened-side.js'
 import { openRestartedSides } from '../open-targets/restarted-sides.js'

@@ -9,7 +9,7 @@ import { openDuckDBTarget } from '../../targets/duckdb/duckdb-target.js'
 import { findOrInstallLibrary } from '../../targets/duckdb/other-versions.js'
 import { ALL_OPTIMIZERS } from '../../targets/duckdb/protocol.js'
 import { duckdb } from '../../targets/profile/duckdb.js'
-import type { ReferenceVariant } from '../../triage/investigate/investigation.js'
+import type { ReferenceVariant } from '../../triage/confirm/investigation.js'
 import type { OpenedSide, SideEnvironment, TargetIncident } from './opened-side.js'
 
 type Settings = Readonly<Record<string, string>>

@@ -6,7 +6,7 @@ import { readBundledDuckDBVersion } from '../../targets/duckdb/installed.js'
 import { listAvailableVersions, UnpublishedVersion } from '../../targets/duckdb/other-versions.js'
 import { findNearestPatch } from '../../targets/duckdb/version.js'
 import type { EmbeddedDuckDB } from '../../targets/postgres-protocol/embedded-duckdb.js'
-import type { ReferenceVariant } from '../../triage/investigate/investigation.js'
+import type { ReferenceVariant } from '../../triage/confirm/investigation.js'
 import { ensureDuckDBLibrary, getDuckDBCacheFolder, openDuckDBSide } from './duckdb-side.js'
 import type { SideEnvironment } from './opened-side.js'
 

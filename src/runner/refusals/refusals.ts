@@ -8,7 +8,7 @@ import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js
 import { pluralize } from '../../report/numbers.js'
 import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { controlsTransaction } from '../../sql/statement-kind.js'
-import { splitIntoSimpleQueries } from '../../triage/reduce/delivery.js'
+import { splitIntoSimpleQueries } from '../../triage/reduce/plans/delivery.js'
 import { findRejection, hasWorkedAt, isLost, mayBreakLaterSteps } from './rejection.js'
 import { describeLikelyCause, FAILS, needsOfStep, needsOfSteps } from './statement-needs.js'
 import { isStored, StoredTypes } from './stored-types.js'

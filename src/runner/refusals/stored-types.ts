@@ -4,8 +4,8 @@ import type { Refused } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { significantTokens } from '../../sql/lexer.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
-import { filterTableColumns, findTableOfStep } from '../../triage/reduce/inside/columns.js'
-import type { CreatedColumn } from '../../triage/reduce/inside/shapes.js'
+import { filterTableColumns, findTableOfStep } from '../../triage/reduce/plans/inside/columns.js'
+import type { CreatedColumn } from '../../triage/reduce/plans/inside/shapes.js'
 
 /** The prefix that marks an unstorable type in the list of unsupported features. */
 const PREFIX = 'stored:'

@@ -13,11 +13,11 @@ import { findFirstMismatch, tryPlan } from '../../../src/execute/both-sides/tria
 import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
 import { splitStatements } from '../../../src/sql/split.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { investigateMismatch } from '../../../src/triage/confirm/investigate.js'
 import {
   buildMismatchSignature,
   findReproducedMismatch,
-} from '../../../src/triage/identity/signature.js'
-import { investigateMismatch } from '../../../src/triage/investigate/investigate.js'
+} from '../../../src/triage/group/identity/signature.js'
 import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

@@ -7,7 +7,7 @@ import { findFirstMismatch, tryPlan } from '../../../src/execute/both-sides/tria
 import type { LostConnection } from '../../../src/execute/execute.js'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { findUpstreamBugs } from '../../../src/triage/upstream.js'
+import { findUpstreamBugs } from '../../../src/triage/excuse/upstream.js'
 import { INVALIDATING } from '../../unit/invalidating.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

@@ -14,7 +14,7 @@ import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
-import { listCaseDifferences } from '../../../src/triage/differences.js'
+import { listCaseDifferences } from '../../../src/triage/group/differences.js'
 import type { WireMessage } from '../../../src/wire/server/frame-reader.js'
 import {
   buildCommandComplete,

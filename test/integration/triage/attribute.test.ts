@@ -17,10 +17,10 @@ import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { lab as labProfile } from '../../../src/targets/profile/lab.js'
-import { attributeBlame } from '../../../src/triage/attribution/attribute.js'
-import { checkReferenceStability } from '../../../src/triage/attribution/reference-stability.js'
-import type { Attribution } from '../../../src/triage/attribution/votes.js'
-import type { ReferenceVariant } from '../../../src/triage/investigate/investigation.js'
+import type { ReferenceVariant } from '../../../src/triage/confirm/investigation.js'
+import { checkReferenceStability } from '../../../src/triage/excuse/reference-stability.js'
+import { attributeBlame } from '../../../src/triage/explain/blame/attribute.js'
+import type { Attribution } from '../../../src/triage/explain/blame/votes.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-attribute-'))
 const closers: (() => Promise<void>)[] = []

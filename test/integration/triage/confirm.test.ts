@@ -8,8 +8,8 @@ import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
 import { openDuckDBTarget } from '../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { investigateMismatch } from '../../../src/triage/investigate/investigate.js'
-import type { Investigation } from '../../../src/triage/investigate/investigation.js'
+import { investigateMismatch } from '../../../src/triage/confirm/investigate.js'
+import type { Investigation } from '../../../src/triage/confirm/investigation.js'
 
 const SEEN: Mismatch = {
   kind: 'mismatch',

@@ -16,7 +16,7 @@ import { listPermittedRejections } from '../../../src/execute/both-sides/permitt
 import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { findRejection } from '../../../src/runner/refusals/rejection.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
+import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
 import { lyingTarget, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'

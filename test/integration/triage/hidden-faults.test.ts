@@ -7,8 +7,8 @@ import type { Target } from '../../../src/core/target.js'
 import type { Oracle } from '../../../src/core/verdict.js'
 import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { listCaseDifferences } from '../../../src/triage/differences.js'
+import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
+import { listCaseDifferences } from '../../../src/triage/group/differences.js'
 import {
   type Lie,
   lyingTarget,

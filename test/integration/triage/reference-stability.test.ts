@@ -8,7 +8,7 @@ import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import {
   checkReferenceStability,
   judgeDeterministicResults,
-} from '../../../src/triage/attribution/reference-stability.js'
+} from '../../../src/triage/excuse/reference-stability.js'
 import { lyingTarget, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

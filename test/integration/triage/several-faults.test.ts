@@ -17,12 +17,12 @@ import {
 } from '../../../src/execute/both-sides/trial.js'
 import { QUERIES } from '../../../src/mutants/queries.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import { diagnoseMismatch } from '../../../src/triage/attribution/diagnosis.js'
-import { listCaseDifferences } from '../../../src/triage/differences.js'
+import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
+import { diagnoseMismatch } from '../../../src/triage/explain/blame/diagnosis.js'
+import { findWrongWriteOfKind } from '../../../src/triage/explain/wrong-write.js'
 import { Findings } from '../../../src/triage/findings.js'
-import { WriteKind } from '../../../src/triage/identity/write-kind.js'
-import { findWrongWriteOfKind } from '../../../src/triage/investigate/wrong-write.js'
+import { listCaseDifferences } from '../../../src/triage/group/differences.js'
+import { WriteKind } from '../../../src/triage/group/identity/write-kind.js'
 import { buildCatalogCreationSql } from '../../../workloads/ducklake-metadata/catalog/creation.js'
 import {
   type Lie,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { absentTarget } from '../../../src/targets/absent.js'
 import { duckdbGrammar } from '../../../src/targets/duckdb/grammar.js'
-import { computeRequiredAttempts, isOftenEnough } from '../../../src/triage/investigate/confirm.js'
+import { computeRequiredAttempts, isOftenEnough } from '../../../src/triage/confirm/confirm.js'
 import { type Lie, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 import { A_BLOB, BLOB, createShrinker, everyFifth, textsOf } from './shrinker.js'

@@ -8,13 +8,13 @@ import { findFirstMismatch, tryPlan } from '../../../src/execute/both-sides/tria
 import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
 import type { Grammar } from '../../../src/sql/peg/grammar.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { buildMismatchSignature } from '../../../src/triage/identity/signature.js'
-import { countRuns } from '../../../src/triage/investigate/confirm.js'
+import { countRuns } from '../../../src/triage/confirm/confirm.js'
 import type {
   ConfirmedReduction,
   ShrinkOptions,
-} from '../../../src/triage/investigate/investigation.js'
-import { reduceAndConfirmCase } from '../../../src/triage/investigate/shrink.js'
+} from '../../../src/triage/confirm/investigation.js'
+import { buildMismatchSignature } from '../../../src/triage/group/identity/signature.js'
+import { reduceAndConfirmCase } from '../../../src/triage/reduce/shrink.js'
 import { type Lie, lyingTarget, wrongCells } from '../../unit/runner/lying-target.js'
 import type { TwoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

@@ -5,7 +5,7 @@ import { statementsOf } from '../../../src/core/plan.js'
 import { findFirstMismatch, tryPlan } from '../../../src/execute/both-sides/trial.js'
 import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { truncateAtMismatch } from '../../../src/triage/investigate/up-to-mismatch.js'
+import { truncateAtMismatch } from '../../../src/triage/reduce/up-to-mismatch.js'
 import { lyingTarget, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
 

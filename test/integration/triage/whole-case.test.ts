@@ -8,8 +8,8 @@ import type { Sides } from '../../../src/execute/both-sides/trial-settings.js'
 import { runFile } from '../../../src/runner/cases/run-file.js'
 import { countParts } from '../../../src/runner/events/case-events.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { KnownDifferences } from '../../../src/triage/accepted/known-differences.js'
-import type { Investigation } from '../../../src/triage/investigate/investigation.js'
+import type { Investigation } from '../../../src/triage/confirm/investigation.js'
+import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
 import { triageCase } from '../../../src/triage/whole-case.js'
 import {
   type Lie,

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { readRunAsKnownCases } from '../../../src/commands/known/known-case.js'
 import type { EventBody } from '../../../src/report/events.js'
-import type { KnownCase } from '../../../src/triage/accepted/known-case.js'
-import { selectApplicableKnown } from '../../../src/triage/accepted/known-events.js'
+import type { KnownCase } from '../../../src/triage/excuse/known/known-case.js'
+import { selectApplicableKnown } from '../../../src/triage/excuse/known/known-events.js'
 import { findingEvents, numbered, started } from '../report/synthetic-run.js'
 
 const SIGHTING = { skeleton: 'SELECT i1', types: ['INTEGER'], shows: 'INTEGER: other' }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { planOfStatements } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
 import { WAITING, WaitingCases } from '../../../src/runner/waiting-cases.js'
-import { toHang } from '../../../src/triage/loss.js'
+import { toHang } from '../../../src/triage/confirm/lost-connection.js'
 
 /** Starts a case whose only statement is overdue at once. `checked` resolves once the server was asked. */
 function startCase(cases: WaitingCases, sql: string, isServing = true) {

@@ -1,5 +1,5 @@
 import { parseCase } from '../../../src/cases/case-file.js'
-import type { KnownCase } from '../../../src/triage/accepted/known-case.js'
+import type { KnownCase } from '../../../src/triage/excuse/known/known-case.js'
 
 /** Builds a known difference from a match line such as `kind=value skeleton="..."` and an optional results id. */
 export function accepted(match: string, name = 'accepted', answers?: string): KnownCase {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
-import { buildCauseMatch } from '../../../src/triage/accepted/cause-match.js'
-import { coversDifference } from '../../../src/triage/accepted/covers.js'
-import type { DifferenceKey } from '../../../src/triage/identity/difference-key.js'
-import { usesOf } from '../../../src/triage/identity/uses.js'
+import { buildCauseMatch } from '../../../src/triage/excuse/known/cause-match.js'
+import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
+import type { DifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
+import { usesOf } from '../../../src/triage/group/identity/uses.js'
 
 const ARROW = 'an error: Binder Error: Deprecated lambda arrow (->) detected'
 

@@ -4,8 +4,8 @@ import type { History } from '../../../src/core/history.js'
 import type { Plan } from '../../../src/core/plan.js'
 import type { Mismatch } from '../../../src/core/verdict.js'
 import { ORACLES } from '../../../src/runner/registry.js'
-import { buildFindingEvents } from '../../../src/triage/finding-events.js'
-import type { InvestigationResult } from '../../../src/triage/investigate/investigation.js'
+import type { InvestigationResult } from '../../../src/triage/confirm/investigation.js'
+import { buildFindingEvents } from '../../../src/triage/group/finding-events.js'
 
 const PLAN: Plan = { sessions: [{ name: 'a', node: 'any' }], steps: [], features: [] }
 const TARGET = { name: 'x', version: '', profile: 'duckdb', address: '', nodes: ['x'] }

@@ -3,9 +3,9 @@ import { differential } from '../../../oracles/differential/differential.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/core/verdict.js'
-import { buildDifferencePattern } from '../../../src/triage/identity/difference-pattern.js'
-import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
-import { formatSignatureLines } from '../../../src/triage/identity/fingerprint.js'
+import { buildDifferencePattern } from '../../../src/triage/group/identity/difference-pattern.js'
+import { collectFindingFacts } from '../../../src/triage/group/identity/finding-facts.js'
+import { formatSignatureLines } from '../../../src/triage/group/identity/fingerprint.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
 
 function found(kind: MismatchKind, more: Partial<Mismatch> = {}): Mismatch {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
-import { coversDifference } from '../../../src/triage/accepted/covers.js'
-import { buildSystematicMatch } from '../../../src/triage/accepted/systematic-match.js'
-import type { DifferenceKey } from '../../../src/triage/identity/difference-key.js'
+import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
+import { buildSystematicMatch } from '../../../src/triage/excuse/known/systematic-match.js'
+import type { DifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
 
 function seen(kind: DifferenceKey['kind'], shows: string, skeleton = 'SELECT 1'): DifferenceKey {
   return { oracle: 'differential', kind, shows, skeleton, types: [] }

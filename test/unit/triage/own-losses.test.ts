@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest'
 import { statement } from '../../../src/core/statement.js'
-import { getLostSql } from '../../../src/triage/loss.js'
-import { buildInternalLoss, OwnLosses } from '../../../src/triage/own-losses.js'
+import {
+  buildInternalLoss,
+  getLostSql,
+  OwnLosses,
+} from '../../../src/triage/confirm/lost-connection.js'
 
 const CLOSED = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
 

@@ -1,6 +1,6 @@
-import type { KnownOccurrence } from '../../../src/triage/accepted/known-events.js'
+import type { KnownOccurrence } from '../../../src/triage/excuse/known/known-events.js'
 import type { FindingsRecord, SeenDifference } from '../../../src/triage/findings-options.js'
-import type { Finding } from '../../../src/triage/investigate/finding.js'
+import type { Finding } from '../../../src/triage/group/finding.js'
 
 export const FROM = { workload: 'a.sql', seed: '0', index: 0 }
 

@@ -7,8 +7,8 @@ import { type Statement, statement } from '../../../src/core/statement.js'
 import type { Mismatch, MismatchKind } from '../../../src/core/verdict.js'
 import { findFirstMismatch, type Trial } from '../../../src/execute/both-sides/trial.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { buildLiteralQueries } from '../../../src/triage/investigate/literal-repro.js'
-import { tryTemplates } from '../../../src/triage/investigate/repro-templates.js'
+import { buildLiteralQueries } from '../../../src/triage/reduce/literal-repro.js'
+import { tryTemplates } from '../../../src/triage/reduce/repro-templates.js'
 import { suggestSimplerTypes } from '../../../src/values/simpler-types.js'
 
 const DONE: Outcome = { kind: 'done', affected: undefined }

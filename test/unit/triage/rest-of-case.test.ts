@@ -3,7 +3,7 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence } from '../../../src/core/history.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { statementsOf } from '../../../src/core/plan.js'
-import { buildRestOfCase } from '../../../src/triage/rest-of-case.js'
+import { buildRestOfCase } from '../../../src/triage/confirm/rest-of-case.js'
 
 function restOf(text: string, blockedAt: number, outcome: Outcome = { kind: 'done', affected: 0 }) {
   const { plan } = parseCase(text, 'a.sql')

@@ -7,11 +7,11 @@ import type { Mismatch, MismatchKind } from '../../../src/core/verdict.js'
 import {
   buildDifferencePattern,
   formatDifferencePattern,
-} from '../../../src/triage/identity/difference-pattern.js'
+} from '../../../src/triage/group/identity/difference-pattern.js'
 import {
   buildMessageTemplate,
   isSameTemplate,
-} from '../../../src/triage/identity/message-template.js'
+} from '../../../src/triage/group/identity/message-template.js'
 
 function mismatch(kind: MismatchKind, reference: string, subject: string): Mismatch {
   const more = { kind: 'mismatch', stepIndex: 0, summary: 'it differs', ignored: [] } as const

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import type { MismatchKind } from '../../../src/core/verdict.js'
-import { coversDifference } from '../../../src/triage/accepted/covers.js'
-import { buildDifferenceKey } from '../../../src/triage/identity/difference-key.js'
-import { collectFindingFacts } from '../../../src/triage/identity/finding-facts.js'
-import { computeFindingId, formatSignatureLines } from '../../../src/triage/identity/fingerprint.js'
+import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
+import { buildDifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
+import { collectFindingFacts } from '../../../src/triage/group/identity/finding-facts.js'
+import {
+  computeFindingId,
+  formatSignatureLines,
+} from '../../../src/triage/group/identity/fingerprint.js'
 import { evidenceOf, integers } from '../oracles/evidence.js'
 import { accepted } from './accepted.js'
 

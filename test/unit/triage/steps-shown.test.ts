@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence } from '../../../src/core/history.js'
 import { IN_PROCESS } from '../../../src/core/target.js'
-import { describeStepsForReport } from '../../../src/triage/steps-shown.js'
+import { describeStepsForReport } from '../../../src/triage/explain/steps-shown.js'
 
 test.each([
   ['extended', 'INTEGER', '127.0.0.1:5432', undefined],

@@ -3,8 +3,8 @@ import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence, StepRecord } from '../../../src/core/history.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { mismatchesIn } from '../../../src/core/verdict.js'
+import { unanswered } from '../../../src/execute/both-sides/unanswered.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
-import { unanswered } from '../../../src/triage/unanswered.js'
 
 const DONE: Outcome = { kind: 'done', affected: undefined }
 const VIOLATION: Outcome = { kind: 'violation', what: 'a message has no place here', hex: '43' }

@@ -7,8 +7,8 @@ import {
   buildProtocolVariants,
   buildSingleNodeVariants,
   buildSubqueryVariants,
-} from '../../../src/triage/attribution/plan-variants.js'
-import { type AttributionRun, decideBlame } from '../../../src/triage/attribution/votes.js'
+} from '../../../src/triage/explain/blame/plan-variants.js'
+import { type AttributionRun, decideBlame } from '../../../src/triage/explain/blame/votes.js'
 
 const SURE = { isFlaky: false, isBetweenNodes: false, isViolation: false }
 

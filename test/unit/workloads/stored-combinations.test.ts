@@ -13,7 +13,7 @@ import {
   type StoredFamily,
 } from '../../../src/generate/combinations/stored-cases.js'
 import { planOfCase } from '../../../src/generate/sample.js'
-import { buildOracleQueryFilter } from '../../../src/triage/investigate/embed-oracle-query.js'
+import { buildOracleQueryFilter } from '../../../src/triage/reduce/embed-oracle-query.js'
 import { ducklakeClient } from '../../../workloads/ducklake-client/ducklake-client.js'
 import { listLakeFamilies } from '../../../workloads/ducklake-client/list/list.js'
 import { drawLakeStorage } from '../../../workloads/ducklake-client/list/storage.js'

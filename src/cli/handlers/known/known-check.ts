@@ -5,7 +5,7 @@ import type { KnownUse } from '../../../report/known.js'
 import { pluralize } from '../../../report/numbers.js'
 import { printSummary } from '../../../report/terminal/summary.js'
 import { escapeInvisible } from '../../../report/visible.js'
-import type { ReviewReason } from '../../../triage/accepted/health.js'
+import type { ReviewReason } from '../../../triage/excuse/known/health.js'
 
 /** `goldeneye known check`. Returns the exit code. */
 export async function runKnownCheckCommand(flags: CommandOptions<'known check'>): Promise<number> {

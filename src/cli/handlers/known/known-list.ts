@@ -10,8 +10,8 @@ import { loadConfig } from '../../../config/config.js'
 import { EXIT } from '../../../core/exit-codes.js'
 import { printLine } from '../../../report/terminal/lines.js'
 import { escapeInvisible } from '../../../report/visible.js'
-import type { KnownCase } from '../../../triage/accepted/known-case.js'
-import { isExpired } from '../../../triage/accepted/known-events.js'
+import type { KnownCase } from '../../../triage/excuse/known/known-case.js'
+import { isExpired } from '../../../triage/excuse/known/known-events.js'
 
 /** `goldeneye known list`: prints the known differences. Returns the exit code. */
 export async function runKnownListCommand(flags: CommandOptions<'known list'>): Promise<number> {

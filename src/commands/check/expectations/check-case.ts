@@ -10,7 +10,7 @@ import {
   findDoubt,
   isConfirmed,
   rerunUntil,
-} from '../../../triage/confirmation-rule.js'
+} from '../../../triage/confirm/confirmation-rule.js'
 import { formatCheckId, hasWrongData, isAnomaly, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import { type CaseVerdict, compareEveryRun } from './compare-run.js'

@@ -7,7 +7,7 @@ import { isNewInternalError } from '../../../core/severity.js'
 import { type Mismatch, mismatchesIn, STATE_ORACLE } from '../../../core/verdict.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import { buildDifferencePattern } from '../../../triage/identity/difference-pattern.js'
+import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
 import {
   type CheckResult,
   type CheckResults,

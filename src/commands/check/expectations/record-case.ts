@@ -1,6 +1,6 @@
 import type { Plan } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
-import { hasNondeterministicResults } from '../../../triage/attribution/reference-stability.js'
+import { hasNondeterministicResults } from '../../../triage/excuse/reference-stability.js'
 import { type AcceptedMismatch, listAcceptedMismatches } from './accepted-failures.js'
 import type { CheckResults } from './check-result.js'
 import { combineRuns, type Expectations, summarizeResults } from './expectation.js'

@@ -4,8 +4,8 @@ import { executeWithRejections } from '../../../execute/both-sides/permitted-rej
 import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.js'
 import { retryAfterTargetLoss } from '../../../execute/both-sides/until-reached.js'
 import { type CaseContext, runCase } from '../../../runner/cases/run-case.js'
-import { judgeDeterministicResults } from '../../../triage/attribution/reference-stability.js'
-import type { Investigation } from '../../../triage/investigate/investigation.js'
+import type { Investigation } from '../../../triage/confirm/investigation.js'
+import { judgeDeterministicResults } from '../../../triage/excuse/reference-stability.js'
 import type { CheckResults } from './check-result.js'
 import { checkTrial } from './check-trial.js'
 

@@ -3,10 +3,10 @@ import type { Evidence } from '../../../core/history.js'
 import { statementAt } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
 import type { Mismatch } from '../../../core/verdict.js'
-import type { MismatchPredicate } from '../../../triage/focus-oracle.js'
-import { buildDifferencePattern } from '../../../triage/identity/difference-pattern.js'
-import { buildMessageTemplate } from '../../../triage/identity/message-template.js'
-import { getMismatchStatementKinds } from '../../../triage/identity/signature.js'
+import type { MismatchPredicate } from '../../../triage/confirm/focus-oracle.js'
+import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
+import { buildMessageTemplate } from '../../../triage/group/identity/message-template.js'
+import { getMismatchStatementKinds } from '../../../triage/group/identity/signature.js'
 
 /** The expected failures that a job has seen. They tell a regression from the server's old bugs. */
 export class OldBugs {

@@ -1,4 +1,4 @@
-import { rerunUntil } from '../../../triage/confirmation-rule.js'
+import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
 import { addPrevious, type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import type { Expectations } from './expectation.js'

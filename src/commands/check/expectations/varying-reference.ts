@@ -1,6 +1,6 @@
 import { volatileCall } from '../../../compare/determined/volatile.js'
 import { statementsOf } from '../../../core/plan.js'
-import { rerunUntil } from '../../../triage/confirmation-rule.js'
+import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
 import { formatCheckId, isFatal } from './check-result.js'
 import { compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'

@@ -1,4 +1,4 @@
-import { rerunUntil } from '../../../triage/confirmation-rule.js'
+import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
 import { formatCheckId, hasWrongData, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'

@@ -12,7 +12,7 @@ import {
 import { accountForCase } from '../../../runner/input/input-ledger.js'
 import { StepResults } from '../../../runner/input/step-results.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
-import { listCauseMatches } from '../../../triage/accepted/cause-match.js'
+import { listCauseMatches } from '../../../triage/excuse/known/cause-match.js'
 import { removeKnownDifferences } from '../version-changes/all-changes.js'
 import {
   createChangesSearch,

@@ -1,8 +1,8 @@
 import { buildNote } from '../../../report/note.js'
 import type { RunRecord } from '../../../runner/lifecycle/run-record.js'
 import type { OpenedSides } from '../../../runner/open-targets/sides.js'
-import type { KnownDifferences } from '../../../triage/accepted/known-differences.js'
-import type { Investigation } from '../../../triage/investigate/investigation.js'
+import type { Investigation } from '../../../triage/confirm/investigation.js'
+import type { KnownDifferences } from '../../../triage/excuse/known/known-differences.js'
 
 /** A run of existing cases. `investigation.signal` is aborted by Ctrl-C. */
 export interface ReplayRun {

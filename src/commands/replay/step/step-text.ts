@@ -5,7 +5,7 @@ import type { Step } from '../../../core/plan.js'
 import type { Kept, Session, Shell } from '../../../core/target.js'
 import type { Mismatch } from '../../../core/verdict.js'
 import { escapeInvisible, escapeInvisibleLines } from '../../../report/visible.js'
-import { formatStepText } from '../../../triage/steps-shown.js'
+import { formatStepText } from '../../../triage/explain/steps-shown.js'
 
 export interface StepPosition {
   readonly name: string

@@ -1,7 +1,7 @@
 import type { Step } from '../../../core/plan.js'
-import { FindingsLog } from '../../../triage/findings-log.js'
-import type { Finding } from '../../../triage/investigate/finding.js'
-import type { WaitingDifference } from '../../../triage/queue.js'
+import type { Finding } from '../../../triage/group/finding.js'
+import { FindingsLog } from '../../../triage/group/findings-log.js'
+import type { WaitingDifference } from '../../../triage/group/queue.js'
 
 /** Logs the findings of a file that is replayed in windows, and counts the statements that reproduce each. */
 export class FileLog extends FindingsLog {

@@ -14,10 +14,10 @@ import {
 import type { Trial } from '../../../execute/both-sides/trial-settings.js'
 import { pluralize } from '../../../report/numbers.js'
 import { restrictEvidence } from '../../../runner/restrict-evidence.js'
+import { buildInternalLoss } from '../../../triage/confirm/lost-connection.js'
 import { Findings } from '../../../triage/findings.js'
-import { buildInternalLoss } from '../../../triage/own-losses.js'
-import { generateDependencySlices } from '../../../triage/reduce/slice.js'
-import { normalizePlan } from '../../../triage/reduce/tidy.js'
+import { generateDependencySlices } from '../../../triage/reduce/plans/slice.js'
+import { normalizePlan } from '../../../triage/reduce/plans/tidy.js'
 import type { EarlierSteps } from './earlier-steps.js'
 import type { WindowReplayContext } from './window-context.js'
 

@@ -14,7 +14,7 @@ import {
   type DuckDBTarget,
   openDuckDBTarget,
 } from '../../../../src/targets/duckdb/duckdb-target.js'
-import { collectReferenceResults } from '../../../../src/triage/reference-answers.js'
+import { collectReferenceResults } from '../../../../src/triage/explain/reference-answers.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-export-'))
 let target: DuckDBTarget

@@ -12,7 +12,7 @@ import type { EventBody } from '../../../../src/report/events.js'
 import { ORACLES } from '../../../../src/runner/registry.js'
 import { openDuckDBTarget } from '../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../src/targets/profile/duckdb.js'
-import { KnownDifferences } from '../../../../src/triage/accepted/known-differences.js'
+import { KnownDifferences } from '../../../../src/triage/excuse/known/known-differences.js'
 
 const directory = mkdtempSync(join(tmpdir(), 'goldeneye-corpus-run-'))
 let sides: Sides

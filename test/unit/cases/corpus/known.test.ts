@@ -13,8 +13,8 @@ import { readMatch } from '../../../../src/cases/known-match-line.js'
 import {
   type KnownDifferenceHealth,
   listReviewReasons,
-} from '../../../../src/triage/accepted/health.js'
-import { loadKnown } from '../../../../src/triage/accepted/load.js'
+} from '../../../../src/triage/excuse/known/health.js'
+import { loadKnown } from '../../../../src/triage/excuse/known/load.js'
 
 const KNOWN = '-- known: https://example.org/7'
 const REASON = '-- reason: nobody needs it'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { planOfStatements, statementsOf } from '../../../../src/core/plan.js'
 import { statement } from '../../../../src/core/statement.js'
-import { createDialectFilter } from '../../../../src/triage/reduce/dialects.js'
-import { reduceCase } from '../../../../src/triage/reduce/reduce.js'
+import { createDialectFilter } from '../../../../src/triage/reduce/plans/dialects.js'
+import { reduceCase } from '../../../../src/triage/reduce/plans/reduce.js'
 
 const translated = statement("SELECT '\\x00\\xff'::bytea, 75", {
   postgres: "SELECT '\\x00ff'::bytea, 75",

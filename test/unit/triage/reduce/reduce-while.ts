@@ -1,6 +1,6 @@
 import type { Case } from '../../../../src/core/case.js'
-import { type Reduction, reduceCase } from '../../../../src/triage/reduce/reduce.js'
-import type { ReduceOptions } from '../../../../src/triage/reduce/search.js'
+import { type Reduction, reduceCase } from '../../../../src/triage/reduce/plans/reduce.js'
+import type { ReduceOptions } from '../../../../src/triage/reduce/plans/search.js'
 
 /** Reduces a case while a predicate holds. */
 export async function reduceWhile(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Plan, Step } from '../../../../src/core/plan.js'
 import { statement } from '../../../../src/core/statement.js'
-import { listFinalCandidates } from '../../../../src/triage/reduce/removals.js'
+import { listFinalCandidates } from '../../../../src/triage/reduce/plans/removals.js'
 import { reduceWhile } from './reduce-while.js'
 
 const UNLIMITED = { maxExecutions: 100_000, shouldStop: () => false }

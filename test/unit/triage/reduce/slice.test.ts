@@ -4,8 +4,8 @@ import { statement } from '../../../../src/core/statement.js'
 import {
   generateDependencySlices,
   generateStatementSlices,
-} from '../../../../src/triage/reduce/slice.js'
-import { normalizePlan } from '../../../../src/triage/reduce/tidy.js'
+} from '../../../../src/triage/reduce/plans/slice.js'
+import { normalizePlan } from '../../../../src/triage/reduce/plans/tidy.js'
 
 const step = (text: string): Step => {
   const [session = '', sql = ''] = text.split(': ')

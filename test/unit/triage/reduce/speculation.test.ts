@@ -4,8 +4,11 @@ import { expect, test } from 'vitest'
 import type { Case } from '../../../../src/core/case.js'
 import type { Plan, Step } from '../../../../src/core/plan.js'
 import { statement } from '../../../../src/core/statement.js'
-import { type Reduction, reduceCase } from '../../../../src/triage/reduce/reduce.js'
-import { type CandidateResult, hashCandidatePlan } from '../../../../src/triage/reduce/search.js'
+import { type Reduction, reduceCase } from '../../../../src/triage/reduce/plans/reduce.js'
+import {
+  type CandidateResult,
+  hashCandidatePlan,
+} from '../../../../src/triage/reduce/plans/search.js'
 
 /** Hashes a text to a deterministic pseudorandom number. */
 function hash(text: string): number {

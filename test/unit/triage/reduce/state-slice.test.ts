@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../../src/cases/case-file.js'
 import { LOCATION } from '../../../../src/core/mismatch-location.js'
-import { generateStateSlices } from '../../../../src/triage/reduce/state-slice.js'
-import { getStepSql } from '../../../../src/triage/reduce/transactions.js'
+import { generateStateSlices } from '../../../../src/triage/reduce/plans/state-slice.js'
+import { getStepSql } from '../../../../src/triage/reduce/plans/transactions.js'
 
 /** The first guess has the lines marked 1, and the second adds those marked 2. */
 const SCRIPT = [

@@ -7,7 +7,7 @@ import { compareResults } from '../../../../../src/commands/check/expectations/c
 import { listRegressions } from '../../../../../src/commands/check/expectations/regressions.js'
 import { tryPlan } from '../../../../../src/execute/both-sides/trial.js'
 import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
-import { listCaseDifferences } from '../../../../../src/triage/differences.js'
+import { listCaseDifferences } from '../../../../../src/triage/group/differences.js'
 import { mistakenTarget } from '../../../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
 

@@ -12,8 +12,8 @@ import { statement } from '../../../../../src/core/statement.js'
 import { tryPlan } from '../../../../../src/execute/both-sides/trial.js'
 import { openDuckDBTarget } from '../../../../../src/targets/duckdb/duckdb-target.js'
 import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
-import type { KnownCase } from '../../../../../src/triage/accepted/known-case.js'
-import { KnownDifferences } from '../../../../../src/triage/accepted/known-differences.js'
+import type { KnownCase } from '../../../../../src/triage/excuse/known/known-case.js'
+import { KnownDifferences } from '../../../../../src/triage/excuse/known/known-differences.js'
 import { accepted } from '../../../../unit/triage/accepted.js'
 
 /** Two DuckDBs that differ only in the integer_division setting. */

@@ -1,0 +1,69 @@
+import { compareOutcomes } from '../../compare/compare-outcomes.js'
+import { defineOracle } from '../../compare/define.js'
+import { waitsForAnother } from '../../compare/waits.js'
+import { type Evidence, endsSession, type StepRecord } from '../../core/history.js'
+import { isNoAnswer } from '../../core/outcome.js'
+import type { Profile } from '../../core/profile.js'
+import { type Mismatch, type Verdict, verdictOf } from '../../core/verdict.js'
+import { endsConnection } from '../ends-connection.js'
+
+/** Compares only whether both sides respond. */
+const ANY = { rows: 'none', because: 'there is no answer' } as const
+
+/**
+ * An oracle that every run uses. It reports protocol violations, and statements that the subject
+ * never answered because the connection closed, the process exited or the timeout expired. It
+ * shares the name of the differential oracle, which reports the same bugs, so that a finding has
+ * the same id in every run.
+ */
+export const unanswered = defineOracle({
+  name: 'differential',
+  summary: 'The subject responds to every statement that the reference responds to.',
+  judgesTenants: true,
+  judge: judgeEach,
+})
+
+export function isUnanswered({ mismatch }: Pick<Mismatch, 'mismatch'>): boolean {
+  return mismatch === 'crash' || mismatch === 'hang'
+}
+
+/** Whether one occurrence is enough for a finding: the server crashed, hung or logged the problem itself. */
+export function isConclusiveWithoutRerun({ mismatch }: Pick<Mismatch, 'mismatch'>): boolean {
+  return isUnanswered({ mismatch }) || mismatch === 'server-report'
+}
+
+/**
+ * Judges the unanswered statements, up to the first one whose session did not reconnect. Later ones
+ * are only its consequences.
+ */
+function judgeEach(evidence: Evidence, profile: Profile): Verdict {
+  const { records } = evidence.subject
+  const silent = records.filter(({ outcomes }) => outcomes.some(isNoAnswer))
+  const last = silent.findIndex(endsSession)
+  const independent = last < 0 ? silent : silent.slice(0, last + 1)
+  return verdictOf(
+    independent.flatMap((record) => findUnansweredMismatch(record, evidence, profile) ?? []),
+  )
+}
+
+function findUnansweredMismatch(
+  subject: StepRecord,
+  evidence: Evidence,
+  profile: Profile,
+): Mismatch | undefined {
+  const { records } = evidence.subject
+  const at = records.indexOf(subject)
+  const { stepIndex, outcomes } = subject
+  const index = outcomes.findIndex(isNoAnswer)
+  const answers = evidence.reference.records[at]?.outcomes ?? []
+  const reference = answers[index] ?? answers.at(-1)
+  const compared = compareOutcomes(reference, outcomes[index], { comparison: ANY, profile })
+  if (compared.kind !== 'different') return undefined
+  const { difference } = compared
+  const isMeant =
+    difference.mismatch === 'hang'
+      ? waitsForAnother(evidence, stepIndex, profile) === undefined
+      : difference.mismatch === 'protocol' ||
+        endsConnection(evidence.plan, records.slice(0, at + 1))
+  return isMeant ? { kind: 'mismatch', ...difference, stepIndex, ignored: [] } : undefined
+}

@@ -1,0 +1,357 @@
+import { compareOutcomes } from '../../compare/compare-outcomes.js'
+import { type Difference, describeOutcome } from '../../compare/describe.js'
+import { clipLine } from '../../core/clip.js'
+import { LOST_SINCE } from '../../core/compat/findings.js'
+import { TargetLost } from '../../core/errors.js'
+import type { Evidence, History, StepRecord } from '../../core/history.js'
+import { OWN_SESSION } from '../../core/liveness-check.js'
+import {
+  type Failure,
+  lateAnswer,
+  type Outcome,
+  type Unknown,
+  type Violation,
+} from '../../core/outcome.js'
+import {
+  type CaseId,
+  type Plan,
+  planOfStatements,
+  type Step,
+  statementAt,
+} from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { type Statement, statement } from '../../core/statement.js'
+import type { Mismatch, Oracle } from '../../core/verdict.js'
+import type { CutShort } from '../../execute/both-sides/cut-short.js'
+import { executeOnTarget } from '../../execute/both-sides/one-side.js'
+import { findFirstMismatch, judgeWithOracles } from '../../execute/both-sides/trial.js'
+import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { unanswered } from '../../execute/both-sides/unanswered.js'
+import { endsConnection, findLostOutcome } from '../../execute/ends-connection.js'
+import type { LostConnection, PlanProgress } from '../../execute/execute.js'
+import { formatWorkloadName, PROBE_WORKLOAD } from '../../report/case-tables.js'
+import type { EventBody } from '../../report/events.js'
+import { bindPlaceholders, formatPlaceholder } from '../../sql/placeholders.js'
+import { parseOwnName } from '../../targets/own-names.js'
+import { buildFinding } from '../group/finding.js'
+import { buildFindingEvents } from '../group/finding-events.js'
+import { type FoundMismatch, getCulpritSql } from '../group/identity/signature.js'
+
+/** Describes a lost connection as a mismatch, using the reference's result if it is available. */
+export function buildLossMismatch(
+  { records, inFlight }: JointLoss,
+  profile: Profile,
+  reference?: StepRecord,
+): Mismatch {
+  const last = records.at(-1)
+  const index = (last?.outcomes.length ?? 1) - 1
+  // An endpoint may respond and then close the connection.
+  const answer = reference?.outcomes[index] ?? reference?.outcomes.at(-1)
+  const rules = { comparison: { rows: 'none', because: '' }, profile } as const
+  const compared = compareOutcomes(answer, last?.outcomes[index], rules)
+  const difference =
+    compared.kind === 'different' ? compared.difference : describeNoResponse(last?.outcomes[index])
+  const left = answer ? {} : { reference: 'not compared' }
+  const joint = inFlight && { facts: { ...difference.facts, inFlight } }
+  const place = { stepIndex: last?.stepIndex, ignored: [] }
+  return { kind: 'mismatch', ...difference, ...left, ...joint, ...place }
+}
+
+function describeNoResponse(outcome: Outcome | undefined): Difference {
+  const summary = 'the statement got no response'
+  return {
+    mismatch: 'hang',
+    code: 'no-response',
+    summary,
+    reference: '',
+    subject: describeOutcome(outcome),
+  }
+}
+
+/** Every statement that starts within a run's duration gets this long before the time limit cuts it off. */
+const CUT_HANG_MS_MIN = 5_000
+
+/** Describes a statement that the time limit has cut off as one that timed out. Undefined if it had too little time. */
+export function toHang({ plan, records }: LostConnection): LostConnection | undefined {
+  const last = records.at(-1)
+  const timeoutMs = last ? Number((last.completedNs - last.invokedNs) / 1_000_000n) : 0
+  if (!last || timeoutMs < CUT_HANG_MS_MIN) return undefined
+  const outcomes = [...last.outcomes.slice(0, -1), lateAnswer({ timeoutMs })]
+  return { plan, records: [...records.slice(0, -1), { ...last, outcomes }] }
+}
+
+/**
+ * Returns the COMMITs at which the subject dropped its connection before any fault was injected.
+ * The evidence has the results that later reads imply, so no oracle reports them.
+ */
+export function listDroppedCommits(evidence: Evidence): readonly LostConnection[] {
+  const { subject, sentPlan: plan = evidence.plan } = evidence
+  const firstFault = subject.faults?.[0]?.stepIndex ?? Number.POSITIVE_INFINITY
+  return subject.records.flatMap((record, at) => {
+    if (!record.lostOutcomes || record.stepIndex >= firstFault) return []
+    const received = { ...record, outcomes: record.lostOutcomes, status: undefined }
+    const records = [...subject.records.slice(0, at), received]
+    return endsConnection(plan, records) ? { plan, records } : []
+  })
+}
+
+export function getLostSql({ plan, records }: LostConnection): string {
+  return getCulpritSql(records.at(-1) ?? {}, plan)
+}
+
+/**
+ * Turns a lost connection into a mismatch, preferring one from the server's log. Also runs the
+ * steps that the subject reached on the reference.
+ */
+export async function judgeLostConnection(
+  loss: LostConnection,
+  sides: Sides,
+  { settings, oracles }: { readonly settings: TrialSettings; readonly oracles: readonly Oracle[] },
+): Promise<FoundMismatch> {
+  const { reference: target, subject: lost, profile } = sides
+  const { records } = loss
+  const steps = loss.plan.steps.slice(0, records.length)
+  const plan: Plan = { ...loss.plan, steps, clients: undefined }
+  const side = { settings, oracles: [], profile }
+  const nothing: History = { target: target.facts, records: [], state: [] }
+  // The loss is reported even if the reference fails.
+  const reference = await executeOnTarget(plan, target, side).catch(() => nothing)
+  const subject: History = { target: lost.facts, records, state: [] }
+  const evidence: Evidence = { plan, reference, subject }
+  const reading = oracles.filter(({ readsLog }) => readsLog)
+  const said = judgeWithOracles(evidence, sides, reading)
+  const reported = findFirstMismatch(said)
+  if (reported) return { trial: said, ...reported }
+  const mismatch = buildLossMismatch(loss, profile, reference.records[records.length - 1])
+  const trial = { evidence, verdicts: [{ oracle: unanswered, verdict: mismatch }] }
+  return { trial, oracle: unanswered, mismatch }
+}
+
+/** Describes what was observed and what happened since, without claiming a cause. */
+export function describeObservation(
+  { summary }: Pick<Mismatch, 'summary'>,
+  because: CutShort | undefined,
+  isLast = true,
+): string {
+  if (!(because instanceof TargetLost)) return `${summary}; time ran out before a rerun`
+  return isLast
+    ? `${summary}${LOST_SINCE}${lowercaseFirstLetter(because.reason)}`
+    : `${summary}; the server kept running, but became unreachable before a rerun`
+}
+
+const IN_FLIGHT_SHOWN_MAX = 300
+
+/** Names the statements of the concurrent cases, any of which may have crashed the server. */
+export function listInFlight({ facts }: Pick<Mismatch, 'facts'>): string {
+  const all = facts?.inFlight?.map((one) => clipLine(one, IN_FLIGHT_SHOWN_MAX))
+  return all ? `; in flight were ${all.join(' and ')}` : ''
+}
+
+/**
+ * Lowercases the first letter of a reason such as `Nothing listens on ...`, so that it fits into a
+ * sentence. Acronyms are kept.
+ */
+function lowercaseFirstLetter(text: string): string {
+  return /^[A-Z][a-z]* /.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text
+}
+
+/**
+ * Collects goldeneye's internal statements that the subject never answered. Losses before the
+ * campaign are buffered until it starts, and later ones are forwarded immediately. Losses after the
+ * run has closed its own connections are ignored, because they say nothing about the subject.
+ */
+export class OwnLosses {
+  readonly early: LostConnection[] = []
+  private listener: ((lost: LostConnection) => void) | undefined
+
+  constructor(
+    private readonly onEarly: (lost: LostConnection, index: number) => void,
+    private readonly isOver: () => boolean,
+  ) {}
+
+  add(lost: LostConnection): void {
+    if (this.isOver()) return
+    if (this.listener) {
+      this.listener(lost)
+      return
+    }
+    if (isUnsentAlone(lost)) return
+    this.early.push(lost)
+    this.onEarly(lost, this.early.length - 1)
+  }
+
+  listen(listener: (lost: LostConnection) => void): void {
+    this.listener = listener
+  }
+}
+
+/** Matches names that goldeneye may have generated. In a case they are replaced with placeholders. */
+const OWN_NAME = /"?\b(goldeneye_\w+)"?/g
+const LITERAL = /('(?:[^']|'')*')/
+
+/**
+ * Turns unanswered internal statements into a plan that can be rerun. Generated names become
+ * placeholders.
+ */
+export function buildInternalLoss(
+  statements: readonly Statement[],
+  outcome: Unknown | Violation | Failure,
+): LostConnection {
+  const plan = planOfStatements(
+    statements.map((one) => ({ ...one, sql: replaceGeneratedNames(one.sql) })),
+  )
+  const records = plan.steps.map(({ session }, stepIndex) => ({
+    stepIndex,
+    session,
+    invokedNs: 0n,
+    completedNs: 0n,
+    // The other statements' results do not matter, because none of them lost the connection.
+    outcomes: stepIndex === statements.length - 1 ? [outcome] : [],
+    status: undefined,
+  }))
+  return { plan, records }
+}
+
+/** Whether the server was down before the only statement was sent. Then that statement is not the cause. */
+export function isUnsentAlone({ records: [only, ...more] }: LostConnection): boolean {
+  return only !== undefined && more.length === 0 && findLostOutcome(only)?.isSent === false
+}
+
+/**
+ * Appends a lost internal statement to the plan that ran before it, so that both are rerun. An
+ * internal statement rarely crashes a server by itself. Returns undefined if the lost statement
+ * belongs to a case, or if that plan has concurrent clients or lost a session itself.
+ */
+export function appendToPreviousPlan(last: PlanProgress | undefined, lost: LostConnection) {
+  const [own, step, session] = [lost.records[0], lost.plan.steps[0], OWN_SESSION]
+  if (!last || !step || own?.completedNs !== 0n || !findLostOutcome(own)) return undefined
+  const { plan, records } = last
+  const isTaken = plan.sessions.some(({ name }) => name === session)
+  if (isTaken || plan.clients || records.some((one) => findLostOutcome(one) && !one.isReopened))
+    return undefined
+  const sessions = [...plan.sessions, { name: session, node: 'leader' } as const]
+  const steps = [...plan.steps.slice(0, records.length), { ...step, session }]
+  const record = { ...own, stepIndex: records.length, session }
+  return { plan: { ...plan, sessions, steps }, records: [...records, record] }
+}
+
+function replaceGeneratedNames(sql: string): string {
+  return sql
+    .split(LITERAL)
+    .map((part, at) => (at % 2 === 0 ? part.replaceAll(OWN_NAME, toPlaceholder) : part))
+    .join('')
+}
+
+/**
+ * Replaces a name only if goldeneye created an object with it. Other names, such as a column that
+ * is meant not to exist, are part of the statement.
+ */
+function toPlaceholder(written: string, name: string): string {
+  return parseOwnName(name) ? '${schema:own}' : written
+}
+
+/** Builds the findings for a subject that was lost before the first case could run. */
+export async function buildEarlyFindings(
+  losses: readonly LostConnection[],
+  because: TargetLost,
+  { sides, settings }: { readonly sides: Sides; readonly settings: TrialSettings },
+): Promise<readonly EventBody[]> {
+  const events: EventBody[] = []
+  for (const [index, lost] of losses.entries()) {
+    const found = await judgeLostConnection(lost, sides, { settings, oracles: [] })
+    const observed = describeObservation(found.mismatch, because)
+    const finding = buildFinding(found, { from: undefined, sides, observed })
+    const where = { workload: PROBE_WORKLOAD, index, types: sides.profile.types }
+    events.push(...buildFindingEvents(finding, `F${index + 1}`, where))
+  }
+  return events
+}
+
+export interface CaseLoss {
+  readonly lost: JointLoss
+  readonly from: CaseId
+}
+
+export interface JointLoss extends LostConnection {
+  /** If several cases lost their connections at once: the name and the last statement of each. */
+  readonly inFlight?: readonly string[]
+}
+
+/** A step with its record. */
+type Executed = readonly [Step, Omit<StepRecord, 'stepIndex' | 'session'>]
+
+/**
+ * Joins the losses of cases that ran concurrently. The joint plan runs the cases one after the
+ * other, each up to its lost statement, so replaying it finds the one that crashes the server.
+ * The first of `losses` keeps its names and runs last.
+ */
+export function joinLosses([last, ...others]: readonly CaseLoss[]): CaseLoss | undefined {
+  if (!last || others.length === 0) return last
+  const parts = [...others.map(({ lost }, at) => moveAside(lost, `case${at + 1}`)), last.lost]
+  const executed = parts.flatMap(listExecuted)
+  const plan = {
+    ...last.lost.plan,
+    sessions: parts.flatMap((part) => part.plan.sessions),
+    steps: executed.map(([step]) => step),
+  }
+  const inFlight = [last, ...others].map(describeLastStatement)
+  return { lost: { plan, records: numberRecords(executed), inFlight }, from: last.from }
+}
+
+function wasInFlight({ plan }: LostConnection, record: StepRecord): boolean {
+  if (record.session === OWN_SESSION) return false
+  return !!statementAt(plan, record.stepIndex) && findLostOutcome(record)?.isSent !== false
+}
+
+function describeLastStatement({ lost, from }: CaseLoss): string {
+  const record = lost.records.findLast((one) => wasInFlight(lost, one))
+  const sql = statementAt(lost.plan, record?.stepIndex)?.sql ?? ''
+  return `${formatWorkloadName(from.workload)} #${from.index}: ${sql}`
+}
+
+function listExecuted({ plan, records }: LostConnection): readonly Executed[] {
+  return records.map((record) => [plan.steps[record.stepIndex] as Step, record])
+}
+
+function numberRecords(executed: readonly Executed[]): readonly StepRecord[] {
+  return executed.map(([{ session }, record], stepIndex) => ({ ...record, stepIndex, session }))
+}
+
+/** The record of a step that only the joint plan has. */
+const NOT_RUN = { outcomes: [], status: undefined, invokedNs: 0n, completedNs: 0n }
+
+/** Gives a case its own sessions, schemas and databases, whose names start with `prefix`. */
+function moveAside(lost: LostConnection, prefix: string): LostConnection {
+  const schema = formatPlaceholder({ kind: 'schema', name: prefix })
+  const send = (session: string, sql: string): Executed => [
+    { kind: 'statement', session, statement: statement(sql) },
+    NOT_RUN,
+  ]
+  const enter = (session: string) => send(session, `SET search_path = '${schema}'`)
+  const sessions = lost.plan.sessions.map((one) => ({ ...one, name: `${prefix}_${one.name}` }))
+  const executed = [
+    ...sessions.slice(0, 1).map(({ name }) => send(name, `CREATE SCHEMA ${schema}`)),
+    ...sessions.map(({ name }) => enter(name)),
+    ...listExecuted(lost).flatMap(([step, record]): Executed[] => {
+      const moved = moveStep(step, prefix)
+      return [[moved, record], ...(step.kind === 'open' ? [enter(moved.session)] : [])]
+    }),
+  ]
+  const steps = executed.map(([step]) => step)
+  return { plan: { ...lost.plan, sessions, steps }, records: numberRecords(executed) }
+}
+
+function moveStep(step: Step, prefix: string): Step {
+  const session = `${prefix}_${step.session}`
+  if (step.kind !== 'statement') return { ...step, session }
+  const move = (text: string): string =>
+    bindPlaceholders(text, ({ kind, name }) =>
+      formatPlaceholder({
+        kind,
+        name: kind === 'secret' ? name : [prefix, name].filter(Boolean).join('_'),
+      }),
+    )
+  const { sql, postgres } = step.statement
+  const texts = { sql: move(sql), ...(postgres !== undefined && { postgres: move(postgres) }) }
+  return { ...step, session, statement: { ...step.statement, ...texts } }
+}

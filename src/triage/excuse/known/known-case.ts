@@ -1,0 +1,19 @@
+import type { Case } from '../../../core/case.js'
+import type { Known } from '../../../core/known.js'
+import { skeleton } from '../../../sql/skeleton.js'
+
+/** A known difference, as loaded from its case file. */
+export interface KnownCase {
+  readonly name: string
+  readonly file: string
+  readonly known: Known
+  readonly case: Case
+}
+
+/** Returns the index of the write that `after=` names in a known difference's case. */
+export function findAfterStep({ case: { plan }, known: { match } }: KnownCase): number | undefined {
+  const at = plan.steps.findLastIndex(
+    (step) => step.kind === 'statement' && skeleton(step.statement.sql) === match.after,
+  )
+  return at < 0 ? undefined : at
+}

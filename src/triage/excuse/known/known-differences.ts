@@ -1,0 +1,226 @@
+import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
+import { matchStaleDiagnosis, normalizeToRootCause } from '../../../core/compat/diagnoses.js'
+import { toStoredOracleName } from '../../../core/compat/oracles.js'
+import type { KnownMatch } from '../../../core/known.js'
+import type { Plan } from '../../../core/plan.js'
+import { isDataMismatch } from '../../../core/severity.js'
+import { parseValueSymptom } from '../../../core/value-format.js'
+import { skeleton } from '../../../sql/skeleton.js'
+import { isRead } from '../../../sql/statement-kind.js'
+import { suggestDiagnosis } from '../../explain/symptoms.js'
+import type { Finding } from '../../group/finding.js'
+import type { DifferenceKey } from '../../group/identity/difference-key.js'
+import { WriteKind } from '../../group/identity/write-kind.js'
+import { coversDifference } from './covers.js'
+import { findAfterStep, type KnownCase } from './known-case.js'
+
+export interface StatementsNotSent {
+  readonly known: KnownCase
+  readonly count: number
+}
+
+export interface PlanWithoutKnown {
+  readonly plan: Plan
+  readonly kept: readonly number[]
+  readonly notSent: readonly StatementsNotSent[]
+}
+
+/**
+ * The known differences that apply to a run. If a mismatch matches only after reduction, the class
+ * remembers that and matches it immediately the next time.
+ */
+export class KnownDifferences {
+  /**
+   * Maps an unreduced mismatch to the known difference that it matched after reduction, or to
+   * undefined if there was none or the results conflict.
+   */
+  private readonly learned = new Map<string, KnownCase | undefined>()
+  private readonly all: readonly KnownCase[]
+  private readonly withDiagnosis: readonly KnownCase[]
+  private readonly skippedBySkeleton: ReadonlyMap<string, KnownCase>
+  private readonly byResultsId: ReadonlyMap<string, KnownCase>
+  /** The entries of the `also` headers, each as a separate known difference. */
+  private readonly others: readonly KnownCase[]
+  /**
+   * The known differences with `after=`. `find` skips them, because only a rerun can show that a
+   * write left wrong rows.
+   */
+  readonly writes: ReadonlyMap<KnownCase, WriteKind>
+
+  constructor(all: readonly KnownCase[]) {
+    this.writes = new Map(
+      all.flatMap((one) => {
+        const [at, needsTypes] = [findAfterStep(one), one.known.match.types !== undefined]
+        if (at === undefined) return []
+        return [[one, new WriteKind(one.case.plan, at, needsTypes, one.known.match.effect)]]
+      }),
+    )
+    this.others = all.flatMap((one) =>
+      (one.known.also ?? []).map((way) => {
+        const match = {
+          kinds: ['value'],
+          skeleton: ANY_STATEMENT,
+          ...parseValueSymptom(way),
+        } as const
+        return { ...one, known: { ...one.known, match } }
+      }),
+    )
+    this.withDiagnosis = all.filter(({ known }) => known.match.cause !== undefined)
+    // Sort the most specific first, so that a mismatch is not attributed to a more general known difference.
+    this.all = all
+      .filter(matchesWithoutRerun)
+      .sort((one, other) => scoreBreadth(one) - scoreBreadth(other))
+    const covering = this.all.filter(coversEveryResult)
+    this.skippedBySkeleton = new Map(covering.map((known) => [known.known.match.skeleton, known]))
+    this.byResultsId = new Map(
+      all
+        .filter(({ known }) => !matchStaleDiagnosis(known.match.cause))
+        .flatMap((known) => (known.known.answers ?? []).map((answers) => [answers, known])),
+    )
+  }
+
+  get isEmpty(): boolean {
+    return this.all.length + this.writes.size + this.withDiagnosis.length === 0
+  }
+
+  get hasDiagnosis(): boolean {
+    return this.withDiagnosis.length > 0
+  }
+
+  diagnosed(diagnosis: string | undefined): KnownCase | undefined {
+    return this.withDiagnosis.find(
+      ({ known }) => known.match.cause === normalizeToRootCause(diagnosis),
+    )
+  }
+
+  find(key: DifferenceKey): KnownCase | undefined {
+    const isCovering = ({ known }: KnownCase) => coversDifference(known.match, key)
+    return (
+      this.all.find(isCovering) ??
+      this.others.find(isCovering) ??
+      this.learned.get(serializeKey(key))
+    )
+  }
+
+  /**
+   * Returns the known difference that covers a finding or was created from it. For some statements
+   * a finding id is less specific than `match`: all INSERTs with a wrong row count share one id.
+   * The rest of `match` must still hold, because the user may have edited it.
+   */
+  ofFinding(
+    {
+      id,
+      status,
+      observed,
+      attribution,
+      formerId,
+    }: Pick<Finding, 'id' | 'formerId' | 'status' | 'observed' | 'attribution'>,
+    key: DifferenceKey,
+  ): KnownCase | undefined {
+    if (status === 'unconfirmed' && observed === undefined) return undefined
+    const diagnosed = this.diagnosed(attribution?.diagnosis ?? suggestDiagnosis(key))
+    if (diagnosed || matchStaleDiagnosis(attribution?.diagnosis)) return diagnosed
+    return (
+      this.find(key) ??
+      this.all.find(({ case: { header }, known: { match } }) => {
+        const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
+        const isSameId = header.finding === id || (!match.effect && header.finding === formerId)
+        return header.finding !== undefined && isSameId && coversDifference(inAnyStatement, key)
+      })
+    )
+  }
+
+  withAnswers(answers: string | undefined): KnownCase | undefined {
+    return answers === undefined ? undefined : this.byResultsId.get(answers)
+  }
+
+  /** Whether a mismatch might match a known difference once its statement is reduced. */
+  mayBecomeKnown({ oracle, kind }: DifferenceKey): boolean {
+    return this.all.some(({ known: { match } }) => {
+      const isSameKind = match.kinds === 'any' || match.kinds.includes(kind)
+      return (
+        isSameKind &&
+        toStoredOracleName(match.oracle ?? oracle) === toStoredOracleName(oracle) &&
+        match.skeleton !== ANY_STATEMENT
+      )
+    })
+  }
+
+  /** Remembers which known difference, if any, a mismatch matched after reduction. */
+  learn(key: DifferenceKey, known: KnownCase | undefined): void {
+    const name = serializeKey(key)
+    const isAmbiguous = this.learned.has(name) && this.learned.get(name) !== known
+    this.learned.set(
+      name,
+      isAmbiguous || (known?.known.match.cause && !suggestDiagnosis(key)) ? undefined : known,
+    )
+  }
+
+  /** Removes the queries that are known to differ and can reveal nothing new. */
+  withoutKnownReads(plan: Plan): PlanWithoutKnown {
+    const known = plan.steps.map((step) =>
+      step.kind === 'statement' ? this.findKnownRead(step.statement.sql) : undefined,
+    )
+    const kept = [...plan.steps.keys()].filter((index) => known[index] === undefined)
+    const notSent = [...new Set(known)].flatMap((one) =>
+      one ? [{ known: one, count: known.filter((other) => other === one).length }] : [],
+    )
+    if (notSent.length === 0) return { plan, kept, notSent }
+    const steps = plan.steps.filter((_, index) => known[index] === undefined)
+    return { plan: { ...plan, steps }, kept, notSent }
+  }
+
+  private findKnownRead(sql: string): KnownCase | undefined {
+    if (this.skippedBySkeleton.size === 0) return undefined
+    const known = this.skippedBySkeleton.get(skeleton(sql))
+    return known && isRead(sql) ? known : undefined
+  }
+}
+
+/**
+ * Whether a known difference can match without a rerun. Many bugs produce wrong rows, so a match
+ * that names the write or the cause of wrong rows needs a rerun to confirm it.
+ */
+function matchesWithoutRerun({ known: { match }, case: { plan } }: KnownCase): boolean {
+  const { after, cause } = match
+  return (
+    after === undefined &&
+    !matchStaleDiagnosis(cause) &&
+    !(cause && mayDependOnEarlierSteps(match, plan))
+  )
+}
+
+/** Whether a match describes wrong rows that an earlier step may have caused. */
+export function mayDependOnEarlierSteps({ kinds }: KnownMatch, { steps }: Plan): boolean {
+  return (kinds === 'any' || kinds.some(isDataMismatch)) && steps.length > 1
+}
+
+/** This penalty ranks every match for any statement after all matches for a specific statement. */
+const ANY_STATEMENT_PENALTY = 10
+
+function scoreBreadth({ known: { match } }: KnownCase): number {
+  const { oracle, types, shows, format, limit, missing, change, uses } = match
+  const said = [oracle, types, shows, format, limit, missing, change, uses]
+  const absent = said.filter((part) => part === undefined)
+  const isAny = match.skeleton === ANY_STATEMENT
+  return absent.length + (match.kinds === 'any' ? 1 : 0) + (isAny ? ANY_STATEMENT_PENALTY : 0)
+}
+
+/**
+ * Whether a known difference covers every possible result of its statement, or the statement
+ * crashes the server.
+ */
+function coversEveryResult({ known: { match } }: KnownCase): boolean {
+  const { oracle, kinds, skeleton: shape, types, shows, limit, missing, change, uses } = match
+  if (shape === ANY_STATEMENT || change !== undefined || uses !== undefined) return false
+  if ([types, match.edge, match.format, limit, missing].some((part) => part !== undefined))
+    return false
+  const isCrash = kinds !== 'any' && kinds.join() === 'crash'
+  return isCrash || (kinds === 'any' && oracle === undefined && shows === undefined)
+}
+
+function serializeKey(key: DifferenceKey): string {
+  const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
+  const rest = [key.edge, key.effect, key.suspects]
+  return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, ...rest])
+}

@@ -1,0 +1,24 @@
+import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
+import { generalizeSymptom } from '../../../core/compat/symptoms.js'
+import type { KnownMatch } from '../../../core/known.js'
+import { type DifferenceKey, isSystematicMismatch } from '../../group/identity/difference-key.js'
+
+/**
+ * Builds a match for a systematic mismatch, which the endpoint produces for any statement: errors
+ * without SQLSTATE, for example, or a wrong affected-row count with correct rows. A run reports it
+ * once, so accepting it once must be enough. Returns undefined for all other mismatches, including
+ * a function's wrong return type.
+ */
+export function buildSystematicMatch(
+  key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'uses' | 'fault'>,
+  hasRightRows = false,
+): KnownMatch | undefined {
+  const { oracle, kind, uses = [] } = key
+  const always = uses.length === 0 ? generalizeSymptom(key) : undefined
+  const isOnlyCount = kind === 'affected-rows' && hasRightRows && always !== undefined
+  const isSystematic = isSystematicMismatch(key) && (kind !== 'type' || always !== undefined)
+  if (!isSystematic && !isOnlyCount) return undefined
+  const shows = always ?? key.shows
+  // A protocol violation matches any oracle, because several of them notice it.
+  return { ...(kind !== 'protocol' && { oracle }), kinds: [kind], skeleton: ANY_STATEMENT, shows }
+}

@@ -1,0 +1,66 @@
+import { NOT_TRIAGED } from '../../report/findings.js'
+import { spendBudget } from '../confirm/budget.js'
+import { locateDelayedCrash } from '../confirm/delayed-crash.js'
+import { investigateMismatch } from '../confirm/investigate.js'
+import { tryOnBaseline } from '../excuse/baseline.js'
+import { knownCause } from '../excuse/known-cause.js'
+import { buildUnreduced } from '../group/unreduced.js'
+import { concurrentClients } from './concurrent-clients.js'
+import { earlierWrite } from './earlier-write.js'
+import { type Explanation, retryUntilReachable } from './explanation.js'
+import { ownSteps } from './own-steps.js'
+import { staleResult } from './stale-result.js'
+import { blameCheckQueryIfWrong } from './wrong-check.js'
+import { attachWrongWrite } from './wrong-write.js'
+
+/** A regression is reduced with its own oracle, and nothing may excuse it. */
+const regression: Explanation = {
+  async explain({ waiting, found, context, investigation }) {
+    if (waiting.difference.regressionGroup === undefined) return undefined
+    // The check has decided the verdict, so even the confirmation is part of the budget.
+    const result = await spendBudget(investigation, async (settings) => {
+      const how = { ...investigation, settings, oracles: [found.oracle] }
+      const one = await investigateMismatch(found, context.origin, context.sides, how)
+      const search = { sides: context.sides, investigation: how }
+      return one.kind === 'finding' ? attachWrongWrite(one, search) : one
+    })
+    const { origin: from, sides } = context
+    const unreduced = () => buildUnreduced(waiting, { from, sides, observed: NOT_TRIAGED })
+    return { cause: context.conclude(waiting, result ?? unreduced()) }
+  },
+}
+
+/** A server may exit after it has answered the statement that crashes it. */
+const delayedCrash: Explanation = {
+  async explain(task) {
+    const { context, waiting } = task
+    const ended = await retryUntilReachable(task, () => locateDelayedCrash(waiting, context))
+    if (!ended) return undefined
+    context.crashingSteps.add(ended.trial.evidence.plan.steps.at(-2))
+    const cause = context.findCause(ended.difference)
+    if (cause) context.again(cause, ended, false)
+    return { cause: cause ?? (await task.continueWith(ended)) }
+  },
+}
+
+const wrongCheckQuery: Explanation = {
+  refine: async (finding, { context }, how) =>
+    (await spendBudget(how, (settings) =>
+      blameCheckQueryIfWrong(finding, context.sides, { ...how, settings }),
+    )) ?? finding,
+}
+
+const alsoInBaseline: Explanation = { refine: (finding, _, how) => tryOnBaseline(finding, how) }
+
+/** Every stage of triage tries these in order. The order affects finding ids. */
+export const EXPLANATIONS: readonly Explanation[] = [
+  regression,
+  delayedCrash,
+  concurrentClients,
+  ownSteps,
+  knownCause,
+  staleResult,
+  wrongCheckQuery,
+  earlierWrite,
+  alsoInBaseline,
+]

@@ -1,0 +1,91 @@
+import { severityRank } from '../../core/severity.js'
+import { investigateMismatch } from '../confirm/investigate.js'
+import { isolateDifference } from '../confirm/isolate.js'
+import { tryOnBaseline } from '../excuse/baseline.js'
+import type { WaitingDifference } from '../group/queue.js'
+import { findAcceptedWrite } from './earlier-write.js'
+import {
+  type Cause,
+  type Explanation,
+  findKnownForFinding,
+  retryUntilReachable,
+  searchCause,
+  type TriageTask,
+} from './explanation.js'
+import {
+  labelAsStale,
+  probeStaleResult,
+  STALE_RESULT_BUGS,
+  type StaleResultBug,
+  tryWorkaround,
+} from './stale-answers.js'
+
+/** Recognizes a result that was correct earlier, whose symptom varies with the statement. */
+export const staleResult: Explanation = {
+  async explain(task) {
+    for (const bug of STALE_RESULT_BUGS) {
+      const cause = await retryUntilReachable(task, () =>
+        searchCause(task, (limited) => findStaleCause(limited, bug)),
+      )
+      if (cause) return { cause }
+    }
+    return undefined
+  },
+}
+
+/**
+ * Attributes the difference to a stale-result bug if the probe detects that bug and its
+ * workaround removes the difference. The finding reports the probe. Any other bug in the case
+ * still shows in the run with the workaround.
+ */
+async function findStaleCause(
+  task: TriageTask,
+  staleness: StaleResultBug,
+): Promise<Cause | undefined> {
+  const { context, waiting, investigation } = task
+  const { difference, trial } = waiting
+  const isAnswered = severityRank(difference.key.kind) !== severityRank('crash')
+  if (!isAnswered || !staleness.mayCause(difference, context.sides)) return undefined
+  const where = { ...context, investigation }
+  const asked = context.stale.has(staleness) ? undefined : await probeStaleResult(staleness, where)
+  if (!asked && !context.stale.get(staleness)) {
+    context.stale.set(staleness, undefined)
+    return undefined
+  }
+  const without = await tryWorkaround(staleness, waiting, where)
+  if (!without) return undefined
+  const accepted = asked && (await matchLegacyKnown(task))
+  if (accepted) return accepted
+  if (asked)
+    context.stale.set(staleness, await reportProbe(task, staleness, { ...waiting, ...asked }))
+  const cause = context.stale.get(staleness)
+  if (!cause) return undefined
+  if (typeof cause === 'string') context.again(cause, task.waiting, true)
+  else context.follows(cause, trial, difference.mismatch.stepIndex ?? Infinity)
+  await context.consider(without)
+  return cause
+}
+
+/**
+ * Honors known differences from earlier versions, which matched a stale result by its reduced
+ * statement or by the preceding write.
+ */
+async function matchLegacyKnown(task: TriageTask): Promise<Cause | undefined> {
+  const { known, conclude } = task.context
+  const write = await findAcceptedWrite(task)
+  if (write || !known.mayBecomeKnown(task.waiting.difference.key)) return write
+  const own = await task.reduce()
+  return own.kind === 'finding' && findKnownForFinding(task, own)
+    ? conclude(task.waiting, own)
+    : undefined
+}
+
+async function reportProbe(task: TriageTask, staleness: StaleResultBug, asked: WaitingDifference) {
+  const { context, investigation } = task
+  const alone = await isolateDifference(asked, { ...context, investigation })
+  const how = { ...investigation, oracles: alone.oracles }
+  const found = await investigateMismatch(alone, context.origin, context.sides, how)
+  if (found.kind !== 'finding') return undefined
+  const finding = labelAsStale(staleness, found, task.waiting.trial.evidence.plan)
+  return context.conclude(task.waiting, await tryOnBaseline(finding, how))
+}

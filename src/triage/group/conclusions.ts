@@ -1,0 +1,275 @@
+import { LOCATION } from '../../core/mismatch-location.js'
+import type { CaseId } from '../../core/plan.js'
+import { formatValueSymptom } from '../../core/value-format.js'
+import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
+import { getFindingGroup } from '../../report/display-group.js'
+import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../../report/findings.js'
+import type { InvestigationResult } from '../confirm/investigation.js'
+import { confirmLaggingResponses, findFirstLagging } from '../confirm/lagging-responses.js'
+import { isInternalStatement, type Losses } from '../confirm/losses.js'
+import type { KnownOccurrence } from '../excuse/known/known-events.js'
+import type { Cause } from '../explain/explanation.js'
+import { describeStepsForReport } from '../explain/steps-shown.js'
+import { mayFollowWrite } from '../explain/symptoms.js'
+import type {
+  FindingsOptions,
+  FindingsRecord,
+  LearningSides,
+  SeenDifference,
+} from '../findings-options.js'
+import type { CaseDifference } from './case-difference.js'
+import { listCaseDifferences } from './differences.js'
+import { buildFinding, buildFindingDifferenceKey, type Finding } from './finding.js'
+import { computeResultsId } from './identity/answers-id.js'
+import { buildDifferenceKey, type DifferenceKey } from './identity/difference-key.js'
+import { getCulpritSql } from './identity/signature.js'
+import { getWaitingGroup, Queue, type WaitingDifference } from './queue.js'
+import { buildSymptomKey, Repeats } from './repeats.js'
+import { buildUnreduced } from './unreduced.js'
+
+/** Records what each mismatch turns out to be: a finding, a repeat of one, or a known difference. */
+export class Conclusions {
+  /** The mismatches that have no conclusion yet. */
+  readonly queue = new Queue()
+  readonly repeats = new Repeats()
+  /** Maps each symptom to the id of the finding that was reported for it without triage. */
+  private readonly untriaged = new Map<string, string>()
+  /** The display groups of the findings that fail the run. */
+  private readonly groups: Set<string>
+  private readonly byResultsId: ReadonlyMap<string, string>
+  private lateId: string | undefined
+  /** Whether the subject has ever reported an open transaction. */
+  hasReportedTransaction = false
+
+  constructor(
+    private readonly sides: LearningSides,
+    private readonly options: FindingsOptions,
+    private readonly record: FindingsRecord,
+    private readonly losses: Losses,
+  ) {
+    const { before = [] } = options
+    const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
+    this.repeats.addLogged(before)
+    this.groups = new Set(closed.filter(isCounted).map((one) => getFindingGroup(one)))
+    this.byResultsId = new Map(
+      before.flatMap((event) => {
+        const isSeen = event.type === 'finding-closed' || event.type === 'finding-seen'
+        return isSeen && event.answers ? [[event.answers, event.id]] : []
+      }),
+    )
+  }
+
+  get count(): number {
+    return this.groups.size
+  }
+
+  /** Queues one difference, unless it is known or repeats a finding. */
+  add(waiting: WaitingDifference, isFurther = false): void {
+    const { difference, from } = waiting
+    const { known, key, oracle, mismatch } = difference
+    if (known) {
+      this.record.accepted(buildKnownOccurrence(known, key, false), from)
+      return
+    }
+    const answers = computeResultsId(waiting.trial.evidence, mismatch) ?? ''
+    const cause = this.repeats.find(difference) ?? this.byResultsId.get(answers)
+    if (cause !== undefined) this.record.again(cause, waiting)
+    else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
+      this.record.seen({ oracle, mismatch }, getDifferenceSql(difference), from)
+  }
+
+  /**
+   * Reports an endpoint whose responses lag behind the requests as one finding, instead of one per
+   * wrong result. Returns the step at which the lag starts.
+   */
+  async reportLag(
+    all: readonly CaseDifference[],
+    { trial, from }: Pick<SeenDifference, 'trial' | 'from'>,
+    settings: TrialSettings,
+  ): Promise<number | undefined> {
+    const isNew = (one: CaseDifference) => this.repeats.find(one) === undefined
+    const late = findFirstLagging(all.filter(isNew), trial, this.sides)
+    const step = late?.mismatch.stepIndex
+    if (!late || step === undefined) return undefined
+    if (this.lateId !== undefined) {
+      this.record.again(this.lateId, { difference: late, trial, from })
+      return step
+    }
+    const mismatch = await confirmLaggingResponses(trial, step, { sides: this.sides, settings })
+    if (!mismatch) return undefined
+    const difference = { ...late, mismatch }
+    this.record.seen(difference, getDifferenceSql(difference), from)
+    const found = { trial, oracle: late.oracle, mismatch }
+    const runs = { seen: 1, of: 1, instead: [] }
+    const finding = buildFinding(found, { from: this.originOf(from), sides: this.sides, runs })
+    this.lateId = finding.id
+    this.groups.add(getGroup(finding, this.sides))
+    this.record.finding(finding, { difference, others: all, trial, from })
+    return step
+  }
+
+  /** Reports one finding for each symptom of each group, with the smallest case. The other mismatches are logged as its occurrences. */
+  reportUntriaged(all: readonly WaitingDifference[], countMax = Infinity): void {
+    const listed = new Set<string>()
+    for (const waiting of all) {
+      const { difference, from, alike = [] } = waiting
+      const symptom =
+        difference.regressionGroup ??
+        `${getWaitingGroup(waiting)} ${buildSymptomKey(difference.key)} ${difference.verifiedWrite ?? ''}`
+      // Wrong data with the same symptom may have another cause, so it is listed instead of merged.
+      const isApart = difference.data !== undefined && this.untriaged.has(symptom)
+      const id =
+        this.repeats.find(difference) ?? (isApart ? undefined : this.untriaged.get(symptom))
+      const isListed = isApart || this.count >= countMax || this.repeats.mayRepeat(difference)
+      this.queue.takeLike(difference)
+      if (id !== undefined) this.again(id, waiting)
+      else if (difference.oracle.needsRepetition && !difference.regressionGroup)
+        this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
+      // A connection lost during one of goldeneye's internal statements may only mean that someone
+      // restarted the server.
+      else if (isInternalStatement(waiting) || isListed) {
+        if (!listed.has(symptom)) this.record.seen(difference, getDifferenceSql(difference), from)
+        listed.add(symptom)
+      } else {
+        const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
+        this.untriaged.set(symptom, reported)
+        for (const one of alike) this.record.again(reported, one)
+      }
+    }
+  }
+
+  again(cause: Cause, waiting: Omit<WaitingDifference, 'others'>, isConsequence = false): void {
+    for (const one of [waiting, ...(waiting.alike ?? [])])
+      if (typeof cause === 'string') this.record.again(cause, { ...one, isConsequence })
+      else this.record.accepted(buildKnownOccurrence(cause, one.difference.key, true), one.from)
+  }
+
+  reportUnrepeatable(waiting: WaitingDifference, observed: string): void {
+    const id = this.reportUnreduced(waiting, observed)
+    if (waiting.difference.key.effect) this.repeats.addMismatch(id, waiting.difference)
+    else this.repeats.addSymptom(id, waiting.difference.key)
+  }
+
+  private reportUnreduced(waiting: WaitingDifference, observed: string): string {
+    const from = this.originOf(waiting.from)
+    const finding = buildUnreduced(waiting, { from, sides: this.sides, observed })
+    this.groups.add(getGroup(finding, this.sides))
+    this.record.finding(finding, waiting)
+    return finding.id
+  }
+
+  /** Logs the wrong rows after an accepted write, and the wrong end state, under that known difference. */
+  follows(
+    cause: KnownOccurrence['known'],
+    seen: Pick<SeenDifference, 'trial' | 'from'>,
+    fromStep: number,
+  ): void {
+    const { trial } = seen
+    // The other differences mask mismatches that have no step. Those would surface once the others
+    // are accepted.
+    const hidden = trial.verdicts
+      .filter(({ verdict }) => verdict.kind === 'mismatch' && verdict.stepIndex === undefined)
+      .map((one) => ({ ...trial, verdicts: [one] }))
+    const all = [trial, ...hidden].flatMap(
+      (one) => listCaseDifferences(one, this.sides.profile, this.options.known).all,
+    )
+    for (const difference of all) {
+      const { known, key, mismatch } = difference
+      if (mismatch[LOCATION]?.part) continue
+      if (known || !mayFollowWrite(key) || (mismatch.stepIndex ?? fromStep) < fromStep) continue
+      this.again(cause, { ...seen, difference }, true)
+    }
+    this.queue.forget(seen, fromStep)
+  }
+
+  conclude(waiting: WaitingDifference, conclusion: InvestigationResult): Cause | undefined {
+    const { difference, from } = waiting
+    if (difference.regressionGroup) return this.concludeRegression(waiting, conclusion)
+    if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
+    const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
+    if (often) return void this.reportUnrepeatable(waiting, often)
+    const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
+    const known = this.options.known.ofFinding(conclusion, reducedKey)
+    this.options.known.learn(difference.key, known)
+    if (known) {
+      this.record.accepted(buildKnownOccurrence(known, reducedKey, true), from)
+      return known
+    }
+    // An unconfirmed finding says nothing about similar mismatches, so they are not counted as its repeats.
+    if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined)
+      return void this.record.finding(conclusion, waiting)
+    const { id, attribution, reduction, case: reduced } = conclusion
+    const elsewhere = describeExternalBlame({ blame: attribution?.blame })
+    const isMinimal = reduction?.minimal === true
+    const member = { id, key: reducedKey, plan: reduced.plan, isMinimal, elsewhere }
+    this.repeats.addMismatch(id, difference)
+    this.repeats.addReduced(member)
+    if (elsewhere === undefined && conclusion.write) this.repeats.addWrite(member, conclusion.write)
+    if (elsewhere === undefined) this.groups.add(getGroup(conclusion, this.sides))
+    this.record.finding(conclusion, waiting)
+    this.learn(difference, id)
+    return id
+  }
+
+  /** A regression is a finding even if triage could not reproduce it. */
+  private concludeRegression(waiting: WaitingDifference, result: InvestigationResult): Cause {
+    const isReproduced =
+      result.kind === 'finding' && isCounted({ ...result, blame: result.attribution?.blame })
+    if (isReproduced) this.record.finding(result, waiting)
+    const id = isReproduced
+      ? result.id
+      : this.reportUnreduced(waiting, 'the check failed, but not again during triage')
+    this.repeats.addMismatch(id, waiting.difference)
+    return id
+  }
+
+  originOf(from: CaseId): CaseId | undefined {
+    return this.options.isFile ? undefined : from
+  }
+
+  /**
+   * Stops comparing the transaction status if the server never reports a transaction. A server that
+   * does report them may have further status bugs, so its status is still compared.
+   */
+  private learn({ key }: CaseDifference, id: string): void {
+    if (key.kind !== 'status' || this.hasReportedTransaction) return
+    // Queued status mismatches could not be reproduced once the status is no longer compared.
+    for (const { difference } of this.queue.all)
+      if (difference.key.kind === 'status') this.repeats.addMismatch(id, difference)
+    this.sides.profile = { ...this.sides.profile, status: 'untold' }
+  }
+}
+
+function buildKnownOccurrence(
+  known: KnownOccurrence['known'],
+  { oracle, kind, shows }: DifferenceKey,
+  isReduced: boolean,
+): KnownOccurrence {
+  // One cause or wrong write has many symptoms. Report them as one, so that `known check` does not
+  // call the known difference too broad.
+  const { cause, after, format } = known.known.match
+  const plain = known.known.also?.includes(formatValueSymptom({ shows, format }))
+    ? 'other types'
+    : `${kind}: ${shows}`
+  const way = cause ?? (after === undefined ? plain : 'wrong rows')
+  return { known, oracle, kind, shows: way, isReduced }
+}
+
+function getGroup(finding: Finding, { profile }: LearningSides): string {
+  const { id, oracle, mismatch, write, trial, attribution } = finding
+  const { evidence } = trial
+  const steps = describeStepsForReport(evidence)
+  const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: profile.types })
+  return getFindingGroup({
+    id,
+    mismatch,
+    write,
+    steps,
+    sighting,
+    diagnosis: attribution?.diagnosis,
+  })
+}
+
+function getDifferenceSql({ mismatch, evidence }: CaseDifference): string {
+  return getCulpritSql(mismatch, evidence.plan)
+}

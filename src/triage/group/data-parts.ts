@@ -1,0 +1,123 @@
+import { listStepIdentifiers } from '../../compare/affected-objects.js'
+import { listWrongData, type WrongData } from '../../compare/wrong-data.js'
+import type { Evidence } from '../../core/history.js'
+import { listOwnSteps } from '../../core/plan.js'
+import { getObjectName, type NodeState, type StateContents } from '../../core/state.js'
+import type { Oracle } from '../../core/verdict.js'
+import { listStatementKinds } from '../../sql/statement-kind.js'
+import type { KnownDifferences } from '../excuse/known/known-differences.js'
+import { mayFollowWrite } from '../explain/symptoms.js'
+import type { CaseDifference } from './case-difference.js'
+import { collectCaseFeatures, listNonTypeFeatures } from './identity/case-features.js'
+import { buildDifferencePattern } from './identity/difference-pattern.js'
+
+/** Replaces the mismatches of a final state by their parts, each of which may show another bug. */
+export function splitFinalStates(
+  all: readonly CaseDifference[],
+  known: KnownDifferences,
+): readonly CaseDifference[] {
+  const isDone = new Set<string>()
+  return all.flatMap((whole) => {
+    const { mismatch, evidence, key } = whole
+    const { code, facts } = mismatch
+    const kind = code === 'nodes-diverge' ? 'nodes' : code === 'wrong-final-state' && 'state'
+    // Older known differences accept a whole state.
+    const isAccepted = whole.known && whole.known.known.match.effect === undefined
+    if (!kind || evidence.concurrent || facts?.detail !== undefined || isAccepted) return whole
+    // Each pair of nodes has a mismatch, and the parts cover them all.
+    if (isDone.has(kind)) return []
+    isDone.add(kind)
+    const parts = listWrongData(evidence, kind).filter(({ keys }) =>
+      // The oracle leaves out the objects that it excuses.
+      kind === 'nodes' ? true : keys.some((one) => mismatch.reference.includes(`\n${one}: `)),
+    )
+    if (parts.length === 0) return whole
+    return parts.map((data): CaseDifference => {
+      const own = {
+        ...key,
+        shows: buildDifferencePattern(evidence, data.mismatch).how,
+        effect: data.mismatch.facts?.effect,
+        suspects: describeSuspects(data, whole),
+      }
+      if (parts.length === 1)
+        return { ...whole, key: own, data, known: whole.known ?? known.find(own) }
+      return { ...whole, mismatch: data.mismatch, key: own, data, known: known.find(own) }
+    })
+  })
+}
+
+/** Many bugs can leave wrong rows behind one query, so what wrote them is part of its fingerprint. */
+export function markReadsOfWrongData(all: readonly CaseDifference[]): readonly CaseDifference[] {
+  let parts: readonly WrongData[] | undefined
+  return all.map((one) => {
+    const { evidence, mismatch, key } = one
+    const step = evidence.plan.steps[mismatch.stepIndex ?? -1]
+    if (!step || one.known || evidence.concurrent || !mayFollowWrite(key)) return one
+    parts ??= [...listWrongData(evidence, 'state'), ...listWrongData(evidence, 'nodes')]
+    const read = parts.filter(({ object }) => listStepIdentifiers(step).includes(object))
+    const suspects = [...new Set(read.map((data) => describeSuspects(data, one)))].join()
+    return suspects && key.kind !== 'affected-rows' ? { ...one, key: { ...key, suspects } } : one
+  })
+}
+
+/** The features of the owner's statements, or else the object and all statements that name it. */
+function describeSuspects({ owner, object, mismatch }: WrongData, { evidence }: CaseDifference) {
+  const { plan } = evidence
+  const steps = owner
+    ? listOwnSteps(plan, owner)
+    : plan.steps.filter((step) => listStepIdentifiers(step).includes(object))
+  const kinds = steps.flatMap((step) =>
+    step.kind === 'statement' ? listStatementKinds(step.statement.sql) : [],
+  )
+  const features = listNonTypeFeatures(collectCaseFeatures({ ...plan, steps }))
+  const names = [...new Set([...kinds, ...features])].sort()
+  return [mismatch.facts?.effect, ...(owner ? [] : [object]), ...names].join(' ')
+}
+
+/** A node that has lost all tables explains whatever else went wrong there, so the case has one finding. */
+export function dropEffectsOfEmptiedNode(
+  all: readonly CaseDifference[],
+): readonly CaseDifference[] {
+  const cause = all.find(
+    ({ mismatch, known }) => mismatch.code === 'nodes-diverge' && mismatch.facts?.detail && !known,
+  )
+  if (!cause) return all
+  const { plan, subject, concurrent } = cause.evidence
+  const isEffect = ({ mismatch: { stepIndex }, key }: CaseDifference): boolean => {
+    const node = subject.sessionNodes?.get(plan.steps[stepIndex ?? -1]?.session ?? '')
+    const isThere = stepIndex === undefined || node === cause.mismatch.facts?.detail
+    const isOfData = mayFollowWrite(key) || key.missing !== undefined
+    return isOfData && (concurrent !== undefined || (isThere && key.kind !== 'state'))
+  }
+  return all.filter((one) => one === cause || one.known || !isEffect(one))
+}
+
+/** Makes the oracle ignore the other wrong objects, so that reduction keeps the one that was reported. */
+export function focusOnPart({ oracle, data, evidence, key }: CaseDifference): Oracle {
+  if (!data) return oracle
+  const others = new Set(
+    listWrongData(evidence, key.kind === 'nodes' ? 'nodes' : 'state').flatMap(({ keys }) =>
+      keys.map(getObjectName),
+    ),
+  )
+  for (const own of data.keys) others.delete(getObjectName(own))
+  if (others.size === 0) return oracle
+  const keep = <T extends StateContents>(contents: T): T => ({
+    ...contents,
+    objects: new Map([...contents.objects].filter(([one]) => !others.has(getObjectName(one)))),
+  })
+  const hide = (one: NodeState): NodeState => ({
+    ...(one.kind === 'state' ? keep(one) : one),
+    ...(one.replica && { replica: keep(one.replica) }),
+  })
+  const judge: Oracle['judge'] = ({ reference, subject, ...rest }: Evidence, profile) =>
+    oracle.judge(
+      {
+        ...rest,
+        reference: { ...reference, state: reference.state.map(hide) },
+        subject: { ...subject, state: subject.state.map(hide) },
+      },
+      profile,
+    )
+  return { ...oracle, judge }
+}

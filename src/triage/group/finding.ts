@@ -1,0 +1,115 @@
+import type { Case } from '../../core/case.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
+import type { CaseId, Plan } from '../../core/plan.js'
+import type { Mismatch } from '../../core/verdict.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { type ReproductionCounts, repeatFor } from '../confirm/confirm.js'
+import type { Attribution } from '../explain/blame/votes.js'
+import type { CandidateCounts } from '../reduce/candidates.js'
+import type { Reduction } from '../reduce/plans/reduce.js'
+import { buildDifferenceKey, type DifferenceKey } from './identity/difference-key.js'
+import { collectFindingFacts } from './identity/finding-facts.js'
+import { computeDataId, computeFindingId, formatSignatureLines } from './identity/fingerprint.js'
+import type { FoundMismatch } from './identity/signature.js'
+
+/**
+ * A triaged mismatch. The reproduction counts are those of the original case if every run
+ * reproduced it, and otherwise those of the reduced case.
+ */
+export interface Finding extends Omit<ReproductionCounts, 'last'> {
+  readonly kind: 'finding'
+  readonly id: string
+  /** The id from releases that ignored the effect of wrong data, if it differs. */
+  readonly formerId?: string
+  /** The id under which the same case was reported before it was reduced. */
+  readonly replaces?: string
+  /** The oracle that reports the reduced case. It may differ from the one that reported the original. */
+  readonly oracle: string
+  /** The facts from which the id is computed, in three lines. */
+  readonly signature: readonly string[]
+  readonly status: 'confirmed' | 'flaky' | 'unconfirmed'
+  /**
+   * Set if the case could not be rerun: describes what was observed and what happened since. This
+   * still counts as a finding.
+   */
+  readonly observed?: string
+  readonly reduction?: Reduction
+  readonly tiers?: CandidateCounts
+  readonly reduceMs: number
+  readonly case: Case
+  readonly original: Case
+  readonly mismatch: Mismatch
+  readonly trial: Trial
+  /** The component at fault. Undefined if the finding did not reproduce or no attribution run took place. */
+  readonly attribution?: Attribution
+  /** Set if the mismatch only exposes wrong rows that a step of the reduced case left in a table. */
+  readonly write?: WrongRows
+}
+
+/** The first step after which a table has wrong rows, and how they differ. */
+export interface WrongRows
+  extends Pick<Mismatch, 'code' | 'facts' | 'summary' | 'reference' | 'subject'> {
+  readonly stepIndex: number
+  readonly table: string
+  /** `WriteKind.name`. */
+  readonly kind: string
+  readonly effect: DataEffect | undefined
+  /** On a cluster, the address to which the write was sent. */
+  readonly node: string | undefined
+}
+
+interface Circumstances {
+  readonly sides: Sides
+  readonly from: CaseId | undefined
+  /** The full plan, if the trial holds only an excerpt. */
+  readonly plan?: Plan
+  /** Absent if the case was not rerun. */
+  readonly runs?: Omit<ReproductionCounts, 'last'>
+  readonly observed?: string
+  readonly reduction?: Reduction
+}
+
+/** Builds a finding from a mismatch, with its id and its case. */
+export function buildFinding(
+  { trial, oracle, mismatch }: FoundMismatch,
+  { sides, from, plan = trial.evidence.plan, runs, observed, reduction }: Circumstances,
+): Finding {
+  const { evidence } = trial
+  const facts = collectFindingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
+  const formerId = computeFindingId(facts)
+  const id = computeDataId(formerId, facts, reduction?.minimal === true)
+  const { seen = 0, of = 0, instead = [] } = runs ?? {}
+  // A case that is still large may hit a flaky bug in each of its few runs, and so only seem deterministic.
+  const mayMiss = seen > 0 && (seen < of || plan.clients || reduction?.minimal === false)
+  const repeat = mayMiss && { repeat: repeatFor({ seen, of }, plan) }
+  const header = { finding: id, oracle: oracle.name, kind: mismatch.mismatch, from, ...repeat }
+  const whole = { header, plan }
+  const status = runs && seen === of ? 'confirmed' : seen > 0 ? 'flaky' : 'unconfirmed'
+  return {
+    kind: 'finding',
+    id,
+    ...(formerId !== id && { formerId }),
+    oracle: oracle.name,
+    signature: formatSignatureLines(facts),
+    mismatch,
+    trial,
+    status,
+    seen,
+    of,
+    instead,
+    observed,
+    reduction,
+    reduceMs: 0,
+    case: whole,
+    original: whole,
+  }
+}
+
+/** Returns the difference key of a finding's reduced case. */
+export function buildFindingDifferenceKey(
+  { oracle, mismatch, trial }: Finding,
+  { profile }: Sides,
+): DifferenceKey {
+  return buildDifferenceKey(oracle, mismatch, { evidence: trial.evidence, types: profile.types })
+}

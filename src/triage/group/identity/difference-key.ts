@@ -1,0 +1,200 @@
+import { formatStoredSides } from '../../../compare/state-mismatch.js'
+import { treatUnreadableAsRows } from '../../../core/compat/key-symptoms.js'
+import {
+  generalizeSymptom,
+  isUnreadable,
+  printReplacement,
+  SYMPTOMS,
+} from '../../../core/compat/symptoms.js'
+import type { Evidence, History } from '../../../core/history.js'
+import type { DataEffect } from '../../../core/mismatch-code.js'
+import type { Outcome } from '../../../core/outcome.js'
+import { statementsOf } from '../../../core/plan.js'
+import type { Profile } from '../../../core/profile.js'
+import { formatOf, type ValueFormat } from '../../../core/value-format.js'
+import type { Mismatch, MismatchKind } from '../../../core/verdict.js'
+import { skeleton } from '../../../sql/skeleton.js'
+import { getLegacyErrorClass } from '../../../targets/postgres-protocol/sqlstate.js'
+import { findEdge } from '../../excuse/known/edge-value.js'
+import { describeVersionChange } from './change-text.js'
+import {
+  buildDifferencePattern,
+  type DifferencePattern,
+  formatDifferencePattern,
+} from './difference-pattern.js'
+import { listInvolvedTypes } from './fingerprint.js'
+import { getCulpritSql, moveToBlamedStep } from './signature.js'
+import { usesOf } from './uses.js'
+
+/** The properties of a mismatch that a known difference can match. */
+export interface DifferenceKey {
+  readonly oracle: string
+  readonly kind: MismatchKind
+  /** The skeleton of the mismatching statement, or of all statements for an end-state mismatch. */
+  readonly skeleton: string
+  /** The distinct types of the statement's columns and parameters, in order of appearance. */
+  readonly types: readonly string[]
+  /** The symptom: how the results differ, without the case's names and values. */
+  readonly shows: string
+  /**
+   * `shows` with the error classes of earlier versions, which did not recognize a DuckDB error
+   * wrapped in a server's own message. Their known differences contain this text. Undefined if it
+   * equals `shows`.
+   */
+  readonly formerShows?: string
+  /** The size at which rows or text were truncated, if they were (see size-limit.ts). */
+  readonly limit?: string
+  /** The underlying bug, if several symptoms share one. */
+  readonly fault?: string
+  /** The name of the object that one side's error reports as missing, with numbers replaced by `n`. */
+  readonly missing?: string
+  /** Describes the change, for use when the sides are two versions of DuckDB. */
+  readonly change?: string
+  /** The operators and functions of the statement, or of the objects that differ in the end state. */
+  readonly uses?: readonly string[]
+  /** Absent for results in text format and for systematic mismatches. */
+  readonly format?: ValueFormat
+  /** The class of the expected value, if it is not ordinary. */
+  readonly edge?: string
+  /** The operations that preceded the mismatch, if its oracle lists them. */
+  readonly operations?: readonly string[]
+  /** For a final state, whether it has missing, extra or changed rows. */
+  readonly effect?: DataEffect
+  /** For wrong data in a table, what may have written it. It keeps bugs with one symptom apart until triage knows. */
+  readonly suspects?: string
+}
+
+export function buildDifferenceKey(
+  oracle: string,
+  mismatch: Mismatch,
+  { evidence, types }: { readonly evidence: Evidence; readonly types: Profile['types'] },
+): DifferenceKey {
+  const { plan } = evidence
+  const pattern = buildDifferencePattern(evidence, mismatch, types)
+  const { limit, fault } = pattern
+  const shows = describeSymptom(mismatch, evidence, pattern)
+  const former = () =>
+    buildDifferencePattern(applyLegacyErrorClasses(evidence, mismatch), mismatch, types)
+  const formerShows = NAMES_CLASSES.has(mismatch.mismatch)
+    ? formatDifferencePattern(former())
+    : shows
+  const blamed = moveToBlamedStep(mismatch, plan)
+  const text =
+    mismatch.stepIndex === undefined
+      ? statementsOf(plan)
+          .map(({ sql }) => sql)
+          .join(';\n')
+      : getCulpritSql(blamed, plan)
+  const isOfAny = isSystematicMismatch({ kind: mismatch.mismatch, shows })
+  const format = isOfAny ? undefined : formatOf(plan.steps[blamed.stepIndex ?? -1])
+  return {
+    oracle,
+    kind: mismatch.mismatch,
+    skeleton: skeleton(text),
+    types:
+      mismatch.stepIndex === undefined ? [] : listInvolvedTypes({ mismatch: blamed, evidence }),
+    shows,
+    ...(formerShows !== shows && { formerShows }),
+    ...(limit !== undefined && { limit }),
+    ...(fault !== undefined && { fault }),
+    ...(format !== undefined && { format }),
+    ...(mismatch.facts?.operations && { operations: mismatch.facts.operations }),
+    ...(mismatch.facts?.effect && { effect: mismatch.facts.effect }),
+    ...findEdge(mismatch, evidence, types),
+    missing: findMissingObject(mismatch, evidence),
+    ...(mismatch.stepIndex === undefined
+      ? { uses: usesOf(formatStoredSides(mismatch, evidence).join('\n')) }
+      : { change: describeVersionChange(mismatch, evidence), uses: usesOf(text) }),
+  }
+}
+
+const MISSING =
+  /\b(?:Table|View|Schema|Type) with name "?([\w.]+)"? does not exist|relation "([\w.]+)" does not/
+
+function findMissingObject(
+  { stepIndex }: Mismatch,
+  { reference, subject }: Evidence,
+): string | undefined {
+  const said = [reference, subject].flatMap(({ records }) => {
+    const outcome = records[stepIndex ?? -1]?.outcomes.at(-1)
+    return outcome?.kind === 'error' ? (MISSING.exec(outcome.message) ?? []).slice(1) : []
+  })
+  return said.find((name) => name !== undefined)?.replaceAll(/\d+/g, 'n')
+}
+
+function describeSymptom(
+  mismatch: Mismatch,
+  evidence: Evidence,
+  pattern: DifferencePattern,
+): string {
+  const { reference, subject } = mismatch
+  // Keep the type parameters here: DECIMAL(38,2), oid 1114.
+  if (isOneColumn(mismatch, evidence))
+    return printReplacement({ expected: reference, actual: subject })
+  return formatDifferencePattern(pattern)
+}
+
+/** The mismatch kinds whose symptom names error classes. */
+const NAMES_CLASSES: ReadonlySet<MismatchKind> = new Set(['outcome', 'error-class', 'crash'])
+
+function applyLegacyErrorClasses(
+  { reference, subject, ...rest }: Evidence,
+  { stepIndex }: Mismatch,
+): Evidence {
+  const former = (outcome: Outcome): Outcome =>
+    outcome.kind === 'error' ? { ...outcome, errorClass: getLegacyErrorClass(outcome) } : outcome
+  const renamed = (history: History): History => ({
+    ...history,
+    records: history.records.map((one, at) =>
+      at === stepIndex ? { ...one, outcomes: one.outcomes.map(former) } : one,
+    ),
+  })
+  return { ...rest, reference: renamed(reference), subject: renamed(subject) }
+}
+
+/** Whether the mismatch concerns one column's type, rather than the column count or the protocol mode. */
+function isOneColumn(found: Mismatch, { reference, subject }: Evidence): boolean {
+  const counts = [reference, subject].map(({ records }) => {
+    const outcome = records[found.stepIndex ?? -1]?.outcomes.at(-1)
+    return outcome?.kind === 'rows' ? outcome.columns.length : 0
+  })
+  const isLine = !`${found.reference}${found.subject}`.includes('\n')
+  return found.mismatch === 'type' && isLine && counts[0] === counts[1]
+}
+
+/** Mismatch kinds that do not depend on the statement: a subject that has one has it for any statement. */
+const SYSTEMATIC_KINDS: ReadonlySet<MismatchKind> = new Set([
+  'error-class',
+  'protocol',
+  'server-report',
+  'tag',
+  'tenant-leak',
+  'type',
+])
+
+/** Whether a difference is systematic: the subject produces it for any statement. */
+export function isSystematicMismatch({
+  kind,
+  shows,
+}: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
+  const isNoAnswer = kind === 'crash' || kind === 'hang'
+  if (isNoAnswer) return generalizeSymptom({ kind, shows }) !== undefined
+  return (
+    SYSTEMATIC_KINDS.has(kind) || (kind === 'outcome' && shows === SYMPTOMS.unexpectedResultSet)
+  )
+}
+
+/**
+ * Whether a difference may concern only how the subject reports what it did. Such a difference
+ * appears in nearly every case, so it must not mask the effects of the statements.
+ */
+export function isReportingDifference(key: DifferenceKey): boolean {
+  const { kind, shows } = key
+  if (kind === 'value') return isUnreadable(shows)
+  return isSystematicMismatch(key) || kind === 'status' || kind === 'affected-rows'
+}
+
+/** Returns a key for a difference's symptom, independent of its statement and oracle. */
+export function buildBaseSymptomKey({ kind, shows }: DifferenceKey): string {
+  return JSON.stringify([kind, treatUnreadableAsRows(shows)])
+}

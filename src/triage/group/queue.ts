@@ -1,0 +1,177 @@
+import { LOCATION } from '../../core/mismatch-location.js'
+import { type CaseId, listOwnSteps } from '../../core/plan.js'
+import {
+  FIRST_DEFERRABLE_RANK,
+  isFatalMismatch,
+  severityRankForOracle,
+} from '../../core/severity.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
+import { getDisplayGroup } from '../../report/display-group.js'
+import { controlsTransaction } from '../../sql/statement-kind.js'
+import type { CaseDifference } from './case-difference.js'
+import { isSystematicMismatch } from './identity/difference-key.js'
+import { getCulpritSql } from './identity/signature.js'
+import { listWriteNames } from './identity/write-kind.js'
+import { buildMismatchFingerprint } from './repeats.js'
+
+/** A mismatch that waits for triage. */
+export interface WaitingDifference {
+  readonly difference: CaseDifference
+  /** All differences of its case that are known without a rerun. */
+  readonly others: readonly CaseDifference[]
+  readonly trial: Trial
+  /** The original execution, if `trial` is a rerun with fewer steps. */
+  readonly whole?: Trial
+  readonly from: CaseId
+  /** Mismatches with the same fingerprint that were seen while this one was queued. */
+  readonly alike?: readonly WaitingDifference[]
+}
+
+/** Limits `alike`, because each entry keeps its whole trial in memory. */
+const ALIKE_MAX = 50
+
+/** The mismatches that wait for triage: the smallest one for each fingerprint. */
+export class Queue {
+  private readonly waiting = new Map<string, WaitingDifference>()
+  /** How many times each display group has been dequeued. */
+  private readonly taken = new Map<string, number>()
+
+  /** In triage order: the most severe first, then the smallest. */
+  get all(): readonly WaitingDifference[] {
+    return [...this.waiting.values()]
+      .map((one) => ({ one, rank: this.rank(one) }))
+      .sort(
+        (a, b) => a.rank - b.rank || estimateDifferenceSize(a.one) - estimateDifferenceSize(b.one),
+      )
+      .map(({ one }) => one)
+  }
+
+  get size(): number {
+    return this.waiting.size
+  }
+
+  /** Whether a wrong result, crash or hang waits. */
+  get isUrgent(): boolean {
+    return [...this.waiting.values()].some(
+      (one) => rankDifferenceSeverity(one) < FIRST_DEFERRABLE_RANK,
+    )
+  }
+
+  get hasNewGroup(): boolean {
+    return [...this.waiting.values()].some((one) => !this.taken.has(getWaitingGroup(one)))
+  }
+
+  /** Whether a combination has wrong data whose group has had no triage yet. */
+  get hasNewData(): boolean {
+    return [...this.waiting.values()].some(
+      (one) => one.difference.data?.owner && !this.taken.has(getWaitingGroup(one)),
+    )
+  }
+
+  has(difference: CaseDifference): boolean {
+    return this.waiting.has(buildMismatchFingerprint(difference))
+  }
+
+  /** Returns false if a mismatch with the same fingerprint waits already. */
+  add(one: WaitingDifference): boolean {
+    const name = buildMismatchFingerprint(one.difference)
+    const before = this.waiting.get(name)
+    const { alike = [], ...last } = before ?? one
+    const [kept, other] =
+      estimateDifferenceSize(one) < estimateDifferenceSize(last) ? [one, last] : [last, one]
+    const isKept = before && !isSystematicMismatch(one.difference.key) && alike.length < ALIKE_MAX
+    this.waiting.set(name, { ...kept, alike: isKept ? [...alike, other] : alike })
+    return before === undefined
+  }
+
+  take(): WaitingDifference | undefined {
+    const [next] = this.all
+    if (!next) return undefined
+    this.taken.set(getWaitingGroup(next), (this.taken.get(getWaitingGroup(next)) ?? 0) + 1)
+    return this.takeLike(next.difference)
+  }
+
+  /** Dequeues the mismatch with this fingerprint, regardless of its position. */
+  takeLike(difference: CaseDifference): WaitingDifference | undefined {
+    const like = this.waiting.get(buildMismatchFingerprint(difference))
+    this.waiting.delete(buildMismatchFingerprint(difference))
+    return like
+  }
+
+  /** Removes a trial's mismatches from `fromStep` onward, except crashes and internal errors, which wrong data does not excuse. */
+  forget({ trial }: Pick<WaitingDifference, 'trial'>, fromStep = 0): void {
+    for (const [name, one] of this.waiting) {
+      const { stepIndex = Number.POSITIVE_INFINITY } = one.difference.mismatch
+      // Each part of a final state needs its own explanation.
+      if (one.difference.mismatch[LOCATION]?.part) continue
+      if (isFatalMismatch(one.difference.mismatch)) continue
+      if (one.trial === trial && stepIndex >= fromStep) this.waiting.delete(name)
+    }
+  }
+
+  /** Every group gets its turn before any gets another, because the summary prints one example of each. */
+  private rank(one: WaitingDifference): number {
+    return rankDifferenceSeverity(one) + ROUND_RANK * (this.taken.get(getWaitingGroup(one)) ?? 0)
+  }
+}
+
+/** Greater than any severity rank. */
+const ROUND_RANK = 10
+
+const groups = new WeakMap<CaseDifference, string>()
+
+export function getWaitingGroup({ difference }: WaitingDifference): string {
+  const { mismatch, evidence, regressionGroup } = difference
+  const group =
+    regressionGroup ??
+    groups.get(difference) ??
+    getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan)) + guessWrites(difference)
+  groups.set(difference, group)
+  return group
+}
+
+/** Wrong data gets a turn for each effect and each kind of write that its combination has. */
+function guessWrites({ data, evidence: { plan }, key }: CaseDifference): string {
+  if (!data) return ''
+  const steps = data.owner ? listOwnSteps(plan, data.owner) : []
+  const names = listWriteNames({ ...plan, steps }, key.effect)
+  const writes = names.filter((name) => name !== 'SELECT' && !controlsTransaction(name))
+  return ` | ${key.effect} | ${[...new Set(writes)].sort()}`
+}
+
+function rankDifferenceSeverity({
+  difference: { key, evidence, mismatch },
+}: WaitingDifference): number {
+  // Diverging nodes explain much of what else goes wrong, and a sequential case can be reduced.
+  if (key.kind === 'nodes' && !evidence.concurrent)
+    return severityRankForOracle(key.oracle, key.kind) - 1 / 4
+  // Reports list wrong data before wrong formats.
+  if (mismatch.facts?.postgresRule === 'value-format')
+    return severityRankForOracle(key.oracle, key.kind) + 1 / 2
+  const [outcome] = evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes ?? []
+  const isUnsent = outcome?.kind === 'unknown' && outcome.isSent === false
+  // The wrong rows of a write say more than its count, and the statement that caused a crash says
+  // more than one that found the connection closed.
+  return (
+    severityRankForOracle(key.oracle, key.kind) +
+    (key.kind === 'affected-rows' || isUnsent ? 1 / 4 : 0)
+  )
+}
+
+/** Each preceding step slows reduction about as much as this many characters of the failing statement. */
+const STEP_WEIGHT = 10
+
+/** A bug is easier to understand with an ordinary value, so edge values count as large cases. */
+const EDGE_WEIGHT = 1_000
+
+function estimateDifferenceSize({
+  difference: { mismatch, key, data },
+}: WaitingDifference): number {
+  // A combination runs alone, and the one with the fewest features explains the most others.
+  if (data?.owner) return STEP_WEIGHT * data.owner.steps + (key.suspects?.length ?? 0)
+  return (
+    (key.edge === undefined ? 0 : EDGE_WEIGHT) +
+    key.skeleton.length +
+    STEP_WEIGHT * (mismatch.stepIndex ?? 0)
+  )
+}

@@ -1,0 +1,201 @@
+import { parseCase } from '../../cases/case-file.js'
+import { FAULTS } from '../../core/compat/symptoms.js'
+import type { DataEffect } from '../../core/mismatch-code.js'
+import { listOwnSteps, type Plan } from '../../core/plan.js'
+import type { MismatchKind } from '../../core/verdict.js'
+import type { RunEvent } from '../../report/events.js'
+import { describeExternalBlame } from '../../report/findings.js'
+import type { CaseDifference } from './case-difference.js'
+import { collectCaseFeatures, listDistinctiveFeatures } from './identity/case-features.js'
+import {
+  buildBaseSymptomKey,
+  type DifferenceKey,
+  isSystematicMismatch,
+} from './identity/difference-key.js'
+import { moveToBlamedStep } from './identity/signature.js'
+import { listWriteNames, WriteKind } from './identity/write-kind.js'
+
+/** Identifies how two results differ, whatever the statement. Unexpected errors also differ by their message. */
+export function buildSymptomKey(key: DifferenceKey): string {
+  const message = key.kind === 'outcome' && !isSystematicMismatch(key) ? key.change : undefined
+  // Other values of `fault` are shapes of the wrong text, which vary with the value.
+  const fault = Object.values(FAULTS).find((one) => one === key.fault)
+  return JSON.stringify([buildBaseSymptomKey(key), key.limit, message, fault])
+}
+
+/** The fingerprint of an unreduced mismatch: its symptom, and the statement's skeleton if the symptom depends on the statement. */
+export function buildMismatchFingerprint({
+  key,
+  mismatch,
+  evidence,
+  regressionGroup,
+  verifiedWrite,
+  data,
+}: CaseDifference): string {
+  if (regressionGroup !== undefined) return regressionGroup
+  const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
+  const table = key.effect && [key.effect, mismatch.facts?.name]
+  // A node that lacks every table does so in every case.
+  if (key.kind === 'nodes' && mismatch.facts?.detail) return `${buildSymptomKey(key)} emptied`
+  if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle, table])
+  if (data?.owner) return JSON.stringify([buildSymptomKey(key), key.suspects])
+  if (key.operations) return JSON.stringify([buildSymptomKey(key), key.operations])
+  if (isSystematicMismatch(key) || key.kind === 'invariant') return buildSymptomKey(key)
+  const { skeleton, format, edge, suspects } = key
+  return JSON.stringify([buildSymptomKey(key), skeleton, format, edge, verifiedWrite, suspects])
+}
+
+function buildReadFingerprint(difference: CaseDifference): string {
+  const key = { ...difference.key, suspects: undefined }
+  return buildMismatchFingerprint({ ...difference, key })
+}
+
+/** Whether a mismatch came after all the operations that a finding with the same symptom needs. */
+function hasOperationsOf(key: DifferenceKey, finding: DifferenceKey): boolean {
+  return finding.operations?.every((operation) => key.operations?.includes(operation)) ?? true
+}
+
+interface ReducedFinding {
+  readonly id: string
+  readonly key: DifferenceKey
+  readonly plan: Plan
+  readonly isMinimal: boolean
+  /** Set if the finding does not fail the run. */
+  readonly elsewhere?: string
+}
+
+/** A finding whose wrong write an experiment has confirmed. */
+export interface ReportedWrite {
+  readonly cause: string
+  readonly kind: WriteKind
+  readonly isMinimal: boolean
+}
+
+/** Recognizes further occurrences of a finding, so that triage does not reduce the same mismatch again. */
+export class Repeats {
+  private readonly byKey = new Map<string, string>()
+  /** The findings that were reduced to a single statement, by symptom. */
+  private readonly bySymptom = new Map<string, (ReducedFinding & { needs: readonly string[] })[]>()
+  /** The findings whose oracle lists operations. Their symptom alone does not identify them. */
+  private readonly withOperations: ReducedFinding[] = []
+  readonly writes: ReportedWrite[] = []
+  /** The fingerprints of reads of wrong data, without what may have written it. */
+  private readonly reads = new Set<string>()
+
+  addMismatch(id: string, difference: CaseDifference): void {
+    this.byKey.set(buildMismatchFingerprint(difference), id)
+    if (!difference.data) this.reads.add(buildReadFingerprint(difference))
+  }
+
+  addWrite(
+    { id, plan, isMinimal }: Pick<ReducedFinding, 'id' | 'plan' | 'isMinimal'>,
+    { stepIndex, effect }: { readonly stepIndex: number; readonly effect?: DataEffect },
+  ): void {
+    this.writes.push({
+      cause: id,
+      kind: new WriteKind(plan, stepIndex, isMinimal, effect),
+      isMinimal,
+    })
+  }
+
+  /** Whether a finding may explain wrong data. Only an experiment could show that it does. */
+  mayRepeat(difference: CaseDifference): boolean {
+    const { key, data, evidence } = difference
+    if (data?.owner || (!key.suspects && !key.effect)) return false
+    if (this.reads.has(buildReadFingerprint(difference))) return true
+    return this.writes.some(
+      ({ kind }) =>
+        kind.effect === (key.effect ?? kind.effect) &&
+        kind.allIn(evidence.plan, Infinity).length > 0,
+    )
+  }
+
+  /** A combination owns its rows, so one of its own writes has left them. */
+  private findByOwner({ data, evidence, key }: CaseDifference): string | undefined {
+    if (!data?.owner) return undefined
+    const plan = { ...evidence.plan, steps: listOwnSteps(evidence.plan, data.owner) }
+    // The other features of a write that has not been reduced may be incidental.
+    const isLike = ({ kind, isMinimal }: ReportedWrite): boolean =>
+      kind.allIn(plan, Infinity).length > 0 ||
+      (!isMinimal && listWriteNames(plan, key.effect).includes(kind.name))
+    return this.writes.find((one) => one.kind.effect === key.effect && isLike(one))?.cause
+  }
+
+  /** Adds a finding that cannot be reduced. Its symptom is all that identifies it. */
+  addSymptom(id: string, key: DifferenceKey): void {
+    this.byKey.set(buildSymptomKey(key), id)
+  }
+
+  addReduced(member: ReducedFinding): void {
+    const { key, plan, isMinimal, elsewhere } = member
+    if (key.operations) this.withOperations.push(member)
+    // A finding that does not fail the run must not excuse other statements.
+    if (!isMinimal || plan.steps.length > 1 || elsewhere !== undefined) return
+    const others = this.bySymptom.get(buildSymptomKey(key)) ?? []
+    this.bySymptom.set(buildSymptomKey(key), [
+      ...others,
+      { ...member, needs: listNeededFeatures(plan) },
+    ])
+  }
+
+  /** Adds the findings that an earlier process of the run reproduced. */
+  addLogged(events: readonly RunEvent[]): void {
+    const minimal = new Set<string>()
+    for (const event of events) {
+      if (event.type === 'finding-reduced' && event.minimal) minimal.add(event.finding)
+      if (event.type !== 'finding-closed') continue
+      const { id, sighting, mismatch, status } = event
+      const isMinimal = minimal.delete(event.finding)
+      if (!sighting || status === 'unconfirmed') continue
+      const { header, plan } = parseCase(event.case, id)
+      const kind = mismatch.mismatch as MismatchKind
+      const key = { ...sighting, oracle: header.oracle ?? '', kind }
+      const elsewhere = describeExternalBlame(event)
+      this.addReduced({ id, key, plan, isMinimal, elsewhere })
+      if (event.write?.effect && !elsewhere) this.addWrite({ id, plan, isMinimal }, event.write)
+    }
+  }
+
+  /**
+   * Returns the id of the finding with this fingerprint, or of one with this symptom whose features
+   * the statement all has.
+   */
+  find(difference: CaseDifference): string | undefined {
+    const { key } = difference
+    if (key.effect && !difference.mismatch.facts?.detail && !difference.regressionGroup)
+      return this.byKey.get(buildMismatchFingerprint(difference)) ?? this.findByOwner(difference)
+    const same =
+      this.byKey.get(buildMismatchFingerprint(difference)) ??
+      this.byKey.get(buildSymptomKey(key)) ??
+      this.withOperations.find(
+        (one) => buildSymptomKey(one.key) === buildSymptomKey(key) && hasOperationsOf(key, one.key),
+      )?.id
+    const candidates = this.bySymptom.get(buildSymptomKey(key))
+    if (same !== undefined || !candidates) return same
+    const features = readStatementFeatures(difference)
+    return candidates.find(
+      ({ needs, key: { edge = key.edge } }) =>
+        edge === key.edge && needs.every((feature) => features.has(feature)),
+    )?.id
+  }
+}
+
+/** Lists the features of a minimal case. Features that only produce rows count if there are no others. */
+function listNeededFeatures(plan: Plan): readonly string[] {
+  const all = collectCaseFeatures(plan)
+  const distinctive = listDistinctiveFeatures(all)
+  return distinctive.length > 0 ? distinctive : [...all]
+}
+
+const statementFeatures = new WeakMap<CaseDifference, ReadonlySet<string>>()
+
+function readStatementFeatures(difference: CaseDifference): ReadonlySet<string> {
+  const { plan, reference } = difference.evidence
+  const { stepIndex = -1 } = moveToBlamedStep(difference.mismatch, plan)
+  const only = <T>(all: readonly T[]) => all.slice(stepIndex, stepIndex + 1)
+  const features =
+    statementFeatures.get(difference) ??
+    collectCaseFeatures({ ...plan, steps: only(plan.steps) }, only(reference.records))
+  statementFeatures.set(difference, features)
+  return features
+}
