@@ -24,7 +24,7 @@ test('reads cluster.databases and cluster.conflicts', () => {
 const RUN = 'runs/2027-01-04T185407Z-run-8516'
 const RECORDING = 'runs/2027-01-04T185402Z-check-59dc'
 
-test.each([RECORDING])('reads every event of %s', (run) => {
+test.each([RUN, RECORDING])('reads every event of %s', (run) => {
   const written = text(`${run}/events.ndjson`).trimEnd().split('\n')
   const events = readEvents(path(`${run}/events.ndjson`))
   expect(events).toMatchObject(written.map((line) => JSON.parse(line)))

@@ -27,7 +27,12 @@ export const mismatchSchema = z.object({
   summary: z.string(),
   reference: z.string(),
   subject: z.string(),
-  ignored: listOf(z.object({ what: z.string(), because: z.string() })),
+  ignored: listOf(
+    counted.omit({ count: true, lines: true }).extend({
+      column: count.optional(),
+      isWholeState: z.literal(true).optional(),
+    }),
+  ),
 })
 
 export const verdictSchema = z.object({
