@@ -8,14 +8,14 @@ import {
   type Outcome,
 } from '../core/outcome.js'
 import { extractErrorPrefix } from '../sql/duckdb-error.js'
-import { buildDifference, type Described, type Difference, describeOutcome } from './describe.js'
+import { listPossibleErrorClasses } from '../sql/sqlstate-classes.js'
 import {
   hasUnsupportedSqlstate,
-  isSameErrorClass,
   isUnsupportedError,
   isUnsupportedValidSql,
-  listPossibleErrorClasses,
-} from './error-class.js'
+} from '../sql/unsupported.js'
+import { buildDifference, type Described, type Difference, describeOutcome } from './describe.js'
+import { isSameErrorClass } from './error-class.js'
 import { findErrorInRows } from './error-in-rows.js'
 
 export type OutcomeVerdict =

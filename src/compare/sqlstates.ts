@@ -2,8 +2,8 @@ import type { ErrorClass } from '../core/error-class.js'
 import type { Evidence } from '../core/history.js'
 import type { Failure } from '../core/outcome.js'
 import type { Mismatch } from '../core/verdict.js'
+import { isUnsupportedError } from '../sql/unsupported.js'
 import { describeOutcome } from './describe.js'
-import { isUnsupportedError } from './error-class.js'
 
 /** Groups of errors that every client handles differently. Within a group, servers disagree on SQLSTATEs. */
 const GROUPS: Readonly<Partial<Record<ErrorClass, string>>> = {

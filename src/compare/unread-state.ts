@@ -2,7 +2,7 @@ import type { Gap } from '../core/gap.js'
 import { type Evidence, type History, isUnfinished } from '../core/history.js'
 import { isDiskFull } from '../core/outcome.js'
 import type { NodeState, StateUnavailable } from '../core/state.js'
-import { listPossibleErrorClasses } from './error-class.js'
+import { listPossibleErrorClasses } from '../sql/sqlstate-classes.js'
 
 /** The readings of a history that may have failed: the final one, and those within the case that did. */
 export function listReadings({
