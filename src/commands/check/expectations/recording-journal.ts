@@ -1,5 +1,6 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
 import { parseCase, printCase } from '../../../cases/case-file.js'
+import { UsageError } from '../../../core/errors.js'
 import { writeOrThrowUsageError } from '../../../core/write-errors.js'
 import type { EventBody } from '../../../report/events.js'
 import { type Masker, maskDeep } from '../../../report/mask.js'
@@ -54,22 +55,25 @@ export class RecordingJournal {
     return this.cases.size
   }
 
+  /** Returns undefined if the case must start over, which a damaged entry also causes. */
   find(source: SuiteCase): StartedCase | undefined {
     const stored = this.cases.get(buildKey(source))
+    if (!stored) return undefined
     const toRun = (run: StoredRun): RecordedRun => ({
       ...run,
       checks: parseExpectations(run.checks, this.file),
     })
-    return (
-      stored && {
-        events: stored.events,
-        parts: stored.parts.map((part) => ({
-          ...part,
-          plan: parseCase(part.plan, this.file).plan,
-          runs: part.runs.map(toRun),
-        })),
-      }
-    )
+    try {
+      const parts = stored.parts.map((part) => ({
+        ...part,
+        plan: parseCase(part.plan, this.file).plan,
+        runs: part.runs.map(toRun),
+      }))
+      return { events: stored.events, parts }
+    } catch (error) {
+      if (error instanceof UsageError) return undefined
+      throw error
+    }
   }
 
   addCase(source: SuiteCase, { parts, events }: StartedCase): void {

@@ -105,7 +105,7 @@ function printRanges(sorted: readonly number[]): string {
 
 const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|startup|oracle \S+)\]$/
 const FAILURE =
-  /^(fail|unstable) (\S+)(?: at=(\S+))?(?: got=([\da-f]+))?(?: values=([\da-f,]+))?(?: in=([\w:,]+))?(?: as=(\S+))?(?: rate=(\d{1,5})\/([1-9]\d{0,4}))?$/
+  /^(fail|unstable) (\S+)(?: at=(\S*))?(?: got=([\da-f]+))?(?: values=([\da-f,]*))?(?: in=([\w:,]*))?(?: as=(\S*))?(?: rate=(\d{1,5})\/([1-9]\d{0,4}))?$/
 
 /** Throws UsageError with the file and line. */
 export function parseExpectations(text: string, file: string): Expectations {
@@ -117,7 +117,7 @@ export function parseExpectations(text: string, file: string): Expectations {
     throw new UsageError(`${file}:${lineNumber}: ${problem}`, hint)
   }
   const parseRanges = (ranges: string): number[] =>
-    ranges.split(',').flatMap((range) => {
+    splitList(ranges).flatMap((range) => {
       const [, from = '0', to = from] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? []
       const length = Number(to) - Number(from) + 1
       numberCount += length
@@ -152,6 +152,11 @@ export function parseExpectations(text: string, file: string): Expectations {
   return expectations
 }
 
+/** A list may be empty, such as the wrong columns of a table that differs only in excused ones. */
+function splitList(text: string): string[] {
+  return text === '' ? [] : text.split(',')
+}
+
 function parseChecks(
   line: string,
   note: string,
@@ -172,18 +177,17 @@ function parseChecks(
     FAILURE.exec(line) ?? []
   if (name === undefined || Number(failed) > Number(runs)) return undefined
   const details = {
-    ...(ranges && { positions: parseRanges(ranges) }),
+    ...(ranges !== undefined && { positions: parseRanges(ranges) }),
     ...(digest && { digest }),
-    ...(values && { values: values.split(',') }),
-    ...(parts && {
+    ...(values !== undefined && { values: splitList(values) }),
+    ...(parts !== undefined && {
       parts: new Map(
-        parts
-          .split(',')
+        splitList(parts)
           .map((one) => one.split(':') as [string, string?])
           .map(([part, hash]) => [part, hash]),
       ),
     }),
-    ...(symptoms && { symptoms: symptoms.split(',') }),
+    ...(symptoms !== undefined && { symptoms: splitList(symptoms) }),
     ...(runs && { rate: { failed: Number(failed), runs: Number(runs) } }),
     ...(note && { note }),
   }

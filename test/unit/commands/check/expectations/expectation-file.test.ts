@@ -1,10 +1,9 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
-  escapeWord,
-  formatCheckId,
-} from '../../../../../src/commands/check/expectations/check-result.js'
-import { recordExpectations } from '../../../../../src/commands/check/expectations/expectation.js'
+  type Expectations,
+  recordExpectations,
+} from '../../../../../src/commands/check/expectations/expectation.js'
 import {
   parseExpectations,
   printExpectations,
@@ -12,6 +11,7 @@ import {
 import { UsageError } from '../../../../../src/core/errors.js'
 import { planOfStatements } from '../../../../../src/core/plan.js'
 import { statement } from '../../../../../src/core/statement.js'
+import { anyExpectations, anyText } from './any-expectations.js'
 import { checkStatement, table } from './results.js'
 
 const { results, trial } = checkStatement(table([[1, 2]]), table([[1, 3]]))
@@ -29,33 +29,23 @@ test('the format is stable', () => {
 })
 
 test('parsing a printed file gives the same expectations', () => {
-  const anyText = fc.string({ unit: 'binary' })
-  const location = fc.record({
-    section: fc.constantFrom('step 1', 'step 1.2', 'step 10', 'state', 'oracle wire'),
-    name: fc.oneof(
-      anyText.map((key) => escapeWord(`object:${key}`)),
-      fc.integer({ min: 1, max: 12 }).map((at) => `value:${at}`),
-    ),
-  })
-  const result = fc.oneof(
-    fc.record({ status: fc.constantFrom('pass', 'optional') }),
-    fc.record(
-      {
-        status: fc.constantFrom('fail', 'unstable'),
-        positions: fc.subarray([1, 2, 3, 9, 10], { minLength: 1 }),
-        digest: fc.constant('00ff00ff'),
-      },
-      { requiredKeys: ['status'] },
-    ),
-  )
   fc.assert(
-    fc.property(fc.array(fc.tuple(location, result)), anyText, (checks, sql) => {
-      const expectations = new Map(
-        checks.map(([where, what]) => [formatCheckId(where), { ...where, ...what }]),
-      )
+    fc.property(anyExpectations, anyText, (expectations, sql) => {
       const text = printExpectations(expectations, planOfStatements([statement(sql)]))
       expect(parseExpectations(text, 'f')).toEqual(expectations)
       expect(parseExpectations(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'f')).toEqual(expectations)
+    }),
+  )
+})
+
+test('a note with any text can be read, and is printed the same again', () => {
+  const print = (all: Expectations): string => printExpectations(all, planOfStatements([]))
+  fc.assert(
+    fc.property(anyText, (note) => {
+      const text = print(
+        new Map([['state t', { section: 'state', name: 't', status: 'fail', note }]]),
+      )
+      expect(print(parseExpectations(text, 'f'))).toBe(text)
     }),
   )
 })
