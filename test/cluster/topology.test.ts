@@ -20,13 +20,36 @@ const miscount = (sql: string, node: number) => (node === 2 ? sql.replace('+ 10'
 test('unrelated servers in one URL are a finding, unless their tables are declared node-local', async () => {
   const hosts = [await startServer(), await startServer()].map(({ port }) => `127.0.0.1:${port}`)
   const project = createProject(toUrl(hosts), { cluster: { maxLag: '100ms' } })
-  expect(await project.replay(SCRIPT, 1)).toContain(
-    'if tables are node-local, set "cluster": {"tables": "local"}',
-  )
+  for (const node of [0, 1]) project.write(`${node}.sql`, via(node))
+  expect(
+    (await project.run(`replay 0.sql 1.sql ${UNREDUCED}`, 1)).replaceAll(/\s+/g, ' '),
+  ).toContain('if tables are node-local, set "cluster": {"tables": "local"}')
   project.configure({ cluster: { tables: 'local' } })
   expect(await project.replay(SCRIPT, 0)).toContain('replication was not tested')
   await project.replay(SCRIPT, 1, `--mutant update-applied-twice ${UNREDUCED}`)
   expect(await listLeftovers(hosts)).toEqual([])
+})
+
+test('a node whose writes reach no other is named, with the setting that avoids it', async () => {
+  const { hosts } = await useAsyncCluster({
+    isSynchronous: true,
+    rewrite: (sql, node, origin) =>
+      origin === 2 && node !== 2 && /\.t\b/.test(sql) ? 'SELECT 1' : sql,
+  })
+  const project = createProject(toUrl(hosts), { cluster: BRIEF })
+  for (const node of [0, 2]) project.write(`${node}.sql`, via(node, 'CREATE TABLE t (a INT);'))
+  const writes = hosts.slice(0, 2)
+  const hint = `no write through ${hosts[2]} reached another node; if clients must not write there, set "cluster": {"writes": ${JSON.stringify(writes)}}`
+  for (const [command, code] of [
+    [`replay 0.sql 2.sql ${UNREDUCED}`, 1],
+    ['check --update --workload none --corpus 2.sql --runs 1', 2],
+  ] as const) {
+    const output = (await project.run(command, code)).replaceAll(/\s+/g, ' ')
+    expect(output).toContain(hint)
+    expect(output).not.toContain('"local"')
+  }
+  project.configure({ cluster: { ...BRIEF, writes } })
+  await project.run('replay 0.sql 2.sql', 0)
 })
 
 test('a lagging follower passes by default, and a wrong row on it is still found', async () => {

@@ -126,8 +126,7 @@ test('nodes that differ', async () => {
       subject  lab:mutant=volatile-per-node,nodes=2, 2 nodes, DuckDB X.Y.Z
     reference  duckdb vX.Y.Z
       cluster  replicated, writes through all nodes, linearizable reads, maximum lag 5.0 s
-               the nodes DIFFER after 1 of 1 case; if tables are node-local, set "cluster": {"tables":
-               "local"}
+               the nodes DIFFER after 1 of 1 case
 
       ✗ corpus/a.sql  1 case  1 statement  1 finding
 

@@ -4,6 +4,11 @@ import { TargetLost } from '../../core/errors.js'
 import { isSuccess } from '../../core/outcome.js'
 import { shortHash } from '../../core/short-hash.js'
 import type { PlanProgress } from '../../execute/execute.js'
+import {
+  findUndeliveredWrites,
+  type UndeliveredWrites,
+} from '../../report/cluster/undelivered-writes.js'
+import type { EventBody } from '../../report/events.js'
 import { createMasker } from '../../report/mask.js'
 import { buildNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
@@ -28,7 +33,7 @@ interface Recording extends JobOutput {
 export async function recordAndWrite(
   cases: readonly CaseToRecord[],
   { request, context, emit, secrets }: Recording,
-  write: (recorded: readonly RecordedCase[]) => void,
+  write: (recorded: readonly RecordedCase[], undelivered?: UndeliveredWrites) => void,
 ): Promise<void> {
   const { flags, output, runs } = request
   const note = (detail: string): void => emit(buildNote(flags.expected, detail))
@@ -49,7 +54,12 @@ export async function recordAndWrite(
     else if (last?.kind === 'unknown' && last.isSent !== false) unanswered ??= getLostSql(progress)
   }
   const recording = { ...context, settings: { ...context.settings, onStep }, runs, journal }
-  const recorded = await recordSuite(cases, recording, emit).catch((error) => {
+  const finished: Extract<EventBody, { type: 'case-finished' }>[] = []
+  const collect = (event: EventBody): void => {
+    if (event.type === 'case-finished') finished.push(event)
+    emit(event)
+  }
+  const recorded = await recordSuite(cases, recording, collect).catch((error) => {
     if (error instanceof TargetLost && unanswered !== undefined)
       note(
         `the server has not responded since this statement, which --restart would record: ${clipLine(unanswered, SQL_LENGTH_MAX)}`,
@@ -57,7 +67,10 @@ export async function recordAndWrite(
     note('the suite is unchanged; to continue the recording, repeat the command with --resume')
     throw error
   })
-  write(recorded.map((one) => ({ ...one, expectations: maskNotes(one.expectations, mask) })))
+  write(
+    recorded.map((one) => ({ ...one, expectations: maskNotes(one.expectations, mask) })),
+    findUndeliveredWrites(context.sides.subject.facts, finished),
+  )
   journal.remove()
 }
 

@@ -97,14 +97,15 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     const detail = describeRemovedFiles(request, corpus)
     if (detail) emit(buildNote(flags.expected, detail))
     const toRecord = runnable.cases.map((one) => addPrevious(one, request))
-    await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases) => {
+    await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases, undelivered) => {
       // The run is inconclusive in that case, and a suite without a success could never detect a regression.
       if (!cases.some(hasSuccess)) return
       const acceptsDivergence = flags.acceptDivergence || kept?.acceptsDivergence
       if (!acceptsDivergence)
         rejectDivergedNodes(
           cases.map(({ expectations }) => expectations),
-          manifest?.cluster?.tables === 'replicated',
+          // If the nodes agreed in the last recording, advice to declare less would hide a regression.
+          manifest?.cluster?.tables === 'replicated' ? undefined : undelivered,
         )
       const { settings, profileText } = describeSettings(request, context)
       writeSuite(

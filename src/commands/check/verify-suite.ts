@@ -79,7 +79,7 @@ export async function prepareVerification(
     await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases) => {
       const acceptsDivergence = flags.acceptDivergence || manifest.acceptsDivergence
       const suite = new Map([...stored, ...cases].map((one) => [one.name, one.expectations]))
-      if (!acceptsDivergence) rejectDivergedNodes([...suite.values()], true)
+      if (!acceptsDivergence) rejectDivergedNodes([...suite.values()])
       writeSuite(source, {
         settings: {
           ...manifest,

@@ -19,4 +19,6 @@ export const caseNodeSchema = z.object({
   writes: z.number().int().nonnegative(),
   /** A hash of the node's final rows and catalog, volatile columns included. Missing if they were not read. */
   stateHash: z.string().optional(),
+  /** Whether the node had any of the case's objects in the end, outside attached databases. */
+  hasObjects: z.boolean().optional(),
 })

@@ -30,13 +30,12 @@ export function listClusterHints(
   ]
 }
 
-/** Names the settings for objects that a correct design may keep on one node. Not for a suite, whose nodes had them all. */
+/** Names the setting for attached databases, which a correct design may keep on one node. Not for a suite, whose nodes had them all. */
 export function listLocalityHints(findings: readonly Symptoms[]): readonly string[] {
-  const diverged = findings.filter(({ mismatch }) => mismatch.code === 'nodes-diverge')
-  const isAttached = ({ mismatch }: Symptoms) => isInAttachedDatabase(mismatch.facts?.name ?? '')
-  const table = diverged.find((one) => !isAttached(one) && one.mismatch.facts?.detail !== undefined)
-  const database = diverged.find(isAttached)
-  if (table) return [`${table.id}: if tables are node-local, set "cluster": {"tables": "local"}`]
+  const database = findings.find(
+    ({ mismatch }) =>
+      mismatch.code === 'nodes-diverge' && isInAttachedDatabase(mismatch.facts?.name ?? ''),
+  )
   return database
     ? [
         `${database.id}: if attached databases are node-local, set "cluster": {"databases": "local"}`,

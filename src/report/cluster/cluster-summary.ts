@@ -4,6 +4,11 @@ import { NODE_ORACLE } from '../../core/verdict.js'
 import { sumBy } from '../case-tables.js'
 import type { Claim, EventOf } from '../events.js'
 import { formatDuration, pluralize } from '../numbers.js'
+import {
+  findUndeliveredWrites,
+  formatUndeliveredWrites,
+  type UndeliveredWrites,
+} from './undelivered-writes.js'
 
 type FinishedCase = EventOf<'case-finished'>
 
@@ -17,8 +22,7 @@ export interface ClusterSummary extends Topology {
   readonly diverged: number
   /** How often the cases retried after a retryable error. Absent if they never did. */
   readonly retries?: number
-  /** Set if a case had fault steps, which may explain why its nodes differ. */
-  readonly hasFaults?: true
+  readonly undelivered?: UndeliveredWrites
   /** The hash of each node's final state, for every case in which the nodes were compared. */
   readonly states: readonly {
     readonly workload: string
@@ -46,13 +50,14 @@ export function summarizeCluster(
   }))
   const diverged = finished.filter((one) => findVerdict(one)?.verdict === 'mismatch').length
   const retries = sumBy(finished, (one) => one.retries ?? 0)
+  const undelivered = findUndeliveredWrites(subject, finished)
   return {
     ...subject.topology,
     ...(retries > 0 && { retries }),
     nodes,
     diverged,
     states,
-    ...(finished.some(({ faultSteps }) => faultSteps) && { hasFaults: true }),
+    ...(undelivered && { undelivered }),
   }
 }
 
@@ -107,17 +112,17 @@ export function formatCluster(
 
 /** With a suite, advice to declare less would hide a regression. */
 function describeAgreement(
-  { states, diverged, hasFaults }: ClusterSummary,
+  { states, diverged, undelivered }: ClusterSummary,
   hasSuite: boolean,
 ): readonly string[] {
   if (states.length === 0)
     return ['replication was not tested, because the nodes were not compared after any case']
   if (diverged === 0) return []
-  const hint =
-    diverged === states.length && !hasFaults && !hasSuite
-      ? '; if tables are node-local, set "cluster": {"tables": "local"}'
-      : ''
-  return [`the nodes DIFFER after ${diverged} of ${pluralize(states.length, 'case')}${hint}`]
+  const shown = undelivered && hasSuite ? { from: undelivered.from } : undelivered
+  return [
+    `the nodes DIFFER after ${diverged} of ${pluralize(states.length, 'case')}`,
+    ...(shown ? [formatUndeliveredWrites(shown)] : []),
+  ]
 }
 
 const ONE_HOST_SELECTED =

@@ -4,7 +4,7 @@ import type { Evidence, History, StepRecord } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
-import { listReplicas } from '../../core/replicas.js'
+import { isInAttachedDatabase, listReplicas } from '../../core/replicas.js'
 import { shortHash } from '../../core/short-hash.js'
 import type { EventOf } from '../../report/events.js'
 
@@ -46,14 +46,16 @@ export function describeNodes({
   writes,
 }: History): EventOf<'case-finished'>['nodes'] {
   if (!target.topology) return undefined
-  const hashes = new Map(
-    listReplicas(state).map(({ node, objects }) => [node, hashAsJson([...objects])]),
-  )
-  return target.nodes.map((node) => ({
-    node,
-    writes: writes?.get(node) ?? 0,
-    stateHash: hashes.get(node),
-  }))
+  const replicas = listReplicas(state)
+  return target.nodes.map((node) => {
+    const objects = replicas.find((one) => one.node === node)?.objects
+    return {
+      node,
+      writes: writes?.get(node) ?? 0,
+      stateHash: objects && hashAsJson([...objects]),
+      hasObjects: objects && [...objects.keys()].some((key) => !isInAttachedDatabase(key)),
+    }
+  })
 }
 
 function hashAsJson(value: unknown): string {

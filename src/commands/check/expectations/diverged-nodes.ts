@@ -1,14 +1,19 @@
 import { UsageError } from '../../../core/errors.js'
 import { NODE_ORACLE } from '../../../core/verdict.js'
+import {
+  formatUndeliveredWrites,
+  type UndeliveredWrites,
+} from '../../../report/cluster/undelivered-writes.js'
 import type { Expectations } from './expectation.js'
-
-const LOCAL_TABLES = ', or declare node-local tables with "cluster": {"tables": "local"}'
 
 /**
  * A recorded failure is expected from then on, so a cluster that replicates nothing would pass
  * every check. Throws UsageError if the nodes differ after most of the cases that leave objects.
  */
-export function rejectDivergedNodes(cases: readonly Expectations[], hadAgreed: boolean): void {
+export function rejectDivergedNodes(
+  cases: readonly Expectations[],
+  undelivered?: UndeliveredWrites,
+): void {
   const compared = cases
     .map((expectations) => [...expectations.values()])
     .filter((all) =>
@@ -20,6 +25,6 @@ export function rejectDivergedNodes(cases: readonly Expectations[], hadAgreed: b
   if (diverged.length * 2 > compared.length)
     throw new UsageError(
       `nothing was recorded, because the nodes differ after ${diverged.length} of ${compared.length} cases, and such a suite could not detect broken replication`,
-      `fix the replication${hadAgreed ? '' : LOCAL_TABLES}; to record it anyway, add --accept-divergence`,
+      `${undelivered ? `${formatUndeliveredWrites(undelivered)}; otherwise ` : ''}fix the replication; to record it anyway, add --accept-divergence`,
     )
 }
