@@ -1,7 +1,9 @@
 import {
+  type CaseList,
   type Dice,
   type NodeChoice,
   newScript,
+  type Plan,
   type Script,
   transactionOf,
   type WorkloadContext,
@@ -15,11 +17,13 @@ export interface PlanState {
   nextNumber: number
 }
 
+/** A subject without `multi-session` gets only the first of these sessions. */
 export function createPlanState(
   context: WorkloadContext,
   nodes: Readonly<Record<string, NodeChoice>>,
 ): PlanState {
-  const sessions = Object.entries(nodes).map(([name, node]) => ({ name, node }))
+  const all = Object.entries(nodes).map(([name, node]) => ({ name, node }))
+  const sessions = context.supports('multi-session') ? all : all.slice(0, 1)
   return { script: newScript(sessions), context, nextNumber: 1 }
 }
 
@@ -36,6 +40,12 @@ export function pickMatchingSession(
   const names = script.sessions.map(({ name }) => name)
   const fit = names.filter((name) => states.includes(transactionOf(script, name)) && fits(name))
   return fit.length === 0 ? undefined : dice.pick(fit)
+}
+
+/** Lists the combinations of a plan that cannot run, for `CaseList.unsupported`. */
+export function listLabels({ steps }: Plan): CaseList['unsupported'] {
+  const labels = steps.map((step) => step.kind === 'statement' && step.statement.combination)
+  return [...new Set(labels)].flatMap((one) => (one ? { family: one.family, name: one.name } : []))
 }
 
 export { ANY_ORDER, ONE_ROW, ORDERED } from '../src/building-blocks.js'

@@ -1,4 +1,6 @@
+import { UsageError } from '../core/errors.js'
 import { unknownNameError } from '../core/nearest.js'
+import { hasDatabasePerConnection } from '../core/server-facts.js'
 import { parseMutants } from '../mutants/stack.js'
 import { PROFILES } from '../targets/profile/named.js'
 import { isProfilePath, readProfileFile } from '../targets/profile/profile-file.js'
@@ -16,6 +18,11 @@ export function checkSpec(spec: TargetSpec): void {
       return
     case 'ducklake':
       if (spec.catalog !== undefined) checkSpec(spec.catalog)
+      if (spec.catalog?.kind === 'pg' && hasDatabasePerConnection(spec.catalog.server))
+        throw new UsageError(
+          'the DuckLake client opens several connections to its catalog, but each is declared to have its own database',
+          'use a server whose connections share a database, or run the workload ducklake-metadata',
+        )
       return
     case 'lab':
       if (spec.mutant !== undefined) parseMutants(spec.mutant)

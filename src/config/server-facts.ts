@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { POOL_MODES, STORAGE_KINDS } from '../core/server-facts.js'
+import { DATABASE_SHARINGS, POOL_MODES, STORAGE_KINDS } from '../core/server-facts.js'
 
 /** A target's `server` setting. */
 export const serverFactsSchema = z
@@ -22,6 +22,12 @@ export const serverFactsSchema = z
       .enum(POOL_MODES)
       .optional()
       .describe('The mode of the connection pooler in front of the server.'),
+    database: z
+      .enum(DATABASE_SHARINGS)
+      .optional()
+      .describe(
+        'Whether each connection has its own database. It is never detected. Same as `--server-database`. Default: `shared`.',
+      ),
   })
   .refine(({ storage = 'file', storageVersion }) => storage === 'file' || !storageVersion, {
     path: ['storageVersion'],

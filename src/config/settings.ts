@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../core/errors.js'
 import { findNearestWord } from '../core/nearest.js'
+import { DATABASE_SHARINGS } from '../core/server-facts.js'
 import { EVENTS_FILE } from '../report/event-log.js'
 import { checkSpec } from './check-spec.js'
 import { toClusterSettings } from './cluster.js'
@@ -276,14 +277,21 @@ function applyTargetFlags(spec: TargetSpec, flags: TargetFlags): TargetSpec {
         `--mutant needs a server URL, but the subject is ${spec.name}`,
         `use --subject lab:mutant=${flags.mutant} or postgres:mutant=${flags.mutant}`,
       )
+    if (flags.serverDatabase !== undefined)
+      throw new UsageError(
+        `--server-database needs a server URL, but the subject is ${spec.name}`,
+        'remove it, or give --subject a URL',
+      )
     if (flags.profile === undefined) return spec
     throw new UsageError(
       `--profile needs a server URL, but ${spec.name} has a built-in profile`,
       'remove it, or give --subject a URL',
     )
   }
+  const database = DATABASE_SHARINGS.find((one) => one === flags.serverDatabase)
   return {
     ...spec,
+    ...(database && { server: { ...spec.server, database } }),
     profile: resolveSetting('profile', flags) ?? spec.profile,
     files: resolveSetting('subjectFiles', flags) ?? spec.files,
     mutant: flags.mutant,
@@ -314,6 +322,7 @@ export function listTargetFlags(flags: TargetFlags, config?: Config): readonly s
     postgresDir: resolveSetting('postgresDir', flags),
     unprotected,
     scratch: flags.scratch,
+    serverDatabase: flags.serverDatabase,
     referenceCrashes: flags.referenceCrashes,
     serverLog: resolveSetting('serverLog', flags),
     config: flags.config,

@@ -122,6 +122,18 @@ export function planOfSessions(turns: readonly (readonly [session: string, sql: 
   }
 }
 
+/** Whether a plan runs on a single connection: it has one session, and never reconnects. */
+export function usesOneConnection({
+  sessions,
+  steps,
+  clients,
+}: Pick<Plan, 'sessions' | 'steps' | 'clients'>): boolean {
+  const closedAt = steps.findIndex(({ kind }) => kind === 'close')
+  const reconnects = closedAt >= 0 && steps.slice(closedAt).some(({ kind }) => kind === 'open')
+  const hasFaults = steps.some(({ kind }) => kind === 'fault')
+  return sessions.length <= 1 && !clients && !reconnects && !hasFaults
+}
+
 export function statementsOf(plan: Plan): readonly Statement[] {
   return plan.steps.flatMap((step) => (step.kind === 'statement' ? [step.statement] : []))
 }

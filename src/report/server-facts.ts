@@ -1,5 +1,7 @@
 import * as z from 'zod'
 import {
+  DATABASE_SHARINGS,
+  hasDatabasePerConnection,
   POOL_MODES,
   type ResolvedServerFacts,
   type ServerFacts,
@@ -13,6 +15,7 @@ export const resolvedServerFactsSchema = z.object({
   storage: z.enum(STORAGE_KINDS).optional(),
   storageVersion: z.string().optional(),
   pooler: z.enum(POOL_MODES).optional(),
+  database: z.enum(DATABASE_SHARINGS).optional(),
   configured: z.array(z.string()).readonly(),
 })
 
@@ -31,6 +34,7 @@ export function formatServerFacts(facts: ResolvedServerFacts | undefined): strin
   const texts: Record<keyof ServerFacts, string | undefined> = {
     duckdb: duckdb ? `DuckDB ${duckdb}` : isPostgres ? 'PostgreSQL' : 'unknown DuckDB version',
     storage: isPostgres ? undefined : STORAGE_NAMES[storage],
+    database: hasDatabasePerConnection(facts) ? 'one database per connection' : undefined,
     storageVersion: storageVersion && `storage version ${storageVersion}`,
     pooler: pooler === 'none' ? 'no pooler' : `${pooler} pooler`,
   }

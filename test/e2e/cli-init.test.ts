@@ -40,11 +40,17 @@ async function findClosedPort(): Promise<number> {
   return port
 }
 
-test('init writes a config, its schema and a workflow, and sends no statement', async () => {
+test('init writes a config, its schema and a workflow, and drops the one schema that it creates', async () => {
   const [place, { url, sent }] = [newPlace(), await startServer()]
   const { code, stdout, stderr } = await init(place, url)
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-  expect(sent).toEqual([])
+  const writes = sent.map(({ sql }) => sql).filter((sql) => !/^(?:SELECT|SET) /.test(sql))
+  expect(writes.map((sql) => sql.replace(/goldeneye_\w+/, 'own'))).toEqual([
+    'CREATE SCHEMA "own"',
+    'CREATE TABLE "own".mark (a INTEGER)',
+    'DROP SCHEMA "own" CASCADE',
+  ])
+  expect(stdout).not.toContain('per-connection')
   for (const file of FILES) expect(stdout).toContain(`Created ${file}\n`)
   expect(stdout).toContain('npx --no-install goldeneye check --update\n')
   const config = JSON.parse(read(place, CONFIG))

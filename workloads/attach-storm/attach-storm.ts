@@ -51,7 +51,8 @@ export const attachStorm = defineWorkload({
   name: 'attach-storm',
   atOnce: attachStormWithSessions,
   summary: 'Many sessions attach, use and detach the same databases while others commit.',
-  requires: ['multi-session', 'schemas', 'transactions', 'attach-memory', 'duckdb-catalog'],
+  requires: ['schemas', 'transactions', 'attach-memory', 'duckdb-catalog'],
+  leavesOut: { 'multi-session': 'databases that another session uses, and connection pools' },
   features: listWorkloadFeatures('attach-storm'),
   list: listAttachStorm,
   plan: (context) =>

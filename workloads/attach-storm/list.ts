@@ -14,6 +14,7 @@ import {
   statement,
   type WorkloadContext,
 } from '../../src/building-blocks.js'
+import { listLabels } from '../plan-state.js'
 import { buildPoolPlans } from './at-once/pool.js'
 
 const NAME = '${db:d#}'
@@ -112,28 +113,38 @@ interface Activity extends Entry {
   readonly isOnPeer?: true
 }
 
+const SECOND_SESSION = { needs: ['multi-session'] } as const
+
 const ACTIVITIES = listEntries<Activity>({
   alone: { isCommon: true },
-  'on another node': { isCommon: true, isOnPeer: true },
+  'on another node': { ...SECOND_SESSION, isCommon: true, isOnPeer: true },
   'while another session reads': {
+    ...SECOND_SESSION,
     before: ['BEGIN', `SELECT i FROM ${NAME}.main.t`],
     after: ['COMMIT'],
   },
   'while another session writes': {
+    ...SECOND_SESSION,
     writes: true,
     before: ['BEGIN', `INSERT INTO ${NAME}.main.t VALUES (2)`],
     after: ['COMMIT'],
   },
-  'while another session uses it': { before: [`USE ${NAME}`], after: reconnect('b') },
+  'while another session uses it': {
+    ...SECOND_SESSION,
+    before: [`USE ${NAME}`],
+    after: reconnect('b'),
+  },
 })
 
 export function listAttachStorm(context: WorkloadContext): CaseList {
-  const list = buildCaseList([listAttachForms()], context)
-  return { ...list, basics: [...list.basics, ...buildPoolPlans()] }
+  const list = buildCaseList([listAttachForms(context)], context)
+  const pools = buildPoolPlans()
+  if (context.supports('multi-session')) return { ...list, basics: [...list.basics, ...pools] }
+  return { ...list, unsupported: [...list.unsupported, ...pools.flatMap(listLabels)] }
 }
 
 /** The basics have every form where it succeeds, the common forms where they fail too, and DETACH during every activity. */
-function listAttachForms(): Family {
+function listAttachForms(context: WorkloadContext): Family {
   const combinations = cross(FORMS, STATES, ACTIVITIES).map(([form, state, activity]) => {
     const isUsual = !state.isAttached === (form.wants === 'nothing')
     const isBasic =
@@ -144,7 +155,7 @@ function listAttachForms(): Family {
       parts: [form, state, activity],
       isBasic: isBasic && state.isCommon,
       write: () =>
-        canCombine(form, state, activity) ? writeForm(form, state, activity) : undefined,
+        canCombine(form, state, activity) ? writeForm([form, state, activity], context) : undefined,
     }
   })
   return { name: 'attached databases', combinations, perCaseMax: 14 }
@@ -166,7 +177,14 @@ const FIND = statement(`SELECT readonly FROM duckdb_databases() WHERE database_n
 })
 const IS_DEFAULT = `SELECT current_database() = '${NAME}' AS is_default`
 
-function writeForm(form: Form, state: NameState, activity: Activity): CombinationScript {
+/** Without a new connection, only these bring a session back to the case's schema. */
+const RETURN_HOME = ['RESET search_path', 'USE ${schema}']
+
+function writeForm(
+  [form, state, activity]: readonly [Form, NameState, Activity],
+  { supports }: WorkloadContext,
+): CombinationScript {
+  const isAlone = !supports('multi-session')
   const { before = [], after = [], isOnPeer } = activity
   const hasFailed = fails(form, state)
   const expect = hasFailed ? (form.error ?? 'binder') : 'ok'
@@ -174,15 +192,16 @@ function writeForm(form: Form, state: NameState, activity: Activity): Combinatio
   const isAttached = hasFailed || !form.leaves ? state.isAttached : form.leaves === 'database'
   const use =
     isAttached && !state.isReadOnly ? `CREATE TABLE ${NAME}.main.later AS SELECT 2 AS i` : FIND
+  const leave = isAlone ? RETURN_HOME : reconnect(session)
   return {
     lines: [
       ...state.setup,
       ...sendIn('b', ...before),
       ...sendIn(session, ...form.sql.map((sql) => statement(sql, { expect }))),
       ...(form.switchesDefault ? sendIn(session, IS_DEFAULT) : []),
-      ...(form.switchesDefault && !isOnPeer ? sendIn('b', IS_DEFAULT) : []),
+      ...(form.switchesDefault && !isOnPeer && !isAlone ? sendIn('b', IS_DEFAULT) : []),
       ...sendIn('b', ...after),
-      ...(form.switchesDefault ? reconnect(session) : [use]),
+      ...(form.switchesDefault ? leave : [use]),
     ],
   }
 }

@@ -82,7 +82,7 @@ export function resetDefaultDatabase(world: AttachPlanState, dice: Dice): void {
     reach(world, 'stranded')
     addStatement(world, session, statement('SELECT current_schema() AS name', { expect: 'binder' }))
   }
-  if (dice.chance(1, 2)) reconnectSession(world, session)
+  if (world.context.supports('multi-session') && dice.chance(1, 2)) reconnectSession(world, session)
   else restoreDefaultDatabase(world, session)
 }
 
@@ -106,7 +106,7 @@ function reconnectSession(world: AttachPlanState, session: string): void {
  */
 export function reconnectRandomSession(world: AttachPlanState, dice: Dice): void {
   const session = pickUsableSession(world, dice)
-  if (session) reconnectSession(world, session)
+  if (session && world.context.supports('multi-session')) reconnectSession(world, session)
 }
 
 interface SessionTable {

@@ -13,6 +13,7 @@ const TABLES_READ_MAX = 2
 
 /** Checkpoints, reopens or exports an attached file, which other sessions may have as their default database. */
 export function exerciseStorage(world: AttachPlanState, dice: Dice, reservedSteps: number): void {
+  if (!world.context.supports('multi-session')) return
   const writable = [...world.attached.values()].filter(({ file, readOnly }) => file && !readOnly)
   if (writable.length === 0 || !areAllSessionsIdle(world)) return
   const database = dice.pick(writable)

@@ -68,7 +68,7 @@ const WAYS_MIN = 4
 export const deliveries = defineWorkload({
   name: 'deliveries',
   summary: 'The same statement in every protocol mode; all results must match.',
-  requires: ['multi-session', 'schemas', 'transactions', 'returning', 'duckdb-types'],
+  requires: ['schemas', 'transactions', 'returning', 'duckdb-types'],
   features: listWorkloadFeatures('deliveries'),
   plan: (context) =>
     story<DeliveryPlanState>({

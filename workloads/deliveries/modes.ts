@@ -126,7 +126,7 @@ export function drawProtocolModes(
     .filter(({ needs }) => needs === undefined || context.supports(needs))
     .filter(({ kinds }) => kinds === undefined || kinds.includes(logical.kind))
     .filter(({ sending }) => logical.hasValues === true || sending.parameters !== true)
-    .filter(({ place }) => place === undefined || !inside)
+    .filter(({ place }) => place === undefined || (!inside && context.supports('multi-session')))
     .filter(({ sending }) => logical.expect === 'ok' || !endsEarly(sending))
   const chosen = new Set<NamedDelivery>()
   while (chosen.size < Math.min(count - 1, others.length)) chosen.add(dice.pick(others))

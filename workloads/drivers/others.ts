@@ -3,6 +3,7 @@ import { addDriverStatement, type DriverPlanState, reconnectDriver } from './wor
 
 /** Two consecutive connections each create a temporary table with the same name. */
 export function addTemporaryTableScenario(world: DriverPlanState): void {
+  if (!world.context.supports('multi-session')) return
   reach(world, 'temporary-tables')
   const name = `basket_${freshNumber(world)}`
   for (const client of [1, 2]) {

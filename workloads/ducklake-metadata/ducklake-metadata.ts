@@ -10,7 +10,7 @@ import { listWorkloadFeatures } from '../features.js'
 import { planOperationAction } from './actions.js'
 import { intents } from './intents.js'
 import type { LakeCreationPlan } from './lake-creation.js'
-import { listMetadata } from './list.js'
+import { listMetadata, ONE_SESSION } from './list.js'
 import { createTable } from './operations/create.js'
 import { insertFiles } from './operations/data.js'
 import { planOf } from './plan.js'
@@ -82,7 +82,8 @@ export const ducklakeMetadata = defineWorkload({
   name: 'ducklake-metadata',
   summary:
     'DuckLake clients create a catalog, commit changes, race for snapshot ids and read snapshots.',
-  requires: ['multi-session', 'schemas', 'transactions'],
+  requires: ['schemas', 'transactions'],
+  leavesOut: { 'multi-session': 'races between clients' },
   features: listWorkloadFeatures('ducklake-metadata'),
   makesLakes: true,
   list: listMetadata,
@@ -95,7 +96,7 @@ function generateMetadataPlans(context: WorkloadContext): fc.Arbitrary<Plan> {
   const attached = supports('on-conflict') ? oneIn(4) : fc.constant(true)
   return fc
     .record({
-      sessions,
+      sessions: supports('multi-session') ? sessions : fc.constant(ONE_SESSION),
       attached: canAttachInMemory(supports) ? attached : fc.constant(false),
       hidden: canAttachInMemory(supports) ? oneIn(8) : fc.constant(false),
       birth: anyLakeCreation(context),

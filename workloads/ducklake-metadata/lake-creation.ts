@@ -26,7 +26,7 @@ export function buildLakeCreationScene(
   names: readonly string[],
   schema: string,
 ): PlanFragment {
-  const [first = 'a', second = 'b'] = names
+  const [first = 'a', second = first] = names
   const place = plan.attached
     ? [buildStatementStep(first, 'ATTACH \':memory:\' AS "${db:meta}"')]
     : [buildStatementStep(first, `CREATE SCHEMA IF NOT EXISTS ${schema}`)]

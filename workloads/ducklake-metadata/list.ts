@@ -35,6 +35,7 @@ const SESSIONS: Plan['sessions'] = [
   { name: 'c', node: 'peer' },
 ]
 const PEER = 2
+export const ONE_SESSION = SESSIONS.slice(0, 1)
 
 /** An operation that commits no snapshot, and what it owns instead. */
 interface Maintenance extends Pick<Naming, 'owns'> {
@@ -60,6 +61,7 @@ const EXPIRY: Maintenance = {
 
 /** Operations of at least this weight are common, so the basics have their races. */
 const COMMON_WEIGHT = 5
+const RACES = 'catalog races'
 const RACES_PER_CASE = 5
 
 /** These leave the others nothing to work on, so they go last. */
@@ -69,26 +71,31 @@ const COMMIT_ORDER = OPERATIONS.toSorted(
 )
 
 export function listMetadata(context: WorkloadContext): CaseList {
+  const isAlone = !context.supports('multi-session')
   const pairs = cross(OPERATIONS, OPERATIONS)
   const isBasic = ([first, second]: readonly [ListedOperation, ListedOperation]): boolean =>
     first.weight >= second.weight && second.weight >= COMMON_WEIGHT
   // Each change of node waits for replication, so the second half of the commits go through the other one.
   const commits = COMMIT_ORDER.flatMap((one, at) =>
-    planCommit(one, at < OPERATIONS.length / 2 ? 0 : PEER),
+    planCommit(one, isAlone || at < OPERATIONS.length / 2 ? 0 : PEER),
   )
   const prerequisites = pairs.filter(isBasic).flatMap(([first]) => prepare(first, 0))
-  const races = pairs.filter(isBasic).flatMap((pair) => planRace(pair, true))
+  // A race needs two sessions.
+  const possible = isAlone ? [] : pairs
+  const races = possible.filter(isBasic).flatMap((pair) => planRace(pair, true))
   return {
     basics: [
       buildPlan([...commits, ...CLOSING_MAINTENANCE.map(planMaintenance)], context),
       buildPlan([...prerequisites, planMaintenance(EXPIRY), ...races], context),
     ],
-    unsupported: [],
+    unsupported: (isAlone ? pairs : [])
+      .filter(isBasic)
+      .map((pair) => ({ family: RACES, name: nameRace(pair).join(PART_SEPARATOR) })),
     listRest: (seed) =>
       splitEvenly(
         shuffle(
           diceOf(seed),
-          pairs.filter((pair) => !isBasic(pair)),
+          possible.filter((pair) => !isBasic(pair)),
         ),
         RACES_PER_CASE,
       ).map(
@@ -104,7 +111,7 @@ export function listMetadata(context: WorkloadContext): CaseList {
 function buildPlan(actions: readonly PlannedAction[], context: WorkloadContext): Plan {
   const { supports, ducklake: spec = '1.0' } = context
   const plan = planOf({
-    sessions: SESSIONS,
+    sessions: supports('multi-session') ? SESSIONS : ONE_SESSION,
     actions,
     // The commit protocol needs keys, which the default database may lack.
     attached: supports('attach-memory') && !supports('on-conflict'),
@@ -166,6 +173,10 @@ const RACE = {
   rollsBackAlways: false,
 } as const
 
+function nameRace([first, second]: readonly [ListedOperation, ListedOperation]): readonly string[] {
+  return [first.name, `against ${second.name}`]
+}
+
 function planRace(
   pair: readonly [ListedOperation, ListedOperation],
   isBasic: boolean,
@@ -174,10 +185,9 @@ function planRace(
     const wanted = pair.flatMap(({ make }) => findChoices(make, stage.catalog) ?? [])
     return planRaceAction({ ...RACE, wanted })(stage)
   }
-  const parts = [pair[0].name, `against ${pair[1].name}`]
   return [
     ...pair.flatMap((one) => prepare(one, 0)),
-    label(race, { family: 'catalog races', parts, isBasic }),
+    label(race, { family: RACES, parts: nameRace(pair), isBasic }),
   ]
 }
 

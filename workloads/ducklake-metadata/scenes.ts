@@ -139,9 +139,10 @@ export function buildFailedBatchCommit(base: Catalog, work: SessionOperation): P
 export function buildOpenReaderScene(
   base: Catalog,
   work: SessionOperation,
-  [writer = '', reader = writer]: readonly string[],
+  [, reader]: readonly string[],
 ): PlanFragment {
   const written = commitScene(base, work)
+  if (reader === undefined) return written
   return {
     steps: [
       begin(reader),

@@ -82,6 +82,7 @@ export function addPrepareBeforeTableExists(world: PlanState, dice: Dice): void 
 
 /** Uses two sessions on one node. Drivers number their statements, so both sessions use the same names. */
 export function addPreparedInTwoSessions(world: PlanState): void {
+  if (!world.context.supports('multi-session')) return
   reach(world, 'named-in-two-sessions')
   const reads = ['a', 'c', 'a', 'c'].map((session) => {
     const number = freshNumber(world)

@@ -62,7 +62,7 @@ export const protocolStates = defineWorkload({
   summary:
     'Errors, cancels, abandoned portals and half-sent transactions, and the session state after each.',
   // The SQL is valid in PostgreSQL, too, because the workload tests PostgreSQL's protocol.
-  requires: ['multi-session', 'schemas', 'transactions', 'returning'],
+  requires: ['schemas', 'transactions', 'returning'],
   features: listWorkloadFeatures('protocol-states'),
   plan: (context) =>
     story<PlanState>({

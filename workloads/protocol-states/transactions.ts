@@ -90,6 +90,7 @@ export function addCompileErrorInTransaction(world: PlanState, dice: Dice): void
 
 /** Closes the connection in the middle of a transaction. None of its changes may persist. */
 export function addDisconnectInTransaction(world: PlanState, dice: Dice): void {
+  if (!world.context.supports('multi-session')) return
   const session = anySession(world, dice)
   reach(world, 'connection-ends-in-transaction')
   addStatement(world, session, 'BEGIN', { expect: 'ok' })

@@ -68,10 +68,7 @@ export const rareStatements = defineWorkload({
   name: 'rare-statements',
   summary:
     'Statements that applications seldom send: PREPARE, EXPLAIN, variables, old COPY syntax and more.',
-  requires: [
-    ...(['multi-session', 'schemas', 'transactions'] as const),
-    ...(['on-conflict', 'duckdb-types', 'duckdb-catalog'] as const),
-  ],
+  requires: ['schemas', 'transactions', 'on-conflict', 'duckdb-types', 'duckdb-catalog'],
   features: listWorkloadFeatures('rare-statements'),
   partOf: 'typed-mutations',
   list: defineList(listRareForms),
@@ -87,7 +84,7 @@ export const largeWrites = defineWorkload({
   summary:
     'Writes with the largest sizes: values, rows, parameters, columns, COPY data and transactions.',
   isLarge: true,
-  requires: ['multi-session', 'schemas'],
+  requires: ['schemas'],
   features: listWorkloadFeatures('large-writes'),
   partOf: 'typed-mutations',
   list: defineList(listSizes),

@@ -41,8 +41,9 @@ export const typedMutations = defineWorkload({
   name: 'typed-mutations',
   summary:
     'Listed and random writes and schema changes, on many kinds of table and in overlapping transactions.',
-  requires: ['multi-session', 'schemas', 'transactions'],
+  requires: ['schemas', 'transactions'],
   leavesOut: {
+    'multi-session': 'overlapping transactions and reconnects',
     'duckdb-types': 'the types and statements that only DuckDB has',
     returning: 'RETURNING clauses',
     'on-conflict': 'upserts, keys and CHECK constraints',

@@ -22,7 +22,7 @@ export const WAITING_WRITER: Action = {
 function writeAfterWaiting(first: Turn): void {
   const { world, dice } = first
   const { script, language, style } = world
-  if (style.sessionCount === 1) return
+  if (style.sessionCount === 1 || script.sessions.length === 1) return
   const second = {
     ...first,
     session: dice.pick(script.sessions.filter(({ name }) => name !== first.session)).name,

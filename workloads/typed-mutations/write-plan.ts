@@ -84,7 +84,7 @@ export function buildWritePlan(context: WorkloadContext, outline: CaseOutline, d
   }
   for (const session of sessions) finishTransaction({ world, session, dice })
   const lengthMax = Math.max(context.maxSteps, script.steps.length)
-  readAllTables({ world, session: 'b', dice })
+  readAllTables({ world, session: sessions.includes('b') ? 'b' : 'a', dice })
   // With many tables and views, the last reads may not fit.
   script.steps.splice(lengthMax)
   reach(world, ...dimensions.map(({ name }) => name))

@@ -1,7 +1,11 @@
 import { relative, sep } from 'node:path'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import type { EventBody } from '../../report/events.js'
-import { type PreparedCase, prepareCases } from '../../runner/cases/prepare-cases.js'
+import {
+  explainSecondConnection,
+  type PreparedCase,
+  prepareCases,
+} from '../../runner/cases/prepare-cases.js'
 import { CORPUS, loadCorpus, loadCorpusIfAny } from '../corpus/corpus-folder.js'
 import type { InputCase, Inputs } from '../shared/inputs/load-inputs.js'
 import { requireSecrets } from '../shared/inputs/one-case.js'
@@ -72,7 +76,9 @@ export async function prepareSuiteCases<Case extends SuiteCase>(
     const isAsRecorded =
       !one.isUnrecorded && (notRun?.isLeftOut || (usesLake && one.isBeforeEvidenceRules))
     const lake = usesLake ? await context.openLake?.() : undefined
-    if (isAsRecorded) cases.push(one)
+    const because = isAsRecorded && explainSecondConnection(prepared.loaded, context.sides)
+    if (because) emit({ type: 'case-not-run', ...one.id, because, isLeftOut: true })
+    else if (isAsRecorded) cases.push(one)
     else if (notRun?.isLeftOut) skipped[file.name] = notRun.because
     else if (notRun) emit({ type: 'case-not-run', ...one.id, ...notRun })
     else

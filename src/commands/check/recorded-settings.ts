@@ -18,6 +18,7 @@ export function describeEnvironment({ subject: { facts } }: Sides): Record<strin
     [SERVER_VERSION]: facts.duckdb ?? 'unknown',
     "the server's pooler": facts.server?.pooler ?? 'none',
     "the server's storage": facts.server?.storage ?? 'unknown',
+    "the server's database": facts.server?.database ?? 'shared',
   }
 }
 

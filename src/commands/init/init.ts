@@ -10,9 +10,15 @@ import { awaitEndpoints } from '../../runner/open-targets/await-endpoints.js'
 import { resolveEndpoints } from '../../runner/open-targets/pg-side.js'
 import { formatAddress } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import type { ConnectionParameter } from '../../targets/postgres-protocol/settings/parameters.js'
+import {
+  DECLARE_PER_CONNECTION,
+  describeUnsharedTables,
+  LIST_SERVERS,
+} from '../../targets/postgres-protocol/shared-tables.js'
 import type { RunOptions } from '../shared/options.js'
 import { createConfig, createWorkflow } from './project-files.js'
 import { toStorableUrl } from './storable-url.js'
+import { hasUnsharedTables } from './unshared-tables.js'
 
 const REVIEW_CLUSTER =
   'Review "cluster" in the config file. It declares what the nodes guarantee: see docs/guides/clusters.md.'
@@ -25,10 +31,13 @@ export async function runInitCommand(flags: RunOptions): Promise<number> {
   const endpoints = resolveEndpoints(subject, { passwords, onSecret: () => undefined })
   const { url, omitted } = toStorableUrl(subject.url)
 
-  // This logs in to every node and disconnects. It changes nothing on the server.
   const reference = { kind: 'none', name: 'none' } as const
   await awaitEndpoints({ reference, subject, passwords, waitMs }, undefined)
   printLine(`Connected to ${endpoints.map(formatAddress).join(', ')}`)
+
+  const [only] = endpoints.length === 1 ? endpoints : []
+  const isUnshared = only !== undefined && (await hasUnsharedTables(only))
+  if (isUnshared) printLine(describeUnsharedTables(formatAddress(only)))
 
   const needsPassword = endpoints.some(({ password }) => password)
   const isConfigNew = createConfig(url, endpoints.length > 1)
@@ -38,6 +47,7 @@ export async function runInitCommand(flags: RunOptions): Promise<number> {
   const target = isConfigNew ? '' : ` --subject ${quoteShellWord(url)}`
   const steps = [
     ...omitted.map(describeOmitted),
+    ...(isUnshared ? [`${DECLARE_PER_CONNECTION}\n${LIST_SERVERS}`] : []),
     ...(isConfigNew && endpoints.length > 1 ? [REVIEW_CLUSTER] : []),
     `Search for bugs for one minute:\n${LAUNCHER} run${target}`,
     `Record the server's current behavior in corpus/expected/:\n${LAUNCHER} check${target} --update`,

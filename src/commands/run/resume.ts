@@ -69,6 +69,7 @@ export function buildResumeRequest(resumed: ResumedRun, given: SearchOptions): R
     'mutant',
     'unprotected',
     'scratch',
+    'serverDatabase',
   ] as const) {
     const [other, before] = [given[name], had[name] ?? DEFAULT_TARGETS[name]]
     if (other !== undefined && stripUrlPassword(other) !== before)

@@ -1,3 +1,4 @@
+import { DATABASE_SHARINGS } from '../../core/server-facts.js'
 import { type Flags, override } from './flag.js'
 import { durationType, LIST } from './value-types.js'
 
@@ -102,6 +103,11 @@ export const TARGETS = {
   '--subject-files <folder>': {
     description: 'let the server create database files in this folder',
     hasVariable: true,
+  },
+  '--server-database <kind>': {
+    description:
+      'declare whether connections share a database; with per-connection, only cases with one session run (default: shared)',
+    choices: DATABASE_SHARINGS,
   },
   '--postgres-dir <folder>': {
     description:

@@ -46,7 +46,8 @@ const DUCKDB_STATES: readonly SessionState[] = [
 /** A server that pools its DuckDB connections must reset them for the next client. */
 function reconnect(turn: Turn): void {
   const { world, session, dice } = turn
-  const { script, language } = world
+  const { script, language, context } = world
+  if (!context.supports('multi-session')) return
   finishTransaction(turn)
   const states = pickSome(dice, language.isShared ? SHARED_STATES : DUCKDB_STATES, 2).map((state) =>
     state(`own${freshNumber(world)}`),

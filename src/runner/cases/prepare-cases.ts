@@ -5,6 +5,8 @@ import type { LoadedCase, LoadOptions } from '../../cases/import/loaded-case.js'
 import { loadVolatileVariant, nameVolatileVariant } from '../../cases/import/volatile-variant.js'
 import { lookUpSecret } from '../../config/secret.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
+import { usesOneConnection } from '../../core/plan.js'
+import { hasDatabasePerConnection } from '../../core/server-facts.js'
 import { NODE_ORACLE, type Oracle } from '../../core/verdict.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
@@ -122,13 +124,27 @@ async function createObstacleFinder(
   const needs = files.map(({ loaded }) => loaded.needs)
   const findUnmetNeed = await createNeedsChecker(needs, sides, settings.nextScope)
   return (loaded) => {
-    const because = findUnmetNeed(loaded.needs) ?? explainEmptyCase(loaded)
+    const because =
+      findUnmetNeed(loaded.needs) ??
+      explainEmptyCase(loaded) ??
+      explainSecondConnection(loaded, sides)
     return because === undefined ? findUnusableStep(loaded, targets) : { isLeftOut: true, because }
   }
 }
 
 function explainEmptyCase({ case: { plan }, skipped }: LoadedCase): string | undefined {
   return plan.steps.length === 0 ? (skipped[0]?.reason ?? 'holds no statement') : undefined
+}
+
+/** Why a case cannot run on a server that gives each connection its own database, or undefined. */
+export function explainSecondConnection(
+  { case: { plan } }: Pick<LoadedCase, 'case'>,
+  { reference, subject }: Sides,
+): string | undefined {
+  const isApart = [reference, subject].some(({ facts }) => hasDatabasePerConnection(facts.server))
+  return isApart && !usesOneConnection(plan)
+    ? 'it needs several connections, but each has its own database'
+    : undefined
 }
 
 function findUnusableStep(

@@ -1,6 +1,6 @@
 import { assert, UsageError } from '../../core/errors.js'
 import type { Profile } from '../../core/profile.js'
-import type { ResolvedServerFacts } from '../../core/server-facts.js'
+import { hasDatabasePerConnection, type ResolvedServerFacts } from '../../core/server-facts.js'
 import { FunctionCatalog } from '../containment/functions.js'
 import { getSharedStatementReader } from '../containment/reader.js'
 import type { ContainmentRules } from '../containment/rules.js'
@@ -36,7 +36,7 @@ import { CANCEL_GRACE_MS, PgTarget } from './pg-target.js'
 import type { PgTargetOptions } from './pg-target-options.js'
 import { dropCapabilities, probeNode } from './probe-node.js'
 import type { ConnectionSettings } from './settings/connection-settings.js'
-import { verifySharedTables } from './shared-tables.js'
+import { verifyTableSharing } from './shared-tables.js'
 
 /** Connects to every endpoint. Throws UsageError with a hint if one cannot be used. */
 export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> {
@@ -45,6 +45,12 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     typeof options.profile === 'string' ? resolveProfile(options.profile) : options.profile
   const { hosts, members } = createNodes(options, profile)
   const nodes = [...new Set([...hosts, ...(members ?? [])])]
+  const isPerConnection = hasDatabasePerConnection(options.endpoints[0]?.overrides)
+  if (isPerConnection && nodes.length > 1)
+    throw new UsageError(
+      'The target has several nodes, but each connection is declared to have its own database, so nothing could be replicated.',
+      'Test one address at a time, or remove --server-database and "server.database".',
+    )
   // An entry point may be one of the nodes, provided that there is another.
   for (const some of members?.length === 1 ? [nodes] : [hosts, members ?? []])
     await verifyDistinctNodes(some)
@@ -82,8 +88,8 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       await dropLeftovers(leader, name, { profile: base, isRisky: false })
     }
     const noSchema = isExtended ? await verify() : simpleError
-    if (check && !noSchema && !members && base.tables !== 'shared')
-      await verifySharedTables(leader, `${name}_where`)
+    if (check && !noSchema && !members && (isPerConnection || base.tables !== 'shared'))
+      await verifyTableSharing(leader, `${name}_where`)
     const ofLeader = candidates.get(leader) ?? []
     const narrowed = await narrowCatalogs(ofLeader, `${name}_home`, ask)
     // Another node may keep its database in a file, although the leader does not.
@@ -98,7 +104,8 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const probed = support
       ? await probeNode(leader, { name, files, skipsCancel, support }, base)
       : base
-    const found = restrictProfile(probed, deployment)
+    const usable = isPerConnection ? dropCapabilities(probed, 'multi-session') : probed
+    const found = restrictProfile(usable, deployment)
     for (const trait of findTraits(deployment, found)) containment.traits?.add(trait)
     const able = noSchema === undefined ? found : dropCapabilities(found, 'schemas')
     // An error does not prove that nothing was created: a server may fail only when it describes the result.
@@ -169,6 +176,7 @@ function collectFacts(
     storage: getStorageKind(deployment),
     storageVersion: duckdb?.storage,
     pooler: deployment.isPooled ? 'transaction' : pooler,
+    database: hosts[0]?.settings.overrides?.database,
   } as const
   const overrides = new Map(Object.entries(hosts[0]?.settings.overrides ?? {}))
   const configured = Object.entries(facts).flatMap(([name, value]) =>

@@ -36,7 +36,7 @@ const BACKOFF_MS = 5_000
 const SECOND_CONNECTION_TIMEOUT_MS = 5_000
 
 const PING_TIMEOUT_MS = 2_000
-const SET_ZONE = "SET TimeZone = 'UTC'"
+export const SET_ZONE = "SET TimeZone = 'UTC'"
 
 /** The connections for goldeneye's internal statements, by endpoint address. */
 const ownLinks = new Map<string, readonly PgLink[]>()
@@ -338,10 +338,7 @@ export class PgNode {
       await this.rollBackAbandoned()
       await this.restoreDefaultDatabase()
       await this.detectClosedLink()
-      const link = await this.connected()
-      const outcome = await link.query(sql, this.limits)
-      const crash = await detectInvalidation(outcome, (next) => link.query(next, this.limits))
-      return isHook ? (crash ?? outcome) : this.reportIfUnanswered(sql, crash ?? outcome)
+      return await this.queryOn(await this.connected(), sql, isHook)
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       const lost = { kind: 'unknown', reason: 'connection-lost', detail: error.message } as const
@@ -352,6 +349,13 @@ export class PgNode {
       }
       return parseEarlierInvalidation(error.message) ?? lost
     }
+  }
+
+  /** Sends one of goldeneye's internal statements on a given connection to this node. */
+  async queryOn(link: PgLink, sql: string, isHook = false): Promise<Outcome> {
+    const outcome = await link.query(sql, this.limits)
+    const crash = await detectInvalidation(outcome, (next) => link.query(next, this.limits))
+    return isHook ? (crash ?? outcome) : this.reportIfUnanswered(sql, crash ?? outcome)
   }
 
   /**

@@ -4,6 +4,7 @@ import type { NodeControl } from '../../core/node-control.js'
 import { isSuccess, type Outcome } from '../../core/outcome.js'
 import type { Driver, NodeChoice } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
+import { hasDatabasePerConnection } from '../../core/server-facts.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import type { NodeState, StateOptions } from '../../core/state.js'
 import type {
@@ -36,9 +37,11 @@ import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import { GlobalSettings } from './global-settings.js'
 import type { ObjectHooks } from './hooks/object-hooks.js'
 import { isServing } from './is-serving.js'
+import type { PgLink } from './pg-link.js'
 import { describeFailureReason, isFull, type PgNode } from './pg-node.js'
 import { type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
 import type { OpenedOptions } from './pg-target-options.js'
+import { PrivateDatabase, type SessionConnection } from './private-database.js'
 import { NO_FILES } from './probe-node.js'
 import { describeRestrictions } from './restrictions.js'
 import { buildSearchPathReset, withPgLink } from './shared-session.js'
@@ -54,6 +57,8 @@ const RETRY_WAITS_MS = [0, 100, 200, 400, 800, 1600, 3200]
 const graceOf = ({ capabilities }: Profile) =>
   CANCEL_GRACE_MS / (capabilities.has('cancel') ? 1 : 5)
 
+const NOTHING_KEPT = 'Nothing was kept, because the database ended with its connection.'
+
 const isOwnScope = (schema: string) => /^goldeneye_[a-z0-9_]+$/.test(schema)
 
 interface OpenScope {
@@ -62,6 +67,8 @@ interface OpenScope {
   readonly checkpoints: Checkpoints | undefined
   readonly globals: GlobalSettings | undefined
   readonly hooks: ObjectHooks | undefined
+  /** Set if each connection has its own database. */
+  readonly database: PrivateDatabase | undefined
   readonly sessions: Set<PgSession>
   readonly room: DiskSpace
   readonly transactions: CaseTransactions
@@ -167,8 +174,9 @@ export class PgTarget implements Target {
       const node = await this.nodes.homeOf(scope)
       const send = (sql: string) => node.query(sql)
       // Check the server even without a schema: if it has exited, every statement of the case would fail.
-      outcome = await (this.hasSchemas ? this.schemas.create(scope.schema, send) : send('SELECT 1'))
-      if (!this.hasSchemas && outcome.kind !== 'unknown') return
+      const creates = this.hasSchemas && !this.isPerConnection
+      outcome = await (creates ? this.schemas.create(scope.schema, send) : send('SELECT 1'))
+      if (!creates && outcome.kind !== 'unknown') return
       if (isSuccess(outcome)) return this.prepareScope(scope, node)
       this.nodes.abandonHome(scope)
       if (
@@ -194,7 +202,7 @@ export class PgTarget implements Target {
   private async prepareScope(scope: Scope, node: PgNode): Promise<void> {
     try {
       await this.replication.begin(scope, node)
-      await this.findHomeDatabase(scope, node)
+      if (!this.isPerConnection) await this.findHomeDatabase(scope, node)
       await this.scopeOf(scope).hooks?.adoptNew()
     } catch (error) {
       // A hook has failed, and callers do not clean a scope that could not be reset.
@@ -203,11 +211,28 @@ export class PgTarget implements Target {
     }
   }
 
-  private async findHomeDatabase(scope: Scope, node: PgNode): Promise<void> {
-    const { capabilities } = this.profile
-    this.scopeOf(scope).containment.homeDatabase = capabilities.has('duckdb-catalog')
-      ? await this.schemas.databaseOf(scope.schema, node.address, (sql) => node.query(sql))
+  private async findHomeDatabase(
+    scope: Scope,
+    node: Pick<PgNode, 'address' | 'query'>,
+    schemas = this.schemas,
+  ): Promise<void> {
+    this.scopeOf(scope).containment.homeDatabase = this.profile.capabilities.has('duckdb-catalog')
+      ? await schemas.databaseOf(scope.schema, node.address, (sql) => node.query(sql))
       : undefined
+  }
+
+  /** Creates the scope's schema in the database of one connection. Returns the outcome if that fails. */
+  private async preparePrivateDatabase(
+    scope: Scope,
+    node: PgNode,
+    link: PgLink,
+  ): Promise<Outcome | undefined> {
+    const query = (sql: string): Promise<Outcome> => node.queryOn(link, sql)
+    const schemas = new ScopeSchemas()
+    const outcome = await schemas.create(scope.schema, query)
+    if (!isSuccess(outcome)) return outcome
+    await this.findHomeDatabase(scope, { address: node.address, query }, schemas)
+    return undefined
   }
 
   async open(choice: NodeChoice, scope: Scope, driver?: Driver): Promise<PgSession> {
@@ -221,10 +246,9 @@ export class PgTarget implements Target {
           ? await this.replication.addPeer(scope, () => open.binder.mayHaveMacros)
           : undefined
       const node = peer ?? (await this.nodes.forSession(choice, { opened, mayLag: false }, scope))
-      return this.createSession(node, scope, {
-        ...(await this.connectInSchema(node, scope, driver)),
-        driver,
-      })
+      const connect = () => this.connectInSchema(node, scope, driver)
+      const connection = await (open.database?.enter(connect) ?? connect())
+      return this.createSession(node, scope, { ...connection, driver })
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       return this.createSession(this.nodes.all[0] as PgNode, scope, { link: error.message })
@@ -238,6 +262,11 @@ export class PgTarget implements Target {
   ): Promise<SessionAttempt> {
     this.assertOwnScope(scope)
     const open = this.scopeOf(scope)
+    if (open.database) {
+      const session = await this.open('any', scope)
+      onConnected()
+      return { kind: 'open', session }
+    }
     const opened = open.opened++
     try {
       const node = await this.nodes.forSession(choice, { opened, mayLag: true }, scope)
@@ -280,7 +309,7 @@ export class PgTarget implements Target {
       onSend: (sql) => {
         open.hasOtherNames ||= sql.includes(`${scope.schema}_`)
       },
-      shell: () => buildPsqlShell(node.settings, scope.schema),
+      shell: open.database ? undefined : () => buildPsqlShell(node.settings, scope.schema),
       wantsPostgresWords: this.options.profile.sql === 'postgres',
       hasNoPlace: !this.hasSchemas,
       isMoved: this.options.profile.movesSessions,
@@ -320,6 +349,11 @@ export class PgTarget implements Target {
     if (options.tables && this.nodes.all.some(({ isNarrow }) => isNarrow)) return []
     const mayHaveMacros = this.scopes.get(schema)?.binder.mayHaveMacros ?? true
     const wanted = { ...options, schema, mayHaveMacros, duckdb: this.facts.duckdb }
+    const database = this.scopes.get(schema)?.database
+    if (database) {
+      const reader = await database.openReader()
+      return reader ? this.states.read([reader], wanted) : []
+    }
     const servers = options.servers?.addresses.map((address) => this.nodes.createNodeAt(address))
     if (servers) return this.states.readAndClose(servers, wanted)
     await this.replication.awaitHome(scope)
@@ -340,8 +374,10 @@ export class PgTarget implements Target {
   }
 
   private async dropScope(scope: Scope, open: OpenScope | undefined): Promise<void> {
+    await open?.database?.close(scope.schema, this.profile)
     open?.binder.removeDirectories()
     this.scopes.delete(scope.schema)
+    if (this.isPerConnection) return this.nodes.release(scope)
     const isRisky = open?.checkpoints?.isRisky === true
     await open?.globals?.restore()
     // A scope without sessions was filled by another client, whose statements are unknown.
@@ -359,6 +395,10 @@ export class PgTarget implements Target {
 
   /** Closes the scope's sessions but leaves its objects and folders in place. */
   async keep(scope: Scope): Promise<Kept> {
+    if (this.isPerConnection) {
+      await this.clean(scope)
+      return { shells: [], cleanUp: [], notes: [NOTHING_KEPT] }
+    }
     const open = this.scopes.get(scope.schema)
     await Promise.all([...(open?.sessions ?? [])].map((session) => session.close()))
     this.scopes.delete(scope.schema)
@@ -387,7 +427,10 @@ export class PgTarget implements Target {
     }
     await Promise.all(sessions.map((session) => session.close().catch(warn)))
     await this.replication.releaseMarkers().catch(warn)
-    for (const { binder } of this.scopes.values()) binder.removeDirectories()
+    for (const [schema, { binder, database }] of this.scopes) {
+      await database?.close(schema, this.profile)
+      binder.removeDirectories()
+    }
     await this.dropped.finish(this.nodes)
     for (const address of this.facts.topology ? this.dropped.uncleanNodes : [])
       this.warnings.push(
@@ -410,6 +453,10 @@ export class PgTarget implements Target {
     return this.profile.capabilities.has('schemas')
   }
 
+  private get isPerConnection(): boolean {
+    return hasDatabasePerConnection(this.options.server)
+  }
+
   private assertOwnScope({ schema }: Scope): void {
     assert(isOwnScope(schema), `the schema ${schema} is not ours to create and drop`)
   }
@@ -428,6 +475,7 @@ export class PgTarget implements Target {
         : undefined,
       globals: isOwnDuckDB ? new GlobalSettings(this.nodes.all) : undefined,
       hooks: this.replication.createHooks(caseScope),
+      database: this.isPerConnection ? new PrivateDatabase(this.nodes.all[0] as PgNode) : undefined,
       sessions: new Set<PgSession>(),
       room: {},
       transactions: new CaseTransactions(),
@@ -441,13 +489,14 @@ export class PgTarget implements Target {
   /** Opens a connection in the scope's schema, or returns the reason why it failed. */
   private async connectInSchema(
     node: PgNode,
-    { schema }: Scope,
+    scope: Scope,
     driver?: Driver,
-  ): Promise<Pick<PgSessionHost, 'link' | 'isNotLetIn'>> {
+  ): Promise<SessionConnection> {
     try {
       const link = await node.connect(driver?.startup)
       if (!this.hasSchemas || node.isPooled) return { link }
-      const outcome = await node.useSchema(link, schema)
+      const failure = this.isPerConnection && (await this.preparePrivateDatabase(scope, node, link))
+      const outcome = failure || (await node.useSchema(link, scope.schema))
       if (isSuccess(outcome)) return { link }
       await link.close()
       return { link: describeFailureReason(outcome) }

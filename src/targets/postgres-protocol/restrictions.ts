@@ -1,6 +1,7 @@
 import { firstLine } from '../../core/clip.js'
 import { type Failure, isDiskFull } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
+import { hasDatabasePerConnection, type ServerFacts } from '../../core/server-facts.js'
 import type { Pooler } from './overrides.js'
 
 /** Properties of an endpoint that prevent goldeneye from running some tests. */
@@ -17,12 +18,14 @@ export interface EndpointRestrictions {
   /** Whether the connection limit left no room for goldeneye's internal connection alongside the others. */
   readonly isNarrow: boolean
   readonly pooler?: Pooler
+  readonly server?: ServerFacts
 }
 
 /** Returns one message per restriction, including how to lift it. */
 export function describeRestrictions(seen: EndpointRestrictions): readonly string[] {
   return [
     ...(seen.noSchema ? [describeNoSchema(seen, seen.noSchema)] : []),
+    ...describeOwnDatabases(seen),
     ...describeWorkarounds(seen),
     ...describeConnectionLimit(seen),
     ...describePooler(seen),
@@ -43,6 +46,14 @@ function describeNoSchema(
         'let the user create schemas (in PostgreSQL: GRANT CREATE ON DATABASE)',
       ]
   return `${what} (${reason}), so only statements that create nothing are run; to run the rest, ${help}`
+}
+
+function describeOwnDatabases({ address, server }: EndpointRestrictions): readonly string[] {
+  return hasDatabasePerConnection(server)
+    ? [
+        `${address} is declared to give each connection its own database, so isolation, conflicts, reconnects and concurrent clients are not tested`,
+      ]
+    : []
 }
 
 function describeWorkarounds({ address, commandError, profile }: EndpointRestrictions): string[] {

@@ -78,7 +78,8 @@ interface Client {
 export function rewritePlanForPostgres(plan: Plan, fetching: FetchMode): Plan {
   const client: Client = { plan, fetching, tables: new Map(), open: new Map() }
   const steps = plan.steps.flatMap((step, at) => rewriteStepForPostgres(client, step, at))
-  const closing = WITNESSES.flatMap((session) => [
+  const witnesses = plan.sessions.length > 1 ? WITNESSES : plan.sessions.map(({ name }) => name)
+  const closing = witnesses.flatMap((session) => [
     buildRepeatableReadBegin(session),
     ...[...client.tables].map(([table, columns]) =>
       scanStep(client, session, {

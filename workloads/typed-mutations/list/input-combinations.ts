@@ -157,7 +157,8 @@ function writeInput(
     [...enter, ...route.write(assignment), ...leave].map(allowRejection),
   )
   if (!body) return undefined
-  const elsewhere = hasDefault ? [allowRejection(insert({ ...assignment, key: key + 1 }))] : []
+  const hasWitness = hasDefault && subject.supports('multi-session')
+  const elsewhere = hasWitness ? [allowRejection(insert({ ...assignment, key: key + 1 }))] : []
   const query = `SELECT ${isPredictable ? 'k, v' : 'k'} FROM t#`
   const reads = route.hasOwnTable ? readUnlessStateIsRead(query, subject) : []
   return {

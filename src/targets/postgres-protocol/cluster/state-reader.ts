@@ -23,6 +23,8 @@ const SHORT_WAIT_LAGS = 2
 
 type StateRequest = StateScope & StateOptions
 
+export type ReadableNode = Pick<PgNode, 'address' | 'mayFail' | 'query'>
+
 /** Reads the final state of a case on each node, after giving the nodes the declared time to agree. */
 export class StateReader {
   private readonly longestLagMs = { healthy: 0, recovering: 0 }
@@ -39,7 +41,7 @@ export class StateReader {
   ) {}
 
   /** The first node is the one that the case wrote through. Throws Interrupted. */
-  async read(nodes: readonly PgNode[], request: StateRequest): Promise<readonly NodeState[]> {
+  async read(nodes: readonly ReadableNode[], request: StateRequest): Promise<readonly NodeState[]> {
     const readings = await this.readUntilAgreed(nodes, { ...request, isReplica: nodes.length > 1 })
     const states = readings.map(({ state }) => state)
     const diverged = listDifferingObjects(listReplicas(states))
@@ -79,7 +81,7 @@ export class StateReader {
   }
 
   private async readUntilAgreed(
-    nodes: readonly PgNode[],
+    nodes: readonly ReadableNode[],
     request: StateRequest,
   ): Promise<readonly StateReading[]> {
     const isRecovering = nodes.some(({ mayFail }) => mayFail)
@@ -144,7 +146,7 @@ export class StateReader {
 }
 
 export async function readNodeState(
-  node: PgNode,
+  node: ReadableNode,
   scope: StateScope,
   profile: Profile,
 ): Promise<StateReading> {
