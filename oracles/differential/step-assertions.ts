@@ -68,8 +68,12 @@ function assertStep(
       ...assertOwnTag(statementKind(statement.sql), subject),
     )
   }
-  if (statementKind(statement.sql) === 'COMMIT' || subject.lostOutcomes)
+  if (statementKind(statement.sql) === 'COMMIT' || subject.lostOutcomes) {
     all.push(assertCommitResponse(reference, subject))
+    // A cluster may not know the outcome of a commit, but not in every run.
+    const failures = subject.isAlwaysUnknown ? mismatches : []
+    if (evidence.subject.target.topology) all.push({ name: 'other:commit-outcome', failures })
+  }
   const covered = new Set(all.flatMap(({ failures }) => failures.map(({ code }) => code)))
   const others = mismatches
     .filter(({ code }) => !covered.has(code))

@@ -173,7 +173,7 @@ function mapRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>>
 }
 
 /** A sequence is named in a string. */
-function listSequences(sql: string): readonly string[] {
+export function listSequences(sql: string): readonly string[] {
   return [...sql.matchAll(/\b(?:next|curr)val\s*\(\s*'(?:[^']*\.)?([^'.]*)'/gi)].map(([, name]) =>
     normalizeIdentifier(name),
   )

@@ -3,7 +3,7 @@ import { isInternalError, isSuccess } from '../core/outcome.js'
 import { type Plan, statementAt } from '../core/plan.js'
 import { changesSchema, mayChangeRows } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
-import { readTarget } from '../sql/statement-target.js'
+import { identifyTarget, mayBeSameTable, type TableIdentity } from './table-identity.js'
 
 /** The steps of one transaction, or a single step outside one. */
 type Transaction = readonly StepRecord[]
@@ -13,10 +13,11 @@ type Transaction = readonly StepRecord[]
  * first write on. The reference skips them, so they must have had no effect. A transaction may lose only to
  * another that wrote the same table, and committed while it was open.
  */
-export function listLateConflicts({ plan, subject }: Evidence): readonly StepRecord[] {
+export function listLateConflicts(evidence: Evidence): readonly StepRecord[] {
+  const { plan, subject } = evidence
   if (subject.target.conflicts !== 'commit') return []
   const all = listTransactions(subject.records)
-  const listTables = (one: Transaction) => one.flatMap((step) => findWritten(plan, step) ?? [])
+  const listTables = (one: Transaction) => one.flatMap((step) => findWritten(evidence, step) ?? [])
   return all
     .filter((one) => endsInConflict(plan, one))
     .flatMap((loser) => {
@@ -28,9 +29,10 @@ export function listLateConflicts({ plan, subject }: Evidence): readonly StepRec
         return isCommitted && stepIndex > from && stepIndex < to
       }
       const contested = all.filter(hasWon).flatMap(listTables)
-      if (!listTables(loser).some((table) => contested.includes(table))) return []
+      const isContested = (own: TableIdentity) => contested.some((one) => mayBeSameTable(one, own))
+      if (!listTables(loser).some(isContested)) return []
       return loser
-        .slice(loser.findIndex((step) => findWritten(plan, step) !== undefined))
+        .slice(loser.findIndex((step) => findWritten(evidence, step) !== undefined))
         .map((step): StepRecord => ({ ...step, rejection: 'conflict' }))
     })
 }
@@ -46,7 +48,7 @@ function listTransactions(records: readonly StepRecord[]): readonly Transaction[
   })
 }
 
-function endsInConflict(plan: Plan, steps: Transaction): boolean {
+export function endsInConflict(plan: Plan, steps: Transaction): boolean {
   const { stepIndex, outcomes } = steps.at(-1) as StepRecord
   const [error] = outcomes
   return (
@@ -58,9 +60,11 @@ function endsInConflict(plan: Plan, steps: Transaction): boolean {
   )
 }
 
-function findWritten(plan: Plan, { stepIndex, outcomes }: StepRecord): string | undefined {
-  const sql = statementAt(plan, stepIndex)?.sql ?? ''
-  const kind = statementKind(sql)
+function findWritten(
+  evidence: Evidence,
+  { stepIndex, outcomes }: StepRecord,
+): TableIdentity | undefined {
+  const kind = statementKind(statementAt(evidence.plan, stepIndex)?.sql ?? '')
   const isWrite = (mayChangeRows(kind) || changesSchema(kind)) && outcomes.every(isSuccess)
-  return isWrite ? readTarget(sql)?.name : undefined
+  return isWrite ? identifyTarget(evidence, stepIndex) : undefined
 }

@@ -16,7 +16,8 @@ import { compareColumns } from './table-columns.js'
  * A table with varying columns has a `stable` assertion for its other columns instead.
  */
 export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
-  const difference = compareWithReference(evidence)
+  const reference = { ...evidence.reference, asAnswered: undefined }
+  const difference = compareWithReference({ ...evidence, reference })
   if (!difference) return []
   const { left, right, keys, excused } = difference
   const build = (key: string): Mismatch => buildStateMismatch({ ...difference, keys: [key] })
@@ -47,7 +48,23 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
       }
     }),
     { name: 'no-extra-objects', failures: extra.map(build), observed: extra.join(', ') },
+    ...assertAnswers(evidence, keys),
   ]
+}
+
+/** The start of the name of an assertion that a table has what the subject's answers promised. */
+export const AS_ANSWERED = 'other:as-answered:'
+
+/** An object may be the same as on the reference only because a write that failed has taken effect. */
+function assertAnswers(evidence: Evidence, failed: readonly string[]): Assertion<Mismatch>[] {
+  const difference = evidence.reference.asAnswered && compareWithReference(evidence)
+  if (!difference) return []
+  return difference.keys
+    .filter((key) => !failed.includes(key))
+    .map((key) => ({
+      name: `${AS_ANSWERED}${key}`,
+      failures: [buildStateMismatch({ ...difference, keys: [key] })],
+    }))
 }
 
 /** One failed assertion for each object on which two nodes differ. Which node is the leader does not affect `observed`. */

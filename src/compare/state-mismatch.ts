@@ -1,11 +1,17 @@
 import { clipLine } from '../core/clip.js'
 import { buildGap, type Gap } from '../core/gap.js'
 import { groupBy } from '../core/group-by.js'
-import type { Evidence, History, Unrepeated } from '../core/history.js'
+import { type Evidence, type History, summarizeAnswers, type Unrepeated } from '../core/history.js'
 import type { DataEffect, MismatchFacts } from '../core/mismatch-code.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
-import { parseKey, ROWS_KEY, type StateReport, type TableRows } from '../core/state.js'
+import {
+  getObjectName,
+  parseKey,
+  ROWS_KEY,
+  type StateReport,
+  type TableRows,
+} from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
@@ -23,6 +29,8 @@ export interface StateDifference {
   readonly keys: readonly string[]
   /** The columns that are not compared, by table. */
   readonly excused?: Unrepeated['columns']
+  /** The objects that differ, but may do so only because of a wrong outcome. */
+  readonly undetermined?: readonly string[]
   /** For two nodes, the states of all nodes. */
   readonly replicas?: readonly Replica[]
   /** For two nodes, what shows which of them is right. Behind an entry point, `left` is just any node. */
@@ -60,6 +68,30 @@ export function compareWithReference({
   subject,
   unrepeated,
 }: Evidence): StateDifference | undefined {
+  const own = compareStates(reference, subject, unrepeated)
+  const { asAnswered } = reference
+  if (!own || !asAnswered || asAnswered.answers !== summarizeAnswers(subject)) return own
+  const answered = compareStates(asAnswered.run, subject, unrepeated)
+  if (!answered) return own
+  const stable = compareStates(asAnswered.run, subject, asAnswered.unrepeated)
+  const isOpen = (key: string): boolean => asAnswered.undetermined.includes(getObjectName(key))
+  // A caller hides an object by removing it from both sides.
+  const isShown = (key: string): boolean => own.left.objects.has(key) || own.right.objects.has(key)
+  const keys = answered.keys.filter((key) => stable?.keys.includes(key) && isShown(key))
+  return {
+    ...answered,
+    right: addUnsentRows(answered.right, own.left),
+    keys: keys.filter((key) => !isOpen(key)),
+    excused: answered.excused ?? stable?.excused,
+    undetermined: keys.filter(isOpen),
+  }
+}
+
+function compareStates(
+  reference: History,
+  subject: History,
+  unrepeated: Unrepeated | undefined,
+): StateDifference | undefined {
   const [left, right] = listComparableStates(reference, subject)
   if (!left || !right) return undefined
   const excused = unrepeated?.columns
@@ -71,10 +103,29 @@ export function compareWithReference({
   return { kind: 'state', left, right, keys, excused }
 }
 
-/** Lists the parts of the final state that are not compared because they vary on the reference. */
-export function listVaryingState(
+/** A server sends only the rows of the tables that differ from the reference's own run. */
+function addUnsentRows(state: Replica, expected: Replica): Replica {
+  const same = [...(expected.tables ?? [])].filter(
+    ([key]) => expected.objects.get(key) === state.objects.get(key),
+  )
+  return { ...state, tables: new Map([...same, ...(state.tables ?? [])]) }
+}
+
+/** Lists the parts of the final state that are not compared, because they have more than one right value. */
+export function listVaryingState(difference: StateDifference, evidence: Evidence): Gap[] {
+  const because = 'its contents depend on a statement with a wrong outcome'
+  return [
+    ...(difference.undetermined ?? []).map((key) => buildGap('masked', 'statement', key, because)),
+    ...listUnrepeatedState(
+      difference,
+      evidence.unrepeated ?? evidence.reference.asAnswered?.unrepeated,
+    ),
+  ]
+}
+
+function listUnrepeatedState(
   { left, right, excused }: StateDifference,
-  { unrepeated }: Evidence,
+  unrepeated: Unrepeated | undefined,
 ): Gap[] {
   const because = 'the final state of the reference is nondeterministic'
   return (unrepeated?.objects ?? []).flatMap((key) => {

@@ -6,7 +6,7 @@ import type { Gap } from './gap.js'
 import type { LakeRead } from './lake-audit.js'
 import type { Damage, VersionChange } from './node-control.js'
 import type { Reply, Unknown } from './outcome.js'
-import { isDiskFull, isNotSent } from './outcome.js'
+import { isDiskFull, isNotSent, isSuccess } from './outcome.js'
 import type { Plan } from './plan.js'
 import type { Prediction } from './prediction.js'
 import type { ProtocolTestResult } from './protocol-test.js'
@@ -28,6 +28,8 @@ export interface StepRecord extends Reply {
   readonly isReopened?: boolean
   /** Set if the response to a COMMIT was lost. `outcomes` then has the result that later reads imply. */
   readonly lostOutcomes?: Reply['outcomes']
+  /** The server answered "the outcome is unknown" to this step in several runs in a row. */
+  readonly isAlwaysUnknown?: true
   /** Set for a fault step. */
   readonly effect?: SessionEffect
   /** Set on the reference only, if the statement has more than one valid result. */
@@ -73,6 +75,25 @@ export interface History {
   readonly internalLoss?: InternalLoss
   /** The results that oracles predicted from this history, by oracle name. */
   readonly predictions?: ReadonlyMap<string, readonly Prediction[]>
+  /** Set on the reference only, after a wrong outcome. The subject's tables are then compared with this instead of `state`. */
+  readonly asAnswered?: AsAnswered
+}
+
+/** A run of the reference that followed the subject's answers, including the wrong ones. */
+export interface AsAnswered {
+  readonly run: History
+  /** See `summarizeAnswers`. The run says nothing about a history with other answers, such as a rerun of the reference. */
+  readonly answers: string
+  /** The steps of the statements and transactions that ended differently on the two sides. */
+  readonly diverged: readonly number[]
+  /** The unqualified names of the objects whose contents those answers leave open. */
+  readonly undetermined: readonly string[]
+  readonly unrepeated?: Unrepeated
+}
+
+/** Which statements succeeded, and the transaction status after each step. */
+export function summarizeAnswers({ records }: History): string {
+  return records.map(({ outcomes, status }) => [status, ...outcomes.map(isSuccess)]).join(';')
 }
 
 export interface TableRead {

@@ -169,9 +169,10 @@ export interface Reply {
   /**
    * Why an error may be no bug. It is retryable, but the session could not retry it (`transient`), or it
    * matches `cluster.rejections`, at any time (`declared`) or in a rolling `upgrade`. With `abandoned`, the
-   * case runs again because of it. With `conflict`, its transaction lost a conflict at COMMIT.
+   * case runs again because of it. With `conflict`, its transaction lost a conflict at COMMIT. With `unknown`,
+   * the server did not know whether it was committed, and later results show that it was not.
    */
-  readonly rejection?: 'transient' | 'declared' | 'upgrade' | 'abandoned' | 'conflict'
+  readonly rejection?: 'transient' | 'declared' | 'upgrade' | 'abandoned' | 'conflict' | 'unknown'
   /** For each retry of a whole transaction: the new outcomes of its earlier statements, by their first `outcomes`. */
   readonly repeated?: readonly ReadonlyMap<readonly Outcome[], readonly Outcome[]>[]
 }

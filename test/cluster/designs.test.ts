@@ -19,9 +19,40 @@ describe('a write with an unknown outcome', () => {
   test('may have been applied or not, but not twice, and is never repeated', async () => {
     const server = await useMisbehavingServer({ nodes: 2, text: `${BANK}${TOTAL}` })
     server.configure({ cluster: { ...READS, retryable: [{ sqlstate: '40003' }] } })
-    await server.replay(0, answer(0))
+    await server.replay(0, { ...answer(0), nth: 1 })
     await server.replay(0, { ...answer(1), nth: 1 })
-    await server.replay(1, answer(2))
+    await server.replay(1, { ...answer(2), nth: 1 })
+  })
+
+  test('is a finding in every command if it never takes effect', async () => {
+    const text = `${BANK}${TOTAL}`
+    const server = await useMisbehavingServer({ nodes: 2, text })
+    await server.record(1)
+    const run = `run fixed --cases 1 ${server.addFixedWorkload(`-- goldeneye case 1\n${text}`)}`
+    for (const command of [`replay ${server.file}`, 'check', run]) {
+      const output = await server.run(command, 1, answer(0))
+      expect(output).toMatch(/UPDATE acct SET bal.*leadership lost/s)
+      expect(output).not.toMatch(/SELECT 1|lost data/i)
+    }
+    await server.run('check', 0, { ...answer(0), nth: 1 })
+    await server.replay(0, answer(1))
+    await server.run('check --update --runs 1', 0, answer(0))
+    await server.run('check', 0, answer(0))
+  })
+
+  test('may follow another, if some combination of outcomes explains all results', async () => {
+    const second = 'UPDATE acct SET bal = bal + 10 WHERE id = 2;\n'
+    const text = `${BANK}${second}${TOTAL}`
+    const server = await useMisbehavingServer({ nodes: 2, text })
+    const first = { ...answer(0), match: /bal - 10/, nth: 1 }
+    const next = (times: number) => ({ ...answer(times), match: /bal \+ 10/, nth: 1 })
+    await server.record(1)
+    const run = `run fixed --cases 1 ${server.addFixedWorkload(`-- goldeneye case 1\n${text}`)}`
+    for (const command of [`replay ${server.file}`, 'check', run])
+      await server.run(command, 0, first, next(0))
+    await server.replay(0, first, next(1))
+    await server.replay(1, first, next(2))
+    await server.run('check', 1, first, next(2))
   })
 })
 
@@ -55,6 +86,8 @@ test('attached databases may be declared node-local, while tables must still agr
 describe('a conflict that is reported at COMMIT', () => {
   const race = (table: string) => `-- goldeneye case 1
 ${BANK}CREATE TABLE other AS SELECT 1 AS id, 1 AS bal;
+CREATE SCHEMA s2;
+CREATE TABLE s2.acct AS SELECT 1 AS id, 1 AS bal;
 BEGIN;
 -- @session b
 UPDATE ${table} SET bal = 5 WHERE id = 1;
@@ -84,9 +117,12 @@ ${TOTAL}`
     await server.replay(1)
   })
 
-  test('needs a rival that wrote the same table', async () => {
-    const server = await useMisbehavingServer({ text: race('other') })
-    server.configure({ cluster: { conflicts: 'commit' } })
-    await server.replay(1, failCommit('ROLLBACK'))
-  })
+  test.each(['other', 's2.acct'])(
+    'needs a rival that wrote the same table, not %s',
+    async (rival) => {
+      const server = await useMisbehavingServer({ text: race(rival) })
+      server.configure({ cluster: { conflicts: 'commit' } })
+      await server.replay(1, failCommit('ROLLBACK'))
+    },
+  )
 })

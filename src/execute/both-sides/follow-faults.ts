@@ -4,7 +4,7 @@ import { getEffect } from '../../core/fault-step.js'
 import type { Evidence, History } from '../../core/history.js'
 import type { Plan } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
-import { chooseCloserRun } from './indeterminate-commits.js'
+import { isCloser, measureDistances } from './run-distance.js'
 
 /**
  * Reruns the reference so that it loses the sessions that the subject's faults took away. If a node
@@ -25,7 +25,8 @@ export async function followFaults(
     if (!effect?.hasUnknownCommit) continue
     effects[at] = { ...effect, commits: (effect.commits ?? 0) + 1 }
     const applied = await rerun()
-    if (chooseCloserRun(evidence, applied, profile).isSecond) evidence = applied
+    if (isCloser(measureDistances(applied, profile), measureDistances(evidence, profile)))
+      evidence = applied
     else effects[at] = effect
   }
   return evidence

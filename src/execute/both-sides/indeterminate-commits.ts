@@ -1,21 +1,15 @@
-import { compareOutcomes } from '../../compare/compare-outcomes.js'
-import { determinedBy } from '../../compare/determined/determine.js'
-import { findDifferingCells } from '../../compare/rows/differing-cells.js'
-import { listComparableStates } from '../../compare/state-mismatch.js'
 import type { Check, CheckRecord } from '../../core/check.js'
 import { type Evidence, type History, type StepRecord, statusBefore } from '../../core/history.js'
-import { hasUnknownCommit, isSuccess, type Outcome } from '../../core/outcome.js'
+import { hasUnknownCommit, isSuccess } from '../../core/outcome.js'
 import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
-import { type Statement, statement } from '../../core/statement.js'
 import { changesSchema, mayChangeRows } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isAbsent } from '../../targets/absent.js'
-import { listDifferingObjects } from '../../values/compare/states.js'
-import { findLostOutcome, isCommitText, isLostCommit } from '../ends-connection.js'
-
-/** If a plan has more indeterminate commits than this, none of them is resolved. */
-const UNDECIDED_MAX = 6
+import { findLostOutcome, isLostCommit } from '../ends-connection.js'
+import { type Guess, searchOutcomes } from './commit-search.js'
+import { executeWithRejections } from './permitted-rejections.js'
+import { hasSameData, measureDistances } from './run-distance.js'
 
 /** A COMMIT whose response was lost, and whether later results show that it was applied. */
 export interface DecidedCommit {
@@ -33,88 +27,116 @@ export interface ResolvedEvidence {
   readonly commits: readonly DecidedCommit[]
 }
 
+type RunReference = (plan: Plan) => Promise<History>
+
 /**
- * Determines whether commits whose response was lost were applied. The reference has run the plan
- * with the COMMIT, and now reruns it with a ROLLBACK instead. The first subject result that is
- * closer to one of the two runs decides. Triage reports the lost connection separately.
+ * Determines which commits with an unknown outcome were applied. The reference has run the plan with
+ * all of them, and now reruns it without some. Triage reports a lost connection separately.
  */
 export async function resolveLostCommits(
   evidence: Evidence,
   profile: Profile,
-  runReference: (plan: Plan) => Promise<History>,
+  runReference: RunReference,
 ): Promise<ResolvedEvidence> {
-  const lost = findLostCommitSteps(evidence)
-  if (lost.length === 0 || lost.length > UNDECIDED_MAX || isAbsent(evidence.reference.target)) {
-    return { evidence, commits: [] }
-  }
-  const { subject } = evidence
-  let branch = { plan: evidence.plan, reference: evidence.reference }
-  const commits: DecidedCommit[] = []
-  for (const stepIndex of lost) {
-    const plan = replaceCommitWithRollback(branch.plan, stepIndex)
-    const without = { plan, reference: await runReference(plan) }
-    const [kept, undone] = [branch, without].map((one) => ({
-      ...one,
-      subject: fillLostResponses(subject, one.reference, lost),
-    })) as [Evidence, Evidence]
-    const { decidedAt, isSecond: isUndone } = chooseCloserRun(kept, undone, profile)
-    if (isUndone) branch = without
-    const found = isUndone ? 'not applied' : 'applied'
-    commits.push(decidedAt < 0 ? { stepIndex, found: 'unread' } : { stepIndex, found, decidedAt })
-  }
-  const told = fillLostResponses(subject, branch.reference, lost)
-  return { evidence: { ...evidence, ...branch, subject: told, sentPlan: evidence.plan }, commits }
+  const lost = listUndecided(evidence)
+  const [first] = lost
+  if (!first || isAbsent(evidence.reference.target)) return { evidence, commits: [] }
+  const best = await searchOutcomes({
+    first: lost.map(({ isAlwaysUnknown }) => !isAlwaysUnknown),
+    explainsAll: (distances) => hasSameData(distances, first.stepIndex),
+    tryGuess: async (guess) => {
+      const run = await followGuess(evidence, { lost, guess }, runReference)
+      return { guess, run, distances: measureDistances(run, profile) }
+    },
+  })
+  if (!best) return { evidence, commits: [] }
+  const commits = lost.map(({ stepIndex }, at): DecidedCommit => {
+    const decidedAt = best.decidedAt[at]
+    const found = best.guess[at] ? 'applied' : 'not applied'
+    return decidedAt === -1 ? { stepIndex, found: 'unread' } : { stepIndex, found, decidedAt }
+  })
+  return { evidence: restoreExpectedSuccess(best.run, evidence.reference), commits }
 }
 
-/** Finds the first step at which the subject is closer to one of two reference runs. `decidedAt` is -1 if there is none. */
-export function chooseCloserRun(
-  first: Evidence,
-  second: Evidence,
-  profile: Profile,
-): { readonly decidedAt: number; readonly isSecond: boolean } {
-  const [left, right] = [
-    measureStepDistances(first, profile),
-    measureStepDistances(second, profile),
-  ]
-  const decidedAt = left.findIndex((distance, at) => distance !== right[at])
-  return { decidedAt, isSecond: (left[decidedAt] ?? 0) > (right[decidedAt] ?? 0) }
+/** The reference rolls back in place of a lost COMMIT, and skips a write that the server has answered with an error. */
+async function followGuess(
+  evidence: Evidence,
+  { lost, guess }: { readonly lost: readonly StepRecord[]; readonly guess: Guess },
+  runReference: RunReference,
+): Promise<Evidence> {
+  const undone = lost.filter((_, at) => !guess[at])
+  const answered = undone.filter(({ outcomes }) => hasUnknownCommit(outcomes[0]))
+  const rejected = answered.map((one): StepRecord => ({ ...one, rejection: 'unknown' }))
+  const plan = undone
+    .filter((one) => !answered.includes(one))
+    .reduce((edited, { stepIndex }) => replaceCommitWithRollback(edited, stepIndex), evidence.plan)
+  const reference =
+    undone.length > 0
+      ? await executeWithRejections({ plan, rejected }, runReference)
+      : evidence.reference
+  const filled = lost.flatMap((one) => (answered.includes(one) ? [] : one.stepIndex))
+  return {
+    ...evidence,
+    plan,
+    sentPlan: evidence.plan,
+    reference,
+    subject: fillLostResponses(evidence.subject, reference, filled),
+    ...(rejected.length > 0 && { rejected: [...(evidence.rejected ?? []), ...rejected] }),
+  }
 }
 
-function findLostCommitSteps(evidence: Evidence): readonly number[] {
-  const { plan } = evidence
-  const { records } = evidence.subject
-  return records.flatMap((record, at) => {
-    if (isUndecidedByServer(record, evidence)) return [record.stepIndex]
+/**
+ * A write whose outcome is unknown in every run, and that is not applied, does not work. The reference
+ * still skips it, but keeps its successful result, so that the error is the only mismatch.
+ */
+function restoreExpectedSuccess(evidence: Evidence, withAll: History): Evidence {
+  const { rejected, reference } = evidence
+  const broken = new Set(rejected?.flatMap((one) => (one.isAlwaysUnknown ? one.stepIndex : [])))
+  const restore = (record: StepRecord): StepRecord => {
+    const outcomes = broken.has(record.stepIndex) && withAll.records[record.stepIndex]?.outcomes
+    return outcomes && isSuccess(outcomes[0]) ? { ...record, outcomes } : record
+  }
+  return {
+    ...evidence,
+    rejected: rejected?.map(restore),
+    reference: { ...reference, records: reference.records.map(restore) },
+  }
+}
+
+function listUndecided(evidence: Evidence): readonly StepRecord[] {
+  const { plan, reference, subject } = evidence
+  const { records } = subject
+  const all = records.filter((record, at) => {
+    if (isUndecidedByServer(record, evidence)) return true
+    if (!isLostCommit(plan.steps[record.stepIndex], record)) return false
     const before = records.slice(0, at).findLast(({ session }) => session === record.session)
     // If the connection was lost earlier, there was no transaction left to commit.
-    const isOver =
-      before && findLostOutcome(before) && !isLostCommit(plan.steps[before.stepIndex], before)
-    return !isOver && isLostCommit(plan.steps[record.stepIndex], record) ? [record.stepIndex] : []
+    return !before || !findLostOutcome(before) || isLostCommit(plan.steps[before.stepIndex], before)
   })
+  // A write that fails on the reference could succeed only if an earlier one was not applied.
+  const from = all.findIndex(
+    ({ stepIndex, outcomes }) =>
+      !hasUnknownCommit(outcomes[0]) || isSuccess(reference.records[stepIndex]?.outcomes[0]),
+  )
+  return from < 0 ? [] : all.slice(from)
 }
 
 /** Whether a cluster has answered a COMMIT, or a single write outside a transaction, with "the outcome is unknown". */
 function isUndecidedByServer(
   { stepIndex, outcomes, status }: StepRecord,
-  { plan, reference, subject }: Evidence,
+  { plan, reference, subject, rejected }: Evidence,
 ): boolean {
   if (!subject.target.topology || !hasUnknownCommit(outcomes[0]) || status !== 'I') return false
-  const [expected, ...more] = reference.records[stepIndex]?.outcomes ?? []
-  if (!isSuccess(expected) || more.length > 0) return false
+  if (rejected?.some((one) => one.stepIndex === stepIndex)) return false
+  if (reference.records[stepIndex]?.outcomes.length !== 1) return false
   const kind = statementKind(statementAt(plan, stepIndex)?.sql ?? '')
   const isWrite = mayChangeRows(kind) || changesSchema(kind)
   return kind === 'COMMIT' || (isWrite && statusBefore(subject, stepIndex) !== 'T')
 }
 
-/** The plan with a ROLLBACK in place of a COMMIT, or without the effect of a write that commits by itself. */
 function replaceCommitWithRollback(plan: Plan, stepIndex: number): Plan {
   const rollback = { sql: 'ROLLBACK', postgres: undefined, expect: undefined }
-  return mapStatements(
-    plan,
-    (one, index) =>
-      index === stepIndex &&
-      (isCommitText(one.sql) ? { ...one, ...rollback } : statement('SELECT 1')),
-  )
+  return mapStatements(plan, (one, index) => index === stepIndex && { ...one, ...rollback })
 }
 
 /** Returns the subject's history with the lost responses filled in from the reference. */
@@ -153,47 +175,6 @@ function keepSharedChecks(
 
 function buildCheckKey({ oracle, label, after, session, statement }: Check): string {
   return JSON.stringify([oracle, label, after, session, statement.sql])
-}
-
-/**
- * How far a result is from the expected one. It is graded because an endpoint that reports every
- * column as text differs from both runs in every read.
- */
-const DISTANCE = { none: 0, reporting: 1, values: 2, rows: 3 }
-
-/** The distance between the two sides at each step, and then in the end state. */
-function measureStepDistances({ plan, reference, subject }: Evidence, profile: Profile): number[] {
-  const steps = plan.steps.map((step, at) => {
-    const [left, right] = [reference.records[at]?.outcomes, subject.records[at]?.outcomes]
-    if (step.kind !== 'statement' || !left || !right) return DISTANCE.none
-    if (left.length !== right.length) return DISTANCE.rows
-    const all = left.map((one, index) =>
-      measureOutcomeDistance(step.statement, one, right[index], profile),
-    )
-    return all.reduce((most, one) => Math.max(most, one), DISTANCE.none)
-  })
-  return [...steps, hasStateDiverged(reference, subject) ? DISTANCE.rows : DISTANCE.none]
-}
-
-function measureOutcomeDistance(
-  sent: Statement,
-  right: Outcome,
-  actual: Outcome | undefined,
-  profile: Profile,
-) {
-  const comparison = determinedBy(sent, right, profile.unstable)
-  const compared = compareOutcomes(right, actual, { comparison, profile })
-  if (compared.kind !== 'different') return DISTANCE.none
-  if (!actual || isSuccess(right) !== isSuccess(actual)) return DISTANCE.rows
-  if (right.kind !== 'rows' || actual.kind !== 'rows') return DISTANCE.reporting
-  if (right.rows.length !== actual.rows.length) return DISTANCE.rows
-  return findDifferingCells(right, actual, profile.types).length > 0
-    ? DISTANCE.values
-    : DISTANCE.reporting
-}
-
-function hasStateDiverged(one: History, other: History): boolean {
-  return listDifferingObjects(listComparableStates(one, other)).length > 0
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { History, StepRecord } from '../../core/history.js'
+import { hasUnknownCommit } from '../../core/outcome.js'
 
 const RUNS_MAX = 5
 /** An error persists if it strikes the same step in this many runs. */
@@ -7,13 +8,14 @@ const PERSISTENT_RUNS = 3
 /**
  * Runs a case again if a cluster rejected a statement that its session could not retry, such as one in
  * a transaction that overlaps another. Errors that persist, or that the reference has too, lose their mark.
+ * It also runs again if the outcome of a write was unknown, to see whether that write ever works.
  */
 export async function rerunAfterTransientErrors(
   first: History,
   reference: History | undefined,
   rerun: () => Promise<History>,
 ): Promise<History> {
-  if (!first.records.some(isTransient)) return first
+  if (!first.records.some(isTransient) && listUnknownSteps(first).length === 0) return first
   const counts = new Map<number, number>()
   const unmark = (record: StepRecord): StepRecord => {
     if (!isTransient(record)) return record
@@ -30,12 +32,29 @@ export async function rerunAfterTransientErrors(
   })
   const rejectedRuns: History[] = []
   let last = decide(first)
-  while (rejectedRuns.length + 1 < RUNS_MAX && last.records.some(isTransient)) {
+  let unknown = listUnknownSteps(first)
+  const needsRerun = (runs: number): boolean =>
+    (runs < RUNS_MAX && last.records.some(isTransient)) ||
+    (runs < PERSISTENT_RUNS && unknown.length > 0)
+  while (needsRerun(rejectedRuns.length + 1)) {
     rejectedRuns.push(last)
     const next = decide(await rerun())
     last = { ...next, retries: (last.retries ?? 0) + 1 + (next.retries ?? 0) }
+    unknown = listUnknownSteps(last).filter((stepIndex) => unknown.includes(stepIndex))
   }
-  return rejectedRuns.length > 0 ? { ...last, rejectedRuns } : last
+  const records = last.records.map(
+    (one): StepRecord =>
+      unknown.includes(one.stepIndex) ? { ...one, isAlwaysUnknown: true } : one,
+  )
+  return rejectedRuns.length > 0 ? { ...last, records, rejectedRuns } : last
+}
+
+/** Concurrent clients and declared rejections have their own rules. */
+function listUnknownSteps({ records, target, clients }: History): readonly number[] {
+  if (!target.topology || clients) return []
+  return records.flatMap(({ stepIndex, outcomes, rejection }) =>
+    hasUnknownCommit(outcomes[0]) && !rejection ? stepIndex : [],
+  )
 }
 
 function isTransient({ rejection }: StepRecord): boolean {

@@ -171,7 +171,11 @@ export function formatAfterStep(step: TypedStep | undefined): string {
   // Leave room for the difference that follows.
   const sent = describeProtocolMode(step)
   const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
-  const failed = isRejectedStep(step) ? 'a failed ' : ''
+  const answer = step?.actual[0]?.kind
+  const hasSucceeded = answer === 'done' || answer === 'other'
+  // If the two sides disagree, the sentence describes the server.
+  const hasFailed = answer === 'error' || (isRejectedStep(step) && !hasSucceeded)
+  const failed = hasFailed ? 'a failed ' : ''
   return text ? ` after ${failed}${clip(text, room)}${sent}` : ''
 }
 

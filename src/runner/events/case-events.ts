@@ -76,6 +76,7 @@ export function listBlockedStatements({ subject }: Evidence): readonly CountedRe
 const REJECTIONS = {
   transient: 'the cluster rejected it with a retryable error, which is allowed if it has no effect',
   conflict: 'its transaction lost a conflict at COMMIT, as "cluster.conflicts" allows',
+  unknown: 'the cluster reported its outcome as unknown, and did not apply it',
   abandoned: 'the case runs again because of it',
   declared: 'the server rejects it, as "cluster.rejections" allows',
   upgrade: 'the server rejects it during a rolling upgrade, as "cluster.rejections" allows',

@@ -1,5 +1,6 @@
 import { AffectedObjects, findLastWriteKind } from '../../../compare/affected-objects.js'
 import { hasConsequences } from '../../../compare/consequences.js'
+import { compareWithReference } from '../../../compare/state-mismatch.js'
 import { getShownSql } from '../../../core/catalog-query.js'
 import type { Evidence } from '../../../core/history.js'
 import type { Profile } from '../../../core/profile.js'
@@ -63,6 +64,9 @@ function dropConsequences(
     if (failure && hasConsequences(failure.mismatch, evidence, profile))
       affected.add(evidence, stepIndex, stepIndex)
   }
+  // No wrong outcome explains a table that differs from what the subject's own answers promised.
+  const promised = evidence.reference.asAnswered && compareWithReference(evidence)
+  const contradicted = promised?.keys.map((key) => key.split('.').at(-1)) ?? []
   const isIndependent = ({ result }: Change): boolean => {
     const mismatch = result?.failure?.mismatch
     if (
@@ -71,6 +75,8 @@ function dropConsequences(
       result.oracle === NODE_ORACLE ||
       isFatal(result.failure)
     )
+      return true
+    if (mismatch.code === 'wrong-final-state' && contradicted.includes(getObjectName(mismatch)))
       return true
     if (affected.isEverything || mismatch.facts?.modes) return false
     if (!isAnomaly(result)) return !affected.has(getObjectName(mismatch))
