@@ -16,6 +16,7 @@ import { isAbsent } from '../../targets/absent.js'
 import { pinToNode } from '../turn.js'
 import { buildConcurrentEvidence } from './concurrent-evidence.js'
 import { findDisruption, maskAfterDisruption } from './disruptions.js'
+import { followAnswers } from './follow-answers.js'
 import { followFaults } from './follow-faults.js'
 import { type ResolvedEvidence, resolveLostCommits } from './indeterminate-commits.js'
 import {
@@ -226,6 +227,7 @@ export async function markNondeterministicResults(
 /**
  * Makes the reference follow the subject wherever more than one outcome is correct: in the sessions
  * that faults took away, in permitted rejections, and (unless `keepsLostCommits` is set) in commits whose response was lost.
+ * After a wrong outcome, it also finds the state that the subject's answers promise.
  */
 export async function followSubject(
   executed: Evidence,
@@ -239,9 +241,10 @@ export async function followSubject(
   const rejected = found.length > 0 ? found : undefined
   const execute = (plan: Plan) => executeWithRejections({ plan, rejected }, runReference)
   const evidence = rejected ? { ...asRun, rejected, reference: await execute(asRun.plan) } : asRun
-  return settings.keepsLostCommits
+  const resolved = settings.keepsLostCommits
     ? { evidence, commits: [] }
-    : resolveLostCommits(evidence, profile, execute)
+    : await resolveLostCommits(evidence, profile, execute)
+  return { ...resolved, evidence: await followAnswers(resolved.evidence, profile, runReference) }
 }
 
 /** Judges evidence with every oracle that applies to it. */

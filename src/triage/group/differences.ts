@@ -7,7 +7,13 @@ import { statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { isProtocolTestCode } from '../../core/protocol-test.js'
 import { isFatalMismatch, severityRank } from '../../core/severity.js'
-import { comparesServers, type Mismatch, mismatchesIn, type Verdict } from '../../core/verdict.js'
+import {
+  comparesServers,
+  type Mismatch,
+  mismatchesIn,
+  STATE_ORACLE,
+  type Verdict,
+} from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { isConclusiveWithoutRerun } from '../../execute/both-sides/unanswered.js'
 import { KnownDifferences } from '../excuse/known/known-differences.js'
@@ -45,9 +51,14 @@ export function listCaseDifferences(
   for (const { oracle, verdict } of verdicts) {
     // No wrong result explains why nodes differ from each other.
     const isOfNodes = comparesServers(oracle, trial.evidence)
-    const end = isOfNodes ? undefined : blockedAt
+    // The reference's state has followed these steps, so they explain no difference in it.
+    const followed = oracle.name === STATE_ORACLE ? trial.evidence.reference.asAnswered : undefined
+    const isFollowed = (stepIndex = -1): boolean => followed?.diverged.includes(stepIndex) === true
+    const end = isOfNodes || isFollowed(blockedAt) ? undefined : blockedAt
     if (end !== undefined && oracle.judgesSubjectAlone) continue
-    const isStateIntact = isOfNodes || found.every(leavesStateIntact)
+    const isStateIntact =
+      isOfNodes ||
+      found.every((one) => leavesStateIntact(one) || isFollowed(one.mismatch.stepIndex))
     const mismatches = mismatchesIn(verdict).filter(
       (one) =>
         (end === undefined || (one.stepIndex ?? end) < end) &&

@@ -16,6 +16,7 @@ import {
 } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type Expectations, isOlderFormat } from './expectation.js'
+import { createCommitMask } from './older-commit-rules.js'
 import type { CheckedRun } from './run-checks.js'
 
 /**
@@ -31,6 +32,7 @@ export function markUnrecorded(
     ...(expectations.values().next().value?.isBeforeFormat4
       ? [createFormat3Mask(expectations, run)]
       : []),
+    createCommitMask(changes, expectations, run),
     ...(isOlderFormat(expectations) ? [createFormat2Mask(changes, expectations, run)] : []),
   ]
   return changes.map((one) =>

@@ -4,6 +4,7 @@ import type { History } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
 import type { Target } from '../../../core/target.js'
 import { ignoreLossOrInterrupt, isCutShort } from '../../../execute/both-sides/cut-short.js'
+import { followAnswers } from '../../../execute/both-sides/follow-answers.js'
 import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
 import { executeWithRejections } from '../../../execute/both-sides/permitted-rejections.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
@@ -170,11 +171,23 @@ async function executeAttributionRun(
   const { unrepeated } = trial.evidence
   try {
     const reference = asksAnew ? await run(sides.reference) : trial.evidence.reference
-    const answer = await run(await open())
+    const target = await open()
+    const answer = await run(target)
     const histories = isLikeSubject
       ? { reference: answer, subject: trial.evidence.subject }
       : { reference, subject: answer }
-    const verdict = oracle.judge({ plan, ...histories, unrepeated }, sides.profile)
+    const { profile } = sides
+    const asRun = { plan, ...histories, unrepeated }
+    const evidence =
+      isLikeSubject && reference.asAnswered
+        ? await followAnswers(
+            { ...asRun, rejected: trial.evidence.rejected },
+            profile,
+            (answered) =>
+              executeOnTarget(answered, target, { settings, oracles: [oracle], profile }),
+          )
+        : asRun
+    const verdict = oracle.judge(evidence, profile)
     if (verdict.kind === 'agree') return { voter, about, says: 'agrees', detail: '' }
     if (about === 'engine' || about === 'optimizer') {
       // Compared with itself, the reference shares no error, so every error of this run is discounted.
