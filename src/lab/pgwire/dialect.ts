@@ -8,6 +8,7 @@ import {
   type EngineResult,
   type EngineSession,
 } from '../engine.js'
+import { inferArrayTypes } from './array-parameters.js'
 import { emulateCtid } from './ctid.js'
 import { rewritePgAttributeOids } from './pg-attribute.js'
 import { findShim, type Shim } from './shims.js'
@@ -39,8 +40,10 @@ export class DialectSession extends DelegatingSession {
   ): Promise<Description> {
     const shim = findShim(sql)
     switch (shim?.kind) {
-      case undefined:
-        return this.inner.describe(translateForDuckDB(sql), parameterTypes)
+      case undefined: {
+        const text = translateForDuckDB(sql)
+        return this.inner.describe(text, await inferArrayTypes(this.inner, text, parameterTypes))
+      }
       case 'answer':
         return { parameters: [], columns: shim.result.columns }
       default:
@@ -65,12 +68,25 @@ export class DialectSession extends DelegatingSession {
         return this.answerDeallocate(shim)
       case 'renew':
         return this.renew()
-      case 'rewrite': {
-        let last: EngineResult | undefined
-        for (const sql of shim.statements) last = await this.inner.execute(sql, [])
-        return last ?? NOTHING
-      }
+      case 'rewrite':
+        return this.executeAsOne(shim.statements)
     }
+  }
+
+  /** `DROP TABLE a, b` drops both tables or neither. DuckDB cannot empty tables with foreign keys in one transaction. */
+  private async executeAsOne(statements: readonly string[]): Promise<EngineResult> {
+    const needsTransaction =
+      statements.length > 1 && /^\s*drop/i.test(statements[0] ?? '') && this.inner.status() === 'I'
+    if (needsTransaction) await this.inner.execute('BEGIN', [])
+    let last = NOTHING
+    try {
+      for (const sql of statements) last = await this.inner.execute(sql, [])
+    } catch (error) {
+      if (needsTransaction) await this.inner.execute('ROLLBACK', [])
+      throw error
+    }
+    if (needsTransaction) await this.inner.execute('COMMIT', [])
+    return last
   }
 
   private async answerDeallocate(

@@ -12,6 +12,7 @@ import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { EngineError, type EngineResult, type EngineSession } from '../engine.js'
 import type { Connection, ServedClient } from './connection.js'
 import { executeCopy } from './copy-out.js'
+import { CursorSession } from './cursors.js'
 import { DialectSession } from './dialect.js'
 import { ExtendedQuery } from './extended-query.js'
 import { buildWireColumns, encodeRow } from './portal.js'
@@ -35,7 +36,9 @@ export class PgSession implements ServedClient {
     session: EngineSession,
     open: () => Promise<EngineSession>,
   ) {
-    this.session = new DialectSession(session, open, (name) => this.extended.deallocate(name))
+    this.session = new CursorSession(
+      new DialectSession(session, open, (name) => this.extended.deallocate(name)),
+    )
     this.extended = new ExtendedQuery(this)
   }
 

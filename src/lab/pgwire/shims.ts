@@ -42,8 +42,6 @@ const SHIMS: Readonly<Record<string, (words: readonly string[], sql: string) => 
       /^all$/i.test(what) ? { kind: 'renew' } : buildNoOpShim(`DISCARD ${what.toUpperCase()}`),
     DEALLOCATE: buildDeallocateShim,
     UNLISTEN: () => buildNoOpShim('UNLISTEN'),
-    // There are no cursors to close.
-    CLOSE: ([, what = '']) => (/^all$/i.test(what) ? buildNoOpShim('CLOSE CURSOR ALL') : undefined),
     BEGIN: buildBeginShim,
     START: buildBeginShim,
     DROP: (_, sql) => splitPerObjectName(sql, /^\s*drop\s+\w+\s+(?:if\s+exists\s+)?/i),
