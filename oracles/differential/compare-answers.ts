@@ -1,6 +1,7 @@
 import {
   type Assertion,
   addPostgresRule,
+  type assertCursorPages,
   assertOutcomes,
   buildGap,
   buildStepGap,
@@ -20,7 +21,10 @@ import {
   waitsForAnother,
 } from '../../src/building-blocks.js'
 
-export type CaseRules = Omit<Parameters<typeof compareOutcomes>[2], 'comparison'>
+export type CaseRules = Omit<Parameters<typeof compareOutcomes>[2], 'comparison'> & {
+  /** The comparison of each page of a cursor with its earlier pages, by step. */
+  readonly ofCursors: ReturnType<typeof assertCursorPages>
+}
 
 /** The comparison of one statement of a step. */
 export interface ComparedAnswer {
@@ -55,7 +59,8 @@ export function compareAnswers(
     // A client waits for ReadyForQuery even if the preceding result is complete.
     const due = left ?? (right && isTimeout(right) ? expected.at(-1) : undefined)
     const compared = assertOutcomes(due, right, { ...rules, comparison })
-    const assertions = compared.assertions.map((one) => ({
+    const ofCursor = (answer === 0 && rules.ofCursors.get(stepIndex)) || []
+    const assertions = compared.assertions.concat(ofCursor).map((one) => ({
       ...one,
       answer: expected.length > 1 ? answer : undefined,
       failures: one.failures.map((difference) => {
@@ -155,6 +160,7 @@ function listIgnoredParts(comparison: Determined, outcome: Outcome | undefined):
   const what = IGNORED_PARTS[rows]
   if (what === undefined) return ignored
   if (rows === 'bag' && outcome.rows.length < 2) return ignored
+  if (rows === 'count' && outcome.rows.length === 0) return ignored
   return [
     buildGap('nondeterministic', rows === 'bag' ? 'cell' : 'statement', what, because),
     ...ignored,

@@ -1,6 +1,7 @@
 import {
   AffectedObjects,
   addPostgresRule,
+  assertCursorPages,
   buildStepGap,
   defineOracle,
   type Evidence,
@@ -38,7 +39,11 @@ let latest: WeakMap<Evidence, { profile: Profile; steps: readonly ComparedStep[]
 function compareSteps(evidence: Evidence, profile: Profile): readonly ComparedStep[] {
   const cached = latest?.get(evidence)
   if (cached?.profile === profile) return cached.steps
-  const rules = { profile, hasPrecisions: sendsPrecisions(evidence.subject, profile) }
+  const rules = {
+    profile,
+    hasPrecisions: sendsPrecisions(evidence.subject, profile),
+    ofCursors: assertCursorPages(evidence, profile),
+  }
   const steps = evidence.plan.steps.map((_, stepIndex) => compareStep(evidence, stepIndex, rules))
   latest = new WeakMap([[evidence, { profile, steps }]])
   return steps

@@ -10,6 +10,10 @@ export interface AllowedRows {
   /** The columns that `parts` does not determine, because they differ in every execution. */
   readonly varying?: readonly number[]
   readonly values?: AllowedValues
+  /** With a LIMIT or OFFSET: the number of rows before the result's first. */
+  readonly offset?: number
+  /** Set if the result is a page of a cursor. All pages of one cursor have the same number. */
+  readonly cursor?: number
 }
 
 /**
@@ -20,6 +24,8 @@ export interface AllowedPart {
   readonly from: number
   readonly to: number
   readonly rows: readonly Row[]
+  /** With a LIMIT or OFFSET: the number of rows that are sorted before all of `rows`. */
+  readonly start?: number
 }
 
 /** A copy of the result in which each cell of the columns in `lists` holds a list of its valid values. */

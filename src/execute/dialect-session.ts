@@ -1,5 +1,5 @@
 import type { Outcome, Reply, TransactionStatus } from '../core/outcome.js'
-import { isNotSent } from '../core/outcome.js'
+import { isNotSent, isSuccess } from '../core/outcome.js'
 import { type Statement, statement } from '../core/statement.js'
 import type { BatchConditions, Limits, Session } from '../core/target.js'
 import { parseCopyToStdout } from '../sql/copy-to-stdout.js'
@@ -24,6 +24,8 @@ export interface PostgresEmulation {
   readonly batchesAreTransactions?: boolean
   /** See `sendExtensionSetting`. */
   readonly ignoresExtensionSettings?: boolean
+  /** The target runs the translation of an original, whose parts must take effect together or not at all. */
+  readonly getsTranslations?: boolean
 }
 
 const FAIL_TRANSACTION = statement("SELECT error('this transaction has failed')")
@@ -47,7 +49,8 @@ export class DialectSession {
 
   /** Announces a statement, unless the emulation splits it. Returns whether more may be announced. */
   announce(one: Statement, how: PostgresEmulation, conditions: BatchConditions = {}): boolean {
-    if (findExtensionSetting(one.sql)) return false
+    if (findExtensionSetting(one.sql) || (how.getsTranslations && isSplitOriginal(one)))
+      return false
     if (how.batchesAreTransactions && isBatch(one)) return false
     if (how.everyErrorFailsTransaction && isSyncedPipeline(one)) return false
     const pausesOnError = conditions.pausesOnError || how.everyErrorFailsTransaction
@@ -73,6 +76,7 @@ export class DialectSession {
     const isIdle = this.status === 'I'
     if (how.batchesAreTransactions && isIdle && isBatch(one))
       return sendAsOneTransaction(dropOriginal(one), { send, plainly })
+    if (how.getsTranslations && isIdle && isSplitOriginal(one)) return sendAtomically(one, plainly)
     if (how.everyErrorFailsTransaction && isSyncedPipeline(one)) return sendEach(one, send)
     return send(one)
   }
@@ -107,6 +111,25 @@ function answerOriginal({ sql, postgres = '' }: Statement, reply: Reply): Reply 
     splitStatements(sql).length > 1 &&
     reply.outcomes.slice(0, -1).every(({ kind }) => kind === 'done')
   return last && isSplit && last.kind !== 'unknown' ? { ...reply, outcomes: [last] } : reply
+}
+
+/** `DROP TABLE a, b`, or an ALTER TABLE with several actions. */
+function isSplitOriginal({ isOriginal, sql }: Statement): boolean {
+  return (
+    !!isOriginal && /^(?:DROP|ALTER) /.test(statementKind(sql)) && splitStatements(sql).length > 1
+  )
+}
+
+/** DuckDB cannot make some changes in one transaction. These are then made one by one. */
+async function sendAtomically(one: Statement, send: StatementSender): Promise<Reply> {
+  await send(statement('BEGIN'))
+  const { outcomes } = await send(one)
+  const last = outcomes.at(-1)
+  const end = await send(statement(isSuccess(last) ? 'COMMIT' : 'ROLLBACK'))
+  const isPossible = [last, ...end.outcomes].every(
+    (each) => each?.kind !== 'error' || each.errorClass !== 'transaction',
+  )
+  return isPossible ? { outcomes, status: end.status } : send(one)
 }
 
 type StatementSender = (statement: Statement) => Promise<Reply>

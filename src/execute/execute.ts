@@ -12,7 +12,7 @@ import type { StateOptions } from '../core/state.js'
 import type { Statement } from '../core/statement.js'
 import { IN_PROCESS, type Limits, type Scope, type Session, type Target } from '../core/target.js'
 import { isAbsent } from '../targets/absent.js'
-import { type AllowedRowsFinder, findAllowedRows } from './allowed-rows.js'
+import { type AllowedRowsOptions, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
 import { sendWithCatalogLookup } from './catalog-queries.js'
 import { Checks } from './checks.js'
@@ -33,7 +33,7 @@ import { Silence } from './silence.js'
 import { limitStep } from './step-limits.js'
 import { attachesDatabases, pickNodeNumber } from './turn.js'
 
-export interface Execution extends PostgresEmulation {
+export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   readonly scope: Scope
   /** When `limits.signal` is aborted, no further step is sent and Interrupted is thrown. */
   readonly limits: Limits
@@ -59,8 +59,6 @@ export interface Execution extends PostgresEmulation {
   readonly watch?: ExecutionObserver
   readonly programs?: ClientPrograms
   readonly checks?: readonly Check[]
-  /** For the reference only: finds the other results that would have been correct. */
-  readonly allowedRows?: AllowedRowsFinder
   /** Called as soon as the plan loses a connection, with the records so far. */
   readonly onLost?: (lost: LostConnection) => void
   /** Called after each step, because a server may respond and then exit a moment later. */

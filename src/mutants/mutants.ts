@@ -5,6 +5,7 @@ import { ATTACHED, TRANSACTIONS } from './cluster.js'
 import type { ClusterFault, ClusterMutant } from './cluster-fault.js'
 import { COMMITS } from './commits.js'
 import { COPIES } from './copies.js'
+import { CURSORS } from './cursors.js'
 import { ENDPOINTS } from './endpoints.js'
 import { INTROSPECTION } from './introspection.js'
 import { ISOLATION } from './isolation.js'
@@ -27,7 +28,7 @@ const AREAS = {
   values: VALUES,
   wire: { ...MESSAGES, ...PREPARED, ...COPIES, ...LARGE_ANSWERS },
   robustness: ROBUSTNESS,
-  sql: { ...CHOSEN_ROWS, ...QUERIES, ...WRITES },
+  sql: { ...CHOSEN_ROWS, ...CURSORS, ...QUERIES, ...WRITES },
   transaction: TRANSACTIONS,
   replication: REPLICATION,
   recovery: RECOVERY,

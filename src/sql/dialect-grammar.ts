@@ -38,7 +38,7 @@ CommitActionRows <- 'ON' 'COMMIT' PreserveOrDelete 'ROWS'
 CommitActionDrop <- 'ON' 'COMMIT' 'DROP'
 GenericCopyOption <- CopyOptionName CopyOptionValue?
 CopyOptionValue <- Expression / ColLabel
-ResultModifiers <- OrderByClause? LimitOffset? FetchFirst? LockingClause*
+ResultModifiers <- OrderByClause? LockingClause* LimitOffset? FetchFirst? LockingClause*
 FetchFirst <- 'FETCH' ('FIRST' / 'NEXT') Expression? RowOrRows 'ONLY'
 LockingClause <- 'FOR' LockStrength LockedTables? LockWait?
 LockStrength <- 'UPDATE' / 'SHARE' / NoKeyUpdate / KeyShare

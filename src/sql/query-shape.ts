@@ -54,6 +54,11 @@ const LIMITS = new Set(['LIMIT', 'OFFSET', 'FETCH'])
  */
 export const queryShape = memoizeByText(parseQueryShape)
 
+/** Returns the text before the final LIMIT or OFFSET, which all pages of one query share. */
+export function stripLimit(sql: string): string {
+  return sql.slice(0, queryShape(sql).limit?.tokens[0]?.start).trimEnd()
+}
+
 function parseQueryShape(sql: string): QueryShape {
   const tokens = stripOuterParentheses(placedTokens(sql))
   const top = tokens[0]?.depth ?? 0

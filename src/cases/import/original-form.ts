@@ -2,8 +2,10 @@ import type { OriginalForm } from '../../core/input.js'
 import type { Parameter } from '../../core/statement.js'
 import { splitAtCommas } from '../../sql/brackets.js'
 import { parseCopyToStdout } from '../../sql/copy-to-stdout.js'
+import { parseCursorStatement } from '../../sql/cursor-statement.js'
 import { significantTokens, tokenize, wordOf } from '../../sql/lexer.js'
 import { isCursorKind } from '../../sql/original.js'
+import { stripLimit } from '../../sql/query-shape.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -32,7 +34,7 @@ export function findOriginalForm(
   if (!only || (isSame && !bound) || splitStatements(written).length !== 1) return undefined
   if (!bound) return lacksOnlySyntax(written, texts) ? { sql: written, translation } : undefined
   // In a write, translation also converts the literals of arrays and bytes, which the server must read as parameters.
-  const isAlike = isSame || onlyDropsWords(written, only) || isDml(statementKind(written))
+  const isAlike = isSame || onlySpellsOutArrays(written, only) || isDml(statementKind(written))
   return isAlike && more.length === 0 && !computesWithParameter(bound.sql)
     ? { ...bound, translation }
     : undefined
@@ -43,17 +45,24 @@ function lacksOnlySyntax(written: string, texts: readonly DialectTexts[]): boole
   const first = texts[0] as DialectTexts
   const copy = parseCopyToStdout(written)
   if (copy) return copy.layout !== undefined && texts.length === 1 && first.sql === copy.query
-  // The query of a cursor must need no translation. Otherwise its DECLARE is not sent, and the server rejects the rest.
+  // The query of a cursor must need no translation. Otherwise the server gets none of its statements as written.
   if (isCursorKind(kind))
     return first.postgres === undefined && (kind !== 'DECLARE' || hasSameQuery(written, first.sql))
   return texts.length === 1 ? onlyDropsWords(written, first) : isSplitAtCommas(written, texts)
 }
 
 function hasSameQuery(declare: string, translation: string): boolean {
-  const words = listWords(declare)
-  return listWords(translation)
-    .join(' ')
-    .includes(words.slice(words.indexOf('FOR') + 1).join(' '))
+  const query = stripLimit(parseCursorStatement(declare)?.query ?? declare)
+  return listWords(translation).join(' ').includes(listWords(query).join(' '))
+}
+
+/** `= ANY('{1,2}')`, and the IN list that DuckDB gets for it. */
+const ARRAY_TEST =
+  /(?:=|<>|!=)\s*(?:ANY|SOME|ALL)\s*\(\s*(?:'(?:[^']|'')*'|\[\])\s*\)|\b(?:NOT )?IN \((?:(?:'(?:[^']|'')*'|NULL),?)+\)/gi
+
+function onlySpellsOutArrays(written: string, { sql, postgres }: DialectTexts): boolean {
+  const [before = '', after = ''] = [written, sql].map((text) => text.replace(ARRAY_TEST, ' '))
+  return postgres === written && onlyDropsWords(before, { sql: after, postgres: before })
 }
 
 /** For example, DuckDB gets no FOR UPDATE and no isolation level. */

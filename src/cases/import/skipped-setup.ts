@@ -42,7 +42,8 @@ export function describeSkippedSetup(
   const setting = findExtensionSetting(sql)
   // Its value may be a credential.
   if (setting) return { kind: 'setting', name: setting, line, file, reason, sql: `SET ${setting}` }
-  if (reason.endsWith(LIMITATION))
+  // Without one of its pages, a cursor is not tested.
+  if (reason.endsWith(LIMITATION) || statementKind(sql) === 'FETCH')
     return { kind: 'rewrite', name: '', line, file, reason, sql: printInputSql(sql) }
   const provided = findProvided(sql.replace(/^\\(?=copy)/, ''))
   return provided && { ...provided, line, file, reason, sql: printInputSql(sql) }

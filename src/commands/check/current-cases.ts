@@ -6,6 +6,7 @@ import type { Inputs } from '../shared/inputs/load-inputs.js'
 import { loadSuiteCorpus, toCorpusCase } from './corpus-cases.js'
 import type { Manifest } from './expectations/suite/manifest.js'
 import { hashCase, type RecordedCase } from './expectations/suite/suite-folder.js'
+import { mayBeRetranslated } from './older-translation.js'
 
 export interface CurrentCases {
   readonly all: readonly RecordedCase[]
@@ -35,6 +36,9 @@ export async function addUnrecordedFiles(
       : old && hashCase({ plan: old.plan }) === hashCase({ plan: current.plan })
     const wasSkipped = current.id.workload in skipped && needsLakeClient(current.plan)
     if (old && isUnchanged) byName.set(old.name, { ...old, file: current.file })
+    else if (old && mayBeRetranslated(old, current.file))
+      skipped[current.id.workload] =
+        'only the recorded copy was checked, because the file or its translation has changed; run check --update'
     else if (wasSkipped && !manifest.hasEvidenceRules)
       skipped[current.id.workload] =
         'this DuckLake script is not in the suite yet; run check --update'

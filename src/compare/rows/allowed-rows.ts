@@ -34,18 +34,15 @@ export function compareAllowed(
   { comparison, profile, both }: AllowedRules,
 ): Difference | undefined {
   const { parts, values } = comparison.allowed ?? {}
-  const toCompare = (allowed: Pick<Rows, 'columns' | 'rows'>) =>
-    comparableRows({ ...reference, ...allowed }, { ...subject, rows: [] }, profile.types).reference
   if (parts) {
-    const { columns } = reference
-    const comparable = parts.map((part) => ({ ...part, rows: toCompare({ columns, ...part }) }))
+    const comparable = toComparableParts(parts, [reference, subject], profile)
     return describeDisallowedRow(
       findDisallowedRow(both.subject, comparable, comparison.allowed?.varying),
-      columns,
+      reference.columns,
     )
   }
   if (!values) return undefined
-  const listed = { ...values, rows: toCompare(values) }
+  const listed = { ...values, rows: toComparable({ ...reference, ...values }, subject, profile) }
   const answers = [both.reference, both.subject].map((rows) =>
     diffAgainstValueLists(listed, { columns: reference.columns, rows }, comparison.columns),
   )
@@ -56,6 +53,54 @@ export function compareAllowed(
     describeUnlistedValue(answers[1], values, reference.columns) ??
     compareRowNumbers(both, values, reference)
   )
+}
+
+function toComparable(allowed: Rows, subject: Rows, { types }: Profile): readonly Row[] {
+  return comparableRows(allowed, { ...subject, rows: [] }, types).reference
+}
+
+/** Caches, because all pages of a cursor may share one part with all its rows. */
+const comparableCache = new WeakMap<
+  readonly Row[],
+  { readonly types: string; readonly profile: Profile; readonly rows: readonly Row[] }
+>()
+const countCache = new WeakMap<
+  readonly Row[],
+  { readonly varying: string; readonly counts: ReadonlyMap<string, number> }
+>()
+
+/** Removes the details from the allowed rows that the subject's protocol or profile loses. */
+export function toComparableParts(
+  parts: readonly AllowedPart[],
+  [reference, subject]: readonly [Rows, Rows],
+  profile: Profile,
+): readonly AllowedPart[] {
+  const types = subject.columns.map(({ type }) => type.kind).join()
+  return parts.map((part) => {
+    const known = comparableCache.get(part.rows)
+    if (known?.types === types && known.profile === profile) return { ...part, rows: known.rows }
+    const rows = toComparable({ ...reference, rows: part.rows }, subject, profile)
+    if (rows !== part.rows) comparableCache.set(part.rows, { types, profile, rows })
+    return { ...part, rows }
+  })
+}
+
+/** Returns a function that identifies a row by all but its `varying` columns. */
+export function createRowKey(varying: readonly number[] = []): (row: Row) => string {
+  return (row) => serializeRow(row.filter((_, at) => !varying.includes(at)))
+}
+
+/** Counts the rows by their key. */
+export function countRows(
+  rows: readonly Row[],
+  varying: readonly number[] = [],
+): ReadonlyMap<string, number> {
+  const known = countCache.get(rows)
+  if (known?.varying === varying.join()) return known.counts
+  const counts = new Map<string, number>()
+  for (const key of rows.map(createRowKey(varying))) counts.set(key, (counts.get(key) ?? 0) + 1)
+  if (rows.length > 1) countCache.set(rows, { varying: varying.join(), counts })
+  return counts
 }
 
 interface RowOutsidePart {
@@ -72,15 +117,15 @@ export function findDisallowedRow(
   parts: readonly AllowedPart[],
   varying: readonly number[] = [],
 ): RowOutsidePart | undefined {
-  const free = new Set(varying)
-  const toKey = (row: Row): string => serializeRow(row.filter((_, at) => !free.has(at)))
+  const toKey = createRowKey(varying)
   for (const part of parts) {
-    const left = new Map<string, number>()
-    for (const row of part.rows) left.set(toKey(row), (left.get(toKey(row)) ?? 0) + 1)
+    const counts = countRows(part.rows, varying)
+    const used = new Map<string, number>()
     for (const row of rows.slice(part.from, part.to)) {
-      const count = left.get(toKey(row)) ?? 0
-      if (count === 0) return { row, part }
-      left.set(toKey(row), count - 1)
+      const key = toKey(row)
+      const count = (used.get(key) ?? 0) + 1
+      if (count > (counts.get(key) ?? 0)) return { row, part }
+      used.set(key, count)
     }
   }
   return undefined

@@ -1,4 +1,5 @@
 import type { Assertion } from '../../core/assertion.js'
+import { COPY_HEADER, type CopiedRows } from '../../core/copy-header.js'
 import { buildGap, type Gap } from '../../core/gap.js'
 import type { Column, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
@@ -61,6 +62,21 @@ export function assertColumn(
     ...(isPrecision ? [buildAssertion(`other:lost-precision-${at + 1}`, wrongType)] : []),
     ...(narrow ? [buildAssertion(`other:narrow-type-${at + 1}`, narrow)] : []),
   ]
+}
+
+/** Compares the names in the header line of a COPY. */
+export function assertCopyHeader(
+  reference: CopiedRows,
+  subject: CopiedRows,
+): Assertion<Difference>[] {
+  const header = subject[COPY_HEADER]
+  const names = reference[COPY_HEADER] ?? reference.columns.map(({ name }) => name)
+  const [wrong] = (header ? reference.columns : []).flatMap((column, at) => {
+    const [name = '', actual = ''] = [names[at], header?.[at]]
+    const isCompared = isWrittenName(name) || header?.length === 0
+    return (isCompared && findWrongName({ ...column, name }, { ...column, name: actual }, at)) || []
+  })
+  return header ? [buildAssertion('other:header', wrong)] : []
 }
 
 /** PostgreSQL's own functions return other widths than DuckDB's, and a profile's OIDs are checked exactly. */

@@ -7,6 +7,7 @@ import {
   alignColumns,
   assertColumn,
   assertColumnCount,
+  assertCopyHeader,
   listUncheckedTypes,
   type RowRules,
 } from './compare-columns.js'
@@ -28,7 +29,7 @@ export function compareRows(reference: Rows, subject: Rows, rules: RowRules): Ro
   const width = assertColumnCount(reference, subject)
   const compare = width.failures.length === 0 ? compareAligned : compareSharedColumns
   const { assertions, ignored } = compare(reference, subject, rules)
-  return { assertions: [width, ...assertions], ignored }
+  return { assertions: [width, ...assertCopyHeader(reference, subject), ...assertions], ignored }
 }
 
 function compareSharedColumns(reference: Rows, subject: Rows, rules: RowRules): RowComparison {
@@ -119,7 +120,9 @@ function compareValues(
     assertRowCount(reference, subject, retyped),
     ...assertContents({ asSent, retyped, compared }, rules),
     // Any of several rows may be returned, so the wrong one is not recorded.
-    ...(disallowed ? [buildAssertion('other:allowed-rows', disallowed, disallowed.mismatch)] : []),
+    ...(comparison.allowed
+      ? [buildAssertion('other:allowed-rows', disallowed, disallowed?.mismatch)]
+      : []),
     ...formats,
   ]
   return { assertions, ignored: asSent.canonical.ignored }

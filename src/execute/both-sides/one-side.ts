@@ -8,10 +8,12 @@ import { type Plan, statementsOf } from '../../core/plan.js'
 import type { Prediction } from '../../core/prediction.js'
 import type { Profile } from '../../core/profile.js'
 import { comparesOnlyNodes } from '../../core/replicas.js'
-import type { Scope, Target } from '../../core/target.js'
+import { IN_PROCESS, type Scope, type Target } from '../../core/target.js'
 import { FAILOVER_ORACLE, NODE_ORACLE, type Oracle } from '../../core/verdict.js'
 import { isAbsent } from '../../targets/absent.js'
 import { getEvaluator } from '../../targets/duckdb/evaluate.js'
+import { quack } from '../../targets/profile/quack.js'
+import { repeatAfterAbortedLookup } from '../allowed-rows.js'
 import { type Execution, type ExecutionObserver, executePlan } from '../execute.js'
 import { holdLockDuring, listLockedSteps } from '../sharing/locked-steps.js'
 import { followReference, listOracleChecks } from './oracle-checks.js'
@@ -113,20 +115,23 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     lock && screened
       ? holdLockDuring(listLockedSteps(plan, screened, execution.checks ?? []), lock, watch)
       : watch
-  const execute = () => executePlan(plan, target, { ...execution, watch: withLock(side.watch) })
+  const executeOnce = (isFirst: boolean) =>
+    repeatAfterAbortedLookup((mayAsk, isUnaborted) =>
+      executePlan(plan, target, {
+        ...execution,
+        ...(!(isFirst && isUnaborted) && { scope: side.settings.nextScope() }),
+        watch: withLock(isFirst && isUnaborted ? side.watch : undefined),
+        mayAskInTransaction: side.settings.watches?.isLockstep ? undefined : mayAsk,
+      }),
+    )
+  const execute = () => executeOnce(true)
   const outlast = execution.injectsFaults && hasFaultSteps(plan) && side.settings.outlastTimeLimit
   const first = await (outlast ? outlast(execute) : execute())
   // A rerun would repeat the faults, and would leave a side that advances in lockstep behind.
   const ran =
     hasFaultSteps(plan) || side.settings.watches?.isLockstep
       ? first
-      : await rerunAfterTransientErrors(first, screened, () =>
-          executePlan(plan, target, {
-            ...execution,
-            scope: side.settings.nextScope(),
-            watch: withLock(undefined),
-          }),
-        )
+      : await rerunAfterTransientErrors(first, screened, () => executeOnce(false))
   const unasked = listUnasked(plan, ran, screened)
   const earlier = ran.rejectedRuns ?? []
   const others = [...earlier, ...[...earlier, ran].flatMap(listRetriedRuns)]
@@ -228,6 +233,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     }),
     everyErrorFailsTransaction: dialect?.statusAfterError === 'postgres',
     ignoresExtensionSettings: profile !== undefined && target.facts.duckdb !== undefined,
+    getsTranslations: target.facts.address === IN_PROCESS || target.facts.profile === quack.name,
     batchesAreTransactions: dialect?.batches === 'transaction',
   }
 }

@@ -1,8 +1,10 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { describeOutcome } from '../../compare/describe.js'
 import { findPostgresFeature, readsPostgresCatalog } from '../../compare/dialect.js'
+import { isTranslationError } from '../../compare/translation-errors.js'
 import type { Gap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
+import { LIMITATION } from '../../core/input.js'
 import { isSuccess } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 
@@ -37,12 +39,14 @@ export function findStepSkipReason(
     const because = `the subject does not support it: ${describeOutcome(right)}`
     return isRefused ? { reason: 'unsupported', because } : undefined
   }
+  const isSame = compareOutcomes(left, right, rules).kind !== 'different'
+  if (!isSame && isTranslationError(step.statement, [left, right], profile))
+    return notSent(`only its translation fails: ${describeOutcome(left)} ${LIMITATION}`)
   const feature = findPostgresFeature(sql, left)
   if (isSuccess(right)) {
     const more = feature ?? (readsPostgresCatalog(sql, left) ? CATALOG : undefined)
     return more ? notSent(`the subject supports it and DuckDB does not: ${more}`) : undefined
   }
-  const isSame = compareOutcomes(left, right, rules).kind !== 'different'
   return isSame && expect === undefined && feature !== undefined
     ? notSent(`it is specific to PostgreSQL, and neither side supports it: ${feature}`)
     : undefined

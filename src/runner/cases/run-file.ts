@@ -8,6 +8,7 @@ import type { Trial } from '../../execute/both-sides/trial.js'
 import { judgeAbandonedAttempt } from './abandoned-attempt.js'
 import { findOriginalRejection, Originals, type SentStep } from './originals.js'
 import { type CaseContext, runCase } from './run-case.js'
+import { keepWholeCursors } from './whole-cursors.js'
 
 /** Maximum number of reruns. Removing a statement can reveal that a later one is unsupported too. */
 const RERUNS_MAX = 8
@@ -43,7 +44,7 @@ export async function runFile(
   const { subject, profile } = context.sides
   const skipped: Record<number, SkipReason> = {}
   const abandoned: Trial[] = []
-  const originals = new Originals(plan.steps, sources)
+  const originals = new Originals(plan.steps, keepWholeCursors(plan.steps, sources, mustRun))
   // Clients start at fixed step numbers.
   let originalRuns = subject.facts.address === IN_PROCESS || plan.clients ? 0 : ORIGINAL_RUNS_MAX
   for (let reruns = 0; ; reruns += 1) {

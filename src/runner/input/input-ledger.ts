@@ -103,7 +103,14 @@ export class InputLedger {
     if (gap === 'unsupported' && (isWriteOrQuery(kind) || controlsTransaction(kind)))
       count('rejected')
     if (gap === 'failed-on-both' && !cause && !controlsTransaction(kind)) count('failed')
-    if (isLimitation || (reason.startsWith(UNPARSED) && (isUserQuery(sql) || mayChangeRows(kind))))
+    const isFetch = statementKind(source.recorded ?? source.written ?? sql) === 'FETCH'
+    if (isFetch && gap === 'known') return
+    const isLostPage = isFetch && status === 'skipped' && gap !== 'unsupported'
+    if (
+      isLimitation ||
+      isLostPage ||
+      (reason.startsWith(UNPARSED) && (isUserQuery(sql) || mayChangeRows(kind)))
+    )
       count('rewrite')
     else if (!cause) {
       const setup = describeSkippedSetup(sql, reason, source)

@@ -74,7 +74,7 @@ export class StepResults {
     const sent = new Set(kept)
     for (const step of plan.steps.filter((_, index) => !sent.has(index))) {
       const [own] = describeKnownSkips(known.withoutKnownReads({ ...plan, steps: [step] }).notSent)
-      this.skip(step, own?.because ?? 'matches a known difference')
+      this.skip(step, own?.because ?? 'matches a known difference', 'known')
     }
   }
 

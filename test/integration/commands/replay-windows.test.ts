@@ -201,7 +201,7 @@ test('a streamed file logs the line of a result that was not compared', async ()
     'CREATE TABLE t AS FROM range(9) AS r (k);',
     ...Array.from({ length: 10 }, (_, at) => `SELECT k + ${at} FROM t;`),
     'BEGIN;',
-    'SELECT k FROM t LIMIT 2;',
+    'SELECT k + 1 FROM t LIMIT 2;',
     'COMMIT;',
   ]
   writeFileSync(file, lines.join('\n'))

@@ -1,4 +1,5 @@
 import type { SourceStatement } from '../../../core/input.js'
+import type { Failure } from '../../../core/outcome.js'
 import type { Step } from '../../../core/plan.js'
 import { shortHash } from '../../../core/short-hash.js'
 import { countUnboundParameters } from '../../../sql/parameters.js'
@@ -71,7 +72,12 @@ async function weighErrors(
   // A script may violate a constraint on purpose, which is no reason to omit the constraint.
   for (const outcome of (await findFailingStatements(steps, 'guarded', library)).values())
     if (outcome.kind === 'error' && outcome.errorClass !== 'constraint')
-      weight += outcome.errorClass === 'parser' || outcome.errorClass === 'not-sent' ? 2 : 1
+      weight += isSyntaxError(outcome) ? 2 : 1
   weights.set(key, weight)
   return weight
+}
+
+/** DuckDB's parser calls `DROP TABLE a, b` not implemented. */
+function isSyntaxError({ errorClass, message }: Failure): boolean {
+  return /^(?:parser|not-sent)$/.test(errorClass) || message.includes('Can only drop one object')
 }

@@ -1,4 +1,4 @@
-import type { A_Const, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-query'
+import type { A_Const, A_Expr, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
 import { extractNameParts } from './names.js'
 import { hasMatchingProperty, type Source, unwrapNode } from './source.js'
@@ -17,6 +17,7 @@ export function rewriteExpressions(
     if (name === 'typeName' || name === 'TypeName')
       if (!Array.isArray(value)) types.edit(source, value)
     if (name === 'A_Const' && value.bsval) rewriteBitLiteral(source, value)
+    if (name === 'A_Expr') rewriteArrayTest(source, value)
     if (name === 'RangeFunction') rewriteMultiUnnest(source, value)
     if (name === 'lockingClause') removeLockingClauses(source)
     if (name === 'SelectStmt' && types.isPostgres) extendGroupBy(source, value)
@@ -107,6 +108,22 @@ export function toArrayConstructor(text: string): string | undefined {
     elements.push(isNull ? 'NULL' : quoteString(value))
   }
   return `ARRAY[${elements.join(',')}]`
+}
+
+/** Rewrites `k = ANY('{1,2}')` to `k IN ('1','2')`, where DuckDB too converts each string to the type of `k`. */
+function rewriteArrayTest(source: Source, { kind, name, rexpr, location }: A_Expr): void {
+  const test = ARRAY_TESTS[`${extractNameParts(name).join()} ${kind}`]
+  const text = unwrapNode('A_Const', rexpr)?.sval?.sval
+  const elements = text === undefined ? undefined : toArrayConstructor(text)?.slice(6, -1)
+  const from = source.at(location)
+  if (!test || elements === undefined || source.word(from + 4) !== ')') return
+  if (elements === '') source.replace({ from: from + 3, to: from + 4 }, '[]', 'duckdb')
+  else source.replace({ from, to: from + 5 }, ` ${test} (${elements})`, 'duckdb')
+}
+
+const ARRAY_TESTS: Readonly<Record<string, string>> = {
+  '= AEXPR_OP_ANY': 'IN',
+  '<> AEXPR_OP_ALL': 'NOT IN',
 }
 
 /** Rewrites `FROM unnest(a, b)`, because DuckDB unnests several lists only in a select list. */

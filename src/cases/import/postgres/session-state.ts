@@ -73,6 +73,7 @@ export class SessionState {
     this.isInBatch = true
     const all = statements.flatMap((sql) => this.translate(sql))
     this.isInBatch = false
+    if (!this.open) this.cursors.endTransaction(true)
     return all
   }
 

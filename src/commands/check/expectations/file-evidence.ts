@@ -1,4 +1,5 @@
 import { blocksPass } from '../../../core/gap.js'
+import { LIMITATION } from '../../../core/input.js'
 import type { Step } from '../../../core/plan.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import type { EventBody } from '../../../report/events.js'
@@ -10,6 +11,7 @@ import { accountForFile } from '../../../runner/cases/account-for-file.js'
 import { joinTranslation } from '../../../runner/cases/originals.js'
 import { StepResults } from '../../../runner/input/step-results.js'
 import { splitStatements } from '../../../sql/split.js'
+import { statementKind } from '../../../sql/statement-kind.js'
 import { isSample } from './first-run.js'
 import type { CheckContext } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
@@ -43,8 +45,11 @@ export async function listFileEvents(
   const named = { name: workload, loaded: file }
   const { account, notRun } = await accountForFile(named, { trial, results }, context)
   const isOlder = expectations?.values().next().value?.isBeforeFormat4 === true
-  const isNewRule = ({ kind }: InputGap): boolean =>
-    isBeforeEvidenceRules || (isOlder && /^(?:empty|queries|rewrite)$/.test(kind))
+  const isFirstTranslation = !one.isUnrecorded && source?.translation === undefined
+  const isNewRule = ({ kind, sql, error }: InputGap): boolean =>
+    isBeforeEvidenceRules ||
+    (isFirstTranslation && statementKind(sql) === 'FETCH' && !error.endsWith(LIMITATION)) ||
+    (isOlder && /^(?:empty|queries|rewrite)$/.test(kind))
   const { gaps = [] } = account
   const excused = summarizeInput([{ ...account, gaps: gaps.filter(isNewRule) }])
   const blocking = listInputGaps(excused).filter(blocksPass)

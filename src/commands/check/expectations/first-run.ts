@@ -2,6 +2,7 @@ import { printCase } from '../../../cases/case-file.js'
 import type { LoadedCase } from '../../../cases/import/loaded-case.js'
 import type { Plan, Step } from '../../../core/plan.js'
 import { runFile } from '../../../runner/cases/run-file.js'
+import { TRANSLATION_VERSION } from '../older-translation.js'
 import { withFullTimeout } from './check-case.js'
 import { parseStepIndex } from './check-result.js'
 import type { Expectations } from './expectation.js'
@@ -25,7 +26,11 @@ export async function runUnrecordedFile<Case extends SuiteCase>(
   // The file is stored by its own steps, without the queries that goldeneye added.
   const own = [...one.plan.steps.entries()].filter(([, step]) => !isSample(step))
   const entries = own.flatMap(([at], index) => (skipped[at] ? [[index, skipped[at]]] : []))
-  const source = one.source && { ...one.source, skipped: Object.fromEntries(entries) }
+  const source = one.source && {
+    ...one.source,
+    translation: TRANSLATION_VERSION,
+    skipped: Object.fromEntries(entries),
+  }
   return { one: { ...one, plan, source }, run: toCheckedRun(trial, context) }
 }
 

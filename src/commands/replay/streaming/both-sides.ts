@@ -1,11 +1,15 @@
+import { printInputSql } from '../../../cases/import/skipped-setup.js'
 import { TargetLost } from '../../../core/errors.js'
 import type { Evidence, StepRecord } from '../../../core/history.js'
+import { LIMITATION } from '../../../core/input.js'
 import type { Outcome } from '../../../core/outcome.js'
 import type { Plan, SessionSpec, Step } from '../../../core/plan.js'
+import { type AllowedRowsFinder, LookupAborted } from '../../../execute/allowed-rows.js'
 import { buildExecutionOptions, type OneSide } from '../../../execute/both-sides/one-side.js'
 import { hasCrashed, WITHHELD_REASON } from '../../../execute/both-sides/reference-crash.js'
 import type { Sides, TrialSettings } from '../../../execute/both-sides/trial-settings.js'
 import { WindowExecution } from '../../../execute/window-execution.js'
+import { mayFailOnRow } from '../../../sql/row-errors.js'
 
 /** The number of steps sent between checks of the total result size. */
 const CHUNK_STEPS = 100
@@ -13,6 +17,9 @@ const CHUNK_STEPS = 100
 const RESULTS_LENGTH_MAX = 64 * 1024 * 1024
 
 export class BothSides {
+  /** It lasts for the whole file, because a cursor may span several chunks. */
+  private allowedRows: AllowedRowsFinder | undefined
+
   private constructor(
     private readonly reference: WindowExecution,
     private readonly subject: WindowExecution,
@@ -61,11 +68,8 @@ export class BothSides {
   }
 
   private async runChunk(plan: Plan) {
-    const { reference, subject, profile } = this.sides
-    const onReference = this.reference.run(
-      plan,
-      buildExecutionOptions(plan, reference, { ...this.common, profile }),
-    )
+    const { reference, subject } = this.sides
+    const onReference = this.runOnReference(plan)
     const screened = subject.crashScreen && {
       target: reference.facts,
       records: await onReference,
@@ -90,6 +94,27 @@ export class BothSides {
       ['reference', await running[0]],
       ['subject', await running[1]],
     ] as const
+  }
+
+  /** A streamed file cannot start again, so a helper query must not abort one of its transactions. */
+  private async runOnReference(plan: Plan): Promise<readonly StepRecord[]> {
+    const { reference, profile } = this.sides
+    const execution = buildExecutionOptions(plan, reference, { ...this.common, profile })
+    this.allowedRows ??= execution.allowedRows
+    // A chunk without lookups may change the tables unnoticed.
+    if (!execution.allowedRows) this.allowedRows?.forgetRows()
+    try {
+      return await this.reference.run(plan, {
+        ...execution,
+        allowedRows: execution.allowedRows && this.allowedRows,
+        mayAskInTransaction: (sql) => !mayFailOnRow(sql),
+      })
+    } catch (error) {
+      if (!(error instanceof LookupAborted)) throw error
+      const query = printInputSql(error.sql)
+      const reason = `${query} fails without its LIMIT, which has aborted a transaction ${LIMITATION}`
+      throw new TargetLost(reference.facts.name, reason)
+    }
   }
 
   async reopen(session: string): Promise<void> {

@@ -2,14 +2,23 @@ import type { AllowedPart, AllowedRows } from '../../../core/allowed-rows.js'
 import type { Outcome, Rows } from '../../../core/outcome.js'
 import type { UnstableFunctions } from '../../../core/profile.js'
 import type { Statement } from '../../../core/statement.js'
+import { dropOriginal } from '../../../sql/original.js'
 import { type QueryShape, queryShape } from '../../../sql/query-shape.js'
 import { hasSideEffects } from '../../../sql/side-effects.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { diffAgainstValueLists, findDisallowedRow } from '../../rows/allowed-rows.js'
 import { findNondeterministicColumns } from '../nondeterminism.js'
+import { CursorRows } from './cursor-rows.js'
 import { hasOnlyEqualTies } from './equal-ties.js'
-import { type AskReference, fetchDistinctOnCandidates, fetchRowsAroundLimit } from './ties.js'
+import { sliceTokenText } from './query-text.js'
+import {
+  type AskReference,
+  type Cut,
+  fetchDistinctOnCandidates,
+  fetchRowsAroundLimit,
+  selectParts,
+} from './ties.js'
 import { buildValueList } from './value-lists.js'
 import { fetchAllowedValues } from './values.js'
 
@@ -28,18 +37,29 @@ function mayHaveOtherResults(statement: Statement): boolean {
   return arms[0]?.some((item) => buildValueList(statement.sql, item)) ?? false
 }
 
+interface SessionStatement {
+  readonly session: string
+  readonly statement: Statement
+}
+
+interface Lookup {
+  readonly ask: AskReference
+  readonly functions?: UnstableFunctions
+  readonly cursors: CursorRows
+}
+
 /**
  * Asks the reference which other results would be correct for a nondeterministic query. Returns
  * undefined if that cannot be determined.
  */
 async function findAllowedRows(
-  statement: Statement,
+  step: SessionStatement,
   reference: Outcome | undefined,
-  by: { readonly ask: AskReference; readonly functions?: UnstableFunctions },
+  by: Lookup,
 ): Promise<AllowedRows | undefined> {
+  by.cursors.follow(step.session, step.statement)
   if (reference?.kind !== 'rows' || reference.rows.length === 0) return undefined
-  if (!mayHaveOtherResults(statement)) return undefined
-  const { sql } = statement
+  const { sql } = step.statement
   const shape = queryShape(sql)
   const { whole, columns } = findNondeterministicColumns(shape, reference, by.functions)
   if (whole) return undefined
@@ -49,15 +69,8 @@ async function findAllowedRows(
     return parts && validateParts(parts, reference)
   }
   if (columns.every(({ isPerStatement }) => isPerStatement)) {
-    const parts = isCut(shape, reference) ? await fetchRowsAroundLimit(query, by.ask) : undefined
-    return (
-      parts &&
-      validateParts(
-        parts,
-        reference,
-        columns.map(({ index }) => index),
-      )
-    )
+    const varying = columns.map(({ index }) => index)
+    return isCut(shape, reference) ? findRowsOfPage(step, { ...query, varying }, by) : undefined
   }
   const only = columns.length === 1 ? columns[0] : undefined
   if (only?.isWindow && (await hasOnlyEqualTies(query, only.index, by.ask)))
@@ -71,6 +84,31 @@ async function findAllowedRows(
     columns,
   )
   return diff.kind === 'same' ? { values } : undefined
+}
+
+async function findRowsOfPage(
+  { session, statement }: SessionStatement,
+  cut: Cut & { readonly varying: readonly number[] },
+  { ask, cursors }: Lookup,
+): Promise<AllowedRows | undefined> {
+  const offset = readOffset(cut.shape, statement)
+  if (offset === undefined) return undefined
+  const all = await cursors.fetch(session, statement, { cut, ask })
+  const parts = all
+    ? selectParts(all, offset, cut.reference.rows.length)
+    : await fetchRowsAroundLimit(cut, offset, ask)
+  const allowed = parts && validateParts(parts, cut.reference, cut.varying)
+  return allowed && { ...allowed, offset, cursor: cursors.findNumber(session, statement) }
+}
+
+/** ORMs send the offset as a parameter, which is a string literal if it had no type. */
+function readOffset({ limit }: QueryShape, statement: Statement): number | undefined {
+  if (limit?.offset !== undefined) return limit.offset
+  const clause = sliceTokenText(statement.sql, limit?.tokens ?? [])
+  const [, number, literal] =
+    /\bOFFSET\s+(?:\$(\d+)|'(\d+)')(?:::\w+)?\s*(?:$|;|LIMIT|ROW|FETCH)/i.exec(clause) ?? []
+  const text = literal ?? dropOriginal(statement).params[Number(number) - 1]?.text ?? ''
+  return /^\d+$/.test(text) ? Number(text) : undefined
 }
 
 function isCut({ limit }: QueryShape, { rows }: Rows): boolean {
@@ -95,9 +133,11 @@ function validateParts(
  * executing a plan.
  */
 export function createAllowedRowsFinder(functions: UnstableFunctions | undefined) {
+  const cursors = new CursorRows()
   return {
     mayAsk: mayHaveOtherResults,
-    find: (statement: Statement, reference: Outcome | undefined, ask: AskReference) =>
-      findAllowedRows(statement, reference, { ask, functions }),
+    find: (step: SessionStatement, reference: Outcome | undefined, ask: AskReference) =>
+      findAllowedRows(step, reference, { ask, functions, cursors }),
+    forgetRows: () => cursors.forgetRows(),
   }
 }

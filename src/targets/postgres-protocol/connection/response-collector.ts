@@ -1,4 +1,5 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
+import { COPY_HEADER } from '../../../core/copy-header.js'
 import { CELL_BYTES, RESULT_BYTES_MAX, ROW_BYTES } from '../../../core/limits.js'
 import type {
   Cell,
@@ -74,6 +75,7 @@ interface OpenCopy {
   readonly data: Buffer[]
   /** Set when CopyDone arrives. */
   rows: readonly Row[] | undefined
+  header?: readonly string[]
 }
 
 /**
@@ -329,7 +331,8 @@ export class ResponseCollector {
     const count = countOfTag(tag)
     if (count !== undefined && count !== rows.length)
       this.tolerateViolation(frame, `counts ${count} rows where ${rows.length} have come`)
-    return { kind: 'rows', columns, rows, tag: verb, count }
+    const header = this.copy?.header && { [COPY_HEADER]: this.copy.header }
+    return { kind: 'rows', columns, rows, tag: verb, count, ...header }
   }
 
   /** Handles PortalSuspended. The page must be full; otherwise the endpoint has skipped rows. */
@@ -424,7 +427,9 @@ export class ResponseCollector {
         copy.format === 'binary'
           ? parseBinaryCopy(bytes, copy.columns)
           : read(bytes, copy.columns, layout)
-      copy.rows = layout && layout.header !== 'no' ? rows.slice(1) : rows
+      if (layout && layout.header !== 'no')
+        copy.header = (rows[0] ?? []).map((name) => name ?? layout.nullText)
+      copy.rows = copy.header ? rows.slice(1) : rows
     } catch (error) {
       this.keepViolation(error)
     }

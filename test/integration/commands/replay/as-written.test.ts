@@ -5,6 +5,7 @@ import { type Misbehavior, rewrite } from '../../../../bench/sensitivity/misbeha
 import { findPostgres } from '../../../../src/targets/postgres-server/binaries.js'
 import { startPostgresCluster } from '../../../../src/targets/postgres-server/cluster.js'
 import { createProject } from '../../../cluster/project.js'
+import { useTextRelay } from '../../../harness/text-relay.js'
 import { useMisbehavingServer } from '../../bench/misbehaving.js'
 
 const TWO_ACTIONS = `CREATE TABLE t (k integer);
@@ -193,6 +194,9 @@ COMMIT;
 
 test('a server without cursors gets their queries, whose rows are compared', async () => {
   const server = await useMisbehavingServer({ text: CURSOR })
+  expect(await server.replay(0)).toContain('(100% executed on both)')
+  const request = (text: string) => text.replace(/\b(DECLAR|FETC|MOV|CLOS)[EH] /g, '$1_ ')
+  server.configure({ url: await useTextRelay(server.url, { request }) })
   expect(await server.replay(0)).toContain('translated: 6 statements')
   await server.replay(1, { match: /OFFSET 2$/, act: rewrite('OFFSET 2', 'OFFSET 1') })
 })

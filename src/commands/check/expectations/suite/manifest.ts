@@ -87,6 +87,8 @@ const manifestSchema = z.object({
       source: z
         .object({
           hash: z.string(),
+          /** The version of the file's translation. Absent in older suites. */
+          translation: z.number().int().optional(),
           skipped: z.record(
             z.string(),
             z.object({ reason: z.enum(GAP_REASONS), because: z.string() }),

@@ -27,7 +27,11 @@ export interface SuiteCase {
   /** The `@repeat` count. */
   readonly repeat?: number
   /** Set for the copy of a corpus file. */
-  readonly source?: { readonly hash: string; readonly skipped: SkippedSteps }
+  readonly source?: {
+    readonly hash: string
+    readonly translation?: number
+    readonly skipped: SkippedSteps
+  }
   /** The corpus file, if it still exists and the case is up to date with it. */
   readonly file?: LoadedCase
   /** A corpus file that was added or edited since the recording. */

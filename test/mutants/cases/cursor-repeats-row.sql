@@ -1,0 +1,11 @@
+-- goldeneye case 1
+CREATE TABLE t (a INTEGER, b INTEGER);
+INSERT INTO t VALUES (1, 1), (2, 1), (3, 1), (4, 1);
+BEGIN;
+-- @original DECLARE c CURSOR FOR SELECT a, b FROM t ORDER BY b
+SELECT a, b FROM t ORDER BY b LIMIT 0;
+-- @original FETCH 2 FROM c
+SELECT a, b FROM t ORDER BY b LIMIT 2;
+-- @original FETCH 2 FROM c
+SELECT a, b FROM t ORDER BY b LIMIT 2 OFFSET 2;
+COMMIT;
