@@ -211,6 +211,7 @@ export { type Question, questionIn, questionText } from './compare/oracle-query-
 export { outageIn } from './compare/outage.js'
 export { addPostgresRule } from './compare/postgres-rule.js'
 export { sendsPrecisions } from './compare/rows/cells.js'
+export { assertCursorPages } from './compare/rows/cursor-pages.js'
 export { diffRows } from './compare/rows/row-diff.js'
 export * from './compare/serial/attempts.js'
 export { markFaultRejections } from './compare/serial/fault-rejections.js'

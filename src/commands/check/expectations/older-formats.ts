@@ -17,6 +17,7 @@ import {
 import { type Change, isRegression } from './compare.js'
 import { type Expectations, isOlderFormat } from './expectation.js'
 import { createCommitMask } from './older-commit-rules.js'
+import { createRowsMask } from './older-row-rules.js'
 import type { CheckedRun } from './run-checks.js'
 
 /**
@@ -29,6 +30,7 @@ export function markUnrecorded(
   run: CheckedRun,
 ): readonly Change[] {
   const masks = [
+    createRowsMask(expectations, run.trial.evidence),
     ...(expectations.values().next().value?.isBeforeFormat4
       ? [createFormat3Mask(expectations, run)]
       : []),
