@@ -6,7 +6,7 @@ const RUNS_MAX = 128
 /** For each commit, whether the reference applies it. */
 export type Guess = readonly boolean[]
 
-export interface Guessed<Run> {
+interface Guessed<Run> {
   readonly guess: Guess
   readonly run: Run
   readonly distances: Distances
