@@ -1,7 +1,7 @@
 import { type CombinationLabel, findOwnerNumber } from '../core/combination.js'
 import type { Evidence, History } from '../core/history.js'
 import { LOCATION } from '../core/mismatch-location.js'
-import { listCombinations, statementAt } from '../core/plan.js'
+import { listCombinations, type Plan, statementAt } from '../core/plan.js'
 import type { TableRows } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import {
@@ -24,11 +24,12 @@ export function findMismatchOwners(
   if (stepIndex !== undefined) {
     const own = statementAt(evidence.plan, stepIndex)?.combination
     if (own) return all.filter(({ number }) => number === own.number)
-    return findRowOwners(
-      all,
-      readResult(evidence.reference, stepIndex),
-      readResult(evidence.subject, stepIndex),
+    if (code === 'wrong-varying-value')
+      return all.filter((one) => ownsAnyRow(one, { columns: ['k'], rows: [location?.row ?? []] }))
+    const [expected, actual] = [evidence.reference, evidence.subject].map((history) =>
+      readResult(history, stepIndex, evidence.plan),
     )
+    return findRowOwners(all, expected, actual)
   }
   const differences =
     code === 'nodes-diverge'
@@ -76,9 +77,15 @@ export function ownsAnyRow(
   return keys.some((key) => first <= key && key <= last)
 }
 
-/** The query of a shared table returns only integers and text, which look the same on both sides. */
-function readResult({ records }: History, stepIndex: number): TableRows | undefined {
+/** Besides a volatile column, the query of a shared table returns only integers and text, which look the same on both sides. */
+function readResult(
+  { records }: History,
+  stepIndex: number,
+  { volatileColumns = [] }: Plan,
+): TableRows | undefined {
   const outcome = records[stepIndex]?.outcomes.at(-1)
   if (outcome?.kind !== 'rows' || outcome.columns[0]?.name !== 'k') return undefined
-  return { columns: outcome.columns.map(({ name }) => name), rows: outcome.rows }
+  const names = outcome.columns.map(({ name }) => name)
+  const isStable = (_: unknown, at: number): boolean => !volatileColumns.includes(names[at] ?? '')
+  return { columns: names.filter(isStable), rows: outcome.rows.map((row) => row.filter(isStable)) }
 }

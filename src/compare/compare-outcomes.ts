@@ -18,6 +18,7 @@ import {
 import type { RowRules } from './rows/compare-columns.js'
 import { compareRows, type RowComparison } from './rows/compare-rows.js'
 import { isSameCommandTag } from './tags.js'
+import { assertVaryingColumns } from './varying/results.js'
 
 export type { OutcomeVerdict }
 
@@ -134,7 +135,8 @@ function compareBodies(
       ...one,
       isSecondary: true,
     }))
-    return { assertions: [...assertions, ...counts], ignored }
+    const varying = assertVaryingColumns([reference, subject], rules, assertions)
+    return { assertions: [...assertions, ...varying, ...counts], ignored }
   }
   // With the rule `columns`, the count depends on a volatile function.
   if (reference.kind !== 'done' || rules.comparison.rows === 'columns')

@@ -4,6 +4,7 @@ import type { Outcome, Rows } from '../core/outcome.js'
 import type { Plan } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { ALL_VOLATILE } from '../core/replicas.js'
+import { toRowsKey } from '../core/state.js'
 import type { ColumnRule } from '../core/statement.js'
 import { splitStatements } from '../sql/split.js'
 import { compareOutcomes } from './compare-outcomes.js'
@@ -11,6 +12,9 @@ import { AS_BAG, determinedBy } from './determined/determine.js'
 import type { Determined } from './determined/determined.js'
 import { listComparableStates } from './state-mismatch.js'
 import { compareColumns, PAIRING, ROW_COUNT } from './table-columns.js'
+import { nameWaiver } from './varying/invariants.js'
+import { findResultViolations, findVaryingColumns } from './varying/results.js'
+import { type ReferenceRuns, Waivers } from './varying/waivers.js'
 
 /**
  * Identifies one result of a step. `answers` is the step's number of results, since its text may
@@ -27,10 +31,11 @@ export interface AnswerPlace {
  * allow, excluding whatever proved nondeterministic.
  */
 export function comparisonAt(
-  { plan, reference, unrepeated }: Pick<Evidence, 'plan' | 'reference' | 'unrepeated'>,
+  evidence: Pick<Evidence, 'plan' | 'reference'> & Partial<Evidence>,
   place: AnswerPlace,
   { unstable, movesSessions }: Profile,
 ): Determined {
+  const { plan, reference, unrepeated, concurrent } = evidence
   const step = plan.steps[place.stepIndex]
   if (step?.kind !== 'statement') return AS_BAG
   const { outcomes, allowed } = reference.records[place.stepIndex] ?? {}
@@ -42,7 +47,12 @@ export function comparisonAt(
     return { rows: 'columns', because: 'the profile says that the search path may change' }
   const determined = determinedBy({ ...step.statement, sql: own }, outcome, unstable, allowed)
   const left = unrepeated?.answers.find((one) => isAt(one, place))
-  return left ? relaxComparison(determined, left, outcome) : determined
+  const relaxed = left ? relaxComparison(determined, left, outcome) : determined
+  // The reference does not rerun concurrent clients, so nothing would show what chance decides.
+  if (outcome?.kind !== 'rows' || concurrent) return relaxed
+  const result = { sql: own, rows: outcome, determined: relaxed, unrepeated: left }
+  const varying = findVaryingColumns(result, evidence)
+  return varying ? { ...relaxed, varying } : relaxed
 }
 
 const READS_SEARCH_PATH = /\b(?:current_schema|(?:in_)?search_path)\b/i
@@ -133,7 +143,8 @@ export function findNondeterministicResults(
     return Array.from({ length: count }, (_, answer) => {
       const place = { stepIndex, answer, answers: count }
       if (status !== other?.status) return [{ ...place, columns: [], beyond: 'success' as const }]
-      const comparison = comparisonAt({ plan, reference: first }, place, profile)
+      const exact = comparisonAt({ plan, reference: first }, place, profile)
+      const comparison = { ...exact, varying: undefined }
       return findVariation(outcomes[answer], other?.outcomes[answer], {
         place,
         comparison,
@@ -141,10 +152,41 @@ export function findNondeterministicResults(
       })
     }).flat()
   })
-  return {
+  const unrepeated = {
     answers: answers.map(({ answers: _, ...one }) => one),
     ...findChangedObjects(runs),
   }
+  return mergeNondeterministic([unrepeated, findWaived({ ...runs, plan, unrepeated }, profile)])
+}
+
+/** Finds the invariants that do not hold for the varying columns of results and tables. */
+function findWaived(runs: ReferenceRuns, profile: Profile): Unrepeated {
+  const { plan, first, again, unrepeated } = runs
+  const waivers = new Waivers(runs)
+  const evidence = { plan, reference: first, subject: again, unrepeated }
+  const answers = first.records.flatMap(({ stepIndex, outcomes }) =>
+    outcomes.flatMap((left, answer): UnrepeatedAnswer[] => {
+      const right = again.records[stepIndex]?.outcomes[answer]
+      if (left.kind !== 'rows' || right?.kind !== 'rows') return []
+      const place = { stepIndex, answer, answers: outcomes.length }
+      const comparison = comparisonAt(evidence, place, profile)
+      const discovered = unrepeated.answers.find((one) => isAt(one, place))?.columns ?? []
+      const waived = [
+        ...(comparison.varying?.varying ?? []).flatMap(({ index }) =>
+          waivers.listForResult(place, { index, isDiscovered: discovered.includes(index) }),
+        ),
+        ...findResultViolations([left, right], { comparison, profile }).map((one) =>
+          nameWaiver(one.index, one.invariant),
+        ),
+      ]
+      return waived.length > 0 ? [{ stepIndex, answer, columns: [], waived }] : []
+    }),
+  )
+  const [left, right] = listComparableStates(first, again)
+  const waived = left && right ? waivers.listForTables([left, right]) : new Map<string, string[]>()
+  // A table with a declared volatile column has not changed otherwise.
+  const objects = [...waived.keys()].filter((key) => !unrepeated.objects.includes(toRowsKey(key)))
+  return { answers, objects, waived }
 }
 
 interface ChangeSearch {
@@ -216,9 +258,11 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
     const key = `${one.stepIndex} ${one.answer}`
     const before = answers.get(key)
     const columns = [...new Set([...(before?.columns ?? []), ...one.columns])]
+    const waived = [...new Set([...(before?.waived ?? []), ...(one.waived ?? [])])]
     answers.set(key, {
       ...one,
       columns,
+      ...(waived.length > 0 && { waived }),
       beyond: pickWiderNondeterminism(before?.beyond, one.beyond),
     })
   }
@@ -229,7 +273,15 @@ export function mergeNondeterministic(all: readonly Unrepeated[]): Unrepeated {
     if (!lists.includes(undefined))
       columns.set(key, [...new Set(lists.flatMap((one) => one ?? []))])
   }
-  return { answers: [...answers.values()], objects, ...(columns.size > 0 && { columns }) }
+  const waived = new Map<string, readonly string[]>()
+  for (const [key, names] of all.flatMap((one) => [...(one.waived ?? [])]))
+    waived.set(key, [...new Set([...(waived.get(key) ?? []), ...names])])
+  return {
+    answers: [...answers.values()],
+    objects,
+    ...(columns.size > 0 && { columns }),
+    ...(waived.size > 0 && { waived }),
+  }
 }
 
 function pickWiderNondeterminism(

@@ -4,7 +4,7 @@ import type { Evidence } from '../core/history.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listCombinations } from '../core/plan.js'
 import type { Replica } from '../core/replicas.js'
-import { getObjectName, ROWS_KEY } from '../core/state.js'
+import { getObjectName, ROWS_KEY, toRowsKey } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { findObjectOwners, ownsAnyRow } from './combination-owners.js'
 import {
@@ -67,7 +67,11 @@ function splitDifference(
   return keys.flatMap((key): readonly Piece[] => {
     const owners = findObjectOwners(labels, key, difference)
     const ofRows = owners.filter(({ rows }) => rows && !/_c\d/.test(key))
-    if (!key.startsWith(ROWS_KEY) || ofRows.length === 0 || hasTables(left) !== hasTables(right))
+    if (
+      !toRowsKey(key).startsWith(ROWS_KEY) ||
+      ofRows.length === 0 ||
+      hasTables(left) !== hasTables(right)
+    )
       return [{ key, owner: owners.length === 1 ? owners[0] : undefined, difference }]
     const isOwned = (owner: CombinationLabel | undefined) => (columns: Columns, row: Row) =>
       (owner ? [owner] : ofRows).some((one) => ownsAnyRow(one, { columns, rows: [row] })) ===

@@ -29,6 +29,7 @@ export const MISMATCH_CODES = [
   'lost-precision',
   'wrong-row-count',
   'wrong-value',
+  'wrong-varying-value',
   'wrong-order',
   'wrong-affected-rows',
   // The protocol.

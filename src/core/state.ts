@@ -3,6 +3,14 @@ import type { Outcome } from './outcome.js'
 /** The prefix of the keys that stand for the contents of a table. */
 export const ROWS_KEY = 'rows:'
 
+/** The prefix of the keys that stand for what must hold in the varying columns of a table. No state that was read has them. */
+export const VARYING_KEY = 'varying values:'
+
+/** Returns the key of the table's rows for a key of its varying values, and any other key unchanged. */
+export function toRowsKey(key: string): string {
+  return key.replace(VARYING_KEY, ROWS_KEY)
+}
+
 /** Qualifies the key of an object that was read after `point` steps: `rows:before-step-5.${schema}.t`. */
 export function qualifyKey(key: string, point: number): string {
   return key.replace(':', `:before-step-${point + 1}.`)
@@ -37,6 +45,13 @@ export interface StateContents {
   readonly tables?: ReadonlyMap<string, TableRows>
   /** For tables with too many or too long rows to read: one row that holds a checksum of each column. */
   readonly columnSums?: ReadonlyMap<string, TableRows>
+  /**
+   * For the same tables, three rows: each column's smallest text, its largest, and NULL if it has one or
+   * else the smallest again. They include the volatile columns.
+   */
+  readonly columnBounds?: ReadonlyMap<string, TableRows>
+  /** The rows of the small tables that have volatile columns, including those columns. */
+  readonly volatileTables?: ReadonlyMap<string, TableRows>
 }
 
 interface OfNode {

@@ -169,5 +169,7 @@ function mergeContents(
     objects: join(({ objects }) => objects),
     tables: join(({ tables }) => tables),
     columnSums: join(({ columnSums }) => columnSums),
+    columnBounds: join(({ columnBounds }) => columnBounds),
+    volatileTables: join(({ volatileTables }) => volatileTables),
   }
 }

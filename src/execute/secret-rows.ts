@@ -10,5 +10,12 @@ export function usesSecrets(plan: Plan): boolean {
 /** Keeps only the digests. A report clips long rows, and a clipped secret could no longer be masked. */
 export function dropRows(state: NodeState): NodeState {
   const replica = state.replica && { objects: state.replica.objects }
-  return state.kind === 'state' ? { ...state, replica, tables: undefined } : { ...state, replica }
+  if (state.kind !== 'state') return { ...state, replica }
+  return {
+    ...state,
+    replica,
+    tables: undefined,
+    columnBounds: undefined,
+    volatileTables: undefined,
+  }
 }

@@ -1,3 +1,5 @@
+import { assignsValues } from '../sql/statement-classes.js'
+import { statementKind } from '../sql/statement-kind.js'
 import { fakeTag } from './proxy/fake-responses.js'
 import { defineRequestMutant, type Interceptor } from './proxy/fault.js'
 import { defineResultMutant, defineStatefulResultMutant } from './proxy/results.js'
@@ -8,6 +10,7 @@ import {
   restrictToStatementKind,
   rewriteMessages,
   rewriteMutant,
+  type SqlRewrite,
   withMaskedLiterals,
 } from './proxy/rewriting.js'
 
@@ -17,11 +20,34 @@ const BRANCH = new RegExp(`\\bWHEN\\s+MATCHED\\b${TO_BRANCH}`, 'gi')
 /** Lazily matches any SQL with balanced parentheses, up to the next part of the pattern. */
 const SOME = `(?:[^()]|${BRACKETS})*?`
 
+const CLOCK = String.raw`\b(?:now\(\)|current_timestamp\b)`
+const RANDOM = String.raw`\brandom\(\)`
+const UUID = String.raw`\b(?:gen_random_uuid|uuid)\(\)`
+
+/** Servers that replicate statements replace the volatile calls in each write. */
+function replaceInWrites(...replacements: readonly (readonly [string, string])[]): SqlRewrite {
+  const all = replacements.map(([call, value]) => createSqlReplacement(call, value))
+  return (sql) =>
+    assignsValues(statementKind(sql)) ? all.reduce((text, replace) => replace(text), sql) : sql
+}
+
 /** Mutants that apply writes incorrectly or report wrong row counts. */
 export const WRITES = {
   'default-as-null': rewriteMutant(
     'DEFAULT in the values of an INSERT is NULL',
     createSqlReplacement('(?<=[(,]\\s*)DEFAULT\\b', 'NULL'),
+  ),
+  'volatile-as-null': rewriteMutant(
+    'now() and random() in a write are NULL',
+    replaceInWrites([CLOCK, 'CAST(NULL AS TIMESTAMPTZ)'], [RANDOM, 'CAST(NULL AS FLOAT8)']),
+  ),
+  'clock-at-epoch': rewriteMutant(
+    'now() in a write is the start of 1970',
+    replaceInWrites([CLOCK, 'to_timestamp(0)']),
+  ),
+  'random-as-constant': rewriteMutant(
+    'random() and uuid() in a write always have the same value',
+    replaceInWrites([RANDOM, 'sqrt(0.5::FLOAT8)'], [UUID, 'CAST(md5(chr(97)) AS UUID)']),
   ),
   'replace-keeps-old-row': rewriteMutant(
     'INSERT OR REPLACE keeps the old row if the key already exists',

@@ -11,7 +11,7 @@ export interface StoredColumn {
  * Control characters for NULL, the column separator and the separator within nested values. Data
  * rarely contains them.
  */
-const NULL = 'chr(30)'
+export const NULL = 'chr(30)'
 export const BETWEEN_COLUMNS = 'chr(29)'
 const BETWEEN_PARTS = 'chr(31)'
 

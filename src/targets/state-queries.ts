@@ -16,8 +16,9 @@ import {
   hasCutRow,
   type RunQuery,
   readChecksums,
-  readColumnSums,
+  readColumnSummaries,
   readRows,
+  readShortCells,
   type StoredTable,
 } from './state/table-contents.js'
 
@@ -87,26 +88,76 @@ export async function readDigests(
   const digests = new Map(
     sums?.rows.map(([index, count, sum]) => [tables[Number(index)], `${count} rows ${sum ?? ''}`]),
   )
+  const addDigests = (some: readonly StoredTable[], like = some): readonly StoredTable[] =>
+    some.flatMap((table, at) => {
+      const definition = digests.get(like[at])
+      return definition === undefined ? [] : [{ ...table, kind: 'rows', definition }]
+    })
   const toContents = async (
     some: readonly StoredTable[],
     wanted?: WantedRows,
   ): Promise<StateContents> => {
-    const contents = some.flatMap((table) => {
-      const definition = digests.get(table)
-      return definition === undefined ? [] : [{ ...table, kind: 'rows', definition }]
-    })
+    const contents = addDigests(some)
     const objects = mapObjects(schema, [...definitions, ...contents])
     return wanted
       ? { objects, ...(await readWantedRows(contents, { ...wanted, schema }, run)) }
       : { objects }
   }
-  const toState = async (wanted?: WantedRows): Promise<NodeState> => ({
-    node,
-    kind: 'state',
-    ...(await toContents(stable, wanted)),
-    ...(tables.length > stable.length && { replica: await toContents(whole, wanted) }),
-  })
+  // The digests omit the volatile columns, so these tables are read even if the digests are right.
+  const volatile = addDigests(whole, stable).filter(({ columns }) =>
+    columns.some(({ name }) => volatileColumns.includes(name.toLowerCase())),
+  )
+  const toState = async (wanted?: WantedRows): Promise<NodeState> => {
+    const contents = await toContents(stable, wanted)
+    return {
+      node,
+      kind: 'state',
+      ...contents,
+      ...(wanted && (await readVolatileTables(volatile, { ...contents, schema }, run))),
+      ...(tables.length > stable.length && { replica: await toContents(whole, wanted) }),
+    }
+  }
   return { state: await toState(), withRows: toState }
+}
+
+/** Reads tables whose `definition` is their digest, and returns the results by their keys. */
+async function readByKey<Result>(
+  read: (
+    scope: string,
+    tables: readonly StoredTable[],
+    run: RunQuery,
+  ) => Promise<readonly Result[]>,
+  tables: readonly StoredTable[],
+  { schema, run }: { readonly schema: string; readonly run: RunQuery },
+): Promise<ReadonlyMap<string, Result>> {
+  const all = await read(schema, tables, run)
+  return new Map(all.map((one, at) => [buildObjectKey(schema, tables[at] as StoredTable), one]))
+}
+
+function countRows({ definition }: StoredTable): number {
+  return Number.parseInt(definition, 10)
+}
+
+function canSummarize(table: StoredTable): boolean {
+  return table.columns.length > 0 && countRows(table) * table.columns.length <= SUMMED_CELLS_MAX
+}
+
+async function readVolatileTables(
+  all: readonly StoredTable[],
+  { schema, columnBounds = new Map() }: StateContents & { readonly schema: string },
+  run: RunQuery,
+): Promise<Pick<StateContents, 'volatileTables' | 'columnBounds'>> {
+  if (all.length === 0) return {}
+  const small = all.filter((one) => countRows(one) > 0 && countRows(one) <= SMALL_TABLE_ROWS_MAX)
+  const large = all.filter((one) => countRows(one) > SMALL_TABLE_ROWS_MAX && canSummarize(one))
+  const summaries = [...(await readByKey(readColumnSummaries, large, { schema, run }))]
+  return {
+    volatileTables: await readByKey(readShortCells, small, { schema, run }),
+    columnBounds: new Map([
+      ...columnBounds,
+      ...summaries.map(([key, { bounds }]) => [key, bounds] as const),
+    ]),
+  }
 }
 
 async function readWantedRows(
@@ -115,24 +166,21 @@ async function readWantedRows(
   run: RunQuery,
 ): Promise<Omit<StateContents, 'objects'>> {
   const toKey = (table: StoredTable) => buildObjectKey(schema, table)
-  const count = (table: StoredTable) => Number.parseInt(table.definition, 10)
-  const wanted = contents.filter((table) => count(table) > 0 && (keys?.has(toKey(table)) ?? true))
-  const read = async (reader: typeof readRows, some: readonly StoredTable[]) =>
-    new Map(
-      (await reader(schema, some, run)).map((rows, at) => [toKey(some[at] as StoredTable), rows]),
-    )
-  const tables = await read(
-    readRows,
-    wanted.filter((table) => count(table) <= rowsMax),
-  )
+  const wanted = contents.filter((one) => countRows(one) > 0 && (keys?.has(toKey(one)) ?? true))
+  const small = wanted.filter((table) => countRows(table) <= rowsMax)
+  const tables = await readByKey(readRows, small, { schema, run })
   const large = wanted.filter((table) => {
     const rows = tables.get(toKey(table))
-    const isLarge = count(table) > SMALL_TABLE_ROWS_MAX || (rows && hasCutRow(rows))
-    return (
-      isLarge && table.columns.length > 0 && count(table) * table.columns.length <= SUMMED_CELLS_MAX
-    )
+    const isLarge = countRows(table) > SMALL_TABLE_ROWS_MAX || (rows && hasCutRow(rows))
+    return isLarge && canSummarize(table)
   })
-  return { tables, ...(large.length > 0 && { columnSums: await read(readColumnSums, large) }) }
+  if (large.length === 0) return { tables }
+  const summaries = [...(await readByKey(readColumnSummaries, large, { schema, run }))]
+  return {
+    tables,
+    columnSums: new Map(summaries.map(([key, { sums }]) => [key, sums])),
+    columnBounds: new Map(summaries.map(([key, { bounds }]) => [key, bounds])),
+  }
 }
 
 function listTables(all: readonly CatalogEntry[]): readonly StoredTable[] {

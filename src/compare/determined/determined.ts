@@ -1,6 +1,7 @@
 import type { AllowedRows } from '../../core/allowed-rows.js'
 import type { Gap } from '../../core/gap.js'
 import type { ColumnRule, Comparison } from '../../core/statement.js'
+import type { VaryingRules } from '../varying/invariants.js'
 
 /** The sort keys must match position by position, while rows with equal keys may come in any order. */
 export interface Ties {
@@ -28,4 +29,6 @@ export interface Determined {
    * be checked too.
    */
   readonly allowed?: AllowedRows
+  /** What is still compared in the columns that hold a clock or a random value. */
+  readonly varying?: VaryingRules
 }

@@ -81,12 +81,22 @@ function assignUlpBound(
   return names.map((name) => [name, ulps] as const)
 }
 
+/** Functions that return a random value. */
+export const RANDOM: readonly string[] = ['random', 'uuid', 'gen_random_uuid', 'uuidv4', 'uuidv7']
+
+/** Functions that read the clock. */
+export const CLOCKS: readonly string[] = [
+  ...['now', 'today', 'transaction_timestamp', 'get_current_timestamp', 'get_current_time'],
+  ...['current_localtime', 'current_localtimestamp'],
+]
+
 /**
  * Functions that return a different value on each call. They count as volatile whatever
  * `duckdb_functions()` says.
  */
 export const VOLATILE: readonly string[] = [
-  ...['random', 'uuid', 'gen_random_uuid', 'uuidv4', 'uuidv7', 'setseed', 'current_query_id'],
+  ...RANDOM,
+  ...['setseed', 'current_query_id'],
   ...[
     'current_connection_id',
     'current_transaction_id',
@@ -101,9 +111,8 @@ export const VOLATILE: readonly string[] = [
  * whatever `duckdb_functions()` says.
  */
 export const WITHIN_QUERY: readonly string[] = [
-  ...['now', 'today', 'transaction_timestamp', 'get_current_timestamp', 'get_current_time'],
-  ...['current_localtime', 'current_localtimestamp', 'txid_current', 'version'],
-  ...['current_database', 'current_schemas'],
+  ...CLOCKS,
+  ...['txid_current', 'version', 'current_database', 'current_schemas'],
 ]
 
 /** Clock functions that are written without parentheses. They are also constant within a statement. */

@@ -16,6 +16,7 @@ import {
 import {
   findUnstableCall,
   getUnstableFunctionNames,
+  readsAttachedDatabase,
   type UnstableFunctionNames,
 } from './volatile.js'
 import {
@@ -115,7 +116,7 @@ interface UnstableCallSearch {
 /** Index -1 means that the item cannot be matched to a column of the result. */
 function findSelectListHazards(
   items: readonly Tokens[] | undefined,
-  { columns }: Rows,
+  { columns, rows }: Rows,
   search: UnstableCallSearch,
 ): readonly NondeterministicColumn[] {
   if (!items) return []
@@ -126,6 +127,7 @@ function findSelectListHazards(
     if (!places && isFloatRule(found.rule)) return applyHazardToFloatColumns(columns, found)
     if (!places) return [{ index: -1, ...found }]
     return (places[at] ?? []).flatMap((index) => {
+      if (readsAttachedDatabase(item, rows[0]?.[index])) return []
       const rule = adjustRuleForType(found.rule, columns[index])
       return rule === 'exact' ? [] : [{ index, ...found, rule }]
     })

@@ -1,6 +1,16 @@
+import type { Cell } from '../../core/outcome.js'
 import type { UnstableFunctions } from '../../core/profile.js'
+import { normalizeIdentifier } from '../../sql/identifiers.js'
+import { isIdentifier } from '../../sql/lexer.js'
 import { type PlacedToken, placedTokens } from '../../sql/query-tokens.js'
-import { CLOCK_WORDS, DETERMINED_HERE, VOLATILE, WITHIN_QUERY } from './function-classes.js'
+import {
+  CLOCK_WORDS,
+  CLOCKS,
+  DETERMINED_HERE,
+  RANDOM,
+  VOLATILE,
+  WITHIN_QUERY,
+} from './function-classes.js'
 
 /** `within-query`: the value is the same within one statement. */
 export interface UnstableCall {
@@ -39,8 +49,44 @@ function classifyUnstableCall(
   if (tokens[at + 1]?.text !== '(') {
     return CLOCK_WORDS.has(name) && !isQualified ? { kind: 'within-query', text } : undefined
   }
+  if (testsAttachedDatabase(tokens, at)) return undefined
   if (unstable.volatile.has(name)) return { kind: 'volatile', text: `${text}()` }
   return unstable.withinQuery.has(name) ? { kind: 'within-query', text: `${text}()` } : undefined
+}
+
+/** The sides name their default databases differently, but agree on whether it is one that the case attached. */
+function testsAttachedDatabase(tokens: readonly PlacedToken[], at: number): boolean {
+  const [operator, operand] = tokens.slice(at + 3, at + 5)
+  return (
+    isDatabaseNameAt(tokens, at) &&
+    ['=', '<>', '!='].includes(operator?.text ?? '') &&
+    /^'\$\{db:\w+\}'$/.test(operand?.text ?? '')
+  )
+}
+
+/** Whether a SELECT item is only `current_database()`, and its value is a database that the case attached. */
+export function readsAttachedDatabase(item: readonly PlacedToken[], value?: Cell): boolean {
+  const hasOnlyAlias = item.slice(3).every(isIdentifier)
+  return isDatabaseNameAt(item, 0) && hasOnlyAlias && /^\$\{db:\w+\}$/.test(value ?? '')
+}
+
+export function isClockAt(tokens: readonly PlacedToken[], at: number): boolean {
+  const isKeyword = CLOCK_WORDS.has(tokens[at]?.word.toLowerCase() ?? '')
+  return isKeyword || CLOCKS.includes(getCalledName(tokens, at))
+}
+
+export function isRandomAt(tokens: readonly PlacedToken[], at: number): boolean {
+  return RANDOM.includes(getCalledName(tokens, at))
+}
+
+function isDatabaseNameAt(tokens: readonly PlacedToken[], at: number): boolean {
+  return getCalledName(tokens, at) === 'current_database'
+}
+
+/** Empty if the token is not the name in a call. */
+function getCalledName(tokens: readonly PlacedToken[], at: number): string {
+  const isCall = tokens[at + 1]?.text === '(' && isIdentifier(tokens[at])
+  return isCall ? normalizeIdentifier(tokens[at]?.text) : ''
 }
 
 export interface UnstableFunctionNames {
@@ -82,7 +128,6 @@ export function findVolatileInCondition(
   return call?.kind === 'volatile' ? call : undefined
 }
 
-const CLOCK_CALL = /^(?:now|today|transaction_timestamp|get_current_time\w*|current_localtime\w*)$/
 const ENDS_CONDITION =
   /^(?:GROUP|ORDER|WINDOW|UNION|EXCEPT|INTERSECT|JOIN|SELECT|SET|VALUES|RETURNING|USING|,)$/
 
@@ -100,6 +145,6 @@ export function dropClocksInConditions(tokens: readonly PlacedToken[]): readonly
       start = undefined
     if (CONDITIONS.has(word)) start ??= depth
     const name = word.toLowerCase()
-    return start === undefined || !(CLOCK_WORDS.has(name) || CLOCK_CALL.test(name))
+    return start === undefined || !(CLOCK_WORDS.has(name) || CLOCKS.includes(name))
   })
 }

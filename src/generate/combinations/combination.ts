@@ -32,6 +32,8 @@ export interface SharedTable {
   readonly columns: string
   /** The query that ends the case. It must return the column `k`, which shows who owns a row. */
   readonly read: string
+  /** A further query that returns `k` and the volatile column, for a server whose final state cannot be read. */
+  readonly readVolatile?: Statement
 }
 
 /** What any entry of a table may declare. */
@@ -58,7 +60,7 @@ export interface Combination {
 
 export const KEYS_PER_COMBINATION = 100
 
-/** The column for values that the reference cannot predict. It is compared only between nodes. */
+/** The column for values that the reference cannot predict. Only the nodes must have the same values. */
 export const VOLATILE_COLUMN = 'vol'
 
 /** The combinations of some tables. */

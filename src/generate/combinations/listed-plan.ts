@@ -12,6 +12,7 @@ import { STORAGE_SESSION } from '../storage/storage-steps.js'
 import {
   type Combination,
   KEYS_PER_COMBINATION,
+  type Line,
   type ListSession,
   type SharedRows,
   sendIn,
@@ -106,12 +107,12 @@ export function nameOwnObjects(step: Step, number: number): Step {
 export function shareTables(
   all: readonly SharedRows[],
 ): Record<'setup' | 'reads', readonly Step[]> {
-  const [setup, reads]: [string[], string[]] = [[], []]
+  const [setup, reads]: [string[], Line[]] = [[], []]
   for (const same of groupBy(all, ({ table }) => table.name).values()) {
-    const { name, create, columns, read } = (same[0] as SharedRows).table
+    const { name, create, columns, read, readVolatile } = (same[0] as SharedRows).table
     const rows = same.flatMap((one) => one.rows).join(', ')
     setup.push(...create, `INSERT INTO ${name} (${columns}) VALUES ${rows}`)
-    reads.push(read)
+    reads.push(read, ...(readVolatile ? [readVolatile] : []))
   }
   return { setup: sendIn('a', ...setup), reads: sendIn('a', ...reads) }
 }

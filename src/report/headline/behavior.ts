@@ -2,6 +2,7 @@ import { clipLine } from '../../core/clip.js'
 import type { AnyMismatch } from '../../core/compat/mismatches.js'
 import { FAULTS } from '../../core/compat/symptoms.js'
 import type { MismatchCode, MismatchFacts } from '../../core/mismatch-code.js'
+import { VARYING_KEY } from '../../core/state.js'
 import { isUnreadableChange, isUnspecificChange } from '../../core/symptom.js'
 import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
@@ -58,6 +59,7 @@ const DESCRIBERS: Readonly<Partial<Record<MismatchCode, Describer>>> = {
   'wrong-final-state': (finding, { variant, name, expected, actual }) => {
     if (!name || !expected || !actual) return undefined
     const object = `${variant === 'rows' ? 'table' : variant}${/(?<!row)s$/.test(variant ?? '') ? ' of' : ''} ${name}`
+    if (`${variant}:` === VARYING_KEY) return `table ${name} has ${actual} instead of ${expected}`
     if (actual === 'absent') return `the server lacks the ${object}`
     if (expected === 'absent') return `the ${object} should not exist`
     if (variant !== 'rows') return `the catalog has a different definition for the ${object}`

@@ -89,6 +89,7 @@ function renderChange(problem: string, format: PairFormat = (...pair) => pair): 
 
 const RENDERERS: Readonly<Partial<Record<MismatchCode, Renderer>>> = {
   'wrong-value': renderValue,
+  'wrong-varying-value': renderChange('wrong varying value'),
   'wrong-order': () => ({ problem: 'wrong row order' }),
   'wrong-row-count': renderChange('wrong row count', formatRowCounts),
   'wrong-affected-rows': renderChange('wrong affected-row count', (...counts) => {

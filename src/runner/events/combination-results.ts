@@ -13,6 +13,7 @@ import { type Mismatch, mismatchesIn } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import { findRejection } from '../refusals/rejection.js'
+import { isEffectUnread, isQueryInGap, listOwnersOfUncomparedState } from './uncompared-effects.js'
 
 /** Derives the result of each combination from the verdicts and evidence of its case, by name. It changes no verdict. */
 export function judgeCombinations(
@@ -33,10 +34,12 @@ export function judgeCombinations(
     !byStep?.[at] ||
     byStep[at].kind === 'inconclusive' ||
     !mismatchesIn(byStep[at]).every(isMinor) ||
+    isQueryInGap(evidence, { stepIndex: at, verdict: byStep[at], profile }) ||
     !isAnswered(evidence, at)
+  const hasState = compareWithReference(evidence) !== undefined
   // Without the final state, the query of a shared table is the only evidence for its rows.
   const isSharedInDoubt =
-    !compareWithReference(evidence) &&
+    !hasState &&
     [...evidence.plan.steps.keys()].some(
       (at) =>
         isShared(evidence, at) &&
@@ -44,6 +47,7 @@ export function judgeCombinations(
         !mismatches.some((one) => one.stepIndex === at && !isMinor(one)),
     )
   const differing = listDifferingOwners(evidence, [...all.keys()])
+  const unseen = listOwnersOfUncomparedState(evidence, [...all.keys()])
   const hasEvidence = evidence.upstreamFrom === undefined && hasFinalEvidence(evidence, profile)
   const judge = (label: CombinationLabel, steps: readonly number[]): CombinationResult => {
     if (owners.flat().includes(label)) return 'failed'
@@ -55,7 +59,8 @@ export function judgeCombinations(
       isSharedInDoubt || [...owners, ...differing].some(({ length }) => length === 0)
     const isInDoubt =
       steps.some(isUncompared) || differing.flat().includes(label) || (hasUnowned && label.rows)
-    if (!hasEvidence || isInDoubt) return 'inconclusive'
+    const isUnseen = hasState ? unseen.includes(label) : isEffectUnread(evidence, steps)
+    if (!hasEvidence || isInDoubt || isUnseen) return 'inconclusive'
     const differs = (at: number): boolean =>
       byStep?.[at]?.kind === 'mismatch' || mismatches.some((one) => one.stepIndex === at)
     return steps.some(differs) ? 'minor difference' : 'passed'

@@ -3,7 +3,13 @@ import type { TableRows } from '../../core/state.js'
 import { quoteIdentifier, quoteString } from '../../sql/identifiers.js'
 import { sentText } from '../../values/postgres/cell-encoding.js'
 import { type CatalogEntry, splitSchemaPath } from '../catalog-query.js'
-import { BETWEEN_COLUMNS, buildRowTextSql, parseRowText, type StoredColumn } from '../row-text.js'
+import {
+  BETWEEN_COLUMNS,
+  buildRowTextSql,
+  NULL,
+  parseRowText,
+  type StoredColumn,
+} from '../row-text.js'
 
 /** Runs one of goldeneye's internal statements and returns its outcome. */
 export type RunQuery = (sql: string) => Promise<Outcome>
@@ -12,6 +18,7 @@ export type StoredTable = CatalogEntry & { readonly columns: readonly StoredColu
 
 /** A longer row is cut, and ends with its hash so that it still differs from similar rows. */
 const ROW_LENGTH_MAX = 1_000
+const CELL_LENGTH_MAX = 100
 
 /**
  * Reads each table's index, its row count and the sum of its rows' MD5 hashes. It avoids hash(),
@@ -27,20 +34,37 @@ export function readChecksums(
   return queryTables({ scope, select }, tables, run)
 }
 
-/** Reads one row for each table, with a checksum of each column. Returns nothing if the query fails. */
-export async function readColumnSums(
+/** What is read of a table with too many or too long rows. */
+export interface ColumnSummary {
+  /** One row with a checksum of each column. */
+  readonly sums: TableRows
+  /** See `StateContents.columnBounds`. */
+  readonly bounds: TableRows
+}
+
+/** Summarizes each column of each table. Returns nothing if the query fails. */
+export async function readColumnSummaries(
   scope: string,
   tables: readonly StoredTable[],
   run: RunQuery,
-): Promise<readonly TableRows[]> {
+): Promise<readonly ColumnSummary[]> {
   if (tables.length === 0) return []
+  const bound = (aggregate: string): string =>
+    `coalesce(substr(${aggregate}(nullif(cell, ${NULL})), 1, ${CELL_LENGTH_MAX}), ${NULL})`
   // One aggregate for each column would split every row that many times.
   const from = (rows: string, { columns }: StoredTable): string =>
-    `(SELECT place, sum(md5_number_lower(cell)) AS total
+    `(SELECT place, sum(md5_number_lower(cell))::VARCHAR AS total, ${bound('min')} AS low, ${bound('max')} AS high,
+CASE WHEN bool_or(cell = ${NULL}) THEN ${NULL} ELSE ${bound('min')} END AS gap
 FROM (SELECT unnest(string_split(text, ${BETWEEN_COLUMNS})) AS cell, unnest(range(${columns.length})) AS place FROM ${rows})
 WHERE place IS NOT NULL GROUP BY place)`
-  const select = `hex(string_agg(total::VARCHAR, ${BETWEEN_COLUMNS} ORDER BY place))`
-  return parseRows(await queryTables({ scope, select, from }, tables, run), tables)
+  const select = ['total', 'low', 'high', 'gap']
+    .map((name) => `hex(string_agg(${name}, ${BETWEEN_COLUMNS} ORDER BY place))`)
+    .join(', ')
+  const all = parseRows(await queryTables({ scope, select, from }, tables, run), tables)
+  return all.map(({ columns, rows }) => ({
+    sums: { columns, rows: rows.slice(0, 1) },
+    bounds: { columns, rows: rows.slice(1) },
+  }))
 }
 
 /** Reads the rows of each table, or nothing if the query fails. They travel as hex, which no encoding bug alters. */
@@ -54,6 +78,17 @@ export async function readRows(
   return parseRows(await queryTables({ scope, select }, tables, run), tables)
 }
 
+/** Like `readRows`, but replaces each long cell with its length and hash, so that every row keeps all its columns. */
+export async function readShortCells(
+  scope: string,
+  tables: readonly StoredTable[],
+  run: RunQuery,
+): Promise<readonly TableRows[]> {
+  const cell = `CASE WHEN length(cell) > ${CELL_LENGTH_MAX} THEN concat(length(cell), ' characters, md5 ', md5(cell)) ELSE cell END`
+  const select = `hex(array_to_string([${cell} FOR cell IN string_split(text, ${BETWEEN_COLUMNS})], ${BETWEEN_COLUMNS}))`
+  return parseRows(await queryTables({ scope, select }, tables, run), tables)
+}
+
 export function hasCutRow({ rows }: TableRows): boolean {
   return rows.some((row) => /\.\.\. md5 \w{32}$/.test(row.at(-1) ?? ''))
 }
@@ -64,8 +99,9 @@ function parseRows(found: Outcome, tables: readonly StoredTable[]): readonly Tab
     columns: columns.map(({ name }) => name),
     rows: [] as (string | null)[][],
   }))
-  for (const [index, hex] of decodeRowsAsText(found))
-    all[Number(index)]?.rows.push(parseRowText(Buffer.from(hex ?? '', 'hex').toString()))
+  for (const [index, ...texts] of decodeRowsAsText(found))
+    for (const hex of texts)
+      all[Number(index)]?.rows.push(parseRowText(Buffer.from(hex ?? '', 'hex').toString()))
   return all
 }
 

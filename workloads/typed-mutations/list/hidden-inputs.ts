@@ -47,6 +47,7 @@ const SETTINGS = SESSION_SETTINGS.map(
 )
 
 const LOCAL_TIME = "CAST(timestamp with time zone '2020-01-01 20:00:00+00' AS TIMESTAMP)"
+const IS_MARQUESAS_TIME = `SELECT ${LOCAL_TIME} = timestamp '2020-01-01 10:30:00' AS is_set`
 const NEXT_VALUE = "nextval('ids#')"
 const ADVANCE = `SELECT ${NEXT_VALUE} > 0 AS advanced`
 
@@ -77,10 +78,10 @@ export const SESSION_INPUTS: readonly Named<HiddenInput>[] = [
       expression: "getvariable('own#')",
       after: ['RESET VARIABLE own#'],
     },
-    // A server that locks its settings may have any time zone.
+    // A server that locks its settings may have any time zone, but hardly this one.
     'time zone': {
       hasDefault: true,
-      before: ["SET TimeZone = 'Asia/Tokyo'"],
+      before: ["SET TimeZone = 'Pacific/Marquesas'", IS_MARQUESAS_TIME],
       expression: LOCAL_TIME,
       after: ["SET TimeZone = 'UTC'"],
     },

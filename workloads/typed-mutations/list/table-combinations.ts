@@ -99,15 +99,17 @@ function writeChanges(
       ...body,
       ...(last?.probe?.(after) ?? (last?.changesRows ? [] : [insertRow(after)])),
       ...(last?.changeOldRows && changes.length === 1 ? [last.changeOldRows(after)] : []),
-      ...readUnlessStateIsRead(`SELECT * FROM ${after.name}`, subject),
+      ...[after.name, after.predecessor].flatMap((table) =>
+        table ? readUnlessStateIsRead(`SELECT * FROM ${table}`, subject) : [],
+      ),
     ],
   }
 }
 
 /** Without DuckDB's catalog functions, only a query compares a table with the reference. */
-export function readUnlessStateIsRead(
-  query: string,
+export function readUnlessStateIsRead<Query>(
+  query: Query,
   { supports }: WorkloadContext,
-): readonly string[] {
+): readonly Query[] {
   return supports('duckdb-catalog') ? [] : [query]
 }

@@ -1,3 +1,4 @@
+import { VARYING_ASPECT } from '../../../compare/varying/results.js'
 import type { MissingValue } from '../../../core/assertion.js'
 import { isDataMismatch, isFatalMismatch } from '../../../core/severity.js'
 import type { Mismatch } from '../../../core/verdict.js'
@@ -63,7 +64,7 @@ export function getAspect({ name }: Pick<CheckLocation, 'name'>): string {
  * results. Its absence is not a regression by itself.
  */
 export function isDependent(check: CheckLocation): boolean {
-  return ['rows', 'order', 'other', 'stable'].includes(getAspect(check))
+  return ['rows', 'order', 'other', 'stable', VARYING_ASPECT].includes(getAspect(check))
 }
 
 export function parseStepIndex({ section }: Pick<CheckLocation, 'section'>): number | undefined {

@@ -1,4 +1,5 @@
 import { isOtherConflict } from '../../../compare/error-class.js'
+import { VARYING_ASPECT } from '../../../compare/varying/results.js'
 import { isMisplacedMessage } from '../../../core/compat/outcomes.js'
 import type { Evidence } from '../../../core/history.js'
 import { readLeniently } from '../../../core/outcome.js'
@@ -31,6 +32,7 @@ export function markUnrecorded(
 ): readonly Change[] {
   const masks = [
     createRowsMask(expectations, run.trial.evidence),
+    createVaryingMask(expectations, run),
     ...(expectations.values().next().value?.isBeforeFormat4
       ? [createFormat3Mask(expectations, run)]
       : []),
@@ -47,6 +49,21 @@ export function markUnrecorded(
 type Mask = (change: Change) => boolean
 
 const OF_VALUES = /^(?:value|format|rows|order|other)/
+
+/** Earlier releases of format 4 compared nothing in a varying column, or in one that calls `current_database()`. */
+function createVaryingMask(expectations: Expectations, { trial }: CheckedRun): Mask {
+  const isRecorded = [...expectations.values()].some((one) => getAspect(one) === VARYING_ASPECT)
+  return (one) => {
+    if (getAspect(one) === VARYING_ASPECT) return !isRecorded
+    const sql = statementAt(trial.evidence.plan, one.result?.stepIndex)?.sql ?? ''
+    return (
+      /\bcurrent_database\b/i.test(sql) &&
+      /^(?:value|format):/.test(one.name) &&
+      !expectations.has(formatCheckId(one)) &&
+      expectations.has(`${one.section} row-count`)
+    )
+  }
+}
 
 function createFormat3Mask(expectations: Expectations, { trial: { evidence } }: CheckedRun): Mask {
   const withValues = new Set(

@@ -60,6 +60,9 @@ export function buildDifferencePattern(
   types: Profile['types'] = new Map(),
 ): DifferencePattern {
   if (isProtocolTestCode(mismatch.code)) return buildUntypedPattern(formatStoredSummary(mismatch))
+  // The values themselves differ in every run.
+  if (mismatch.code === 'wrong-varying-value')
+    return buildUntypedPattern(`${mismatch.facts?.expected} became ${mismatch.facts?.actual}`)
   switch (mismatch.mismatch) {
     case 'value': {
       const pattern =
