@@ -61,7 +61,7 @@ function judgeStates(evidence: Evidence, profile: Profile): Verdict {
   ])
 }
 
-const VOLATILE = 'the column is volatile, so it is compared only between nodes'
+const VOLATILE = 'the column is volatile, so its exact values are compared only between nodes'
 
 type Reason = Pick<Gap, 'reason' | 'because'>
 

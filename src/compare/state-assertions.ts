@@ -1,7 +1,7 @@
 import type { Assertion } from '../core/assertion.js'
 import type { Evidence } from '../core/history.js'
 import { listReplicas } from '../core/replicas.js'
-import { parseKey } from '../core/state.js'
+import { parseKey, VARYING_KEY } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import {
   buildStateMismatch,
@@ -10,6 +10,7 @@ import {
   type StateDifference,
 } from './state-mismatch.js'
 import { compareColumns } from './table-columns.js'
+import { VARYING_ASPECT } from './varying/results.js'
 
 /**
  * One assertion for each object of the reference's final state, and one for objects that only the subject has.
@@ -19,7 +20,7 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
   const reference = { ...evidence.reference, asAnswered: undefined }
   const difference = compareWithReference({ ...evidence, reference })
   if (!difference) return []
-  const { left, right, keys, excused } = difference
+  const { left, right, keys, excused, varying = [] } = difference
   const build = (key: string): Mismatch => buildStateMismatch({ ...difference, keys: [key] })
   const isFinal = (key: string): boolean => parseKey(key).point === undefined
   // The reads of single tables are listed only if they fail, so that a suite does not depend on their points.
@@ -30,7 +31,9 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
       ...[...left.objects.keys()].filter(isWhole),
       ...keys.filter((key) => !isFinal(key)),
     ]),
-  ].filter((key) => excused?.has(key) || !evidence.unrepeated?.objects.includes(key))
+  ]
+    .filter((key) => !key.startsWith(VARYING_KEY))
+    .filter((key) => excused?.has(key) || !evidence.unrepeated?.objects.includes(key))
   const extra = keys.filter((key) => isFinal(key) && !left.objects.has(key)).sort()
   return [
     ...compared.map((key) => {
@@ -47,6 +50,11 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
         columns,
       }
     }),
+    ...varying.map(({ key, violations, observed }) => ({
+      name: key.replace(VARYING_KEY, `${VARYING_ASPECT}:`),
+      failures: violations.length > 0 ? [build(key)] : [],
+      observed,
+    })),
     { name: 'no-extra-objects', failures: extra.map(build), observed: extra.join(', ') },
     ...assertAnswers(evidence, keys),
   ]

@@ -11,11 +11,14 @@ import {
   ROWS_KEY,
   type StateReport,
   type TableRows,
+  toRowsKey,
+  VARYING_KEY,
 } from '../core/state.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
 import { compareColumns } from './table-columns.js'
+import { addViolations, compareVaryingTables, type VaryingTable } from './varying/tables.js'
 
 const OBJECTS_SHOWN_MAX = 20
 const ROWS_SHOWN_MAX = 5
@@ -31,6 +34,8 @@ export interface StateDifference {
   readonly excused?: Unrepeated['columns']
   /** The objects that differ, but may do so only because of a wrong outcome. */
   readonly undetermined?: readonly string[]
+  /** The tables whose varying columns were compared. */
+  readonly varying?: readonly VaryingTable[]
   /** For two nodes, the states of all nodes. */
   readonly replicas?: readonly Replica[]
   /** For two nodes, what shows which of them is right. Behind an entry point, `left` is just any node. */
@@ -63,21 +68,22 @@ function keepReadBy(
 }
 
 /** Compares the reference with the node that the case wrote through. Undefined if either could not be read. */
-export function compareWithReference({
-  reference,
-  subject,
-  unrepeated,
-}: Evidence): StateDifference | undefined {
-  const own = compareStates(reference, subject, unrepeated)
+export function compareWithReference(evidence: Evidence): StateDifference | undefined {
+  const { reference, subject } = evidence
+  const own = compareStates(evidence)
   const { asAnswered } = reference
   if (!own || !asAnswered || asAnswered.answers !== summarizeAnswers(subject)) return own
-  const answered = compareStates(asAnswered.run, subject, unrepeated)
+  const answered = compareStates({ ...evidence, reference: asAnswered.run })
   if (!answered) return own
-  const stable = compareStates(asAnswered.run, subject, asAnswered.unrepeated)
+  const stable = compareStates({
+    ...evidence,
+    reference: asAnswered.run,
+    unrepeated: asAnswered.unrepeated,
+  })
   const isOpen = (key: string): boolean => asAnswered.undetermined.includes(getObjectName(key))
   // A caller hides an object by removing it from both sides.
   const isShown = (key: string): boolean => own.left.objects.has(key) || own.right.objects.has(key)
-  const keys = answered.keys.filter((key) => stable?.keys.includes(key) && isShown(key))
+  const keys = answered.keys.filter((key) => stable?.keys.includes(key) && isShown(toRowsKey(key)))
   return {
     ...answered,
     right: addUnsentRows(answered.right, own.left),
@@ -87,11 +93,8 @@ export function compareWithReference({
   }
 }
 
-function compareStates(
-  reference: History,
-  subject: History,
-  unrepeated: Unrepeated | undefined,
-): StateDifference | undefined {
+function compareStates(evidence: Evidence): StateDifference | undefined {
+  const { reference, subject, unrepeated, concurrent } = evidence
   const [left, right] = listComparableStates(reference, subject)
   if (!left || !right) return undefined
   const excused = unrepeated?.columns
@@ -100,7 +103,15 @@ function compareStates(
       ? compareColumns(key, [left, right], excused.get(key))?.parts.size !== 0
       : !unrepeated?.objects.includes(key),
   )
-  return { kind: 'state', left, right, keys, excused }
+  const varying = concurrent ? [] : compareVaryingTables([left, right], evidence)
+  const wrong = varying.filter(({ violations }) => violations.length > 0)
+  return {
+    kind: 'state',
+    ...addViolations({ left, right }, wrong),
+    keys: [...keys, ...wrong.map(({ key }) => key)],
+    excused,
+    varying,
+  }
 }
 
 /** A server sends only the rows of the tables that differ from the reference's own run. */
@@ -129,6 +140,7 @@ function listUnrepeatedState(
 ): Gap[] {
   const because = 'the final state of the reference is nondeterministic'
   return (unrepeated?.objects ?? []).flatMap((key) => {
+    if (key.startsWith(VARYING_KEY)) return buildGap('nondeterministic', 'cell', key, because)
     // A streamed file remembers tables that it has dropped since.
     if (!left.objects.has(key) && !right.objects.has(key)) return []
     const names = excused?.get(key)
@@ -278,6 +290,7 @@ export function formatStoredSides(mismatch: Mismatch, evidence: Evidence): reado
 function describeObject(key: string, own: Replica, other: Replica): string {
   const digest = own.objects.get(key)
   if (digest === undefined) return 'absent'
+  if (key.startsWith(VARYING_KEY)) return formatRows(digest, own.tables?.get(key))
   if (!key.startsWith(ROWS_KEY)) return digest
   const [table, otherTable] = [findRows(key, own), findRows(key, other)]
   if (!table || !otherTable) return digest
@@ -286,9 +299,12 @@ function describeObject(key: string, own: Replica, other: Replica): string {
   const count = `${total} ${total === 1 ? 'row' : 'rows'}`
   const extra = subtractRows(table, otherTable)
   if (extra.length === 0) return count
-  const shown = extra.slice(0, ROWS_SHOWN_MAX).map((row) => row.map(formatCell))
-  const lines = [table.columns, ...shown].map((cells) => `| ${cells.join(' | ')}`)
-  return [`${count}, ${extra.length} only here`, ...lines].join('\n')
+  return formatRows(`${count}, ${extra.length} only here`, { ...table, rows: extra })
+}
+
+function formatRows(heading: string, { columns = [], rows = [] }: Partial<TableRows> = {}): string {
+  const shown = rows.slice(0, ROWS_SHOWN_MAX).map((row) => row.map(formatCell))
+  return [heading, ...[columns, ...shown].map((cells) => `| ${cells.join(' | ')}`)].join('\n')
 }
 
 /** Undefined if the table has rows that were not read. */

@@ -163,6 +163,8 @@ export interface Unrepeated {
    * did. The other columns are still compared. `ALL_VOLATILE` stands for every column.
    */
   readonly columns?: ReadonlyMap<string, readonly string[]>
+  /** By the key of a table's varying values: the invariants of its columns that chance may break. */
+  readonly waived?: ReadonlyMap<string, readonly string[]>
 }
 
 /** A reference result that is partly nondeterministic. The stable part is still compared. */
@@ -171,6 +173,8 @@ export interface UnrepeatedAnswer {
   /** The zero-based index of the result among the step's outcomes. */
   readonly answer: number
   readonly columns: readonly number[]
+  /** The invariants of its varying columns that chance may break. */
+  readonly waived?: readonly string[]
   /** What else changed, apart from `columns`. Each value implies the ones listed before it. */
   readonly beyond?: 'order' | 'contents' | 'number' | 'success'
 }

@@ -9,6 +9,7 @@ import {
   type Family,
   type Line,
   listEntries,
+  type Named,
   reconnect,
   sendIn,
   statement,
@@ -22,6 +23,7 @@ const FILE = "'${dir:files}/d#.duckdb'"
 const ATTACH = `ATTACH ':memory:' AS ${NAME}`
 const FILL = `CREATE TABLE ${NAME}.main.t AS SELECT 1 AS i`
 const DETACH = `DETACH ${NAME}`
+const IS_DEFAULT = `SELECT current_database() = '${NAME}' AS is_default`
 
 /** What the name refers to before the statement. */
 interface NameState extends Entry {
@@ -131,7 +133,7 @@ const ACTIVITIES = listEntries<Activity>({
   },
   'while another session uses it': {
     ...SECOND_SESSION,
-    before: [`USE ${NAME}`],
+    before: [`USE ${NAME}`, IS_DEFAULT],
     after: reconnect('b'),
   },
 })
@@ -153,12 +155,20 @@ function listAttachForms(context: WorkloadContext): Family {
         : isUsual && (form.name === 'DETACH' || form.name === 'ATTACH')
     return {
       parts: [form, state, activity],
-      isBasic: isBasic && state.isCommon,
+      isBasic: (isBasic && state.isCommon) || showsReplacement(form, state, activity),
       write: () =>
         canCombine(form, state, activity) ? writeForm([form, state, activity], context) : undefined,
     }
   })
   return { name: 'attached databases', combinations, perCaseMax: 14 }
+}
+
+/** DuckDB keeps a database that is replaced with the same path, so `:memory:` must replace a file to have an effect. */
+function showsReplacement(form: Form, state: Named<NameState>, activity: Named<Activity>): boolean {
+  const attaches = form.replaces && form.leaves === 'database'
+  return (
+    !!attaches && activity.name === 'alone' && /^(?:attached file|unused name)$/.test(state.name)
+  )
 }
 
 function fails({ wants }: Form, { isAttached }: NameState): boolean {
@@ -175,7 +185,6 @@ function canCombine(form: Form, state: NameState, activity: Activity): boolean {
 const FIND = statement(`SELECT readonly FROM duckdb_databases() WHERE database_name = '${NAME}'`, {
   compare: ANY_ORDER,
 })
-const IS_DEFAULT = `SELECT current_database() = '${NAME}' AS is_default`
 
 /** Without a new connection, only these bring a session back to the case's schema. */
 const RETURN_HOME = ['RESET search_path', 'USE ${schema}']

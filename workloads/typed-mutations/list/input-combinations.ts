@@ -6,7 +6,9 @@ import {
   listEntries,
   replaceKeywords,
   type SharedTable,
+  type Statement,
   sendIn,
+  toStatement,
   VOLATILE_COLUMN,
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
@@ -159,8 +161,9 @@ function writeInput(
   if (!body) return undefined
   const hasWitness = hasDefault && subject.supports('multi-session')
   const elsewhere = hasWitness ? [allowRejection(insert({ ...assignment, key: key + 1 }))] : []
-  const query = `SELECT ${isPredictable ? 'k, v' : 'k'} FROM t#`
+  const query = isPredictable ? 'SELECT k, v FROM t#' : readVolatile('t#')
   const reads = route.hasOwnTable ? readUnlessStateIsRead(query, subject) : []
+  const [readShared] = readUnlessStateIsRead(readVolatile(INPUTS_TABLE.name), subject)
   return {
     lines: [
       ...before.map(allowRejection),
@@ -168,8 +171,14 @@ function writeInput(
       ...sendIn('b', ...elsewhere),
       ...[...after, ...reads].map(allowRejection),
     ],
-    shared: { table: INPUTS_TABLE, rows: [`(${key})`] },
+    shared: { table: { ...INPUTS_TABLE, readVolatile: readShared }, rows: [`(${key})`] },
   }
+}
+
+function readVolatile(table: string): Statement {
+  const columns = [{ index: 1, rule: 'any' } as const]
+  const compare = { rows: 'bag', because: 'the column is volatile', columns } as const
+  return { ...toStatement(`SELECT k, ${VOLATILE_COLUMN} FROM ${table}`), compare }
 }
 
 function insert({ value, column, key }: Assignment, source = value): string {
