@@ -263,6 +263,19 @@ test('only core/compat/ decodes stored symptoms and outcomes', () => {
   expect(files.filter((file) => search.test(withoutComments(textOf(file))))).toEqual([])
 })
 
+test('only triage/excuse/ writes excuses, and the other stages cannot reach the ledger', () => {
+  const writing = sources('src').filter((file) => /\.addExcuse\(/.test(textOf(file)))
+  expect(writing).toEqual(['src/triage/excuse/excuses.ts'])
+  const stages = readdirSync(join(root, 'src/triage')).filter((name) => !name.endsWith('.ts'))
+  expect(stages.toSorted()).toEqual(['confirm', 'excuse', 'explain', 'group', 'reduce'])
+  const reaching = all.filter(
+    ({ file, to }) =>
+      /^src\/triage\/(?:confirm|reduce|explain|group)\//.test(file) &&
+      /\/(?:both-sides\/ledger|excuse\/(?:excuses|conclusions|open-mismatches))\.js$/.test(to),
+  )
+  expect(reaching.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
+})
+
 test('only buildNote builds a note', () => {
   const building = sources('src').filter((file) => /kind: 'other',\s*target\b/.test(textOf(file)))
   expect(building).toEqual(['src/report/note.ts'])

@@ -6,9 +6,19 @@ import type { Claim, EventOf } from './events.js'
 import type { FindingSummary } from './findings.js'
 import type { InputSummary } from './input/input-summary.js'
 import type { KnownSummary } from './known.js'
+
 import type { WithReference } from './on-both.js'
 
+export interface LedgerBalance {
+  /** The ids of the mismatches that fail the command. */
+  readonly unexcused: readonly string[]
+  /** The executions and mismatches that have no verdict, which makes the command inconclusive. */
+  readonly undecidedCount: number
+  readonly cutSteps: number
+}
+
 export interface ConclusionFacts extends CaseTables, WithReference {
+  readonly ledger: LedgerBalance
   readonly findings: readonly FindingSummary[]
   /** If set, check results decide the verdict, and findings only explain it. */
   readonly checks?: CheckSummary

@@ -2,7 +2,7 @@ import { isFindingCount } from '../core/compat/findings.js'
 import { UsageError } from '../core/errors.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { countSmokeChecks } from './case-tables.js'
-import { formatCheckCounts, formatCheckVerdict, suggestNextStep } from './checks/check-format.js'
+import { formatCheckCounts, suggestNextStep } from './checks/check-format.js'
 import { hasFailed } from './checks/check-summary.js'
 import {
   type ConclusionFacts,
@@ -11,13 +11,9 @@ import {
   countTranslated,
 } from './conclusion-facts.js'
 import type { TextColour } from './console/paint.js'
+import { decideExitCode, type StopReason } from './decide.js'
 import type { EventOf } from './events.js'
-import {
-  describeExternalBlame,
-  type FindingSummary,
-  isCounted,
-  listFailingWithDuplicates,
-} from './findings.js'
+import { type FindingSummary, isCounted, listFailingWithDuplicates } from './findings.js'
 import { explainInconclusiveRun } from './inconclusive-run.js'
 import { listSeenKnownDifferences } from './known.js'
 import { formatCount, formatPercent, pluralize } from './numbers.js'
@@ -37,35 +33,9 @@ export const VERDICT_STYLES: Readonly<
   'our-bug': { tone: 'fail', glyph: '!' },
 }
 
-export type StopReason =
-  | { readonly kind: 'budget' }
-  | { readonly kind: 'interrupted'; readonly signal: 'SIGINT' | 'SIGTERM' | 'the caller' }
-  | { readonly kind: 'bug' | 'usage'; readonly message: string }
-
 export function classifyStopError(error: unknown): StopReason {
   const message = error instanceof Error ? error.message : String(error)
   return { kind: error instanceof UsageError ? 'usage' : 'bug', message }
-}
-
-/** A mismatch that could not be reproduced is a warning, not a finding. */
-export function decideExitCode(
-  evidence: ConclusionFacts,
-  ending: StopReason,
-): { readonly exitCode: number; readonly reason: string } {
-  if (ending.kind === 'bug')
-    return { exitCode: 4, reason: `goldeneye itself failed: ${ending.message}` }
-  if (ending.kind === 'usage') return { exitCode: 2, reason: ending.message }
-  if (ending.kind === 'interrupted') {
-    const exitCode = ending.signal === 'SIGTERM' ? 143 : 130
-    return { exitCode, reason: `stopped by ${ending.signal}` }
-  }
-  const { checks } = evidence
-  if (checks && hasFailed(checks)) return { exitCode: 1, reason: formatCheckVerdict(checks) }
-  const count = evidence.findings.filter(isCounted).length
-  if (count > 0) return { exitCode: 1, reason: pluralize(count, 'finding') }
-  const doubt = explainInconclusiveRun(evidence)
-  if (doubt !== undefined) return { exitCode: 3, reason: doubt.reason }
-  return { exitCode: 0, reason: checks ? formatCheckVerdict(checks) : explainAgreement(evidence) }
 }
 
 /** If the log has no end, the conclusion says so, and the exit code is computed from the events. */
@@ -125,7 +95,9 @@ function suggestKnownAddCommand(findings: readonly FindingSummary[]): string | u
 }
 
 function concludeUnfinished(evidence: ConclusionFacts) {
-  const { exitCode } = decideExitCode(evidence, { kind: 'budget' })
+  // A killed run may have been about to excuse its open mismatches.
+  const ledger = { ...evidence.ledger, unexcused: [] }
+  const { exitCode } = decideExitCode({ ...evidence, ledger }, { kind: 'budget' })
   const open = evidence.open.length + evidence.unfollowed.length
   const what = open === 1 ? 'a mismatch' : pluralize(open, 'mismatch', 'mismatches')
   const reason =
@@ -137,16 +109,6 @@ const VERDICTS = ['agree', 'findings', 'usage', 'inconclusive', 'our-bug'] as co
 
 export function mapExitCodeToVerdict(exitCode: number): RunVerdict {
   return VERDICTS[exitCode] ?? 'interrupted'
-}
-
-function explainAgreement({ findings, oracles, known }: ConclusionFacts): string {
-  const [elsewhere] = findings.flatMap((one) => describeExternalBlame(one) ?? [])
-  if (elsewhere) return `every mismatch is ${elsewhere}`
-  if (findings.length > 0) return 'no mismatch was reproduced'
-  const seen = listSeenKnownDifferences(known).length
-  if (seen > 0) return `every verdict agrees except for ${pluralize(seen, 'known difference')}`
-  if (countInconclusive(oracles) > 0) return 'every conclusive verdict agrees'
-  return 'every verdict agrees'
 }
 
 /** The brief form omits the counts that describe goldeneye's work rather than the server. */

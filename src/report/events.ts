@@ -35,6 +35,7 @@ import {
   knownMatched,
   mismatchSeen,
 } from './event-schemas/findings.js'
+import { executionJudged, executionStarted, mismatchExcused } from './event-schemas/ledger.js'
 import { inputAccounted } from './input/input-event.js'
 import { resolvedServerFactsSchema } from './server-facts.js'
 
@@ -180,6 +181,9 @@ const bodySchema = z.discriminatedUnion('type', [
   targetDescribed,
   clientsWaited,
   faultsCaused,
+  executionStarted,
+  executionJudged,
+  mismatchExcused,
   caseFinished,
   caseNotRun,
   basicsUpdated,

@@ -12,6 +12,7 @@ import { pluralize } from './numbers.js'
 export function listRunGaps(facts: ConclusionFacts): readonly RunGap[] {
   return [
     ...listUnrunCases(facts),
+    ...listLedgerGaps(facts),
     ...(facts.input ? listInputGaps(facts.input) : []),
     ...listCorpusGaps(facts.corpus),
     ...listRejectedKinds(facts),
@@ -40,6 +41,29 @@ function listUnrunCases({ notRun }: ConclusionFacts): readonly RunGap[] {
   const because = `${pluralize(count, 'case')} cannot be run`
   const next = 'fix or remove the cases that cannot be run'
   return [{ reason: 'unchecked', extent: 'case', what: 'case', because, count, next }]
+}
+
+function listLedgerGaps({
+  ledger: { undecidedCount, cutSteps },
+}: ConclusionFacts): readonly RunGap[] {
+  const all: readonly RunGap[] = [
+    {
+      reason: 'unchecked',
+      extent: 'case',
+      what: 'case',
+      count: undecidedCount,
+      because: 'an execution has no verdict',
+      next: 'run the command again, with a longer --duration if it has one',
+    },
+    {
+      reason: 'not-sent',
+      extent: 'statement',
+      what: 'statement',
+      count: cutSteps,
+      because: 'the run ended before their case did',
+    },
+  ]
+  return all.filter(({ count }) => count > 0)
 }
 
 function listIdleOracles({

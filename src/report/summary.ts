@@ -7,6 +7,7 @@ import { findMissingEvidence } from './claims.js'
 import { buildClusterClaims, summarizeCluster } from './cluster/cluster-summary.js'
 import { buildRunConclusion } from './conclusion.js'
 import { listCorpusClaims, summarizeCorpus } from './corpus/corpus-summary.js'
+import { balanceLedger } from './decide.js'
 import { type EventOf, type EventType, type RunEvent, stripEventEnvelope } from './events.js'
 import { listCaseFaults } from './faults.js'
 import { groupFindings } from './findings.js'
@@ -43,6 +44,7 @@ export function summarizeRun(events: readonly RunEvent[]) {
   const parts = {
     corpus,
     checks,
+    ledger: balanceLedger(events),
     cluster: summarizeCluster(findTargetFacts(events, 'subject'), finished),
     claims: [
       // A recording that stops before its first case has stated why.

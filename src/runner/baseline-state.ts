@@ -1,6 +1,7 @@
 import type { Trial } from '../execute/both-sides/trial.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { eventsOfType } from '../report/summary.js'
+import { excuseVanished } from '../triage/excuse/excuses.js'
 
 type Hashes = EventOf<'case-finished'>['hashes']
 
@@ -25,5 +26,11 @@ export function createBaselineStateMatcher(log: readonly RunEvent[]): (hashes: H
 export function dropMaskedStateMismatch(trial: Trial): Trial {
   const wrong = trial.verdicts.filter(({ verdict }) => verdict.kind === 'mismatch')
   const hidden = wrong.length > 1 && wrong.find(({ oracle }) => oracle.name === 'state')
-  return hidden ? { ...trial, verdicts: trial.verdicts.filter((one) => one !== hidden) } : trial
+  if (!hidden) return trial
+  const verdicts = trial.verdicts.filter((one) => one !== hidden)
+  return excuseVanished(
+    trial,
+    { ...trial, verdicts },
+    { reason: 'baseline', evidence: 'the case ended in the same state' },
+  )
 }

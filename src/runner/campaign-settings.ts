@@ -1,5 +1,6 @@
 import type { Plan } from '../core/plan.js'
 import type { Workload } from '../core/workload.js'
+import type { Ledger } from '../execute/both-sides/ledger.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { CorpusContext } from '../generate/corpus/mutate.js'
 import type { RetryPolicy } from '../targets/retry-until-back.js'
@@ -17,6 +18,8 @@ import type { Budget, Shard } from './schedule.js'
 
 export interface CampaignSettings extends Investigation {
   readonly seed: bigint
+  /** By default, the campaign has its own. */
+  readonly ledger?: Ledger
   readonly workloads: readonly Workload[]
   readonly context: CorpusContext
   /** The names of user-written workloads. Only their unmet `expect` annotations are reported. */

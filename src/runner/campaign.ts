@@ -3,15 +3,17 @@ import type { ClientGroup } from '../core/client.js'
 import { TargetLost } from '../core/errors.js'
 import { findFaultClient, hasFaultSteps } from '../core/fault-step.js'
 import type { CaseId } from '../core/plan.js'
+import { isDataMismatch } from '../core/severity.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { ignoreLossOrInterrupt, isCutShort } from '../execute/both-sides/cut-short.js'
-import { hasMismatch } from '../execute/both-sides/other-runs.js'
+import { Ledger } from '../execute/both-sides/ledger.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import type { EventBody } from '../report/events.js'
 import { buildNote } from '../report/note.js'
 import { dropLostCombination, runCaseInParts } from '../triage/confirm/rest-of-case.js'
+import { excuseObservation } from '../triage/excuse/excuses.js'
 import { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import { Findings } from '../triage/findings.js'
 import { FindingsLog } from '../triage/group/findings-log.js'
@@ -21,6 +23,7 @@ import type { CampaignSettings } from './campaign-settings.js'
 import type { CaseJudge } from './case-judge.js'
 import { CaseLog, type CaseRun, type JudgedCase } from './case-log.js'
 import { CaseStarter, type StartedRun } from './case-starter.js'
+import { hasMismatch } from './cases/run-case.js'
 import { computeCaseHashes } from './events/hashes.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
@@ -29,7 +32,9 @@ import { runPipeline } from './loop/run-loop.js'
 import { MaskedSteps, PARTS_MAX } from './masked-steps.js'
 import { MovableWatch } from './movable-watch.js'
 import { RejectedCalls } from './refusals/rejected-calls.js'
+import { mayBreakLaterSteps } from './refusals/rejection.js'
 import {
+  listNewRejections,
   type RerunBudget,
   type SupportedTrial,
   SupportedTrials,
@@ -70,7 +75,12 @@ export async function runCampaign(
   const { signal } = options.settings
   // An investigation stops when the run's time is over or a target is lost.
   const stop = AbortSignal.any([options.signal, gone.signal, ...(signal ? [signal] : [])])
-  const campaign = new Campaign({ ...sides, reference, subject }, { ...options, stop }, emit)
+  const { ledger = new Ledger(emit) } = options
+  const campaign = new Campaign(
+    { ...sides, reference, subject },
+    { ...options, stop, ledger },
+    emit,
+  )
   return campaign.run()
 }
 
@@ -104,7 +114,10 @@ class Campaign {
 
   constructor(
     private readonly sides: Sides & { readonly subject: ReconnectingTarget },
-    private readonly options: CampaignSettings & { readonly stop: AbortSignal },
+    private readonly options: CampaignSettings & {
+      readonly stop: AbortSignal
+      readonly ledger: Ledger
+    },
     private readonly emit: (event: EventBody) => void,
   ) {
     const { own, oracles, refusals, grammar, stop, before, leftMs = Infinity } = options
@@ -165,13 +178,16 @@ class Campaign {
       })
     this.starter = new CaseStarter(sides.subject, {
       options,
-      findings: this.findings,
+      ledger: options.ledger,
       log,
+      emit,
       onResume: (id) => this.begin(id),
       finish: (planned, run) => this.runCase(planned, run),
     })
-    this.masked = new MaskedSteps(this.findings, this.createTrials({}), (id, trial) =>
-      this.caseLog.reportRerun(id, trial),
+    this.masked = new MaskedSteps(
+      this.findings,
+      (id) => this.createReruns(id),
+      (id, trial) => this.caseLog.reportRerun(id, trial),
     )
     const { findings, masked, agenda, shares, startedMs } = this
     this.triage = new TriageTurns({ findings, masked, agenda, shares, startedMs, options })
@@ -195,7 +211,8 @@ class Campaign {
       concurrency: this.createConcurrency(),
       triage: {
         isDue: () => {
-          if (findings.waitingCount === 0 && !this.caseLog.hasEarlierMismatches) this.log.settled()
+          const isSettled = findings.waitingCount === 0 && !findings.hasLeftover
+          if (isSettled && !this.caseLog.hasEarlierMismatches) this.log.settled()
           this.hasOvertime ||= this.needsOvertime
           if (this.hasOvertime) options.allowOvertime?.()
           return this.triage.isDue()
@@ -220,6 +237,7 @@ class Campaign {
       finish: async (cut) => {
         await ignoreLossOrInterrupt(async () => this.starter.waiting?.resumeAll())
         await this.caseJudge?.finish()
+        this.excuseRejections()
         await findings.end(cut, options.budget.maxFindings)
       },
     }).catch((error: unknown) => this.toRunEnd(error))
@@ -227,6 +245,27 @@ class Campaign {
     this.caseLog.reportSkippedChecks(this.agenda)
     this.caseLog.reportMaskedSteps(this.masked.untestedCount)
     return this.frozen ? this.toRunEnd(this.frozen) : end
+  }
+
+  /** A case that is cut off has had no time to run again without the features that the server lacks. */
+  private excuseRejections(): void {
+    const { ledger, refusals } = this.options
+    for (const { trial, isReceived, unexcused } of ledger.listOpen()) {
+      const rejected =
+        trial && refusals && !isReceived ? listNewRejections(trial.evidence, refusals) : []
+      const end = rejected.find((at) => trial && mayBreakLaterSteps(trial.evidence, at)) ?? Infinity
+      for (const one of rejected.length > 0 ? unexcused : []) {
+        const { stepIndex = Infinity } = one.mismatch
+        if (
+          rejected.includes(stepIndex) ||
+          (stepIndex > end && !(one.oracle.judgeEachStep && isDataMismatch(one.kind)))
+        )
+          excuseObservation(one, {
+            reason: 'unsupported',
+            evidence: `the server rejected step ${Math.min(stepIndex, end) + 1}`,
+          })
+      }
+    }
   }
 
   /** Wrong data is of little use without its write, so a run with the default duration goes on to find it. */
@@ -241,8 +280,7 @@ class Campaign {
    * ignores the cleanup.
    */
   private get frozen(): TargetLost | undefined {
-    if (!this.options.end?.aborted || this.faulted === this.current || this.starter.hasCutHang)
-      return undefined
+    if (!this.options.end?.aborted || this.faulted === this.current) return undefined
     return this.sides.subject.frozen ?? this.workerCases.frozen
   }
 
@@ -296,13 +334,16 @@ class Campaign {
       const trial = await this.caseJudge.run(id, plan)
       return this.caseLog.recordCoverage(id, trial)
     }
-    for (const [from, trial] of this.workerCases.takeDisturbedAttempts())
-      await this.findings.consider(trial, from)
+
     const run =
       ran ?? (await this.starter.start(planned, (own) => this.createTrials(own).run(plan)))
     if (run === undefined || run === WAITING) return
     if (!ran && hasMismatch(run.part.trial)) this.options.workers?.backOff()
     this.report(planned, run, await this.judge(planned, run.part))
+  }
+
+  private createReruns(from: CaseId): SupportedTrials {
+    return this.createTrials({ observer: { ledger: this.options.ledger, from } })
   }
 
   private begin(id: CaseId): void {
@@ -337,7 +378,7 @@ class Campaign {
         if (defersReruns && !postponed) this.masked.add(id, rest)
         return undefined
       }
-      const part = await this.reruns.charge(() => this.createTrials({}).run(rest))
+      const part = await this.reruns.charge(() => this.createReruns(id).run(rest))
       parts.push(part)
       return consider(part)
     })

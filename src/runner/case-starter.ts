@@ -1,9 +1,10 @@
-import type { CaseId } from '../core/plan.js'
+import { type CaseId, statementAt } from '../core/plan.js'
+import type { Ledger } from '../execute/both-sides/ledger.js'
 import type { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import type { TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import { isSmokeCheck } from '../report/case-tables.js'
-import type { Findings } from '../triage/findings.js'
+import type { EventBody } from '../report/events.js'
 import type { FindingsLog } from '../triage/group/findings-log.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { CaseRun } from './case-log.js'
@@ -14,14 +15,18 @@ import { type WAITING, WaitingCases } from './waiting-cases.js'
 /** The statement timeout for smoke checks. The reference runs each of them in a few milliseconds. */
 const SMOKE_CHECK_TIMEOUT_MS = 10_000
 
+/** Every statement that starts within a run's duration gets this long before the time limit cuts it off. */
+const CUT_WAIT_MS_MIN = 5_000
+
 export type StartedRun = CaseRun | typeof WAITING
 
 type Execute = (own: Partial<TrialSettings>) => Promise<SupportedTrial | undefined>
 
 interface StarterContext {
   readonly options: CampaignSettings
-  readonly findings: Findings
+  readonly ledger: Ledger
   readonly log: FindingsLog
+  readonly emit: (event: EventBody) => void
   /** Called before a waiting case continues. */
   readonly onResume: (id: CaseId) => void
   /** Judges and reports a case that had to wait. */
@@ -32,13 +37,12 @@ interface StarterContext {
 export class CaseStarter {
   /** Undefined unless time is limited and the subject is the user's server. */
   readonly waiting: WaitingCases | undefined
-  /** Whether the time limit ended a statement that counts as a hang. */
-  hasCutHang = false
 
   constructor(
-    { times, facts, log }: ReconnectingTarget,
+    private readonly subject: ReconnectingTarget,
     private readonly context: StarterContext,
   ) {
+    const { times, facts, log } = subject
     const isTimed = context.options.budget.durationMs !== undefined
     // A line of the server's log is attributed to the latest statement.
     const mayWait = isTimed && facts.server !== undefined && !log
@@ -52,22 +56,34 @@ export class CaseStarter {
     onWait?: () => void,
   ): Promise<StartedRun | undefined> {
     if (!this.waiting) return this.runToEnd(planned, execute)
-    const { options, findings, log, onResume, finish } = this.context
-    let isOverdue = false
-    const onCut = (cut: LostConnection): void => {
-      const isHang = isOverdue && !options.signal.aborted && findings.addCutHang(cut)
-      this.hasCutHang ||= isHang
-      if (!isHang) log.cut(cut)
-    }
+    const { onResume, finish } = this.context
     return this.waiting.start({
       plan: planned.plan,
-      execute: (waits) => this.runToEnd(planned, (own) => execute({ ...own, ...waits, onCut })),
-      onResponse: (wasOverdue) => {
-        isOverdue = wasOverdue
-      },
+      execute: (waits) =>
+        this.runToEnd(planned, (own) => execute({ ...own, ...waits, onCut: this.reportCut })),
+
       onWait,
       onResume: () => onResume(planned.id),
       finish: (run) => finish(planned, run),
+    })
+  }
+
+  /** Only its timeout could show that an overdue statement hangs. Without that, the run is inconclusive. */
+  private readonly reportCut = (cut: LostConnection): void => {
+    this.context.log.cut(cut)
+    const { stepIndex, invokedNs = 0n, completedNs = 0n } = cut.records.at(-1) ?? {}
+    const sent = statementAt(cut.plan, stepIndex)
+    const waitedMs = Number(completedNs - invokedNs) / 1e6
+    if (!sent || waitedMs < Math.max(CUT_WAIT_MS_MIN, this.subject.times.getUsualLimitMs(sent)))
+      return
+    this.context.emit({
+      type: 'claim',
+      what: 'the server responds',
+      unit: 'overdue statement',
+      asked: 1,
+      verified: 0,
+      because: `the time limit ended the wait after ${Math.round(waitedMs / 1000)} s`,
+      next: 'raise --duration, so that the statement gets its whole --timeout',
     })
   }
 
@@ -75,7 +91,10 @@ export class CaseStarter {
     const { nowMs, settings } = this.context.options
     const limitMs = isSmokeCheck(id.workload) ? SMOKE_CHECK_TIMEOUT_MS : Number.POSITIVE_INFINITY
     const startedMs = nowMs()
-    const part = await execute({ timeoutMs: Math.min(settings.timeoutMs, limitMs) })
+    const part = await execute({
+      timeoutMs: Math.min(settings.timeoutMs, limitMs),
+      observer: { ledger: this.context.ledger, from: id },
+    })
     return part && { part, elapsedMs: nowMs() - startedMs }
   }
 }

@@ -22,7 +22,7 @@ export class MaskedSteps {
 
   constructor(
     private readonly findings: Findings,
-    private readonly trials: SupportedTrials,
+    private readonly createTrials: (id: CaseId) => SupportedTrials,
     private readonly onRerun: (id: CaseId, trial: Trial) => void,
   ) {}
 
@@ -45,12 +45,12 @@ export class MaskedSteps {
 
   /** Returns false if no case waits. Throws TargetLost and Interrupted. */
   async runNext(): Promise<boolean> {
-    const { findings, trials, waiting } = this
+    const { findings, waiting } = this
     const [next] = waiting
     if (!next) return false
     await findings.clock.charge(async () => {
       findings.begin(next.id)
-      const { trial, postponed } = await trials.run(next.plan)
+      const { trial, postponed } = await this.createTrials(next.id).run(next.plan)
       const judged = await findings.consider(trial, next.id, true)
       this.onRerun(next.id, judged.trial)
       waiting.shift()

@@ -1,6 +1,7 @@
 import { formatBuild, isOtherBuild } from '../core/build.js'
 import { UsageError } from '../core/errors.js'
 import { LAUNCHER } from '../core/launcher.js'
+import { isLedgerEvent } from '../report/event-schemas/ledger.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { summarizeRun } from '../report/summary.js'
 import { buildCaseKey, type Shard } from './schedule.js'
@@ -48,6 +49,7 @@ export function mergeShardLogs(logs: readonly Log[]) {
         names.set(name, finding)
         return [{ ...event, finding }]
       }
+      if (isLedgerEvent(event)) return [prefixLedgerIds(event, `${at + 1}/`)]
       // Every shard reads the whole corpus, and skips the same files.
       if (event.type === 'input-accounted' && at > 0 && first.started.config.corpusDigest) return []
       if (event.type !== 'case-finished') return [event]
@@ -62,6 +64,20 @@ export function mergeShardLogs(logs: readonly Log[]) {
     events: merged,
     missing: findMissingShards(parts),
   }
+}
+
+/** Each shard numbers its executions by itself. */
+function prefixLedgerIds(event: RunEvent, prefix: string): RunEvent {
+  if (event.type === 'mismatch-excused')
+    return {
+      ...event,
+      observation: prefix + event.observation,
+      cause: event.cause && prefix + event.cause,
+    }
+  if (event.type === 'execution-started') return { ...event, execution: prefix + event.execution }
+  if (event.type !== 'execution-judged') return event
+  const observations = event.observations.map((one) => ({ ...one, id: prefix + one.id }))
+  return { ...event, execution: prefix + event.execution, observations }
 }
 
 function requireSameRun(first: EventOf<'run-started'>, other: EventOf<'run-started'>): void {

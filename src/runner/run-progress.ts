@@ -2,6 +2,7 @@ import { groupBy } from '../core/group-by.js'
 import type { Mismatch, Oracle } from '../core/verdict.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import { isUnanswered } from '../execute/both-sides/unanswered.js'
+import { isLedgerEvent } from '../report/event-schemas/ledger.js'
 import type { EventOf, RunEvent } from '../report/events.js'
 import { NOT_TRIAGED } from '../report/findings.js'
 import { eventsOfType } from '../report/summary.js'
@@ -29,6 +30,8 @@ export function readRunProgress(whole: readonly RunEvent[]) {
   const closed = new Set(found.map(({ finding }) => finding))
   const isKept = (event: RunEvent) => {
     if ('finding' in event) return closed.has(event.finding)
+    // A case with an open mismatch runs again, and the new process keeps its own ledger.
+    if (isLedgerEvent(event)) return false
     if (event.type === 'case-finished') return !again.has(buildCaseKey(event))
     const isEnd = event.type === 'run-finished' || event.type === 'target-lost'
     return !isEnd && !(hasEnded && event.type === 'checkpoint')

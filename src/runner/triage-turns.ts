@@ -19,7 +19,8 @@ export class TriageTurns {
   constructor(private readonly campaign: CampaignParts) {}
 
   get hasWork(): boolean {
-    return this.campaign.findings.waitingCount + this.campaign.masked.waitingCount > 0
+    const { findings, masked } = this.campaign
+    return findings.waitingCount + masked.waitingCount > 0 || findings.hasLeftover
   }
 
   /** Masked steps may hide a new group, so they go before further examples of the known ones. */
@@ -29,13 +30,15 @@ export class TriageTurns {
       findings.waitingCount === 0 || (findings.count > 0 && !findings.hasNewGroup)
     return (
       (isMaskedFirst && (await masked.runNext())) ||
-      findings.next(isLastTask ? undefined : this.reductionLimitMs)
+      (await findings.next(isLastTask ? undefined : this.reductionLimitMs)) ||
+      findings.takeUpLeftover()
     )
   }
 
   isDue(): boolean {
     const { findings, options, shares, agenda } = this.campaign
     if (!this.hasWork) return false
+    if (findings.hasBacklog) return true
     // A severe mismatch may come from a later smoke check, and should be reported before a minor one.
     const isReady = findings.isUrgent || agenda.smokeChecks.length === 0
     if (options.budget.maxFindings !== undefined && isReady && findings.waitingCount > 0)

@@ -23,8 +23,7 @@ interface WaitingCase {
 interface CaseWork<T> {
   readonly plan: Plan
   readonly execute: (waits: Pick<TrialSettings, 'awaitResponse' | 'waitAside'>) => Promise<T>
-  /** Says for each statement whether it is overdue, although its node answers a new connection. */
-  readonly onResponse: (isOverdue: boolean) => void
+
   /** Called each time that the case is set aside, and each time before it continues. */
   readonly onWait?: () => void
   readonly onResume: () => void
@@ -76,7 +75,7 @@ export class WaitingCases {
       })
     const awaitResponse: AwaitResponse = async (response, wait) => {
       const isOverdue = await this.isOverdue(response, wait)
-      work.onResponse(isOverdue)
+
       if (isOverdue && this.count('response') < WAITING_MAX && mayWait(work.plan, wait.statement))
         await setAside(response, 'response')
       return response

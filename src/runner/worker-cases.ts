@@ -1,8 +1,7 @@
 import type { TargetLost } from '../core/errors.js'
-import type { CaseId, Plan } from '../core/plan.js'
+import type { Plan } from '../core/plan.js'
 import { IN_PROCESS } from '../core/target.js'
 import { ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
-import { hasMismatch } from '../execute/both-sides/other-runs.js'
 import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import type { Sides, TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
@@ -12,8 +11,8 @@ import { buildNote } from '../report/note.js'
 import { isAbsent } from '../targets/absent.js'
 import { findEndStateLoss } from '../triage/confirm/delayed-crash.js'
 import type { CampaignSettings } from './campaign-settings.js'
-import { judgeAbandonedAttempt } from './cases/abandoned-attempt.js'
-import { hasFailedLogin, listUnansweredSteps } from './cases/run-case.js'
+import { type Abandonment, abandonAttempt } from './cases/abandoned-attempt.js'
+import { hasFailedLogin, hasMismatch, listUnansweredSteps } from './cases/run-case.js'
 import { mustRunAlone } from './exclusive-access.js'
 import type { PlannedCase } from './generated-cases.js'
 import { listBlockedSteps } from './interference.js'
@@ -25,9 +24,8 @@ import {
 } from './refusals/supported-trials.js'
 
 /** The steps of an attempt that other cases may have disturbed. */
-interface Interference {
+interface Interference extends Abandonment {
   readonly what: string
-  readonly steps: readonly number[]
 }
 
 type WorkerSettings = CampaignSettings & {
@@ -40,7 +38,7 @@ type WorkerSettings = CampaignSettings & {
 export class WorkerCases {
   /** The subject of each worker's latest case, which knows how long it has been silent. */
   private readonly subjects = new Map<Sides, ReconnectingTarget>()
-  private readonly disturbed: (readonly [CaseId, Trial])[] = []
+
   private readonly catalogLock: CatalogLock | undefined
   private readonly hasPrivateDatabases: boolean
 
@@ -102,34 +100,31 @@ export class WorkerCases {
     const part = await ignoreLossOrInterrupt(() => trials.run(plan))
     const isSuspect = watch.end(part !== undefined && isAnsweredAndCorrect(part.trial))
     if (!part) return undefined
-    const trouble = isSuspect
-      ? { what: 'met a lost connection', steps: listUnansweredSteps(part.trial) }
+    const trouble: Interference | undefined = isSuspect
+      ? {
+          what: 'met a lost connection',
+          reason: 'disturbed',
+          steps: listUnansweredSteps(part.trial),
+        }
       : this.findInterference(plan, part.trial)
     if (!trouble) return part
     const detail = `${id.workload} #${id.index} ${trouble.what} while other cases ran, so it runs again alone`
     this.emit(buildNote(subject.facts.name, detail))
-    const rest = await ignoreLossOrInterrupt(() =>
-      judgeAbandonedAttempt(isSuspect ? dropStates(part.trial) : part.trial, trouble.steps, {
-        sides,
-        settings,
-        oracles,
-      }),
+    const attempt = isSuspect ? dropStates(part.trial) : part.trial
+    await ignoreLossOrInterrupt(() =>
+      abandonAttempt(attempt, trouble, { sides, settings, oracles }),
     )
-    for (const one of rest ?? []) if (hasMismatch(one)) this.disturbed.push([id, one])
     return undefined
-  }
-
-  /** Returns the disturbed attempts that have other mismatches, which may not recur when their cases run alone. */
-  takeDisturbedAttempts(): readonly (readonly [CaseId, Trial])[] {
-    return this.disturbed.splice(0)
   }
 
   private findInterference(plan: Plan, trial: Trial): Interference | undefined {
     // Workers that the user did not ask for must not turn the server's connection limit into a finding.
     if (this.options.workers?.isAutomatic && hasFailedLogin(trial))
-      return { what: 'could not log in', steps: listUnansweredSteps(trial) }
+      return { what: 'could not log in', reason: 'failed-login', steps: listUnansweredSteps(trial) }
     const steps = this.catalogLock && mustRunAlone(plan) ? listBlockedSteps(trial) : []
-    return steps.length > 0 ? { what: 'found its database in use', steps } : undefined
+    return steps.length > 0
+      ? { what: 'found its database in use', reason: 'disturbed', steps }
+      : undefined
   }
 }
 

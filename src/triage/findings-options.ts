@@ -1,5 +1,6 @@
 import type { CaseId } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
+import type { Ledger } from '../execute/both-sides/ledger.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import type { RunEvent } from '../report/events.js'
 import type { Investigation } from './confirm/investigation.js'
@@ -16,6 +17,8 @@ export interface LearningSides extends Sides {
 
 export interface FindingsOptions extends Investigation {
   readonly known: KnownDifferences
+  /** Without it, triage knows only the trials that it is given. */
+  readonly ledger?: Ledger
   /**
    * The case comes from a user's file. Findings then record no origin, because an origin names a
    * generated case and must never be a local path.

@@ -1,29 +1,26 @@
 import { hasInjectedFault } from '../compare/unread-state.js'
 import { reportsTransactions } from '../compare/unreported-transactions.js'
-import { matchStaleDiagnosis } from '../core/compat/diagnoses.js'
 import type { CaseId, Step } from '../core/plan.js'
 import { type CutShort, ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
+import { Ledger } from '../execute/both-sides/ledger.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import type { TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import { RESERVES } from './confirm/budget.js'
 import type { Investigation } from './confirm/investigation.js'
 import { Losses } from './confirm/losses.js'
-import { toHang } from './confirm/lost-connection.js'
 import type { JudgedPart } from './confirm/rest-of-case.js'
 import { applyDeadline, DeadlinePassed } from './confirm/trial-deadline.js'
+import { Conclusions } from './excuse/conclusions.js'
+import { isExcused } from './excuse/excuses.js'
+import { OpenMismatches, type OpenTrial } from './excuse/open-mismatches.js'
 import { RerunWatch } from './excuse/rerun-watch.js'
 import { Screening } from './excuse/screening.js'
 import { UpstreamFindings } from './excuse/upstream.js'
 import type { Cause, InvestigatorContext } from './explain/explanation.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
 import type { CaseDifference } from './group/case-difference.js'
-import { Conclusions } from './group/conclusions.js'
-import {
-  type CaseDifferences,
-  leavesStateIntact,
-  listCaseDifferences,
-} from './group/differences.js'
+import { type CaseDifferences, listCaseDifferences } from './group/differences.js'
 import type { Queue, WaitingDifference } from './group/queue.js'
 import type { Repeats } from './group/repeats.js'
 import { triageMismatch } from './investigator.js'
@@ -54,8 +51,9 @@ export class Findings {
   private readonly damageInReruns = new Set<string>()
   /** The findings whose reduction was put off, by id. */
   private readonly unreduced = new Map<string, WaitingDifference>()
-  /** The differences of each trial that triage has accepted as known. */
-  private readonly accepted = new WeakSet<CaseDifference>()
+  private readonly open: OpenMismatches
+  /** For a file, its case. The ledger may have other files, which have their own triage. */
+  private file: CaseId | undefined
   private readonly losses: Losses
   private readonly screening: Screening
   readonly upstream: UpstreamFindings
@@ -64,9 +62,10 @@ export class Findings {
   constructor(
     private readonly sides: LearningSides,
     private readonly options: FindingsOptions,
-    private readonly record: FindingsRecord,
+    record: FindingsRecord,
   ) {
     this.clock = new TriageClock(options.nowMs)
+    this.open = new OpenMismatches(options.ledger ?? new Ledger(), sides, options.known)
     const recordSeen = record.seen.bind(record)
     this.losses = new Losses(sides, options.oracles, options.known, recordSeen)
     this.upstream = new UpstreamFindings(sides, options, record)
@@ -117,6 +116,21 @@ export class Findings {
     return this.queue.hasNewGroup
   }
 
+  /** Whether the ledger has mismatches that triage must take up again once nothing else waits. */
+  get hasLeftover(): boolean {
+    return this.open.hasLeftover(this.file)
+  }
+
+  /** Whether the run may still pass, and mismatches that each need their own excuse are piling up. */
+  get hasBacklog(): boolean {
+    return (
+      this.count === 0 &&
+      (this.queue.size === 0
+        ? this.hasLeftover
+        : !this.options.known.isEmpty && this.queue.hasAlike)
+    )
+  }
+
   /** Whether a wrong result, crash or hang waits for triage. */
   get isUrgent(): boolean {
     return this.queue.isUrgent
@@ -130,6 +144,7 @@ export class Findings {
   /** Starts a new case. Connections lost from now on are attributed to it. */
   begin(from: CaseId): void {
     this.losses.begin(from)
+    if (this.options.isFile) this.file = from
   }
 
   /**
@@ -137,21 +152,59 @@ export class Findings {
    * marks a rerun by the investigator. Its differences are not logged as seen, because reports
    * would list a mismatch seen after the end of its case as untriaged.
    */
-  async consider(asRun: Trial, from: CaseId, isFurther = false): Promise<JudgedPart> {
+  async consider(given: Trial, from: CaseId, isFurther = false): Promise<JudgedPart> {
+    const asRun = this.open.ledger.add(given, from, isFurther ? 'experiment' : 'test')
     this.conclusions.hasReportedTransaction ||= reportsTransactions(asRun.evidence.subject)
     this.losses.reached(asRun.evidence.subject)
     this.upstream.consider(asRun, from)
+    const { trial, all, blockedAt } = await this.enqueue({ trial: asRun, from }, isFurther)
+    for (const lost of await this.losses.beyond(all, this.settings)) this.add(lost)
+    await this.enqueueOthers(from, isFurther)
+    return { trial, blockedAt }
+  }
+
+  private async enqueue(
+    { trial: asRun, from }: OpenTrial,
+    isFurther: boolean,
+    isWanted = (_: CaseDifference) => true,
+  ) {
     const how = { from, isFurther, defersReruns: this.defersReruns }
     const { trial, all, own, blockedAt, lateFrom } = await this.screening.screen(asRun, how)
     const isRight = ({ mismatch: { stepIndex } }: CaseDifference) =>
       lateFrom === undefined || (stepIndex !== undefined && stepIndex < lateFrom)
-    for (const difference of own.filter(isRight))
+    this.open.receive(trial, from)
+    for (const difference of own.filter(isRight).filter(isWanted))
       this.add({ difference, others: all, trial, from }, isFurther)
-    for (const lost of await this.losses.beyond(all, this.settings)) this.add(lost)
     if (this.queue.size > WAITING_MAX)
       this.conclusions.reportUntriaged(this.queue.all.slice(WAITING_MAX / 2))
-    for (const other of asRun.otherRuns ?? []) await this.consider(other, from, isFurther)
-    return { trial, blockedAt: lateFrom === undefined ? blockedAt : undefined }
+    const { ledger } = this.open
+    if (this.count > 0 && ledger.open.size > WAITING_MAX)
+      for (const one of ledger.listOpen().slice(0, WAITING_MAX / 2))
+        if (one.isReceived) one.release()
+    return { trial, all, blockedAt: lateFrom === undefined ? blockedAt : undefined }
+  }
+
+  /** Queues the mismatches of a case's other executions, such as an attempt that was given up. */
+  private async enqueueOthers(from: CaseId, isFurther: boolean): Promise<void> {
+    for (let one = this.open.takeUnreceived(from); one; one = this.open.takeUnreceived(from))
+      await this.enqueue(one, isFurther, (difference) => !this.losses.isTracked(difference))
+  }
+
+  /** Call this when nothing waits. Queues what one execution has left, and returns false if none has anything. */
+  async takeUpLeftover(): Promise<boolean> {
+    const one = this.queue.size === 0 ? this.open.takeLeftover(this.file) : undefined
+    if (one) await this.enqueue(one, true, (difference) => this.isOwn(difference))
+    return one !== undefined
+  }
+
+  /** Triages until every mismatch has an excuse or a finding. */
+  async drain(): Promise<void> {
+    while ((await this.next()) || (await this.takeUpLeftover()));
+  }
+
+  /** Once the run has failed, a connection that another statement's crash has closed is no finding of its own. */
+  private isOwn(difference: CaseDifference): boolean {
+    return this.count === 0 || !this.losses.isTracked(difference)
   }
 
   /**
@@ -172,13 +225,6 @@ export class Findings {
   /** Called for any statement that the subject never answered, including goldeneye's internal ones. */
   lost(lost: LostConnection): void {
     if (!this.options.settings.signal?.aborted) this.losses.add(lost)
-  }
-
-  /** Adds an overdue statement that the time limit has cut off. Returns false if it has not waited long enough to be a hang. */
-  addCutHang(cut: LostConnection): boolean {
-    const hang = toHang(cut)
-    if (hang) this.losses.addCut(hang)
-    return hang !== undefined
   }
 
   /** Starts a case that runs concurrently with others. */
@@ -203,9 +249,9 @@ export class Findings {
       else await (waiting ? this.triage(waiting, limitMs) : this.upstream.next(limitMs))
       for (const one of this.queue.all) {
         const id = this.repeats.find(one.difference)
-        if (id === undefined) continue
+        if (id === undefined && !isExcused(one.difference)) continue
         this.queue.takeLike(one.difference)
-        this.conclusions.again(id, one)
+        if (id !== undefined) this.conclusions.again(id, one)
       }
     })
     return true
@@ -227,53 +273,29 @@ export class Findings {
     await ignoreLossOrInterrupt(() => triageMismatch(waiting, { ...context, conclude }, []))
   }
 
-  /**
-   * A wrong result hides a wrong final state, which may have the same cause. Once all wrong results
-   * of a case have turned out to be known, nothing explains that state.
-   */
-  private async revealFinalState(accepted: WaitingDifference): Promise<void> {
-    for (const { difference, others, trial, from } of [accepted, ...(accepted.alike ?? [])]) {
-      this.accepted.add(difference)
-      const isHiding = (one: CaseDifference): boolean =>
-        one.mismatch.stepIndex === undefined ? one.key.kind !== 'nodes' : !leavesStateIntact(one)
-      const isSettled = (one: CaseDifference): boolean =>
-        one.mismatch.stepIndex !== undefined &&
-        (this.accepted.has(one) || this.options.known.find(one.key) !== undefined)
-      const verdicts = trial.verdicts.filter(
-        ({ oracle, verdict }) =>
-          verdict.kind === 'mismatch' &&
-          verdict.stepIndex === undefined &&
-          !others.some((one) => one.oracle === oracle && one.mismatch.stepIndex === undefined),
-      )
-      if (verdicts.length === 0 || !others.filter(isHiding).every(isSettled)) continue
-      if (this.differencesIn(trial).blockedAt !== undefined) continue
-      await this.consider({ ...trial, verdicts, otherRuns: undefined }, from, true)
-    }
-  }
-
   private async triage(waiting: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
-    const watch = new RerunWatch(waiting.trial, this.damageInReruns, this.sides)
+    const { ledger } = this.open
+    const { from, difference } = waiting
+    const watch = new RerunWatch(waiting.trial, { ledger, from }, this.damageInReruns, this.sides)
     const onTrial = (trial: Trial): void => {
-      if (this.count === 0 && trial.evidence.subject.target === this.sides.subject.facts)
+      const mayPass = this.count === 0 && difference.regressionGroup === undefined
+      if (mayPass && trial.evidence.subject.target === this.sides.subject.facts)
         watch.observe(trial)
     }
     try {
       const cause = await this.losses.during(waiting, () =>
         triageMismatch(waiting, this.buildInvestigatorContext(waiting, limitMs, onTrial)),
       )
-      // A known wrong write accounts for the final state in its own way.
-      const match = typeof cause === 'object' ? cause.known.match : undefined
-      if (match && match.after === undefined && !matchStaleDiagnosis(match.cause))
-        await this.revealFinalState(waiting)
-      const mayPass = this.count === 0 && waiting.difference.regressionGroup === undefined
-      for (const trial of mayPass ? watch.trials : [])
-        await this.consider(trial, waiting.from, true)
-      const found = this.repeats.find(waiting.difference)
-      for (const one of waiting.alike ?? []) if (found) this.record.again(found, one)
+      // The experiments of a failing run may only show the same bug in another way.
+      for (const one of this.count > 0 ? ledger.listOpen(from) : [])
+        if (one.purpose === 'experiment' && !one.isReceived) one.release()
+      await this.enqueueOthers(from, true)
+      const found = this.repeats.find(difference)
+      for (const one of waiting.alike ?? []) if (found) this.conclusions.again(found, one)
       for (const lost of await this.losses.beyond([], this.settings)) this.add(lost)
       return cause
     } catch (error) {
-      // Requeue the mismatch, or a run that ends during its only triage would pass.
+      // The mismatch gets another turn, or is reported unreduced.
       if (!this.losses.isInvestigated) this.queue.add(waiting)
       if (error instanceof DeadlinePassed) return undefined
       throw error
@@ -282,16 +304,38 @@ export class Findings {
 
   /** Reports every mismatch that still waits as an unreduced finding. Beyond `countMax` findings, they are only listed. */
   async end(because?: CutShort, countMax?: number): Promise<void> {
+    await this.addAtEnd(
+      () => this.open.takeUnreceived(this.file),
+      (one) => !this.losses.isTracked(one),
+    )
     const last = { ...this.settings, signal: this.options.end }
     const left = await this.losses.left(this.queue.all, last, because)
     for (const { waiting, observed } of left) {
       this.queue.takeLike(waiting.difference)
       const id = this.repeats.find(waiting.difference)
       if (id === undefined) this.conclusions.reportUnrepeatable(waiting, observed)
-      else this.record.again(id, waiting)
+      else this.conclusions.again(id, waiting)
     }
     this.conclusions.reportUntriaged(this.queue.all, countMax)
+    await this.addAtEnd(
+      () => this.open.takeLeftover(this.file),
+      (one) => this.isOwn(one),
+    )
+    this.conclusions.reportUntriaged(this.queue.all, countMax)
     this.upstream.end()
+  }
+
+  private async addAtEnd(
+    take: () => OpenTrial | undefined,
+    isWanted: (one: CaseDifference) => boolean,
+  ): Promise<void> {
+    for (let one = take(); one; one = take()) {
+      const { from } = one
+      const trial = this.count === 0 ? await this.screening.screenAtEnd(one.trial, from) : one.trial
+      const { all } = this.differencesIn(trial)
+      for (const difference of all.filter(isWanted))
+        this.add({ difference, others: all, trial, from })
+    }
   }
 
   reportAsSeen(trial: Trial, from: CaseId, observed: string): void {

@@ -54,7 +54,7 @@ export async function triageMismatch(
     report: () => reduceAndReport(task),
     continueWith: (other, how) =>
       triageMismatch(
-        other,
+        { ...other, original: waiting.original ?? difference },
         { ...context, investigation: { ...context.investigation, ...how, rerunBudget } },
         untried,
       ),

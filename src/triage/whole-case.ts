@@ -1,7 +1,7 @@
 import type { CaseId } from '../core/plan.js'
 import { isCutShort } from '../execute/both-sides/cut-short.js'
 import { type Trial, tryPlan } from '../execute/both-sides/trial.js'
-import { buildInternalLoss, listDroppedCommits } from './confirm/lost-connection.js'
+import { buildInternalLoss } from './confirm/lost-connection.js'
 import { type CaseInParts, FILE_PARTS_MAX, runCaseInParts } from './confirm/rest-of-case.js'
 import { Findings } from './findings.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
@@ -23,6 +23,7 @@ export async function triageCase(
   const { sides, options } = on
   const findings = new Findings(sides, options, on.record)
   findings.begin(from)
+  const observer = options.ledger && { ledger: options.ledger, from }
   const triagePart = async (part: Trial) => {
     const seen = await findings.consider(part, from)
     while (await findings.next());
@@ -37,13 +38,16 @@ export async function triageCase(
         buildInternalLoss(subject.internalLoss.statements, subject.internalLoss.outcome),
       )
     }
-    for (const lost of listDroppedCommits(trial.evidence)) findings.lost(lost)
+
     const first = await triagePart(trial)
     const whole = await runCaseInParts(first, async (rest, parts) =>
       parts > FILE_PARTS_MAX
         ? undefined
-        : triagePart(await tryPlan(rest, sides, options.oracles, findings.settings)),
+        : triagePart(
+            await tryPlan(rest, sides, options.oracles, { ...findings.settings, observer }),
+          ),
     )
+    await findings.drain()
     await findings.end()
     // A missing response makes a verdict inconclusive. Count it as agreement if the rest of the case agrees.
     const verdicts = first.trial.verdicts.map((one) => {

@@ -45,13 +45,8 @@ test.each(IN_A_CASE)(
       (one) => expected !== 1 || hasMismatch(one),
     )
     expect(stderr).not.toMatch(/\n\s+at /)
-    // A busy machine needs a longer run, in which the statement may wait long enough to be a hang.
     const last = eventsOf(place).at(-1)
-    const isHang =
-      eventsOf(place).some(
-        (one) => one.type === 'finding-closed' && JSON.stringify(one).includes('"mismatch":"hang"'),
-      ) && Number(last?.t) >= 5_000
-    expect(code, stdout).toBe(isHang ? 1 : expected)
+    expect(code, stdout).toBe(expected)
     expect(last?.type).toBe('run-finished')
   },
 )

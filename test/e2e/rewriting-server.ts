@@ -11,6 +11,7 @@ export interface Crash {
   /** Open connections still get their responses. */
   stopListening(): void
   closeSession(): void
+  refuseNextLogin(): void
 }
 
 export type Rewrite = (sql: string, crash: Crash) => string
@@ -18,6 +19,10 @@ export type Rewrite = (sql: string, crash: Crash) => string
 const TOO_MANY = serializeMessage(
   buildErrorResponse({ severity: 'FATAL', sqlstate: '53300', message: 'too many clients' }),
 )
+const BROKEN = serializeMessage(
+  buildErrorResponse({ severity: 'FATAL', sqlstate: 'XX000', message: 'no session' }),
+)
+
 const KEY_DATA = Buffer.from('K\0\0\0\x0c')
 
 /**
@@ -32,6 +37,7 @@ export async function startRewritingServer(
   rewritesParse = false,
 ): Promise<string> {
   const clients = new Set<Socket>()
+  let isRefusing = false
   const restart = () => {
     for (const client of clients) client.destroy()
   }
@@ -40,8 +46,10 @@ export async function startRewritingServer(
     restart()
   }
   const proxy = createServer({ noDelay: true }, (client) => {
-    if (clients.size >= clientsMax)
-      return void client.on('error', () => undefined).once('data', () => client.end(TOO_MANY))
+    const refusal = isRefusing ? BROKEN : clients.size >= clientsMax && TOO_MANY
+    isRefusing = false
+    if (refusal)
+      return void client.on('error', () => undefined).once('data', () => client.end(refusal))
     clients.add(client.on('close', () => clients.delete(client)))
     const server = connect({ port, host: '127.0.0.1', noDelay: true })
     client.on('error', () => undefined).on('close', () => server.destroy())
@@ -52,6 +60,9 @@ export async function startRewritingServer(
         exit,
         stopListening: () => proxy.close(),
         closeSession: () => client.destroy(),
+        refuseNextLogin: () => {
+          isRefusing = true
+        },
       }),
     )
     server.on('data', (bytes) => {

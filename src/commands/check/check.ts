@@ -138,6 +138,7 @@ function buildContext(
     nowMs: clock.nowMs,
     grammar: duckdbGrammar,
     tell: record.within,
+    ledger: record.ledger,
     sides: { ...sides, subject, reference: new ReconnectingTarget(sides.reference, patience) },
     settings: { ...buildTrialSettings(search.timeoutMs, signal), opensInOrder: true },
     reduceBudgetMs: search.reduceBudgetMs,

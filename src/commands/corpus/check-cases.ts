@@ -2,14 +2,13 @@ import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { blocksPass } from '../../core/gap.js'
 import { groupBy } from '../../core/group-by.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
-import { keepOtherRuns } from '../../execute/both-sides/other-runs.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
 import { describeExternalBlame } from '../../report/findings.js'
 import { listInputGaps } from '../../report/input/input-gaps.js'
 import { summarizeInput } from '../../report/input/input-summary.js'
 import type { NotRunReason } from '../../runner/cases/prepare-cases.js'
-import { hasFailedLogin, isAgreeing, listUnansweredSteps } from '../../runner/cases/run-case.js'
+import { abandonFailedLogin, hasFailedLogin, isAgreeing } from '../../runner/cases/run-case.js'
 import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
 import { runPipeline } from '../../runner/loop/run-loop.js'
 import { createFixedWorkers } from '../../runner/loop/workers.js'
@@ -138,18 +137,13 @@ async function checkAlone(
 ): Promise<readonly EventBody[]> {
   const place = { run: one.run, index }
   one.run.record.within(one.name)
-  const alone = await executeCase(one, place)
   const earlier = first && !hasFailedLogin(first.trial) ? first : undefined
-  const executed =
-    earlier && isAgreeing(alone.trial)
-      ? earlier
-      : {
-          ...alone,
-          trial: keepOtherRuns(
-            alone.trial,
-            earlier && listUnansweredSteps(earlier.trial).length === 0 ? [earlier.trial] : [],
-          ),
-        }
+  const { investigation, opened } = one.run
+  if (first && !earlier)
+    await abandonFailedLogin(first.trial, { ...investigation, sides: opened.sides })
+  const alone = await executeCase(one, place)
+  // The ledger has both executions, so this only chooses the one that the report counts.
+  const executed = earlier && isAgreeing({ ...alone.trial, execution: undefined }) ? earlier : alone
   return (await judgeExecutedCase(one, executed, place)).events
 }
 

@@ -196,6 +196,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
     {
       ...search,
       refusals,
+      ledger: record.ledger,
       smokeChecks: listSmokeChecks(parts, sides.profile),
       workloads: dropUselessLists(able, specs.reference.kind !== 'none'),
       ownWorkloads: new Set(getCustomWorkloadsAndOracles().workloads.map(({ name }) => name)),

@@ -1,5 +1,6 @@
 import type { Gap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
+import type { CaseId } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { StateOptions } from '../../core/state.js'
 import type { Scope, Target } from '../../core/target.js'
@@ -8,6 +9,7 @@ import type { ClientPrograms } from '../clients.js'
 import type { Execution, ExecutionObserver } from '../execute.js'
 import type { CatalogLock } from '../sharing/catalog-lock.js'
 import type { DecidedCommit } from './indeterminate-commits.js'
+import type { Ledger, LoggedExecution } from './ledger.js'
 
 /** The two sides of a campaign, and what is known about the subject. */
 export interface Sides {
@@ -30,8 +32,14 @@ export interface Trial {
   readonly lost?: readonly string[]
   /** For a repeated case, the number of runs including this one. */
   readonly runs?: number
-  /** The other executions of the case that have a mismatch which this one lacks. Their plans may have more steps. */
-  readonly otherRuns?: readonly Trial[]
+  /** Its entry in the ledger, if it has one. */
+  readonly execution?: LoggedExecution
+}
+
+/** The ledger in which an execution is logged, and its case. */
+export interface Observer {
+  readonly ledger: Ledger
+  readonly from: CaseId
 }
 
 /** Callbacks that fire only for executions on the subject. */
@@ -58,6 +66,8 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   ) => Promise<T>
   /** Whether the run's duration is over. A series of faults then ends after the current one. */
   readonly isTimeUp?: (withinMs?: number) => boolean
+  /** Set for every execution of a case. An experiment of triage has other statements, and uses `onTrial`. */
+  readonly observer?: Observer
   /** Called with every judged execution, so that triage misses nothing that happens in its reruns. */
   readonly onTrial?: (trial: Trial) => void
   /** The programs that a plan's concurrent clients run. */

@@ -19,6 +19,8 @@ import { findDisruption, maskAfterDisruption } from './disruptions.js'
 import { followAnswers } from './follow-answers.js'
 import { followFaults } from './follow-faults.js'
 import { type ResolvedEvidence, resolveLostCommits } from './indeterminate-commits.js'
+import { listPlacedMismatches } from './ledger.js'
+import { observeExecutions } from './observe.js'
 import {
   type BothSides,
   collectOracleChecks,
@@ -27,9 +29,9 @@ import {
   runOnCrashScreen,
   selectOraclesForPlan,
 } from './one-side.js'
-import { keepWorstRun } from './other-runs.js'
 import { executeWithRejections, listPermittedRejections } from './permitted-rejections.js'
 import { hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
+import { findWorstRun } from './retried-runs.js'
 import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
 import type { Sides, Trial, TrialSettings } from './trial-settings.js'
 
@@ -48,26 +50,41 @@ export async function tryPlan(
   const plan = pinToNode(given, sides.subject)
   const { outlastTimeLimit, ...inner } = settings
   // Without the reference's rerun, the faults of a long case would have been in vain.
-  const trial = await (outlastTimeLimit && hasFaultSteps(plan)
-    ? outlastTimeLimit(() => executeAndJudge(plan, sides, oracles, inner))
-    : executeAndJudge(plan, sides, oracles, settings))
-  settings.onTrial?.(trial)
-  return trial
+  const trials = await (outlastTimeLimit && hasFaultSteps(plan)
+    ? outlastTimeLimit(() => executeAndObserve(plan, sides, oracles, inner))
+    : executeAndObserve(plan, sides, oracles, settings))
+  for (const trial of trials) settings.onTrial?.(trial)
+  return findWorstRun(trials)
+}
+
+function executeAndObserve(
+  plan: Plan,
+  sides: Sides,
+  oracles: readonly Oracle[],
+  settings: TrialSettings,
+): Promise<readonly Trial[]> {
+  const { observer } = settings
+  const both = describeBothSides(sides, oracles, settings)
+  const execute = (given: BothSides) => executeAndJudge(plan, sides, given)
+  const judge = (evidence: Evidence, some: readonly Oracle[]) =>
+    judgeWithOracles(evidence, sides, some)
+  return observer
+    ? observeExecutions({ observer, plan, sides, both, judge }, execute)
+    : execute(both)
 }
 
 async function executeAndJudge(
   plan: Plan,
   sides: Sides,
-  oracles: readonly Oracle[],
-  settings: TrialSettings,
-): Promise<Trial> {
-  const { asReference, asSubject } = describeBothSides(sides, oracles, settings)
+  { asReference, asSubject }: BothSides,
+): Promise<readonly Trial[]> {
+  const { oracles, settings } = asReference
   if (plan.clients) {
     const run = () => tryClients(plan, sides, { asReference, asSubject })
     // A case that is cut short could not report a node that stays down.
     const outlast = findFaultClient(plan) && sides.subject.control && settings.outlastTimeLimit
-    const trial = await (outlast ? outlast(run) : run())
-    if (!showsOnlyLag(trial)) return trial
+    const trials = await (outlast ? outlast(run) : run())
+    if (!showsOnlyLag(trials)) return trials
     const again = { scope: { ...settings.nextScope(), clientsWait: true }, watch: undefined }
     return tryClients(plan, sides, {
       asReference: { ...asReference, ...again },
@@ -75,7 +92,7 @@ async function executeAndJudge(
     })
   }
   const [reference, subject] = await executeOnBoth(plan, sides, { asReference, asSubject })
-  if (hasCrashed(reference)) return judgeWithOracles({ plan, reference, subject }, sides, oracles)
+  if (hasCrashed(reference)) return [judgeWithOracles({ plan, reference, subject }, sides, oracles)]
   return judgeEveryRun(subject, (run) =>
     judgeRun({ plan, reference, subject: run }, sides, asReference),
   )
@@ -111,7 +128,7 @@ async function tryClients(
   plan: Plan,
   sides: Sides,
   { asReference, asSubject }: BothSides,
-): Promise<Trial> {
+): Promise<readonly Trial[]> {
   const ran = await executeOnTarget(plan, sides.subject, asSubject)
   const on = { target: sides.reference, asReference }
   return judgeEveryRun(ran, async (run) => {
@@ -122,26 +139,26 @@ async function tryClients(
 }
 
 /** A node may lag only under load. With eventual reads, a stale read counts only if the client had waited. */
-function showsOnlyLag({ evidence: { subject, faults }, verdicts }: Trial): boolean {
+function showsOnlyLag(trials: readonly Trial[]): boolean {
+  const { subject, faults } = findWorstRun(trials).evidence
   const { topology } = subject.target
   if (faults || !topology || topology.hasEntry || !needsBarrier(topology)) return false
-  const all = verdicts.flatMap(({ verdict }) => mismatchesIn(verdict))
-  return all.length > 0 && all.every(({ mismatch }) => mismatch === 'stale-read')
+  const all = trials.flatMap(listPlacedMismatches)
+  return all.length > 0 && all.every(({ mismatch }) => mismatch.mismatch === 'stale-read')
 }
 
 /**
- * Judges the last run, and each earlier one that had a retryable error, and returns the worst with
- * its `otherRuns`. The reference follows each run's rejections, so they explain no remaining mismatch.
+ * Judges the last run, and each earlier one that had a retryable error.
+ * The reference follows each run's rejections, so they explain no remaining mismatch.
  */
 async function judgeEveryRun(
   last: History,
   judge: (run: History) => Promise<Trial>,
-): Promise<Trial> {
-  if (!last.rejectedRuns) return judge(last)
+): Promise<readonly Trial[]> {
   const trials = [await judge(last)]
-  for (const run of last.rejectedRuns)
+  for (const run of last.rejectedRuns ?? [])
     trials.push(await judge({ ...run, unasked: last.unasked, retries: last.retries }))
-  return keepWorstRun(trials)
+  return trials
 }
 
 /** Runs both sides concurrently, unless the subject must wait for the reference to survive the plan or to supply follow-up checks. */
@@ -281,15 +298,6 @@ export function judgeWithOracles(
 async function awaitBoth<T>(left: Promise<T>, right: Promise<T>): Promise<[T, T]> {
   await Promise.allSettled([left, right])
   return [await left, await right]
-}
-
-/** Merges two trials of one case: the later verdicts, except where the earlier trial found a mismatch. */
-export function keepEarlierMismatches(earlier: Trial, later: Trial): Trial {
-  const verdicts = later.verdicts.map((one) => {
-    const before = earlier.verdicts.find(({ oracle }) => oracle === one.oracle)
-    return before?.verdict.kind === 'mismatch' ? before : one
-  })
-  return { ...later, verdicts }
 }
 
 /** A mismatch of a trial, and the oracle that found it. */

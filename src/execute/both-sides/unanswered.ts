@@ -1,11 +1,15 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { defineOracle } from '../../compare/define.js'
+import { type Difference, describeOutcome } from '../../compare/describe.js'
 import { waitsForAnother } from '../../compare/waits.js'
 import { type Evidence, endsSession, type StepRecord } from '../../core/history.js'
-import { isNoAnswer } from '../../core/outcome.js'
+import { isNoAnswer, type Outcome } from '../../core/outcome.js'
+import { statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { type Mismatch, type Verdict, verdictOf } from '../../core/verdict.js'
-import { endsConnection } from '../ends-connection.js'
+import { endsConnection, isCommitText } from '../ends-connection.js'
+import type { LostConnection } from '../execute.js'
+import type { Trial } from './trial-settings.js'
 
 /** Compares only whether both sides respond. */
 const ANY = { rows: 'none', because: 'there is no answer' } as const
@@ -66,4 +70,69 @@ function findUnansweredMismatch(
       : difference.mismatch === 'protocol' ||
         endsConnection(evidence.plan, records.slice(0, at + 1))
   return isMeant ? { kind: 'mismatch', ...difference, stepIndex, ignored: [] } : undefined
+}
+
+/** Describes a lost connection as a mismatch, using the reference's result if it is available. */
+export function buildLossMismatch(
+  { records, inFlight }: LostConnection & { readonly inFlight?: readonly string[] },
+  profile: Profile,
+  reference?: StepRecord,
+): Mismatch {
+  const last = records.at(-1)
+  const index = (last?.outcomes.length ?? 1) - 1
+  // An endpoint may respond and then close the connection.
+  const answer = reference?.outcomes[index] ?? reference?.outcomes.at(-1)
+  const rules = { comparison: { rows: 'none', because: '' }, profile } as const
+  const compared = compareOutcomes(answer, last?.outcomes[index], rules)
+  const difference =
+    compared.kind === 'different' ? compared.difference : describeNoResponse(last?.outcomes[index])
+  const left = answer ? {} : { reference: 'not compared' }
+  const joint = inFlight && { facts: { ...difference.facts, inFlight } }
+  const place = { stepIndex: last?.stepIndex, ignored: [] }
+  return { kind: 'mismatch', ...difference, ...left, ...joint, ...place }
+}
+
+function describeNoResponse(outcome: Outcome | undefined): Difference {
+  const summary = 'the statement got no response'
+  return {
+    mismatch: 'hang',
+    code: 'no-response',
+    summary,
+    reference: '',
+    subject: describeOutcome(outcome),
+  }
+}
+
+/**
+ * Returns the COMMITs that the subject dropped.
+ * The evidence has the results that later reads imply, so no oracle reports them.
+ */
+export function listDroppedCommits(evidence: Evidence): readonly LostConnection[] {
+  const { subject, sentPlan: plan = evidence.plan } = evidence
+  return subject.records.flatMap((record, at) => {
+    if (!record.lostOutcomes) return []
+    const received = { ...record, outcomes: record.lostOutcomes, status: undefined }
+    const records = [...subject.records.slice(0, at), received]
+    return isDroppedCommit({ plan, records }) ? { plan, records } : []
+  })
+}
+
+/** Returns a trial for each dropped COMMIT, which ends with the missing response. */
+export function judgeDroppedCommits(evidence: Evidence, profile: Profile): readonly Trial[] {
+  return listDroppedCommits(evidence).map((lost) => {
+    const { length } = lost.records
+    const plan = { ...lost.plan, steps: lost.plan.steps.slice(0, length) }
+    const records = evidence.reference.records.slice(0, length)
+    const reference = { target: evidence.reference.target, records, state: [] }
+    const subject = { target: evidence.subject.target, records: lost.records, state: [] }
+    const verdict = buildLossMismatch(lost, profile, records.at(-1))
+    return { evidence: { plan, reference, subject }, verdicts: [{ oracle: unanswered, verdict }] }
+  })
+}
+
+/** Whether the last record is a COMMIT at which the subject closed the connection, before any fault was injected. */
+export function isDroppedCommit({ plan, records }: LostConnection): boolean {
+  const steps = plan.steps.slice(0, records.length)
+  const isCommit = isCommitText(statementAt(plan, records.at(-1)?.stepIndex)?.sql ?? '')
+  return isCommit && endsConnection(plan, records) && !steps.some(({ kind }) => kind === 'fault')
 }

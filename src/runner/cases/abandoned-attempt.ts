@@ -1,17 +1,23 @@
+import type { ExcuseReason } from '../../core/excuse.js'
 import { type Evidence, isUnfinished, type StepRecord } from '../../core/history.js'
 import { isInternalError, isSuccess } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
 import { isFatalMismatch } from '../../core/severity.js'
 import { listGaps, mismatchesIn, type Oracle, verdictOf } from '../../core/verdict.js'
-import { listRuns } from '../../execute/both-sides/other-runs.js'
 import { followSubject, judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { unanswered } from '../../execute/both-sides/unanswered.js'
 import { hasSideEffects } from '../../sql/side-effects.js'
 import { isRead } from '../../sql/statement-kind.js'
+import { excuseVanished } from '../../triage/excuse/excuses.js'
 import { truncateEvidenceAfterStep } from '../../triage/reduce/up-to-mismatch.js'
 import { NEVER_EXECUTED } from '../events/case-events.js'
 import { findRejection } from '../refusals/rejection.js'
+
+export interface Abandonment {
+  readonly steps: readonly number[]
+  readonly reason: Extract<ExcuseReason, 'unsupported' | 'failed-login' | 'disturbed'>
+}
 
 interface JudgingContext {
   readonly sides: Sides
@@ -22,21 +28,25 @@ interface JudgingContext {
 /**
  * Judges an execution that is given up because of some steps, such as unsupported ones. The reference runs
  * again as if it had rejected them too, so they explain no mismatch that remains. If one of them got no
- * response, the comparison ends before it. Pass the result to `keepOtherRuns`.
+ * response, the comparison ends before it. What remains stays in the ledger.
  */
-export async function judgeAbandonedAttempt(
+export async function abandonAttempt(
   attempt: Trial,
-  excused: readonly number[],
+  { steps, reason }: Abandonment,
   context: JudgingContext,
-): Promise<readonly Trial[]> {
-  const judged: Trial[] = []
-  for (const run of listRuns(attempt))
-    judged.push(
-      run === attempt || run.evidence.plan === attempt.evidence.plan
-        ? await judgeRun(run, excused, context)
-        : run,
-    )
-  return judged
+): Promise<void> {
+  const { execution, evidence } = attempt
+  if (!execution) return
+  // A cluster's retryable errors cause several executions of one plan.
+  const others = execution.ledger
+    .listOpen(execution.from)
+    .filter((one) => one !== execution && one.trial?.evidence.plan === evidence.plan)
+  const excuse = {
+    reason,
+    evidence: `the reference ran again without step ${steps.map((at) => at + 1).join(', ')}`,
+  }
+  for (const trial of [attempt, ...others.flatMap((one) => one.trial ?? [])])
+    excuseVanished(trial, await judgeRun(trial, steps, context), excuse)
 }
 
 async function judgeRun(

@@ -1,12 +1,11 @@
 import type { Case } from '../../core/case.js'
 import { hasOnlyFailedLogins, type InternalLoss } from '../../core/history.js'
 import type { Oracle } from '../../core/verdict.js'
-import { hasMismatch, keepOtherRuns } from '../../execute/both-sides/other-runs.js'
-import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
+import { findFirstMismatch, type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../../execute/both-sides/until-reached.js'
 import { rerunUntil } from '../../triage/confirm/confirmation-rule.js'
-import { judgeAbandonedAttempt } from './abandoned-attempt.js'
+import { abandonAttempt } from './abandoned-attempt.js'
 
 const LOGIN_RETRIES_MAX = 2
 
@@ -45,6 +44,13 @@ export async function runCase(
   return { ...trial, runs: reruns + 1 }
 }
 
+/** Whether the trial, or another execution of its case, has a mismatch that awaits triage. */
+export function hasMismatch(trial: Trial): boolean {
+  const { execution } = trial
+  const isOpen = execution?.ledger.listOpen(execution.from).some(({ isReceived }) => !isReceived)
+  return isOpen || findFirstMismatch(trial) !== undefined
+}
+
 /** Also checks for lost responses, which most oracles do not treat as a mismatch. */
 export function isAgreeing(trial: Trial): boolean {
   const { evidence, verdicts } = trial
@@ -60,14 +66,21 @@ export function isAgreeing(trial: Trial): boolean {
  */
 async function runWithLoginRetries(plan: Case['plan'], context: CaseContext): Promise<Trial> {
   const { onLoginRetry } = context
-  const abandoned: Trial[] = []
+
   for (let retries = 0; ; retries += 1) {
     const trial = await runOnce(plan, context)
-    if (!onLoginRetry || retries === LOGIN_RETRIES_MAX || !hasFailedLogin(trial))
-      return keepOtherRuns(trial, abandoned)
-    abandoned.push(...(await judgeAbandonedAttempt(trial, listUnansweredSteps(trial), context)))
+    if (!onLoginRetry || retries === LOGIN_RETRIES_MAX || !hasFailedLogin(trial)) return trial
+    await abandonFailedLogin(trial, context)
     onLoginRetry()
   }
+}
+
+export function abandonFailedLogin(trial: Trial, context: CaseContext): Promise<void> {
+  return abandonAttempt(
+    trial,
+    { steps: listUnansweredSteps(trial), reason: 'failed-login' },
+    context,
+  )
 }
 
 async function runOnce(

@@ -1,11 +1,10 @@
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import type { Step } from '../../core/plan.js'
 import { IN_PROCESS } from '../../core/target.js'
-import { keepOtherRuns } from '../../execute/both-sides/other-runs.js'
 import { hasCrashed } from '../../execute/both-sides/reference-crash.js'
 import { findStepSkipReason, type SkipReason } from '../../execute/both-sides/step-skip-reason.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
-import { judgeAbandonedAttempt } from './abandoned-attempt.js'
+import { abandonAttempt } from './abandoned-attempt.js'
 import { findOriginalRejection, Originals, type SentStep } from './originals.js'
 import { type CaseContext, runCase } from './run-case.js'
 import { keepWholeCursors } from './whole-cursors.js'
@@ -43,7 +42,6 @@ export async function runFile(
 ): Promise<FileRun> {
   const { subject, profile } = context.sides
   const skipped: Record<number, SkipReason> = {}
-  const abandoned: Trial[] = []
   const originals = new Originals(plan.steps, keepWholeCursors(plan.steps, sources, mustRun))
   // Clients start at fixed step numbers.
   let originalRuns = subject.facts.address === IN_PROCESS || plan.clients ? 0 : ORIGINAL_RUNS_MAX
@@ -54,7 +52,7 @@ export async function runFile(
     const trial = await runCase({ header, plan: { ...plan, steps } }, context)
     const { evidence } = trial
     const finish = (): FileRun => ({
-      trial: keepOtherRuns(trial, abandoned),
+      trial,
       skipped,
       sent,
       findRejection: (index) => originals.findRejection(index),
@@ -75,7 +73,7 @@ export async function runFile(
     })
     const excused = [...sent.keys()].filter((at) => reasons[at] || rejected.has(at))
     if (excused.length === 0) return finish()
-    abandoned.push(...(await judgeAbandonedAttempt(trial, excused, context)))
+    await abandonAttempt(trial, { steps: excused, reason: 'unsupported' }, context)
     // The other failures may only follow from a rejected original.
     if (rejected.size > 0) originalRuns -= 1
     else

@@ -93,6 +93,8 @@ export class Redactor {
         return { type: event.type, id: event.id, workload: event.workload, index: event.index }
       case 'known-listed':
         return { ...event, known: event.known.map((one) => ({ ...one, case: undefined })) }
+      case 'mismatch-excused':
+        return { ...event, evidence: WITHHELD }
       case 'target-lost':
         return { ...event, reason: WITHHELD }
       default:

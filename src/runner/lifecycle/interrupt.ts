@@ -4,7 +4,7 @@ import { Interrupted } from '../../core/errors.js'
 import { EXIT, StoppedBySignal } from '../../core/exit-codes.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import type { CommandResult } from '../../report/command-result.js'
-import type { StopReason } from '../../report/conclusion.js'
+import type { StopReason } from '../../report/decide.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 
 export interface StopOptions {

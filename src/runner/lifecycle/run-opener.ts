@@ -3,7 +3,7 @@ import type { TargetSpec } from '../../config/target-spec.js'
 import { TargetLost } from '../../core/errors.js'
 import type { TargetFacts } from '../../core/target.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
-import { unanswered } from '../../execute/both-sides/unanswered.js'
+import { buildLossMismatch, unanswered } from '../../execute/both-sides/unanswered.js'
 import type { LostConnection } from '../../execute/execute.js'
 import { PROBE_WORKLOAD } from '../../report/case-tables.js'
 import { buildTargetDescribedEvent } from '../../report/events.js'
@@ -13,7 +13,6 @@ import { generic } from '../../targets/profile/generic.js'
 import {
   buildEarlyFindings,
   buildInternalLoss,
-  buildLossMismatch,
   getLostSql,
   OwnLosses,
 } from '../../triage/confirm/lost-connection.js'

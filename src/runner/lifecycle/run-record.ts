@@ -4,8 +4,10 @@ import { clock, THIS_RUN } from '../../config/surroundings.js'
 import { formatBuild, isOtherBuild } from '../../core/build.js'
 import { EXIT } from '../../core/exit-codes.js'
 import type { TargetFacts } from '../../core/target.js'
-import { decideExitCode, type StopReason } from '../../report/conclusion.js'
+import { Ledger } from '../../execute/both-sides/ledger.js'
+import { decideExitCode, type StopReason } from '../../report/decide.js'
 import { EventLog } from '../../report/event-log.js'
+import { isLedgerEvent } from '../../report/event-schemas/ledger.js'
 import { buildTargetDescribedEvent, type EventBody, type RunEvent } from '../../report/events.js'
 import { createMasker } from '../../report/mask.js'
 import { buildNote } from '../../report/note.js'
@@ -64,6 +66,7 @@ export interface RunOutcome {
 
 export interface RunRecord {
   emit(event: EventBody): void
+  readonly ledger: Ledger
   /** Shows what the run is doing now. */
   within(text: string): void
   readonly withholding?: Redactor
@@ -93,7 +96,7 @@ export function openRecord(
   log.subscribe((event) => {
     events.push(event)
     // Skip the events that list thousands of statement results, which would flood the log file.
-    if (event.type !== 'clients-waited' && event.type !== 'faults-caused')
+    if (event.type !== 'clients-waited' && event.type !== 'faults-caused' && !isLedgerEvent(event))
       debugLog.logger.info(event, event.type)
     observer?.onEvent(event)
   })
@@ -115,9 +118,11 @@ export function openRecord(
   const withholding = output.isDigested ? new Redactor(randomBytes(KEY_BYTES)) : undefined
   const append = (event: EventBody) => log.append(withholding?.event(event) ?? event)
   let isFinished = false
+  // Ignore events emitted while the targets close, after the run has finished.
+  const emit = (event: EventBody): void => void (isFinished || append(event))
   return {
-    // Ignore events emitted while the targets close, after the run has finished.
-    emit: (event) => void (isFinished || append(event)),
+    emit,
+    ledger: new Ledger(emit),
     withholding,
     within: (text) => observer?.onProgress(text),
     folder: log.folder,

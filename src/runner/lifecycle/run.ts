@@ -1,8 +1,14 @@
 import { isByUrl } from '../../config/settings.js'
 import { Interrupted, TargetLost } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
+import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { hasFailed } from '../../report/checks/check-summary.js'
 import { classifyStopError } from '../../report/conclusion.js'
+import { isCounted } from '../../report/findings.js'
+import { summarizeRun } from '../../report/summary.js'
 import type { OwnLosses } from '../../triage/confirm/lost-connection.js'
+import { buildFinding } from '../../triage/group/finding.js'
+import { buildFindingEvents } from '../../triage/group/finding-events.js'
 import { emitLateServerReports } from '../late-reports.js'
 import type { RunEnd } from '../loop/pipeline.js'
 import type { OpenedSides } from '../open-targets/sides.js'
@@ -95,6 +101,7 @@ async function recordWork(
     const end = await work(run).catch((error: unknown) => toRunEnd(error, signal))
     await emitLateServerReports(opened.sides.subject, record.emit)
     for (const claim of opened.listMutantClaims()) record.emit({ type: 'claim', ...claim })
+    if (end.kind !== 'interrupted') reportUnexcused(record, opened.sides)
     return record.finish(end.kind === 'interrupted' ? interrupt.ending : end)
   } catch (error) {
     record.finish(classifyStopError(error))
@@ -107,4 +114,17 @@ function toRunEnd(error: unknown, signal: AbortSignal): RunEnd {
   if (error instanceof Interrupted || (isLost && signal.aborted)) return { kind: 'interrupted' }
   if (isLost) return { kind: 'lost', target: error.target, reason: error.reason }
   throw error
+}
+
+/** A command that fails only for an unexcused mismatch still shows it as a finding. */
+function reportUnexcused(record: RunRecord, sides: Sides): void {
+  const [one] = record.ledger.listOpen().flatMap(({ unexcused }) => unexcused)
+  if (!one) return
+  const { findings, checks } = summarizeRun(record.events)
+  if (findings.some(isCounted) || (checks && hasFailed(checks))) return
+  const { from } = one.execution
+  const finding = buildFinding(one, { sides, from: undefined, observed: 'nothing excuses it' })
+  const events = buildFindingEvents(finding, 'unexcused', { ...from, types: sides.profile.types })
+  for (const event of record.withholding?.finding(events, one.trial.evidence) ?? events)
+    record.emit(event)
 }

@@ -1,17 +1,15 @@
 import { findCatalogRejection } from '../../core/catalog-query.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
-import type { Plan } from '../../core/plan.js'
-import { listCombinations } from '../../core/plan.js'
+import { listCombinations, type Plan } from '../../core/plan.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
-import { keepOtherRuns } from '../../execute/both-sides/other-runs.js'
 import { hasCrashed } from '../../execute/both-sides/reference-crash.js'
 import { judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
 import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
 import type { CountedReason } from '../../report/events.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
-import { judgeAbandonedAttempt } from '../cases/abandoned-attempt.js'
+import { abandonAttempt } from '../cases/abandoned-attempt.js'
 import { type CaseContext, runCase } from '../cases/run-case.js'
 import { restrictEvidence } from '../restrict-evidence.js'
 import { Learner, type UnsupportedStep } from './learner.js'
@@ -66,16 +64,16 @@ export class SupportedTrials {
 
   async run(plan: Plan): Promise<SupportedTrial> {
     const { rejectedCalls } = this.running
-    const abandoned: Trial[] = []
+
     const last = await this.runUntilSupported(
       rejectedCalls?.removeFrom(plan) ?? plan,
       async (trial, steps) => {
         if (steps.length > 0)
-          abandoned.push(...(await judgeAbandonedAttempt(trial, steps, this.running)))
+          await abandonAttempt(trial, { steps, reason: 'unsupported' }, this.running)
       },
     )
     rejectedCalls?.learn(last.trial.evidence)
-    return { ...last, trial: keepOtherRuns(last.trial, abandoned) }
+    return last
   }
 
   private async runUntilSupported(
@@ -154,11 +152,14 @@ export class SupportedTrials {
     const because = 'the server rejected it or an earlier write as unsupported'
     return {
       ...whole,
-      trial: judgeWithOracles(
-        restrictEvidence(evidence, { ...evidence.plan, steps: kept }),
-        sides,
-        judges,
-      ),
+      trial: {
+        ...judgeWithOracles(
+          restrictEvidence(evidence, { ...evidence.plan, steps: kept }),
+          sides,
+          judges,
+        ),
+        execution: whole.trial.execution,
+      },
       postponed: evidence.plan,
       isCut: end !== undefined,
       refused: [
@@ -205,7 +206,7 @@ export class SupportedTrials {
 const REJECTED = 'the server rejected it as unsupported'
 
 /** Lists the rejected steps that use a feature which has never worked. Any other rejection is a mismatch. */
-function listNewRejections(evidence: Evidence, refusals: Refusals): readonly number[] {
+export function listNewRejections(evidence: Evidence, refusals: Refusals): readonly number[] {
   if (evidence.concurrent) return []
   refusals.recordSuccesses(evidence)
   return [...evidence.plan.steps.keys()].filter(

@@ -10,11 +10,13 @@ import { ReconnectingTarget } from '../../execute/both-sides/reconnecting-target
 import { hasCrashed } from '../../execute/both-sides/reference-crash.js'
 import type { Sides, TrialSettings, WorkerWatch } from '../../execute/both-sides/trial-settings.js'
 import {
+  buildLossMismatch,
   isConclusiveWithoutRerun,
+  isDroppedCommit,
   isUnanswered,
   unanswered,
 } from '../../execute/both-sides/unanswered.js'
-import { isCommitText } from '../../execute/ends-connection.js'
+import { findLostOutcome, isCommitText } from '../../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../../execute/execute.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import type { CaseDifference } from '../group/case-difference.js'
@@ -23,7 +25,6 @@ import { getCulpritSql } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
 import {
   appendToPreviousPlan,
-  buildLossMismatch,
   type CaseLoss,
   describeObservation,
   getLostSql,
@@ -65,6 +66,8 @@ export class Losses {
   private hangs = 0
   /** The statement texts that were logged when their connection was lost. */
   private readonly written = new Set<string>()
+  /** The texts of all lost statements. */
+  private readonly tracked = new Set<string>()
   /** The unanswered statement under triage. Its reruns are expected to lose connections too. */
   private investigated: WaitingDifference | undefined
   /** The start of the latest case whose first statement succeeded. The subject was alive then. */
@@ -109,6 +112,7 @@ export class Losses {
     const { subject } = this.sides
     if (subject instanceof ReconnectingTarget) subject.isSuspect = true
     const loss = { lost, from: id ?? this.from }
+    this.tracked.add(getLostSql(lost))
     if (this.suspects.lose(loss, id)) this.log(loss)
   }
 
@@ -147,8 +151,9 @@ export class Losses {
     this.last = undefined
     if (isUnsentAlone(lost)) return
     if (subject instanceof ReconnectingTarget) subject.isSuspect = true
-    if (this.investigated) return
     const text = getLostSql(lost)
+    if (this.investigated || (isCommitText(text) && !isDroppedCommit(lost))) return
+    this.tracked.add(text)
     this.times.set(text, (this.times.get(text) ?? 0) + 1)
     // If statements only end sessions, the case's own differences already report these losses.
     // They omit a COMMIT, whose result is inferred from later reads.
@@ -161,10 +166,14 @@ export class Losses {
     this.log({ lost, from })
   }
 
-  /** Adds a statement whose case will never be judged, so that nothing else can report it. */
-  addCut(lost: LostConnection): void {
-    this.waiting.push({ lost, from: this.from })
-    this.log({ lost, from: this.from })
+  /** Whether a difference is a lost connection that this class reports, or that only found the server gone. */
+  isTracked({ mismatch, evidence }: CaseDifference): boolean {
+    const record = evidence.subject.records[mismatch.stepIndex ?? -1]
+    const isUnsent = record && findLostOutcome(record)?.isSent === false && this.tracked.size > 0
+    return (
+      mismatch.mismatch === 'crash' &&
+      (isUnsent || this.tracked.has(getCulpritSql(mismatch, evidence.plan)))
+    )
   }
 
   /** Whether a difference was already logged when its connection was lost. */

@@ -1,17 +1,9 @@
-import { compareOutcomes } from '../../compare/compare-outcomes.js'
-import { type Difference, describeOutcome } from '../../compare/describe.js'
 import { clipLine } from '../../core/clip.js'
 import { LOST_SINCE } from '../../core/compat/findings.js'
 import { TargetLost } from '../../core/errors.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { OWN_SESSION } from '../../core/liveness-check.js'
-import {
-  type Failure,
-  lateAnswer,
-  type Outcome,
-  type Unknown,
-  type Violation,
-} from '../../core/outcome.js'
+import type { Failure, Unknown, Violation } from '../../core/outcome.js'
 import {
   type CaseId,
   type Plan,
@@ -19,15 +11,14 @@ import {
   type Step,
   statementAt,
 } from '../../core/plan.js'
-import type { Profile } from '../../core/profile.js'
 import { type Statement, statement } from '../../core/statement.js'
 import type { Mismatch, Oracle } from '../../core/verdict.js'
 import type { CutShort } from '../../execute/both-sides/cut-short.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
 import { findFirstMismatch, judgeWithOracles } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
-import { unanswered } from '../../execute/both-sides/unanswered.js'
-import { endsConnection, findLostOutcome } from '../../execute/ends-connection.js'
+import { buildLossMismatch, unanswered } from '../../execute/both-sides/unanswered.js'
+import { findLostOutcome } from '../../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../../execute/execute.js'
 import { formatWorkloadName, PROBE_WORKLOAD } from '../../report/case-tables.js'
 import type { EventBody } from '../../report/events.js'
@@ -36,64 +27,6 @@ import { parseOwnName } from '../../targets/own-names.js'
 import { buildFinding } from '../group/finding.js'
 import { buildFindingEvents } from '../group/finding-events.js'
 import { type FoundMismatch, getCulpritSql } from '../group/identity/signature.js'
-
-/** Describes a lost connection as a mismatch, using the reference's result if it is available. */
-export function buildLossMismatch(
-  { records, inFlight }: JointLoss,
-  profile: Profile,
-  reference?: StepRecord,
-): Mismatch {
-  const last = records.at(-1)
-  const index = (last?.outcomes.length ?? 1) - 1
-  // An endpoint may respond and then close the connection.
-  const answer = reference?.outcomes[index] ?? reference?.outcomes.at(-1)
-  const rules = { comparison: { rows: 'none', because: '' }, profile } as const
-  const compared = compareOutcomes(answer, last?.outcomes[index], rules)
-  const difference =
-    compared.kind === 'different' ? compared.difference : describeNoResponse(last?.outcomes[index])
-  const left = answer ? {} : { reference: 'not compared' }
-  const joint = inFlight && { facts: { ...difference.facts, inFlight } }
-  const place = { stepIndex: last?.stepIndex, ignored: [] }
-  return { kind: 'mismatch', ...difference, ...left, ...joint, ...place }
-}
-
-function describeNoResponse(outcome: Outcome | undefined): Difference {
-  const summary = 'the statement got no response'
-  return {
-    mismatch: 'hang',
-    code: 'no-response',
-    summary,
-    reference: '',
-    subject: describeOutcome(outcome),
-  }
-}
-
-/** Every statement that starts within a run's duration gets this long before the time limit cuts it off. */
-const CUT_HANG_MS_MIN = 5_000
-
-/** Describes a statement that the time limit has cut off as one that timed out. Undefined if it had too little time. */
-export function toHang({ plan, records }: LostConnection): LostConnection | undefined {
-  const last = records.at(-1)
-  const timeoutMs = last ? Number((last.completedNs - last.invokedNs) / 1_000_000n) : 0
-  if (!last || timeoutMs < CUT_HANG_MS_MIN) return undefined
-  const outcomes = [...last.outcomes.slice(0, -1), lateAnswer({ timeoutMs })]
-  return { plan, records: [...records.slice(0, -1), { ...last, outcomes }] }
-}
-
-/**
- * Returns the COMMITs at which the subject dropped its connection before any fault was injected.
- * The evidence has the results that later reads imply, so no oracle reports them.
- */
-export function listDroppedCommits(evidence: Evidence): readonly LostConnection[] {
-  const { subject, sentPlan: plan = evidence.plan } = evidence
-  const firstFault = subject.faults?.[0]?.stepIndex ?? Number.POSITIVE_INFINITY
-  return subject.records.flatMap((record, at) => {
-    if (!record.lostOutcomes || record.stepIndex >= firstFault) return []
-    const received = { ...record, outcomes: record.lostOutcomes, status: undefined }
-    const records = [...subject.records.slice(0, at), received]
-    return endsConnection(plan, records) ? { plan, records } : []
-  })
-}
 
 export function getLostSql({ plan, records }: LostConnection): string {
   return getCulpritSql(records.at(-1) ?? {}, plan)
@@ -272,7 +205,7 @@ export interface CaseLoss {
   readonly from: CaseId
 }
 
-export interface JointLoss extends LostConnection {
+interface JointLoss extends LostConnection {
   /** If several cases lost their connections at once: the name and the last statement of each. */
   readonly inFlight?: readonly string[]
 }

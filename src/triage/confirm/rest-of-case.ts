@@ -4,7 +4,7 @@ import { endsSession } from '../../core/history.js'
 import { isSuccess, isTimeout } from '../../core/outcome.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { listCombinations } from '../../core/plan.js'
-import { keepEarlierMismatches, type Trial } from '../../execute/both-sides/trial.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
 import { isRead } from '../../sql/statement-kind.js'
 import { splitIntoSimpleQueries, toSimpleQuery } from '../reduce/plans/delivery.js'
 
@@ -121,4 +121,13 @@ function toSimpleQueryStep(step: Step): Step | undefined {
 function isBatch(step: Step): boolean {
   const isSimple = step.kind === 'statement' && step.statement.delivery === 'simple'
   return isSimple && splitIntoSimpleQueries(step).length > 1
+}
+
+/** Merges two trials of one case: the later verdicts, except where the earlier trial found a mismatch. */
+function keepEarlierMismatches(earlier: Trial, later: Trial): Trial {
+  const verdicts = later.verdicts.map((one) => {
+    const before = earlier.verdicts.find(({ oracle }) => oracle === one.oracle)
+    return before?.verdict.kind === 'mismatch' ? before : one
+  })
+  return { ...later, verdicts }
 }

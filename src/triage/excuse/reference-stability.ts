@@ -16,6 +16,7 @@ import { isAbsent } from '../../targets/absent.js'
 import type { ReferenceVariant } from '../confirm/investigation.js'
 import { findErrorFromOtherClient } from '../explain/blame/diagnosis.js'
 import type { FoundMismatch } from '../group/identity/signature.js'
+import { excuseVanished } from './excuses.js'
 import { listUpsertOrders } from './upsert-orders.js'
 
 export interface RepeatOptions {
@@ -50,9 +51,11 @@ export async function judgeDeterministicResults(
     ...evidence,
     unrepeated: collectNondeterministic(again, evidence, sides.profile),
   }
-  return hasNondeterministicResults(repeated)
-    ? judgeWithOracles(repeated, sides, options.oracles)
-    : { ...trial, evidence: repeated }
+  if (!hasNondeterministicResults(repeated)) return { ...trial, evidence: repeated }
+  return excuseVanished(trial, judgeWithOracles(repeated, sides, options.oracles), {
+    reason: 'reference-varies',
+    evidence: `the reference ran again: ${again.map(({ what }) => what).join(', ')}`,
+  })
 }
 
 export function hasNondeterministicResults({ unrepeated }: Evidence): boolean {

@@ -3,25 +3,25 @@ import { LOCATION } from '../../core/mismatch-location.js'
 import { statementAt, statementsOf } from '../../core/plan.js'
 import { isDataMismatch, isNewInternalError } from '../../core/severity.js'
 import { type Mismatch, mismatchesIn } from '../../core/verdict.js'
-import { listRuns } from '../../execute/both-sides/other-runs.js'
 import { judgeWithOracles, type Trial } from '../../execute/both-sides/trial.js'
-import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import type { Observer, Sides } from '../../execute/both-sides/trial-settings.js'
 
 /** One of them is enough to fail the command. */
 const KEPT_MAX = 8
 
 /**
- * Collects the reruns of triage in which the server does something wrong that it did right in the original
+ * Logs the reruns of triage in which the server does something wrong that it did right in the original
  * case. If the mismatch under triage turns out to be known, they decide the verdict. A statement that
  * reduction has changed is left out, because a healthy server may differ there.
  */
 export class RerunWatch {
-  readonly trials: Trial[] = []
+  private count = 0
   private readonly texts: ReadonlySet<string>
 
   /** `seen` is shared by all triage of a run, so that the reruns of a collected trial do not repeat it. */
   constructor(
     private readonly original: Trial,
+    private readonly observer: Observer,
     private readonly seen: Set<string>,
     private readonly sides: Sides,
   ) {
@@ -30,15 +30,15 @@ export class RerunWatch {
   }
 
   readonly observe = (rerun: Trial): void => {
-    for (const trial of listRuns(rerun).map((one) => this.addVerdicts(one))) {
-      const added = listDamage(trial)
-        .filter((one) => this.isComparable(one, trial))
-        .map((one) => locate(one, trial))
-        .filter((place) => !this.seen.has(place))
-      if (added.length === 0 || this.trials.length === KEPT_MAX) continue
-      for (const place of added) this.seen.add(place)
-      this.trials.push({ ...trial, otherRuns: undefined })
-    }
+    const trial = this.addVerdicts(rerun)
+    const added = listDamage(trial)
+      .filter((one) => this.isComparable(one, trial))
+      .map((one) => locate(one, trial))
+      .filter((place) => !this.seen.has(place))
+    if (added.length === 0 || this.count === KEPT_MAX) return
+    for (const place of added) this.seen.add(place)
+    this.count += 1
+    this.observer.ledger.add(trial, this.observer.from, 'experiment')
   }
 
   /** Triage may ask only the oracle that found the mismatch. The others still judge the responses. */

@@ -1,5 +1,5 @@
 import type { CaseId } from '../../core/plan.js'
-import { isCutShort } from '../../execute/both-sides/cut-short.js'
+import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
 import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../../execute/both-sides/until-reached.js'
@@ -7,10 +7,11 @@ import { isSmokeCheck } from '../../report/case-tables.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { FindingsOptions, LearningSides } from '../findings-options.js'
 import { type CaseDifference, markVerifiedWrite } from '../group/case-difference.js'
-import type { Conclusions } from '../group/conclusions.js'
 import { type CaseDifferences, listCaseDifferences } from '../group/differences.js'
 import { isSystematicMismatch } from '../group/identity/difference-key.js'
 import type { TriageClock } from '../triage-clock.js'
+import type { Conclusions } from './conclusions.js'
+import { excuseDifference } from './excuses.js'
 import { judgeDeterministicResults, type Repetition } from './reference-stability.js'
 import type { UpstreamFindings } from './upstream.js'
 import { findClientBugs, findOptimizerBug } from './variant-bugs.js'
@@ -47,8 +48,7 @@ export class Screening {
   ) {}
 
   /**
-   * Finds the differences that neither the reference, the DuckLake client nor lag explains. If the run
-   * ends meanwhile, those that are still unexplained are queued, so that it cannot pass.
+   * Finds the differences that neither the reference, the DuckLake client nor lag explains. Throws TargetLost and Interrupted.
    */
   async screen(asRun: Trial, { from, isFurther, defersReruns }: Occasion): Promise<ScreenedTrial> {
     const { conclusions, clock, settings } = this.parts
@@ -56,38 +56,42 @@ export class Screening {
     const isSmoke = isSmokeCheck(from.workload)
     const isDeferred = (this.options.isTimed && isSmoke) || (defersReruns && !isFurther)
     let trial = asRun
-    let unexplained: readonly CaseDifference[] | undefined
+
     const askReference = async () => {
       if (!isDeferred) trial = await clock.charge(() => this.excludeNondeterministic(asRun, from))
       const { all: found, blockedAt } = this.differencesIn(trial)
       const all = isSmoke ? found.map(markVerifiedWrite) : found
-      unexplained = await clock.charge(() => this.withoutClientBugs(all, from))
-      return { all, own: unexplained, blockedAt }
+      return { all, own: await clock.charge(() => this.withoutClientBugs(all, from)), blockedAt }
     }
     const { outlastTimeLimit } = this.options.settings
     const decidesVerdict = !isFurther && !defersReruns && findFirstMismatch(asRun)
-    try {
-      const found = await (decidesVerdict && outlastTimeLimit
-        ? outlastTimeLimit(askReference, { isRequired: true })
-        : askReference())
-      const lateFrom = await clock.charge(() =>
-        conclusions.reportLag(found.own, { trial, from }, settings),
-      )
-      return { ...found, trial, lateFrom }
-    } catch (error) {
-      if (!isCutShort(error) || isFurther) throw error
-      const { all } = this.differencesIn(trial)
-      for (const difference of unexplained ?? all)
-        conclusions.add({ difference, others: all, trial, from }, false)
-      throw error
-    }
+    const found = await (decidesVerdict && outlastTimeLimit
+      ? outlastTimeLimit(askReference, { isRequired: true })
+      : askReference())
+    const lateFrom = await clock.charge(() =>
+      conclusions.reportLag(found.own, { trial, from }, settings),
+    )
+    return { ...found, trial, lateFrom }
+  }
+
+  /** At the end of a run, only the reference itself is asked, for as long as it is still open. */
+  async screenAtEnd(trial: Trial, from: CaseId): Promise<Trial> {
+    const { end, settings } = this.options
+    const last = { settings: { ...settings, signal: end }, perturbed: async () => [] }
+    return (
+      (await ignoreLossOrInterrupt(() => this.excludeNondeterministic(trial, from, last))) ?? trial
+    )
   }
 
   /**
    * Excludes nondeterministic reference results from a trial. This costs reruns, so it is done only
    * if the trial has a new difference that depends on the reference's values.
    */
-  private async excludeNondeterministic(trial: Trial, from: CaseId): Promise<Trial> {
+  private async excludeNondeterministic(
+    trial: Trial,
+    from: CaseId,
+    { settings, perturbed }: Pick<FindingsOptions, 'settings' | 'perturbed'> = this.options,
+  ): Promise<Trial> {
     const { evidence } = trial
     const isNew = (one: CaseDifference) =>
       !one.known &&
@@ -97,7 +101,7 @@ export class Screening {
     if (evidence.unrepeated || evidence.concurrent || isAbsent(this.sides.reference.facts))
       return trial
     if (!findFirstMismatch(trial) || !this.differencesIn(trial).all.some(isNew)) return trial
-    const { signal, settings, oracles, perturbed } = this.options
+    const { signal, oracles } = this.options
     const onReruns = (reruns: readonly Repetition[]) => {
       const bug = findOptimizerBug(trial, reruns, this.sides)
       if (bug) this.parts.upstream.add(bug, from)
@@ -125,7 +129,10 @@ export class Screening {
       oracles,
       perturbed: await perturbed(),
     })
-    for (const bug of bugs.values()) this.parts.upstream.add(bug, from)
+    for (const [difference, bug] of bugs) {
+      this.parts.upstream.add(bug, from)
+      excuseDifference(difference, { reason: 'upstream', evidence: bug.attribution.sentence })
+    }
     return all.filter((one) => !bugs.has(one))
   }
 

@@ -1,5 +1,6 @@
-import { type Mismatch, type MismatchKind, mismatchesIn } from '../../core/verdict.js'
+import { type MismatchKind, mismatchesIn } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
+import { isSamePlace, recurs } from '../../execute/both-sides/recurrence.js'
 import { isStandalone } from '../../execute/both-sides/reference-crash.js'
 import { isExcusable } from '../../execute/both-sides/shared-mismatches.js'
 import { type Trial, tryPlan } from '../../execute/both-sides/trial.js'
@@ -100,14 +101,13 @@ export async function findClientBugs(
   return bugs
 }
 
+/** An error's text holds paths, so the key stands for it. */
 function isSameDifference(one: CaseDifference, other: CaseDifference): boolean {
-  const describe = ({ key, mismatch }: CaseDifference) =>
-    JSON.stringify([key.oracle, key.kind, key.shows, mismatch.stepIndex, getWrongResult(mismatch)])
-  return describe(one) === describe(other)
-}
-
-/** Omits an error's text, which holds paths and is summarized by the key, and the node name that precedes a state. */
-function getWrongResult({ mismatch, subject }: Mismatch): string {
-  if (mismatch === 'outcome') return ''
-  return mismatch === 'state' ? subject.slice(subject.indexOf('\n')) : subject
+  const [own, its] = [
+    { ...one, trial: one },
+    { ...other, trial: other },
+  ]
+  if (one.key.shows !== other.key.shows || one.mismatch.stepIndex !== other.mismatch.stepIndex)
+    return false
+  return one.key.kind === 'outcome' ? isSamePlace(own, its) : recurs(own, its)
 }

@@ -38,7 +38,7 @@ const delayedCrash: Explanation = {
     if (!ended) return undefined
     context.crashingSteps.add(ended.trial.evidence.plan.steps.at(-2))
     const cause = context.findCause(ended.difference)
-    if (cause) context.again(cause, ended, false)
+    if (cause) context.again(cause, { ...ended, original: waiting.difference }, false)
     return { cause: cause ?? (await task.continueWith(ended)) }
   },
 }

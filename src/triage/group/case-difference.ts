@@ -23,6 +23,12 @@ export interface CaseDifference {
   readonly verifiedWrite?: string
   /** For a final state, the part that this difference stands for. */
   readonly data?: WrongData
+  /** With `data`: its name, those of all parts, and the oracle's mismatches that they replace. */
+  readonly part?: {
+    readonly name: string
+    readonly allNames: readonly string[]
+    readonly wholes: readonly Mismatch[]
+  }
 }
 
 /** Many smoke checks end with the same read, so only the statement before it tells their bugs apart. */

@@ -32,7 +32,14 @@ export function splitFinalStates(
       kind === 'nodes' ? true : keys.some((one) => mismatch.reference.includes(`\n${one}: `)),
     )
     if (parts.length === 0) return whole
-    return parts.map((data): CaseDifference => {
+    const allNames = parts.map(
+      ({ object, owner, mismatch: one }) => `${object} ${owner?.number} ${one.facts?.effect}`,
+    )
+    const wholes = all
+      .map((one) => one.mismatch)
+      .filter((one) => one.code === code && one.facts?.detail === undefined)
+    return parts.map((data, at): CaseDifference => {
+      const part = { name: allNames[at] ?? '', allNames, wholes }
       const own = {
         ...key,
         shows: buildDifferencePattern(evidence, data.mismatch).how,
@@ -40,8 +47,8 @@ export function splitFinalStates(
         suspects: describeSuspects(data, whole),
       }
       if (parts.length === 1)
-        return { ...whole, key: own, data, known: whole.known ?? known.find(own) }
-      return { ...whole, mismatch: data.mismatch, key: own, data, known: known.find(own) }
+        return { ...whole, key: own, data, part, known: whole.known ?? known.find(own) }
+      return { ...whole, mismatch: data.mismatch, key: own, data, part, known: known.find(own) }
     })
   })
 }

@@ -55,7 +55,15 @@ export function listCaseDifferences(
     const followed = oracle.name === STATE_ORACLE ? trial.evidence.reference.asAnswered : undefined
     const isFollowed = (stepIndex = -1): boolean => followed?.diverged.includes(stepIndex) === true
     const end = isOfNodes || isFollowed(blockedAt) ? undefined : blockedAt
-    if (end !== undefined && oracle.judgesSubjectAlone) continue
+    // Nothing milder hides a lost write, but one finding of it is enough.
+    const lost = found.some(({ mismatch }) => isLostWrite(mismatch))
+      ? []
+      : mismatchesIn(verdict).filter(isLostWrite)
+    const context = { oracle, evidence: trial.evidence, profile, known }
+    if (end !== undefined && oracle.judgesSubjectAlone) {
+      found.push(...describeMismatches(lost, context).all)
+      continue
+    }
     const isStateIntact =
       isOfNodes ||
       found.every((one) => leavesStateIntact(one) || isFollowed(one.mismatch.stepIndex))
@@ -64,10 +72,14 @@ export function listCaseDifferences(
         (end === undefined || (one.stepIndex ?? end) < end) &&
         !isAlreadyReported(one, found, trial.evidence),
     )
-    const own = describeMismatches(mismatches, { oracle, evidence: trial.evidence, profile, known })
+    const own = describeMismatches(mismatches, context)
     found.push(
       ...own.all.filter(
-        (one) => one.mismatch.stepIndex !== undefined || one.known || isStateIntact,
+        (one) =>
+          one.mismatch.stepIndex !== undefined ||
+          one.known ||
+          isStateIntact ||
+          (lost.length > 0 && isLostWrite(one.mismatch)),
       ),
     )
     blockedAt = own.blockedAt ?? blockedAt
@@ -76,6 +88,7 @@ export function listCaseDifferences(
   const mayFollow = ({ oracle, mismatch }: CaseDifference) =>
     oracle.judgesSubjectAlone &&
     !isConclusiveWithoutRerun(mismatch) &&
+    !isLostWrite(mismatch) &&
     (mismatch.stepIndex ?? 0) > (blockedAt ?? Infinity)
   const independent = dropLaterReads(
     dropEffectsOfEmptiedNode(found.filter((one) => !mayFollow(one))),
@@ -91,13 +104,17 @@ export function listCaseDifferences(
   return { all: all.filter((one) => one === cause || isOwn(one)), blockedAt: undefined }
 }
 
+function isLostWrite({ mismatch }: Mismatch): boolean {
+  return mismatch === 'lost-commit'
+}
+
 /** Orders outages first, so that nothing masks them, then step mismatches, then end-state mismatches. */
 function rankVerdict({ verdict }: Trial['verdicts'][number]): number {
   if (verdict.kind !== 'mismatch' || isOutage(verdict)) return 0
   return verdict.stepIndex === undefined ? 2 : 1
 }
 
-export function leavesStateIntact(one: CaseDifference): boolean {
+function leavesStateIntact(one: CaseDifference): boolean {
   return (
     one.known !== undefined ||
     isReportingDifference(one.key) ||

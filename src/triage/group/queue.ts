@@ -1,10 +1,5 @@
-import { LOCATION } from '../../core/mismatch-location.js'
 import { type CaseId, listOwnSteps } from '../../core/plan.js'
-import {
-  FIRST_DEFERRABLE_RANK,
-  isFatalMismatch,
-  severityRankForOracle,
-} from '../../core/severity.js'
+import { FIRST_DEFERRABLE_RANK, severityRankForOracle } from '../../core/severity.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { getDisplayGroup } from '../../report/display-group.js'
 import { controlsTransaction } from '../../sql/statement-kind.js'
@@ -22,6 +17,8 @@ export interface WaitingDifference {
   readonly trial: Trial
   /** The original execution, if `trial` is a rerun with fewer steps. */
   readonly whole?: Trial
+  /** The logged difference, if triage has replaced it with one from a rerun. */
+  readonly original?: CaseDifference
   readonly from: CaseId
   /** Mismatches with the same fingerprint that were seen while this one was queued. */
   readonly alike?: readonly WaitingDifference[]
@@ -55,6 +52,11 @@ export class Queue {
     return [...this.waiting.values()].some(
       (one) => rankDifferenceSeverity(one) < FIRST_DEFERRABLE_RANK,
     )
+  }
+
+  /** Whether a mismatch waits behind another with its fingerprint. */
+  get hasAlike(): boolean {
+    return [...this.waiting.values()].some(({ alike }) => alike?.length)
   }
 
   get hasNewGroup(): boolean {
@@ -96,17 +98,6 @@ export class Queue {
     const like = this.waiting.get(buildMismatchFingerprint(difference))
     this.waiting.delete(buildMismatchFingerprint(difference))
     return like
-  }
-
-  /** Removes a trial's mismatches from `fromStep` onward, except crashes and internal errors, which wrong data does not excuse. */
-  forget({ trial }: Pick<WaitingDifference, 'trial'>, fromStep = 0): void {
-    for (const [name, one] of this.waiting) {
-      const { stepIndex = Number.POSITIVE_INFINITY } = one.difference.mismatch
-      // Each part of a final state needs its own explanation.
-      if (one.difference.mismatch[LOCATION]?.part) continue
-      if (isFatalMismatch(one.difference.mismatch)) continue
-      if (one.trial === trial && stepIndex >= fromStep) this.waiting.delete(name)
-    }
   }
 
   /** Every group gets its turn before any gets another, because the summary prints one example of each. */

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseCase, printCase } from '../../../src/cases/case-file.js'
-import { buildKnownCase, readRecordedDifference } from '../../../src/commands/known/known-case.js'
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
-import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'
+import { groupFindings } from '../../../src/report/findings.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { ORACLES } from '../../../src/runner/registry.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
@@ -11,6 +9,7 @@ import { KnownDifferences } from '../../../src/triage/excuse/known/known-differe
 import { defineFixedWorkload } from '../../harness/fixed-workload.js'
 import { type Lie, lyingTarget, together, wrongCells } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { acceptFinding } from '../../unit/triage/accepted.js'
 
 const two = twoDuckDBs('rounds', 1)
 
@@ -54,24 +53,11 @@ async function run(lie: Lie, known: readonly KnownCase[] = [], text = CASE) {
   }
 }
 
-/** The file that `known add` writes, as the next run reads it. */
-function acceptedAs(finding: FindingSummary): KnownCase {
-  const seen = readRecordedDifference({
-    finding,
-    run: { subject: { profile: 'duckdb' }, oracles: [] },
-  })
-  const metadata = { issue: '#7', reason: 'a test', applies: [] }
-  const file = parseCase(seen ? printCase(buildKnownCase(seen, metadata)) : '', finding.id)
-  const { known } = file.header
-  if (!known) throw new Error(`${finding.id} cannot be accepted`)
-  return { name: finding.id, file: finding.id, known, case: file }
-}
-
 test('once all findings are accepted, the next run reports only new bugs', async () => {
   const faulty = together(wrongInteger, wrongText)
   const first = await run(faulty)
   expect(new Set(first.types)).toEqual(new Set(['INTEGER', 'VARCHAR']))
-  const known = first.findings.map(acceptedAs)
+  const known = first.findings.map(acceptFinding)
   const second = await run(faulty, known)
   expect(second.findings).toEqual([])
   expect(second.known.length).toBeGreaterThan(0)
@@ -81,7 +67,7 @@ test('once all findings are accepted, the next run reports only new bugs', async
 })
 
 test('finds a new bug in a statement that has a known difference', async () => {
-  const known = (await run(wrongInteger)).findings.map(acceptedAs)
+  const known = (await run(wrongInteger)).findings.map(acceptFinding)
   expect((await run(wrongInteger, known)).findings).toEqual([])
   const both = await run(together(wrongInteger, wrongText), known)
   expect(new Set(both.types)).toEqual(new Set(['VARCHAR']))
@@ -97,7 +83,7 @@ const copied = (values: string) => `-- @delivery copy\nSELECT ${values};\n`
 test('accepting types that are unreadable in COPY covers any value, but only in COPY', async () => {
   const faulty = together(unreadable('DATE'), unreadable('TIME'))
   const seen = copied("'2000-01-01'::DATE") + copied("'12:00:00'::TIME")
-  const known = (await run(inCopy(faulty), [], seen)).findings.map(acceptedAs)
+  const known = (await run(inCopy(faulty), [], seen)).findings.map(acceptFinding)
   expect(known).toMatchObject([
     { known: { match: { format: 'copy' } } },
     { known: { match: { format: 'copy' } } },
@@ -110,7 +96,7 @@ test('accepting types that are unreadable in COPY covers any value, but only in 
 
 test('accepting a type that is unreadable in a plain result also covers COPY', async () => {
   const value = "'2000-01-01'::DATE"
-  const known = (await run(unreadable('DATE'), [], `SELECT ${value};`)).findings.map(acceptedAs)
+  const known = (await run(unreadable('DATE'), [], `SELECT ${value};`)).findings.map(acceptFinding)
   expect((await run(unreadable('DATE'), known, copied("'2001-01-01'::DATE"))).findings).toEqual([])
 })
 
@@ -118,7 +104,7 @@ test('accepting a finding also covers its original type if the reduced case has 
   const faulty = together(unreadable('DATE'), unreadable('TIMESTAMP'))
   const { findings, types } = await run(faulty, [], "SELECT 1, DATE '1999-12-31' FROM range(2);")
   expect(types).toEqual(['TIMESTAMP'])
-  const again = await run(faulty, findings.map(acceptedAs), "SELECT 2, DATE '1998-01-01';")
+  const again = await run(faulty, findings.map(acceptFinding), "SELECT 2, DATE '1998-01-01';")
   expect(again.findings).toEqual([])
 })
 
@@ -128,7 +114,7 @@ test('accepting wrong BC timestamps does not accept every wrong timestamp', asyn
   const onlyBC = wrongCells('TIMESTAMP', (cell) =>
     cell.includes('BC') ? `not TIMESTAMP: at ${cell}` : cell,
   )
-  const known = (await run(onlyBC, [], select('0044-03-15 (BC)'))).findings.map(acceptedAs)
+  const known = (await run(onlyBC, [], select('0044-03-15 (BC)'))).findings.map(acceptFinding)
   const both = select('0100-07-12 (BC)', '2024-01-02')
   expect((await run(onlyBC, known, both)).findings).toEqual([])
   expect((await run(unreadable('TIMESTAMP'), known, both)).types).toEqual(['TIMESTAMP'])

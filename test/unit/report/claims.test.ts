@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { decideExitCode } from '../../../src/report/conclusion.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
+import { decideExitCode } from '../../../src/report/decide.js'
 import type { Claim, EventBody } from '../../../src/report/events.js'
 import { renderReportPage } from '../../../src/report/html/page.js'
 import { summarizeRun } from '../../../src/report/summary.js'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { decideExitCode } from '../../../src/report/conclusion.js'
+import { decideExitCode } from '../../../src/report/decide.js'
 import { summarizeRun } from '../../../src/report/summary.js'
 import { finishedCase, numbered, started } from './synthetic-run.js'
 

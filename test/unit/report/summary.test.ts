@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { decideExitCode } from '../../../src/report/conclusion.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
+import { decideExitCode } from '../../../src/report/decide.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { formatVersionWarning } from '../../../src/report/format.js'
 import { formatInconclusiveReasons } from '../../../src/report/remarks.js'

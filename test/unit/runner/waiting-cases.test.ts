@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { planOfStatements } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
 import { WAITING, WaitingCases } from '../../../src/runner/waiting-cases.js'
-import { toHang } from '../../../src/triage/confirm/lost-connection.js'
 
 /** Starts a case whose only statement is overdue at once. `checked` resolves once the server was asked. */
 function startCase(cases: WaitingCases, sql: string, isServing = true) {
@@ -16,12 +15,15 @@ function startCase(cases: WaitingCases, sql: string, isServing = true) {
     execute: async ({ awaitResponse }) => {
       await awaitResponse?.(response, {
         statement: statement(sql),
-        isServing: async () => isServing,
+        isServing: async () => {
+          setImmediate(() => signals.check?.())
+          return isServing
+        },
       })
       log.push('continued')
       return 'result'
     },
-    onResponse: () => signals.check?.(),
+
     onResume: () => log.push('resumed'),
     finish: async (result) => void log.push(result),
   })
@@ -48,15 +50,4 @@ test.each([
   await checked
   answer()
   expect(await started).toBe('result')
-})
-
-test.each([
-  [4n, undefined],
-  [7n, [{ kind: 'unknown', reason: 'timeout', detail: 'no answer in 7000 ms' }]],
-])('a statement that the time limit cuts off after %i s has the hang %j', (seconds, expected) => {
-  const cut = { kind: 'unknown', reason: 'timeout', detail: 'over', isCut: true } as const
-  const times = { invokedNs: 0n, completedNs: seconds * 1_000_000_000n }
-  const records = [{ stepIndex: 0, session: 'a', status: undefined, outcomes: [cut], ...times }]
-  const plan = planOfStatements([statement('SELECT 1')])
-  expect(toHang({ plan, records })?.records[0]?.outcomes).toEqual(expected)
 })

@@ -5,7 +5,12 @@ import { wire } from '../../../oracles/wire/wire.js'
 import type { Evidence } from '../../../src/core/history.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { type Statement, statement } from '../../../src/core/statement.js'
-import { mismatchesIn, type Oracle, verdictOf } from '../../../src/core/verdict.js'
+import {
+  type MismatchKind,
+  mismatchesIn,
+  type Oracle,
+  verdictOf,
+} from '../../../src/core/verdict.js'
 import { skeleton } from '../../../src/sql/skeleton.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { ignoreDifferences } from '../../../src/triage/confirm/focus-oracle.js'
@@ -344,4 +349,30 @@ test('a known broken rule does not hide the next one, and a new one stands for t
     ['A', true],
     ['B', false],
   ])
+})
+
+test.each([0, undefined])('a milder mismatch at step %s does not hide lost writes', (stepIndex) => {
+  const evidence = twoSteps(WRITE, DONE, DONE)
+  const report = (name: string, mismatch: MismatchKind, at: number | undefined): Oracle => ({
+    name,
+    summary: '',
+    judgesSubjectAlone: true,
+    judge: () => ({
+      kind: 'mismatch',
+      mismatch,
+      stepIndex: at,
+      summary: name,
+      reference: '',
+      subject: '',
+      ignored: [],
+    }),
+  })
+  const oracles = [
+    report('milder', 'stray-commit', stepIndex),
+    report('lost', 'lost-commit', undefined),
+    report('also lost', 'lost-commit', undefined),
+  ]
+  const verdicts = oracles.map((oracle) => ({ oracle, verdict: oracle.judge(evidence, duckdb) }))
+  const { all } = listCaseDifferences({ evidence, verdicts }, duckdb)
+  expect(all.map(({ oracle }) => oracle.name)).toEqual(['milder', 'lost'])
 })

@@ -8,6 +8,7 @@ import type { Trial } from '../../../execute/both-sides/trial.js'
 import type { EventBody } from '../../../report/events.js'
 import type { CaseJudge } from '../../../runner/case-judge.js'
 import type { SupportedTrials } from '../../../runner/refusals/supported-trials.js'
+import { excuseObservation } from '../../../triage/excuse/excuses.js'
 import type { KnownDifferences } from '../../../triage/excuse/known/known-differences.js'
 import { buildKnownMatchedEvent } from '../../../triage/excuse/known/known-events.js'
 import { listCaseDifferences } from '../../../triage/group/differences.js'
@@ -15,12 +16,13 @@ import { judgeCase, runOnSubject } from './check-case.js'
 import { parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
+import { excuseChecked, excuseRecorded, listOpenRuns } from './excuse-checks.js'
 import { recordExpectations } from './expectation.js'
 import { Instability } from './instability.js'
 import { CaseRecorder } from './record-case.js'
 import { createSupportedTrials, getExecutedPlan } from './record-suite.js'
 import { RegressionLog } from './regression-log.js'
-import { type CheckContext, toCheckedRun } from './run-checks.js'
+import { type CheckContext, observeCase, toCheckedRun } from './run-checks.js'
 import { SharedFindings } from './shared-findings.js'
 
 /**
@@ -52,7 +54,8 @@ export class BaselineJudge implements CaseJudge {
   }
 
   async run(id: CaseId, generated: Plan): Promise<Trial> {
-    const { context, instability } = this
+    const { instability } = this
+    const context = observeCase(this.context, id)
     const startedMs = context.nowMs()
     const { trial, refused: skipped, simplified } = await this.supported.run(generated)
     const plan = getExecutedPlan(trial.evidence)
@@ -70,7 +73,15 @@ export class BaselineJudge implements CaseJudge {
       instability.add(expectations)
       const verdict = await judgeCase(run, { plan, expectations, instability }, context)
       const recorded = { id, name: `${id.workload} #${id.index}`, plan, expectations }
-      this.log.add(recorded, this.dropKnown(id, verdict), {
+      const rest = this.dropKnown(id, verdict)
+      for (const one of rest.changes.some(isRegression) ? [] : listOpenRuns(context)) {
+        const changes = compareResults(expectations, one.results)
+        excuseChecked(this.dropKnown(undefined, { ...verdict, run: one, changes }), expectations, {
+          reason: 'known',
+          evidence: 'a known difference of this case',
+        })
+      }
+      this.log.add(recorded, rest, {
         elapsedMs: context.nowMs() - startedMs,
         skipped,
         simplified,
@@ -82,6 +93,9 @@ export class BaselineJudge implements CaseJudge {
       if (error instanceof TargetLost && subject instanceof ReconnectingTarget && subject.gone)
         this.emit({ type: 'subject-died', reason: error.reason })
       else if (isSuspect && isCutShort(error)) this.reportUndecided(id)
+      excuseRecorded(expectations, context)
+      for (const one of context.ledger?.listOpen(id).flatMap(({ unexcused }) => unexcused) ?? [])
+        excuseObservation(one, { reason: 'undecided', evidence: 'the run ended before the reruns' })
       throw error
     }
   }
@@ -98,7 +112,7 @@ export class BaselineJudge implements CaseJudge {
   }
 
   /** Known differences apply in `run`, also to the checks that fail as their consequence. */
-  private dropKnown(id: CaseId, verdict: CaseVerdict): CaseVerdict {
+  private dropKnown(id: CaseId | undefined, verdict: CaseVerdict): CaseVerdict {
     const { known, sides } = this.context
     if (!known || known.isEmpty || !verdict.changes.some(isRegression)) return verdict
     const { all, blockedAt = Infinity } = listCaseDifferences(
@@ -107,7 +121,8 @@ export class BaselineJudge implements CaseJudge {
       known,
     )
     for (const { known: match, key } of all)
-      if (match) this.emit(buildKnownMatchedEvent({ ...key, known: match, isReduced: false }, id))
+      if (match && id)
+        this.emit(buildKnownMatchedEvent({ ...key, known: match, isReduced: false }, id))
     const isKnown = (change: Change): boolean => {
       const step = Math.min(
         change.result?.stepIndex ?? parseStepIndex(change) ?? Infinity,

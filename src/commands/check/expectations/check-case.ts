@@ -2,8 +2,7 @@ import { hasConsequences } from '../../../compare/consequences.js'
 import { isTimeout } from '../../../core/outcome.js'
 import { type Plan, statementAt } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
-import { keepOtherRuns } from '../../../execute/both-sides/other-runs.js'
-import { judgeAbandonedAttempt } from '../../../runner/cases/abandoned-attempt.js'
+import { abandonAttempt } from '../../../runner/cases/abandoned-attempt.js'
 import {
   CONFIRMATION_RUNS,
   type Doubt,
@@ -14,13 +13,14 @@ import {
 import { formatCheckId, hasWrongData, isAnomaly, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import { type CaseVerdict, compareEveryRun } from './compare-run.js'
+import { excuseChecked } from './excuse-checks.js'
 import type { Expectations } from './expectation.js'
 import { Instability } from './instability.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { measureUnstableChecks } from './unstable-checks.js'
 import { dropSharedVariants } from './varying-reference.js'
-import { markVaryingResults } from './varying-results.js'
+import { markAsVariants, markVaryingResults } from './varying-results.js'
 
 export interface ExpectedCase {
   readonly plan: Plan
@@ -39,7 +39,6 @@ export async function runOnSubject(
 ): Promise<CheckedRun> {
   // A case with `@repeat` runs until it regresses. A recorded hang is too slow to repeat.
   const isFinal = (run: CheckedRun): boolean =>
-    run.trial.otherRuns !== undefined ||
     compareResults(expectations, run.results).some(isRegression) ||
     run.trial.evidence.subject.records.some(({ outcomes }) => outcomes.some(isTimeout))
   const runIn = (on: CheckContext) => runChecks(plan, on, { repeat, isFinal })
@@ -54,9 +53,8 @@ export async function runOnSubject(
       run.results.has(`step ${stepIndex + 1} no-hang`),
   )
   if (!cutEarly) return run
-  const abandoned = await judgeAbandonedAttempt(run.trial, [cutEarly.stepIndex], context)
-  const again = await runIn(withFullTimeout(context))
-  return { ...again, trial: keepOtherRuns(again.trial, abandoned) }
+  await abandonAttempt(run.trial, { steps: [cutEarly.stepIndex], reason: 'disturbed' }, context)
+  return runIn(withFullTimeout(context))
 }
 
 export function withFullTimeout(context: CheckContext): CheckContext {
@@ -80,28 +78,39 @@ async function confirmRegressions(
   expected: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const judge = async (run: CheckedRun): Promise<Attempt> => {
-    const compare = (one: CheckedRun) => compareEveryRun(one, expected.expectations, context)
-    const rerun = async () => compare(await runOnSubject(expected, context))
-    const own = await dropSharedVariants(await compare(run), expected.expectations, context)
-    const asRecorded = await markVaryingResults(own, expected, rerun)
-    const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
-    const verdict = moved
-      ? await judgeOnNewVersion(asRecorded, expected.expectations, moved)
-      : asRecorded
-    return { verdict, suspects: listSuspects(verdict, expected, context) }
+  const { expectations } = expected
+  const compare = (one: CheckedRun) => compareEveryRun(one, expectations, context)
+  const variants: CaseVerdict[] = []
+  const rerun = async (): Promise<CaseVerdict> => {
+    const all = await compare(await runOnSubject(expected, context))
+    variants.push(...all)
+    return all[0]
   }
-  const original = await judge(first)
-  const attempts = [original]
+  const attempts: Attempt[] = []
+  const judge = async (run: CheckedRun): Promise<void> => {
+    for (const compared of await compare(run)) {
+      const own = await dropSharedVariants(compared, expectations, context)
+      const asRecorded = await markVaryingResults(own, expected, rerun)
+      if (asRecorded.run !== own.run) variants.push(own)
+      const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
+      const verdict = moved ? await judgeOnNewVersion(asRecorded, expectations, moved) : asRecorded
+      attempts.push({ verdict, suspects: listSuspects(verdict, expected, context) })
+    }
+  }
+  await judge(first)
+  const [original] = attempts as [Attempt]
+  const hasSuspects = attempts.some(({ suspects }) => suspects.length > 0)
   const listOthers = (attempt: Attempt): Attempt[] => attempts.filter((one) => one !== attempt)
   const findConfirmed = (): Attempt | undefined =>
     attempts.find((attempt) =>
       attempt.suspects.some((one) => isRecurring(one, listOthers(attempt))),
     )
-  await rerunUntil(async () => attempts.push(await judge(await runOnSubject(expected, context))), {
+  await rerunUntil(async () => judge(await runOnSubject(expected, context)), {
     runsMax: CONFIRMATION_RUNS,
-    isDecided: () => original.suspects.length === 0 || findConfirmed() !== undefined,
+    isDecided: () => !hasSuspects || findConfirmed() !== undefined,
   })
+  for (const one of attempts) excuseChecked(markFlaky(one, listOthers(one)), expectations)
+  for (const one of variants) excuseChecked(markAsVariants(one, expected), expectations)
   const decisive = findConfirmed() ?? original
   return markFlaky(decisive, listOthers(decisive))
 }
@@ -124,7 +133,7 @@ const WHOLE_CASE = 'case'
 
 function isRecurring({ doubt, key }: Suspect, others: readonly Attempt[]): boolean {
   const seen = others.filter(({ suspects }) => suspects.some((one) => one.key === key)).length
-  return isConfirmed(doubt, { seen, of: CONFIRMATION_RUNS })
+  return isConfirmed(doubt, { seen: Math.min(seen, CONFIRMATION_RUNS), of: CONFIRMATION_RUNS })
 }
 
 /** If the case fails before all reruns are done, its other regressions stand, because they may be consequences. */

@@ -2,16 +2,18 @@ import { isUsableReference } from '../../../core/history.js'
 import { findLostOutcome } from '../../../execute/ends-connection.js'
 import type { EventBody } from '../../../report/events.js'
 import { buildNote } from '../../../report/note.js'
-import { hasFailedLogin } from '../../../runner/cases/run-case.js'
+import { abandonFailedLogin, hasFailedLogin } from '../../../runner/cases/run-case.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
 import { judgeCase, runOnSubject } from './check-case.js'
 import { isRegression } from './compare.js'
+import { excuseRecorded } from './excuse-checks.js'
 import { listFaultClaims } from './fault-claims.js'
 import { listFileEvents } from './file-evidence.js'
 import { keepUnchangedSteps, runUnrecordedFile } from './first-run.js'
 import { Instability } from './instability.js'
 import { RegressionLog } from './regression-log.js'
 import type { CheckContext, CheckedRun } from './run-checks.js'
+import { observeCase } from './run-checks.js'
 import { describeSlowdown } from './slow-steps.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
@@ -54,10 +56,13 @@ export async function checkSuite(
     run: async ([at, given]) => {
       context.tell?.(`${checked + 1} of ${selected.length}: ${given.name}`)
       const startedMs = context.nowMs()
-      const on = warnOfLossesInOlderCase(given, given.lake ?? context, emit)
+      const on = warnOfLossesInOlderCase(given, observeCase(given.lake ?? context, given.id), emit)
       const { one: recorded, run } = await runFirstTime(given, on)
       // The state that makes the login fail can outlast the retries, so the case gets a last try at the end.
-      if (at < selected.length && hasFailedLogin(run.trial)) return void queue.push(given)
+      if (at < selected.length && hasFailedLogin(run.trial)) {
+        await abandonFailedLogin(run.trial, on)
+        return void queue.push(given)
+      }
       const verdict = await judgeCase(run, { ...recorded, instability }, on)
       const elapsedMs = context.nowMs() - startedMs
       logs.get(given.lake ?? context)?.add(recorded, verdict, { elapsedMs })
@@ -77,6 +82,8 @@ export async function checkSuite(
         hungCases += 1
     },
     finish: async (cut) => {
+      for (const { id, lake, expectations } of cut ? selected : [])
+        excuseRecorded(expectations, observeCase(lake ?? context, id))
       const crash = !cut && !mayBeDown && (await context.describeLateCrash?.())
       if (crash) emit({ type: 'subject-died', reason: `${crash}, ${lastName}` })
       for (const log of logs.values()) await log.triage(suiteFlags)

@@ -3,6 +3,7 @@ import type { Plan, Step } from '../../../core/plan.js'
 import { findFirstMismatch } from '../../../execute/both-sides/trial.js'
 import { escapeWord, formatCheckId, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
+import { excuseChecked } from './excuse-checks.js'
 import type { Expectations } from './expectation.js'
 import { markUnrecorded } from './older-formats.js'
 import {
@@ -21,34 +22,44 @@ export interface CaseVerdict {
   readonly nondeterministic: number
 }
 
-/** If a case ran several times, returns the verdict of an execution with a regression, or else that of the last. */
+/**
+ * Compares a run, and the case's other executions that have not been compared yet. Returns the run's verdict
+ * and those with a new failure, one of which comes first. The mismatches of the others are excused.
+ */
 export async function compareEveryRun(
   run: CheckedRun,
   expectations: Expectations,
   context: CheckContext,
-): Promise<CaseVerdict> {
+): Promise<readonly [CaseVerdict, ...CaseVerdict[]]> {
+  const { execution, evidence } = run.trial
+  if (execution) execution.isReceived = true
   const verdict = await compareRun(run, expectations, context)
-  const hasNewFailure = (
-    { changes, run: { trial } }: CaseVerdict,
-    recorded: Expectations,
-  ): boolean =>
-    changes.some((change) => {
-      // A rejected write changes the values with which a later check fails.
-      const mayFollow = trial.evidence.rejected?.some(
-        ({ stepIndex }) => stepIndex < (change.result?.stepIndex ?? Infinity),
-      )
-      const isRecorded = recorded.get(formatCheckId(change))?.status === 'fail'
-      return isRegression(change) && change.result?.failure && !(isRecorded && mayFollow)
-    })
-  if (hasNewFailure(verdict, expectations)) return verdict
-  for (const trial of run.trial.otherRuns ?? []) {
-    const recorded = moveExpectations(expectations, run.trial.evidence.plan, trial.evidence.plan)
-    const other = await compareRun(toCheckedRun(trial, context), recorded, context)
+  const failed: CaseVerdict[] = []
+  for (const open of execution?.ledger.listOpen(execution.from) ?? []) {
+    const one = open.parent ?? open
+    if (one.isReceived || !one.trial) continue
+    one.isReceived = true
+    const recorded = moveExpectations(expectations, evidence.plan, one.trial.evidence.plan)
+    const other = await compareRun(toCheckedRun(one.trial, context), recorded, context)
+    const changes = other.changes.filter(
+      (change) => change.result && !mayFollowRejection(change, other, recorded),
+    )
     // An abandoned attempt has failing checks that only follow from its skipped steps, but no such mismatches.
-    if (findFirstMismatch(other.run.trial) && hasNewFailure(other, recorded))
-      return { ...other, changes: other.changes.filter(({ result }) => result) }
+    if (findFirstMismatch(other.run.trial) && changes.some(isRegression))
+      failed.push({ ...other, changes })
+    else excuseChecked({ ...other, changes }, recorded)
   }
-  return verdict
+  const [first, ...rest] = failed
+  const isNew = (one: Change) =>
+    isRegression(one) && one.result && !mayFollowRejection(one, verdict, expectations)
+  return first && !verdict.changes.some(isNew) ? [first, verdict, ...rest] : [verdict, ...failed]
+}
+
+/** A rejected write changes the values with which a later check fails. */
+function mayFollowRejection(change: Change, { run }: CaseVerdict, recorded: Expectations): boolean {
+  const at = change.result?.stepIndex ?? Infinity
+  const isAfter = run.trial.evidence.rejected?.some(({ stepIndex }) => stepIndex < at) === true
+  return isAfter && recorded.get(formatCheckId(change))?.status === 'fail'
 }
 
 /** Renumbers the steps for an attempt that still had the statements which were then skipped. */

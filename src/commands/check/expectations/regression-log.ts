@@ -73,6 +73,8 @@ export class RegressionLog {
     }
     for (const event of listSuiteBasics(plan, basics)) this.emit(event)
     this.addRegressions(recorded, verdict)
+    if (verdict.changes.some(isRegression))
+      for (const one of this.context.ledger?.listOpen(id) ?? []) one.release()
     const regressed = new Set(verdict.changes.filter(isRegression).map(formatCheckId))
     for (const [key, { failure }] of verdict.run.results)
       if (failure && !regressed.has(key))
@@ -130,7 +132,13 @@ export class RegressionLog {
           : event,
       )
     }
-    const options = { ...context, confirm: 1, known: new KnownDifferences([]), before: [] }
+    const options = {
+      ...context,
+      confirm: 1,
+      known: new KnownDifferences([]),
+      before: [],
+      ledger: undefined,
+    }
     // The case keeps the names of different shards apart.
     const nameOf = (count: number): string => `R${count} ${buildCaseKey(first.from)}`
     const findings = new Findings(sides, options, new FindingsLog(sides, emit, { nameOf }))

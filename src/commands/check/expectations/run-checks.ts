@@ -1,4 +1,5 @@
-import type { Plan } from '../../../core/plan.js'
+import type { CaseId, Plan } from '../../../core/plan.js'
+import type { Ledger } from '../../../execute/both-sides/ledger.js'
 import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
 import { executeWithRejections } from '../../../execute/both-sides/permitted-rejections.js'
 import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.js'
@@ -14,6 +15,7 @@ export interface CheckContext
     Pick<Investigation, 'perturbed' | 'nowMs' | 'grammar' | 'reduceBudgetMs' | 'tell'> {
   /** Returns the same context with DuckLake clients as its sides. Unset if these sides are clients. */
   readonly openLake?: () => Promise<CheckContext | { readonly because: string }>
+  readonly ledger?: Ledger
   readonly describeLateCrash?: () => Promise<string | undefined>
   /** Set if the server has moved to another DuckDB version. Resolves to undefined if that version is unavailable. */
   readonly openNewVersion?: () => Promise<CheckContext | undefined>
@@ -56,7 +58,7 @@ export async function dropNondeterministic(
 
 /** Judges the subject's results against a new run of the context's reference. */
 export async function rerunReference(
-  { trial: { evidence } }: CheckedRun,
+  { trial: { evidence, execution } }: CheckedRun,
   { sides, settings, oracles }: CheckContext,
 ): Promise<CheckedRun> {
   const { profile } = sides
@@ -65,6 +67,12 @@ export async function rerunReference(
   )
   // The replay of concurrent clients has no final state if their order is unknown.
   const reference = evidence.reference.state.length > 0 ? history : { ...history, state: [] }
-  const trial = judgeWithOracles({ ...evidence, reference }, sides, oracles)
+  const trial = { ...judgeWithOracles({ ...evidence, reference }, sides, oracles), execution }
   return { trial, results: checkTrial(trial, profile) }
+}
+
+/** The context in which a case's executions are logged. A recording has none, because it accepts every failure. */
+export function observeCase<Context extends CheckContext>(context: Context, from: CaseId): Context {
+  const { ledger, settings } = context
+  return { ...context, settings: { ...settings, observer: ledger && { ledger, from } } }
 }

@@ -32,10 +32,7 @@ export async function markVaryingResults(
   let fatal: CaseVerdict | undefined
   const run = async (): Promise<void> => {
     const later = await rerun()
-    const isNew = (one: Change): boolean =>
-      isFatal(one.result?.failure) ||
-      (hasWrongData(one.result?.failure) && !mayBeVariant(one, recording))
-    if (later.changes.some((one) => isRegression(one) && isNew(one))) fatal = later
+    if (markAsVariants(later, recording).changes.some(isRegression)) fatal = later
     const changed = new Set(later.changes.map(formatCheckId))
     for (const one of candidates) {
       const id = formatCheckId(one)
@@ -55,6 +52,16 @@ export async function markVaryingResults(
     (one): Change => (isVariant(one) ? { ...one, kind: 'flaky' } : one),
   )
   return fatal ?? { ...verdict, changes }
+}
+
+/** In a rerun that looks for variants, only a crash, a hang or other wrong data is a regression by itself. */
+export function markAsVariants(verdict: CaseVerdict, recording: Recording): CaseVerdict {
+  const isNew = (one: Change): boolean =>
+    isFatal(one.result?.failure) ||
+    (hasWrongData(one.result?.failure) && !mayBeVariant(one, recording))
+  const mark = (one: Change): Change =>
+    isRegression(one) && !isNew(one) ? { ...one, kind: 'flaky' } : one
+  return { ...verdict, changes: verdict.changes.map(mark) }
 }
 
 /** Whether only the hash of the result differs, and results with this symptom varied elsewhere in the suite. */

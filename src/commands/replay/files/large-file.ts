@@ -106,6 +106,7 @@ export async function replayLargeFile(
       log,
       totals,
       ledger,
+      observations: record.ledger,
       onProgress,
       windowSteps,
       from: { ...id, seed: '0' },

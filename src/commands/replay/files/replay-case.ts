@@ -3,13 +3,7 @@ import { clock } from '../../../config/surroundings.js'
 import type { SourcePlace } from '../../../core/input.js'
 import type { CaseId, Step } from '../../../core/plan.js'
 import { isCutShort } from '../../../execute/both-sides/cut-short.js'
-import { keepOtherRuns, listRuns } from '../../../execute/both-sides/other-runs.js'
-import {
-  findFirstMismatch,
-  judgeWithOracles,
-  type Trial,
-  tryPlan,
-} from '../../../execute/both-sides/trial.js'
+import { findFirstMismatch, type Trial, tryPlan } from '../../../execute/both-sides/trial.js'
 import type { TrialSettings } from '../../../execute/both-sides/trial-settings.js'
 import { unanswered } from '../../../execute/both-sides/unanswered.js'
 import { mergeReasons } from '../../../report/case-tables.js'
@@ -24,8 +18,8 @@ import { listLossIncidents } from '../../../runner/events/indeterminate-events.j
 import { StepResults } from '../../../runner/input/step-results.js'
 import { checkCrashAfterCase, findEndStateLoss } from '../../../triage/confirm/delayed-crash.js'
 import type { Investigation } from '../../../triage/confirm/investigation.js'
-import { listDroppedCommits } from '../../../triage/confirm/lost-connection.js'
 import type { CaseInParts } from '../../../triage/confirm/rest-of-case.js'
+import { excuseVanished } from '../../../triage/excuse/excuses.js'
 import {
   buildKnownMatchedEvent,
   describeKnownSkips,
@@ -61,7 +55,7 @@ export interface ExecutedCase {
 /** Runs one case on both sides. Throws TargetLost and Interrupted. */
 export async function executeCase(
   whole: PreparedCase,
-  { run, watches, isOnce }: ReplayCaseOptions,
+  { run, watches, isOnce, index }: ReplayCaseOptions,
   sides = run.opened.sides,
 ): Promise<ExecutedCase> {
   const startedMs = clock.nowMs()
@@ -71,6 +65,7 @@ export async function executeCase(
   results.skipKnown(plan, run.known)
   const { kept, notSent } = run.known.withoutKnownReads(plan)
   const loaded = keepSteps(whole.loaded, kept, describeKnownSkips(notSent))
+  const observer = { ledger: run.record.ledger, from: { workload: whole.name, seed: '0', index } }
   const note = `${whole.name}: a login failed, so the case ran again`
   const { trial, skipped, sent, findRejection } = await runFile(
     isOnce ? { ...loaded, case: { ...loaded.case, header: { ...header, repeat: 1 } } } : loaded,
@@ -78,7 +73,7 @@ export async function executeCase(
       sides,
       oracles,
       signal,
-      settings: { ...settings, signal, watches },
+      settings: { ...settings, signal, watches, observer },
       onLoginRetry: isOnce ? undefined : () => emitSubjectNote(run, note),
       takeInternalLoss: run.opened.takeInternalLoss,
     },
@@ -109,6 +104,8 @@ export async function judgeExecutedCase(
   const startedMs = clock.nowMs() - elapsedMs
   const { opened, investigation } = place.run
   const { sides } = opened
+  const id: CaseId = { workload: one.name, seed: '0', index: place.index }
+  const hadOthers = place.run.record.ledger.listOpen(id).some((other) => other !== asSent.execution)
   const { trial: asRun, accepted } = await excludeKnownDifferences(asSent, one, place)
   const isLong = clock.nowMs() - startedMs > LONG_CASE_MS
   const triaged = await triageReplayedTrial(asRun, one, { ...place, investigation, isLong })
@@ -117,13 +114,12 @@ export async function judgeExecutedCase(
   if (triaged.whole) opened.takeInternalLoss?.()
   for (const [evidence] of triaged.whole?.done ?? []) results.observeRest(evidence)
   if (triaged.whole) results.observeRest(triaged.whole.trial.evidence)
-  const id: CaseId = { workload: one.name, seed: '0', index: place.index }
   const first = buildCaseFinishedEvent(id, trial, {
     elapsedMs: clock.nowMs() - startedMs,
     newFeatures: [],
     because,
     gaps: listKnownWriteGaps(trial, [...accepted, ...triaged.events], place.run.known),
-    fixedKind: place.isNamed ? findFixedMismatchKind(trial, one) : undefined,
+    fixedKind: place.isNamed && !hadOthers ? findFixedMismatchKind(trial, one) : undefined,
     hashed: { profile: sides.profile },
     mayFail: allowsErrorsOnBothSides(one.loaded),
     skipped: one.loaded.skipped.map(({ reason, unit, count, gap = 'not-sent' }) => ({
@@ -165,8 +161,15 @@ async function excludeKnownDifferences(
   if (!found || found.seen.length === 0) return { trial, accepted: [] }
   const accepted = found.seen.map((one) => buildKnownMatchedEvent(one, { workload, index }))
   const { oracles, settings } = run.investigation
-  const rest = await tryPlan(found.plan, run.opened.sides, oracles, settings)
-  return { trial: keepOtherRuns(rest, trial.otherRuns ?? []), accepted }
+  const observer = { ledger: run.record.ledger, from: { workload, seed: '0', index } }
+  const rest = await tryPlan(found.plan, run.opened.sides, oracles, { ...settings, observer })
+  const names = [...new Set(found.seen.map(({ known }) => known.name))].join(', ')
+  excuseVanished(
+    trial,
+    { ...trial, verdicts: [] },
+    { reason: 'known', evidence: `${rest.execution?.id} ran the case without ${names}` },
+  )
+  return { trial: rest, accepted }
 }
 
 /**
@@ -174,12 +177,12 @@ async function excludeKnownDifferences(
  * every applicable oracle now agrees.
  */
 function findFixedMismatchKind(
-  { verdicts, evidence, runs = 1, otherRuns }: Trial,
+  { verdicts, evidence, runs = 1 }: Trial,
   { loaded }: NamedCase,
 ): string | undefined {
   const { kind, oracle, repeat = 1 } = loaded.case.header
   const now = verdicts.find((one) => oracle === undefined || one.oracle.name === oracle)
-  const isClean = !otherRuns && verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
+  const isClean = verdicts.every(({ verdict }) => verdict.kind !== 'mismatch')
   const agrees = isClean && !findEndStateLoss(evidence.subject) && now?.verdict.kind === 'agree'
   return agrees && runs >= repeat ? kind : undefined
 }
@@ -215,18 +218,20 @@ async function triageReplayedTrial(
   place: CaseTriageOptions,
 ): Promise<CaseTriageResult> {
   const upstream = findUpstreamBugs(trial, place.run.opened.sides.profile)
-  const found = [...listRuns(trial), ...upstream].map(findFirstMismatch).find(Boolean)
+  const logged = place.run.record.ledger.listOpen({
+    workload: one.name,
+    seed: '0',
+    index: place.index,
+  })
+  const found = [trial, ...upstream].map(findFirstMismatch).find(Boolean) ?? logged[0]?.unexcused[0]
   if (found) return triageReplayedMismatch(formatMismatchKind(found.mismatch), trial, one, place)
-  // A statement that gets no response is a finding, whichever oracles were selected.
+  // The server may have exited after its last response.
   const { run, investigation } = place
   const { sides } = run.opened
-  const ofAnswers =
-    (await checkCrashAfterCase(trial, sides, investigation.settings)) ??
-    judgeWithOracles(trial.evidence, sides, [unanswered])
-  const first = findFirstMismatch(ofAnswers)
-  // Failures among concurrent clients are left to the concurrency oracles.
-  if (!first || trial.evidence.concurrent)
-    return trial.evidence.subject.internalLoss || listDroppedCommits(trial.evidence).length > 0
+  const ofAnswers = await checkCrashAfterCase(trial, sides, investigation.settings)
+  const first = ofAnswers && findFirstMismatch(ofAnswers)
+  if (!first)
+    return trial.evidence.subject.internalLoss
       ? triageReplayedMismatch('lost connection', trial, one, place)
       : { trial, because: undefined, events: [] }
   const triaged = await triageReplayedMismatch(formatMismatchKind(first.mismatch), ofAnswers, one, {
@@ -252,7 +257,14 @@ async function triageReplayedMismatch(
   const settings = { ...investigation.settings, ...((isLong || opened.restart) && { signal }) }
   const record = new CaseLog(one, place)
   const from = { workload: one.name, seed: '0', index }
-  const options = { ...investigation, settings, tell, known, isFile: true }
+  const options = {
+    ...investigation,
+    settings,
+    tell,
+    known,
+    isFile: true,
+    ledger: run.record.ledger,
+  }
   try {
     const triaged = await triageCase(trial, from, {
       sides: { ...opened.sides },

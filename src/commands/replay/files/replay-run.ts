@@ -7,7 +7,7 @@ import type { KnownDifferences } from '../../../triage/excuse/known/known-differ
 /** A run of existing cases. `investigation.signal` is aborted by Ctrl-C. */
 export interface ReplayRun {
   readonly opened: OpenedSides
-  readonly record: Pick<RunRecord, 'emit' | 'within' | 'withholding' | 'folder'>
+  readonly record: Pick<RunRecord, 'emit' | 'within' | 'withholding' | 'folder' | 'ledger'>
   readonly investigation: Investigation
   readonly known: KnownDifferences
 }

@@ -2,19 +2,21 @@ import type { StepsPart } from '../../../cases/import/stream/case-stream.js'
 import { mayHaveDivergedRows } from '../../../compare/consequences.js'
 import { ERASED_AT_ONCE } from '../../../compare/required/uncovered.js'
 import { Interrupted } from '../../../core/errors.js'
-import type { GapReason } from '../../../core/gap.js'
-import { buildGap, buildStateGap } from '../../../core/gap.js'
+import { buildGap, buildStateGap, type GapReason } from '../../../core/gap.js'
 import type { Evidence, StepRecord } from '../../../core/history.js'
 import type { Plan, Step } from '../../../core/plan.js'
 import { ALL_VOLATILE } from '../../../core/replicas.js'
+import type { Oracle } from '../../../core/verdict.js'
 import { mismatchesIn, NODE_ORACLE, type Verdict, verdictOf } from '../../../core/verdict.js'
-import { listRetriedRuns } from '../../../execute/both-sides/other-runs.js'
+import { listPlacedMismatches } from '../../../execute/both-sides/ledger.js'
+import { listRetriedRuns } from '../../../execute/both-sides/retried-runs.js'
 import { findStepSkipReason } from '../../../execute/both-sides/step-skip-reason.js'
 import {
   findFirstMismatch,
   judgeWithOracles,
   listFirstOracleMismatches,
 } from '../../../execute/both-sides/trial.js'
+import type { Trial } from '../../../execute/both-sides/trial-settings.js'
 import { findVacuousStep } from '../../../runner/cases/account-for-file.js'
 import { describeNodes } from '../../../runner/events/hashes.js'
 import { StepResults } from '../../../runner/input/step-results.js'
@@ -23,6 +25,7 @@ import { restrictEvidence } from '../../../runner/restrict-evidence.js'
 import { skeleton } from '../../../sql/skeleton.js'
 import { changesSchema, mayChangeRows } from '../../../sql/statement-classes.js'
 import { controlsTransaction, statementKind } from '../../../sql/statement-kind.js'
+import { excuseVanished } from '../../../triage/excuse/excuses.js'
 import { describeKnownSkips } from '../../../triage/excuse/known/known-events.js'
 import { BothSides, findSplitPoint } from './both-sides.js'
 import { EarlierRetries } from './earlier-retries.js'
@@ -180,14 +183,12 @@ class LongReplay {
       ...(isVariant && { volatileColumns: [ALL_VOLATILE] }),
     }
     const { evidence } = this.earlier.before({ plan, ...states })
-    const trial = await this.judgeWindow.excludeVarying(
-      this.judgeWindow.judge(evidence, oracles),
-      oracles,
-    )
+    const trial = await this.observe(evidence, oracles)
     totals.nodes = describeNodes(states.subject)
     totals.addTrial(trial)
     this.mayDiffer ||= findFirstMismatch(trial) !== undefined
     await this.triage.investigateState(trial, where)
+    this.triage.release(trial)
   }
 
   private skip(step: Step, reason: string, gap?: GapReason): void {
@@ -230,6 +231,28 @@ class LongReplay {
       : restrictEvidence(window, { ...plan, steps })
   }
 
+  /** Judges evidence whose first `added` steps belong to earlier windows, and logs its mismatches. */
+  private async observe(evidence: Evidence, oracles: readonly Oracle[], added = 0): Promise<Trial> {
+    const { observations, from } = this.context
+    const restrict = (whole: Trial): Trial => ({
+      ...whole,
+      verdicts: whole.verdicts.map(({ oracle, verdict }) => ({
+        oracle,
+        verdict: added > 0 ? restrictVerdictToWindow(verdict, added) : verdict,
+      })),
+    })
+    const judged = this.judgeWindow.judge(evidence, oracles)
+    const logged = observations.add(restrict(judged), from)
+    // A window is too large for triage as a whole, so `WindowTriage` passes on its mismatches one by one.
+    if (logged.execution) logged.execution.isKeptBack = true
+    const steady = await this.judgeWindow.excludeVarying(judged, oracles)
+    if (steady === judged) return logged
+    return excuseVanished(logged, restrict(steady), {
+      reason: 'reference-varies',
+      evidence: 'two reruns of the reference',
+    })
+  }
+
   private async judge(window: Evidence): Promise<void> {
     const { sides, investigation, totals, log } = this.context
     const oracles = investigation.oracles.filter(({ readsState, checks }) => !readsState && !checks)
@@ -242,23 +265,16 @@ class LongReplay {
         because: vacuous.because,
         line: log.lines.get(window.plan.steps[vacuous.stepIndex] as Step),
       })
-    let added = 0
+
     if (findFirstMismatch(trial) || this.judgeWindow.hasDiverged) {
       const whole = this.earlier.before(window)
-      trial = await this.judgeWindow.excludeVarying(
-        this.judgeWindow.judge(whole.evidence, oracles),
-        oracles,
-      )
-      added = whole.added
+      trial = await this.observe(whole.evidence, oracles, whole.added)
     }
-    const { evidence } = trial
-    const verdicts = trial.verdicts.map(({ oracle, verdict }) => ({
-      oracle,
-      verdict: restrictVerdictToWindow(verdict, added),
-    }))
-    const found = listFirstOracleMismatches({ evidence, verdicts })
+    const { evidence, verdicts } = trial
+    const found = listPlacedMismatches(trial)
     const doubts: string[] = []
     for (const one of found) {
+      if (one.oracle !== found[0]?.oracle && this.triage.followsFromOther(one, found)) continue
       const line = log.lines.get(evidence.plan.steps[one.mismatch.stepIndex ?? -1] as Step) ?? 0
       log.line = line
       this.mayDiffer ||= mayHaveDivergedRows(one.mismatch, evidence)
@@ -266,8 +282,10 @@ class LongReplay {
       if (doubt === undefined) this.context.differs?.({ ...one, evidence, line })
       else doubts.push(doubt)
     }
+    this.triage.release(trial)
     const [because] = doubts
-    const isDoubtful = because !== undefined && doubts.length === found.length
+    const isDoubtful =
+      because !== undefined && doubts.length >= listFirstOracleMismatches(trial).length
     for (const { oracle, verdict } of verdicts) {
       const { ignored } = verdict
       const isInconclusive = isDoubtful && oracle === found[0]?.oracle

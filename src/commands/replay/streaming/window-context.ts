@@ -1,5 +1,6 @@
 import type { Evidence, InternalLoss } from '../../../core/history.js'
 import type { CaseId } from '../../../core/plan.js'
+import type { Ledger } from '../../../execute/both-sides/ledger.js'
 import type { JudgedMismatch } from '../../../execute/both-sides/trial.js'
 import type { Sides } from '../../../execute/both-sides/trial-settings.js'
 import type { NotRunReason } from '../../../runner/cases/prepare-cases.js'
@@ -22,6 +23,7 @@ export interface WindowReplayContext {
   readonly log: FileLog
   readonly totals: Totals
   readonly ledger: InputLedger
+  readonly observations: Ledger
   /** Set for the volatile variant, which compares only the nodes. */
   readonly isVariant?: boolean
   readonly takeInternalLoss?: () => InternalLoss | undefined

@@ -1,20 +1,24 @@
 import { compareNodes, compareWithReference } from '../../../compare/state-mismatch.js'
 import type { Evidence, History, InternalLoss } from '../../../core/history.js'
-import { LOCATION } from '../../../core/mismatch-location.js'
 import type { Plan, SessionSpec, Step } from '../../../core/plan.js'
 import type { Target } from '../../../core/target.js'
-import type { Mismatch } from '../../../core/verdict.js'
 import { isCutShort } from '../../../execute/both-sides/cut-short.js'
+import {
+  getObservation,
+  listPlacedMismatches,
+  type PlacedMismatch,
+} from '../../../execute/both-sides/ledger.js'
+import { isSamePlace } from '../../../execute/both-sides/recurrence.js'
 import {
   findFirstMismatch,
   type JudgedMismatch,
-  listFirstOracleMismatches,
   tryPlan,
 } from '../../../execute/both-sides/trial.js'
 import type { Trial } from '../../../execute/both-sides/trial-settings.js'
 import { pluralize } from '../../../report/numbers.js'
 import { restrictEvidence } from '../../../runner/restrict-evidence.js'
 import { buildInternalLoss } from '../../../triage/confirm/lost-connection.js'
+import { excuseObservation } from '../../../triage/excuse/excuses.js'
 import { Findings } from '../../../triage/findings.js'
 import { generateDependencySlices } from '../../../triage/reduce/plans/slice.js'
 import { normalizePlan } from '../../../triage/reduce/plans/tidy.js'
@@ -33,7 +37,11 @@ export class WindowTriage {
     private readonly earlier: EarlierSteps,
   ) {
     const { sides, investigation, known, log, from } = context
-    this.findings = new Findings(sides, { ...investigation, known, isFile: true }, log)
+    this.findings = new Findings(
+      sides,
+      { ...investigation, known, isFile: true, ledger: context.observations },
+      log,
+    )
     this.findings.begin(from)
   }
 
@@ -53,7 +61,7 @@ export class WindowTriage {
       findings.settings.onStep?.({ plan: evidence.plan, records: evidence.subject.records })
       findings.lost(buildInternalLoss(loss.statements, loss.outcome))
       await findings.consider({ evidence, verdicts: [] }, from)
-      while (await findings.next());
+      await findings.drain()
     }
     await findings.end()
   }
@@ -74,8 +82,14 @@ export class WindowTriage {
         ...compareNodes(evidence),
       ].flatMap((one) => one?.keys ?? [])
     const repeated = new Set(again && listKeys(again.evidence))
-    if (again && (log.shown.size > 0 || listKeys(trial.evidence).every((key) => repeated.has(key))))
+    if (
+      again &&
+      (log.shown.size > 0 || listKeys(trial.evidence).every((key) => repeated.has(key)))
+    ) {
+      for (const one of listPlacedMismatches(trial))
+        settleByRerun(one, again, (other) => other.oracle === one.oracle)
       return
+    }
     const because = isOptional
       ? `${RERUNS_PER_FILE_MAX} differences of this file were reduced before`
       : this.explainNotReproduced(plan)
@@ -90,10 +104,10 @@ export class WindowTriage {
    * Reruns a mismatch on clean schemas, after the earlier statements that it may depend on. If it
    * does not reproduce, it is reported unreduced. Returns a reason if the mismatch is inconclusive.
    */
-  async investigateMismatch(one: JudgedMismatch, evidence: Evidence): Promise<string | undefined> {
+  async investigateMismatch(one: PlacedMismatch, evidence: Evidence): Promise<string | undefined> {
     const { from, log } = this.context
     const { plan } = evidence
-    const { stepIndex = -1, mismatch } = one.mismatch
+    const { stepIndex = -1 } = one.mismatch
     const step = plan.steps[stepIndex] as Step
     const byItself = buildMismatchTrial(one, evidence, { ...plan, steps: [step] })
     if (this.findings.recognises(byItself, from)) return undefined
@@ -114,11 +128,11 @@ export class WindowTriage {
     try {
       log.doubt = undefined
       for (const again of plans) {
-        const isSame = ({ mismatch: other }: JudgedMismatch) =>
-          other.mismatch === mismatch &&
-          getColumn(other) === getColumn(one.mismatch) &&
-          again.steps[other.stepIndex ?? -1] === step
-        if (!(await this.reproduces(again, isSame))) continue
+        const isSame = (other: PlacedMismatch) =>
+          isSamePlace(one, other) && again.steps[other.mismatch.stepIndex ?? -1] === step
+        const rerun = await this.reproduces(again, isSame)
+        if (!rerun) continue
+        settleByRerun(one, rerun, isSame)
         return this.findings.recognises(byItself, from) ? undefined : log.doubt
       }
     } catch (error) {
@@ -136,16 +150,32 @@ export class WindowTriage {
    */
   private async reproduces(
     plan: Plan,
-    isWanted: (found: JudgedMismatch) => boolean,
+    isWanted: (found: PlacedMismatch) => boolean,
   ): Promise<Trial | undefined> {
     const { sides, investigation, from } = this.context
-    const trial = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
-    const shows = (verdicts: Trial['verdicts']) =>
-      listFirstOracleMismatches({ ...trial, verdicts }).some(isWanted)
-    if (!trial.verdicts.some((one) => shows([one]))) return undefined
+    const tried = await tryPlan(plan, sides, investigation.oracles, investigation.settings)
+    if (!listPlacedMismatches(tried).some(isWanted)) return undefined
+    const trial = this.context.observations.add(tried, from, 'experiment')
     await this.findings.consider(trial, from)
-    while (await this.findings.next());
+    await this.findings.drain()
     return trial
+  }
+
+  /** A window's results are large, and a file that has failed needs no further excuses for them. */
+  release({ execution }: Trial): void {
+    if (this.findings.count > 0) execution?.release()
+  }
+
+  /** Whether a later oracle's mismatch needs no triage: the file has failed, or its statement has an excuse. */
+  followsFromOther(one: PlacedMismatch, all: readonly PlacedMismatch[]): boolean {
+    const own = getObservation(one.mismatch)
+    const cause = all
+      .filter(({ mismatch }) => mismatch.stepIndex === one.mismatch.stepIndex)
+      .map(({ mismatch }) => getObservation(mismatch))
+      .find((other) => other?.excuse)
+    if (own && cause)
+      excuseObservation(own, { reason: 'follows', evidence: 'it is in the same statement' }, cause)
+    return own?.excuse !== undefined || this.findings.count > 0
   }
 
   private explainNotReproduced({ steps }: Plan): string {
@@ -154,8 +184,18 @@ export class WindowTriage {
   }
 }
 
-function getColumn(mismatch: Mismatch): string | undefined {
-  return mismatch[LOCATION]?.cell?.column.name
+/** The triage of a rerun stands for the mismatch that it has reproduced. */
+function settleByRerun(
+  { mismatch }: PlacedMismatch,
+  rerun: Trial,
+  isSame: (other: PlacedMismatch) => boolean,
+): void {
+  const own = getObservation(mismatch)
+  const same = listPlacedMismatches(rerun)
+    .filter(isSame)
+    .map((one) => getObservation(one.mismatch))
+  if (own && same.every((one) => one?.excuse))
+    excuseObservation(own, { reason: 'follows', evidence: 'a rerun has reproduced it' }, same[0])
 }
 
 function buildMismatchTrial(

@@ -7,6 +7,7 @@ import { type CorpusCaseResult, checkCases } from '../../../../src/commands/corp
 import { toCorpusFile } from '../../../../src/commands/corpus/corpus-check.js'
 import { loadCorpus } from '../../../../src/commands/corpus/corpus-folder.js'
 import { nextScope } from '../../../../src/config/surroundings.js'
+import { Ledger } from '../../../../src/execute/both-sides/ledger.js'
 import type { Sides } from '../../../../src/execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../../../src/report/events.js'
 import { ORACLES } from '../../../../src/runner/registry.js'
@@ -65,6 +66,7 @@ async function check(folder: string, workers: number, timeoutMs = 30_000) {
     record: {
       emit: (event) => void events.push(event),
       within: () => undefined,
+      ledger: new Ledger(),
       folder: directory,
     },
     opened: {

@@ -1,3 +1,4 @@
+import type { Excuse, ExcuseReason } from '../../core/excuse.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import type { CaseId } from '../../core/plan.js'
 import { formatValueSymptom } from '../../core/value-format.js'
@@ -7,7 +8,6 @@ import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../../report/find
 import type { InvestigationResult } from '../confirm/investigation.js'
 import { confirmLaggingResponses, findFirstLagging } from '../confirm/lagging-responses.js'
 import { isInternalStatement, type Losses } from '../confirm/losses.js'
-import type { KnownOccurrence } from '../excuse/known/known-events.js'
 import type { Cause } from '../explain/explanation.js'
 import { describeStepsForReport } from '../explain/steps-shown.js'
 import { mayFollowWrite } from '../explain/symptoms.js'
@@ -17,17 +17,21 @@ import type {
   LearningSides,
   SeenDifference,
 } from '../findings-options.js'
-import type { CaseDifference } from './case-difference.js'
-import { listCaseDifferences } from './differences.js'
-import { buildFinding, buildFindingDifferenceKey, type Finding } from './finding.js'
-import { computeResultsId } from './identity/answers-id.js'
-import { buildDifferenceKey, type DifferenceKey } from './identity/difference-key.js'
-import { getCulpritSql } from './identity/signature.js'
-import { getWaitingGroup, Queue, type WaitingDifference } from './queue.js'
-import { buildSymptomKey, Repeats } from './repeats.js'
-import { buildUnreduced } from './unreduced.js'
+import type { CaseDifference } from '../group/case-difference.js'
+import { listCaseDifferences } from '../group/differences.js'
+import { buildFinding, buildFindingDifferenceKey, type Finding } from '../group/finding.js'
+import { computeResultsId } from '../group/identity/answers-id.js'
+import { buildDifferenceKey, type DifferenceKey } from '../group/identity/difference-key.js'
+import { getCulpritSql } from '../group/identity/signature.js'
+import { getWaitingGroup, Queue, type WaitingDifference } from '../group/queue.js'
+import { buildSymptomKey, Repeats } from '../group/repeats.js'
+import { buildUnreduced } from '../group/unreduced.js'
+import { excuseDifference, isExcused, listObservations } from './excuses.js'
+import type { KnownOccurrence } from './known/known-events.js'
 
-/** Records what each mismatch turns out to be: a finding, a repeat of one, or a known difference. */
+type Concluded = Pick<WaitingDifference, 'difference' | 'original'>
+
+/** Records what each mismatch turns out to be: a finding, a repeat of one, or something that has an excuse. */
 export class Conclusions {
   /** The mismatches that have no conclusion yet. */
   readonly queue = new Queue()
@@ -37,6 +41,8 @@ export class Conclusions {
   /** The display groups of the findings that fail the run. */
   private readonly groups: Set<string>
   private readonly byResultsId: ReadonlyMap<string, string>
+  /** The excuse of each finding that does not fail the run, by id. */
+  private readonly external = new Map<string, Excuse>()
   private lateId: string | undefined
   /** Whether the subject has ever reported an open transaction. */
   hasReportedTransaction = false
@@ -50,6 +56,7 @@ export class Conclusions {
     const { before = [] } = options
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
     this.repeats.addLogged(before)
+    for (const { id, blame, attribution } of closed) this.noteBlame(id, blame, attribution)
     this.groups = new Set(closed.filter(isCounted).map((one) => getFindingGroup(one)))
     this.byResultsId = new Map(
       before.flatMap((event) => {
@@ -67,13 +74,11 @@ export class Conclusions {
   add(waiting: WaitingDifference, isFurther = false): void {
     const { difference, from } = waiting
     const { known, key, oracle, mismatch } = difference
-    if (known) {
-      this.record.accepted(buildKnownOccurrence(known, key, false), from)
-      return
-    }
+    if (known) this.accept(buildKnownOccurrence(known, key, false), waiting)
+    if (known || isExcused(difference)) return
     const answers = computeResultsId(waiting.trial.evidence, mismatch) ?? ''
     const cause = this.repeats.find(difference) ?? this.byResultsId.get(answers)
-    if (cause !== undefined) this.record.again(cause, waiting)
+    if (cause !== undefined) this.again(cause, waiting)
     else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
       this.record.seen({ oracle, mismatch }, getDifferenceSql(difference), from)
   }
@@ -92,7 +97,7 @@ export class Conclusions {
     const step = late?.mismatch.stepIndex
     if (!late || step === undefined) return undefined
     if (this.lateId !== undefined) {
-      this.record.again(this.lateId, { difference: late, trial, from })
+      this.again(this.lateId, { difference: late, trial, from })
       return step
     }
     const mismatch = await confirmLaggingResponses(trial, step, { sides: this.sides, settings })
@@ -105,6 +110,7 @@ export class Conclusions {
     this.lateId = finding.id
     this.groups.add(getGroup(finding, this.sides))
     this.record.finding(finding, { difference, others: all, trial, from })
+    this.settle(finding.id, { difference: late })
     return step
   }
 
@@ -124,24 +130,65 @@ export class Conclusions {
       this.queue.takeLike(difference)
       if (id !== undefined) this.again(id, waiting)
       else if (difference.oracle.needsRepetition && !difference.regressionGroup)
-        this.record.nothing(`${difference.mismatch.summary}; no time was left to repeat it`, from)
+        for (const one of [waiting, ...alike])
+          this.doubt(
+            one,
+            'not-reproduced',
+            `${difference.mismatch.summary}; no time was left to repeat it`,
+          )
       // A connection lost during one of goldeneye's internal statements may only mean that someone
       // restarted the server.
       else if (isInternalStatement(waiting) || isListed) {
         if (!listed.has(symptom)) this.record.seen(difference, getDifferenceSql(difference), from)
         listed.add(symptom)
+        if (this.count > 0) for (const one of [waiting, ...alike]) this.settle('', one)
       } else {
         const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
         this.untriaged.set(symptom, reported)
-        for (const one of alike) this.record.again(reported, one)
+        for (const one of alike) this.again(reported, one)
       }
     }
   }
 
+  /** A known difference excuses only this mismatch, and not those that share its fingerprint. */
   again(cause: Cause, waiting: Omit<WaitingDifference, 'others'>, isConsequence = false): void {
-    for (const one of [waiting, ...(waiting.alike ?? [])])
-      if (typeof cause === 'string') this.record.again(cause, { ...one, isConsequence })
-      else this.record.accepted(buildKnownOccurrence(cause, one.difference.key, true), one.from)
+    if (typeof cause !== 'string')
+      this.accept(buildKnownOccurrence(cause, waiting.difference.key, true), waiting)
+    else
+      for (const one of [waiting, ...(waiting.alike ?? [])]) {
+        this.record.again(cause, { ...one, isConsequence })
+        this.settle(cause, one)
+      }
+  }
+
+  private accept(
+    known: KnownOccurrence,
+    { difference, original = difference, from }: Concluded & { readonly from: CaseId },
+  ): void {
+    this.record.accepted(known, from)
+    excuseDifference(original, { reason: 'known', evidence: known.known.name })
+  }
+
+  private doubt(
+    { difference, original = difference, from }: WaitingDifference,
+    reason: ExcuseReason,
+    evidence: string,
+  ): void {
+    this.record.nothing(evidence, from)
+    excuseDifference(original, { reason, evidence })
+  }
+
+  /** Excuses a mismatch if its finding does not fail the run. Otherwise its execution needs no more triage. */
+  private settle(id: string, { difference, original = difference }: Concluded): void {
+    const excuse = this.external.get(id)
+    if (excuse) excuseDifference(original, excuse)
+    else for (const { execution } of listObservations(original)) execution.release()
+  }
+
+  private noteBlame(id: string, blame: string | undefined, sentence = ''): void {
+    if (describeExternalBlame({ blame }))
+      this.external.set(id, { reason: blame as ExcuseReason, evidence: `${id}: ${sentence}` })
+    else this.external.delete(id)
   }
 
   reportUnrepeatable(waiting: WaitingDifference, observed: string): void {
@@ -155,6 +202,8 @@ export class Conclusions {
     const finding = buildUnreduced(waiting, { from, sides: this.sides, observed })
     this.groups.add(getGroup(finding, this.sides))
     this.record.finding(finding, waiting)
+    this.noteBlame(finding.id, undefined)
+    this.settle(finding.id, waiting)
     return finding.id
   }
 
@@ -179,25 +228,34 @@ export class Conclusions {
       if (known || !mayFollowWrite(key) || (mismatch.stepIndex ?? fromStep) < fromStep) continue
       this.again(cause, { ...seen, difference }, true)
     }
-    this.queue.forget(seen, fromStep)
   }
 
   conclude(waiting: WaitingDifference, conclusion: InvestigationResult): Cause | undefined {
-    const { difference, from } = waiting
+    const { difference, original = difference } = waiting
     if (difference.regressionGroup) return this.concludeRegression(waiting, conclusion)
-    if (conclusion.kind === 'doubtful') return void this.record.nothing(conclusion.because, from)
+    if (conclusion.kind === 'doubtful')
+      return void this.doubt(
+        waiting,
+        difference.oracle.needsRepetition ? 'not-reproduced' : 'reference-varies',
+        conclusion.because,
+      )
     const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
     if (often) return void this.reportUnrepeatable(waiting, often)
     const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
     const known = this.options.known.ofFinding(conclusion, reducedKey)
     this.options.known.learn(difference.key, known)
     if (known) {
-      this.record.accepted(buildKnownOccurrence(known, reducedKey, true), from)
+      this.accept(buildKnownOccurrence(known, reducedKey, true), waiting)
       return known
     }
     // An unconfirmed finding says nothing about similar mismatches, so they are not counted as its repeats.
-    if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined)
+    if (conclusion.status === 'unconfirmed' && conclusion.observed === undefined) {
+      excuseDifference(original, {
+        reason: 'not-reproduced',
+        evidence: `${conclusion.id}: 0 of ${conclusion.of} reruns`,
+      })
       return void this.record.finding(conclusion, waiting)
+    }
     const { id, attribution, reduction, case: reduced } = conclusion
     const elsewhere = describeExternalBlame({ blame: attribution?.blame })
     const isMinimal = reduction?.minimal === true
@@ -207,6 +265,8 @@ export class Conclusions {
     if (elsewhere === undefined && conclusion.write) this.repeats.addWrite(member, conclusion.write)
     if (elsewhere === undefined) this.groups.add(getGroup(conclusion, this.sides))
     this.record.finding(conclusion, waiting)
+    this.noteBlame(id, attribution?.blame, attribution?.sentence)
+    this.settle(id, waiting)
     this.learn(difference, id)
     return id
   }

@@ -1,0 +1,202 @@
+import { type Excuse, mayExcuse, type ObservedKind } from '../../core/excuse.js'
+import { type CaseId, statementAt } from '../../core/plan.js'
+import { isFatalMismatch } from '../../core/severity.js'
+import { type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
+import type { EventBody } from '../../report/events.js'
+import { skeleton } from '../../sql/skeleton.js'
+import type { Trial } from './trial-settings.js'
+
+/** One mismatch of one execution. It fails the command unless it is excused. */
+export interface Observation extends ObservedKind, PlacedMismatch {
+  readonly id: string
+  readonly execution: LoggedExecution
+  /** The latest judgement of the execution that has this mismatch. */
+  trial: Trial
+  mismatch: Mismatch
+  excuse?: Excuse
+}
+
+export interface PlacedMismatch {
+  readonly trial: Pick<Trial, 'evidence'>
+  readonly oracle: Oracle
+  readonly mismatch: Mismatch
+}
+
+/** A logged mismatch carries its observation under this key, and so does every copy of it. */
+const OBSERVATION = Symbol('observation')
+type LoggedMismatch = Mismatch & { readonly [OBSERVATION]?: Observation }
+
+export function getObservation(mismatch: LoggedMismatch): Observation | undefined {
+  return mismatch[OBSERVATION]
+}
+
+export function isLogged(trial: Trial): boolean {
+  return listPlacedMismatches(trial).every(({ mismatch }) => getObservation(mismatch))
+}
+
+export function listPlacedMismatches(trial: Trial): readonly PlacedMismatch[] {
+  return trial.verdicts.flatMap(({ oracle, verdict }) =>
+    mismatchesIn(verdict).map((mismatch) => ({ trial, oracle, mismatch })),
+  )
+}
+
+/**
+ * Writes the executions on the subject, their mismatches and the excuses to the event log, from which
+ * the exit code is computed. It also keeps the unexcused ones, so that triage can ask for them.
+ */
+export class Ledger {
+  /** The executions with a mismatch that has neither an excuse nor a finding. */
+  readonly open = new Set<LoggedExecution>()
+  /** Counts the starts and ends of executions, which shows whether two of them overlapped. */
+  clock = 0
+
+  constructor(readonly emit: (event: EventBody) => void = () => undefined) {}
+
+  begin(from: CaseId, purpose: LoggedExecution['purpose'] = 'test'): LoggedExecution {
+    return new LoggedExecution(this, from, purpose)
+  }
+
+  /** Logs the mismatches of a trial that are not logged yet, as an execution of their own. */
+  add(trial: Trial, from: CaseId, purpose?: LoggedExecution['purpose']): Trial {
+    return isLogged(trial) ? trial : this.begin(from, purpose).judge(trial)
+  }
+
+  listOpen(from?: CaseId): readonly LoggedExecution[] {
+    return [...this.open].filter(
+      (one) =>
+        !from ||
+        (!one.isKeptBack && one.from.workload === from.workload && one.from.index === from.index),
+    )
+  }
+}
+
+/** Beyond this many mismatches in one execution, identical wrong tags and types share an observation. */
+const UNFOLDED_MAX = 40
+const FOLDED_KINDS: readonly string[] = ['tag', 'type', 'column-names', 'status', 'protocol']
+
+export class LoggedExecution {
+  id = ''
+  readonly observations: Observation[] = []
+  readonly startedAt: number
+  endedAt = Number.POSITIVE_INFINITY
+  /** The latest judgement. */
+  trial: Trial | undefined
+  /** Whether triage or `check` has received it. */
+  isReceived = false
+  /** Its command triages it in parts, so `listOpen` omits it for its case. */
+  isKeptBack = false
+  /** For a missing response that no oracle reports: the execution that had it. */
+  parent: LoggedExecution | undefined
+  private openCount = 0
+
+  constructor(
+    readonly ledger: Ledger,
+    readonly from: CaseId,
+    readonly purpose: 'test' | 'experiment',
+  ) {
+    this.start()
+    this.startedAt = ledger.clock
+  }
+
+  private start(): void {
+    const {
+      ledger,
+      from: { workload, index },
+      purpose,
+    } = this
+    this.id = `E${++ledger.clock}`
+    ledger.emit({ type: 'execution-started', execution: this.id, workload, index, purpose })
+  }
+
+  get unexcused(): readonly Observation[] {
+    return this.observations.filter(({ excuse }) => !excuse)
+  }
+
+  /**
+   * Logs every mismatch of the trial, and returns the trial with their observations attached. A later judgement
+   * with further mismatches is logged under a new id.
+   */
+  judge(judged: Trial, cutSteps?: number): Trial {
+    if (this.trial) this.start()
+    const { length } = this.observations
+    const folded = new Map<string, Observation>()
+    const trial = attachObservations({ ...judged, execution: this }, (one) => {
+      const key = this.observations.length >= UNFOLDED_MAX && buildFoldKey(one)
+      const observation = (key && folded.get(key)) || this.createObservation(one, judged)
+      if (key) folded.set(key, observation)
+      return observation
+    })
+    this.trial = trial
+    this.endedAt = Math.min(this.endedAt, ++this.ledger.clock)
+    this.openCount += this.observations.length - length
+    if (this.openCount > 0) this.ledger.open.add(this)
+    const observations = this.observations
+      .slice(length)
+      .map(({ id, oracle, kind, isFatal, mismatch }) => ({
+        id,
+        oracle: oracle.name,
+        kind,
+        ...(isFatal && { isFatal }),
+        stepIndex: mismatch.stepIndex,
+      }))
+    this.ledger.emit({ type: 'execution-judged', execution: this.id, observations, cutSteps })
+    return trial
+  }
+
+  private createObservation({ oracle, mismatch }: PlacedMismatch, trial: Trial): Observation {
+    const id = `${this.id}.${this.observations.length + 1}`
+    const kind = { kind: mismatch.mismatch, isFatal: isFatalMismatch(mismatch) }
+    const observation = { id, execution: this, trial, oracle, mismatch, ...kind }
+    this.observations.push(observation)
+    return observation
+  }
+
+  /** Only src/triage/excuse/ calls this. An excuse that the table does not allow is ignored. */
+  addExcuse(observation: Observation, excuse: Omit<Excuse, 'cause'>, cause?: Observation): void {
+    if (observation.excuse || !mayExcuse(excuse.reason, observation, cause?.excuse && cause)) return
+    observation.excuse = { ...excuse, cause: cause?.id }
+    this.ledger.emit({
+      type: 'mismatch-excused',
+      observation: observation.id,
+      ...observation.excuse,
+    })
+    this.openCount -= 1
+    if (this.openCount === 0) this.release()
+  }
+
+  /** Frees the execution, for example once a finding shows it. The log still has its mismatches. */
+  release(): void {
+    this.ledger.open.delete(this)
+  }
+}
+
+/** Attaches the observation that `find` returns to each mismatch that has none. */
+export function attachObservations(
+  given: Trial,
+  find: (one: PlacedMismatch) => Observation | undefined,
+): Trial {
+  const verdicts: Trial['verdicts'][number][] = []
+  const trial = { ...given, verdicts }
+  const attached = new Set<Observation>()
+  for (const { oracle, verdict } of given.verdicts) {
+    const [first, ...others] = mismatchesIn(verdict).map((one): Mismatch => {
+      const observation = getObservation(one)
+        ? undefined
+        : find({ trial: given, oracle, mismatch: one })
+      if (!observation) return one
+      const mismatch: LoggedMismatch = { ...one, [OBSERVATION]: observation }
+      if (!attached.has(observation)) Object.assign(observation, { trial, mismatch })
+      attached.add(observation)
+      return mismatch
+    })
+    verdicts.push({ oracle, verdict: first ? { ...first, ...(others[0] && { others }) } : verdict })
+  }
+  return trial
+}
+
+function buildFoldKey({ trial, oracle, mismatch }: PlacedMismatch): string | undefined {
+  const { mismatch: kind, summary, reference, subject, stepIndex } = mismatch
+  if (!FOLDED_KINDS.includes(kind)) return undefined
+  const { sql = '', delivery } = statementAt(trial.evidence.plan, stepIndex) ?? {}
+  return JSON.stringify([oracle.name, summary, reference, subject, skeleton(sql), delivery])
+}

@@ -1,0 +1,40 @@
+import { z } from 'zod'
+import { count, listOf, ofCase } from './common.js'
+
+/** Logged before a case is sent to the subject. An experiment of triage is logged only if it counts. */
+export const executionStarted = z.object({
+  type: z.literal('execution-started'),
+  execution: z.string(),
+  ...ofCase,
+  purpose: z.enum(['test', 'experiment']),
+})
+
+/** Every mismatch of every oracle in one execution. Each fails the command unless it is excused. */
+export const executionJudged = z.object({
+  type: z.literal('execution-judged'),
+  execution: z.string(),
+  observations: listOf(
+    z.object({
+      id: z.string(),
+      oracle: z.string(),
+      kind: z.string(),
+      isFatal: z.boolean().optional(),
+      stepIndex: count.optional(),
+    }),
+  ),
+  /** The number of steps that were not compared, because the run ended first. */
+  cutSteps: count.optional(),
+})
+
+/** See core/excuse.ts. The reason is any string, so that the logs of later versions can be read. */
+export const mismatchExcused = z.object({
+  type: z.literal('mismatch-excused'),
+  observation: z.string(),
+  reason: z.string(),
+  evidence: z.string(),
+  cause: z.string().optional(),
+})
+
+export function isLedgerEvent({ type }: { readonly type: string }): boolean {
+  return type.startsWith('execution-') || type === 'mismatch-excused'
+}

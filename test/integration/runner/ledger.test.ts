@@ -1,0 +1,280 @@
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { differential } from '../../../oracles/differential/differential.js'
+import { state } from '../../../oracles/state/state.js'
+import { parseCase } from '../../../src/cases/case-file.js'
+import { TargetLost } from '../../../src/core/errors.js'
+import type { Outcome } from '../../../src/core/outcome.js'
+import type { Target } from '../../../src/core/target.js'
+import { balanceLedger, decideExitCode } from '../../../src/report/decide.js'
+import { type EventBody, eventSchema } from '../../../src/report/events.js'
+import { summarizeRun } from '../../../src/report/summary.js'
+import { runCampaign } from '../../../src/runner/campaign.js'
+import type { CampaignSettings } from '../../../src/runner/campaign-settings.js'
+import { buildRunStartEvents } from '../../../src/runner/lifecycle/run-record.js'
+import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
+import { Refusals } from '../../../src/runner/refusals/refusals.js'
+import { duckdb } from '../../../src/targets/profile/duckdb.js'
+import { Conclusions } from '../../../src/triage/excuse/conclusions.js'
+import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
+import { Queue } from '../../../src/triage/group/queue.js'
+import { Repeats } from '../../../src/triage/group/repeats.js'
+import { defineFixedWorkload } from '../../harness/fixed-workload.js'
+import { type Lie, lyingTarget, mistakenTarget, together } from '../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'
+import { accepted, acceptFinding } from '../../unit/triage/accepted.js'
+
+const two = twoDuckDBs('ledger', 1)
+
+const PASSING = 'SELECT 1 AS i;'
+const WRONG = 'SELECT 4242 AS n;'
+
+const answering =
+  (text: string, answer: (right: Outcome) => Outcome, times = Infinity): (() => Lie) =>
+  () => {
+    let count = 0
+    return (sql, outcome) => (sql.includes(text) && ++count <= times ? answer(outcome) : undefined)
+  }
+const changeValue = (right: Outcome): Outcome =>
+  right.kind === 'rows' ? { ...right, rows: [['4243']] } : right
+const wrongOnce = answering('4242', changeValue, 1)
+const wrongAlways = answering('4242', changeValue)
+
+interface RunOptions extends Partial<Omit<CampaignSettings, 'workers'>> {
+  readonly workers?: number
+  readonly pool?: CampaignSettings['workers']
+  /** Aborted by the time limit. */
+  readonly cut?: AbortSignal
+}
+
+async function run(cases: readonly string[], subject: Target, options: RunOptions = {}) {
+  const { workers = 1, cut, pool, ...more } = options
+  const sides = { reference: two.reference, subject, profile: duckdb }
+  const description = { run: 'a', name: 'a', startedAt: '', config: {}, seed: '1', budget: {} }
+  const events = [
+    ...buildRunStartEvents(
+      { ...description, workloads: ['fixed'], oracles: [] },
+      { reference: two.reference.facts, subject: subject.facts },
+    ),
+  ]
+  await runCampaign(
+    sides,
+    {
+      seed: 1n,
+      workloads: [defineFixedWorkload('fixed', ...(cases as [string]))],
+      context: { supports: () => true, maxSteps: 10 },
+      budget: { cases: cases.length },
+      workers: pool ?? createFixedWorkers(workers, async () => Array(workers).fill(sides)),
+      pause: async () => undefined,
+      awayMsMax: -1,
+      settings: { ...two.settings, signal: cut },
+      oracles: [differential, state],
+      confirm: 1,
+      reduceBudgetMs: 0,
+      nowMs: () => 0,
+      signal: new AbortController().signal,
+      perturbed: async () => [],
+      ...more,
+    },
+    (event) => events.push(event),
+  )
+  const { findings } = summarize(events)
+  return { events, exitCode: decide(events), kinds: findings.map((one) => one.mismatch.mismatch) }
+}
+
+function summarize(events: readonly EventBody[]) {
+  return summarizeRun(events.map((one, seq) => eventSchema.parse({ v: 1, seq, t: 0, ...one })))
+}
+
+function decide(events: readonly EventBody[]): number {
+  return decideExitCode(summarize(events), { kind: 'budget' }).exitCode
+}
+
+function listReasons(events: readonly EventBody[]): readonly string[] {
+  return events.flatMap((one) => (one.type === 'mismatch-excused' ? one.reason : []))
+}
+
+/** Ends the run's time once the subject has answered a statement for which `isLast` holds. */
+function stopAt(isLast: (sql: string) => boolean): { lie: Lie; cut: AbortSignal } {
+  const limit = new AbortController()
+  return { lie: (sql) => void (isLast(sql) && limit.abort()), cut: limit.signal }
+}
+
+test.each([1, 4])(
+  'with %i workers, a run with one wrong answer fails wherever it is stopped afterward',
+  async (workers) => {
+    const long = (first: string) => `${first} SELECT 2; CREATE TABLE t AS SELECT 3; FROM t;`
+    const cases = [PASSING, long(PASSING), long(WRONG), long(PASSING), long(PASSING)]
+    for (let later = 0; ; later += 1) {
+      let count = -1
+      // The reference runs first on a server, so it has always answered what the subject has.
+      const { lie, cut } = stopAt(
+        (sql) => (count >= 0 || sql.includes('4242')) && ++count === later,
+      )
+      const subject = asServer(lyingTarget(two.honest, together(wrongOnce(), lie)))
+      const { exitCode, kinds } = await run(cases, subject, { workers, cut })
+      expect({ later, exitCode, kinds }).toEqual({ later, exitCode: 1, kinds: ['value'] })
+      if (!cut.aborted) return expect(later).toBeGreaterThan(10)
+    }
+  },
+)
+
+function asServer(target: Target): Target {
+  return { ...target, crashScreen: { reference: two.reference, profile: duckdb } }
+}
+
+describe('a case that is cut off', () => {
+  const runUntil = (text: string, wrong: Lie, options: RunOptions = {}) => {
+    const { lie, cut } = stopAt((sql) => sql.includes('last'))
+    const subject = asServer(lyingTarget(two.honest, together(wrong, lie)))
+    return run([PASSING, `${text} SELECT 'last'; SELECT 2; SELECT 3;`], subject, {
+      cut,
+      ...options,
+    })
+  }
+
+  test('passes if its answers are right, and the rest is a gap', async () => {
+    const { exitCode, events } = await runUntil(WRONG, () => undefined)
+    expect([exitCode, balanceLedger(events).cutSteps]).toEqual([0, 2])
+  })
+
+  test('fails for an internal error, and for a wrong row count', async () => {
+    const text = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = 2;'
+    const internal = { kind: 'error', errorClass: 'internal', message: 'INTERNAL Error' } as const
+    for (const answer of [internal, { kind: 'done', affected: 0 }] as const)
+      expect((await runUntil(text, answering('UPDATE', () => answer)())).exitCode).toBe(1)
+  })
+
+  test('has an excuse for a varying reference, but not for a wrong value beside it', async () => {
+    const { exitCode, events } = await runUntil(VARYING, () => undefined)
+    expect([exitCode, ...new Set(listReasons(events))]).toEqual([0, 'reference-varies'])
+    expect((await runUntil(`${VARYING} ${WRONG}`, wrongOnce())).kinds).toEqual(['value'])
+  })
+
+  test('has an excuse for an unsupported statement, but not for a wrong value after it', async () => {
+    const text = `SELECT md5('a'); ${WRONG}`
+    const healthy = await runUntil(text, rejectsMd5(), { refusals: new Refusals() })
+    expect([healthy.exitCode, ...listReasons(healthy.events)]).toEqual([0, 'unsupported'])
+    const wrong = together(rejectsMd5(), wrongOnce())
+    expect((await runUntil(text, wrong, { refusals: new Refusals() })).kinds).toEqual(['value'])
+  })
+})
+
+const VARYING = 'CREATE TEMP TABLE t AS SELECT md5(random()::TEXT) AS v; SELECT v FROM t;'
+const rejectsMd5 = answering('md5', () => ({
+  kind: 'error',
+  errorClass: 'catalog',
+  sqlstate: '42883',
+  message: 'Catalog Error: Scalar Function with name md5 does not exist!',
+}))
+
+describe('a wrong answer counts', () => {
+  test('if the rerun without an unsupported statement is cut off', async () => {
+    let count = 0
+    const { lie, cut } = stopAt((sql) => sql.includes('first') && ++count === 2)
+    const subject = lyingTarget(two.honest, together(rejectsMd5(), wrongOnce(), lie))
+    const cases = [PASSING, `SELECT 'first'; SELECT md5('a'); ${WRONG}`]
+    const { kinds } = await run(cases, subject, { cut, refusals: new Refusals() })
+    expect([cut.aborted, kinds]).toEqual([true, ['value']])
+  })
+
+  test("if the server is lost during the rerun of another worker's case", async () => {
+    const lying = lyingTarget(
+      two.honest,
+      together(answering('4141', failWithIoError)(), wrongOnce()),
+    )
+    let resets = 0
+    const reset: Target['reset'] = async (scope) => {
+      if (++resets > 3) throw new TargetLost('subject', 'it is gone')
+      await lying.reset(scope)
+    }
+    const blocked = 'CREATE TABLE t (i INT); INSERT INTO t VALUES (4141); SELECT 5;'
+    const { kinds } = await run([blocked, WRONG, PASSING], { ...lying, reset }, { workers: 3 })
+    expect(kinds).toContain('value')
+  })
+
+  test('in a disturbed attempt whose case never runs again', async () => {
+    const noLogin = { kind: 'unknown', reason: 'connection-lost', detail: '' } as const
+    const refuse = answering('77', () => ({ ...noLogin, isSent: false, isOpened: false }))
+    const stop = new AbortController()
+    const abort: Lie = (sql) => void (sql.includes('77') && stop.abort())
+    const subject = lyingTarget(two.honest, together(wrongOnce(), refuse(), abort))
+    const sides = { reference: two.reference, subject, profile: duckdb }
+    const workers = { ...createFixedWorkers(2, async () => [sides, sides]), isAutomatic: true }
+    const cases = [`${WRONG}\n-- @session b\nSELECT 77;`, PASSING]
+    const { kinds, events } = await run(cases, subject, { signal: stop.signal, pool: workers })
+    expect([kinds, listReasons(events)]).toEqual([['value'], ['failed-login']])
+  })
+
+  test('if it shares its fingerprint with one that a known write has caused', async () => {
+    const read = 'CREATE TABLE t AS SELECT 1 AS i; UPDATE t SET i = 5; SELECT i FROM t;'
+    const other = 'CREATE TABLE t AS SELECT 4242 AS i; SELECT 1; SELECT 2; SELECT i FROM t;'
+    const mistaken = mistakenTarget(two.honest, (sql) => sql.replace('i = 5', 'i = 6'))
+    const first = await run([read], mistaken, { reduceBudgetMs: 1 })
+    const known = new KnownDifferences(summarize(first.events).findings.map(acceptFinding))
+    expect([known.writes.size, (await run([read], mistaken, { known })).exitCode]).toEqual([1, 0])
+    const misread: Lie = (_, right) =>
+      right.kind === 'rows' && right.rows[0]?.[0] === '4242' ? changeValue(right) : undefined
+    const smokeChecks = [read, other].map((text) => parseCase(text, 'a').plan)
+    const both = await run([PASSING], lyingTarget(mistaken, misread), { known, smokeChecks })
+    expect(both.exitCode).toBe(1)
+  })
+})
+
+function failWithIoError(): Outcome {
+  return { kind: 'error', errorClass: 'io', message: 'IO Error' }
+}
+
+test('a lost response is an observation whichever oracles were chosen', async () => {
+  const lost = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
+  for (const [text, at, oracles] of [
+    ['SELECT 77;', '77', [state]],
+    ['BEGIN; CREATE TABLE t (i INT); COMMIT; FROM t;', 'COMMIT', [differential]],
+  ] as const) {
+    const subject = lyingTarget(two.honest, answering(at, () => lost, 1)())
+    const { events, kinds } = await run([text], subject, { oracles })
+    expect([balanceLedger(events).unexcused.length, kinds]).toEqual([1, ['crash']])
+  }
+})
+
+test('a log gives 0 only with every excuse and every judgement, and only as a whole', async () => {
+  const known = new KnownDifferences([
+    accepted('kind=value skeleton=any shows="INTEGER: another number"'),
+  ])
+  const subject = lyingTarget(two.honest, together(wrongAlways(), rejectsMd5()))
+  const cases = [PASSING, WRONG, VARYING.replace('md5', ''), `SELECT md5('a'); ${WRONG}`]
+  const { events, exitCode } = await run(cases, subject, { known, refusals: new Refusals() })
+  expect(new Set(listReasons(events))).toEqual(
+    new Set(['known', 'reference-varies', 'unsupported', 'follows']),
+  )
+  expect(exitCode).toBe(0)
+  for (const [at, { type }] of events.entries()) {
+    if (type === 'mismatch-excused') expect(decide(events.toSpliced(at, 1))).toBe(1)
+    if (type === 'execution-judged') expect(decide(events.toSpliced(at, 1))).not.toBe(0)
+    expect(summarize(events.slice(0, at + 1)).exitCode).not.toBe(0)
+  }
+})
+
+test.each([
+  ['the queue', () => vi.spyOn(Queue.prototype, 'add').mockReturnValue(false)],
+  ['grouping', () => vi.spyOn(Repeats.prototype, 'find').mockReturnValue('GE-00000000')],
+  [
+    'reduction',
+    () =>
+      vi.spyOn(Queue.prototype, 'take').mockImplementation(function (this: Queue) {
+        for (const { difference } of this.all) this.takeLike(difference)
+        return undefined
+      }),
+  ],
+  ['all of triage', () => vi.spyOn(Conclusions.prototype, 'add').mockReturnValue()],
+])('a run still fails if %s only discards mismatches', async (_, stub) => {
+  const spy = stub()
+  onTestFinished(() => spy.mockRestore())
+  const lost = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
+  const write = 'CREATE TABLE t AS SELECT 4242 AS n;'
+  for (const [text, subject] of [
+    [WRONG, lyingTarget(two.honest, wrongOnce())],
+    [WRONG, lyingTarget(two.honest, answering('4242', () => lost, 1)())],
+    [write, mistakenTarget(two.honest, (sql) => sql.replace('4242', '4243'))],
+  ] as const)
+    expect((await run([PASSING, text], subject)).exitCode).toBe(1)
+})
