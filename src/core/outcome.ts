@@ -170,9 +170,17 @@ export interface Reply {
    * Why an error may be no bug. It is retryable, but the session could not retry it (`transient`), or it
    * matches `cluster.rejections`, at any time (`declared`) or in a rolling `upgrade`. With `abandoned`, the
    * case runs again because of it. With `conflict`, its transaction lost a conflict at COMMIT. With `unknown`,
-   * the server did not know whether it was committed, and later results show that it was not.
+   * the server did not know whether it was committed, and later results show that it was not. With `withheld`,
+   * the guard did not send a form that could harm this server.
    */
-  readonly rejection?: 'transient' | 'declared' | 'upgrade' | 'abandoned' | 'conflict' | 'unknown'
+  readonly rejection?:
+    | 'transient'
+    | 'declared'
+    | 'upgrade'
+    | 'abandoned'
+    | 'conflict'
+    | 'unknown'
+    | 'withheld'
   /** For each retry of a whole transaction: the new outcomes of its earlier statements, by their first `outcomes`. */
   readonly repeated?: readonly ReadonlyMap<readonly Outcome[], readonly Outcome[]>[]
 }

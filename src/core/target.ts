@@ -69,6 +69,8 @@ export interface Scope {
    * their count). It is the same for every run of a plan. Undefined selects the leader.
    */
   readonly turn?: number
+  /** Set if the scope serves the startup probe and no case. A passing failure is then retried. */
+  readonly isProbe?: boolean
   /** Set if the plan attaches databases. */
   readonly hasDatabases?: boolean
   /** Set if the plan has concurrent clients. */

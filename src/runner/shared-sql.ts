@@ -1,15 +1,12 @@
-import { TargetLost } from '../core/errors.js'
 import type { Row } from '../core/outcome.js'
 import { type OptionalSyntax, type SharedSql, SYNTAX_PROBES } from '../core/shared-sql.js'
-import { statement } from '../core/statement.js'
 import { IN_PROCESS, type Scope, type Target } from '../core/target.js'
+import { probeInScope } from '../execute/both-sides/probe-scope.js'
 import { COLUMN_TYPES } from '../generate/columns/types.js'
 import { splitStatements } from '../sql/split.js'
 import { isAbsent } from '../targets/absent.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { isSinceDuckDB2 } from '../targets/duckdb/version.js'
-
-const TIMEOUT_MS = 30_000
 
 /** Returns the rows of a statement, or undefined if it fails. */
 type Query = (sql: string) => Promise<readonly Row[] | undefined>
@@ -32,7 +29,11 @@ export async function probeSharedSql(
   // The generators are written for the bundled DuckDB.
   if (isBundled) return { missingTypes, syntax: new Set() }
   for (const side of sides) {
-    await withSession(side, nextScope(), async (query) => {
+    await probeInScope(side, { scope: nextScope() }, async (ask) => {
+      const query: Query = async (sql) => {
+        const outcome = await ask(sql)
+        return outcome.kind === 'rows' ? outcome.rows : outcome.kind === 'done' ? [] : undefined
+      }
       syntax = await filterAsync(syntax, (name) => succeeds(SYNTAX_PROBES[name], query))
       if (side.facts.address === IN_PROCESS)
         for (const type of await findMissingTypes(query)) missingTypes.add(type)
@@ -62,28 +63,4 @@ async function filterAsync<T>(
   const kept: T[] = []
   for (const item of items) if (await keeps(item)) kept.push(item)
   return kept
-}
-
-/** Ignores the loss of the target, which the first case reports. */
-async function withSession(
-  target: Target,
-  scope: Scope,
-  probe: (query: Query) => Promise<void>,
-): Promise<void> {
-  try {
-    await target.reset(scope)
-    const session = await target.open('any', scope)
-    try {
-      await probe(async (sql) => {
-        const [outcome] = (await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })).outcomes
-        if (outcome?.kind === 'done') return []
-        return outcome?.kind === 'rows' ? outcome.rows : undefined
-      })
-    } finally {
-      await session.close()
-      await target.clean(scope)
-    }
-  } catch (error) {
-    if (!(error instanceof TargetLost)) throw error
-  }
 }

@@ -9,7 +9,7 @@ import type { EventBody } from '../report/events.js'
 import type { Findings } from '../triage/findings.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import { buildCaseFinishedEvent } from './events/case-events.js'
-import { reportProbeFault } from './probe-faults.js'
+import { reportProbeFaults } from './probe-faults.js'
 
 interface StartupContext {
   readonly sides: Sides & { readonly subject: ReconnectingTarget }
@@ -28,16 +28,13 @@ export async function reportStartupFaults(
   const early = own?.early ?? []
   for (const [index, lost] of early.entries()) await reportEarlyCrash(index, lost, context)
   if (!includesProbe) return
-  const id = { workload: PROBE_WORKLOAD, seed: seed.toString(), index: early.length }
-  const startedMs = nowMs()
-  const trial = await reportProbeFault(id, findings, {
-    sides,
-    oracles,
-    signal,
-    settings: findings.settings,
-  })
-  if (trial)
+  const first = { workload: PROBE_WORKLOAD, seed: seed.toString(), index: early.length }
+  const on = { sides, oracles, signal, settings: findings.settings }
+  let startedMs = nowMs()
+  for await (const [id, trial] of reportProbeFaults(first, findings, on)) {
     emit(buildCaseFinishedEvent(id, trial, { elapsedMs: nowMs() - startedMs, newFeatures: [] }))
+    startedMs = nowMs()
+  }
 }
 
 /** Reports a statement that crashed the subject before the first case as a separate case. */

@@ -1,10 +1,13 @@
 import { describeMissingCapabilities } from '../core/missing-capabilities.js'
 import type { Capability } from '../core/profile.js'
 import type { Oracle } from '../core/verdict.js'
+import type { Workload } from '../core/workload.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
+import { getCaseList } from '../generate/combinations/sequence.js'
 import type { EventBody } from '../report/events.js'
 import { buildSkipNote } from '../report/note.js'
 import { isAbsent } from '../targets/absent.js'
+import { listBasics, listPlannedBasics } from './events/basics-events.js'
 import { listNamedOracles } from './registry.js'
 import { type CapabilityRequirements, createCapabilityChecker } from './requirements.js'
 
@@ -58,6 +61,26 @@ export function filterSupported<T extends CapabilityRequirements>(
     else tell(name, 'is skipped', missing)
   }
   return able
+}
+
+/** Keeps the basics of workloads that the server cannot run in the total. One that needs a flag or a cluster does not count. */
+export function listSkippedBasics(skipped: readonly Workload[]): readonly EventBody[] {
+  const context = { supports: () => true, maxSteps: Infinity }
+  const lists = skipped
+    .filter(({ requires }) => !requires.some((one) => OPTIONAL.includes(one)))
+    .map((workload) => getCaseList(workload, context))
+  const unsupported = lists.flatMap(({ basics }) => basics.flatMap(listBasics))
+  return listPlannedBasics({ basics: [], unsupported })
+}
+
+/** A command that skips a workload which the user named would pass without testing it. */
+export function describeMissingWorkload(
+  name: string,
+  because: string | undefined,
+  next: string,
+): EventBody {
+  const what = `the workload ${name} is tested`
+  return { type: 'claim', what, unit: 'workload', asked: 1, verified: 0, because, next }
 }
 
 /**

@@ -204,8 +204,9 @@ test(
     writeFixedWorkloads(place, { reads: 'SELECT 1 AS n;' })
     const run = ['run', 'reads', 'transactions', '--cases', '1', ...subject]
     const { code, stdout, stderr } = await goldeneye(place, run)
-    expect(code, stdout + stderr).toBe(0)
-    expect(stdout).toContain('0 findings after 1 case')
+    // The skipped workload was named.
+    expect(code, stdout + stderr).toBe(3)
+    expect(stdout).toMatch(/✓ reads +1 case/)
     expect(stdout + stderr).toMatch(/transactions.* concurrent sessions are not supported/)
   },
 )

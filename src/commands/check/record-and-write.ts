@@ -12,6 +12,7 @@ import type { EventBody } from '../../report/events.js'
 import { createMasker } from '../../report/mask.js'
 import { buildNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
+import type { Refusals } from '../../runner/refusals/refusals.js'
 import { getLostSql } from '../../triage/confirm/lost-connection.js'
 import type { JobOutput } from './check-job.js'
 import type { CheckRequest } from './check-request.js'
@@ -27,12 +28,14 @@ const SQL_LENGTH_MAX = 200
 interface Recording extends JobOutput {
   readonly request: CheckRequest
   readonly context: CheckContext
+  /** Collects the features that the server does not support. */
+  readonly refusals?: Refusals
 }
 
 /** Records cases and passes them to `write`. Until that has returned, `--resume` can continue the recording. */
 export async function recordAndWrite(
   cases: readonly CaseToRecord[],
-  { request, context, emit, secrets }: Recording,
+  { request, context, emit, secrets, refusals }: Recording,
   write: (recorded: readonly RecordedCase[], undelivered?: UndeliveredWrites) => void,
 ): Promise<void> {
   const { flags, output, runs } = request
@@ -53,7 +56,13 @@ export async function recordAndWrite(
     if (isSuccess(last)) unanswered = undefined
     else if (last?.kind === 'unknown' && last.isSent !== false) unanswered ??= getLostSql(progress)
   }
-  const recording = { ...context, settings: { ...context.settings, onStep }, runs, journal }
+  const recording = {
+    ...context,
+    settings: { ...context.settings, onStep },
+    runs,
+    journal,
+    refusals,
+  }
   const finished: Extract<EventBody, { type: 'case-finished' }>[] = []
   const collect = (event: EventBody): void => {
     if (event.type === 'case-finished') finished.push(event)

@@ -6,15 +6,14 @@ import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
-import type { EventBody } from '../../report/events.js'
 import { buildNote } from '../../report/note.js'
 import { accountForFiles } from '../../runner/input/input-ledger.js'
-import { SIMPLE_COMMAND } from '../../runner/probe-faults.js'
+import { listProbeFaultPlans } from '../../runner/probe-faults.js'
 import { allowsExtremeSizes } from '../../runner/registry.js'
 import { findMissingCapability } from '../../runner/required-capabilities.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
-import { filterSupportedOracles } from '../../runner/supported.js'
+import { describeMissingWorkload, filterSupportedOracles } from '../../runner/supported.js'
 import { isAbsent } from '../../targets/absent.js'
 import { isProfilePath } from '../../targets/profile/profile-file.js'
 import { STEPS_MAX } from '../run/run.js'
@@ -29,7 +28,7 @@ import {
 } from './corpus-cases.js'
 import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
 import type { Expectations } from './expectations/expectation.js'
-import type { CaseToRecord } from './expectations/record-suite.js'
+import { type CaseToRecord, createRefusals } from './expectations/record-suite.js'
 import type { CheckContext } from './expectations/run-checks.js'
 import {
   generateCases,
@@ -58,6 +57,10 @@ import {
 } from './fault-cases.js'
 import { recordAndWrite } from './record-and-write.js'
 import { describeEnvironment } from './recorded-settings.js'
+import { listSkippedSuiteBasics, printUnsupportedSamples } from './unsupported-features.js'
+
+const NOTHING_RECORDED =
+  'nothing was recorded; fix the server, or name other workloads (--workload none records only your files)'
 
 interface Selection {
   readonly cases: readonly CaseToRecord[]
@@ -91,47 +94,48 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     const missing = (flags.workload ?? []).filter((name) => name in skipped)
     for (const [workload, because] of Object.entries(skipped))
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
-    for (const name of missing) emit(describeMissingWorkload(name, skipped[name]))
+    for (const name of missing) emit(describeMissingWorkload(name, skipped[name], NOTHING_RECORDED))
     if (missing.length > 0) return
+    for (const event of listSkippedSuiteBasics(request.workloads, skipped)) emit(event)
     if (inputs.skipped.length > 0) emit(accountForFiles(inputs.skipped))
     const detail = describeRemovedFiles(request, corpus)
     if (detail) emit(buildNote(flags.expected, detail))
     const toRecord = runnable.cases.map((one) => addPrevious(one, request))
-    await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases, undelivered) => {
-      // The run is inconclusive in that case, and a suite without a success could never detect a regression.
-      if (!cases.some(hasSuccess)) return
-      const acceptsDivergence = flags.acceptDivergence || kept?.acceptsDivergence
-      if (!acceptsDivergence)
-        rejectDivergedNodes(
-          cases.map(({ expectations }) => expectations),
-          // If the nodes agreed in the last recording, advice to declare less would hide a regression.
-          manifest?.cluster?.tables === 'replicated' ? undefined : undelivered,
+    const refusals = createRefusals(context)
+    await recordAndWrite(
+      toRecord,
+      { request, context, emit, secrets, refusals },
+      (cases, undelivered) => {
+        // The run is inconclusive in that case, and a suite without a success could never detect a regression.
+        if (!cases.some(hasSuccess)) return
+        const acceptsDivergence = flags.acceptDivergence || kept?.acceptsDivergence
+        if (!acceptsDivergence)
+          rejectDivergedNodes(
+            cases.map(({ expectations }) => expectations),
+            // If the nodes agreed in the last recording, advice to declare less would hide a regression.
+            manifest?.cluster?.tables === 'replicated' ? undefined : undelivered,
+          )
+        const { settings, profileText } = describeSettings(request, context)
+        const unsupported = kept ? kept.unsupported : printUnsupportedSamples(refusals)
+        writeSuite(
+          flags.expected,
+          {
+            settings: {
+              ...settings,
+              corpus: paths,
+              skipped,
+              acceptsDivergence,
+              faults,
+              unsupported,
+            },
+            kept: untouched,
+            profileText,
+            cases,
+          },
+          manifest,
         )
-      const { settings, profileText } = describeSettings(request, context)
-      writeSuite(
-        flags.expected,
-        {
-          settings: { ...settings, corpus: paths, skipped, acceptsDivergence, faults },
-          kept: untouched,
-          profileText,
-          cases,
-        },
-        manifest,
-      )
-    })
-  }
-}
-
-/** A suite without a workload that the user named would pass without testing it. */
-function describeMissingWorkload(name: string, because: string | undefined): EventBody {
-  return {
-    type: 'claim',
-    what: `the suite tests ${name}`,
-    unit: 'workload',
-    asked: 1,
-    verified: 0,
-    because,
-    next: 'nothing was recorded; fix the server, or name other workloads (--workload none records only your files)',
+      },
+    )
   }
 }
 
@@ -232,10 +236,10 @@ async function selectGenerated(
   const hasSmoke = flags.workload?.includes(SMOKE) ?? true
   const smoke = nameSmokeCases(!hasSmoke ? [] : buildSmokeChecks(has), seed)
   // A stored case loses no step, even if its error looks like a missing feature.
-  const avoided = nameSmokeCases(profile.commands ? [SIMPLE_COMMAND] : [], seed).map((one) => ({
+  const avoided = nameSmokeCases(listProbeFaultPlans(profile), seed).map((one, at) => ({
     ...one,
-    name: 'smoke/workaround',
-    id: { ...one.id, index: smoke.length },
+    name: profile.commands && at === 0 ? 'smoke/workaround' : `smoke/probe-${at}`,
+    id: { ...one.id, index: smoke.length + at },
     origin: 'stored' as const,
   }))
   const generated = workloads.flatMap((workload) => {

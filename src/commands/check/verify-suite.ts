@@ -13,6 +13,7 @@ import { describeSkippedFaultCases, requireFaultCommands, selectByFaults } from 
 import { recordAndWrite } from './record-and-write.js'
 import { applyRecordedSettings } from './recorded-settings.js'
 import { selectCases } from './select-cases.js'
+import { describeGainedFeatures, listSkippedSuiteBasics } from './unsupported-features.js'
 import { readPrevious } from './update-suite.js'
 
 /**
@@ -66,8 +67,16 @@ export async function prepareVerification(
     for (const [workload, because] of isPartial(flags) ? [] : rest)
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
     // Only one shard reports them, so that merged reports count them once.
-    if (!isPartial(flags) && part === 1)
+    if (!isPartial(flags) && part === 1) {
       for (const { skipped: files } of inputs) if (files.length > 0) emit(accountForFiles(files))
+      const gained = await describeGainedFeatures(
+        manifest,
+        context,
+        opened.sides.profile.capabilities,
+      )
+      for (const event of [...listSkippedSuiteBasics(request.workloads, skipped), ...gained])
+        emit(event)
+    }
     const suiteFlags = toPortablePath(source) === DEFAULT_SUITE_FOLDER ? [] : ['--expected', source]
     if (faults.length > 0) suiteFlags.push('--faults', faults.join())
     if (!update) return checkSuite({ all, selected, bail, suiteFlags }, context, emit)

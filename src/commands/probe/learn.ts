@@ -2,6 +2,8 @@ import { PROBED_TYPES, type ProbedType } from '../../../workloads/smoke/values/t
 import type { Loss, Profile, Projection, TypeSpelling } from '../../core/profile.js'
 import { toProfileFile } from '../../targets/profile/as-file.js'
 import { probeProfile } from '../../targets/profile/probe.js'
+import { ProbeQuestions, type QuestionSession } from '../../targets/profile/probe-questions.js'
+import { ProbeRetries } from '../../targets/profile/probe-retries.js'
 import type { ProfileFile, TypeEntry } from '../../targets/profile/profile-file.js'
 import { getBaseTypeName } from '../../values/types/duck-type.js'
 import { probeRow } from './matrix-row.js'
@@ -38,13 +40,12 @@ export interface LearnOptions {
 export async function learnProfile(options: LearnOptions): Promise<ProfileFile> {
   const { subject, base, onType, types = PROBED_TYPES } = options
   const second = new ProbeSession(subject.target, subject.scope)
+  const questions = new ProbeQuestions({
+    sessions: [toQuestionSession(subject), toQuestionSession(second)],
+    retries: new ProbeRetries(),
+  })
   const found = await probeProfile(
-    {
-      ask: (question, timeoutMs) => subject.reply(question, timeoutMs),
-      askBeside: (question, timeoutMs) => second.reply(question, timeoutMs),
-      name: `${subject.scope.schema}_probe`,
-      files: undefined,
-    },
+    { ...questions.connection, name: `${subject.scope.schema}_probe`, files: undefined },
     base,
   ).finally(() => second.disconnect())
   const learned: Record<string, TypeEntry> = {}
@@ -57,6 +58,14 @@ export async function learnProfile(options: LearnOptions): Promise<ProfileFile> 
     onType?.(row.type, index + 1, types.length)
   }
   return toProfileFile(found, { endpoint: subject.target.facts.version, types: learned })
+}
+
+function toQuestionSession(session: ProbeSession): QuestionSession {
+  return {
+    setup: [],
+    ask: (one, timeoutMs) => session.reply(one, timeoutMs),
+    close: () => session.disconnect(),
+  }
 }
 
 /** Compares exactly at first, then with the smallest loss that explains all differences, if there is one. */

@@ -71,6 +71,8 @@ export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
     specs,
     search,
     workloads,
+    // A resumed run lists all its workloads, and its log already says which named ones were skipped.
+    areWorkloadsNamed: names.length > 0 && !resumed,
     oracles,
     resumed,
     guidance: resolveGuidance(flags),

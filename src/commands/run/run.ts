@@ -5,7 +5,10 @@ import { getCustomWorkloadsAndOracles } from '../../config/find-config.js'
 import { findBaselineRun, isByUrl } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
+import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
+import type { Profile } from '../../core/profile.js'
 import { listFaultActions } from '../../core/target.js'
+import type { Workload } from '../../core/workload.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
@@ -31,7 +34,12 @@ import { Refusals } from '../../runner/refusals/refusals.js'
 import { mayCancel } from '../../runner/registry.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { probeSharedSql } from '../../runner/shared-sql.js'
-import { filterSupported, filterSupportedOracles } from '../../runner/supported.js'
+import {
+  describeMissingWorkload,
+  filterSupported,
+  filterSupportedOracles,
+  listSkippedBasics,
+} from '../../runner/supported.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
 import { toProfileFile } from '../../targets/profile/as-file.js'
 import { generic } from '../../targets/profile/generic.js'
@@ -162,6 +170,24 @@ function chooseWorkers(
     : new AutomaticWorkers(open, (wanted) => countConnections(opened.sides.subject, wanted))
 }
 
+function describeSkippedWorkloads(
+  workloads: readonly Workload[],
+  { areWorkloadsNamed, specs }: Parts,
+  profile: Profile,
+): readonly EventBody[] {
+  const { able, unable } = createCapabilityChecker(profile).divide(workloads)
+  const skipped = dropUselessLists(workloads, specs.reference.kind !== 'none').filter(
+    ({ name }) => !able.some((one) => one.name === name),
+  )
+  const next = 'fix the server, or name other workloads'
+  return [
+    ...listSkippedBasics(skipped),
+    ...(areWorkloadsNamed ? unable : []).map(({ name, missing }) =>
+      describeMissingWorkload(name, describeMissingCapabilities(missing), next),
+    ),
+  ]
+}
+
 async function executeCampaign(parts: Parts): Promise<RunEnd> {
   const { opened, withoutClient, specs, record, search, workloads, oracles } = parts
   const { known, earlier, guidance, signal, limit } = parts
@@ -182,6 +208,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
   for (const detail of describeSkippedFaults(parts))
     emit(buildSkipNote(sides.subject.facts.name, detail))
   const able = filterSupported(fed, { noun: 'workload', sides, withoutClient }, emit)
+  for (const event of describeSkippedWorkloads(fed, parts, sides.profile)) emit(event)
   const judges = filterSupportedOracles(oracles, sides, emit)
   const refusals = sides.profile.isComplete ? undefined : new Refusals(sides.profile.refused)
   const sql = await probeSharedSql(sides, nextScope)

@@ -1,9 +1,7 @@
-import { TargetLost } from '../../core/errors.js'
-import type { Rows, Unknown } from '../../core/outcome.js'
-import { readLeniently } from '../../core/outcome.js'
+import type { Rows } from '../../core/outcome.js'
 import type { UnstableFunctions } from '../../core/profile.js'
-import { type Statement, statement } from '../../core/statement.js'
-import type { Scope, Session, Target } from '../../core/target.js'
+import type { Scope, Target } from '../../core/target.js'
+import { type ProbeHooks, type ProbeQuery, probeInScope } from './probe-scope.js'
 
 /**
  * The properties of a target that affect how results are compared. Each is undefined if it cannot
@@ -26,16 +24,6 @@ const RESULT_SETTINGS = [
 /** Settings that only choose among several correct results. */
 const ROW_ORDER_SETTINGS = ['preserve_insertion_order'] as const
 
-const ASK_TIMEOUT_MS = 30_000
-
-type Asked = Pick<Session, 'send' | 'close'>
-
-/** Called when a query was sent but got no response. */
-export type UnansweredHandler = (asked: {
-  statements: readonly Statement[]
-  outcome: Unknown
-}) => void
-
 /**
  * Reads a target's settings in a separate scope. Both fields are undefined if the target is lost
  * meanwhile.
@@ -43,48 +31,23 @@ export type UnansweredHandler = (asked: {
 export async function readEndpointSettings(
   target: Target,
   scope: Scope,
-  onUnanswered?: UnansweredHandler,
+  hooks: ProbeHooks = {},
 ): Promise<EndpointSettings> {
-  try {
-    await target.reset(scope)
-    const session = reportUnanswered(await target.open('any', scope), onUnanswered)
-    try {
-      return {
-        functions: await readUnstableFunctions(session),
-        settings: await readSettingValues(session),
-      }
-    } finally {
-      await session.close()
-      await target.clean(scope)
-    }
-  } catch (error) {
-    if (error instanceof TargetLost) return { functions: undefined, settings: undefined }
-    throw error
-  }
+  const found = await probeInScope(target, { scope, ...hooks }, async (query) => ({
+    functions: await readUnstableFunctions(query),
+    settings: await readSettingValues(query),
+  }))
+  return found ?? { functions: undefined, settings: undefined }
 }
 
-function reportUnanswered(session: Session, onUnanswered: UnansweredHandler | undefined): Asked {
-  return {
-    close: () => session.close(),
-    send: async (one, limits) => {
-      const reply = await session.send(one, limits)
-      const last = reply.outcomes.at(-1)
-      if (last?.kind === 'unknown' && last.isSent !== false)
-        onUnanswered?.({ statements: [one], outcome: last })
-      return reply
-    },
-  }
+async function queryRows(query: ProbeQuery, sql: string): Promise<Rows['rows'] | undefined> {
+  const outcome = await query(sql)
+  return outcome.kind === 'rows' ? outcome.rows : undefined
 }
 
-async function queryRows(session: Asked, sql: string): Promise<Rows['rows'] | undefined> {
-  const { outcomes } = await session.send(statement(sql), { timeoutMs: ASK_TIMEOUT_MS })
-  const outcome = readLeniently(outcomes[0])
-  return outcome?.kind === 'rows' ? outcome.rows : undefined
-}
-
-async function readUnstableFunctions(session: Asked): Promise<UnstableFunctions | undefined> {
+async function readUnstableFunctions(query: ProbeQuery): Promise<UnstableFunctions | undefined> {
   const rows = await queryRows(
-    session,
+    query,
     "SELECT DISTINCT function_name, stability FROM duckdb_functions() WHERE stability <> 'CONSISTENT'",
   )
   const named = (stability: string) =>
@@ -96,13 +59,13 @@ async function readUnstableFunctions(session: Asked): Promise<UnstableFunctions 
   return rows && { volatile: named('VOLATILE'), withinQuery: named('CONSISTENT_WITHIN_QUERY') }
 }
 
-async function readSettingValues(session: Asked): Promise<EndpointSettings['settings']> {
+async function readSettingValues(query: ProbeQuery): Promise<EndpointSettings['settings']> {
   const names = [...RESULT_SETTINGS, ...ROW_ORDER_SETTINGS].map((name) => `'${name}'`).join(', ')
   const rows = await queryRows(
-    session,
+    query,
     `SELECT name, value FROM duckdb_settings() WHERE lower(name) IN (${names})`,
   )
-  if (!rows) return readTimeZoneOnly(session)
+  if (!rows) return readTimeZoneOnly(query)
   return new Map(rows.map(([name, value]) => [toLowercase(name ?? ''), value ?? '']))
 }
 
@@ -110,8 +73,8 @@ async function readSettingValues(session: Asked): Promise<EndpointSettings['sett
  * Fallback for servers without `duckdb_settings()`: any PostgreSQL-protocol server can report its
  * time zone.
  */
-async function readTimeZoneOnly(session: Asked): Promise<EndpointSettings['settings']> {
-  const zone = (await queryRows(session, 'SHOW TimeZone'))?.[0]?.[0]
+async function readTimeZoneOnly(query: ProbeQuery): Promise<EndpointSettings['settings']> {
+  const zone = (await queryRows(query, 'SHOW TimeZone'))?.[0]?.[0]
   return zone ? new Map([['timezone', zone]]) : undefined
 }
 

@@ -1,10 +1,5 @@
-import { compareOutcomes } from '../../compare/compare-outcomes.js'
-import { clipLine, firstLine } from '../../core/clip.js'
-import type { Evidence } from '../../core/history.js'
 import type { SourceStatement } from '../../core/input.js'
-import { isInternalError } from '../../core/outcome.js'
-import { type Step, statementAt } from '../../core/plan.js'
-import type { Profile } from '../../core/profile.js'
+import type { Step } from '../../core/plan.js'
 import { isCursorKind } from '../../sql/original.js'
 import { statementKind } from '../../sql/statement-kind.js'
 
@@ -14,33 +9,14 @@ export interface SentStep {
   readonly indexes: readonly number[]
 }
 
-const ERROR_LENGTH_MAX = 120
-
 /** Joins the translation of one statement into a single text. */
 export function joinTranslation(texts: readonly string[]): string {
   return texts.join(';\n')
 }
 
-/** Returns the server's error for an original, unless the reference fails in the same way for another reason than its syntax. */
-export function findOriginalRejection(
-  evidence: Evidence,
-  stepIndex: number,
-  profile: Profile,
-): string | undefined {
-  const [expected, actual] = [evidence.reference, evidence.subject].map(({ records }) =>
-    records[stepIndex]?.outcomes.at(-1),
-  )
-  if (!statementAt(evidence.plan, stepIndex)?.isOriginal) return undefined
-  if (actual?.kind !== 'error' || isInternalError(actual)) return undefined
-  const rules = { comparison: { rows: 'none', because: '' }, profile } as const
-  const isSame = compareOutcomes(expected, actual, rules).kind === 'same'
-  if (isSame && !/^(?:parser|not-implemented|not-sent)$/.test(actual.errorClass)) return undefined
-  return clipLine(firstLine(actual.message), ERROR_LENGTH_MAX)
-}
-
 /** Sends a server the statements that the user wrote, except those that it has rejected. */
 export class Originals {
-  /** The server's error for each group of statements that it has rejected. */
+  /** Why each group of statements is translated. */
   private readonly rejections = new Map<string, string>()
 
   constructor(
@@ -65,11 +41,11 @@ export class Originals {
     return sent
   }
 
-  reject({ indexes: [index = -1] }: SentStep, error: string): void {
-    if (this.findRejection(index) === undefined) this.rejections.set(this.getGroup(index), error)
+  reject({ indexes: [index = -1] }: SentStep, because: string): void {
+    if (this.findRejection(index) === undefined) this.rejections.set(this.getGroup(index), because)
   }
 
-  /** The error with which the server rejected the original of this step. */
+  /** Why the server gets the translation of this step in place of its original. */
   findRejection(index: number): string | undefined {
     return this.sources[index]?.original && this.rejections.get(this.getGroup(index))
   }

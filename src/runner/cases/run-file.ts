@@ -5,7 +5,8 @@ import { hasCrashed } from '../../execute/both-sides/reference-crash.js'
 import { findStepSkipReason, type SkipReason } from '../../execute/both-sides/step-skip-reason.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { abandonAttempt } from './abandoned-attempt.js'
-import { findOriginalRejection, Originals, type SentStep } from './originals.js'
+import { Originals, type SentStep } from './originals.js'
+import { findRefusedOriginals } from './refused-originals.js'
 import { type CaseContext, runCase } from './run-case.js'
 import { keepWholeCursors } from './whole-cursors.js'
 
@@ -23,7 +24,7 @@ export interface FileRun {
   readonly skipped: SkippedSteps
   /** The steps of the trial. */
   readonly sent: readonly SentStep[]
-  /** The error with which the server rejected the original of a step, by its index in the file's plan. */
+  /** Why the server got the translation of a step in place of its original, by its index in the file's plan. */
   readonly findRejection: (index: number) => string | undefined
 }
 
@@ -59,14 +60,13 @@ export async function runFile(
     })
     const isLast = reruns === RERUNS_MAX || header.finding !== undefined
     if (isLast || evidence.concurrent || hasCrashed(evidence.reference)) return finish()
-    const rejected = new Set(
-      sent.flatMap((one, at) => {
-        const error = findOriginalRejection(evidence, at, profile)
-        if (error === undefined || mustRun(one.step)) return []
-        originals.reject(one, error)
-        return at
-      }),
-    )
+    const rejected = new Set<number>()
+    for (const [at, because] of await findRefusedOriginals(evidence, context)) {
+      const one = sent[at] as SentStep
+      if (mustRun(one.step)) continue
+      originals.reject(one, because)
+      rejected.add(at)
+    }
     const reasons = steps.map((step, at) => {
       const reason = findStepSkipReason(evidence, at, profile)
       return reason && !mustRun(step) ? reason : undefined

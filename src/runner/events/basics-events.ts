@@ -27,7 +27,12 @@ export function listPlannedBasics({
         sql: printSql(plan, label),
       })),
     ),
-    ...unsupported.map((one) => ({ ...one, steps: 0, result: 'unsupported' as const })),
+    ...unsupported.map(({ name, family }) => ({
+      name,
+      family,
+      steps: 0,
+      result: 'unsupported' as const,
+    })),
   ]
   return basics.length > 0 ? [{ type: 'basics-updated', basics }] : []
 }
@@ -69,7 +74,7 @@ export function listSuiteBasics(plan: Plan, run: BasicsRun): readonly EventBody[
   ]
 }
 
-function listBasics(plan: Plan): readonly CombinationLabel[] {
+export function listBasics(plan: Plan): readonly CombinationLabel[] {
   return [...listCombinations(plan).keys()].filter(({ isBasic }) => isBasic)
 }
 

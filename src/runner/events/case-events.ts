@@ -87,11 +87,12 @@ function describeRejections({ rejected = [], subject }: Evidence): readonly Coun
     ? 'a fault made it fail, which is allowed if it has no effect'
     : 'the server rejects a statement that is hard to replicate, which is allowed'
   return mergeReasons(
-    rejected.map(({ rejection }) => ({
-      what: 'statement',
-      because: rejection ? REJECTIONS[rejection] : because,
-      count: 1,
-    })),
+    // A withheld statement is listed with the others that the guard blocked.
+    rejected.flatMap(({ rejection }) =>
+      rejection === 'withheld'
+        ? []
+        : { what: 'statement', because: rejection ? REJECTIONS[rejection] : because, count: 1 },
+    ),
   )
 }
 

@@ -237,9 +237,7 @@ function explainTranslation(
 ): string | undefined {
   if (recorded === undefined || sent === recorded || (original && sent === original.sql))
     return undefined
-  return rejection === undefined
-    ? 'rewritten for both sides'
-    : `the server rejected the original: ${rejection}`
+  return rejection ?? 'rewritten for both sides'
 }
 
 function isWriteOrQuery(kind: string): boolean {

@@ -20,7 +20,7 @@ export interface StepResult {
   readonly isLimitation?: boolean
   /** The text that the subject got. */
   readonly sent?: string
-  /** The error with which the subject rejected the original. */
+  /** Why the subject got the translation in place of the original. */
   readonly rejection?: string
 }
 

@@ -82,6 +82,7 @@ export async function openPgSide(
       scratch,
       skipsCancelProbe,
       commands: around.commands,
+      onNote: (detail: string) => around.onIncident(buildNote(spec.name, detail)),
     }
     const end = begin()
     try {

@@ -358,11 +358,10 @@ class Opener {
     const present = [reference, subject].filter((side) => !isAbsent(side.facts))
     const facts = await Promise.all(
       present.map((side) =>
-        readEndpointSettings(
-          side,
-          nextScope(),
-          side === subject ? this.care.onUnanswered : undefined,
-        ),
+        readEndpointSettings(side, nextScope(), {
+          onUnanswered: side === subject ? this.care.onUnanswered : undefined,
+          onNote: (detail) => this.report(buildNote(side.facts.name, detail)),
+        }),
       ),
     )
     const [left, right] = facts

@@ -67,11 +67,18 @@ export class Learner {
       filterUnproven: (features) => refusals.filterUnproven(features),
     })
     // After the sides have diverged, an error that does not reproduce may only be a consequence.
-    if (!isolated && hasDiverged) return undefined
+    if (!isolated && (hasDiverged || !(await this.isRejectedAgain(evidence.plan, stepIndex))))
+      return undefined
     if (refusals.filterUnproven(isolated?.needs ?? needs).size === 0) return undefined
-    if (isolated) refusals.add(isolated.needs, isolated.message)
+    if (isolated) refusals.add(isolated.needs, isolated.message, isolated.plan)
     if (refusals.covers(needs)) return { stepIndex }
     return { stepIndex, skipReason: describeRefusal('a statement', error.message) }
+  }
+
+  /** One rejection is a mismatch, unless no probe is left to ask for a second. */
+  private async isRejectedAgain(plan: Plan, stepIndex: number): Promise<boolean> {
+    const again = await this.probe({ ...plan, steps: plan.steps.slice(0, stepIndex + 1) })
+    return !again || findRejection(again, stepIndex) !== undefined
   }
 
   /** Returns whether the step uses a column whose type the subject cannot store. */

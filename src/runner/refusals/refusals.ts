@@ -24,6 +24,8 @@ interface Refusal {
    * sometimes worked.
    */
   readonly trust?: 'old' | 'sure'
+  /** A short plan whose last statement the endpoint rejected. */
+  readonly sample?: Plan
 }
 
 /** After this many lost connections, the run stops using a protocol mode for similar statements. */
@@ -75,6 +77,15 @@ export class Refusals {
         : []
     })
     return [...this.stored.all, ...others]
+  }
+
+  /** One rejected plan for each feature that has never worked. */
+  get samples(): readonly { readonly feature: string; readonly plan: Plan }[] {
+    return this.refusals.flatMap((refusal) => {
+      const needs = this.needsNow(refusal)
+      const { sample: plan } = refusal
+      return plan && needs.size > 0 ? { feature: describeLikelyCause(needs), plan } : []
+    })
   }
 
   get dependsOnResultTypes(): boolean {
@@ -211,11 +222,12 @@ export class Refusals {
   }
 
   /** Records the features and the error of an isolated statement that the endpoint rejects. */
-  add(all: ReadonlySet<string>, message: string): void {
+  add(all: ReadonlySet<string>, message: string, sample?: Plan): void {
     if (this.covers(all)) return
     this.refusals.push({
       needs: this.filterUnproven(all),
       because: describeRefusal('%', message),
+      sample,
       times: 0,
     })
   }

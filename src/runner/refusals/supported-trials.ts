@@ -11,6 +11,7 @@ import type { Grammar } from '../../sql/peg/grammar.js'
 import { isAbsent } from '../../targets/absent.js'
 import { abandonAttempt } from '../cases/abandoned-attempt.js'
 import { type CaseContext, runCase } from '../cases/run-case.js'
+import { runTrialProbe } from '../cases/trial-probe.js'
 import { restrictEvidence } from '../restrict-evidence.js'
 import { Learner, type UnsupportedStep } from './learner.js'
 import type { Refusals } from './refusals.js'
@@ -88,7 +89,7 @@ export class SupportedTrials {
     const learner = new Learner({
       refusals,
       grammar,
-      execute: (probe) => budget.charge(() => this.probe(probe)),
+      execute: (probe) => budget.charge(() => runTrialProbe(probe, this.running)),
     })
     const learnIf = async (isAllowed: boolean, evidence: Evidence) =>
       isAllowed ? learner.learn(evidence) : []
@@ -173,19 +174,6 @@ export class SupportedTrials {
     const types = this.running.refusals?.stored
     const grammar = types?.all.length ? await this.running.grammar?.() : undefined
     return grammar && types ? types.supportedPart(plan, grammar) : { plan, because: [] }
-  }
-
-  private async probe(plan: Plan): Promise<Evidence> {
-    const { sides, settings, signal } = this.running
-    const quiet = {
-      ...settings,
-      onLost: undefined,
-      onCut: undefined,
-      watches: undefined,
-      repeatsReference: false,
-    }
-    const context = { sides, signal, oracles: [], settings: quiet }
-    return (await runCase({ header: {}, plan }, context)).evidence
   }
 
   private tryOnce(plan: Plan): Promise<Trial> {

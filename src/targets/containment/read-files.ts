@@ -13,6 +13,9 @@ import type { FileEdits } from './files.js'
  */
 export type FileCopies = 'all' | 'some' | 'none'
 
+/** DuckDB's spelling of FROM STDIN. A read takes the input away from the server, or waits for it forever. */
+const STREAM_PATH = /^\/(?:dev\/(?:std(?:in|out|err)|tty|fd\/)|proc\/[^/]+\/fd\/)/
+
 /** Points reads at the files that the case wrote, and rejects those that only one side could serve. */
 export function redirectReads(
   sql: string,
@@ -33,6 +36,7 @@ export function redirectReads(
     if (kind === 'database') continue
     const own = files.find(path)
     if (own !== undefined) replace(read, own)
+    else if (STREAM_PATH.test(path)) return { refused: "it reads the server's own input" }
     else if (copies !== 'none' && isRemotePath(path))
       return { refused: 'it reads a remote file; download the file and use its local path' }
     else if (copies === 'some')

@@ -7,6 +7,7 @@ import type { ContainmentRules } from '../containment/rules.js'
 import { OWN_PREFIX } from '../own-names.js'
 import { generic } from '../profile/generic.js'
 import { resolveProfile } from '../profile/named.js'
+import { ProbeRetries } from '../profile/probe-retries.js'
 import { readShapedValue, TEXT_CELL } from '../result-shape.js'
 import {
   acceptsExtendedCommands,
@@ -21,6 +22,7 @@ import { applyTopology, resolveTopology } from './cluster/resolve-topology.js'
 import { RetryPolicy } from './cluster/retry/retry-policy.js'
 import { type ClusterLayout, ClusterNodes, moveToAddress } from './cluster-nodes.js'
 import { ConnectFailure } from './connection/connect-failure.js'
+import { CopyGuard } from './copy-guard.js'
 import { type Catalog, narrowCatalogs } from './default-catalog.js'
 import {
   type Deployment,
@@ -51,6 +53,8 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       'The target has several nodes, but each connection is declared to have its own database, so nothing could be replicated.',
       'Test one address at a time, or remove --server-database and "server.database".',
     )
+  const probe = new ProbeRetries(options.onNote, options.endpoints[0]?.over)
+  for (const node of nodes) node.probe = probe
   // An entry point may be one of the nodes, provided that there is another.
   for (const some of members?.length === 1 ? [nodes] : [hosts, members ?? []])
     await verifyDistinctNodes(some)
@@ -101,8 +105,11 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     const support =
       isUnknown &&
       (await createProbeSupport(leader, { name, nodes, topology: layout.topology, profile: base }))
+    // PostgreSQL implements COPY, and the output of a server that goldeneye started is nobody's log.
+    const needsGuard = !containment.isOwnServer && base.sql !== 'postgres' && detected === profile
+    const copies = needsGuard ? new CopyGuard(name, probe) : undefined
     const probed = support
-      ? await probeNode(leader, { name, files, skipsCancel, support }, base)
+      ? await probeNode(leader, { name, files, skipsCancel, support, retries: probe, copies }, base)
       : base
     const usable = isPerConnection ? dropCapabilities(probed, 'multi-session') : probed
     const found = restrictProfile(usable, deployment)
@@ -149,6 +156,8 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
           preferred: cluster.leaders.hadLeader ? leader : undefined,
         },
         isCreated,
+        probe,
+        copies: containment.isOff ? undefined : copies,
         isInFile,
         reported: first?.reported,
       },

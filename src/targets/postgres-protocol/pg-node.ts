@@ -1,8 +1,9 @@
 import { setMaxListeners } from 'node:events'
-import { isSuccess, type Outcome, type Unknown } from '../../core/outcome.js'
+import { type Failure, isSuccess, type Outcome, type Unknown } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
+import type { ProbeRetries } from '../profile/probe-retries.js'
 import type { RetryPolicy } from './cluster/retry/retry-policy.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { getConnectionThrottle } from './connection/connection-throttle.js'
@@ -68,6 +69,8 @@ export class PgNode {
   mayFail = false
   /** Set on a cluster, for goldeneye's internal statements. */
   retries: RetryPolicy | undefined
+  /** Set until the first case begins, while the statements serve to find out what the server can do. */
+  probe: ProbeRetries | undefined
   /** Set by close() if the server no longer accepted a new client. */
   hasFailedLastLogin = false
   /** Known after the first connection. */
@@ -139,18 +142,21 @@ export class PgNode {
   private async connectAlongsideInternal(startup: ConnectionSettings['startup']): Promise<PgLink> {
     const hasInternalLink = this.link !== undefined && this.link.death === undefined
     if (!hasInternalLink) {
-      const link = await this.openDetected(startup)
+      let link = await this.openDetected(startup)
       if (this.isPooled) return link
       await saveOriginalSettings(this, (sql) =>
-        this.runSetupQuery(link, sql, SECOND_CONNECTION_TIMEOUT_MS),
+        this.sendWithRetries(sql, async () => {
+          link = await this.reopenIfClosed(link, startup)
+          return this.runSetupQuery(link, sql, SECOND_CONNECTION_TIMEOUT_MS)
+        }),
       )
-      // A server may close the connection when a query calls a function that it lacks.
-      return this.setUp(link.death === undefined ? link : await this.openThrottled({ startup }))
+      return this.setUp(link, startup)
     }
     if (!this.isNarrow_) {
       try {
         return await this.setUp(
           await this.openThrottled({ startup, timeoutMs: SECOND_CONNECTION_TIMEOUT_MS }),
+          startup,
         )
       } catch (error) {
         if (!isFull(error)) throw error
@@ -158,18 +164,36 @@ export class PgNode {
       }
     }
     await this.link?.release()
-    return this.setUp(await this.openThrottled({ startup }))
+    return this.setUp(await this.openThrottled({ startup }), startup)
+  }
+
+  /** A server may close the connection when a query calls a function that it lacks. */
+  private async reopenIfClosed(
+    link: PgLink,
+    startup: ConnectionSettings['startup'],
+  ): Promise<PgLink> {
+    return link.death === undefined ? link : this.openThrottled({ startup })
+  }
+
+  private sendWithRetries(
+    sql: string,
+    send: () => Promise<Outcome>,
+    isAnswer?: (error: Failure) => boolean,
+  ): Promise<Outcome> {
+    return this.probe?.send(sql, send, { isAnswer, isDown: () => this.isDown() }) ?? send()
   }
 
   /** Looks for a pooler on the first connection, before anything is set there. */
   private async openDetected(startup: ConnectionSettings['startup']): Promise<PgLink> {
     const link = await this.openThrottled({ startup })
-    this.detection ??= resolvePooler(link, this.settings)
+    this.detection ??= resolvePooler(link, this.settings, (sql, send) =>
+      this.sendWithRetries(sql, send),
+    )
     this.pooler = await this.detection.catch(async (error: unknown) => {
       await link.close()
       throw error
     })
-    return link.death === undefined ? link : this.openThrottled({ startup })
+    return this.reopenIfClosed(link, startup)
   }
 
   private async openLink(settings: ConnectionSettings): Promise<PgLink> {
@@ -287,25 +311,29 @@ export class PgNode {
       : answer
   }
 
-  private async setUp(link: PgLink): Promise<PgLink> {
-    if (this.isPooled) return link
-    // An error is ignored: without this setting, times are compared in the endpoint's own time zone.
-    const answer = await this.runSetupQuery(link, SET_ZONE)
-    if (answer.kind === 'unknown' || answer.kind === 'violation') {
+  private async setUp(opened: PgLink, startup: ConnectionSettings['startup']): Promise<PgLink> {
+    if (this.isPooled) return opened
+    let link = opened
+    const statements = [SET_ZONE, ...this.profile.sessionSetup]
+    for (const [at, sql] of statements.entries()) {
+      const outcome = await this.sendWithRetries(sql, async () => {
+        if (link.death === undefined) return this.runSetupQuery(link, sql)
+        link = await this.openThrottled({ startup })
+        for (const earlier of statements.slice(0, at)) await this.runSetupQuery(link, earlier)
+        return this.runSetupQuery(link, sql)
+      })
+      // Without its time zone, a session's times are compared in the endpoint's own.
+      if (isSuccess(outcome) || (sql === SET_ZONE && outcome.kind === 'error')) continue
       await link.close()
+      if (sql !== SET_ZONE)
+        throw new ConnectFailure(
+          `${this.address} refuses "${sql}": ${describeFailureReason(outcome)}.`,
+          `Check that the profile "${this.profile.name}" matches this server, or choose a different one.`,
+        )
       await this.endAborted()
       throw new ConnectFailure(
-        `${this.address} accepted the login, but the first query failed: ${describeFailureReason(answer)}.`,
+        `${this.address} accepted the login, but the first query failed: ${describeFailureReason(outcome)}.`,
         'Check the server log.',
-      )
-    }
-    for (const setup of this.profile.sessionSetup) {
-      const outcome = await link.query(setup, this.limits)
-      if (isSuccess(outcome)) continue
-      await link.close()
-      throw new ConnectFailure(
-        `${this.address} refuses "${setup}": ${describeFailureReason(outcome)}.`,
-        `Check that the profile "${this.profile.name}" matches this server, or choose a different one.`,
       )
     }
     const failure = await this.runConnectHook(link)
@@ -320,10 +348,11 @@ export class PgNode {
    * Sends one of goldeneye's internal statements. The outcome is `unknown` if the node is unreachable.
    * A user's hook never becomes a finding, even if it gets no response.
    */
-  async query(sql: string, { isHook = false, isRetried = true } = {}): Promise<Outcome> {
+  async query(sql: string, options: QueryOptions = {}): Promise<Outcome> {
+    const { isRetried = true } = options
     if (this.silent && performance.now() < this.silent.untilMs) return this.silent.outcome
     const startedMs = performance.now()
-    const ask = () => this.ask(sql, isHook)
+    const ask = () => this.ask(sql, options)
     const outcome = await (isRetried && !this.mayFail && this.retries
       ? this.retries.send(ask)
       : ask())
@@ -333,12 +362,16 @@ export class PgNode {
     return outcome
   }
 
-  private async ask(sql: string, isHook: boolean): Promise<Outcome> {
-    try {
+  private async ask(sql: string, { isHook, expects }: QueryOptions): Promise<Outcome> {
+    const send = async (): Promise<Outcome> => {
       await this.rollBackAbandoned()
       await this.restoreDefaultDatabase()
       await this.detectClosedLink()
-      return await this.queryOn(await this.connected(), sql, isHook)
+      return this.sendOn(await this.connected(), sql)
+    }
+    try {
+      if (isHook) return await send()
+      return this.reportIfUnanswered(sql, await this.sendWithRetries(sql, send, expects))
     } catch (error) {
       if (!(error instanceof ConnectFailure)) throw error
       const lost = { kind: 'unknown', reason: 'connection-lost', detail: error.message } as const
@@ -353,9 +386,13 @@ export class PgNode {
 
   /** Sends one of goldeneye's internal statements on a given connection to this node. */
   async queryOn(link: PgLink, sql: string, isHook = false): Promise<Outcome> {
+    const outcome = await this.sendOn(link, sql)
+    return isHook ? outcome : this.reportIfUnanswered(sql, outcome)
+  }
+
+  private async sendOn(link: PgLink, sql: string): Promise<Outcome> {
     const outcome = await link.query(sql, this.limits)
-    const crash = await detectInvalidation(outcome, (next) => link.query(next, this.limits))
-    return isHook ? (crash ?? outcome) : this.reportIfUnanswered(sql, crash ?? outcome)
+    return (await detectInvalidation(outcome, (next) => link.query(next, this.limits))) ?? outcome
   }
 
   /**
@@ -368,7 +405,7 @@ export class PgNode {
     await this.link?.query('SELECT 1', { ...this.limits, timeoutMs: PING_TIMEOUT_MS })
   }
 
-  private reportIfUnanswered(sql: string, outcome: Outcome): Outcome {
+  reportIfUnanswered(sql: string, outcome: Outcome): Outcome {
     if (outcome.kind === 'unknown' && outcome.isSent !== false) this.report(sql, outcome)
     return outcome
   }
@@ -379,7 +416,7 @@ export class PgNode {
     if (!isExpected) onUnanswered?.({ statements: [statement(sql)], outcome })
   }
 
-  private async isDown(): Promise<boolean> {
+  async isDown(): Promise<boolean> {
     return (await pingEndpoint(this.settings, PING_TIMEOUT_MS)) === 'absent'
   }
 
@@ -403,6 +440,14 @@ export class PgNode {
     if (this.link && !isRestored) this.hasFailedLastLogin = !(await restoreSettings(this, true))
     forgetSettings(this)
   }
+}
+
+interface QueryOptions {
+  readonly isHook?: boolean
+  /** Whether a cluster's retryable errors are retried. */
+  readonly isRetried?: boolean
+  /** Whether an error answers the question, so that the probe does not retry it. */
+  readonly expects?: (error: Failure) => boolean
 }
 
 interface OpenOptions {

@@ -7,7 +7,7 @@ import {
   readLeniently,
 } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
-import { type Statement, statement } from '../../core/statement.js'
+import { type Delivery, type Statement, statement } from '../../core/statement.js'
 import type { Limits, ResponseWait, Session, Shell } from '../../core/target.js'
 import { type ClusterSettings, markDeclaredRejection } from '../../core/topology.js'
 import { copyBytes } from '../../sql/copy-data.js'
@@ -22,7 +22,12 @@ import { excuseMissingFile } from '../user-files.js'
 import type { Checkpoints } from './checkpoints.js'
 import type { SessionBarrier } from './cluster/barrier/write-barrier.js'
 import type { SessionRetries } from './cluster/retry/session-retries.js'
-import type { PreparedName, WireReply, WireStatement } from './connection/message-batch.js'
+import type {
+  PreparedName,
+  SentForm,
+  WireReply,
+  WireStatement,
+} from './connection/message-batch.js'
 import type { GlobalSettings } from './global-settings.js'
 import type { ObjectHooks } from './hooks/object-hooks.js'
 import { detectInvalidation } from './invalidated.js'
@@ -80,6 +85,8 @@ export interface PgSessionHost {
   readonly retries?: SessionRetries
   readonly rejections?: ClusterSettings['rejections']
   readonly hooks?: ObjectHooks
+  /** Returns why a COPY to or from the client could harm this server. See `CopyGuard`. */
+  readonly checkCopy?: (form: SentForm, link: PgLink) => Promise<string | undefined>
   /** Repeats the `afterConnect` hook after a statement has reset the session. */
   readonly onReset?: (link: PgLink) => Promise<unknown>
 }
@@ -144,6 +151,10 @@ export class PgSession implements Session {
     const contained = this.guard.check(isForPostgres ? (postgres ?? sql) : sql)
     if (contained.kind === 'refuse') return this.guard.refusal(contained)
     if (this.host.hasNoPlace && contained.sql.includes(HOME)) return this.guard.refusal(NO_SCHEMA)
+    const form = { text: contained.sql, delivery: chooseDelivery(statement), wire: statement.wire }
+    const because = typeof link === 'string' ? undefined : await this.host.checkCopy?.(form, link)
+    if (because !== undefined)
+      return { ...this.guard.refusal({ kind: 'refuse', because }), rejection: 'withheld' }
     const send = () => this.sendContained(statement, contained, limits)
     const reply = await (barrier?.around(
       {
@@ -255,8 +266,8 @@ export class PgSession implements Session {
     await this.host.hooks?.afterTransaction(this)
   }
 
-  /** A statement with parameters cannot be a simple query, so it is sent as an extended one. */
-  private bind({ sql, params, delivery, wire, copyData }: Statement): WireStatement {
+  private bind(one: Statement): WireStatement {
+    const { sql, params, delivery, wire, copyData } = one
     const { binder } = this.host
     const data = copyData && { copyData: copyBytes(copyData) }
     const text = binder.bind(sql)
@@ -269,14 +280,7 @@ export class PgSession implements Session {
       return wire?.bound?.[i] === '0' ? { oid: sent.oid, text: sent.text } : sent
     })
     if (delivery === 'prepared') return { ...this.toPrepared({ text, parameters, wire }), ...data }
-    const isQuery = delivery === 'simple' || delivery === 'copy'
-    return {
-      text,
-      parameters,
-      delivery: isQuery && params.length > 0 ? 'extended' : delivery,
-      wire,
-      ...data,
-    }
+    return { text, parameters, delivery: chooseDelivery(one), wire, ...data }
   }
 
   private toPrepared(sent: Pick<WireStatement, 'text' | 'parameters' | 'wire'>): WireStatement {
@@ -300,6 +304,12 @@ export class PgSession implements Session {
     const columns = answer?.kind === 'rows' ? answer.columns : undefined
     this.names.set(buildPreparedStatementKey(wire), { name: wire.prepared.name, columns })
   }
+}
+
+/** A statement with parameters cannot be a simple query, so it is sent as an extended one. */
+function chooseDelivery({ delivery, params }: Statement): Delivery {
+  const isQuery = delivery === 'simple' || delivery === 'copy'
+  return isQuery && params.length > 0 ? 'extended' : delivery
 }
 
 /** Parses an unnamed statement each time. A Sync before the Execute would release the server connection that has it. */

@@ -6,8 +6,10 @@ import type { ClusterSettings } from '../../core/topology.js'
 import type { StatementReader } from '../../sql/names/statement-facts.js'
 import type { FilesDirectory, SecretSource } from '../binder.js'
 import type { ContainmentRules } from '../containment/rules.js'
+import type { ProbeRetries } from '../profile/probe-retries.js'
 import type { EndpointCheck } from './check-endpoint.js'
 import type { ClusterLayout, ClusterNodes } from './cluster-nodes.js'
+import type { CopyGuard } from './copy-guard.js'
 import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import type { SqlHooks } from './hooks/sql-hooks.js'
 import type { CatchUp } from './pg-session.js'
@@ -44,6 +46,8 @@ export interface PgTargetOptions {
   readonly skipsCancelProbe?: boolean
   /** How statements without rows are sent, as a suite has recorded it. By default, a probe decides. */
   readonly commands?: 'as-planned' | 'extended'
+  /** Called with a description of each failure that the probe retried. */
+  readonly onNote?: (detail: string) => void
 }
 
 /** The options, plus what was learned from the endpoint. */
@@ -56,6 +60,9 @@ export type OpenedOptions = PgTargetOptions & {
   readonly duckdb: EmbeddedDuckDB | undefined
   readonly server: Target['facts']['server']
   readonly reader: StatementReader
+  readonly probe: ProbeRetries
+  /** Unset if any COPY may be sent. */
+  readonly copies: CopyGuard | undefined
   readonly containment: ContainmentRules
   /** The endpoint's error if case schemas cannot be created. */
   readonly noSchema: Failure | undefined

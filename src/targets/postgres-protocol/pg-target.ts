@@ -163,7 +163,10 @@ export class PgTarget implements Target {
 
   async reset(scope: Scope): Promise<void> {
     this.assertOwnScope(scope)
-    for (const node of this.nodes.all) node.mayFail = false
+    for (const node of this.nodes.all) {
+      node.mayFail = false
+      node.probe = scope.isProbe ? this.options.probe : undefined
+    }
     await this.verifyNotBanned()
     const over = this.nodes.all[0]?.settings.over
     let outcome: Outcome | undefined
@@ -290,6 +293,10 @@ export class PgTarget implements Target {
   ): PgSession {
     const open = this.scopeOf(scope)
     const { topology } = this.facts
+    const { copies } = this.options
+    // A second connection would be refused, or would wait for this session's transaction.
+    const isAlone =
+      node.isNarrow || (!this.isPerConnection && !this.profile.capabilities.has('multi-session'))
     const session: PgSession = new PgSession({
       link,
       isNotLetIn,
@@ -315,6 +322,8 @@ export class PgTarget implements Target {
       isMoved: this.options.profile.movesSessions,
       room: open.room,
       hooks: open.hooks,
+      checkCopy:
+        copies && ((form, own) => copies.check(form, { node, link: isAlone ? own : undefined })),
       enterNode: () => this.replication.enter(scope, node),
       barrier: this.replication.createSessionBarrier(scope, node),
       retries:

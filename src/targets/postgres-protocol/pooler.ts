@@ -1,4 +1,4 @@
-import { isSuccess } from '../../core/outcome.js'
+import { isSuccess, type Outcome } from '../../core/outcome.js'
 import { INTEGER_CELL, readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import type { Pooler } from './overrides.js'
@@ -16,12 +16,16 @@ const DUCKDB_ID = 'SELECT current_connection_id()::VARCHAR'
 const COUNTER_MAX = 0xffff
 const ROUNDS = 4
 
+/** Sends a statement, and repeats it after a passing failure. */
+type Retry = (sql: string, send: () => Promise<Outcome>) => Promise<Outcome>
+
 /** Detects a pooler and applies the configured mode. May close `link`. Throws ConnectFailure for statement mode. */
 export async function resolvePooler(
   link: PgLink,
   settings: ConnectionSettings,
+  retry: Retry = (_, send) => send(),
 ): Promise<Pooler | undefined> {
-  const detected = await detectPooler(link, settings)
+  const detected = await detectPooler(link, settings, retry)
   const mode = overridePooler(detected?.mode, settings.overrides, formatAddress(settings))
   if (!mode) return undefined
   if (detected) return { ...detected, mode }
@@ -43,14 +47,21 @@ async function readDuckDBId(link: PgLink): Promise<string | undefined> {
 
 /** Detects a pooler without changing session state. */
 async function detectPooler(
-  link: PgLink,
+  opened: PgLink,
   settings: ConnectionSettings,
+  retry: Retry,
 ): Promise<Pooler | undefined> {
+  let link = opened
   const { processId = 0 } = link
   if (processId >>> 0 <= COUNTER_MAX && !link.reported.has('in_hot_standby')) return undefined
-  const backend = await readPostgresId(link)
-  if (backend === String(processId)) return undefined
-  await link.close()
+  const answer = await retry(POSTGRES_ID, async () => {
+    if (link.death !== undefined) link = await PgLink.open(settings)
+    return link.query(POSTGRES_ID, LIMITS)
+  })
+  const backend = readShapedValue(answer, INTEGER_CELL, ZERO_LSN_CELL)
+  const isDirect = backend === String(link.processId)
+  if (!isDirect || link !== opened) await link.close()
+  if (isDirect) return undefined
   const isPostgres = backend !== undefined
   // A DuckDB server that shares sessions by itself has a bug, which must stay a finding.
   if (!isPostgres && !(await isPgBouncer(settings))) return undefined

@@ -1,13 +1,16 @@
 import type { Reply } from '../../core/outcome.js'
 import type { Capability, Profile } from '../../core/profile.js'
-import { type Statement, statement } from '../../core/statement.js'
+import type { Statement } from '../../core/statement.js'
 import { Binder, type FilesDirectory } from '../binder.js'
 import { Containment } from '../containment/containment.js'
 import { getSharedStatementReader } from '../containment/reader.js'
 import { UNPROTECTED } from '../containment/rules.js'
 import { probeProfile } from '../profile/probe.js'
 import type { ProfileProbeConnection } from '../profile/probe-connection.js'
+import { ProbeQuestions } from '../profile/probe-questions.js'
+import type { ProbeRetries } from '../profile/probe-retries.js'
 import type { ProbeSupport } from './cluster/probe-support.js'
+import type { CopyGuard } from './copy-guard.js'
 import { isFull, type PgNode } from './pg-node.js'
 import { PgSession, type PgSessionHost } from './pg-session.js'
 import { ProbeSession } from './probe-session.js'
@@ -20,6 +23,8 @@ export const NO_FILES: FilesDirectory = { kind: 'endpoint', directory: '.' }
 
 interface ProbeOptions extends Pick<ProfileProbeConnection, 'name' | 'files' | 'skipsCancel'> {
   readonly support?: ProbeSupport
+  readonly retries: ProbeRetries
+  readonly copies: CopyGuard | undefined
 }
 
 /**
@@ -28,40 +33,57 @@ interface ProbeOptions extends Pick<ProfileProbeConnection, 'name' | 'files' | '
  */
 export async function probeNode(
   node: PgNode,
-  { name, support, ...options }: ProbeOptions,
+  { name, support, retries, copies, ...options }: ProbeOptions,
   base: Profile,
 ): Promise<Profile> {
   const containment = new Containment(await getSharedStatementReader(), UNPROTECTED)
-  const open = () => probeSession(node, name, { containment, ...support?.() })
-  const [session, second] = [1, 2].map(() => new ProbeSession(open, node.settings)) as [
-    ProbeSession,
-    ProbeSession,
-  ]
-  const ask = (question: Statement, timeoutMs?: number) => session.ask(question, timeoutMs)
+  // The probe's connection may be the only one that the server allows.
+  const checkCopy: PgSessionHost['checkCopy'] =
+    copies && ((form, link) => copies.check(form, { node, link: node.isNarrow ? link : undefined }))
+  const open = () => probeSession(node, name, { containment, checkCopy, ...support?.() })
+  const second = new ProbeSession(open, node.settings)
   let isAlone = false
-  const askBeside = async (question: Statement, timeoutMs: number): Promise<Reply> => {
-    try {
-      return await second.ask(question, timeoutMs)
-    } catch (error) {
+  const askBeside = (one: Statement, timeoutMs?: number): Promise<Reply> =>
+    second.ask(one, timeoutMs).catch((error: unknown) => {
       if (!isFull(error)) throw error
       isAlone = true
       return NO_SECOND_CONNECTION
-    }
-  }
+    })
+  const { over, onUnanswered } = node.settings
+  const questions = new ProbeQuestions({
+    sessions: [
+      new ProbeSession(open, node.settings),
+      {
+        setup: [],
+        get sent() {
+          return second.sent
+        },
+        ask: askBeside,
+        close: () => second.close(),
+      },
+    ],
+    retries,
+    isDown: () => node.isDown(),
+    report: (statements, outcome) => {
+      if (outcome.kind !== 'unknown' || !over?.aborted) onUnanswered?.({ statements, outcome })
+    },
+  })
   try {
-    const found = await probeProfile({ ask, askBeside, name, ...options }, base)
-    if (node.isNarrow) await askBeside(statement('SELECT 1'), node.limits.timeoutMs)
+    const probed = await probeProfile({ ...options, ...questions.connection, name }, base)
+    const beside = { isBeside: true, timeoutMs: node.limits.timeoutMs }
+    if (node.isNarrow) await questions.settle((ask) => ask('SELECT 1', beside))
+    const failedProbes = [...questions.failed.values()]
+    const found = { ...probed, ...(failedProbes.length > 0 && { failedProbes }) }
     return isAlone ? dropCapabilities(found, 'multi-session') : found
   } finally {
-    await session.close()
-    await second.close()
+    await questions.close()
   }
 }
 
 async function probeSession(
   node: PgNode,
   name: string,
-  parts: Pick<PgSessionHost, 'containment' | 'barrier' | 'retries'>,
+  parts: Pick<PgSessionHost, 'containment' | 'checkCopy' | 'barrier' | 'retries'>,
 ): Promise<PgSession> {
   return new PgSession({
     link: await node.connect(),
@@ -74,7 +96,7 @@ async function probeSession(
 }
 
 const NO_SECOND_CONNECTION: Reply = {
-  outcomes: [{ kind: 'error', errorClass: 'io', message: 'there is no second connection' }],
+  outcomes: [{ kind: 'error', errorClass: 'not-sent', message: 'there is no second connection' }],
   status: undefined,
 }
 

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { isInternalError, type Reply } from '../../core/outcome.js'
-import type { Statement } from '../../core/statement.js'
+import type { Reply } from '../../core/outcome.js'
+import { type Statement, statement } from '../../core/statement.js'
 import type { Session } from '../../core/target.js'
 import { type RetryPolicy, retryUntilBack } from '../retry-until-back.js'
 import { ConnectFailure } from './connection/connect-failure.js'
@@ -17,10 +17,13 @@ const ROWS_MAX = 100
  * handle other statements.
  */
 export class ProbeSession {
+  /** Sent on each new connection. */
+  setup: readonly string[] = []
+  /** The statements of the latest connection. */
+  sent: readonly Statement[] = []
   private session: Session | undefined
   /** Whether the endpoint has accepted a connection before. If so, a rejection is treated as temporary. */
   private isKnown = false
-  private sent: Statement[] = []
 
   constructor(
     private readonly connect: () => Promise<Session>,
@@ -31,26 +34,11 @@ export class ProbeSession {
   ) {}
 
   /** Throws ConnectFailure if the endpoint does not come back. */
-  async ask(question: Statement, timeoutMs?: number): Promise<Reply> {
+  async ask(question: Statement, timeoutMs = ASK_TIMEOUT_MS): Promise<Reply> {
     this.session ??= await this.open()
-    this.sent.push(question)
-    const reply = await this.session.send(question, {
-      timeoutMs: timeoutMs ?? ASK_TIMEOUT_MS,
-      rowsMax: ROWS_MAX,
-    })
-    const last = reply.outcomes.at(-1)
-    if (last?.kind === 'violation' || (last?.kind === 'error' && isInternalError(last)))
-      this.hooks.onUnanswered?.({ statements: this.sent, outcome: last })
-    if (last?.kind !== 'unknown') {
-      // After a protocol violation the state of the connection is unknown.
-      if (reply.status === undefined) await this.close()
-      return reply
-    }
-    // Some statements test blocking and cancellation, so their timeout is expected.
-    const isExpected = last.reason === 'timeout' && timeoutMs !== undefined
-    const isOver = this.hooks.over?.aborted === true
-    if (!isExpected && !isOver && question.wire?.cancelAfterMs === undefined)
-      this.hooks.onUnanswered?.({ statements: this.sent, outcome: last })
+    this.sent = [...this.sent, question]
+    const reply = await this.session.send(question, { timeoutMs, rowsMax: ROWS_MAX })
+    // After a lost response or a protocol violation, the state of the connection is unknown.
     if (reply.status === undefined) await this.close()
     return reply
   }
@@ -58,7 +46,6 @@ export class ProbeSession {
   async close(): Promise<void> {
     await this.session?.close()
     this.session = undefined
-    this.sent = []
   }
 
   private async open(): Promise<Session> {
@@ -75,6 +62,8 @@ export class ProbeSession {
       if ((!this.isKnown && isFull(error)) || care.over?.aborted) throw error
     })
     this.isKnown = true
+    this.sent = this.setup.map((sql) => statement(sql))
+    for (const one of this.sent) await session.send(one, { timeoutMs: ASK_TIMEOUT_MS })
     return session
   }
 }

@@ -1,9 +1,9 @@
-import { type Outcome, readLeniently } from '../../core/outcome.js'
+import type { Failure, Outcome } from '../../core/outcome.js'
 import type { Capability } from '../../core/profile.js'
 import { type CopyData, type Statement, statement } from '../../core/statement.js'
 import { copyRows } from '../../wire/client/copy-writer.js'
 import { getFirstCell } from '../first-cell.js'
-import type { ProfileProbeConnection } from './probe-connection.js'
+import { type Ask, hasFeature, type ProfileProbeConnection } from './probe-connection.js'
 
 /**
  * A query that no optimizer can shorten and that runs longer than CANCEL_AFTER_MS. An endpoint that
@@ -22,42 +22,51 @@ export async function probeWireCapabilities(
   session: ProfileProbeConnection,
   isPostgres: boolean,
 ): Promise<ReadonlyMap<Capability, boolean>> {
-  const lastOf = async (question: Statement, timeoutMs?: number) =>
-    readLeniently((await session.ask(question, timeoutMs)).outcomes.at(-1))
-  // DuckDB would need a minute for PostgreSQL's step count, and might block other clients meanwhile.
-  const long = slow(isPostgres ? POSTGRES_STEPS : DUCKDB_STEPS)
-  const cancelled = statement(long, { wire: { cancelAfterMs: CANCEL_AFTER_MS } })
+  const returns = (sent: Statement, isRight: (outcome: Outcome | undefined) => boolean) =>
+    hasFeature(session, async (ask) => isRight((await ask(sent)).last))
+  const isBinary258 = (outcome: Outcome | undefined) => getFirstCell(outcome) === BINARY_258
   return new Map([
-    ['binary-results', isBinary258(await lastOf(BINARY_RESULT))],
-    ['binary-parameters', getFirstCell(await lastOf(BINARY_PARAMETER)) === '258'],
-    ['portals', countResultRows(await lastOf(TWO_PAGES)) === 2],
-    ['copy-to-stdout', countResultRows(await lastOf(COPY)) === 1],
-    ['copy-binary', getFirstCell(await lastOf(BINARY_COPY)) === BINARY_258],
-    ['cancel', session.skipsCancel || isInterrupt(await lastOf(cancelled, CANCEL_TIMEOUT_MS))],
+    ['binary-results', await returns(BINARY_RESULT, isBinary258)],
+    ['binary-parameters', await returns(BINARY_PARAMETER, (one) => getFirstCell(one) === '258')],
+    ['portals', await returns(TWO_PAGES, (one) => countResultRows(one) === 2)],
+    ['copy-to-stdout', await returns(COPY, (one) => countResultRows(one) === 1)],
+    ['copy-binary', await returns(BINARY_COPY, isBinary258)],
+    [
+      'cancel',
+      session.skipsCancel || (await hasFeature(session, (ask) => cancels(ask, isPostgres))),
+    ],
   ])
 }
 
-/** A server that does not request the data from the client may block on its own stdin. */
-const COPY_TIMEOUT_MS = 2000
+async function cancels(ask: Ask, isPostgres: boolean): Promise<boolean> {
+  // DuckDB would need a minute for PostgreSQL's step count, and might block other clients meanwhile.
+  const long = slow(isPostgres ? POSTGRES_STEPS : DUCKDB_STEPS)
+  const canceled = statement(long, { wire: { cancelAfterMs: CANCEL_AFTER_MS } })
+  const { last } = await ask(canceled, { timeoutMs: CANCEL_TIMEOUT_MS, expects: namesCancel })
+  return last?.kind === 'error' && last.errorClass === 'interrupt'
+}
+
+function namesCancel({ errorClass, message }: Failure): boolean {
+  return errorClass === 'interrupt' || /cancel|interrupt/i.test(message)
+}
 
 /** Probes COPY FROM STDIN in text and binary format, on a table with one INTEGER column. */
 export async function probeCopyCapabilities(
   session: ProfileProbeConnection,
   table: string,
+  nextKey: () => number,
 ): Promise<ReadonlyMap<Capability, boolean>> {
-  const copies = async (options: string, copyData: CopyData) => {
-    const copy = statement(`COPY ${table} FROM STDIN${options}`, { copyData })
-    const last = (await session.ask(copy, COPY_TIMEOUT_MS)).outcomes.at(-1)
-    return last?.kind === 'done' && Number(last.affected) === 1
-  }
-  const isSupported = await copies('', { text: '4\n' })
-  const five = [{ type: 'INTEGER', text: '5' }]
+  const copies = (options: string, buildData: (key: string) => CopyData) =>
+    hasFeature(session, async (ask) => {
+      const copyData = buildData(String(nextKey()))
+      const { last } = await ask(statement(`COPY ${table} FROM STDIN${options}`, { copyData }))
+      return last?.kind === 'done' && Number(last.affected) === 1
+    })
+  const isSupported = await copies('', (key) => ({ text: `${key}\n` }))
+  const toBinary = (text: string) => copyRows('binary', [[{ type: 'INTEGER', text }]])
   return new Map([
     ['copy-from-stdin', isSupported],
-    [
-      'copy-from-stdin-binary',
-      isSupported && (await copies(' (FORMAT binary)', copyRows('binary', [five]))),
-    ],
+    ['copy-from-stdin-binary', isSupported && (await copies(' (FORMAT binary)', toBinary))],
   ])
 }
 
@@ -82,14 +91,6 @@ const BINARY_COPY = statement('SELECT CAST(258 AS INTEGER) AS a', {
 
 const BINARY_258 = '\u0000\u0000\u0001\u0002'
 
-function isBinary258(outcome: Outcome | undefined): boolean {
-  return getFirstCell(outcome) === BINARY_258
-}
-
 function countResultRows(outcome: Outcome | undefined): number | undefined {
   return outcome?.kind === 'rows' ? outcome.rows.length : undefined
-}
-
-function isInterrupt(outcome: Outcome | undefined): boolean {
-  return outcome?.kind === 'error' && outcome.errorClass === 'interrupt'
 }

@@ -1,15 +1,23 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../../core/errors.js'
-import { isInternalError, isSuccess, type Outcome, readLeniently } from '../../core/outcome.js'
+import { type Failure, isInternalError, isSuccess } from '../../core/outcome.js'
 import type { Capability, Profile } from '../../core/profile.js'
-import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { findMissingCatalog } from '../catalog-query.js'
 import { getFirstCell } from '../first-cell.js'
 import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
-import type { ProfileProbeConnection } from './probe-connection.js'
+import { type Ask, hasFeature, type ProfileProbeConnection } from './probe-connection.js'
+import { createRetryFollower } from './probe-retries.js'
+import {
+  allowsConcurrentSessions,
+  probeBatchSemantics,
+  probeStatusAfterError,
+  writesOptimistically,
+} from './probe-transactions.js'
 import { probeCopyCapabilities, probeWireCapabilities } from './probe-wire.js'
+
+type Found = Map<Capability, boolean>
 
 /**
  * Runs about four dozen statements and drops what they create. Returns `base` with the detected
@@ -19,66 +27,27 @@ export async function probeProfile(
   session: ProfileProbeConnection,
   base: Profile,
 ): Promise<Profile> {
-  const { name } = session
-  const found = new Map<Capability, boolean>()
-  const can = async (...statements: readonly string[]) => tryStatements(session, statements)
-  // An internal error is a bug in a feature that exists. The feature stays on, so that a case reports it.
-  const has = async (...statements: readonly string[]) =>
-    tryStatements(session, statements, (outcome) => isSuccess(outcome) || isInternalError(outcome))
-  const missingCatalog = await findMissingCatalog(name, has)
+  const { name, settle } = session
+  const found: Found = new Map()
+  const missingCatalog = await findMissingCatalog(name, (sql) => canReadCatalog(session, sql))
   found.set('duckdb-catalog', missingCatalog !== undefined)
-  // Cast to text, because a server may have a type but fail to send it. That should be a finding,
-  // not a reason to skip the type.
-  const hasTypes = await anySucceeds(has, [
-    'SELECT 1::HUGEINT::VARCHAR',
-    'SELECT 1::UTINYINT::VARCHAR',
-    "SELECT {'a': [1, 2]}::VARCHAR",
-  ])
+  const hasTypes = await hasDuckDBTypes(session)
   found.set('duckdb-types', hasTypes)
   // An endpoint with PostgreSQL's types and none of DuckDB's gets the PostgreSQL variant of statements.
-  const sql = !hasTypes && (await hasLsnType(session)) ? ('postgres' as const) : undefined
-  found.set('transactions', await has('BEGIN', 'ROLLBACK'))
-  const hasSessions = !found.get('transactions') || (await allowsConcurrentSessions(session))
-  found.set('multi-session', hasSessions)
-  const mayAttach = await understandsDetach(session)
-  const hasAttach = mayAttach && (await can(`ATTACH ':memory:' AS ${name}`))
-  // Some servers understand only one form of DETACH. Either is enough to clean up.
-  const hasDetach =
-    hasAttach && ((await can(`DETACH ${name}`)) || (await can(`DETACH DATABASE ${name}`)))
-  found.set('attach-memory', hasDetach)
+  const sql = !hasTypes && (await settle(hasLsnType)).value ? ('postgres' as const) : undefined
+  const hasTransactions = await hasFeature(session, (ask) => succeed(ask, 'BEGIN', 'ROLLBACK'))
+  found.set('transactions', hasTransactions)
+  found.set('multi-session', !hasTransactions || (await settle(allowsConcurrentSessions)).value)
+  const mayAttach = (await settle((ask) => understandsDetach(ask, name))).value
+  found.set('attach-memory', mayAttach && (await attaches(session, "':memory:'", name)))
   found.set('attach-file', mayAttach && (await sharesFiles(session)))
-  const hasSchemas = await can(`CREATE SCHEMA ${name}`)
+  const hasSchemas = (await change(session, `CREATE SCHEMA ${name}`)).value
   found.set('schemas', hasSchemas)
-  let batches: Profile['batches']
-  if (hasSchemas) {
-    const table = `${name}.probe`
-    const hasKeys = await can(`CREATE TABLE ${table} (a INTEGER PRIMARY KEY)`)
-    // Tables in a lake cannot have keys.
-    const hasTable = hasKeys || (await can(`CREATE TABLE ${table} (a INTEGER)`))
-    const takes = async (sql: string) => hasTable && (await has(`INSERT INTO ${table} ${sql}`))
-    found.set('returning', await takes('VALUES (1) RETURNING a'))
-    found.set('on-conflict', await takes('VALUES (1) ON CONFLICT (a) DO NOTHING'))
-    for (const [capability, isSupported] of hasTable
-      ? await probeCopyCapabilities(session, table)
-      : [])
-      found.set(capability, isSupported)
-    found.set(
-      'optimistic-writes',
-      hasTable && hasSessions && (await writesOptimistically(session, table)),
-    )
-    const write = `WITH added AS (INSERT INTO ${table} VALUES (6) RETURNING a) SELECT a FROM added`
-    found.set('write-in-with', hasTable && (await has(write)))
-    batches = hasKeys ? await probeBatchSemantics(session, table) : undefined
-    const alter = `ALTER TABLE ${table} ADD COLUMN b INTEGER, ADD COLUMN c INTEGER`
-    found.set('several-alter-actions', hasTable && (await has(alter)))
-    await can(`DROP SCHEMA ${name} CASCADE`)
-  }
-  if (found.get('transactions')) {
-    found.set('cursors', await has('BEGIN', `DECLARE ${name} CURSOR FOR SELECT 1`))
-    await can('ROLLBACK')
-  }
-  await checkOrder(session)
-  const status = await probeStatusAfterError(session)
+  const batches = hasSchemas ? await probeWrites(session, found) : undefined
+  if (hasTransactions)
+    found.set('cursors', await hasFeature(session, (ask) => declaresCursor(ask, name)))
+  await settle(checkOrder)
+  const { value: status } = await settle(probeStatusAfterError)
   for (const [capability, isSupported] of await probeWireCapabilities(session, sql === 'postgres'))
     found.set(capability, isSupported)
   const capabilities = new Set(
@@ -92,17 +61,110 @@ export async function probeProfile(
   return { ...base, capabilities, statusAfterError: status, ...learned }
 }
 
+/** Adds the capabilities that need a table, and drops the probe's schema. Returns how batches are committed. */
+async function probeWrites(
+  session: ProfileProbeConnection,
+  found: Found,
+): Promise<Profile['batches']> {
+  const { name, settle } = session
+  const table = `${name}.probe`
+  const createSchema = `CREATE SCHEMA IF NOT EXISTS ${name}`
+  const creates = async (column: string): Promise<boolean> => {
+    session.setSetup([createSchema])
+    const { value } = await change(session, `CREATE TABLE ${table} (${column})`)
+    if (value) session.setSetup([createSchema, `CREATE TABLE IF NOT EXISTS ${table} (${column})`])
+    return value
+  }
+  const hasKeys = await creates('a INTEGER PRIMARY KEY')
+  let batches: Profile['batches']
+  // Tables in a lake cannot have keys.
+  if (hasKeys || (await creates('a INTEGER'))) {
+    // Each attempt has its own key, because the write of a failed one may have been committed.
+    let key = 0
+    const nextKey = (): number => ++key
+    const takes = (build: (insert: string) => string): Promise<boolean> =>
+      hasFeature(session, (ask) =>
+        succeed(ask, build(`INSERT INTO ${table} VALUES (${nextKey()})`)),
+      )
+    found.set('returning', await takes((insert) => `${insert} RETURNING a`))
+    found.set('on-conflict', await takes((insert) => `${insert} ON CONFLICT (a) DO NOTHING`))
+    for (const [capability, isSupported] of await probeCopyCapabilities(session, table, nextKey))
+      found.set(capability, isSupported)
+    const isOptimistic = (ask: Ask) => writesOptimistically(ask, table, nextKey())
+    found.set(
+      'optimistic-writes',
+      !!found.get('multi-session') && (await settle(isOptimistic)).value,
+    )
+    const inWith = (insert: string) => `WITH added AS (${insert} RETURNING a) SELECT a FROM added`
+    found.set('write-in-with', await takes(inWith))
+    if (hasKeys) batches = (await settle((ask) => probeBatchSemantics(ask, table, nextKey()))).value
+    const alter = `ALTER TABLE ${table} ADD COLUMN b INTEGER, ADD COLUMN c INTEGER`
+    const { value, isBuggy } = await change(session, alter)
+    found.set('several-alter-actions', value || isBuggy)
+  }
+  session.setSetup([])
+  await change(session, `DROP SCHEMA ${name} CASCADE`)
+  return batches
+}
+
+async function succeed(ask: Ask, ...statements: readonly string[]): Promise<boolean> {
+  for (const sql of statements) if (!isSuccess((await ask(sql)).last)) return false
+  return true
+}
+
+/** Sends a statement that creates or removes an object. A failed attempt may have done so. */
+function change({ settle }: ProfileProbeConnection, sql: string) {
+  const followRetry = createRetryFollower(sql)
+  return settle(async (ask) => {
+    let isDone = false
+    const expects = (error: Failure): boolean => {
+      isDone = isSuccess(followRetry(error))
+      return isDone
+    }
+    const { last } = await ask(sql, { expects })
+    if (last?.kind === 'unknown') followRetry(last)
+    return isDone || isSuccess(last)
+  })
+}
+
+/** A part of the catalog that keeps failing is left out, so that the other parts can be compared. An internal error is left to the cases. */
+async function canReadCatalog({ settle }: ProfileProbeConnection, sql: string): Promise<boolean> {
+  const { value: last } = await settle(async (ask) => (await ask(sql)).last)
+  return isSuccess(last) || isInternalError(last)
+}
+
+/**
+ * A server with its own parser may know only some of the types. The values are cast to text, because a
+ * server may have a type but fail to send it. That should be a finding, not a reason to skip the type.
+ */
+async function hasDuckDBTypes(session: ProfileProbeConnection): Promise<boolean> {
+  for (const value of ['1::HUGEINT', '1::UTINYINT', "{'a': [1, 2]}"])
+    if (await hasFeature(session, (ask) => succeed(ask, `SELECT ${value}::VARCHAR`))) return true
+  return false
+}
+
+async function hasLsnType(ask: Ask): Promise<boolean> {
+  const { outcomes } = await ask("SELECT '0/0'::pg_lsn")
+  return outcomes.some((outcome) => readShapedValue(outcome, ZERO_LSN_CELL) !== undefined)
+}
+
+async function declaresCursor(ask: Ask, name: string): Promise<boolean> {
+  const isDeclared = await succeed(ask, 'BEGIN', `DECLARE ${name} CURSOR FOR SELECT 1`)
+  // Some servers end a transaction at an error, and then reject this.
+  await ask('ROLLBACK', { expects: ({ errorClass }) => errorClass === 'transaction' })
+  return isDeclared
+}
+
+const MARKERS = ['goldeneye 1', 'goldeneye 2']
+
 /**
  * Throws UsageError if the endpoint returns an earlier statement's result, which makes comparison
  * impossible.
  */
-async function checkOrder(session: ProfileProbeConnection): Promise<void> {
+async function checkOrder(ask: Ask): Promise<void> {
   for (const marker of MARKERS) {
-    const { outcomes } = await session.ask(statement(`SELECT '${marker}' AS marker`))
-    const [answer] = outcomes
-    const actual = getFirstCell(answer)
-    const isOther = answer?.kind === 'rows' || answer?.kind === 'done'
-    if (isOther && actual !== marker)
+    const [answer] = (await ask(`SELECT '${marker}' AS marker`)).outcomes
+    if (isSuccess(answer) && getFirstCell(answer) !== marker)
       throw new UsageError(
         `The server's responses are out of sync: SELECT '${marker}' returned the result of an earlier statement.`,
         'Look for a duplicate or missing protocol message in its responses to the first queries.',
@@ -114,102 +176,30 @@ async function checkOrder(session: ProfileProbeConnection): Promise<void> {
  * Detaches a database that does not exist, so that nothing is attached to a server that cannot remove
  * it again. A server that passes DETACH on to DuckDB either succeeds or reports the missing database.
  */
-async function understandsDetach({ ask, name }: ProfileProbeConnection): Promise<boolean> {
+async function understandsDetach(ask: Ask, name: string): Promise<boolean> {
+  const isMissing = ({ errorClass }: Failure) => ['binder', 'catalog'].includes(errorClass)
   for (const verb of ['DETACH DATABASE IF EXISTS', 'DETACH', 'DETACH DATABASE']) {
-    const last = (await ask(statement(`${verb} ${name}`))).outcomes.at(-1)
-    if (isSuccess(last)) return true
-    if (last?.kind === 'error' && ['binder', 'catalog'].includes(last.errorClass)) return true
+    const { last } = await ask(`${verb} ${name}`, { expects: isMissing })
+    if (isSuccess(last) || (last?.kind === 'error' && isMissing(last))) return true
   }
   return false
 }
 
-async function hasLsnType(session: ProfileProbeConnection): Promise<boolean> {
-  const { outcomes } = await session.ask(statement("SELECT '0/0'::pg_lsn"))
-  return outcomes.some((outcome) => readShapedValue(outcome, ZERO_LSN_CELL) !== undefined)
-}
-
-const MARKERS = ['goldeneye 1', 'goldeneye 2']
-
-/** Whether any of the queries succeeds. A server with its own parser may know only some of the types. */
-async function anySucceeds(
-  can: (sql: string) => Promise<boolean>,
-  questions: readonly string[],
+/** Cases may attach databases only if they can be detached, even if DETACH merely has a bug. */
+async function attaches(
+  session: ProfileProbeConnection,
+  path: string,
+  alias: string,
 ): Promise<boolean> {
-  for (const question of questions) if (await can(question)) return true
-  return false
-}
-
-async function tryStatements(
-  session: ProfileProbeConnection,
-  statements: readonly string[],
-  isAccepted: (outcome: Outcome | undefined) => boolean = isSuccess,
-): Promise<boolean> {
-  for (const sql of statements) {
-    const { outcomes } = await session.ask(statement(sql))
-    if (!outcomes.map(readLeniently).every(isAccepted)) return false
-  }
-  return true
-}
-
-/**
- * Whether a compile error in a transaction leaves it alive, as DuckDB does, or fails it, as PostgreSQL does.
- * The next statement decides, because the status byte may be the server's bug.
- */
-async function probeStatusAfterError(
-  session: ProfileProbeConnection,
-): Promise<Profile['statusAfterError']> {
-  await session.ask(statement('BEGIN'))
-  await session.ask(statement('SELECT goldeneye_no_such_column'))
-  // A server may answer SELECT 1 without its engine.
-  const { outcomes } = await session.ask(statement('SELECT 1 + 1 AS n'))
-  await session.ask(statement('ROLLBACK'))
-  return readLeniently(outcomes[0])?.kind === 'error' ? 'postgres' : 'duckdb'
-}
-
-/**
- * Detects whether the first statement of a simple query is kept when the second fails. Undefined if
- * inconclusive.
- */
-async function probeBatchSemantics(
-  session: ProfileProbeConnection,
-  table: string,
-): Promise<Profile['batches']> {
-  const insert = `INSERT INTO ${table} VALUES (2)`
-  await session.ask(statement(`${insert}; ${insert}`))
-  const { outcomes } = await session.ask(statement(`SELECT count(*) FROM ${table} WHERE a = 2`))
-  const count = getFirstCell(outcomes.at(-1))
-  return count === '1' ? 'each' : count === '0' ? 'transaction' : undefined
-}
-
-/** If `SELECT 1` has not returned after this time, it is blocked by the other session. */
-const READ_TIMEOUT_MS = 10_000
-
-/** Returns false if an open transaction blocks all other sessions, as with a pool of one connection. */
-async function allowsConcurrentSessions(session: ProfileProbeConnection): Promise<boolean> {
-  const read = statement('SELECT 1')
-  // Connect the second session before the transaction begins, because its setup would block, too.
-  await session.askBeside(read, READ_TIMEOUT_MS)
-  await session.ask(statement('BEGIN'))
-  await session.ask(read)
-  const last = (await session.askBeside(read, READ_TIMEOUT_MS)).outcomes.at(-1)
-  await session.ask(statement('ROLLBACK'))
-  return last?.kind !== 'unknown' || last.reason !== 'timeout'
-}
-
-/** If the second writer of a key has not returned after this time, it is blocked by the first. */
-const WRITE_TIMEOUT_MS = 1500
-
-/** Whether writing the same key as an open transaction succeeds or fails immediately instead of blocking. */
-async function writesOptimistically(
-  session: ProfileProbeConnection,
-  table: string,
-): Promise<boolean> {
-  const insert = statement(`INSERT INTO ${table} VALUES (3)`)
-  await session.ask(statement('BEGIN'))
-  await session.ask(insert)
-  const second = await session.askBeside(insert, WRITE_TIMEOUT_MS)
-  await session.ask(statement('ROLLBACK'))
-  return second.outcomes.every(({ kind }) => kind !== 'unknown')
+  const { value, isBuggy } = await change(session, `ATTACH ${path} AS ${alias}`)
+  if (!value) return isBuggy
+  session.setSetup([`ATTACH IF NOT EXISTS ${path} AS ${alias}`])
+  // Some servers understand only one form of DETACH. Either is enough to clean up.
+  const isDetached =
+    (await change(session, `DETACH ${alias}`)).value ||
+    (await change(session, `DETACH DATABASE ${alias}`)).value
+  session.setSetup([])
+  return isDetached
 }
 
 /** Whether this process can see a database file that the endpoint creates. */
@@ -219,9 +209,17 @@ async function sharesFiles(session: ProfileProbeConnection): Promise<boolean> {
   const file = join(directory, 'probe.duckdb')
   mkdirSync(directory, { recursive: true })
   try {
-    const name = `${session.name}_file`
-    const statements = [`ATTACH ${quoteString(file)} AS ${name}`, `DETACH ${name}`]
-    return (await tryStatements(session, statements)) && existsSync(file)
+    // A server on another machine cannot open this path, which is neither a missing feature nor a bug.
+    const settle: ProfileProbeConnection['settle'] = (question) =>
+      session.settle((ask) =>
+        question((sent, options) =>
+          ask(sent, {
+            expects: (error) => !!options?.expects?.(error) || error.message.includes(file),
+          }),
+        ),
+      )
+    const alias = `${session.name}_file`
+    return (await attaches({ ...session, settle }, quoteString(file), alias)) && existsSync(file)
   } finally {
     rmSync(directory, { recursive: true, force: true })
   }

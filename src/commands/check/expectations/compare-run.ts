@@ -12,6 +12,7 @@ import {
   dropNondeterministic,
   toCheckedRun,
 } from './run-checks.js'
+import { excuseWithheldSteps } from './withheld-steps.js'
 
 export interface CaseVerdict {
   readonly run: CheckedRun
@@ -93,7 +94,7 @@ export async function compareRun(
   const changes = verified.filter((change) => !isNondeterministic(change, run))
   return {
     run,
-    changes: markUnrecorded(changes, expectations, run),
+    changes: markUnrecorded(excuseWithheldSteps(changes, expectations, run), expectations, run),
     unverified: all.length - verified.length,
     nondeterministic: verified.length - changes.length,
   }
@@ -103,6 +104,9 @@ function hasReferenceFailed(change: Change, { trial }: CheckedRun): boolean {
   if (change.result || !isRegression(change)) return false
   const { records, state } = trial.evidence.reference
   const record = records[parseStepIndex(change) ?? -1]
+  // The reference only follows the server in a step that the guard withheld.
+  if (record && trial.evidence.subject.records[record.stepIndex]?.rejection === 'withheld')
+    return false
   if (record) return !isUsableReference(record)
   const isLost = records.some(({ outcomes }) => outcomes.some(({ kind }) => kind === 'unknown'))
   return isLost || state.some(({ kind }) => kind === 'unavailable')

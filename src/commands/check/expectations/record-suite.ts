@@ -37,6 +37,8 @@ const CONTINUATION_INDEX_STEP = 100_000
 interface RecordingContext extends CheckContext {
   readonly runs: number
   readonly journal?: RecordingJournal
+  /** Collects the features that the server does not support. */
+  readonly refusals?: Refusals
 }
 
 type Emit = (event: EventBody) => void
@@ -51,7 +53,7 @@ export async function recordSuite(
   emit: Emit,
 ): Promise<RecordedCase[]> {
   const { runs, journal } = context
-  const supported = createSupportedTrials(context)
+  const supported = createSupportedTrials(context, context.refusals)
   const started: (StartedPart & { readonly recorder: CaseRecorder })[] = []
   await runPass(cases, `run 1 of ${runs}`, context, async (source) => {
     const earlier = journal?.find(source)
@@ -187,12 +189,15 @@ async function runFirstTime(
   return { one: { ...one, plan }, run: toCheckedRun(trial, context), skipped: refused }
 }
 
-export function createSupportedTrials(context: CheckContext): SupportedTrials {
-  const { isComplete, refused } = context.sides.profile
-  return new SupportedTrials({
-    ...context,
-    refusals: isComplete ? undefined : new Refusals(refused),
-  })
+export function createSupportedTrials(
+  context: CheckContext,
+  refusals = createRefusals(context),
+): SupportedTrials {
+  return new SupportedTrials({ ...context, refusals })
+}
+
+export function createRefusals({ sides: { profile } }: CheckContext): Refusals | undefined {
+  return profile.isComplete ? undefined : new Refusals(profile.refused)
 }
 
 export function getExecutedPlan({ concurrent, sentPlan, plan }: Evidence): Plan {

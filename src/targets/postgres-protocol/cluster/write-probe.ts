@@ -1,4 +1,4 @@
-import { isSuccess, type Outcome } from '../../../core/outcome.js'
+import { type Failure, isSuccess, type Outcome } from '../../../core/outcome.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import type { PgNode } from '../pg-node.js'
 
@@ -10,6 +10,11 @@ function nameProbeSchema(prefix: string): string {
   return quoteIdentifier(`${prefix}_w${probeCount}`)
 }
 
+/** A follower may refuse a write in any words. Only the SQLSTATEs of connections, resources and availability say nothing about its role. */
+function isRefusal({ sqlstate = '' }: Failure): boolean {
+  return !/^(?:08|53|57|58)/.test(sqlstate)
+}
+
 /** Tests whether a node accepts writes, by creating and dropping a schema. Returns the outcome of the CREATE. */
 export async function probeWrite(
   node: PgNode,
@@ -17,7 +22,7 @@ export async function probeWrite(
   { isRetried = false } = {},
 ): Promise<Outcome> {
   const schema = nameProbeSchema(prefix)
-  const outcome = await node.query(`CREATE SCHEMA ${schema}`, { isRetried })
+  const outcome = await node.query(`CREATE SCHEMA ${schema}`, { isRetried, expects: isRefusal })
   if (isSuccess(outcome)) await node.query(`DROP SCHEMA ${schema} CASCADE`)
   return outcome
 }

@@ -17,6 +17,7 @@ export interface WireStatement {
   readonly copyData?: Uint8Array
   /** See `Limits.rowsMax`. */
   readonly rowsMax?: number
+  readonly onMessage?: MessageBatch['onMessage']
 }
 
 /** A session's named prepared statement. */
@@ -92,8 +93,8 @@ const PAGES_MAX = 100_000
 const SYNC: Part = { bytes: [serialize.sync()], owed: [{ kind: 'sync' }] }
 
 export function buildMessageBatch(statement: WireStatement): MessageBatch {
-  const { copyData } = statement
-  return { ...joinParts(buildParts(statement)), copyData }
+  const { copyData, onMessage } = statement
+  return { ...joinParts(buildParts(statement)), copyData, onMessage }
 }
 
 /**
@@ -140,25 +141,34 @@ const COPY_OPTIONS = { text: '', csv: ' (FORMAT csv)', binary: ' (FORMAT "binary
 
 export type CopyOutFormat = keyof typeof COPY_OPTIONS
 
+export type SentForm = Pick<WireStatement, 'text' | 'delivery' | 'wire'>
+
+function buildCopyOutMessage(statement: WireStatement): Part {
+  const layout = parseCopyToStdout(statement.text)?.layout
+  const asRows = layout?.format ?? getCopyOutFormat(statement)
+  return {
+    bytes: [serialize.query(printSentText(statement))],
+    owed: [{ kind: 'query', asRows, ...(layout && { layout }) }],
+  }
+}
+
+function getCopyOutFormat({ wire }: SentForm): CopyOutFormat {
+  return wire?.results ?? (wire?.syntax === 'csv' ? 'csv' : 'text')
+}
+
 /**
- * Wraps a statement in COPY TO STDOUT, unless it is one. If the text is not exactly one statement, it is wrapped
- * whole and the endpoint rejects it.
+ * Returns the SQL that the server gets. The protocol mode `copy` wraps a statement in COPY TO STDOUT, unless it
+ * is one. If the text is not exactly one statement, it is wrapped whole and the endpoint rejects it.
  */
-function buildCopyOutMessage({ text, wire }: WireStatement): Part {
-  const layout = parseCopyToStdout(text)?.layout
-  if (layout)
-    return {
-      bytes: [serialize.query(text)],
-      owed: [{ kind: 'query', asRows: layout.format, layout }],
-    }
+export function printSentText(form: SentForm): string {
+  const { text, delivery, wire } = form
+  if (delivery !== 'copy' || parseCopyToStdout(text)?.layout) return text
   const slices = splitStatements(text)
-  const asRows = wire?.results ?? (wire?.syntax === 'csv' ? 'csv' : 'text')
+  const format = getCopyOutFormat(form)
   const query = (slices.length === 1 && slices[0]?.text) || text
-  const words =
-    wire?.syntax === 'old'
-      ? `COPY ${printCopySource(query)} TO STDOUT${asRows === 'binary' ? ' BINARY' : ''}`
-      : `COPY (${query}) TO STDOUT${COPY_OPTIONS[asRows]}`
-  return { bytes: [serialize.query(words)], owed: [{ kind: 'query', asRows }] }
+  return wire?.syntax === 'old'
+    ? `COPY ${printCopySource(query)} TO STDOUT${format === 'binary' ? ' BINARY' : ''}`
+    : `COPY (${query}) TO STDOUT${COPY_OPTIONS[format]}`
 }
 
 /** Names the table and its columns if the query only reads those. */

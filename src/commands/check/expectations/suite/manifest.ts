@@ -74,6 +74,8 @@ const manifestSchema = z.object({
   faults: z.record(z.string(), z.array(z.string()).readonly()).optional(),
   /** Workloads and corpus files that have no case in the suite, with the reason. */
   skipped: z.record(z.string(), z.string()),
+  /** For some features that the server rejected during the recording: a case file that ends with such a statement. */
+  unsupported: z.record(z.string(), z.string()).optional(),
   cases: z.record(
     z.string().regex(CASE_NAME),
     z.object({
