@@ -9,7 +9,9 @@ import { ARRAY_OIDS, OID } from '../../values/types/sql-types.js'
 export const lab: Profile = {
   name: 'lab',
   summary: 'The local cluster of goldeneye: DuckDB with a replicated log.',
-  capabilities: new Set(CAPABILITIES.filter((one) => one === 'cursors' || !isSyntaxCapability(one))),
+  capabilities: new Set(
+    CAPABILITIES.filter((one) => one === 'cursors' || !isSyntaxCapability(one)),
+  ),
   types: buildTypeSpellingMap({
     ...COMMON_TYPES,
     UTINYINT: OID.int2,
