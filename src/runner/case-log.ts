@@ -1,4 +1,4 @@
-import type { CaseId, Plan } from '../core/plan.js'
+import { type CaseId, listCombinations, type Plan } from '../core/plan.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { getCaseList } from '../generate/combinations/sequence.js'
@@ -40,6 +40,8 @@ export class CaseLog {
   private readonly left: Map<string, readonly EventOf<'mismatch-seen'>[]>
   /** The plans of the basics, by `buildCaseKey`. */
   private readonly basics = new Map<string, Plan>()
+  /** The same for the cases that also run as single statements. */
+  private readonly variants = new Map<string, Plan>()
 
   constructor(
     private readonly sides: Sides,
@@ -63,13 +65,23 @@ export class CaseLog {
       this.emit(event)
   }
 
+  /** Adds the basics of another form of a case. `reportRerun` gives their results. */
+  announceVariant(id: CaseId, plan: Plan): void {
+    this.variants.set(buildCaseKey(id), plan)
+    for (const event of listPlannedBasics({ basics: [plan], unsupported: [] })) this.emit(event)
+  }
+
   /** A rerun without a failing statement may decide the combinations that it had masked. */
   reportRerun(id: CaseId, trial: Trial): void {
     this.reportBasics(id, { trial, isPartial: true })
   }
 
   private reportBasics(id: CaseId, run: Omit<BasicsRun, 'profile'>): void {
-    const plan = this.basics.get(buildCaseKey(id))
+    const variant = this.variants.get(buildCaseKey(id))
+    const [first] = listCombinations(run.trial.evidence.plan).keys()
+    const isVariant =
+      variant && [...listCombinations(variant).keys()].some(({ name }) => name === first?.name)
+    const plan = isVariant ? variant : this.basics.get(buildCaseKey(id))
     const { profile } = this.sides
     for (const event of plan ? listBasicsResults(plan, { ...run, profile }) : []) this.emit(event)
   }

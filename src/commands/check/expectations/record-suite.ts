@@ -3,6 +3,7 @@ import type { Evidence } from '../../../core/history.js'
 import { endsSession } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
 import type { CountedReason, EventBody } from '../../../report/events.js'
+import { hasMishandledBatches, splitBatches } from '../../../runner/cases/single-statements.js'
 import { listSuiteBasics } from '../../../runner/events/basics-events.js'
 import { buildCaseFinishedEvent } from '../../../runner/events/case-events.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
@@ -159,7 +160,9 @@ async function startCase(
     events.push(...listFaultClaims(one.name, run.trial))
     events.push(...(await listFileEvents(one, run.trial, on)))
     const isLast = origin === 'stored' || part > continuationsMax
-    const plan: Plan | undefined = isLast ? undefined : findContinuation(run.trial.evidence)
+    const plan: Plan | undefined = isLast
+      ? undefined
+      : findContinuation(next.plan, run.trial.evidence)
     next = plan && {
       plan,
       repeat: source.repeat,
@@ -204,8 +207,9 @@ export function getExecutedPlan({ concurrent, sentPlan, plan }: Evidence): Plan 
   return concurrent?.plan ?? sentPlan ?? plan
 }
 
-/** If a known bug kills the session, the steps after it become another case so that they are checked too. */
-function findContinuation(evidence: Evidence): Plan | undefined {
+/** If a known bug breaks a batch or kills the session, what it masks becomes another case so that it is checked too. */
+function findContinuation(planned: Plan, evidence: Evidence): Plan | undefined {
+  if (hasMishandledBatches(evidence)) return splitBatches(planned, evidence)
   const at = evidence.subject.records.slice(0, -1).findIndex(endsSession)
   return at < 0 ? undefined : buildRestOfCase(evidence, at)?.plan
 }
