@@ -2,7 +2,7 @@ import { hasNodeFault, outageIn } from '../compare/outage.js'
 import type { ClientGroup } from '../core/client.js'
 import { TargetLost } from '../core/errors.js'
 import { findFaultClient, hasFaultSteps } from '../core/fault-step.js'
-import type { CaseId } from '../core/plan.js'
+import type { CaseId, Plan } from '../core/plan.js'
 import { isDataMismatch } from '../core/severity.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { ignoreLossOrInterrupt, isCutShort } from '../execute/both-sides/cut-short.js'
@@ -12,7 +12,11 @@ import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.
 import type { LostConnection } from '../execute/execute.js'
 import type { EventBody } from '../report/events.js'
 import { buildNote } from '../report/note.js'
-import { dropLostCombination, runCaseInParts } from '../triage/confirm/rest-of-case.js'
+import {
+  buildNextPart,
+  dropLostCombination,
+  runCaseInParts,
+} from '../triage/confirm/rest-of-case.js'
 import { excuseObservation } from '../triage/excuse/excuses.js'
 import { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import { Findings } from '../triage/findings.js'
@@ -24,6 +28,7 @@ import type { CaseJudge } from './case-judge.js'
 import { CaseLog, type CaseRun, type JudgedCase } from './case-log.js'
 import { CaseStarter, type StartedRun } from './case-starter.js'
 import { hasMismatch } from './cases/run-case.js'
+import { hasMishandledBatches, splitBatches } from './cases/single-statements.js'
 import { computeCaseHashes } from './events/hashes.js'
 import { WaitRecorder } from './events/wait-recorder.js'
 import { GeneratedCases, type PlannedCase } from './generated-cases.js'
@@ -299,7 +304,9 @@ class Campaign {
       isTypical: ({ plan }) => this.workerCases.mayShare(plan),
       takeAlong: (first) => this.cases.takeAlong(first, mayShare),
       execute: (planned, sides) => this.executeOnWorker(planned, sides),
-      isPassing: (run) => run === WAITING || !hasMismatch(run.part.trial),
+      isPassing: (run) =>
+        run === WAITING ||
+        !(hasMismatch(run.part.trial) || hasMishandledBatches(run.part.trial.evidence)),
       reportPassing: (planned, run) => {
         if (run === WAITING) return
         this.findings.upstream.consider(run.part.trial, planned.id)
@@ -340,6 +347,18 @@ class Campaign {
     if (run === undefined || run === WAITING) return
     if (!ran && hasMismatch(run.part.trial)) this.options.workers?.backOff()
     this.report(planned, run, await this.judge(planned, run.part))
+    const { evidence } = run.part.trial
+    if (hasMishandledBatches(evidence)) await this.runVariant(id, splitBatches(plan, evidence))
+  }
+
+  /** Runs another form of a case of basics. Unlike other reruns, it does not wait for triage to have time. */
+  private async runVariant(id: CaseId, plan: Plan): Promise<void> {
+    this.caseLog.announceVariant(id, plan)
+    if (this.findLimit() !== undefined) return
+    const { trial, postponed } = await this.createReruns(id).run(plan)
+    const judged = await this.findings.consider(trial, id, true)
+    this.caseLog.reportRerun(id, trial)
+    this.masked.add(id, postponed ?? buildNextPart(judged)?.plan)
   }
 
   private createReruns(from: CaseId): SupportedTrials {
@@ -374,6 +393,8 @@ class Campaign {
       this.findLimit() === undefined
     const whole = await runCaseInParts(seen, async (rest) => {
       const { trial, postponed } = parts.at(-1) ?? first
+      // `runVariant` tests the rest of such a case.
+      if (hasMishandledBatches(first.trial.evidence)) return undefined
       if (!mayContinue() || (defersReruns && !dropLostCombination(trial.evidence))) {
         if (defersReruns && !postponed) this.masked.add(id, rest)
         return undefined
