@@ -1,32 +1,26 @@
 import { join } from 'node:path'
 import { loadCase } from '../../src/cases/import/load.js'
 import type { BenchCase } from './cases.js'
-import type { CommandRun } from './commands.js'
+import { type CommandRun, findVerdict } from './commands.js'
 import type { Effect } from './effects.js'
 
-export const RESULTS = ['failed', 'inconclusive', 'not compared', 'silent'] as const
+/** The last two are misses: the command exits 0, although a correct comparison could see the sabotage. */
+export const RESULTS = ['failed', 'inconclusive', 'invisible', 'not compared', 'silent'] as const
 
 export type Result = (typeof RESULTS)[number]
 
-/** Findings with these labels do not fail a command, or may not. */
-const NOT_THE_SERVER = ['version', 'baseline', 'upstream', 'engine', 'optimizer']
+export function isMiss({ result }: { readonly result: Result }): boolean {
+  return result === 'not compared' || result === 'silent'
+}
 
-/**
- * Whether a command with many files failed for this one: the file has a regression, or a
- * finding of its own. A duplicate of another file's finding does not count.
- */
-export function hasFailedFor({ file }: BenchCase, { exitCode, events }: CommandRun): boolean {
-  if (exitCode !== 1) return false
-  const own = events.filter((event) => 'workload' in event && event.workload === file)
-  if (events.some(({ type }) => type === 'checks-started'))
-    return own.some((event) => event.type === 'case-checked' && event.counts.regression > 0)
-  const opened = own.flatMap((event) => (event.type === 'finding-opened' ? [event.finding] : []))
-  return events.some(
-    (event) =>
-      event.type === 'finding-closed' &&
-      opened.includes(event.finding) &&
-      (event.status !== 'unconfirmed' || event.observed !== undefined) &&
-      !NOT_THE_SERVER.includes(event.blame ?? ''),
+/** Whether `check` failed for this one of its files. */
+export function hasRegressed({ file }: BenchCase, { exitCode, events }: CommandRun): boolean {
+  return (
+    exitCode === 1 &&
+    events.some(
+      (event) =>
+        event.type === 'case-checked' && event.workload === file && event.counts.regression > 0,
+    )
   )
 }
 
@@ -56,6 +50,26 @@ export async function classify(
   const { lines = [] } = await loadCase(join(folder, target.file))
   const gaps = listCountedGaps(run, lines)
   return effects.every((effect) => isCovered(effect, target, gaps)) ? 'not compared' : 'silent'
+}
+
+/** Lists what a command that did not fail says about the case: its verdict, its gaps and its excuses. */
+export function listExplanations({ effects }: Damage, run: CommandRun): readonly string[] {
+  const mayCover = (what: string): boolean =>
+    effects.some(({ columns }) => columns?.some((name) => what.includes(name)) ?? true)
+  const gaps = run.events
+    .flatMap((event) => (event.type === 'case-finished' ? event.ignored : []))
+    .filter(({ extent, what }) => extent === 'statement' || extent === 'case' || mayCover(what))
+    .map(({ reason, what, because, stepIndex }) => {
+      const step = stepIndex === undefined ? '' : ` at step ${stepIndex + 1}`
+      return `gap (${reason}): ${what}${step}: ${because}`
+    })
+  // The measured build may have other events than this one.
+  const excuses = (run.events as readonly Readonly<Record<string, unknown>>[])
+    .filter(({ type }) => type === 'mismatch-excused')
+    .map(({ reason, evidence }) => `excuse (${reason}): ${evidence}`)
+  const remarks =
+    run.printed.match(/^(?:known|flaky|changed|fixed|unrecorded|inconclusive): .*/gm) ?? []
+  return [...new Set([findVerdict(run), ...gaps, ...excuses, ...remarks])]
 }
 
 function listCountedGaps(

@@ -1,11 +1,10 @@
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { EVENTS_FILE } from '../../src/report/event-log.js'
 import type { RunEvent } from '../../src/report/events.js'
 import { findRunFolders } from '../../src/report/runs.js'
+import { OneProcess } from '../../test/e2e/one-process.js'
 import { omitVariables } from '../parts/command.js'
 
 export const COMMANDS = ['replay', 'check'] as const
@@ -39,7 +38,8 @@ export async function recordSuite(project: Project, flags: readonly string[] = [
     'none',
     ...flags,
   ])
-  if (run.exitCode === 1) throw new Error(`check --update failed:\n${run.printed}`)
+  if (run.exitCode !== 0 && run.exitCode !== 3)
+    throw new Error(`check --update failed:\n${run.printed}`)
 }
 
 export function runCommand(
@@ -50,6 +50,9 @@ export function runCommand(
   const known = command === 'replay' && project.hasBugs ? ['--known', KNOWN] : []
   return runCli(project, [command, ...files, ...known, '--reduce-budget', '0'])
 }
+
+/** Starting the command and its DuckDB processes costs more than most commands, so each build starts only once. */
+const processes = new Map<string, OneProcess>()
 
 async function runCli(
   { cli, folder, url }: Project,
@@ -62,23 +65,25 @@ async function runCli(
   if (isCluster)
     writeFileSync(join(folder, 'goldeneye.config.json'), JSON.stringify({ targets: { cluster } }))
   const flags = ['--subject', isCluster ? 'cluster' : url, '--out', out, '--reporter', 'console']
-  const child = spawn(process.execPath, [cli, ...words, ...flags], {
-    cwd: folder,
-    env: { ...omitVariables(/^(?:GOLDENEYE_|PG|GITHUB_)/), XDG_STATE_HOME: join(folder, 'state') },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  })
-  let printed = ''
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (text: string) => {
-      printed += text
-    })
-  const stop = () => child.kill()
-  process.once('exit', stop)
-  const [exitCode] = await once(child, 'close').finally(() => process.off('exit', stop))
+  const inherited = omitVariables(/^(?:GOLDENEYE_|PG|GITHUB_)/) as Record<string, string>
+  const env = { ...inherited, XDG_STATE_HOME: join(folder, 'state') }
+  const shared = processes.get(cli) ?? new OneProcess(cli)
+  processes.set(cli, shared)
+  const {
+    code: exitCode,
+    stdout,
+    stderr,
+  } = await shared.run({ cwd: folder, args: [...words, ...flags], env })
+  const printed = stdout + stderr
   const [run] = findRunFolders(out)
-  if (run === undefined || ![0, 1, 3].includes(exitCode))
+  if (run === undefined)
     throw new Error(`goldeneye ${words[0]} exited with code ${exitCode}:\n${printed}`)
   // Another build may write events that this one's reader does not know.
   const lines = readFileSync(join(run, EVENTS_FILE), 'utf8').trimEnd().split('\n')
   return { exitCode, printed, events: lines.map((line) => JSON.parse(line)) }
+}
+
+/** The line of the summary that says why the command ended as it did. */
+export function findVerdict({ exitCode, printed }: CommandRun): string {
+  return `exit ${exitCode}: ${/^ *verdict +(.*)/m.exec(printed)?.[1] ?? printed.trim().split('\n', 1)[0]}`
 }

@@ -12,11 +12,14 @@ export interface Observation {
   /** Everything but the values: the command tag, the row count and the column names, or an error class. */
   readonly shape: string
   readonly rows: string
+  readonly cells: EngineResult['rows']
   readonly columns: readonly { readonly name: string; readonly values: string }[]
 }
 
 /** A place in which two runs differ. */
 export interface Effect {
+  /** The key of its observation. */
+  readonly key?: string
   readonly place: Place
   /** Set if only the values of these columns differ. */
   readonly columns?: readonly string[]
@@ -27,15 +30,20 @@ export function observe(place: Place, result: EngineResult, isOrdered = false): 
   // DuckDB counts the truncated rows, but the command tag has no place for the count.
   const affected = verb === 'TRUNCATE TABLE' ? undefined : result.affected
   const print = (values: readonly unknown[]): string => {
-    const lines = values.map((value) => JSON.stringify(value, printNumber))
+    const lines = values.map(printCell)
     return (isOrdered ? lines : lines.toSorted()).join('\n')
   }
   return {
     place,
     shape: [verb, affected, rows.length, ...columns.map(({ name }) => name)].join(),
     rows: print(rows),
+    cells: rows,
     columns: columns.map(({ name }, at) => ({ name, values: print(rows.map((row) => row[at])) })),
   }
+}
+
+export function printCell(value: unknown): string {
+  return JSON.stringify(value, printNumber)
 }
 
 /** JSON has no big integers, NaN or infinities. */
@@ -49,9 +57,9 @@ export function listDifferences(
 ): readonly Effect[] {
   return [...new Map([...before, ...after])].flatMap(([key, { place }]): Effect[] => {
     const [one, other] = [before.get(key), after.get(key)]
-    if (!one || !other || one.shape !== other.shape) return [{ place }]
+    if (!one || !other || one.shape !== other.shape) return [{ key, place }]
     if (one.rows === other.rows) return []
     const columns = one.columns.filter(({ values }, at) => values !== other.columns[at]?.values)
-    return [columns.length > 0 ? { place, columns: columns.map(({ name }) => name) } : { place }]
+    return [{ key, place, ...(columns.length > 0 && { columns: columns.map(({ name }) => name) }) }]
   })
 }

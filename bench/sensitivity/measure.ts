@@ -1,18 +1,22 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { STREAMED_FROM_BYTES } from '../../src/cases/import/stream/case-stream.js'
 import { groupBy } from '../../src/core/group-by.js'
 import { type Dice, diceOf } from '../../src/generate/dice.js'
 import { caseSeed } from '../../src/generate/seed.js'
-import type { EngineResult } from '../../src/lab/engine.js'
+import {
+  type Attack,
+  type Bench,
+  type Mode,
+  type Outcome,
+  runAttacks,
+  withBench,
+} from './attacks.js'
 import { APPLICATION, type BenchCase, drawCase } from './cases.js'
-import { classify, hasFailedFor, type Result } from './classify.js'
-import { type CommandName, type Project, recordSuite, runCommand } from './commands.js'
-import { type Effect, listDifferences } from './effects.js'
+import { hasRegressed } from './classify.js'
+import { COMMANDS, type CommandName, findVerdict, recordSuite, runCommand } from './commands.js'
+import { Costs } from './costs.js'
+import { listDifferences } from './effects.js'
 import { findEffects, type PlainRun, runPlain } from './plain-duckdb.js'
-import { canSabotage, executeSabotaged, SABOTAGE_KINDS, type Sabotage } from './sabotage.js'
-import { type Arrival, startSabotagingServer } from './server.js'
-import { Traffic } from './traffic.js'
+import { canSabotage, SABOTAGE_KINDS } from './sabotage.js'
 
 /** How a sabotage is applied, and how many effective ones each case gets. `replay` confirms every finding, which is expensive. */
 export const SERIES = [
@@ -25,36 +29,18 @@ export const SERIES = [
   { mode: 'streamed', command: 'replay', rounds: 2 },
 ] as const
 
-type Mode = (typeof SERIES)[number]['mode']
-
 export interface MeasureOptions {
   readonly cli: string
   /** An empty folder for the cases, suites and reports. */
   readonly folder: string
   readonly seed: number
-  readonly cases: number
+  /** Further cases are drawn until this many sabotages had a visible effect. */
+  readonly sabotages: number
   /** Limits the rounds of each series. */
   readonly roundsMax?: number
   readonly onProgress?: (text: string) => void
   /** Called for each sabotage after which the command did not exit 1. */
   readonly onPass?: (outcome: Outcome) => void
-}
-
-/** A sabotage with a visible effect. */
-export interface Attack {
-  readonly target: BenchCase
-  readonly sabotage: Sabotage
-  /** The results and tables in which plain DuckDB shows it. */
-  readonly effects: readonly Effect[]
-}
-
-export interface Outcome extends Attack {
-  readonly mode: Mode
-  readonly command: CommandName
-  readonly hasBugs: boolean
-  readonly result: Result
-  /** The command's output, if it ran with this file alone. */
-  readonly printed?: string
 }
 
 export interface Measurement {
@@ -66,12 +52,10 @@ export interface Measurement {
   /** The statements of all cases, once for each command, and those that the server could not recognize. */
   statements: number
   unrecognized: number
-}
-
-/** A server, its project and its cases. */
-export interface Bench {
-  readonly project: Project
-  readonly traffic: Traffic
+  /** Sabotages whose statement did not arrive, although it did without a sabotage. They are left out. */
+  readonly unapplied: string[]
+  readonly costs: Costs
+  cases: number
 }
 
 interface Subject {
@@ -83,6 +67,17 @@ interface Subject {
 /** Most statements that can suffer a sabotage show it, so this many failures mean that the case has none. */
 const DRAWS_MAX = 6
 const KIND_DRAWS_MAX = 8
+const DRAWING = 'drawing sabotages on plain DuckDB'
+
+/** Only every second case can be streamed. */
+const SABOTAGES_PER_CASE = SERIES.reduce(
+  (sum, { mode, rounds }) => sum + (mode === 'streamed' ? rounds / 2 : rounds),
+  0,
+)
+/** The cases of a batch share their commands. */
+const BATCH_CASES_MAX = 24
+/** Every series needs a case that it can sabotage. */
+const FIRST_BATCH_CASES_MIN = 3
 
 export async function measure(options: MeasureOptions): Promise<Measurement> {
   const total: Measurement = {
@@ -91,13 +86,39 @@ export async function measure(options: MeasureOptions): Promise<Measurement> {
     failingControls: [],
     statements: 0,
     unrecognized: 0,
+    unapplied: [],
+    costs: new Costs(),
+    cases: 0,
   }
+  while (total.outcomes.length < options.sabotages) {
+    const { cases, outcomes } = total
+    if (cases >= BATCH_CASES_MAX && outcomes.length === 0)
+      throw new Error(`no case passes without a sabotage:\n${total.failingControls.join('\n')}`)
+    const needed = Math.ceil((options.sabotages - outcomes.length) / SABOTAGES_PER_CASE)
+    const count = Math.min(Math.max(needed, FIRST_BATCH_CASES_MIN - cases), BATCH_CASES_MAX)
+    const drawn = Array.from({ length: count }, (_, at) =>
+      drawCase(BigInt(options.seed), cases + at),
+    )
+    await measureBatch(drawn, { ...options, folder: join(options.folder, `from-${cases}`) }, total)
+    total.cases += count
+  }
+  return total
+}
+
+async function measureBatch(
+  cases: readonly BenchCase[],
+  options: MeasureOptions,
+  total: Measurement,
+): Promise<void> {
   const subjects: Subject[] = []
-  for (let index = 0; index < options.cases; index += 1)
-    subjects.push(await chooseServer(drawCase(BigInt(options.seed), index)))
   const healthy: Subject[] = []
-  for (const { target } of subjects)
-    healthy.push({ target, hasBugs: false, honest: await runPlain(target, { hasBugs: false }) })
+  await total.costs.charge(DRAWING, async () => {
+    for (const target of cases) {
+      const one = { target, hasBugs: false, honest: await runPlain(target, { hasBugs: false }) }
+      healthy.push(one)
+      subjects.push(await chooseServer(one))
+    }
+  })
   const single: readonly Mode[] = ['every execution', 'one execution']
   const groups: readonly (readonly [string, readonly Subject[], readonly Mode[]])[] = [
     ['buggy', subjects.filter(({ hasBugs }) => hasBugs), single],
@@ -106,60 +127,39 @@ export async function measure(options: MeasureOptions): Promise<Measurement> {
     // Case files are never streamed.
     ['streamed', healthy.filter(({ target }) => target.source === APPLICATION), ['streamed']],
   ]
-  for (const [name, group, modes] of groups.filter(([, some]) => some.length > 0)) {
+  const failing = new Set<BenchCase>()
+  for (const [name, all, modes] of groups) {
+    const listPassing = () => all.filter(({ target }) => !failing.has(target))
+    if (listPassing().length === 0) continue
+    const hasBugs = name === 'buggy'
     const project = {
       cli: options.cli,
       folder: join(options.folder, name),
-      hasBugs: name === 'buggy',
+      hasBugs,
       mode: modes[0],
     }
-    await withBench(
-      project,
-      group.map(({ target }) => target),
-      async (bench) => {
-        if (name !== 'streamed') await recordSuite(bench.project)
-        for (const series of SERIES.filter(({ mode }) => modes.includes(mode)))
-          await measureCommand(group, { ...options, ...series, bench, total })
-      },
-    )
-  }
-  return total
-}
-
-const PADDING_LINE = `-- ${'x'.repeat(1020)}\n`
-
-/** Writes the cases to the project's folder, and runs its server while `use` is running. */
-export async function withBench<T>(
-  { mode, ...project }: Omit<Project, 'url'> & { readonly mode?: Mode },
-  cases: readonly BenchCase[],
-  use: (bench: Bench) => Promise<T>,
-): Promise<T> {
-  mkdirSync(join(project.folder, 'cases'), { recursive: true })
-  const padding =
-    mode === 'streamed' ? PADDING_LINE.repeat(STREAMED_FROM_BYTES / PADDING_LINE.length) : ''
-  for (const { file, text } of cases) writeFileSync(join(project.folder, file), text + padding)
-  const traffic = new Traffic()
-  const isCluster = mode === 'one node'
-  const intercept = (arrival: Arrival): Promise<EngineResult> => {
-    const { schema, sql, isReplicated } = arrival
-    const sabotage = schema && isReplicated === isCluster && traffic.observe(schema, sql)
-    return sabotage ? executeSabotaged(sabotage, arrival) : arrival.execute()
-  }
-  const server = await startSabotagingServer({
-    hasBugs: project.hasBugs,
-    nodes: isCluster ? 2 : 1,
-    intercept,
-  })
-  try {
-    return await use({ project: { ...project, url: server.url }, traffic })
-  } finally {
-    await server.close()
+    const targets = listPassing().map(({ target }) => target)
+    await withBench(project, targets, async (bench) => {
+      // Only the buggy server has a failure that varies, which takes several runs to record.
+      const record = () => recordSuite(bench.project, hasBugs ? [] : ['--runs', '1'])
+      if (name !== 'streamed') await total.costs.charge('recording suites', record)
+      for (const command of COMMANDS) {
+        const own = SERIES.filter((one) => one.command === command && modes.includes(one.mode))
+        const [first] = own
+        if (!first) continue
+        const shared = { ...options, bench, total }
+        const control = () => runControl(listPassing(), { ...shared, ...first })
+        const recognized = await total.costs.charge('controls', control)
+        for (const one of all) if (!recognized.has(one)) failing.add(one.target)
+        for (const series of own) await measureSeries(recognized, { ...shared, ...series })
+      }
+    })
   }
 }
 
 /** A case runs on the buggy server if one of its bugs shows in that case, and otherwise on the healthy one. */
-async function chooseServer(target: BenchCase): Promise<Subject> {
-  const healthy = { target, hasBugs: false, honest: await runPlain(target, { hasBugs: false }) }
+async function chooseServer(healthy: Subject): Promise<Subject> {
+  const { target } = healthy
   const honest = await runPlain(target, { hasBugs: true })
   return listDifferences(healthy.honest.visible, honest.visible).length > 0
     ? { target, hasBugs: true, honest }
@@ -174,26 +174,34 @@ interface CommandOptions extends MeasureOptions {
   readonly total: Measurement
 }
 
-async function measureCommand(
-  subjects: readonly Subject[],
+async function measureSeries(
+  recognized: ReadonlyMap<Subject, readonly number[]>,
   options: CommandOptions,
 ): Promise<void> {
   const { bench, command, total, seed, mode } = options
   const rounds = Math.min(options.rounds, options.roundsMax ?? Infinity)
-  const recognized = await runControl(subjects, options)
   for (let round = 0; round < rounds; round += 1) {
     const server = bench.project.hasBugs ? 'buggy' : 'healthy'
     options.onProgress?.(
-      `${command} on the ${server} server, ${mode}: round ${round + 1} of ${rounds}`,
+      `${total.outcomes.length} done; ${command} on the ${server} server, ${mode}: round ${round + 1} of ${rounds}`,
     )
     const attacks: Attack[] = []
     for (const [subject, statements] of recognized) {
       const salt = caseSeed(BigInt(seed), `${command} ${mode} ${round}`, subject.target.index)
       const dice = diceOf(Number(BigInt.asIntN(32, salt)))
-      const attack = await drawAttack(subject, { statements, total, dice, mode })
+      const attack = await total.costs.charge(DRAWING, () =>
+        drawAttack(subject, { statements, total, dice, mode }),
+      )
       if (attack) attacks.push(attack)
     }
-    const outcomes = await runAttacks(attacks, bench, command, mode)
+    const outcomes = await total.costs.charge(`${command}, ${mode}`, () =>
+      runAttacks(attacks, bench, command, mode),
+    )
+    for (const { target, sabotage } of attacks)
+      if (!outcomes.some((one) => one.target === target))
+        total.unapplied.push(
+          `${command} ${target.file}:${target.statements[sabotage.at]?.line} (${mode})`,
+        )
     total.outcomes.push(...outcomes)
     for (const one of outcomes) if (one.result !== 'failed') options.onPass?.(one)
   }
@@ -223,9 +231,16 @@ async function runControl(
     }
     return recognized
   }
-  const failed = subjects.filter(({ target }) => subjects.length === 1 || hasFailedFor(target, run))
+  const failed = subjects.filter(
+    ({ target }) =>
+      subjects.length === 1 ||
+      hasRegressed(target, run) ||
+      findVerdict(run).includes(`${target.file}:`),
+  )
   total.failingControls.push(
-    ...failed.map(({ target }) => `${command} ${target.file} (${options.mode})`),
+    ...failed.map(
+      ({ target }) => `${command} ${target.file} (${options.mode}): ${findVerdict(run)}`,
+    ),
   )
   const rest = subjects.filter((one) => !failed.includes(one))
   if (failed.length > 0) return runControl(rest, options)
@@ -269,40 +284,4 @@ async function drawAttack(
     total.ineffective += 1
   }
   return kindsLeft > 1 ? drawAttack(subject, options, kindsLeft - 1) : undefined
-}
-
-/**
- * Runs one command with all files, each with its sabotage. A file that did not clearly fail runs
- * again alone, so that the exit code and the summary belong to its sabotage.
- */
-export async function runAttacks(
-  attacks: readonly Attack[],
-  { project, traffic }: Bench,
-  command: CommandName,
-  mode: Mode = 'every execution',
-): Promise<readonly Outcome[]> {
-  if (attacks.length === 0) return []
-  traffic.reset(
-    attacks.map(({ target, sabotage }) => [target, sabotage]),
-    mode === 'one execution',
-  )
-  const run = await runCommand(
-    project,
-    command,
-    attacks.map(({ target }) => target.file),
-  )
-  const facts = { command, mode, hasBugs: project.hasBugs }
-  const [only] = attacks
-  if (only && attacks.length === 1) {
-    const { target } = only
-    if (!traffic.wasHit(target))
-      throw new Error(`the sabotaged statement of ${target.file} never arrived:\n${run.printed}`)
-    const result = await classify(only, run, project.folder)
-    return [{ ...only, ...facts, result, printed: run.printed }]
-  }
-  const failed = attacks.filter(({ target }) => traffic.wasHit(target) && hasFailedFor(target, run))
-  const outcomes = failed.map((one): Outcome => ({ ...one, ...facts, result: 'failed' }))
-  for (const one of attacks.filter((other) => !failed.includes(other)))
-    outcomes.push(...(await runAttacks([one], { project, traffic }, command, mode)))
-  return outcomes
 }

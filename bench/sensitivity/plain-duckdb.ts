@@ -32,13 +32,15 @@ export function bindNames(sql: string): string {
 interface PlainOptions {
   readonly hasBugs: boolean
   readonly sabotage?: Sabotage
+  /** Runs an hour later, or with other random numbers. */
+  readonly varies?: 'clock' | 'seed'
 }
 
 /** Lists the results and tables in which a sabotage is visible. */
 export async function findEffects(
   one: BenchCase,
   honest: PlainRun,
-  options: Required<PlainOptions>,
+  options: Required<Omit<PlainOptions, 'varies'>>,
 ): Promise<readonly Effect[]> {
   const { kind, at } = options.sabotage
   // These always change the statement's own response, so they need no second run.
@@ -87,12 +89,13 @@ export async function runPlain(one: BenchCase, options: PlainOptions): Promise<P
 async function runSteps(
   { plan, statements, text }: BenchCase,
   engine: LocalEngine,
-  { hasBugs, sabotage }: PlainOptions,
+  { hasBugs, sabotage, varies }: PlainOptions,
 ) {
   const sessions = new Map<string, EngineSession>()
   const results: (EngineResult | undefined)[] = []
   const visible = new Map<string, Observation>()
-  const isRandom = /uuid\(|random\(/i.test(text)
+  const isRandom = hasBugs || /uuid\(|random\(/i.test(text)
+  const [now, seed] = [1_800_000_000 + (varies === 'clock' ? 3_600 : 0), varies === 'seed' ? -1 : 0]
   for (const [stepIndex, step] of plan.steps.entries()) {
     if (step.kind === 'close') await sessions.get(step.session)?.close()
     if (step.kind === 'close') sessions.delete(step.session)
@@ -105,10 +108,10 @@ async function runSteps(
     }))
     for (const [at, one] of statements.entries()) {
       if (one.stepIndex !== stepIndex) continue
-      const sql = bindNames(one.sql).replace(CLOCK, `to_timestamp(${1_800_000_000 + at})`)
+      const sql = bindNames(one.sql).replace(CLOCK, `to_timestamp(${now + at})`)
       const execute = (other = sql) => session.execute(other, parameters)
       if (isRandom && session.status() !== 'E')
-        await session.execute(`SELECT setseed(${at / 10_000})`, [])
+        await session.execute(`SELECT setseed(${seed + at / 10_000})`, [])
       const erased = await observeErasedTable(sql, session)
       if (erased) visible.set(`before ${at}`, erased)
       try {
@@ -118,7 +121,13 @@ async function runSteps(
         visible.set(`${at}`, observe({ at }, result, /\bORDER BY\b/i.test(sql)))
       } catch (error) {
         if (!(error instanceof EngineError)) throw error
-        visible.set(`${at}`, { place: { at }, shape: error.errorClass, rows: '', columns: [] })
+        visible.set(`${at}`, {
+          place: { at },
+          shape: error.errorClass,
+          rows: '',
+          cells: [],
+          columns: [],
+        })
         break
       }
     }

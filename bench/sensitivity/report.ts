@@ -1,14 +1,16 @@
 import { clipLine } from '../../src/core/clip.js'
 import { groupBy } from '../../src/core/group-by.js'
 import { percent } from '../parts/figures.js'
-import { RESULTS } from './classify.js'
-import type { Measurement, Outcome } from './measure.js'
+import type { Outcome } from './attacks.js'
+import { isMiss, RESULTS } from './classify.js'
+import type { Measurement } from './measure.js'
 import type { ScriptedOutcome } from './scripted.js'
 
 const SQL_LENGTH_MAX = 160
+const EXPLANATION_LENGTH_MAX = 240
 
 export function describeOutcome(outcome: Outcome): string {
-  const { result, command, hasBugs, target, sabotage, effects } = outcome
+  const { result, command, hasBugs, target, sabotage, effects, explanations = [] } = outcome
   const { sql = '', line } = target.statements[sabotage.at] ?? {}
   const file = `${hasBugs ? 'buggy' : 'healthy'}/${target.file}:${line}`
   const places = effects
@@ -17,11 +19,16 @@ export function describeOutcome(outcome: Outcome): string {
       return columns ? `${name} [${columns.join(' ')}]` : name
     })
     .join(', ')
-  return `${result}: ${command} ${file} (${outcome.mode}), ${sabotage.kind} in ${clipLine(sql, SQL_LENGTH_MAX)} (visible in ${places})`
+  return [
+    `${isMiss(outcome) ? `MISS, ${result}` : result}: ${command} ${file} (${outcome.mode}), ${sabotage.kind} in ${clipLine(sql, SQL_LENGTH_MAX)}`,
+    `changes ${places}`,
+    ...explanations.map((line) => clipLine(line, EXPLANATION_LENGTH_MAX)),
+  ].join('\n    ')
 }
 
 export function formatMeasurement(measurement: Measurement): string {
-  const { outcomes, ineffective, failingControls, statements, unrecognized } = measurement
+  const { outcomes, ineffective, failingControls, statements, unrecognized, unapplied, costs } =
+    measurement
   const groupings: readonly ((one: Outcome) => string)[] = [
     () => 'All',
     ({ command, hasBugs }) => `${command}, ${hasBugs ? 'recorded bugs' : 'healthy'}`,
@@ -43,21 +50,27 @@ export function formatMeasurement(measurement: Measurement): string {
       .map(describeOutcome)
       .toSorted(),
     '',
-    '| | Effective | Exit 1 | Exit 3 | Not compared | Silent | Failed the command |',
-    '|---|---|---|---|---|---|---|',
+    '| | Effective | Exit 1 | Inconclusive | Invisible | Missed in a gap | Missed silently | Failed the command |',
+    '|---|---|---|---|---|---|---|---|',
     ...rows,
     '',
     `${outcomes.length - distinct.size} of them repeat an earlier one's kind, statement, command and mode.`,
     `${ineffective} more sabotages had no visible effect.`,
     `${unrecognized} of ${statements} statements could not be sabotaged, because the server could not recognize them.`,
-    `Cases that fail without a sabotage, and were left out: ${failingControls.join(', ') || 'none'}`,
+    `Cases that fail without a sabotage, and were left out: ${formatList(failingControls)}`,
+    `Sabotages whose statement never arrived, and that were left out: ${formatList(unapplied)}`,
+    `CPU seconds: ${formatList([...costs.seconds].map(([phase, seconds]) => `${seconds.toFixed(0)} ${phase}`))}`,
   ].join('\n')
+}
+
+function formatList(lines: readonly string[]): string {
+  return lines.map((line) => `\n    ${clipLine(line, EXPLANATION_LENGTH_MAX)}`).join('') || 'none'
 }
 
 function formatRow([name, group]: readonly [string, readonly Outcome[]]): string {
   const counts = RESULTS.map((result) => group.filter((one) => one.result === result).length)
-  const [failed = 0, inconclusive = 0] = counts
-  return `| ${[name, group.length, ...counts, percent(failed + inconclusive, group.length)].join(' | ')} |`
+  const [failed = 0] = counts
+  return `| ${[name, group.length, ...counts, percent(failed, group.length)].join(' | ')} |`
 }
 
 export function formatScripted(outcomes: readonly ScriptedOutcome[]): string {

@@ -84,7 +84,7 @@ async function sabotageCase(one: ExcuseCase, place: Pick<Project, 'cli' | 'folde
     await recordSuite(project, flags)
     for (const command of COMMANDS) {
       const control = await runCommand(project, command, words)
-      if (control.exitCode === 1)
+      if (control.exitCode !== 0 && control.exitCode !== 3)
         throw new Error(`${one.name} fails without a sabotage:\n${control.printed}`)
       for (const sabotage of one.outside) {
         script.reset([sabotage, ...standing])

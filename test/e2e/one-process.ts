@@ -32,6 +32,8 @@ export class OneProcess {
   private process: ChildProcess | undefined
   private last: Promise<unknown> = Promise.resolve()
 
+  constructor(private readonly main = MAIN) {}
+
   run(line: CommandLine): Promise<Exit> {
     const ended = this.last.then(() => this.runNext(line))
     this.last = ended
@@ -78,7 +80,7 @@ export class OneProcess {
   }
 
   private start(): ChildProcess {
-    const child = spawn(process.execPath, [PROGRAM, MAIN], {
+    const child = spawn(process.execPath, [PROGRAM, this.main], {
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
     })
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8')

@@ -6,7 +6,7 @@ import { newPlace } from '../../e2e/cli.js'
 
 test('no sabotage of a generated sample passes silently', async () => {
   const { folder } = newPlace()
-  const found = await measure({ cli: MAIN, folder, seed: 1, cases: 3, roundsMax: 1 })
+  const found = await measure({ cli: MAIN, folder, seed: 1, sabotages: 1, roundsMax: 1 })
   const { outcomes, failingControls } = found
   // Case 1 comes from a workload, so it may meet a bug in DuckDB. The others are application scripts.
   expect(failingControls.filter((one) => !one.includes('/1.case.sql'))).toEqual([])

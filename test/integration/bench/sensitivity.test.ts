@@ -2,10 +2,11 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from 'vitest'
+import { type Attack, runAttacks, withBench } from '../../../bench/sensitivity/attacks.js'
 import { type BenchCase, buildScriptCase } from '../../../bench/sensitivity/cases.js'
 import { classify } from '../../../bench/sensitivity/classify.js'
 import { runCommand } from '../../../bench/sensitivity/commands.js'
-import { type Attack, runAttacks, withBench } from '../../../bench/sensitivity/measure.js'
+import { explainInvisible } from '../../../bench/sensitivity/invisible.js'
 import { findEffects, runPlain } from '../../../bench/sensitivity/plain-duckdb.js'
 import type { SabotageKind } from '../../../bench/sensitivity/sabotage.js'
 import { MAIN } from '../../e2e/built.js'
@@ -67,7 +68,10 @@ test('a silent pass is noticed, even if another file fails the same command', as
   // This build of goldeneye never compares the final state.
   const cli = join(folder, 'blind.mjs')
   const main = JSON.stringify(pathToFileURL(MAIN).href)
-  writeFileSync(cli, `process.argv.push('--oracle', 'differential')\nawait import(${main})`)
+  writeFileSync(
+    cli,
+    `process.argv.push('--oracle', 'differential')\nawait import(${main} + new URL(import.meta.url).search)`,
+  )
   const cases = [
     buildScriptCase(0, [...SETUP, 'UPDATE t SET n = n + 1', 'SELECT n FROM t']),
     buildScriptCase(1, [...SETUP, 'UPDATE t SET n = n + 1', 'SELECT id FROM t']),
@@ -102,6 +106,21 @@ test.each([
     expect(effects.length > 0).toBe(isVisible)
   },
 )
+
+test.each([
+  ['lost write', ['UPDATE t SET made = now()'], /clock value of made/],
+  ['wrong cell', ['SELECT random() AS r'], /random value of r/],
+  ['lost write', ['UPDATE t SET made = now(), n = 1'], undefined],
+  ['lost write', ['UPDATE t SET made = NULL'], undefined],
+  ['lost write', ['UPDATE t SET made = now() + INTERVAL 30 DAY'], undefined],
+  ['lost write', ['INSERT INTO t VALUES (2, 20, now())'], undefined],
+  ['lost write', ["UPDATE t SET made = '2020-01-01'"], undefined],
+  ['lost row', ['SELECT made FROM t'], undefined],
+] as const)('no correct comparison could see a %s in %j: %s', async (kind, script, reason) => {
+  const sabotaged = await attack(buildScriptCase(0, [...SETUP, ...script]), kind)
+  const because = await explainInvisible({ ...sabotaged, hasBugs: false })
+  expect(because).toEqual(reason && expect.stringMatching(reason))
+})
 
 test('a gap counts only for the columns that it names', async () => {
   const { folder } = newPlace()
