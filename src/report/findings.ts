@@ -1,3 +1,4 @@
+import { isServerLost } from '../core/compat/findings.js'
 import { translateNotSent } from '../core/compat/outcomes.js'
 import { upgradeSymptom } from '../core/compat/upgrade.js'
 import { translateExpected } from '../core/compat/wording.js'
@@ -139,7 +140,10 @@ export function groupFindings(events: readonly RunEvent[]) {
   }
   const isFatal = createFatalCaseFilter(events)
   for (const one of byId.values())
-    if (one.mismatch.code === 'connection-closed' && one.seen.some(isFatal))
+    if (
+      one.mismatch.code === 'connection-closed' &&
+      (one.seen.some(isFatal) || isServerLost(one.observed))
+    )
       byId.set(one.id, { ...one, hasDied: true })
   const isRegression = events.some((one) => one.type === 'checks-started' && one.mode !== 'update')
   for (const one of assignGroups([...byId.values()], { isRegression })) byId.set(one.id, one)

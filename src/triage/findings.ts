@@ -9,6 +9,7 @@ import type { LostConnection } from '../execute/execute.js'
 import { RESERVES } from './confirm/budget.js'
 import type { Investigation } from './confirm/investigation.js'
 import { Losses } from './confirm/losses.js'
+import { describeObservation } from './confirm/lost-connection.js'
 import type { JudgedPart } from './confirm/rest-of-case.js'
 import { applyDeadline, DeadlinePassed } from './confirm/trial-deadline.js'
 import { Conclusions } from './excuse/conclusions.js'
@@ -310,6 +311,12 @@ export class Findings {
     )
     const last = { ...this.settings, signal: this.options.end }
     const left = await this.losses.left(this.queue.all, last, because)
+    const crash = await this.losses.findFinalCrash(because, last)
+    if (crash && this.repeats.find(crash.difference) !== undefined)
+      this.conclusions.reportUnrepeatable(
+        crash,
+        describeObservation(crash.difference.mismatch, because),
+      )
     for (const { waiting, observed } of left) {
       this.queue.takeLike(waiting.difference)
       const id = this.repeats.find(waiting.difference)

@@ -109,3 +109,21 @@ test('a pause that the time limit ends is inconclusive, and no hang', async () =
     if (server.times > 0) expect(code, stdout).toBe(3)
   }
 })
+
+test('a crash is no repeat of the findings for connections that the server only closed', async () => {
+  const send = (sql: string) => `-- @delivery extended\n${sql};`
+  const cases = [
+    PASSING,
+    ...[1, 2, 3, 4].map((at) => send(`SELECT 7${at}1 AS closes`)),
+    send('SELECT 751 AS exits'),
+    PASSING,
+  ]
+  const { run } = await useRelay(cases, (sql, crash) => {
+    if (sql.includes('closes')) crash.closeSession()
+    if (sql.includes('exits')) crash.exit()
+    return sql
+  })
+  expect(await run('--workers 1 --wait 1s', 1)).toContainEqual(
+    expect.objectContaining({ case: expect.stringContaining('exits'), isCounted: true }),
+  )
+})

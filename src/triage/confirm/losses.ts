@@ -60,6 +60,8 @@ export class Losses {
    * survived by then.
    */
   private harmless: (CaseLoss & { readonly survived: number }) | undefined
+  /** The first loss since the subject last survived one. */
+  private unsurvived: (CaseLoss & { readonly survived: number }) | undefined
   /** How often each statement text went unanswered. */
   private readonly times = new Map<string, number>()
   /** Hangs are counted together, because a race in the server hits a different statement each time. */
@@ -112,8 +114,35 @@ export class Losses {
     const { subject } = this.sides
     if (subject instanceof ReconnectingTarget) subject.isSuspect = true
     const loss = { lost, from: id ?? this.from }
+    if (id) this.noteUnsurvived(loss)
     this.tracked.add(getLostSql(lost))
     if (this.suspects.lose(loss, id)) this.log(loss)
+  }
+
+  private noteUnsurvived(loss: CaseLoss): void {
+    const { subject } = this.sides
+    if (subject instanceof ReconnectingTarget && this.unsurvived?.survived !== subject.survived)
+      this.unsurvived = { ...loss, survived: subject.survived }
+  }
+
+  /**
+   * Returns the statement after which a subject stayed down, if it had survived its earlier lost connections.
+   * The findings for those have the same symptom, so the crash would only count as their repeat.
+   */
+  async findFinalCrash(
+    because: CutShort | undefined,
+    settings: TrialSettings,
+  ): Promise<WaitingDifference | undefined> {
+    const {
+      unsurvived,
+      sides: { subject },
+    } = this
+    if (!(because instanceof TargetLost && subject instanceof ReconnectingTarget) || !subject.gone)
+      return undefined
+    if (!unsurvived || unsurvived.survived === 0 || unsurvived.survived !== subject.survived)
+      return undefined
+    const all = await this.found(unsurvived.lost, unsurvived.from, settings)
+    return all.find(({ difference }) => difference.key.kind === 'crash' && !difference.known)
   }
 
   private log({ lost, from }: CaseLoss): void {
@@ -151,6 +180,7 @@ export class Losses {
     this.last = undefined
     if (isUnsentAlone(lost)) return
     if (subject instanceof ReconnectingTarget) subject.isSuspect = true
+    this.noteUnsurvived({ lost, from })
     const text = getLostSql(lost)
     if (this.investigated || (isCommitText(text) && !isDroppedCommit(lost))) return
     this.tracked.add(text)

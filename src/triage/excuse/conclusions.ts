@@ -197,9 +197,9 @@ export class Conclusions {
     else this.repeats.addSymptom(id, waiting.difference.key)
   }
 
-  private reportUnreduced(waiting: WaitingDifference, observed: string): string {
+  reportUnreduced(waiting: WaitingDifference, observed: string, apart?: string): string {
     const from = this.originOf(waiting.from)
-    const finding = buildUnreduced(waiting, { from, sides: this.sides, observed })
+    const finding = buildUnreduced(waiting, { from, sides: this.sides, observed, apart })
     this.groups.add(getGroup(finding, this.sides))
     this.record.finding(finding, waiting)
     this.noteBlame(finding.id, undefined)

@@ -18,6 +18,8 @@ interface Origin {
   readonly sides: Sides
   readonly from: CaseId | undefined
   readonly observed?: string
+  /** Gives the finding another id than those that look the same. */
+  readonly apart?: string
 }
 
 /** Builds a finding without executing anything. Its case ends at the step with the mismatch. */
@@ -32,9 +34,11 @@ export function buildUnreduced(
     ? extractConcurrentExcerpt(whole, concurrent)
     : (extractQuery(whole) ?? truncateAtMismatch(whole, origin.sides))
   const finding = buildFinding(found, { ...origin, plan: concurrent?.plan })
-  if (difference.regressionGroup === undefined || mismatch.stepIndex !== undefined) return finding
   // All wrong tables of one unreduced case would otherwise share an id, and so become one finding.
-  const id = hashFindingId([finding.id, difference.regressionGroup])
+  const { apart = mismatch.stepIndex === undefined ? difference.regressionGroup : undefined } =
+    origin
+  if (apart === undefined) return finding
+  const id = hashFindingId([finding.id, apart])
   const renamed = { ...finding.case, header: { ...finding.case.header, finding: id } }
   return { ...finding, id, case: renamed, original: renamed }
 }
