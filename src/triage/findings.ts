@@ -313,9 +313,10 @@ export class Findings {
     const left = await this.losses.left(this.queue.all, last, because)
     const crash = await this.losses.findFinalCrash(because, last)
     if (crash && this.repeats.find(crash.difference) !== undefined)
-      this.conclusions.reportUnrepeatable(
+      this.conclusions.reportUnreduced(
         crash,
         describeObservation(crash.difference.mismatch, because),
+        'died',
       )
     for (const { waiting, observed } of left) {
       this.queue.takeLike(waiting.difference)

@@ -1,10 +1,31 @@
 import { type Excuse, mayExcuse, type ObservedKind } from '../../core/excuse.js'
+import type { Gap } from '../../core/gap.js'
+import type { Evidence } from '../../core/history.js'
 import { type CaseId, statementAt } from '../../core/plan.js'
 import { isFatalMismatch } from '../../core/severity.js'
+import type { Verdict } from '../../core/verdict.js'
 import { type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
 import type { EventBody } from '../../report/events.js'
 import { skeleton } from '../../sql/skeleton.js'
-import type { Trial } from './trial-settings.js'
+import type { DecidedCommit } from './indeterminate-commits.js'
+
+/** One plan that was executed on both sides, with the verdicts of all oracles in their order. */
+export interface Trial {
+  readonly evidence: Evidence
+  readonly verdicts: readonly { readonly oracle: Oracle; readonly verdict: Verdict }[]
+  /** The oracles that did not apply. */
+  readonly notJudgedBy?: readonly Oracle[]
+  /** What the case needs checked, and the verdicts neither compared nor excused. */
+  readonly uncovered?: readonly Gap[]
+  /** The commits whose response was lost, and whether they were applied. */
+  readonly commits?: readonly DecidedCommit[]
+  /** Why the serial replay on the reference needed more than one attempt. */
+  readonly lost?: readonly string[]
+  /** For a repeated case, the number of runs including this one. */
+  readonly runs?: number
+  /** Its entry in the ledger, if it has one. */
+  readonly execution?: LoggedExecution
+}
 
 /** One mismatch of one execution. It fails the command unless it is excused. */
 export interface Observation extends ObservedKind, PlacedMismatch {

@@ -1,39 +1,19 @@
-import type { Gap } from '../../core/gap.js'
-import type { Evidence } from '../../core/history.js'
 import type { CaseId } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { StateOptions } from '../../core/state.js'
 import type { Scope, Target } from '../../core/target.js'
-import type { Oracle, Verdict } from '../../core/verdict.js'
 import type { ClientPrograms } from '../clients.js'
 import type { Execution, ExecutionObserver } from '../execute.js'
 import type { CatalogLock } from '../sharing/catalog-lock.js'
-import type { DecidedCommit } from './indeterminate-commits.js'
-import type { Ledger, LoggedExecution } from './ledger.js'
+import type { Ledger, Trial } from './ledger.js'
+
+export type { Trial }
 
 /** The two sides of a campaign, and what is known about the subject. */
 export interface Sides {
   readonly reference: Target
   readonly subject: Target
   readonly profile: Profile
-}
-
-/** One plan that was executed on both sides, with the verdicts of all oracles in their order. */
-export interface Trial {
-  readonly evidence: Evidence
-  readonly verdicts: readonly { readonly oracle: Oracle; readonly verdict: Verdict }[]
-  /** The oracles that did not apply. */
-  readonly notJudgedBy?: readonly Oracle[]
-  /** What the case needs checked, and the verdicts neither compared nor excused. */
-  readonly uncovered?: readonly Gap[]
-  /** The commits whose response was lost, and whether they were applied. */
-  readonly commits?: readonly DecidedCommit[]
-  /** Why the serial replay on the reference needed more than one attempt. */
-  readonly lost?: readonly string[]
-  /** For a repeated case, the number of runs including this one. */
-  readonly runs?: number
-  /** Its entry in the ledger, if it has one. */
-  readonly execution?: LoggedExecution
 }
 
 /** The ledger in which an execution is logged, and its case. */

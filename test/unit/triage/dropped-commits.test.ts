@@ -14,10 +14,11 @@ function listReportedSteps(faultSteps: readonly number[]) {
     outcomes: [{ kind: 'done' }],
     ...([1, 4].includes(stepIndex) && { lostOutcomes: LOST }),
   }))
-  const subject = { records, faults: faultSteps.map((stepIndex) => ({ stepIndex })) }
-  return listDroppedCommits({ plan, subject } as unknown as Evidence).map(
-    (lost) => lost.records.at(-1)?.stepIndex,
-  )
+  const steps = plan.steps.map((step, at) => (faultSteps.includes(at) ? { kind: 'fault' } : step))
+  return listDroppedCommits({
+    plan: { ...plan, steps },
+    subject: { records },
+  } as unknown as Evidence).map((lost) => lost.records.at(-1)?.stepIndex)
 }
 
 test('a fault excuses a COMMIT that is dropped after it, but not one before it', () => {

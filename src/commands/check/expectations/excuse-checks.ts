@@ -4,7 +4,7 @@ import { excuseObservation } from '../../../triage/excuse/excuses.js'
 import { formatCheckId } from './check-result.js'
 import type { Change } from './compare.js'
 import { compareResults } from './compare.js'
-import type { CaseVerdict } from './compare-run.js'
+
 import type { Expectations } from './expectation.js'
 import { type CheckContext, type CheckedRun, toCheckedRun } from './run-checks.js'
 
@@ -13,7 +13,7 @@ import { type CheckContext, type CheckedRun, toCheckedRun } from './run-checks.j
  * `excuse` replaces the reason that those checks give.
  */
 export function excuseChecked(
-  { run, changes }: Pick<CaseVerdict, 'run' | 'changes'>,
+  { run, changes }: { readonly run: CheckedRun; readonly changes: readonly Change[] },
   expectations: Expectations,
   excuse?: Excuse,
 ): void {
