@@ -26,9 +26,9 @@ function removeChecks(place: Place, names: RegExp): void {
 test.each<[string, string, Rewrite, RegExp, RegExp]>([
   [
     'a clock that is stored as NULL',
-    'CREATE TABLE t (k INTEGER, made TIMESTAMPTZ);\nINSERT INTO t VALUES (1, now());\n',
+    '-- goldeneye case 1\nCREATE TABLE t (k INTEGER, made TIMESTAMPTZ);\nINSERT INTO t VALUES (1, now());\n',
     (sql) => sql.replace('(1, now())', '(1, NULL)'),
-    /expected a value\b.*, got NULL/,
+    /got table t \(k, made\): NULL, including \(1 \| NULL\)/,
     / varying:\S+/g,
   ],
   [

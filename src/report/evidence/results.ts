@@ -1,5 +1,6 @@
 import { clip } from '../../core/clip.js'
 import { translateViolation } from '../../core/compat/wording.js'
+import { VARYING_KEY } from '../../core/state.js'
 import type { ObjectSummary, OutcomeSummary } from '../../core/symptom.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import type { FindingSummary } from '../findings.js'
@@ -110,7 +111,8 @@ function describeObject({
   extraCount,
   columns,
 }: ObjectSummary): string {
-  if (kind !== 'rows') return `${kind} ${name}: ${description}`
+  const hasRows = kind === 'rows' || `${kind}:` === VARYING_KEY
+  if (!hasRows) return `${kind} ${name}: ${description}`
   const more = extraCount - extraRows.length
   const rows = formatRows(extraRows, Number.parseInt(description, 10))
   const heading = columns.length > 1 ? ` (${columns.join(', ')})` : ''
