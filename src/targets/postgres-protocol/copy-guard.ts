@@ -129,7 +129,7 @@ class Stage {
   query(sql: string): Promise<Outcome> {
     const { node } = this.route
     const send = async (): Promise<Outcome> => (await this.connect()).query(sql, node.limits)
-    return this.retries.send(sql, send, { isDown: () => node.isDown() })
+    return this.retries.send(sql, send, { isDown: () => node.hasCrashed() })
   }
 
   async copy(form: SentForm, direction: ClientCopy['direction']): Promise<CopyResult> {
@@ -148,9 +148,9 @@ class Stage {
     const { result } = await this.retries.repeat(attempt, {
       findFailure: ({ hasStarted, last }) =>
         hasStarted || !last ? undefined : { sql: form.text, outcome: last },
-      isDown: () => node.isDown(),
+      isDown: () => node.hasCrashed(),
     })
-    if (result.last?.kind === 'unknown' && (await node.isDown()))
+    if (result.last?.kind === 'unknown' && (await node.hasCrashed()))
       node.reportIfUnanswered(form.text, result.last)
     return result
   }

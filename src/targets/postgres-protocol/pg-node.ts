@@ -1,5 +1,11 @@
 import { setMaxListeners } from 'node:events'
-import { type Failure, isSuccess, type Outcome, type Unknown } from '../../core/outcome.js'
+import {
+  type Failure,
+  isSuccess,
+  isTimeout,
+  type Outcome,
+  type Unknown,
+} from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
 import { quoteString } from '../../sql/identifiers.js'
@@ -180,7 +186,7 @@ export class PgNode {
     send: () => Promise<Outcome>,
     isAnswer?: (error: Failure) => boolean,
   ): Promise<Outcome> {
-    return this.probe?.send(sql, send, { isAnswer, isDown: () => this.isDown() }) ?? send()
+    return this.probe?.send(sql, send, { isAnswer, isDown: () => this.hasCrashed() }) ?? send()
   }
 
   /** Looks for a pooler on the first connection, before anything is set there. */
@@ -416,7 +422,26 @@ export class PgNode {
     if (!isExpected) onUnanswered?.({ statements: [statement(sql)], outcome })
   }
 
-  async isDown(): Promise<boolean> {
+  /**
+   * Whether more than one connection has ended: the server has also closed the idle internal one, as a
+   * quick restart does, or it serves no new client.
+   */
+  async hasCrashed(): Promise<boolean> {
+    const { link } = this
+    if (link && link.death !== undefined && !link.isReleased && !link.isLost) return true
+    try {
+      const timeoutMs = SECOND_CONNECTION_TIMEOUT_MS
+      const fresh = await this.openLink({ ...this.settings, connectTimeoutMs: timeoutMs })
+      const outcome = await fresh.query('SELECT 1', { ...this.limits, timeoutMs })
+      await fresh.close()
+      return outcome.kind === 'unknown' && !isTimeout(outcome)
+    } catch (error) {
+      if (!(error instanceof ConnectFailure)) throw error
+      return error.obstacle !== 'crowded'
+    }
+  }
+
+  private async isDown(): Promise<boolean> {
     return (await pingEndpoint(this.settings, PING_TIMEOUT_MS)) === 'absent'
   }
 

@@ -63,7 +63,7 @@ export async function probeNode(
       },
     ],
     retries,
-    isDown: () => node.isDown(),
+    isDown: () => node.hasCrashed(),
     report: (statements, outcome) => {
       if (outcome.kind !== 'unknown' || !over?.aborted) onUnanswered?.({ statements, outcome })
     },

@@ -45,6 +45,7 @@ interface Problem {
   readonly steps: readonly Statement[]
   /** All statements of the connection. */
   readonly sent: readonly Statement[]
+  readonly isCrash: boolean
 }
 
 /** Asks the questions of a capability probe on two connections, and reports the failures that remain. */
@@ -64,8 +65,9 @@ export class ProbeQuestions {
   }
 
   async settle<T>(question: (ask: Ask) => Promise<T>): Promise<Answer<T>> {
+    let problems: Problem[] = []
     const attempt = async (): Promise<{ readonly value: T; readonly problem?: Problem }> => {
-      const problems: Problem[] = []
+      problems = []
       const value = await question(this.createAsk(problems))
       // After a rejection, a question may try another spelling, or find its transaction missing.
       const isSerious = ({ outcome }: Problem): boolean =>
@@ -75,7 +77,7 @@ export class ProbeQuestions {
     }
     const { result, persists } = await this.host.retries.repeat(attempt, {
       findFailure: ({ problem }) => problem,
-      isDown: this.host.isDown,
+      isDown: async () => problems.some(({ isCrash }) => isCrash),
       reset: () => this.close(),
     })
     const { value, problem } = result
@@ -99,20 +101,21 @@ export class ProbeQuestions {
       const raw = reply.outcomes.at(-1)
       const last = readLeniently(raw)
       steps.push(one)
-      if (raw && (await this.isBug(raw, one, options))) this.report(sent, raw)
+      // The question's next statement may restart the server, so this cannot wait.
+      const isCrash = raw?.kind === 'unknown' && (await this.hasCrashed(raw))
+      // The other connection has ended too, which must not be blamed on its next statement.
+      if (isCrash) await this.close()
+      if (raw && isBug(raw, { ...options, one, isCrash })) this.report(sent, raw)
       const isExpected = last?.kind === 'error' && options.expects?.(last)
       if (last && !isSuccess(last) && !isExpected)
-        problems.push({ sql: one.sql, outcome: last, steps: [...steps], sent })
+        problems.push({ sql: one.sql, outcome: last, steps: [...steps], sent, isCrash })
       return { ...reply, last }
     }
   }
 
-  /** Whether a response counts the first time: a violation, an internal error, a hang or a crash. */
-  private async isBug(outcome: Outcome, one: Statement, options: AskOptions): Promise<boolean> {
-    if (outcome.kind !== 'unknown') return outcome.kind === 'violation' || isInternalError(outcome)
-    if (one.wire?.cancelAfterMs !== undefined) return false
-    if (isTimeout(outcome)) return options.timeoutMs === undefined
-    return outcome.reason === 'crash' || outcome.isInvalidated || !!(await this.host.isDown?.())
+  private async hasCrashed({ reason, isInvalidated }: Unknown): Promise<boolean> {
+    if (reason === 'crash' || isInvalidated) return true
+    return reason === 'connection-lost' && (await this.host.isDown?.()) === true
   }
 
   private report(statements: readonly Statement[], outcome: Outcome): void {
@@ -122,4 +125,14 @@ export class ProbeQuestions {
   private remember(statements: readonly Statement[], error: Failure): void {
     if (!this.failed.has(error.sqlstate)) this.failed.set(error.sqlstate, { statements, error })
   }
+}
+
+/** Whether a response counts the first time: a violation, an internal error, a hang or a crash. */
+function isBug(
+  outcome: Outcome,
+  { one, isCrash, timeoutMs }: AskOptions & { readonly one: Statement; readonly isCrash: boolean },
+): boolean {
+  if (outcome.kind !== 'unknown') return outcome.kind === 'violation' || isInternalError(outcome)
+  if (one.wire?.cancelAfterMs !== undefined) return false
+  return isTimeout(outcome) ? timeoutMs === undefined : isCrash
 }

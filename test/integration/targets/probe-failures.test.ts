@@ -3,7 +3,8 @@ import { nextScope } from '../../../src/config/surroundings.js'
 import { readEndpointSettings } from '../../../src/execute/both-sides/endpoint-settings.js'
 import { openPgTarget } from '../../../src/targets/postgres-protocol/open-pg-target.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
-import { createProject, listLeftovers } from '../../cluster/project.js'
+import { createProject, listLeftovers, useLab } from '../../cluster/project.js'
+import { startRewritingServer } from '../../e2e/rewriting-server.js'
 import { type Reaction, useAnsweringRelay } from '../../harness/answering-relay.js'
 
 const NO_LEADER = { sqlstate: '57P03', message: 'no leader yet' }
@@ -60,6 +61,18 @@ test.each<Reaction>([NO_LEADER, 'close', 'close after executing'])(
     expect(await listLeftovers([directHost])).toEqual([])
   },
 )
+
+test('a statement after which the server restarts is not sent again, and is a finding', async () => {
+  const { lab } = await useLab()
+  let crashes = 0
+  const url = await startRewritingServer(lab.endpoints[0]?.port ?? 0, (sql, crash) => {
+    if (/^INSERT .* RETURNING a$/.test(sql) && crashes++ === 0) crash.restart()
+    return sql
+  })
+  const { findings } = (await probe(url)).learned
+  expect(findings).toMatchObject([{ outcome: { reason: 'connection-lost' } }])
+  expect(crashes).toBe(1)
+})
 
 describe('a feature is unsupported', () => {
   test('only after the second rejection', async () => {
