@@ -77,10 +77,13 @@ INSERT INTO t VALUES (1);
 SELECT i FROM t;
 SELECT 'x' AS s;
 SELECT 7::INTEGER AS n;`
-  const { shown } = await findingsOf(
-    text,
-    together(refuses(/^CREATE VIEW/), together(wrongInteger, wrongText)),
+  const { reference, honest } = duckdbs
+  const withoutView = mistakenTarget(honest, (sql) => sql.replace(/^CREATE VIEW.*/, 'SELECT 1'))
+  const subject = lyingTarget(
+    withoutView,
+    together(refuses(/^CREATE VIEW/), wrongInteger, wrongText),
   )
+  const { shown } = await findingsOn(text, { reference, subject, profile: duckdb })
   expect(shown).toEqual([
     ['outcome', 'CREATE VIEW v AS SELECT * FROM t'],
     ['value', 'SELECT i FROM t'],
