@@ -129,7 +129,7 @@ test('a known or recorded difference hides no other one in a rejected run', asyn
   // Each run has one mismatch: the rejected run has the new one, and the last run the known one.
   let isRejectedRun = false
   options.before = (sql) => {
-    if (/^CREATE TABLE \S+\.t /.test(sql)) isRejectedRun = !isRejectedRun
+    if (/^CREATE TABLE \S+\.t \(a INT\)/.test(sql)) isRejectedRun = !isRejectedRun
     if (isRejectedRun && sql.includes('+ 10')) throw NOT_LEADER
   }
   await replay(script, 0)
