@@ -64,6 +64,9 @@ const AMBIGUOUS = /best candidate function/
 /** Errors for operations that the endpoint's administrator has disallowed. */
 const FORBIDDEN = /\b(?:permission denied|configuration has been locked|in read-only mode)\b/i
 
+/** A server that has no specific SQLSTATE must say so in these words. An "unsupported type" may be a bug of its encoder. */
+const PLAINLY_UNSUPPORTED = /\b(?:is|are) not (?:yet )?(?:supported|implemented)\b/i
+
 /** DuckDB's error for a type or function whose extension is not loaded. */
 const MISSING_EXTENSION = /is not in the catalog, but it exists in the \w+ extension/
 
@@ -83,6 +86,8 @@ export function saysUnsupported(
   if (hasUnsupportedSqlstate(answer)) return isUnsupportedValidSql(answer)
   const classes = listPossibleErrorClasses(answer)
   if (classes.some((one) => DENIAL_CLASSES.has(one))) return true
+  const isUnspecific = classes.length === 0 || classes.includes('invalid-input')
+  if (isUnspecific && PLAINLY_UNSUPPORTED.test(firstLine(answer.message))) return true
   // The part after a prefix such as `Catalog Error: `.
   const bareMessage = firstLine(answer.message).replace(/^.*?\bError: /, '')
   const isOwnObject = ownPrefix
