@@ -206,7 +206,7 @@ test(
     const { code, stdout, stderr } = await goldeneye(place, run)
     // The skipped workload was named.
     expect(code, stdout + stderr).toBe(3)
-    expect(stdout).toMatch(/✓ reads +1 case/)
+    expect(stdout).toContain('0 findings after 1 case')
     expect(stdout + stderr).toMatch(/transactions.* concurrent sessions are not supported/)
   },
 )

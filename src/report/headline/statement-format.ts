@@ -171,10 +171,10 @@ export function formatAfterStep(step: TypedStep | undefined): string {
   // Leave room for the difference that follows.
   const sent = describeProtocolMode(step)
   const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
-  const answer = step?.actual[0]?.kind
-  const hasSucceeded = answer === 'done' || answer === 'other'
+  const answer = step?.actual[0]
+  const hasSucceeded = answer?.kind === 'done' || (answer?.kind === 'other' && answer.text !== '')
   // If the two sides disagree, the sentence describes the server.
-  const hasFailed = answer === 'error' || (isRejectedStep(step) && !hasSucceeded)
+  const hasFailed = answer?.kind === 'error' || (isRejectedStep(step) && !hasSucceeded)
   const failed = hasFailed ? 'a failed ' : ''
   return text ? ` after ${failed}${clip(text, room)}${sent}` : ''
 }
