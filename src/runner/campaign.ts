@@ -17,6 +17,7 @@ import {
   dropLostCombination,
   runCaseInParts,
 } from '../triage/confirm/rest-of-case.js'
+import { excuseEarlierRecurrences } from '../triage/excuse/earlier-process.js'
 import { excuseObservation } from '../triage/excuse/excuses.js'
 import { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import { Findings } from '../triage/findings.js'
@@ -81,6 +82,7 @@ export async function runCampaign(
   // An investigation stops when the run's time is over or a target is lost.
   const stop = AbortSignal.any([options.signal, gone.signal, ...(signal ? [signal] : [])])
   const { ledger = new Ledger(emit) } = options
+  if (options.before) excuseEarlierRecurrences(ledger, options.before.unexcused)
   const campaign = new Campaign(
     { ...sides, reference, subject },
     { ...options, stop, ledger },

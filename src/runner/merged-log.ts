@@ -66,8 +66,8 @@ export function mergeShardLogs(logs: readonly Log[]) {
   }
 }
 
-/** Each shard numbers its executions by itself. */
-function prefixLedgerIds(event: RunEvent, prefix: string): RunEvent {
+/** Each process numbers its executions by itself. */
+export function prefixLedgerIds(event: RunEvent, prefix: string): RunEvent {
   if (event.type === 'mismatch-excused')
     return {
       ...event,

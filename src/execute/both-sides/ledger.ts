@@ -8,6 +8,7 @@ import { type Mismatch, mismatchesIn, type Oracle } from '../../core/verdict.js'
 import type { EventBody } from '../../report/events.js'
 import { skeleton } from '../../sql/skeleton.js'
 import type { DecidedCommit } from './indeterminate-commits.js'
+import { hashMismatch, type PlacedMismatch } from './recurrence.js'
 
 /** One plan that was executed on both sides, with the verdicts of all oracles in their order. */
 export interface Trial {
@@ -37,11 +38,7 @@ export interface Observation extends ObservedKind, PlacedMismatch {
   excuse?: Excuse
 }
 
-export interface PlacedMismatch {
-  readonly trial: Pick<Trial, 'evidence'>
-  readonly oracle: Oracle
-  readonly mismatch: Mismatch
-}
+export type { PlacedMismatch }
 
 /** A logged mismatch carries its observation under this key, and so does every copy of it. */
 const OBSERVATION = Symbol('observation')
@@ -70,6 +67,8 @@ export class Ledger {
   readonly open = new Set<LoggedExecution>()
   /** Counts the starts and ends of executions, which shows whether two of them overlapped. */
   clock = 0
+  /** Called after an excuse has been logged. */
+  onExcuse: ((one: Observation) => void) | undefined
 
   constructor(readonly emit: (event: EventBody) => void = () => undefined) {}
 
@@ -159,6 +158,7 @@ export class LoggedExecution {
         kind,
         ...(isFatal && { isFatal }),
         stepIndex: mismatch.stepIndex,
+        ...hashMismatch({ trial, oracle, mismatch }),
       }))
     this.ledger.emit({ type: 'execution-judged', execution: this.id, observations, cutSteps })
     return trial
@@ -181,6 +181,7 @@ export class LoggedExecution {
       observation: observation.id,
       ...observation.excuse,
     })
+    this.ledger.onExcuse?.(observation)
     this.openCount -= 1
     if (this.openCount === 0) this.release()
   }

@@ -1,6 +1,14 @@
+import type { Evidence } from '../../core/history.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import { statementAt } from '../../core/plan.js'
-import type { PlacedMismatch } from './ledger.js'
+import { shortHash } from '../../core/short-hash.js'
+import type { Mismatch, Oracle } from '../../core/verdict.js'
+
+export interface PlacedMismatch {
+  readonly trial: { readonly evidence: Evidence }
+  readonly oracle: Oracle
+  readonly mismatch: Mismatch
+}
 
 /** Whether a mismatch of one execution is back in another: at the same place, with the same wrong result. */
 export function recurs(one: PlacedMismatch, other: PlacedMismatch): boolean {
@@ -10,6 +18,16 @@ export function recurs(one: PlacedMismatch, other: PlacedMismatch): boolean {
 /** Whether two mismatches are the same anomaly of the same statement, column or object. Step numbers may differ. */
 export function isSamePlace(one: PlacedMismatch, other: PlacedMismatch): boolean {
   return PLACE.every((read) => read(one) === read(other))
+}
+
+const HASH_DIGITS = 12
+
+/** What `recurs` compares, in the form that the event log stores for another process. */
+export function hashMismatch(one: PlacedMismatch): { place: string; digest: string } {
+  return {
+    place: shortHash(JSON.stringify(PLACE.map((read) => read(one))), HASH_DIGITS),
+    digest: shortHash(describeWrongResult(one), HASH_DIGITS),
+  }
 }
 
 const PLACE: readonly ((one: PlacedMismatch) => string | undefined)[] = [

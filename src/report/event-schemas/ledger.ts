@@ -20,11 +20,18 @@ export const executionJudged = z.object({
       kind: z.string(),
       isFatal: z.boolean().optional(),
       stepIndex: count.optional(),
+      /** Hashes of the place and of the wrong result, by which a resumed run recognizes the mismatch. */
+      place: z.string().optional(),
+      digest: z.string().optional(),
     }),
   ),
   /** The number of steps that were not compared, because the run ended first. */
   cutSteps: count.optional(),
 })
+
+/** An observation in an event log, with its case. */
+export type LoggedObservation = z.infer<typeof executionJudged>['observations'][number] &
+  Pick<z.infer<typeof executionStarted>, 'workload' | 'index'>
 
 /** See core/excuse.ts. The reason is any string, so that the logs of later versions can be read. */
 export const mismatchExcused = z.object({

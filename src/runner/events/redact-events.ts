@@ -36,6 +36,12 @@ export class Redactor {
         return { ...event, mismatch: this.mismatch(event.mismatch), statement: undefined }
       case 'finding-opened':
         return { ...event, mismatch: this.mismatch(event.mismatch) }
+      case 'execution-judged':
+        // An unkeyed hash would confirm a correct guess of the statement or its result.
+        return {
+          ...event,
+          observations: event.observations.map(({ place: _, digest: __, ...one }) => one),
+        }
       case 'finding-reduced':
         return { ...event, mattered: [] }
       case 'finding-closed':

@@ -12,7 +12,9 @@ import { runCampaign } from '../../../src/runner/campaign.js'
 import type { CampaignSettings } from '../../../src/runner/campaign-settings.js'
 import { buildRunStartEvents } from '../../../src/runner/lifecycle/run-record.js'
 import { createFixedWorkers } from '../../../src/runner/loop/workers.js'
+import { mergeShardLogs } from '../../../src/runner/merged-log.js'
 import { Refusals } from '../../../src/runner/refusals/refusals.js'
+import { readRunProgress } from '../../../src/runner/run-progress.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
 import { Conclusions } from '../../../src/triage/excuse/conclusions.js'
 import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
@@ -51,10 +53,11 @@ async function run(cases: readonly string[], subject: Target, options: RunOption
   const sides = { reference: two.reference, subject, profile: duckdb }
   const description = { run: 'a', name: 'a', startedAt: '', config: {}, seed: '1', budget: {} }
   const events = [
-    ...buildRunStartEvents(
-      { ...description, workloads: ['fixed'], oracles: [] },
-      { reference: two.reference.facts, subject: subject.facts },
-    ),
+    ...(options.before?.events ??
+      buildRunStartEvents(
+        { ...description, workloads: ['fixed'], oracles: [] },
+        { reference: two.reference.facts, subject: subject.facts },
+      )),
   ]
   await runCampaign(
     sides,
@@ -81,8 +84,12 @@ async function run(cases: readonly string[], subject: Target, options: RunOption
   return { events, exitCode: decide(events), kinds: findings.map((one) => one.mismatch.mismatch) }
 }
 
+function toLog(events: readonly EventBody[]) {
+  return events.map((one, seq) => eventSchema.parse({ v: 1, t: 0, ...one, seq }))
+}
+
 function summarize(events: readonly EventBody[]) {
-  return summarizeRun(events.map((one, seq) => eventSchema.parse({ v: 1, seq, t: 0, ...one })))
+  return summarizeRun(toLog(events))
 }
 
 function decide(events: readonly EventBody[]): number {
@@ -217,6 +224,55 @@ describe('a wrong answer counts', () => {
     const smokeChecks = [read, other].map((text) => parseCase(text, 'a').plan)
     const both = await run([PASSING], lyingTarget(mistaken, misread), { known, smokeChecks })
     expect(both.exitCode).toBe(1)
+  })
+})
+
+describe('a resumed run', () => {
+  const KNOWN = 'kind=value skeleton=any shows="INTEGER: another number"'
+  const known = () => new KnownDifferences([accepted(KNOWN)])
+  const cases = [PASSING, WRONG, PASSING]
+  const isWrong = (one: EventBody) => one.type === 'execution-judged' && one.observations.length > 0
+  const killAfter = (events: readonly EventBody[], at: number) =>
+    readRunProgress(toLog(events.slice(0, at + 1)))
+
+  test('fails for a wrong answer wherever the first process was killed afterward', async () => {
+    const { events } = await run(cases, lyingTarget(two.honest, wrongOnce()))
+    for (let at = events.findIndex(isWrong); at < events.length; at += 1) {
+      const resumed = await run(cases, two.honest, { before: killAfter(events, at) })
+      const twice = await run(cases, two.honest, { before: killAfter(resumed.events, Infinity) })
+      expect([at, resumed.exitCode, twice.exitCode]).toEqual([at, 1, 1])
+    }
+  })
+
+  test('passes wherever it was killed, if its mismatches recur and have excuses', async () => {
+    const all = [PASSING, WRONG, VARYING]
+    const subject = lyingTarget(two.honest, wrongAlways())
+    const { events } = await run(all, subject, { known: known() })
+    for (let at = 2; at < events.length; at += 1) {
+      const { exitCode } = await run(all, subject, {
+        known: known(),
+        before: killAfter(events, at),
+      })
+      expect([at, exitCode]).toEqual([at, 0])
+    }
+  })
+
+  test("never applies an excuse to another process's or shard's mismatch with the same id", async () => {
+    const toNull = answering('4242', (right) => ({ ...right, rows: [[null]] }) as Outcome)
+    const first = await run([WRONG], lyingTarget(two.honest, toNull()), { known: known() })
+    const before = killAfter(first.events, first.events.findIndex(isWrong))
+    const subject = lyingTarget(two.honest, wrongAlways())
+    const resumed = await run([WRONG], subject, { known: known(), before })
+    expect([resumed.exitCode, ...listReasons(resumed.events)]).toEqual([1, 'known'])
+    const passing = await run([WRONG], subject, { known: known() })
+    const killed = first.events.slice(0, first.events.findIndex(isWrong) + 1)
+    const { started, events } = mergeShardLogs([toLog(killed), toLog(passing.events)])
+    expect([passing.exitCode, decide([started, ...events])]).toEqual([0, 1])
+    const merged = await run([WRONG], subject, {
+      known: known(),
+      before: killAfter([started, ...events], Infinity),
+    })
+    expect(merged.exitCode).toBe(1)
   })
 })
 
