@@ -1,3 +1,4 @@
+import type { ClientEvent } from '../../core/client.js'
 import { Interrupted } from '../../core/errors.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { hasUnknownCommit } from '../../core/outcome.js'
@@ -6,6 +7,7 @@ import type { Oracle } from '../../core/verdict.js'
 import { wrapWithOverrides } from '../../core/wrap.js'
 import { findLostOutcome, isLostCommit } from '../ends-connection.js'
 import type { ExecutionObserver } from '../execute.js'
+import { judgeCutClients } from './cut-clients.js'
 import { isCutShort } from './cut-short.js'
 import type { BothSides } from './one-side.js'
 import { listPermittedRejections } from './permitted-rejections.js'
@@ -54,7 +56,12 @@ export async function observeExecutions(
         at === 0 && error instanceof Interrupted ? left : undefined,
       )
     }
+    const cut = { plan: run.plan, clients: progress.clients }
+    const failed = judgeCutClients(cut, run.sides, run.both.asSubject.oracles)
+    if (failed) ledger.add(failed, from)
     throw error
+  } finally {
+    progress.close()
   }
 }
 
@@ -78,6 +85,9 @@ class Progress {
   private reference: readonly StepRecord[] = []
   /** For each execution on the subject: its records, and how many of them came before the run's end. */
   private readonly subject = new Map<readonly StepRecord[], number>()
+  /** For each group of concurrent clients on the subject: the requests that were completed before the run's end. */
+  readonly clients: (readonly ClientEvent[])[] = []
+  private cutNs: bigint | undefined
 
   constructor(private readonly run: ObservedRun) {
     const { asReference, asSubject } = run.both
@@ -95,13 +105,30 @@ class Progress {
       if (!isCut) this.subject.set(step.records, step.records.length)
       settings.onStep?.(step)
     }
+    const onClients: typeof settings.onClients = (group) => {
+      this.clients.push(group.events.filter((event) => this.isBeforeCut(event)))
+      settings.onClients?.(group)
+    }
+    if (run.plan.clients) settings.signal?.addEventListener('abort', this.noteCut)
     // The reference gets the plan of concurrent clients only afterward, with other steps.
     this.both = run.plan.clients
-      ? run.both
+      ? { asReference, asSubject: { ...asSubject, settings: { ...settings, onClients } } }
       : {
           asReference: { ...asReference, watch },
           asSubject: { ...asSubject, settings: { ...settings, onStep } },
         }
+  }
+
+  private readonly noteCut = (): void => {
+    this.cutNs = this.run.both.asSubject.settings.nowNs()
+  }
+
+  private isBeforeCut(event: ClientEvent): boolean {
+    return this.cutNs === undefined || event.kind === 'note' || event.completedNs < this.cutNs
+  }
+
+  close(): void {
+    this.run.both.asSubject.settings.signal?.removeEventListener('abort', this.noteCut)
   }
 
   /** The evidence of each execution, up to the first step at which the reference would have had to follow the subject. */

@@ -1,6 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
+import { noOutage } from '../../../oracles/no-outage/no-outage.js'
 import { state } from '../../../oracles/state/state.js'
+import { defineProgram, statement } from '../../../src/building-blocks.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { TargetLost } from '../../../src/core/errors.js'
 import type { Outcome } from '../../../src/core/outcome.js'
@@ -163,6 +165,41 @@ describe('a case that is cut off', () => {
     expect([healthy.exitCode, ...listReasons(healthy.events)]).toEqual([0, 'unsupported'])
     const wrong = together(rejectsMd5(), wrongOnce())
     expect((await runUntil(text, wrong, { refusals: new Refusals() })).kinds).toEqual(['value'])
+  })
+})
+
+describe('concurrent clients that are cut off', () => {
+  const program = defineProgram({
+    name: 'asks',
+    summary: '',
+    read: () => ({}),
+    start: function* () {
+      for (const sql of ['SELECT 77', "SELECT 'last'", 'SELECT 2'])
+        yield { kind: 'send', statement: statement(sql) }
+    },
+  })
+  const clients = [{ session: 'a', program: program.name, args: {}, at: 1 }]
+  const lost = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' } as const
+  const internal = { kind: 'error', errorClass: 'internal', message: 'INTERNAL Error: x' } as const
+
+  test.each([
+    ['an internal error', '77', internal, ['invariant']],
+    ['a lost connection', '77', lost, ['crash']],
+    ['an invalidated database', '77', { ...lost, reason: 'crash', isInvalidated: true }, ['crash']],
+    ['an ordinary error', '77', failWithIoError(), []],
+    ['a rejected login', '77', { ...lost, isSent: false, isOpened: false }, []],
+    ['a connection that the end of the run closes', 'last', lost, []],
+  ] as const)('judge %s', async (_, at, answer, expected) => {
+    const { lie, cut } = stopAt((sql) => sql.includes('last'))
+    const subject = lyingTarget(two.honest, together(lie, answering(at, () => answer)()))
+    const { plan } = parseCase(PASSING, 'a')
+    const { events, kinds } = await run([PASSING], subject, {
+      smokeChecks: [{ ...plan, clients }],
+      oracles: [differential, state, noOutage],
+      settings: { ...two.settings, signal: cut, programs: new Map([[program.name, program]]) },
+    })
+    expect([cut.aborted, kinds]).toEqual([true, expected])
+    expect(balanceLedger(events).unexcused).toHaveLength(expected.length)
   })
 })
 
