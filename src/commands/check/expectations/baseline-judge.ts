@@ -25,6 +25,8 @@ import { RegressionLog } from './regression-log.js'
 import { type CheckContext, observeCase, toCheckedRun } from './run-checks.js'
 import { SharedFindings } from './shared-findings.js'
 
+const KNOWN = { reason: 'known', evidence: 'a known difference of this case' } as const
+
 /**
  * `run --baseline TARGET`: records each case on the baseline, and then applies the rule of `check`
  * to the same case on the subject. Only statements that the baseline rejects are skipped, so a
@@ -76,10 +78,8 @@ export class BaselineJudge implements CaseJudge {
       const rest = this.dropKnown(id, verdict)
       for (const one of rest.changes.some(isRegression) ? [] : listOpenRuns(context)) {
         const changes = compareResults(expectations, one.results)
-        excuseChecked(this.dropKnown(undefined, { ...verdict, run: one, changes }), expectations, {
-          reason: 'known',
-          evidence: 'a known difference of this case',
-        })
+        const left = this.dropKnown(undefined, { ...verdict, run: one, changes })
+        excuseChecked(left, expectations, left.changes.length < changes.length ? KNOWN : undefined)
       }
       this.log.add(recorded, rest, {
         elapsedMs: context.nowMs() - startedMs,

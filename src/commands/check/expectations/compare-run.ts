@@ -21,6 +21,8 @@ export interface CaseVerdict {
   readonly unverified: number
   /** Recorded checks that were skipped because the reference disagrees with itself. */
   readonly nondeterministic: number
+  /** The ids of the failing checks for which a further run of the reference agrees with the server. */
+  readonly shared?: ReadonlySet<string>
 }
 
 /**

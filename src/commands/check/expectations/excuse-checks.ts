@@ -1,22 +1,34 @@
 import { type Excuse, type ExcuseReason, mayExcuse } from '../../../core/excuse.js'
 import { groupBy } from '../../../core/group-by.js'
+import { endsSession } from '../../../core/history.js'
+import { isDataMismatch } from '../../../core/severity.js'
+import { STATE_ORACLE } from '../../../core/verdict.js'
+import { listPlacedMismatches, type Observation } from '../../../execute/both-sides/ledger.js'
 import { excuseObservation } from '../../../triage/excuse/excuses.js'
 import { formatCheckId } from './check-result.js'
 import type { Change } from './compare.js'
 import { compareResults } from './compare.js'
 
-import type { Expectations } from './expectation.js'
+import type { Expectation, Expectations } from './expectation.js'
 import { type CheckContext, type CheckedRun, toCheckedRun } from './run-checks.js'
+
+interface ComparedRun {
+  readonly run: CheckedRun
+  readonly changes: readonly Change[]
+  /** The ids of the failing checks for which a further run of the reference agrees with the server. */
+  readonly shared?: ReadonlySet<string>
+}
 
 /**
  * Excuses the mismatches of one execution that are no regression, each by the checks of its oracle and step.
  * `excuse` replaces the reason that those checks give.
  */
 export function excuseChecked(
-  { run, changes }: { readonly run: CheckedRun; readonly changes: readonly Change[] },
+  compared: ComparedRun,
   expectations: Expectations,
   excuse?: Excuse,
 ): void {
+  const { run, changes } = compared
   const { execution, evidence } = run.trial
   const locate = (oracle: string, stepIndex?: number): string =>
     evidence.concurrent ? oracle : `${oracle} ${stepIndex}`
@@ -32,26 +44,63 @@ export function excuseChecked(
     const ids =
       failed.get(locate(one.oracle.name, one.mismatch.stepIndex))?.map(formatCheckId) ?? []
     if (ids.some((id) => kinds.get(id) === 'regression')) continue
-    const reasons = ids.map(
-      (id): Excuse => ({ reason: chooseReason(kinds.get(id), expectations.has(id)), evidence: id }),
-    )
+    const reasons = ids.flatMap((id): readonly Excuse[] => {
+      const reason = compared.shared?.has(id)
+        ? 'reference-varies'
+        : chooseReason(kinds.get(id), expectations.get(id))
+      return reason ? [{ reason, evidence: id }] : []
+    })
     const found =
+      excuse ??
       reasons.find(({ reason }) => reason !== 'recorded' && mayExcuse(reason, one)) ??
-      reasons.find(({ reason }) => reason === 'recorded')
-    excuseObservation(one, excuse ?? found ?? explainUnchecked(changes))
+      reasons.find(({ reason }) => reason === 'recorded') ??
+      explainUnchecked(one, compared, expectations)
+    if (found) excuseObservation(one, found)
   }
 }
 
-/** A failing check that is neither recorded nor a change was dropped, because the reference varies there. */
-function chooseReason(kind: Change['kind'] | undefined, isRecorded: boolean): ExcuseReason {
+function chooseReason(
+  kind: Change['kind'] | undefined,
+  recorded: Expectation | undefined,
+): ExcuseReason | undefined {
   if (kind === 'flaky' || kind === 'version' || kind === 'unrecorded') return kind
-  return isRecorded || kind === 'changed' ? 'recorded' : 'reference-varies'
+  const isRecorded = recorded?.status === 'fail' || recorded?.status === 'unstable'
+  return isRecorded || kind === 'changed' ? 'recorded' : undefined
 }
 
-function explainUnchecked(changes: readonly Change[]): Excuse {
-  return changes.some(({ kind }) => kind === 'version')
-    ? { reason: 'version', evidence: "it passes with the server's DuckDB version as the reference" }
-    : { reason: 'unrecorded', evidence: 'no check of a suite covers it' }
+/** A recording has this check if it could read the final state. */
+const STATE_WAS_READ = 'state no-extra-objects'
+
+/** Without a check, a fatal mismatch or wrong data needs a reason why the suite cannot have one. */
+function explainUnchecked(
+  one: Observation,
+  { run: { trial, results }, changes }: ComparedRun,
+  expectations: Expectations,
+): Excuse | undefined {
+  const { stepIndex } = one.mismatch
+  const isJudged = trial.verdicts.some(({ oracle }) => oracle.name === one.oracle.name)
+  const isGone = !listPlacedMismatches(trial).some(
+    ({ oracle, mismatch }) => oracle.name === one.oracle.name && mismatch.stepIndex === stepIndex,
+  )
+  if (isJudged && isGone && changes.some(({ kind }) => kind === 'version'))
+    return {
+      reason: 'version',
+      evidence: "it passes with the server's DuckDB version as the reference",
+    }
+  const explain = (evidence: string): Excuse => ({ reason: 'unrecorded', evidence })
+  if (!one.isFatal && !isDataMismatch(one.kind)) return explain('no check of a suite covers it')
+  const { records } = trial.evidence.subject
+  const { outcomes, lostOutcomes } = records[stepIndex ?? -1] ?? {}
+  const [first] = lostOutcomes ?? outcomes ?? []
+  if (first?.kind === 'unknown' && first.isSent === false) {
+    if (records.slice(0, stepIndex).some(endsSession))
+      return explain('the check of the step that lost the connection covers it')
+    if (lostOutcomes) return explain('a suite has no check for a COMMIT that could not be sent')
+  }
+  const { status = 'optional' } = expectations.get(STATE_WAS_READ) ?? {}
+  if (one.oracle.name === STATE_ORACLE && !results.has(STATE_WAS_READ) && status === 'optional')
+    return explain('the recording could not always read the final state either')
+  return undefined
 }
 
 /** For executions that no rerun can follow: excuses the failures that are exactly as recorded. */

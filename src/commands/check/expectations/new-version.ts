@@ -34,5 +34,5 @@ export async function judgeOnNewVersion(
   const others = old.changes
     .filter((one) => !ids.has(formatCheckId(one)))
     .map((one): Change => (isRegression(one) ? { ...one, kind: 'version' } : one))
-  return { ...again, changes: [...remaining, ...others] }
+  return { ...again, shared: old.shared, changes: [...remaining, ...others] }
 }

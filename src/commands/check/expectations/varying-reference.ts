@@ -49,5 +49,6 @@ export async function dropSharedVariants(
     ...verdict,
     changes: verdict.changes.filter((one) => !shared.has(one)),
     nondeterministic: verdict.nondeterministic + shared.size,
+    shared: new Set([...shared].map(formatCheckId)),
   }
 }
