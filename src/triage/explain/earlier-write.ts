@@ -9,6 +9,7 @@ import {
   type TriageTask,
   withinBudget,
 } from './explanation.js'
+import { isLostUnlikeKnown } from './lost-write.js'
 import { mayFollowWrite } from './symptoms.js'
 import { attachWrongWrite, findWrongWriteOfKind, isStillWrong } from './wrong-write.js'
 
@@ -47,7 +48,9 @@ export async function findAcceptedWrite(task: TriageTask): Promise<KnownCase | u
     for (const [cause, kind] of context.known.writes) {
       const stepIndex = await findWrongWriteOfKind(kind, task.found, search)
       // Once the known bug is fixed, it must not hide a new bug in the same kind of write.
-      if (stepIndex !== undefined && (await isStillWrong(kind, search)))
+      if (stepIndex === undefined || !(await isStillWrong(kind, search))) continue
+      const { evidence } = task.found.trial
+      if (!(await isLostUnlikeKnown(kind, { evidence, stepIndex }, search)))
         return { cause, kind, stepIndex }
     }
     return undefined

@@ -32,7 +32,7 @@ import type { Finding, WrongRows } from '../group/finding.js'
 import { listInputs, WriteKind } from '../group/identity/write-kind.js'
 import type { MismatchTrial } from '../reduce/candidates.js'
 
-interface Search {
+export interface Search {
   readonly sides: Sides
   readonly investigation: Investigation
   /** Compares the nodes with each other instead of with the reference. */
@@ -233,7 +233,7 @@ async function bisectWrongStep(
  * Returns the first `count` steps plus a COMMIT for each open transaction, because the end state
  * shows only committed rows.
  */
-function takeCommittedPrefix({ plan, reference }: Evidence, count: number): Plan {
+export function takeCommittedPrefix({ plan, reference }: Evidence, count: number): Plan {
   const last = new Map(reference.records.slice(0, count).map((one) => [one.session, one.status]))
   const commits = [...last].flatMap(([session, status]): readonly Step[] =>
     status === 'T' ? [{ kind: 'statement', session, statement: statement('COMMIT') }] : [],

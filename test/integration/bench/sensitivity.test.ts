@@ -144,7 +144,7 @@ test('a gap counts only for the columns that it names', async () => {
   expect(results).toEqual(['not compared', 'silent', 'silent'])
 })
 
-test('a known wrong write in a table with a clock column is counted, and hides no other write', async () => {
+test('a known wrong write in a table with a clock column hides no lost write', async () => {
   const { folder } = newPlace()
   const setup = [
     'CREATE TABLE t (n INTEGER, name VARCHAR, note VARCHAR, made TIMESTAMP)',
@@ -161,6 +161,6 @@ test('a known wrong write in a table with a clock column is counted, and hides n
   )
   expect(outcomes.map(({ target, result }) => [target.index, result])).toEqual([
     [0, 'failed'],
-    [1, 'not compared'],
+    [1, 'failed'],
   ])
 })

@@ -313,6 +313,36 @@ describe('a resumed run', () => {
   })
 })
 
+describe('a known wrong write', () => {
+  const write = (before: string, name: string) =>
+    `CREATE TABLE t (name TEXT, note TEXT); INSERT INTO t VALUES ('${name}', ${before});
+    UPDATE t SET note = upper(name); SELECT note FROM t;`
+  const storing = (value: string) =>
+    mistakenTarget(two.honest, (sql) => sql.replace('upper(name)', value))
+  const accept = async (text: string, subject: Target) => {
+    const { events } = await run([text], subject, { reduceBudgetMs: 1 })
+    const known = new KnownDifferences(summarize(events).findings.map(acceptFinding))
+    expect(known.writes.size).toBe(1)
+    return known
+  }
+
+  test('that stores another value does not cover a write without any effect', async () => {
+    const known = await accept(write('NULL', 'Ada'), storing('lower(name)'))
+    const loses = storing("CASE name WHEN 'Bob' THEN note ELSE lower(name) END")
+    const exitOn = async (subject: Target) =>
+      (await run([write("'old'", 'Bob')], subject, { known })).exitCode
+    expect([await exitOn(storing('lower(name)')), await exitOn(loses)]).toEqual([0, 1])
+  })
+
+  test.each([
+    ['has no effect', 'note', "'other'"],
+    ['stores NULL where a row already has it', 'NULL', 'NULL'],
+  ])('that %s still matches', async (_, stored, before) => {
+    const known = await accept(write("'old'", 'Ada'), storing(stored))
+    expect((await run([write(before, 'Bob')], storing(stored), { known })).exitCode).toBe(0)
+  })
+})
+
 function failWithIoError(): Outcome {
   return { kind: 'error', errorClass: 'io', message: 'IO Error' }
 }
