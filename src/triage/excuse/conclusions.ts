@@ -78,7 +78,7 @@ export class Conclusions {
     if (known || isExcused(difference)) return
     const answers = computeResultsId(waiting.trial.evidence, mismatch) ?? ''
     const cause = this.repeats.find(difference) ?? this.byResultsId.get(answers)
-    if (cause !== undefined) this.again(cause, waiting)
+    if (cause !== undefined && this.repeats.covers(cause, difference)) this.again(cause, waiting)
     else if (this.queue.add(waiting) && !isFurther && !this.losses.isWritten(difference))
       this.record.seen({ oracle, mismatch }, getDifferenceSql(difference), from)
   }
@@ -128,7 +128,14 @@ export class Conclusions {
         this.repeats.find(difference) ?? (isApart ? undefined : this.untriaged.get(symptom))
       const isListed = isApart || this.count >= countMax || this.repeats.mayRepeat(difference)
       this.queue.takeLike(difference)
+      const like = this.repeats.findExcusedLike(difference)
       if (id !== undefined) this.again(id, waiting)
+      else if (like !== undefined)
+        for (const one of [waiting, ...alike])
+          excuseDifference(one.difference, {
+            reason: 'undecided',
+            evidence: `it resembles ${like}, and no time was left to compare them`,
+          })
       else if (difference.oracle.needsRepetition && !difference.regressionGroup)
         for (const one of [waiting, ...alike])
           this.doubt(
@@ -156,6 +163,8 @@ export class Conclusions {
       this.accept(buildKnownOccurrence(cause, waiting.difference.key, true), waiting)
     else
       for (const one of [waiting, ...(waiting.alike ?? [])]) {
+        // The ledger hands a mismatch that is skipped here to triage again.
+        if (!isConsequence && !this.repeats.covers(cause, one.difference)) continue
         this.record.again(cause, { ...one, isConsequence })
         this.settle(cause, one)
       }
@@ -186,6 +195,7 @@ export class Conclusions {
   }
 
   private noteBlame(id: string, blame: string | undefined, sentence = ''): void {
+    this.repeats.markExcused(id, blame === 'baseline' || blame === 'version')
     if (describeExternalBlame({ blame }))
       this.external.set(id, { reason: blame as ExcuseReason, evidence: `${id}: ${sentence}` })
     else this.external.delete(id)
@@ -266,6 +276,7 @@ export class Conclusions {
     if (elsewhere === undefined) this.groups.add(getGroup(conclusion, this.sides))
     this.record.finding(conclusion, waiting)
     this.noteBlame(id, attribution?.blame, attribution?.sentence)
+    this.repeats.addMembers(id, [difference, original])
     this.settle(id, waiting)
     this.learn(difference, id)
     return id

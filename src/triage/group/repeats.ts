@@ -2,7 +2,9 @@ import { parseCase } from '../../cases/case-file.js'
 import { FAULTS } from '../../core/compat/symptoms.js'
 import type { DataEffect } from '../../core/mismatch-code.js'
 import { listOwnSteps, type Plan } from '../../core/plan.js'
+import { isDataMismatch } from '../../core/severity.js'
 import type { MismatchKind } from '../../core/verdict.js'
+import { hashMismatch } from '../../execute/both-sides/recurrence.js'
 import type { RunEvent } from '../../report/events.js'
 import { describeExternalBlame } from '../../report/findings.js'
 import type { CaseDifference } from './case-difference.js'
@@ -81,6 +83,35 @@ export class Repeats {
   readonly writes: ReportedWrite[] = []
   /** The fingerprints of reads of wrong data, without what may have written it. */
   private readonly reads = new Set<string>()
+
+  /** For each finding of the baseline or of a version, the hashes of the mismatches whose own triage has led to it. */
+  private readonly excused = new Map<string, Set<string>>()
+
+  /**
+   * Whether a mismatch with the fingerprint of a finding counts as its repeat. A finding of the baseline or of a version
+   * stands only for the same wrong data of the same statement. Other wrong data needs its own triage.
+   */
+  covers(id: string, difference: CaseDifference): boolean {
+    const members = this.excused.get(id)
+    if (!members || !isDataMismatch(difference.key.kind) || difference.evidence.concurrent)
+      return true
+    return members.has(hashDifference(difference))
+  }
+
+  markExcused(id: string, isExcused: boolean): void {
+    if (isExcused) this.excused.set(id, this.excused.get(id) ?? new Set())
+    else this.excused.delete(id)
+  }
+
+  addMembers(id: string, members: readonly CaseDifference[]): void {
+    for (const one of members) this.excused.get(id)?.add(hashDifference(one))
+  }
+
+  /** The id of a finding that does not fail the run and has this fingerprint, but does not cover the mismatch. */
+  findExcusedLike(difference: CaseDifference): string | undefined {
+    const id = this.findLike(difference)
+    return id === undefined || this.covers(id, difference) ? undefined : id
+  }
 
   addMismatch(id: string, difference: CaseDifference): void {
     this.byKey.set(buildMismatchFingerprint(difference), id)
@@ -161,6 +192,11 @@ export class Repeats {
    * the statement all has.
    */
   find(difference: CaseDifference): string | undefined {
+    const id = this.findLike(difference)
+    return id !== undefined && this.covers(id, difference) ? id : undefined
+  }
+
+  private findLike(difference: CaseDifference): string | undefined {
     const { key } = difference
     if (key.effect && !difference.mismatch.facts?.detail && !difference.regressionGroup)
       return this.byKey.get(buildMismatchFingerprint(difference)) ?? this.findByOwner(difference)
@@ -178,6 +214,10 @@ export class Repeats {
         edge === key.edge && needs.every((feature) => features.has(feature)),
     )?.id
   }
+}
+
+function hashDifference({ evidence, oracle, mismatch }: CaseDifference): string {
+  return Object.values(hashMismatch({ trial: { evidence }, oracle, mismatch })).join()
 }
 
 /** Lists the features of a minimal case. Features that only produce rows count if there are no others. */

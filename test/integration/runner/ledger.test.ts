@@ -313,6 +313,27 @@ describe('a resumed run', () => {
   })
 })
 
+test('a baseline excuses only the wrong values that it has too, whatever their fingerprint', async () => {
+  const misread = (...values: readonly string[]) =>
+    lyingTarget(two.honest, (_, right) =>
+      right.kind === 'rows' && values.includes(`${right.rows[0]?.[0]}`)
+        ? changeValue(right)
+        : undefined,
+    )
+  const cases = [WRONG, WRONG, 'SELECT 4141 AS n;']
+  const runWith = (subject: Target, budget: RunOptions['budget']) =>
+    run(cases, misread('4242', '4141'), {
+      baseline: { reference: two.reference, subject, profile: duckdb },
+      budget,
+    })
+  // With a time limit, mismatches wait in the queue behind the first one.
+  for (const budget of [{ cases: 3 }, { cases: 3, durationMs: 60_000 }]) {
+    const old = await runWith(misread('4242', '4141'), budget)
+    expect([old.exitCode, ...new Set(listReasons(old.events))]).toEqual([0, 'baseline'])
+    expect((await runWith(misread('4242'), budget)).exitCode).toBe(1)
+  }
+})
+
 describe('a known wrong write', () => {
   const write = (before: string, name: string) =>
     `CREATE TABLE t (name TEXT, note TEXT); INSERT INTO t VALUES ('${name}', ${before});
