@@ -1,3 +1,4 @@
+import { Interrupted } from '../../core/errors.js'
 import { isTimeout } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
 import type { Oracle } from '../../core/verdict.js'
@@ -47,7 +48,12 @@ export async function countRuns(
   let [seen, of, hung] = [0, 0, 0]
   let last: ReproductionCounts['last']
   let isCutShort = false
-  const run = (): Promise<Trial> => tryPlan(plan, sides, oracles, settings)
+  const run = async (): Promise<Trial> => {
+    const trial = await tryPlan(plan, sides, oracles, settings)
+    // A rerun whose response the time limit cut off does not show that the bug is gone.
+    if (wasCutOff(trial) && !findReproducedMismatch(trial, signature)) throw new Interrupted()
+    return trial
+  }
   const count = async (): Promise<void> => {
     // If time runs out or the target is lost, the earlier runs still count.
     const trial = of === 0 ? await run() : await ignoreLossOrInterrupt(run)
@@ -69,6 +75,12 @@ export async function countRuns(
   })
   // Discount runs that hung: an occasional hang does not make the server's other bugs flaky.
   return { seen, of: seen > 0 ? of - hung : of, instead: [...instead], last }
+}
+
+function wasCutOff({ evidence }: Trial): boolean {
+  return evidence.subject.records.some(({ outcomes }) =>
+    outcomes.some((one) => one.kind === 'unknown' && one.isCut),
+  )
 }
 
 function hasOtherHang({ evidence }: Trial, sought: MismatchSignature): boolean {
