@@ -28,7 +28,9 @@ const TIME_OF_DAY = new RegExp(`^${TIME}$`)
 const EPOCH = /^((?:1[5-9]|2\d)\d{8})(?:\d{3}){0,3}(?:\.\d+)?$/
 
 /** Reads a value of any type from its text. A number counts only with `hasEpochs`. */
-export function parseClockValue(text: string, hasEpochs: boolean): ClockValue | undefined {
+export function parseClockValue(cell: string, hasEpochs: boolean): ClockValue | undefined {
+  // A time that has the wrong type is still a time. The comparison of types reports that.
+  const text = cell.replace(/^not [A-Z_ ]+: /, '')
   if (TIME_OF_DAY.test(text)) return { form: 'time of day', ms: 0, toleranceMs: 0 }
   const seconds = hasEpochs ? EPOCH.exec(text)?.[1] : undefined
   if (seconds) return buildValue('epoch', Number(seconds) * 1_000, 'local')
