@@ -49,7 +49,11 @@ const REPRODUCERS: readonly (readonly [mutant: string, statements: readonly Stat
   ['portal-page-repeats', [...TABLE, statement('SELECT a FROM t', PAGES)]],
   ['utf16-length', [statement("SELECT 'é' AS v")]],
   ['copy-out-unescaped', [statement("SELECT 'a' || chr(9) AS v", { delivery: 'copy' })]],
-  ['copy-out-without-data', [statement('SELECT 1 AS v', { delivery: 'copy' })]],
+  // This server cannot show that it implements COPY, so it gets only a format that DuckDB lacks.
+  [
+    'copy-out-without-data',
+    [statement('SELECT 1 AS v', { delivery: 'copy', wire: { results: 'binary' } })],
+  ],
   [
     'copy-in-last-row-lost',
     [

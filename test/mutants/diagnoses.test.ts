@@ -57,8 +57,9 @@ test('a duplicate key and a doubled text are both diagnosed if Describe executes
 INSERT INTO t VALUES (2, '') RETURNING k;
 -- @delivery extended
 UPDATE t SET v = v || 'a' RETURNING v;`
+  // The third finding is the row that the failed INSERT leaves in the table.
   expect(await runAndTriage('describe-executes', text)).toMatchObject({
-    causes: 2,
+    causes: 3,
     diagnoses: [DIAGNOSES.executedTwice],
   })
 })
