@@ -179,10 +179,13 @@ function describeSkippedWorkloads(
   const skipped = dropUselessLists(workloads, specs.reference.kind !== 'none').filter(
     ({ name }) => !able.some((one) => one.name === name),
   )
+  // Such a run finishes no case, and has said why the client is missing.
+  const lacksOnlyClient =
+    able.length === 0 && unable.every(({ missing }) => missing.includes('ducklake-client'))
   const next = 'fix the server, or name other workloads'
   return [
     ...listSkippedBasics(skipped),
-    ...(areWorkloadsNamed ? unable : []).map(({ name, missing }) =>
+    ...(areWorkloadsNamed && !lacksOnlyClient ? unable : []).map(({ name, missing }) =>
       describeMissingWorkload(name, describeMissingCapabilities(missing), next),
     ),
   ]

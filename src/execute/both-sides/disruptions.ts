@@ -30,8 +30,12 @@ export function findDisruption(evidence: Evidence): Disruption | undefined {
       isAllowedRejection(one, subject) &&
       describeEnd(one) !== describeEnd(reference.records[one.stepIndex]),
   )
-  const because = 'the server rejected a statement, as it may, and the reference cannot follow that'
   if (!record) return undefined
+  const what =
+    record.rejection === 'withheld'
+      ? 'goldeneye withheld a statement from the server'
+      : 'the server rejected a statement, as it may'
+  const because = `${what}, and the reference cannot follow that`
   const { stepIndex } = record
   const spares = (readAt: number) => isUnaffectedRead(evidence, { readAt, rejectedAt: stepIndex })
   return { stepIndex, because, spares }

@@ -15,8 +15,8 @@ const TIMEOUT_MS = 10_000
 const COPY_RESPONSES = { TO: 'H', FROM: 'G' } as const
 
 const HARM = {
-  TO: "COPY ... TO STDOUT in this spelling and protocol mode, and DuckDB would overwrite the server's output",
-  FROM: "COPY ... FROM STDIN in this spelling and protocol mode, and DuckDB would read the server's input",
+  TO: "COPY ... TO STDOUT in this spelling and protocol mode, and DuckDB could overwrite the server's output",
+  FROM: "COPY ... FROM STDIN in this spelling and protocol mode, and DuckDB could read the server's input",
 } as const
 
 type Mode = Omit<SentForm, 'text'>
