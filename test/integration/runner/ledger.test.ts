@@ -112,7 +112,9 @@ test.each([1, 4])(
   'with %i workers, a run with one wrong answer fails wherever it is stopped afterward',
   async (workers) => {
     const long = (first: string) => `${first} SELECT 2; CREATE TABLE t AS SELECT 3; FROM t;`
-    const cases = [PASSING, long(PASSING), long(WRONG), long(PASSING), long(PASSING)]
+    // The other workers may finish first, so only this case's own statements are sure to follow the wrong answer.
+    const wrong = long(WRONG) + ' SELECT 4;'.repeat(8)
+    const cases = [PASSING, long(PASSING), wrong, long(PASSING), long(PASSING)]
     for (let later = 0; ; later += 1) {
       let count = -1
       // The reference runs first on a server, so it has always answered what the subject has.
