@@ -14,7 +14,7 @@ export interface ClientCopy {
   readonly buildRehearsals: ((table: string) => Rehearsals) | undefined
 }
 
-export interface Rehearsals {
+interface Rehearsals {
   /** Has `(FORMAT text)` in place of the options. DuckDB lacks that format. */
   readonly asText: string
   /** Keeps the syntax and the format of the options, and adds FREEZE. DuckDB lacks that option. */

@@ -77,12 +77,12 @@ export class CopyGuard {
     if (!buildRehearsals || route.link?.transaction.isOpen) return undefined
     this.tableCount += 1
     const schema = `${this.name}_copy${this.tableCount}`
-    const { asText, withOwnFormat } = buildRehearsals(`${schema}.t`)
+    const { asText, withOwnFormat } = buildRehearsals(`${schema}.probe`)
     const stage = new Stage(route, this.retries)
     try {
       if (direction === 'FROM') {
         await stage.query(`CREATE SCHEMA ${schema}`)
-        await stage.query(`CREATE TABLE ${schema}.t (a INTEGER)`)
+        await stage.query(`CREATE TABLE ${schema}.probe (a INTEGER)`)
       }
       const first = await stage.copy({ ...mode, text: asText }, direction)
       if (!first.hasStarted) return route.node.mayFail ? undefined : false

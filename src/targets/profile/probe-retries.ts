@@ -16,7 +16,7 @@ import { OWN_PREFIX } from '../own-names.js'
 const PAUSES_MS = [50, 250, 700, 2000]
 const TEXT_LENGTH_MAX = 80
 
-export interface FailedStatement {
+interface FailedStatement {
   readonly sql: string
   readonly outcome: Outcome
 }
