@@ -75,11 +75,10 @@ export function listSkippedBasics(skipped: readonly Workload[]): readonly EventB
 
 /** A command that skips a workload which the user named would pass without testing it. */
 export function describeMissingWorkload(
-  name: string,
+  what: string,
   because: string | undefined,
   next: string,
 ): EventBody {
-  const what = `the workload ${name} is tested`
   return { type: 'claim', what, unit: 'workload', asked: 1, verified: 0, because, next }
 }
 

@@ -94,7 +94,8 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     const missing = (flags.workload ?? []).filter((name) => name in skipped)
     for (const [workload, because] of Object.entries(skipped))
       emit({ type: 'case-not-run', workload, index: 0, because, isLeftOut: true })
-    for (const name of missing) emit(describeMissingWorkload(name, skipped[name], NOTHING_RECORDED))
+    for (const name of missing)
+      emit(describeMissingWorkload(`the suite tests ${name}`, skipped[name], NOTHING_RECORDED))
     if (missing.length > 0) return
     for (const event of listSkippedSuiteBasics(request.workloads, skipped)) emit(event)
     if (inputs.skipped.length > 0) emit(accountForFiles(inputs.skipped))

@@ -186,7 +186,11 @@ function describeSkippedWorkloads(
   return [
     ...listSkippedBasics(skipped),
     ...(areWorkloadsNamed && !lacksOnlyClient ? unable : []).map(({ name, missing }) =>
-      describeMissingWorkload(name, describeMissingCapabilities(missing), next),
+      describeMissingWorkload(
+        `the workload ${name} is tested`,
+        describeMissingCapabilities(missing),
+        next,
+      ),
     ),
   ]
 }
