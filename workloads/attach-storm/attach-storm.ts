@@ -78,7 +78,8 @@ export const attachStorm = defineWorkload({
         { weight: 4, act: listDatabases },
         { weight: 5, act: addAttachScenario },
       ],
-      length: { min: 15, max: 50 },
+      // With one session, the intents that need another add no step.
+      length: { min: context.supports('multi-session') ? 15 : 25, max: 50 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
       end: finishAttachPlan,
     }),
