@@ -68,7 +68,8 @@ export const attachStorm = defineWorkload({
         { weight: 3, act: resetDefaultDatabase },
         { weight: 2, act: reconnectRandomSession },
         { weight: 8, act: beginRandomTransaction },
-        { weight: 5, act: finishRandomTransaction },
+        // Most intents need an idle session, so a single one must not stay in its transaction.
+        { weight: context.supports('multi-session') ? 5 : 20, act: finishRandomTransaction },
         { weight: 3, act: createTable },
         { weight: 14, act: insertAndStore },
         { weight: 8, act: readRows },
