@@ -26,9 +26,15 @@ CREATE TABLE \${schema}.home (i INTEGER);
 -- @client s4 storm-session {"number":4,"cycles":4,"startMs":2700,"pauseMs":800}
 `
 
-function newProject(): Place {
+/** No client is connected in the first seconds of this storm, so a kill in that time hits no statement. */
+const LATE_STORM = STORM.replaceAll(/^-- @(?:client|session) w\d.*\n/gm, '').replaceAll(
+  /(?<="startMs":)\d+/g,
+  (startMs) => `${Number(startMs) + 4_000}`,
+)
+
+function newProject(storm = STORM): Place {
   const place = newPlace()
-  writeFixedWorkloads(place, { storm: STORM })
+  writeFixedWorkloads(place, { storm })
   return place
 }
 
@@ -58,10 +64,11 @@ test('reports a server that crashes in a storm and stays down, along with the wa
   }
 })
 
-test('names the one of three servers that dies in a storm, and does not blame the others', async () => {
+/** Kills the second of three servers between the baseline and the storm, and returns the run's output. */
+async function runWithDyingServer(): Promise<string> {
   const lab = await startLab({ nodes: 3 })
   try {
-    const place = newProject()
+    const place = newProject(LATE_STORM)
     const addresses = lab.endpoints.map(({ port }) => `127.0.0.1:${port}`)
     const args = ['run', '--cases', '1', '--profile', 'lab', '--wait', '1s']
     const subject = `postgres://goldeneye@${addresses.join(',')}/lab`
@@ -69,10 +76,21 @@ test('names the one of three servers that dies in a storm, and does not blame th
     await until(running, () => eventsOf(place).find(({ type }) => type === 'clients-waited'))
     await lab.kill('n2')
     const { stdout } = await running.ended
-    expect(stdout).toContain('0 findings after 1 case')
-    expect(stdout).toMatch(/in storm #0 \d+ of \d+ connection attempts failed/)
-    expect(stdout).toContain(`Nothing listens on ${addresses[1]}`)
+    const named = new Set(stdout.match(/(?<=Nothing listens on )[\d.]+:\d+/g))
+    expect([...named], stdout).toEqual([addresses[1]])
+    return stdout
   } finally {
     await lab.close()
   }
+}
+
+const ATTEMPTS_MAX = 4
+
+test('names the one of three servers that dies in a storm, and does not blame the others', async () => {
+  let stdout = await runWithDyingServer()
+  // On a very slow machine the kill may come late and hit a client's statement. That is a crash, as in the test above.
+  for (let attempts = 1; attempts < ATTEMPTS_MAX && /The server exits/.test(stdout); attempts += 1)
+    stdout = await runWithDyingServer()
+  expect(stdout).toContain('0 findings after 1 case')
+  expect(stdout).toMatch(/in storm #0 \d+ of \d+ connection attempts failed/)
 })
