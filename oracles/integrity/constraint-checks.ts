@@ -16,6 +16,7 @@ import {
 } from './catalog.js'
 import { type Checkpoint, listCheckpoints } from './checkpoints.js'
 import { listInPlan } from './in-plan.js'
+import { listPlainReads, showsViolation } from './plain-reads.js'
 import { findSchemaDivergence } from './schema-divergence.js'
 import { buildTableQueries, isVolatile, ORACLE, type TableQuery } from './violations.js'
 
@@ -29,6 +30,8 @@ export interface Violation extends Checkpoint {
   readonly kind: 'violated'
   readonly constraint: Constraint
   readonly count: string
+  /** Whether a plain read of the table shows it too. */
+  readonly isRead: boolean
 }
 
 /** Reads the catalog at each checkpoint, and then the tables for which it lists constraints. */
@@ -39,9 +42,14 @@ export function listConstraintChecks(plan: Plan): readonly Check[] {
       return { oracle: ORACLE, label, about, after, session, statement: statement(sql) }
     }
     const readTables = (catalog: Outcome): readonly Check[] =>
-      buildTableQueries(plan, selectConstraints(plan, point, catalog)).map(({ table, sql }) =>
-        build('rows', table, sql),
-      )
+      buildTableQueries(plan, selectConstraints(plan, point, catalog)).map((query) => ({
+        ...build('rows', query.table, query.sql),
+        controls: (outcome) =>
+          (outcome.kind === 'rows' ? outcome.rows : [])
+            .flatMap(([id]) => query.constraints[Number(id ?? Number.NaN)] ?? [])
+            .flatMap(listPlainReads)
+            .map((sql) => build('plain', query.table, sql)),
+      }))
     const postgres = { ...build('catalog', '', POSTGRES_CATALOG_QUERY), followUps: readTables }
     return {
       ...build('catalog', '', buildDuckDBCatalogQuery(plan)),
@@ -96,11 +104,15 @@ function judgeTable(
   point: Checkpoint,
 ): readonly Result[] {
   const unchecked: Result = { kind: 'unchecked', because: 'a table could not be read' }
-  const outcome = records.find(({ check }) => check.statement.sql === sql)?.outcome
+  const findOutcome = (sent: string) =>
+    records.find(({ check }) => check.statement.sql === sent)?.outcome
+  const outcome = findOutcome(sql)
   if (outcome?.kind !== 'rows') return [unchecked]
   if (outcome.rows.length === 0) return [{ kind: 'holds' }]
   return outcome.rows.toSorted().map(([id, count]): Result => {
     const constraint = constraints[Number(id ?? Number.NaN)]
-    return constraint && count ? { ...point, kind: 'violated', constraint, count } : unchecked
+    if (!constraint || !count) return unchecked
+    const isRead = showsViolation(constraint, listPlainReads(constraint).map(findOutcome))
+    return { ...point, kind: 'violated', constraint, count, isRead }
   })
 }

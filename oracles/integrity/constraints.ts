@@ -71,23 +71,27 @@ function judge(evidence: Evidence): Verdict {
 function listViolations(results: readonly Result[], plan: Plan): readonly Violation[] {
   const shown = listInPlan(ORACLE, plan).map(({ label }) => label)
   const rank = ({ constraint }: Violation): number => (shown.includes(constraint.kind) ? 0 : 1)
-  const all = results.filter((one) => one.kind === 'violated').sort((a, b) => rank(a) - rank(b))
+  const all = results
+    .filter((one) => one.kind === 'violated')
+    .sort((a, b) => rank(a) - rank(b) || Number(b.isRead) - Number(a.isRead))
   return distinctBy(all, ({ constraint }) => `${constraint.kind} ${constraint.table}`)
 }
 
 function toMismatch(
-  { constraint: { kind, table }, after, count }: Violation,
+  { constraint: { kind, table }, after, count, isRead }: Violation,
   plan: Plan,
 ): Mismatch {
   return {
     kind: 'mismatch',
     mismatch: 'invariant',
     code: 'constraint-violated',
-    facts: { variant: kind },
+    facts: { variant: kind, ...(!isRead && { isQueryOnly: true }) },
     [LOCATION]: { table },
     // The step before a check is not the one at fault.
     stepIndex: isShown(plan) ? after : undefined,
-    summary: `committed rows violate a ${kind} constraint`,
+    summary: isRead
+      ? `committed rows violate a ${kind} constraint`
+      : `a query for ${kind} violations returns a row, but a plain read shows none`,
     reference: 'no rows',
     subject: `violations: ${count}`,
     ignored: [],

@@ -188,6 +188,7 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
   const detail = isUnreplicated ? (hasTables(left) ? right : left).node : undefined
   const [one, other] = [findRows(first, left), findRows(first, right)]
   const row = one && other && (subtractRows(one, other)[0] ?? subtractRows(other, one)[0])
+  const isQueryOnly = keys.every((key) => differsOnlyInDigest(key, left, right))
   return {
     kind: 'mismatch',
     mismatch: kind,
@@ -200,6 +201,7 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
       effect: findEffect(first, difference),
       ...listAlikeNodes(first, difference),
       ...(detail && { detail }),
+      ...(isQueryOnly && { isQueryOnly }),
     },
     stepIndex: undefined,
     summary: `${first} differs between ${left.node} and ${right.node}`,
@@ -208,6 +210,15 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
     ignored: [],
     ...(row && { [LOCATION]: { row } }),
   }
+}
+
+/** Whether both states have the table with the same number of rows, and no row that was read differs. */
+function differsOnlyInDigest(key: string, left: Replica, right: Replica): boolean {
+  const [one, other] = [left, right].map(({ objects }) => objects.get(key)?.split(' ', 1)[0])
+  if (!key.startsWith(ROWS_KEY) || one === undefined || one !== other) return false
+  const [rows, otherRows] = [findRows(key, left), findRows(key, right)]
+  if (!rows || !otherRows) return true
+  return rows.rows.length === otherRows.rows.length && subtractRows(rows, otherRows).length === 0
 }
 
 function findEffect(key: string, { left, right, arbiter }: StateDifference): DataEffect {
@@ -292,6 +303,7 @@ function describeObject(key: string, own: Replica, other: Replica): string {
   if (digest === undefined) return 'absent'
   if (key.startsWith(VARYING_KEY)) return formatRows(digest, own.tables?.get(key))
   if (!key.startsWith(ROWS_KEY)) return digest
+  if (differsOnlyInDigest(key, own, other)) return `the digest ${quoteString(digest)}`
   const [table, otherTable] = [findRows(key, own), findRows(key, other)]
   if (!table || !otherTable) return digest
   // The table may hold only the rows of one combination.
@@ -299,11 +311,19 @@ function describeObject(key: string, own: Replica, other: Replica): string {
   const count = `${total} ${total === 1 ? 'row' : 'rows'}`
   const extra = subtractRows(table, otherTable)
   if (extra.length === 0) return count
-  return formatRows(`${count}, ${extra.length} only here`, { ...table, rows: extra })
+  const heading = `${count}, ${extra.length} only here`
+  return formatRows(heading, { ...table, rows: extra }, subtractRows(otherTable, table))
 }
 
-function formatRows(heading: string, { columns = [], rows = [] }: Partial<TableRows> = {}): string {
-  const shown = rows.slice(0, ROWS_SHOWN_MAX).map((row) => row.map(formatCell))
+/** `others` are the rows that are printed in their place for the other state. */
+function formatRows(
+  heading: string,
+  { columns = [], rows = [] }: Partial<TableRows> = {},
+  others: TableRows['rows'] = [],
+): string {
+  const shown = rows
+    .slice(0, ROWS_SHOWN_MAX)
+    .map((row, at) => row.map((cell, column) => formatCell(cell, others[at]?.[column])))
   return [heading, ...[columns, ...shown].map((cells) => `| ${cells.join(' | ')}`)].join('\n')
 }
 
@@ -330,8 +350,12 @@ export function subtractRows(table: TableRows, other: TableRows): TableRows['row
 
 const ROW_ORDER = new Intl.Collator('en', { numeric: true })
 
-function formatCell(cell: string | null): string {
-  if (cell === null) return 'NULL'
+/** A long cell starts near its first difference from `other`, so that the two never look the same. */
+function formatCell(whole: string | null, other?: string | null): string {
+  if (whole === null) return 'NULL'
+  let same = 0
+  while (other && other !== whole && whole[same] === other[same]) same += 1
+  const cell = same > CELL_LENGTH_MAX / 2 ? `…${whole.slice(same - CELL_LENGTH_MAX / 4)}` : whole
   const text = /^(?:NULL)?$|^\s|\s$|\|/.test(cell) ? quoteString(cell) : cell
   return clipLine(text.replaceAll('\n', '\\n'), CELL_LENGTH_MAX)
 }

@@ -29,6 +29,8 @@ export interface Check {
    * rows, the subject gets only the follow-ups of those. Records do not keep this function.
    */
   readonly followUps?: (outcome: Outcome) => readonly Check[]
+  /** Like `followUps`, but each side gets those of its own result: the plain reads that verify it. */
+  readonly controls?: (outcome: Outcome) => readonly Check[]
 }
 
 /**

@@ -181,6 +181,8 @@ export interface MismatchFacts {
   readonly alikeNodes?: readonly (readonly string[])[]
   /** For a final state, what the wrong side has, compared with the right one. */
   readonly effect?: DataEffect
+  /** Set if only a digest or an oracle's query shows the mismatch: no row that was read plainly is wrong. */
+  readonly isQueryOnly?: boolean
   /** The statements of concurrent clients that name a wrong row, each with its session and node. */
   readonly touches?: readonly string[]
   /** In a series of faults, the round after which the data first differed: `round 2 (kill n3)`. */

@@ -29,9 +29,8 @@ export class Checks {
     return [...this.groupBySession(stepIndex).values()].flat().every((check) => {
       const conditions = { needsIdleSession: true, pausesOnError: check.afterError !== undefined }
       const session = sessions.get(check.session)
-      return (
-        !session || (session.announce(check.statement, this.how, conditions) && !check.followUps)
-      )
+      const isLast = !check.followUps && !check.controls
+      return !session || (session.announce(check.statement, this.how, conditions) && isLast)
     })
   }
 
@@ -54,7 +53,7 @@ export class Checks {
     checks: readonly Check[],
   ): Promise<readonly CheckRecord[]> {
     const records: CheckRecord[] = []
-    for (const { followUps, ...check } of checks) {
+    for (const { followUps, controls, ...check } of checks) {
       // The executor throws Interrupted before its next step.
       if (this.how.limits.signal?.aborted) break
       const reply = session?.isIdle ? await session.send(check.statement, this.how) : undefined
@@ -64,7 +63,8 @@ export class Checks {
       const earlier = outcomes.length > 1 ? { earlier: outcomes.slice(0, -1) } : {}
       const outcome = outcomes.at(-1)
       records.push({ check, outcome, ...earlier })
-      if (followUps && outcome) records.push(...(await this.askIn(session, followUps(outcome))))
+      const next = outcome && [followUps, controls].flatMap((build) => build?.(outcome) ?? [])
+      if (next?.length) records.push(...(await this.askIn(session, next)))
     }
     return records
   }

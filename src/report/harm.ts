@@ -1,6 +1,7 @@
 import type { AnyMismatch } from '../core/compat/mismatches.js'
 import { upgradeMismatch } from '../core/compat/older-facts.js'
 import type { StoredStep } from '../core/compat/upgrade.js'
+import type { MismatchCode, MismatchFacts } from '../core/mismatch-code.js'
 import { severityRank, severityRankForOracle } from '../core/severity.js'
 import { changesSchema } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
@@ -26,11 +27,11 @@ interface Judged {
   readonly steps?: readonly (Partial<StoredStep> & { readonly text: string })[]
   readonly status?: string
   /** Set if triage has shown that a write left wrong rows. */
-  readonly write?: unknown
+  readonly write?: { readonly facts?: MismatchFacts }
 }
 
 const HARMS_BY_SEVERITY: ReadonlyMap<number, Harm> = new Map([
-  [severityRank('lost-commit'), 'Lost or corrupted data'],
+  [severityRank('lost-commit'), 'Wrong results'],
   [severityRank('crash'), 'Crashes and hangs'],
   [severityRank('value'), 'Wrong results'],
   [severityRank('outcome'), 'Wrong errors or transaction state'],
@@ -38,14 +39,43 @@ const HARMS_BY_SEVERITY: ReadonlyMap<number, Harm> = new Map([
   [severityRank('type'), 'Types and formats'],
 ])
 
+/** The anomalies that an oracle infers from the result of its own query. The server may only have evaluated that query wrongly. */
+const INFERRED: readonly string[] = [
+  'filter-count',
+  'where-partition',
+  'having-partition',
+  'distinct-partition',
+  'aggregate-partition',
+  'constant-folding',
+  'index-differs-from-scan',
+  'pruned-differs-from-scan',
+  'setting-changes-result',
+  'setting-causes-error',
+  'catalog-invariant',
+  'node-unreadable',
+] satisfies MismatchCode[]
+
+/**
+ * Whether a row or object was read plainly, and differs. Nothing else is called lost or corrupted data.
+ * The oracle and the mismatch suffice, so triage can ask before any rerun.
+ */
+export function showsDamagedData(finding: Judged): boolean {
+  const { oracle, mismatch, write } = finding
+  if (write) return !write.facts?.isQueryOnly
+  const { code = '', facts } = mismatch
+  if (facts?.isQueryOnly || INFERRED.includes(code) || code === 'internal-error') return false
+  const isOfData = severityRankForOracle(oracle, mismatch.mismatch) === severityRank('lost-commit')
+  return isOfData ? !isWrongDefinition(finding) : mayBeWrongWrite(finding)
+}
+
 function getHarm(finding: Judged): Harm {
   const {
     oracle,
     mismatch: { mismatch, code, facts },
-    write,
   } = finding
-  if (write || mayBeWrongWrite(finding)) return 'Lost or corrupted data'
-  if (isWrongDefinition(finding) || findErrorRow(finding) !== undefined) return 'Wrong results'
+  if (showsDamagedData(finding)) return 'Lost or corrupted data'
+  if (code === 'internal-error') return 'Crashes and hangs'
+  if (findErrorRow(finding) !== undefined) return 'Wrong results'
   if (mismatch === 'value' && facts?.postgresRule === 'value-format') return 'Types and formats'
   // The client gets no error, and takes the response for its data.
   if (code === 'missing-result-set' || (code === 'missing-error' && facts?.actual))

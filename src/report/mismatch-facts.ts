@@ -22,6 +22,7 @@ const factsSchema = z
     nodes: texts,
     alikeNodes: z.array(texts).readonly(),
     effect: z.enum(DATA_EFFECTS),
+    isQueryOnly: z.boolean(),
     touches: texts,
     round: z.string(),
     modes: texts,

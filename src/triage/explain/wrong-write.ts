@@ -102,16 +102,21 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   if (statementsOf(finding.case.plan).every(({ sql }) => isRead(sql))) return finding
   const write = await ignoreLossOrInterrupt(() => findFirstWrongWrite(finding, search))
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
-  const { attribution } = finding
-  if (!attribution || mismatch.mismatch !== 'state' || !finding.reduction?.minimal) return finding
-  if (!mismatch.reference.includes(`\n${ROWS_KEY}`)) return finding
+  if (mismatch.mismatch !== 'state' || !mismatch.reference.includes(`\n${ROWS_KEY}`)) return finding
   const { plan } = trial.evidence
   const ended = takeCommittedPrefix(trial.evidence, plan.steps.length)
   const isOpen = ended.steps.length > plan.steps.length
   const isRight = async () => (await findWrongTable(ended, search)) === undefined
   const isAsCommitted = isOpen && (await ignoreLossOrInterrupt(isRight))
+  // The reads saw nothing of an open transaction, which the server may commit afterward.
+  const isQueryOnly = !isAsCommitted && mismatch.facts?.variant === 'rows'
+  const checked = isQueryOnly
+    ? { ...finding, mismatch: { ...mismatch, facts: { ...mismatch.facts, isQueryOnly } } }
+    : finding
+  const { attribution } = finding
+  if (!attribution || !finding.reduction?.minimal) return checked
   const { diagnosis = isAsCommitted ? DIAGNOSES.commitsAtEnd : RIGHT_ROWS } = attribution
-  return { ...finding, attribution: { ...attribution, diagnosis } }
+  return { ...checked, attribution: { ...attribution, diagnosis } }
 }
 
 /**

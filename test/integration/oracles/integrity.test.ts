@@ -103,6 +103,15 @@ INSERT INTO t VALUES (1, 2), (1, 2), (3, NULL);`)
   expect(await compare(plan, subject)).toMatchObject({
     code: 'constraint-violated',
     facts: { variant },
+    summary: `committed rows violate a ${variant} constraint`,
+  })
+})
+
+test('claims no violation if the subject only evaluates the query wrongly', async () => {
+  const plan = parse(`${KEYED} INSERT INTO t VALUES (1, 1), (2, 1);`)
+  expect(await compare(plan, mutate('HAVING count(*) > 1', ''))).toMatchObject({
+    facts: { variant: 'unique', isQueryOnly: true },
+    summary: 'a query for unique violations returns a row, but a plain read shows none',
   })
 })
 

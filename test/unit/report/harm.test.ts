@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest'
+import { buildStateMismatch } from '../../../src/compare/state-mismatch.js'
+import type { Replica } from '../../../src/core/replicas.js'
+import { HARMS, rankHarm, showsDamagedData } from '../../../src/report/harm.js'
+
+const KEY = 'rows:${schema}.t'
+
+function buildState(digest: string, cells?: readonly string[]): Replica {
+  const table = cells && { columns: ['c'], rows: cells.map((cell) => [cell]) }
+  return {
+    node: 'n',
+    objects: new Map([[KEY, digest]]),
+    tables: new Map(table ? [[KEY, table]] : []),
+  }
+}
+
+const LONG = 'x'.repeat(500)
+
+test.each([
+  ['a row', true, buildState('1 rows a', ['1']), buildState('1 rows b', ['2'])],
+  ['a long row', true, buildState('1 rows a', [`${LONG}1`]), buildState('1 rows b', [`${LONG}2`])],
+  ['the number of rows', true, buildState('2000 rows a'), buildState('1999 rows b')],
+  ['the digest of equal rows', false, buildState('1 rows a', ['1']), buildState('1 rows b', ['1'])],
+  ['the digest of an empty table', false, buildState('0 rows '), buildState('0 rows <nil>')],
+  ['the digest of unread rows', false, buildState('2000 rows a'), buildState('2000 rows b')],
+])('if %s differs, damaged data is %s, and the two sides look different', (_, is, left, right) => {
+  const mismatch = buildStateMismatch({ kind: 'state', left, right, keys: [KEY] })
+  expect(showsDamagedData({ oracle: 'state', mismatch })).toBe(is)
+  expect(mismatch.subject).not.toBe(mismatch.reference)
+})
+
+test('a plain read during triage shows the damage that a digest only suggests', () => {
+  const [left, right] = [buildState('2000 rows a'), buildState('2000 rows b')]
+  const mismatch = buildStateMismatch({ kind: 'state', left, right, keys: [KEY] })
+  expect(showsDamagedData({ oracle: 'state', mismatch, write: {} })).toBe(true)
+})
+
+test.each([
+  ['where-partition', {}, 'Wrong results'],
+  ['index-differs-from-scan', {}, 'Wrong results'],
+  ['constraint-violated', { isQueryOnly: true }, 'Wrong results'],
+  ['constraint-violated', {}, 'Lost or corrupted data'],
+  ['internal-error', {}, 'Crashes and hangs'],
+])('the harm of %s with %j is: %s', (code, facts, harm) => {
+  const mismatch = { mismatch: 'invariant', code, facts, summary: '' }
+  expect(HARMS[rankHarm({ oracle: 'any', mismatch })]).toBe(harm)
+})
