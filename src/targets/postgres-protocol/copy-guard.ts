@@ -1,3 +1,4 @@
+import { clipLine, firstLine } from '../../core/clip.js'
 import type { Outcome } from '../../core/outcome.js'
 import { classifyForwardedError } from '../../sql/duckdb-error.js'
 import { splitStatements } from '../../sql/split.js'
@@ -19,6 +20,15 @@ const HARM = {
   FROM: "COPY ... FROM STDIN in this spelling and protocol mode, and DuckDB could read the server's input",
 } as const
 
+const ERROR_LENGTH_MAX = 100
+const OWN_NAME = /goldeneye_\w+/g
+
+interface Rehearsal {
+  readonly isImplemented: boolean
+  /** The server's last response, which tells the user why a statement was withheld. */
+  readonly last: Outcome | undefined
+}
+
 type Mode = Omit<SentForm, 'text'>
 
 /** Where a statement is about to be sent. */
@@ -34,7 +44,7 @@ export interface CopyRoute {
  */
 export class CopyGuard {
   /** By rehearsal and mode, and then by node. An undefined result means that the node could not be asked. */
-  private readonly results = new Map<string, Map<string, Promise<boolean | undefined>>>()
+  private readonly results = new Map<string, Map<string, Promise<Rehearsal | undefined>>>()
   private tableCount = 0
 
   /** `name` is the prefix of the schemas that the rehearsals of COPY FROM create and drop. */
@@ -48,32 +58,43 @@ export class CopyGuard {
     const text = printSentText(form)
     const texts =
       form.delivery === 'pipeline' ? splitStatements(text).map((one) => one.text) : [text]
-    for (const copy of texts.flatMap(listClientCopies))
-      if (!(await this.isImplemented(copy, chooseMode(form), route)))
-        return `the server has not shown that it implements ${HARM[copy.direction]}`
+    for (const copy of texts.flatMap(listClientCopies)) {
+      const { isImplemented, last } =
+        (await this.findRehearsal(copy, chooseMode(form), route)) ?? {}
+      if (isImplemented) continue
+      const error =
+        last?.kind === 'error' ? clipLine(firstLine(last.message), ERROR_LENGTH_MAX) : ''
+      const detail =
+        error && ` (a harmless COPY failed with: ${error.replaceAll(OWN_NAME, 'goldeneye_...')})`
+      return `the server has not shown that it implements ${HARM[copy.direction]}${detail}`
+    }
     return undefined
   }
 
-  private async isImplemented(copy: ClientCopy, mode: Mode, route: CopyRoute): Promise<boolean> {
-    if (!copy.buildRehearsals) return false
+  private async findRehearsal(
+    copy: ClientCopy,
+    mode: Mode,
+    route: CopyRoute,
+  ): Promise<Rehearsal | undefined> {
+    if (!copy.buildRehearsals) return undefined
     const key = JSON.stringify([copy.buildRehearsals(''), mode])
-    const byNode = this.results.get(key) ?? new Map<string, Promise<boolean | undefined>>()
+    const byNode = this.results.get(key) ?? new Map<string, Promise<Rehearsal | undefined>>()
     this.results.set(key, byNode)
     const { address, mayFail } = route.node
     // A rehearsal of COPY FROM writes, so one node stands for all. So it does while a fault may hit this node.
     const other = copy.direction === 'FROM' || mayFail ? [...byNode.values()][0] : undefined
     const result = byNode.get(address) ?? other ?? this.rehearse(copy, mode, route)
     if (result !== other) byNode.set(address, result)
-    const isImplemented = await result
-    if (isImplemented === undefined) byNode.delete(address)
-    return isImplemented === true
+    const rehearsal = await result
+    if (!rehearsal) byNode.delete(address)
+    return rehearsal
   }
 
   private async rehearse(
     { direction, buildRehearsals }: ClientCopy,
     mode: Mode,
     route: CopyRoute,
-  ): Promise<boolean | undefined> {
+  ): Promise<Rehearsal | undefined> {
     if (!buildRehearsals || route.link?.transaction.isOpen) return undefined
     this.tableCount += 1
     const schema = `${this.name}_copy${this.tableCount}`
@@ -85,10 +106,12 @@ export class CopyGuard {
         await stage.query(`CREATE TABLE ${schema}.probe (a INTEGER)`)
       }
       const first = await stage.copy({ ...mode, text: asText }, direction)
-      if (!first.hasStarted) return route.node.mayFail ? undefined : false
+      if (!first.hasStarted)
+        return route.node.mayFail ? undefined : { isImplemented: false, last: first.last }
       // A server may handle only the formats that DuckDB lacks. One that rejects FREEZE in its own words reads all options.
       const { hasStarted, last } = await stage.copy({ ...mode, text: withOwnFormat }, direction)
-      return hasStarted || (last?.kind === 'error' && !isFromDuckDB(last.message))
+      const isImplemented = hasStarted || (last?.kind === 'error' && !isFromDuckDB(last.message))
+      return { isImplemented, last }
     } catch (error) {
       if (error instanceof ConnectFailure) return undefined
       throw error

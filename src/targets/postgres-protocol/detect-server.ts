@@ -17,14 +17,17 @@ const ASK_AGAIN_MS = 100
  * leader query before the probe.
  */
 export async function detectBaseProfile(nodes: readonly PgNode[], base: Profile): Promise<Profile> {
-  const [first] = nodes as [PgNode]
-  const hasLsn = readShapedValue(await first.query(POSTGRES_ONLY), ZERO_LSN_CELL) !== undefined
-  // Any result rules out PostgreSQL, which rejects the query.
-  if (!hasLsn || (await first.query(DUCKDB_ONLY)).kind === 'rows') return base
+  if (!(await isPostgres(nodes[0] as PgNode))) return base
   const { sessionSetup, leaderQuery, followers } = postgres
   const found = { ...base, sessionSetup, leaderQuery, followers }
   for (const node of nodes) await node.setUpAs(found)
   return found
+}
+
+export async function isPostgres(node: PgNode): Promise<boolean> {
+  const hasLsn = readShapedValue(await node.query(POSTGRES_ONLY), ZERO_LSN_CELL) !== undefined
+  // Any result rules out PostgreSQL, which rejects the query.
+  return hasLsn && (await node.query(DUCKDB_ONLY)).kind !== 'rows'
 }
 
 export function isTrueResult(answer: Outcome): boolean {

@@ -31,7 +31,7 @@ import {
   needsCheckpoints,
   restrictProfile,
 } from './deployment.js'
-import { detectBaseProfile } from './detect-server.js'
+import { detectBaseProfile, isPostgres } from './detect-server.js'
 import { detectEmbeddedDuckDB, type EmbeddedDuckDB } from './embedded-duckdb.js'
 import { PgNode } from './pg-node.js'
 import { CANCEL_GRACE_MS, PgTarget } from './pg-target.js'
@@ -106,8 +106,12 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
       isUnknown &&
       (await createProbeSupport(leader, { name, nodes, topology: layout.topology, profile: base }))
     // PostgreSQL implements COPY, and the output of a server that goldeneye started is nobody's log.
-    const needsGuard = !containment.isOwnServer && base.sql !== 'postgres' && detected === profile
-    const copies = needsGuard ? new CopyGuard(name, probe) : undefined
+    // A profile is only the user's word for that, so the server must confirm it.
+    const isSafe =
+      containment.isOwnServer ||
+      detected !== profile ||
+      (base.sql === 'postgres' && (await isPostgres(leader)))
+    const copies = isSafe ? undefined : new CopyGuard(name, probe)
     const probed = support
       ? await probeNode(leader, { name, files, skipsCancel, support, retries: probe, copies }, base)
       : base

@@ -72,6 +72,14 @@ describe('a server that passes every COPY on to DuckDB', () => {
     await server.expectUnharmed()
   })
 
+  test('is unharmed if the user claims that it is PostgreSQL', async () => {
+    const server = await useForwardingServer(() => true)
+    const output = await server.replay(`${SETUP}COPY t TO STDOUT;`, 0, '--profile postgres')
+    expect(output).toContain(WITHHELD)
+    expect(output).toContain('a harmless COPY failed with')
+    await server.expectUnharmed()
+  })
+
   test('still gets the statement with --unprotected, but not from the probe', async () => {
     const server = await useForwardingServer(() => true)
     await server.replay('SELECT 1;', 0, '--unprotected memory')
