@@ -12,6 +12,7 @@ import { isSystematicMismatch } from '../group/identity/difference-key.js'
 import type { TriageClock } from '../triage-clock.js'
 import type { Conclusions } from './conclusions.js'
 import { excuseDifference } from './excuses.js'
+import { listInherited } from './inherited.js'
 import { judgeDeterministicResults, type Repetition } from './reference-stability.js'
 import type { UpstreamFindings } from './upstream.js'
 import { findClientBugs, findOptimizerBug } from './variant-bugs.js'
@@ -61,6 +62,7 @@ export class Screening {
       if (!isDeferred) trial = await clock.charge(() => this.excludeNondeterministic(asRun, from))
       const { all: found, blockedAt } = this.differencesIn(trial)
       const all = isSmoke ? found.map(markVerifiedWrite) : found
+      if (!isDeferred) await clock.charge(() => this.matchInherited(all))
       return { all, own: await clock.charge(() => this.withoutClientBugs(all, from)), blockedAt }
     }
     const { outlastTimeLimit } = this.options.settings
@@ -110,6 +112,16 @@ export class Screening {
     return retryAfterTargetLoss(this.sides, signal, () =>
       judgeDeterministicResults(trial, this.sides, variants),
     )
+  }
+
+  /** A difference that resembles a finding of the baseline or of a version repeats it only if they show it too. */
+  private async matchInherited(all: readonly CaseDifference[]): Promise<void> {
+    const { repeats } = this.parts.conclusions
+    const similar = all.filter((one) => !one.known && repeats.findExcusedLike(one) !== undefined)
+    const inherited = await ignoreLossOrInterrupt(() =>
+      listInherited(similar, this.sides, this.options),
+    )
+    for (const one of inherited ?? []) repeats.addMembers(repeats.findExcusedLike(one) ?? '', [one])
   }
 
   /** Reports the bugs that the DuckLake client has with any catalog server as upstream, and returns the other differences. */

@@ -1,7 +1,14 @@
 import { findNondeterministicResults, mergeNondeterministic } from '../../compare/unrepeated.js'
 import type { Evidence, History, Unrepeated } from '../../core/history.js'
 import { isDataMismatch } from '../../core/severity.js'
-import { type Mismatch, mismatchesIn, type Verdict, verdictOf } from '../../core/verdict.js'
+import {
+  type Mismatch,
+  mismatchesIn,
+  type Oracle,
+  type Verdict,
+  verdictOf,
+} from '../../core/verdict.js'
+import { isSamePlace } from '../../execute/both-sides/recurrence.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { type InvestigatorContext, runPlan, type TriageTask } from '../explain/explanation.js'
 import { listCaseDifferences } from '../group/differences.js'
@@ -57,8 +64,7 @@ function findStrayChoice(
     .flatMap(({ oracle, verdict }) => {
       const wrong = listWrongData(verdict).filter(hasChoice)
       if (wrong.length === 0) return []
-      const recurring = mismatchesIn(oracle.judge(rerun.evidence, sides.profile))
-      const once = wrong.filter((one) => !recurring.some((it) => it.stepIndex === one.stepIndex))
+      const once = dropRecurring(wrong, { oracle, evidence, rerun: rerun.evidence }, sides)
       return { evidence, verdicts: [{ oracle, verdict: verdictOf(once, []) }] }
     })
     .find((stray) => listCaseDifferences(stray, sides.profile, known).all.some((one) => !one.known))
@@ -88,11 +94,12 @@ function findStrayData(
   const subject = completeTables(trial.evidence)
   const evidence = { ...trial.evidence, reference: rerun, subject, unrepeated }
   for (const { oracle, verdict } of trial.verdicts) {
-    const wrong = new Set(listWrongData(verdict).map(({ stepIndex }) => stepIndex))
-    if (wrong.size === 0) continue
     // An oracle that judges the subject alone finds a recurring mismatch against any reference.
-    const recurring = oracle.judge({ ...evidence, subject: rerun }, sides.profile)
-    for (const { stepIndex } of listWrongData(recurring)) wrong.delete(stepIndex)
+    const runs = { oracle, evidence, rerun: { ...evidence, subject: rerun } }
+    const wrong = new Set(
+      dropRecurring(listWrongData(verdict), runs, sides).map(({ stepIndex }) => stepIndex),
+    )
+    if (wrong.size === 0) continue
     const once = listWrongData(oracle.judge(evidence, sides.profile)).filter(({ stepIndex }) =>
       wrong.has(stepIndex),
     )
@@ -100,6 +107,33 @@ function findStrayData(
     if (listCaseDifferences(stray, sides.profile, known).all.some((one) => !one.known)) return stray
   }
   return undefined
+}
+
+interface TwoRuns {
+  readonly oracle: Oracle
+  readonly evidence: Evidence
+  readonly rerun: Evidence
+}
+
+/** Keeps the mismatches whose place has none in the rerun. The wrong values may be random, so they are not compared. */
+function dropRecurring(
+  all: readonly Mismatch[],
+  { oracle, evidence, rerun }: TwoRuns,
+  { profile }: InvestigatorContext['sides'],
+): readonly Mismatch[] {
+  if (all.length === 0) return all
+  const later = mismatchesIn(oracle.judge(rerun, profile))
+  return all.filter(
+    (mismatch) =>
+      !later.some(
+        (one) =>
+          one.stepIndex === mismatch.stepIndex &&
+          isSamePlace(
+            { trial: { evidence }, oracle, mismatch },
+            { trial: { evidence: rerun }, oracle, mismatch: one },
+          ),
+      ),
+  )
 }
 
 function listWrongData(verdict: Verdict): readonly Mismatch[] {

@@ -2,7 +2,6 @@ import { parseCase } from '../../cases/case-file.js'
 import { FAULTS } from '../../core/compat/symptoms.js'
 import type { DataEffect } from '../../core/mismatch-code.js'
 import { listOwnSteps, type Plan } from '../../core/plan.js'
-import { isDataMismatch } from '../../core/severity.js'
 import type { MismatchKind } from '../../core/verdict.js'
 import { hashMismatch } from '../../execute/both-sides/recurrence.js'
 import type { RunEvent } from '../../report/events.js'
@@ -84,18 +83,15 @@ export class Repeats {
   /** The fingerprints of reads of wrong data, without what may have written it. */
   private readonly reads = new Set<string>()
 
-  /** For each finding of the baseline or of a version, the hashes of the mismatches whose own triage has led to it. */
+  /** For each finding of the baseline or of a version, the hashes of the mismatches that belong to it. */
   private readonly excused = new Map<string, Set<string>>()
 
   /**
    * Whether a mismatch with the fingerprint of a finding counts as its repeat. A finding of the baseline or of a version
-   * stands only for the same wrong data of the same statement. Other wrong data needs its own triage.
+   * stands only for the mismatches that an experiment has shown to be theirs.
    */
   covers(id: string, difference: CaseDifference): boolean {
-    const members = this.excused.get(id)
-    if (!members || !isDataMismatch(difference.key.kind) || difference.evidence.concurrent)
-      return true
-    return members.has(hashDifference(difference))
+    return this.excused.get(id)?.has(hashDifference(difference)) ?? true
   }
 
   markExcused(id: string, isExcused: boolean): void {

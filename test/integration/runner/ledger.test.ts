@@ -336,6 +336,22 @@ test('a baseline excuses only the wrong values that it has too, whatever their f
   }
 })
 
+test('a baseline excuses only the errors that it has too, whatever their fingerprint', async () => {
+  const failOn = (...values: readonly string[]) =>
+    lyingTarget(two.honest, (sql) =>
+      values.some((value) => sql.includes(value)) ? failWithIoError() : undefined,
+    )
+  const runWith = (subject: Target) =>
+    run([WRONG, 'SELECT 4141 AS n;', PASSING], failOn('4242', '4141'), {
+      baseline: { reference: two.reference, subject, profile: duckdb },
+    })
+  const old = await runWith(failOn('4242', '4141'))
+  expect([old.exitCode, ...new Set(listReasons(old.events))]).toEqual([0, 'baseline'])
+  // The second mismatch costs one run on the baseline, and no triage of its own.
+  expect(old.events.filter(({ type }) => type === 'finding-closed')).toHaveLength(1)
+  expect((await runWith(failOn('4242'))).exitCode).toBe(1)
+})
+
 describe('a known wrong write', () => {
   const write = (before: string, name: string) =>
     `CREATE TABLE t (name TEXT, note TEXT); INSERT INTO t VALUES ('${name}', ${before});
