@@ -4,6 +4,7 @@ import { catalogInvariants } from '../../oracles/catalog-invariants/catalog-inva
 import { commitOrder } from '../../oracles/commit-order/commit-order.js'
 import { commitProtocol } from '../../oracles/commit-protocol/commit-protocol.js'
 import { constants } from '../../oracles/constants/constants.js'
+import { defaultSchema } from '../../oracles/default-schema/default-schema.js'
 import { differential } from '../../oracles/differential/differential.js'
 import { failover as failoverOracle } from '../../oracles/failover/failover.js'
 import { clusterGuarantees } from '../../oracles/failover/guarantees/cluster-guarantees.js'
@@ -118,6 +119,7 @@ export const ORACLES: readonly Oracle[] = [
   state,
   prunedReads,
   wire,
+  defaultSchema,
 ]
 
 /** The built-in workloads plus those in the user's config file. Throws UsageError on a duplicate name. */
