@@ -3,6 +3,7 @@ import {
   describeOutcome,
   type Evidence,
   endsSession,
+  findDroppedCommit,
   isFatalMismatch,
   isInternalError,
   isNotSent,
@@ -69,7 +70,7 @@ function assertStep(
     )
   }
   if (statementKind(statement.sql) === 'COMMIT' || subject.lostOutcomes) {
-    all.push(assertCommitResponse(reference, subject))
+    all.push(...assertCommitResponse(evidence, reference, subject))
     // A cluster may not know the outcome of a commit, but not in every run.
     const failures = subject.isAlwaysUnknown ? mismatches : []
     if (evidence.subject.target.topology) all.push({ name: 'other:commit-outcome', failures })
@@ -118,13 +119,20 @@ function followsLostConnection(
 }
 
 /** The other assertions see the result that a lost COMMIT turned out to have. The loss can still be a regression. */
-function assertCommitResponse(reference: StepRecord, subject: StepRecord): Assertion<Mismatch> {
-  const outcomes =
-    subject.lostOutcomes?.filter((one) => one.kind === 'unknown' && one.isSent !== false) ?? []
-  const failures = assertConnection(reference, { ...subject, outcomes }, []).flatMap(
-    (one) => one.failures,
-  )
-  return { name: 'commit-response', failures }
+function assertCommitResponse(
+  evidence: Evidence,
+  reference: StepRecord,
+  subject: StepRecord,
+): Assertion<Mismatch>[] {
+  const dropped = findDroppedCommit(evidence, subject.stepIndex)?.records.at(-1)
+  const failures = dropped
+    ? assertConnection(reference, dropped, []).flatMap((one) => one.failures)
+    : []
+  const isSent = !dropped?.outcomes.some((one) => one.kind === 'unknown' && one.isSent === false)
+  return [
+    { name: 'commit-response', failures: isSent ? failures : [] },
+    { name: 'commit-sent', failures: isSent ? [] : failures },
+  ]
 }
 
 const CONNECTION_ASSERTIONS = [

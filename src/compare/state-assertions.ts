@@ -40,13 +40,13 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
       const names = excused?.get(key)
       const name = `${names ? 'stable' : 'object'}:${key}`
       if (!keys.includes(key)) return { name, failures: [] }
-      const { parts, columns } = compareColumns(key, [left, right], names) ?? {}
+      const { parts, shapes = [], columns } = compareColumns(key, [left, right], names) ?? {}
       const observed = names && parts ? [...parts].join() : right.objects.get(key)
       return {
         name,
         failures: [build(key)],
         observed: observed ?? 'no such object',
-        parts,
+        parts: parts && new Map([...parts, ...shapes]),
         columns,
       }
     }),

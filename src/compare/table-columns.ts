@@ -8,6 +8,8 @@ export interface TableDifference {
   readonly columns?: readonly string[]
   /** A hash of the second state's wrong data for each part that differs: a column's number, `ROW_COUNT` or `PAIRING`. */
   readonly parts: ReadonlyMap<string, string>
+  /** For each column that differs, hashes of what stays the same even if its wrong values are random. */
+  readonly shapes?: ReadonlyMap<string, string>
 }
 
 export const ROW_COUNT = 'count'
@@ -15,6 +17,7 @@ export const ROW_COUNT = 'count'
 export const PAIRING = 'pairing'
 
 const HASH_LENGTH = 8
+const SHAPE_HASH_LENGTH = 4
 
 /** Compares a table column by column. Undefined unless the key stands for a table's rows in both states. */
 export function compareColumns(
@@ -43,7 +46,27 @@ export function compareColumns(
   const compared = left.columns.flatMap((name, at) => (excused.includes(name) ? [] : at))
   const same = compared.filter((at) => compare(`${at + 1}`, [at]))
   if (same.length > 1) compare(PAIRING, same)
-  return { columns: left.columns, parts }
+  const wrong = isSummed ? [] : compared.filter((at) => !same.includes(at))
+  const shapes = new Map(wrong.flatMap((at) => hashShapes(right, at)))
+  return { columns: left.columns, parts, shapes }
+}
+
+/** Whether a part's name stands for the shape of a column, such as `2.nulls`. */
+export function isShapePart(name: string): boolean {
+  return name.includes('.')
+}
+
+function hashShapes({ rows }: TableRows, at: number): readonly (readonly [string, string])[] {
+  const values = rows.flatMap((row) => row[at] ?? [])
+  const shapes = {
+    nulls: rows.length - values.length,
+    distinct: new Set(values).size,
+    lengths: values.map(({ length }) => length).sort(),
+  }
+  return Object.entries(shapes).map(([name, shape]) => [
+    `${at + 1}.${name}`,
+    shortHash(`${shape}`, SHAPE_HASH_LENGTH),
+  ])
 }
 
 function printValues({ rows }: TableRows, indices: readonly number[]): string {

@@ -4,10 +4,10 @@ import { type Difference, describeOutcome } from '../../compare/describe.js'
 import { waitsForAnother } from '../../compare/waits.js'
 import { type Evidence, endsSession, type StepRecord } from '../../core/history.js'
 import { isNoAnswer, type Outcome } from '../../core/outcome.js'
-import { statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { type Mismatch, type Verdict, verdictOf } from '../../core/verdict.js'
-import { endsConnection, isCommitText } from '../ends-connection.js'
+import { listDroppedCommits } from '../dropped-commits.js'
+import { endsConnection } from '../ends-connection.js'
 import type { LostConnection } from '../execute.js'
 import type { Trial } from './trial-settings.js'
 
@@ -103,20 +103,6 @@ function describeNoResponse(outcome: Outcome | undefined): Difference {
   }
 }
 
-/**
- * Returns the COMMITs that the subject dropped.
- * The evidence has the results that later reads imply, so no oracle reports them.
- */
-export function listDroppedCommits(evidence: Evidence): readonly LostConnection[] {
-  const { subject, sentPlan: plan = evidence.plan } = evidence
-  return subject.records.flatMap((record, at) => {
-    if (!record.lostOutcomes) return []
-    const received = { ...record, outcomes: record.lostOutcomes, status: undefined }
-    const records = [...subject.records.slice(0, at), received]
-    return isDroppedCommit({ plan, records }) ? { plan, records } : []
-  })
-}
-
 /** Returns a trial for each dropped COMMIT, which ends with the missing response. */
 export function judgeDroppedCommits(evidence: Evidence, profile: Profile): readonly Trial[] {
   return listDroppedCommits(evidence).map((lost) => {
@@ -128,11 +114,4 @@ export function judgeDroppedCommits(evidence: Evidence, profile: Profile): reado
     const verdict = buildLossMismatch(lost, profile, records.at(-1))
     return { evidence: { plan, reference, subject }, verdicts: [{ oracle: unanswered, verdict }] }
   })
-}
-
-/** Whether the last record is a COMMIT at which the subject closed the connection, before any fault was injected. */
-export function isDroppedCommit({ plan, records }: LostConnection): boolean {
-  const steps = plan.steps.slice(0, records.length)
-  const isCommit = isCommitText(statementAt(plan, records.at(-1)?.stepIndex)?.sql ?? '')
-  return isCommit && endsConnection(plan, records) && !steps.some(({ kind }) => kind === 'fault')
 }

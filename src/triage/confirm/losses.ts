@@ -12,10 +12,10 @@ import type { Sides, TrialSettings, WorkerWatch } from '../../execute/both-sides
 import {
   buildLossMismatch,
   isConclusiveWithoutRerun,
-  isDroppedCommit,
   isUnanswered,
   unanswered,
 } from '../../execute/both-sides/unanswered.js'
+import { isDroppedCommit } from '../../execute/dropped-commits.js'
 import { findLostOutcome, isCommitText } from '../../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../../execute/execute.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import type { Evidence } from '../../../src/core/history.js'
-import { listDroppedCommits } from '../../../src/execute/both-sides/unanswered.js'
+import { listDroppedCommits } from '../../../src/execute/dropped-commits.js'
 
 const { plan } = parseCase('BEGIN; COMMIT; SELECT 1; BEGIN; COMMIT;', 'commits.sql')
 const LOST = [{ kind: 'unknown', reason: 'connection-lost', detail: 'closed' }]

@@ -1,3 +1,4 @@
+import { isShapePart } from '../../../compare/table-columns.js'
 import { clipLine } from '../../../core/clip.js'
 import { buildGap, type Gap, type GapExtent } from '../../../core/gap.js'
 import { groupBy } from '../../../core/group-by.js'
@@ -56,7 +57,7 @@ export function listRecordedGaps(expectations: Expectations, { run }: CaseVerdic
     const [aspect, subject] = [getAspect(expectation), name.slice(name.indexOf(':') + 1)]
     if (parts)
       return [...parts].flatMap(([part, hash]) =>
-        hash
+        hash || isShapePart(part)
           ? []
           : toGap('column', `column ${failure.columns?.[Number(part) - 1] ?? part} of ${subject}`),
       )

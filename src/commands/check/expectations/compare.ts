@@ -1,4 +1,5 @@
 import { buildMissingValue } from '../../../compare/rows/row-differences.js'
+import { isShapePart } from '../../../compare/table-columns.js'
 import type { MissingValue } from '../../../core/assertion.js'
 import { isFormat1Failure, wasHiddenInFormat1 } from '../../../core/compat/expectations.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
@@ -49,9 +50,10 @@ export function compareResults(expectations: Expectations, results: CheckResults
     if (!result.failure) continue
     failed.add(id)
     if (expectations.has(id)) continue
-    // Format 1 recorded a COMMIT without this check.
+    // Older releases recorded a COMMIT without these checks.
     const isNewCheck =
-      result.name === 'commit-response' && expectations.has(`${result.section} no-crash`)
+      ['commit-response', 'commit-sent'].includes(result.name) &&
+      expectations.has(`${result.section} no-crash`)
     if (isNewCheck || wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
       changes.push(toChange('unrecorded', result))
     else changes.push(toChange(isExposedByFix(result, fixes) ? 'changed' : 'regression', result))
@@ -146,14 +148,14 @@ function classifyFailure(
   return isDataMismatch(failure.mismatch.mismatch) || isFatal(failure) ? 'regression' : 'changed'
 }
 
-/** A table's varying failure excuses only the columns that were wrong in the recording. */
+/** A table's varying failure excuses only the columns that were wrong in the recording. Older recordings have no shapes. */
 function classifyParts(
   { parts, isOlderFormat }: Expectation,
   failure: CheckFailure,
 ): Change['kind'] | undefined {
   if (!parts) return isOlderFormat && failure.parts ? 'unrecorded' : undefined
   const isNew = ([name, hash]: [string, string]) =>
-    !parts.has(name) || (parts.get(name) ?? hash) !== hash
+    parts.has(name) ? (parts.get(name) ?? hash) !== hash : !isShapePart(name)
   return [...(failure.parts ?? [])].some(isNew) ? 'regression' : undefined
 }
 

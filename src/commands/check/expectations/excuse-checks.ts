@@ -92,11 +92,9 @@ function explainUnchecked(
   const { records } = trial.evidence.subject
   const { outcomes, lostOutcomes } = records[stepIndex ?? -1] ?? {}
   const [first] = lostOutcomes ?? outcomes ?? []
-  if (first?.kind === 'unknown' && first.isSent === false) {
-    if (records.slice(0, stepIndex).some(endsSession))
-      return explain('the check of the step that lost the connection covers it')
-    if (lostOutcomes) return explain('a suite has no check for a COMMIT that could not be sent')
-  }
+  const isUnsent = first?.kind === 'unknown' && first.isSent === false
+  if (isUnsent && records.slice(0, stepIndex).some(endsSession))
+    return explain('the check of the step that lost the connection covers it')
   const { status = 'optional' } = expectations.get(STATE_WAS_READ) ?? {}
   if (one.oracle.name === STATE_ORACLE && !results.has(STATE_WAS_READ) && status === 'optional')
     return explain('the recording could not always read the final state either')

@@ -105,7 +105,7 @@ function printRanges(sorted: readonly number[]): string {
 
 const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|startup|oracle \S+)\]$/
 const FAILURE =
-  /^(fail|unstable) (\S+)(?: at=(\S*))?(?: got=([\da-f]+))?(?: values=([\da-f,]*))?(?: in=([\w:,]*))?(?: as=(\S*))?(?: rate=(\d{1,5})\/([1-9]\d{0,4}))?$/
+  /^(fail|unstable) (\S+)(?: at=(\S*))?(?: got=([\da-f]+))?(?: values=([\da-f,]*))?(?: in=([\w:,.]*))?(?: as=(\S*))?(?: rate=(\d{1,5})\/([1-9]\d{0,4}))?$/
 
 /** Throws UsageError with the file and line. */
 export function parseExpectations(text: string, file: string): Expectations {

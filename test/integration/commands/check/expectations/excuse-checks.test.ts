@@ -19,7 +19,7 @@ import { lyingTarget, mistakenTarget } from '../../../../unit/runner/lying-targe
 import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
 
 const two = twoDuckDBs('excuses', 1)
-const { plan } = parseCase('CREATE TABLE t AS SELECT 700 AS i; SELECT i FROM t; SELECT 2;', 'case')
+const SCRIPT = 'CREATE TABLE t AS SELECT 700 AS i; SELECT i FROM t; SELECT 2;'
 
 interface Setup {
   readonly subject?: Target
@@ -44,8 +44,15 @@ function createContext({
 }
 
 /** Records the case, checks it, and returns what the ledger says about the check. */
-async function check(recorded: Setup, now: Setup) {
-  const expectations = await new CaseRecorder(plan, createContext(recorded)).finish(3)
+async function check(recorded: Setup, now: Setup, { script = SCRIPT, without = /^$/ } = {}) {
+  const { plan } = parseCase(script, 'case')
+  const all = await new CaseRecorder(plan, createContext(recorded)).finish(3)
+  // An older release did not record the checks and parts that match `without`.
+  const dropOld = <T>(map: ReadonlyMap<string, T>) =>
+    new Map([...map].filter(([name]) => !without.test(name)))
+  const expectations = new Map(
+    [...dropOld(all)].map(([id, one]) => [id, { ...one, parts: one.parts && dropOld(one.parts) }]),
+  )
   const expected = { plan, expectations, instability: Instability.of(expectations) }
   const events: EventBody[] = []
   const ledger = new Ledger((event) => events.push(event))
@@ -100,4 +107,30 @@ test('data that the reference also produces at times is excused for that reason'
     check({ reference: corruptOnce(2) }, { reference: corruptOnce(9), subject: storing(value) })
   expect(await checkWith('800')).toEqual({ fails: false, reasons: ['reference-varies'] })
   expect(await checkWith('900')).toEqual({ fails: true, reasons: [] })
+})
+
+test('a write that stores random values does not excuse the same write without an effect', async () => {
+  const script = `CREATE TABLE t AS SELECT i, 'old' AS token FROM range(3) r(i);
+    UPDATE t SET token = md5(i::TEXT);`
+  const storing = (value: string) => ({
+    subject: mistakenTarget(two.honest, (sql) => sql.replace('md5(i::TEXT)', value)),
+  })
+  const random = storing('md5(random()::TEXT)')
+  expect(await check(random, random, { script })).toEqual({ fails: false, reasons: ['recorded'] })
+  expect((await check(random, storing('token'), { script })).fails).toBe(true)
+  expect((await check(random, random, { script, without: /^\d+\./ })).fails).toBe(false)
+})
+
+test('a connection that closes just before COMMIT fails, unless it was recorded or could not be', async () => {
+  const script = 'CREATE TABLE t (i INT); BEGIN; INSERT INTO t VALUES (1); COMMIT;'
+  const unsent = { kind: 'unknown', reason: 'connection-lost', detail: '', isSent: false } as const
+  const closing = {
+    subject: lyingTarget(two.honest, (sql) => (sql === 'COMMIT' ? unsent : undefined)),
+  }
+  expect(await check({}, closing, { script })).toEqual({ fails: true, reasons: [] })
+  expect(await check(closing, closing, { script })).toEqual({ fails: false, reasons: ['recorded'] })
+  expect(await check({}, closing, { script, without: /commit-sent/ })).toEqual({
+    fails: false,
+    reasons: ['unrecorded'],
+  })
 })
