@@ -290,7 +290,6 @@ async function concludeInvestigation(
   const attribution =
     isUnseen ||
     investigation.reduceBudgetMs === 0 ||
-    investigation.skipsReduction ||
     found.oracle.readsLog ||
     usesSecondLogin(plan) ||
     hasFaultSteps(plan)

@@ -159,8 +159,8 @@ export function simulateNoEffect(
     const kind = statementKind(sql)
     const isIdle = kind === 'BEGIN' && subject.records[at]?.status === 'I'
     // An end-state mismatch names the object that differs, which is more useful than "the statement
-    // has no effect".
-    const isTried = stepIndex === undefined ? isIdle : !isRowStatement(kind)
+    // has no effect". A setting is no such object.
+    const isTried = stepIndex === undefined ? isIdle || kind === 'SET' : !isRowStatement(kind)
     // A stale query plan also returns the old type, even though the ALTER took effect.
     if (mismatch === 'type' && kind !== 'SET') return []
     return isTried ? { at, session: step.session, sql, kind, isIdle } : []
