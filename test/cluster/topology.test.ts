@@ -61,7 +61,8 @@ test('a lagging follower passes by default, and a wrong row on it is still found
   Object.assign(options, { rewrite: miscount, lagMs: 0, isSynchronous: true })
   project.configure({ cluster: BRIEF })
   const output = await project.replay(via(0), 1, UNREDUCED)
-  expect(output).toContain(`Nodes ${hosts[0]} and ${hosts[2]} differ in the rows of t`)
+  expect(output).toContain('The nodes differ in the rows of t')
+  expect(output).toMatch(new RegExp(`^ {4}${hosts[0]}.* table t.*\\n {4}${hosts[2]} +table t`, 'm'))
   expect(output).toMatch(/table t: .*\(11\b.*\n(?:.*\n)?.*table t: .*\(13\b/)
 })
 

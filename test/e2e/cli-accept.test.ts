@@ -70,7 +70,7 @@ test('a known wrong write is also accepted in other files, but a different write
   }
   const first = await replay(INCREMENTS)
   const [id = ''] = suggestedIds(first.stdout)
-  const headline = 'Wrong rows in t after UPDATE t SET c = c + 1: expected 1, got 2'
+  const headline = 'UPDATE t SET c = c + 1 stores 2 instead of 1'
   expect([first.code, first.stdout]).toEqual([1, expect.stringContaining(headline)])
   const page = readFileSync(join(place.folder, 'reports/latest/index.html'), 'utf8')
   expect(page).toContain(`<span class="title">${headline}</span>`)

@@ -122,7 +122,7 @@ test('a new address changes nothing, and a new crash fails the job', async () =>
       '0',
     ]
     expect(await expectExit(place, ['check', ...flags], 1)).toContain(
-      "Connection closed at SELECT 'last statement'",
+      "The server closes the connection at SELECT 'last statement'",
     )
   }
 })
@@ -150,7 +150,5 @@ test('run --baseline fails only for a check that passes on the baseline', async 
   )
   await expectExit(place, [...run, '--subject', 'lab:nodes=1'], 0)
   const red = await expectExit(place, [...run, ...lab('every-oid-text+tag-count-off')], 1)
-  expect(/^[✗?] .* GE-\w+$/m.exec(red)?.[0]).toMatch(
-    /Protocol violation .*: the message CommandComplete has the wrong row count/,
-  )
+  expect(/^[✗?] .* GE-\w+$/m.exec(red)?.[0]).toMatch(/ CommandComplete has the wrong row count/)
 })

@@ -61,7 +61,7 @@ test('reports a server crash in a replay without a reference', async () => {
   const { code, stdout } = await goldeneye(place, [...args, '--subject', server.url])
   expect(code).toBe(1)
   expect(stdout).toMatch(
-    /\nCRASHES AND HANGS .*\n[✗?] Server went down at SELECT 42 after SELECT 1 +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:2 /,
+    /\nCRASHES AND HANGS .*\n[✗?] The server crashes at SELECT 42 after SELECT 1 +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:2 /,
   )
 })
 
@@ -127,7 +127,7 @@ test('confirms and reduces a crash if the server comes back', async () => {
 const LAST_OF_CASE = /SELECT 4\0/
 
 test.each([
-  ['stays down', [], undefined, /\nCRASHES AND HANGS .*\n[✗?] Server went down after SELECT 4\b/],
+  ['stays down', [], undefined, /\nCRASHES AND HANGS .*\n[✗?] The server crashes after SELECT 4\b/],
   ['comes back', LONG_WAIT, 100, /\nCRASHES AND HANGS .*\n[✗?] .* after SELECT 4\b/],
 ])(
   'names the statement if a server crashes after responding to it and %s',
@@ -159,7 +159,7 @@ test('reports the line if a server crashes after the last response of a file', a
   const { code, stdout } = await goldeneye(place, args)
   expect(stdout).not.toContain('agrees now')
   expect(stdout).toMatch(
-    /\nCRASHES AND HANGS .*\n[✗?] Server went down after SELECT 4 +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:3 /,
+    /\nCRASHES AND HANGS .*\n[✗?] The server crashes after SELECT 4 +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:3 /,
   )
   expect(code).toBe(1)
 })
@@ -187,7 +187,7 @@ test('a delayed crash has the same id whichever statement it hits, and accepting
   const late = { does: 'answers and ends', at: /DELETE FROM/, endsAfterMs: 20 } as const
   const first = await replayed(late, SLOW_READ)
   expect(first.stdout).toMatch(
-    /\nCRASHES AND HANGS .*\n[✗?] Connection closed after DELETE FROM t +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:2 /,
+    /\nCRASHES AND HANGS .*\n[✗?] The server closes the connection after DELETE FROM t +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:2 /,
   )
   const id = String(ofType(place, 'finding-closed')[0]?.id)
   const second = await replayed(late, 'INSERT INTO t VALUES (sleep_ms(300))')

@@ -142,7 +142,7 @@ test('reports a crash under a read-only login as one finding with its statement'
   const { code, stdout } = await goldeneye(place, ['run', ...TWO, '--wait', '1s', '--subject', url])
   expect(code).toBe(1)
   expect(stdout).toMatch(
-    /CRASHES AND HANGS \(1\)\n\? Server went down at [^\n]*TINYINT\) AS v after .* is unreachable.*\n *verdict {2}1 finding /s,
+    /CRASHES AND HANGS \(1\)\n\? The server crashes .*TINYINT.* is unreachable.*\n *verdict {2}1 finding /s,
   )
 })
 

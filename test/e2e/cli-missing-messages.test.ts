@@ -60,12 +60,12 @@ const FAULTS = [
   {
     text: "-- @delivery extended\nSELECT 'duck'::INTEGER;",
     lost: /^E.*duck.*\nZ$/s,
-    headline: '✗ Missing ReadyForQuery after an error, so the client hangs',
+    headline: '✗ No ReadyForQuery follows an error, so the client hangs',
   },
   {
     text: 'CREATE TABLE t (i INTEGER);\nINSERT INTO t FROM range(77);',
     lost: /^CINSERT 0 77.*\nZ$/s,
-    headline: '✗ Missing ReadyForQuery after the response at INSERT INTO t',
+    headline: '✗ No ReadyForQuery follows INSERT INTO t',
   },
   {
     text: '-- @delivery extended messages=PDHBE\nSELECT 1;',
@@ -75,7 +75,7 @@ const FAULTS = [
   {
     text: '-- @batch\n;\n-- @end',
     lost: /\nI$/,
-    headline: 'ReadyForQuery is not allowed here',
+    headline: 'The server sends an unexpected ReadyForQuery for an empty statement',
   },
 ]
 
@@ -103,6 +103,6 @@ test('a known missing ReadyForQuery does not hide a missing response', {
   expect((await goldeneye(place, ['known', 'add', id, ...why])).code).toBe(0)
   const silent = await unrulyServer({ does: 'does not answer', at: /SELECT 77/ })
   const { code, stdout } = await replay(silent.url)
-  expect(stdout).toContain('CRASHES AND HANGS (1)\n✗ No response at SELECT 77')
+  expect(stdout).toContain('CRASHES AND HANGS (1)\n✗ The server does not answer SELECT 77')
   expect(code).toBe(1)
 })

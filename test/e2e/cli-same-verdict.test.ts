@@ -189,7 +189,7 @@ SELECT id FROM pier.boats;`,
       return sql
     }
     const [replayed] = await expectAll(place, relay.flags, 1)
-    expect(replayed).toContain('Connection closed at COMMIT')
+    expect(replayed).toContain('The server closes the connection at COMMIT')
     expect(replayed).not.toMatch(/not reached|LOST OR CORRUPTED/)
   })
 

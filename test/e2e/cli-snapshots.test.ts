@@ -133,6 +133,7 @@ test('nodes that differ', async () => {
     LOST OR CORRUPTED DATA (1)
     ✗ CREATE TABLE t AS SELECT uuid() leaves different values on the nodes                   GE-202c69d2
         CREATE TABLE t AS SELECT uuid();  -- the wrong write, through ADDRESS_OF_NODE
+        SELECT * FROM t;  -- on each node
 
         ADDRESS_OF_NODE  table t: 1 row: (UUID)
         ADDRESS_OF_NODE  table t: 1 row: (UUID)

@@ -8,7 +8,7 @@ import { isSuccess } from '../../src/core/outcome.js'
 import { type Plan, statementAt } from '../../src/core/plan.js'
 import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
-import { buildHeadline } from '../../src/report/headline/headline.js'
+import { buildTitle } from '../../src/report/headline/headline.js'
 import { RECORDINGS } from '../../workloads/introspection/introspection.js'
 import { buildSuitePlans } from '../../workloads/introspection/suite-plans.js'
 import { defineFixedWorkload } from '../harness/fixed-workload.js'
@@ -63,7 +63,7 @@ test('a finding is confirmed, reduced and replayed, and its headline names the c
   })
   const [finding] = events.filter((event) => event.type === 'finding-closed')
   expect(finding).toMatchObject({ status: 'confirmed' })
-  expect(finding && buildHeadline(finding)).toMatch(
+  expect(finding && buildTitle(finding)).toMatch(
     /^Missing column in pgjdbc getColumns .+: expected \S+, got none/,
   )
   const { plan: reduced } = parseCase(finding?.case ?? '', 'a.case.sql')

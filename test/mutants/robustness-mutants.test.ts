@@ -12,7 +12,7 @@ import { findFirstMismatch, tryPlan } from '../../src/execute/both-sides/trial.j
 import type { Sides } from '../../src/execute/both-sides/trial-settings.js'
 import { startLab } from '../../src/lab/lab.js'
 import type { MutantName } from '../../src/mutants/mutants.js'
-import { buildHeadline } from '../../src/report/headline/headline.js'
+import { buildTitle } from '../../src/report/headline/headline.js'
 import type { OpenedSides } from '../../src/runner/open-targets/sides.js'
 import { defineFixedWorkload } from '../harness/fixed-workload.js'
 import { ALL_VALID, listInvalidTests, planOfTests } from '../protocol-tests.js'
@@ -70,13 +70,13 @@ test('the healthy lab rejects every invalid message and passes the valid tests',
 
 test.each<[MutantName, RegExp]>([
   ['unknown-format-as-text', /^Invalid message accepted as valid: a Bind with the unknown/],
-  ['protocol-error-ends-sessions', /^Other sessions broken by an invalid message: /],
+  ['protocol-error-ends-sessions', /^Other sessions broken by an invalid message/],
 ])('a run finds %s, and reduces it to one message', async (mutant, headline) => {
   await enable(mutant)
   const text = `SELECT 0 AS v;\n-- @protocol close-portal\nSELECT 1 AS v;\n${readStoredCase(mutant).text}`
   const workloads = [defineFixedWorkload('fixed', text)]
   const [finding] = await findAll({ workloads, cases: 1, maxFindings: 1 })
-  expect(finding && buildHeadline(finding)).toMatch(headline)
+  expect(finding && buildTitle(finding)).toMatch(headline)
   const { plan } = parseCase(finding?.case ?? '', 'finding.case.sql')
   expect(statementsOf(plan)).toMatchObject([{ protocolTest: { kind: 'invalid' } }])
   expect(findFirstMismatch(await run(plan))?.mismatch.code).toBe(finding?.mismatch.code)
@@ -106,7 +106,7 @@ test.each<[MutantName, RegExp]>([
     cases: 1,
     smokeChecks: [plan, plan],
   })
-  expect(findings.map(buildHeadline)).toEqual([expect.stringMatching(headline)])
+  expect(findings.map(buildTitle)).toEqual([expect.stringMatching(headline)])
 })
 
 /** Forwards connections to the lab, and stops like a crashed process once it sees a protocol error. */

@@ -58,9 +58,7 @@ test('a leak is confirmed, reduced and replayed', { tags: 'rotating' }, async ()
   const patient = ['--timeout', '5m', '--reduce-budget', '10m']
   const args = ['run', 'tenants', '--subject', subject, '--cases', '1', '--seed', '1', ...patient]
   const { code, stdout } = await goldeneye(place, args)
-  expect(stdout).toContain(
-    "✗ One tenant sees another tenant's attached databases, although the logins have separate databases",
-  )
+  expect(stdout).toContain("✗ One tenant sees another tenant's attached databases")
   expect(stdout).toContain('LOST OR CORRUPTED DATA (1)')
   expect(code).toBe(1)
   const closed = eventsOf(place).filter(({ type }) => type === 'finding-closed')

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { formatScript } from '../../src/report/evidence/script.js'
 import { buildTitle } from '../../src/report/headline/headline.js'
 import { readRun } from '../../src/report/render.js'
 import { findPostgres } from '../../src/targets/postgres-server/binaries.js'
@@ -89,14 +90,14 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
       1,
     )
     const titles = readRun(`${project.place.folder}/reports/latest`).findings.map((one) =>
-      buildTitle(one),
+      [buildTitle(one), one.combinations?.[0], ...formatScript(one)].join(' | '),
     )
     for (const bug of [
-      /differ .*\(random\(\) \/ INSERT VALUES/,
+      /differ .* \| random\(\) \/ INSERT VALUES/,
       /differ .*insert \/ primary key \/ batch/,
-      /differ .*\(now\(\) \/ (?:DEFAULT|ALTER TYPE)/,
-      /^No response at .* row limit/,
-      /^No response at COPY/,
+      /differ .* \| now\(\) \/ (?:DEFAULT|ALTER TYPE)/,
+      /^The server does not answer .* row limit/,
+      /^The server does not answer (?:a )?COPY/,
     ])
       expect(titles).toContainEqual(expect.stringMatching(bug))
   })

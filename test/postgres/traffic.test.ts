@@ -83,7 +83,9 @@ else {
 
     test('finds a trigger that corrupts one account in twenty', async () => {
       const { code, stdout } = await benchmark('corrupt', CORRUPTING_TRIGGER)
-      expect(stdout).toMatch(/\? Wrong value.*SELECT abalance FROM pgbench_accounts/)
+      expect(stdout).toMatch(
+        /\? (?:SELECT abalance|A query) .*returns .*SELECT abalance FROM pgbench_accounts/s,
+      )
       expect(stdout).toMatch(
         /table pgbench_accounts differs at a quiet point: some rows have different values$/m,
       )

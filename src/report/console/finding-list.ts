@@ -1,37 +1,43 @@
 import { clip } from '../../core/clip.js'
 import { describeCombinations } from '../basics/basics-summary.js'
+import { isReproduced } from '../evidence/reproduction.js'
 import { FULL_RESULTS, formatResults } from '../evidence/results.js'
 import { FULL_SCRIPT, formatScript } from '../evidence/script.js'
 import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import { formatFindingStatus, formatOccurrence } from '../format.js'
 import { HARMS } from '../harm.js'
 import { groupByHarm } from '../harm-sections.js'
+import { removePlaceholders } from '../headline/change-format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
 import { buildTitle } from '../headline/headline.js'
+import { readFinding } from '../headline/headline-input.js'
+import { describeConditions, listNotes } from '../headline/notes.js'
+import { getMismatchSql } from '../headline/statement-format.js'
 import type { RunSummary } from '../summary.js'
+import { collapseToOneLine } from '../visible.js'
 import { wrapText } from '../wrap-text.js'
 import { type Layout, TEXT_COLUMNS } from './layout.js'
 import { formatCommand } from './next-commands.js'
 
-const LEGEND = '    ✗ reproduced  ? seen, but not rerun yet'
+const LEGEND = '    ✗ reproduced  ? seen, but not confirmed'
 const INDENT = '    '
-const TITLE_LINES_MAX = 2
+/** The worst findings that get their SQL before the other headlines get any room. */
+const WITH_SQL_FIRST = 5
+/** The limits of a finding's evidence, from SQL that can be pasted to the least that is still useful. */
+const WHOLE = { stepsMax: 12, linesPerStepMax: 8, linesPerSideMax: 3 }
 const BRIEF = { stepsMax: 7, linesPerStepMax: 3, linesPerSideMax: 3 }
 const BRIEFEST = { stepsMax: 2, linesPerStepMax: 1, linesPerSideMax: 1 }
-/** After its first title, each class of harm is filled up to this number. The severe classes go first. */
+/** After its first headline, each class of harm is filled up to this number. The severe classes go first. */
 const TITLES_FIRST = 2
 const SEVERE_TITLES_FIRST = 8
 const SEVERE_HARMS: readonly string[] = HARMS.slice(0, HARMS.indexOf('Wrong results') + 1)
-/** The number of reduced cases that go before the remaining titles. */
-const REDUCED_FIRST = 3
 
-/** How much of a finding is printed. */
-type Detail = 'title' | 'least evidence' | 'evidence'
+type Limits = typeof WHOLE
 
 /**
  * Formats the findings by harm in at most `linesMax` lines, or else only the headings and the worst
- * title. The lines go to the worst finding's SQL and results, the most important titles, the reduced
- * cases, and then the rest.
+ * headline. The lines go to the SQL and results of the five worst findings, then to the headlines,
+ * and then to the evidence of the rest.
  */
 export function formatFindingList(
   summary: RunSummary,
@@ -40,8 +46,8 @@ export function formatFindingList(
 ): readonly string[] {
   const sections = groupByHarm(summary.findings)
   const all = sections.flatMap(({ findings }) => findings)
-  const hasWaiting = all.some((one) => isCounted(one) && one.observed === NOT_TRIAGED)
-  const legend = hasWaiting && all.length > 1 ? layout.paint('soft', LEGEND) : ''
+  const hasUnconfirmed = all.some((one) => isCounted(one) && !isReproduced(one))
+  const legend = hasUnconfirmed && all.length > 1 ? layout.paint('soft', LEGEND) : ''
   const shown = new Map<FindingSummary, readonly string[]>()
   const render = (): readonly string[] => [
     ...sections.flatMap(({ name, findings }, at) => {
@@ -58,14 +64,14 @@ export function formatFindingList(
       ]
     }),
   ]
-  const show = (finding: FindingSummary, detail: Detail): boolean => {
+  const show = (finding: FindingSummary, limits?: Limits): boolean => {
     const before = shown.get(finding)
-    if (before && detail === 'title') return true
-    const limits = detail === 'evidence' ? BRIEF : BRIEFEST
-    const evidence =
-      detail === 'title' ? [] : [...formatEvidence(finding, summary, layout, limits), '']
-    shown.set(finding, [...formatTitle(finding, layout), ...evidence])
-    if ((finding === all[0] && detail === 'title') || render().length <= linesMax) return true
+    if (before && !limits) return true
+    const below = limits
+      ? [...formatEvidence(finding, summary, layout, limits), '']
+      : formatConditions(finding, layout)
+    shown.set(finding, [...formatTitle(finding, layout), ...below])
+    if ((finding === all[0] && !limits) || render().length <= linesMax) return true
     if (before) shown.set(finding, before)
     else shown.delete(finding)
     return false
@@ -73,52 +79,59 @@ export function formatFindingList(
   const takeFromEach = (count: number, from = sections) =>
     from.flatMap(({ findings }) => findings.slice(0, count))
   const severe = sections.filter(({ name }) => SEVERE_HARMS.includes(name))
-  const reduced = all.filter((one) => isCounted(one) && one.reduced)
-  for (const one of all.slice(0, 1))
-    if (!show(one, 'evidence') && !show(one, 'least evidence')) show(one, 'title')
+  const worst = all.slice(0, WITH_SQL_FIRST)
+  for (const one of [...worst, ...takeFromEach(1)]) show(one)
+  for (const one of worst) [WHOLE, BRIEF, BRIEFEST].some((limits) => show(one, limits))
   const titles = [
-    ...takeFromEach(1),
     ...takeFromEach(TITLES_FIRST, severe),
     ...takeFromEach(SEVERE_TITLES_FIRST, severe),
     ...takeFromEach(TITLES_FIRST),
   ]
-  for (const one of titles) show(one, 'title')
-  for (const one of reduced.slice(0, REDUCED_FIRST)) show(one, 'evidence')
-  if (all.every((one) => show(one, 'title'))) for (const one of all) show(one, 'evidence')
+  for (const one of titles) show(one)
+  if (all.every((one) => show(one))) for (const one of all.slice(WITH_SQL_FIRST)) show(one, WHOLE)
   return render()
 }
 
-/** Formats a finding's title, with its id at the right. `?` marks one that no rerun has confirmed. */
-function formatTitle(
-  finding: FindingSummary,
-  { paint, columns, isVerbose }: Omit<Layout, 'folder'>,
-): readonly string[] {
+/** Formats a finding's headline, with its id at the right. `?` marks one that no rerun has confirmed. */
+function formatTitle(finding: FindingSummary, { paint, columns }: Layout): readonly string[] {
   const width = columns - `✗   ${finding.id}`.length
   const [first = '', ...rest] = wrapText(buildTitle(finding), width)
-  const more = isVerbose || rest.length < TITLE_LINES_MAX ? rest : [clip(rest.join(' '), width)]
   const tone = isCounted(finding) ? 'fail' : 'info'
-  const glyph = isCounted(finding) && finding.status !== 'unconfirmed' ? '✗' : '?'
+  const glyph = isCounted(finding) && isReproduced(finding) ? '✗' : '?'
   const padded = first.padEnd(width - Math.max(0, columns - TEXT_COLUMNS))
   return [
     `${paint(tone, `${glyph} ${padded}`)}  ${paint('soft', finding.id)}`,
-    ...more.map((line) => `  ${paint(tone, line)}`),
+    ...rest.map((line) => `  ${paint(tone, line)}`),
   ]
+}
+
+/** Follows a headline whose SQL is not printed. If the headline says only `a query`, this line starts to quote it. */
+function formatConditions(finding: FindingSummary, { paint, columns }: Layout): readonly string[] {
+  const width = columns - INDENT.length
+  const conditions = describeConditions(finding)
+  const isVague = /\ba query (?!for|that)|\ba query$/i.test(buildTitle(finding))
+  const sql = isVague ? removePlaceholders(getMismatchSql(readFinding(finding))) : ''
+  const lines = [clip(collapseToOneLine(sql), width), ...wrapText(conditions, width)]
+  return lines.filter(Boolean).map((line) => INDENT + paint('soft', line))
 }
 
 function formatEvidence(
   finding: FindingSummary,
   summary: RunSummary,
   layout: Layout,
-  brief: typeof BRIEF,
+  brief: Limits,
 ): readonly string[] {
   const { isVerbose, paint } = layout
   const columns = layout.columns - INDENT.length
   const limits = { ...(isVerbose ? { ...FULL_SCRIPT, ...FULL_RESULTS } : brief), columns }
   const script = formatScript(finding, limits).map((line) => INDENT + line)
   const notes = [
-    ...describeCombinations(finding.combinations, summary.basics),
-    ...listNotes(finding, summary, isVerbose),
-  ].flatMap((note) => wrapText(note, columns))
+    ...listNotes(finding),
+    describeCombinations(finding.combinations, summary.basics).join('; ') || [],
+    ...describeOrigin(finding, summary, isVerbose),
+  ]
+    .flat()
+    .flatMap((note) => wrapText(note, columns))
   const commands = isVerbose ? [formatCommand('replay', finding, summary, layout.folder)] : []
   const below = [
     ...formatResults(finding, limits),
@@ -129,7 +142,7 @@ function formatEvidence(
 }
 
 /** The place matters if it is in the user's own file, and the status if it is more than the title's mark says. */
-function listNotes(
+function describeOrigin(
   finding: FindingSummary,
   { findings }: RunSummary,
   isVerbose: boolean,

@@ -2,7 +2,8 @@
 import { isConclusiveSurvey } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 
-const RUN_LINES_MAX = 80
+/** Room for five findings with their SQL, and the headlines of some dozens more. */
+const RUN_LINES_MAX = 120
 const HEALTHY_RUN_LINES_MAX = 25
 
 /** Progress lines while a run of one minute lasts. */

@@ -8,6 +8,7 @@ import { buildTitle } from '../headline/headline.js'
 import { isSkipNote } from '../note.js'
 import { getIncidentKey } from '../remarks.js'
 import { escapeInvisible } from '../visible.js'
+import { wrapText } from '../wrap-text.js'
 import { NOTICE_LINES } from './line-budget.js'
 import { createPainter } from './paint.js'
 import type { LiveState } from './state.js'
@@ -28,7 +29,11 @@ export class Notices {
   describe(event: RunEvent, { live, color, columns }: Terminal): string | undefined {
     const text = this.#describe(event, live)
     const tone = text?.startsWith('✗') ? 'fail' : 'info'
-    return text && createPainter(color)(tone, clip(text, columns - 1))
+    if (!text) return undefined
+    // A headline is never clipped, so a narrow terminal wraps it.
+    const hasHeadline = event.type === 'mismatch-seen' || event.type === 'finding-closed'
+    const shown = hasHeadline ? wrapText(text, columns - 1).join('\n') : clip(text, columns - 1)
+    return createPainter(color)(tone, shown)
   }
 
   #describe(event: RunEvent, live: boolean): string | undefined {
@@ -63,7 +68,7 @@ export class Notices {
 
   #describeMismatch(event: EventOf<'mismatch-seen'>): string | undefined {
     const key = getDisplayGroup(event.mismatch, event.statement ?? '')
-    const line = `checking a mismatch: ${buildTitle(event)}`
+    const line = `checking: ${buildTitle(event)}`
     return this.#admit('mismatches', { key, t: event.t }, line)
   }
 

@@ -5,6 +5,7 @@ import { isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
 import { VERDICT_STYLES } from '../conclusion.js'
 import { formatCorpusFiles } from '../corpus/corpus-summary.js'
+import { isReproduced } from '../evidence/reproduction.js'
 import { isCounted } from '../findings.js'
 import { formatNextStep } from '../format.js'
 import { listUncomparedResults } from '../gaps.js'
@@ -162,7 +163,7 @@ function listUnconfigured(summary: RunSummary): readonly string[] {
 function describeReproduced({ findings }: RunSummary): readonly string[] {
   const counted = findings.filter(isCounted)
   if (counted.length === 0) return []
-  const reproduced = counted.filter(({ status }) => status !== 'unconfirmed').length
+  const reproduced = counted.filter(isReproduced).length
   const rest = counted.length - reproduced
   const unconfirmed = rest > 0 ? `, ${formatCount(rest)} observed but not confirmed (marked ?)` : ''
   return [

@@ -1,4 +1,4 @@
-import { clip } from '../../core/clip.js'
+import { clip, excerptFirstDifference } from '../../core/clip.js'
 import { translateViolation } from '../../core/compat/wording.js'
 import { VARYING_KEY } from '../../core/state.js'
 import type { ObjectSummary, OutcomeSummary } from '../../core/symptom.js'
@@ -41,21 +41,39 @@ export function formatResults(
   const names = code === 'nodes-diverge' && nodes ? nodes : ['expected', 'got']
   const labels = [...names, 'before'].map((name) => clip(escapeInvisible(name), columns / 2))
   const width = Math.max(...labels.map(({ length }) => length)) + 2
-  return [...describeResults(finding), facts.previous ? [facts.previous] : []].flatMap(
-    (side, at) => {
-      const lines = side.flatMap((line) =>
-        wrapText(escapeInvisible(line) || '(empty)', columns - width),
-      )
-      const hidden = lines.length - linesPerSideMax
-      const shown =
-        hidden > 1
-          ? [...lines.slice(0, linesPerSideMax), `… ${pluralize(hidden, 'more line')}`]
-          : lines
-      return shown.map(
-        (line, index) => (index === 0 ? (labels[at] ?? '') : '').padEnd(width) + line,
-      )
-    },
+  const limit = (side: readonly string[]): readonly string[] => {
+    const lines = side.flatMap((line) =>
+      wrapText(escapeInvisible(line) || '(empty)', columns - width),
+    )
+    const hidden = lines.length - linesPerSideMax
+    return hidden > 1
+      ? [...lines.slice(0, linesPerSideMax), `… ${pluralize(hidden, 'more line')}`]
+      : lines
+  }
+  const described = describeResults(finding)
+  const fitted = described.map(limit)
+  const sides = areAlike(fitted)
+    ? tellApart(finding, described, columns - width).map(limit)
+    : fitted
+  return [...sides, limit(facts.previous ? [facts.previous] : [])].flatMap((lines, at) =>
+    lines.map((line, index) => (index === 0 ? (labels[at] ?? '') : '').padEnd(width) + line),
   )
+}
+
+function areAlike([expected = [], actual = []]: Sides): boolean {
+  return expected.join('\n') === actual.join('\n')
+}
+
+/** Finds the difference of two results that would print alike, or says that the log does not have it. */
+function tellApart({ mismatch, objects }: TypedFinding, described: Sides, columns: number): Sides {
+  // The log has a table's digests only if it has no rows, and they would mean nothing to the reader.
+  const raw = objects.expected.length > 0 ? [] : [formatSides(mismatch)]
+  const pairs = [described.map((lines) => lines.join('\n')), ...raw]
+  const [expected, actual] = pairs.find(([one, other]) => one !== other) ?? []
+  if (expected === undefined || actual === undefined)
+    return [described[0] ?? [], ['a different result, whose difference was not recorded']]
+  const { left, right } = excerptFirstDifference(expected, actual, Math.floor(columns / 2))
+  return [[left], [right]]
 }
 
 /** Describes both results by what differs: a cell, some rows, an object or an error. */
@@ -72,18 +90,31 @@ function describeResults(finding: TypedFinding): Sides {
           describeOutcome(mismatch.expected, reference),
           describeOutcome(mismatch.actual, subject),
         ])
-  const plain = sides.map((lines) => lines.map(removePlaceholders))
+  const table = describeWrittenTable(finding)
+  const plain = sides.map((lines, at) => [...lines.map(removePlaceholders), ...(table[at] ?? [])])
   // The schema of a name may be the whole difference.
-  return plain[0]?.join() === plain[1]?.join() ? sides : plain
+  return areAlike(plain) && !areAlike(sides) ? sides : plain
+}
+
+/** If the statement with the wrong response also leaves wrong rows, describes those. */
+function describeWrittenTable({ write, mismatch }: TypedFinding): Sides {
+  if (!write || write.stepIndex !== mismatch.stepIndex) return []
+  const { cell, expected, actual } = write.facts ?? {}
+  const counts = write.code === 'wrong-row-count' ? [expected, actual] : []
+  const states = cell
+    ? formatCellPair(cell.expected, cell.actual)
+    : counts.map((count) => `${count} row${count === '1' ? '' : 's'}`)
+  return states.map((state) => [`then table ${removePlaceholders(write.table)} has ${state}`])
 }
 
 function describeFacts(
-  { mismatch, write }: TypedFinding,
+  { mismatch, write, steps }: TypedFinding,
   sides: readonly ValueSide[],
 ): Sides | undefined {
   // For a final state, the sides hold the rows that the wrong write left.
   const { code, facts = {} } = write && mismatch.stepIndex === undefined ? write : mismatch
   const { cell, type = '', expected, actual, name, expectedRow } = facts
+  const step = steps[mismatch.stepIndex ?? -1]
   if (facts.modes) return undefined
   if (cell) {
     const column = name && expectedRow?.length !== 1 ? `  in column ${name}` : ''
@@ -93,6 +124,8 @@ function describeFacts(
   }
   if (code === 'protocol-violation' && facts.detail)
     return [['a valid response'], [expandMessageTypeBytes(translateViolation(facts.detail))]]
+  if (code === 'missing-results' && step)
+    return [step.expected, step.actual].map(({ length }) => [pluralize(length, 'response')])
   if (!expected || !actual) return undefined
   if (code === 'wrong-column-type') return [[expected], [resolvePgTypeName(actual) ?? actual]]
   if (code !== 'wrong-row-count') return undefined

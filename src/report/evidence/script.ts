@@ -1,14 +1,20 @@
+import { parseCase } from '../../cases/case-file.js'
 import { clip, clipLine } from '../../core/clip.js'
 import { groupBy } from '../../core/group-by.js'
+import type { Plan } from '../../core/plan.js'
+import { VARYING_KEY } from '../../core/state.js'
 import { isSignificant, tokenize } from '../../sql/lexer.js'
+import { splitStatements } from '../../sql/split.js'
 import { controlsTransaction, listStatementKinds } from '../../sql/statement-kind.js'
 import type { FindingSummary } from '../findings.js'
-import { removePlaceholders } from '../headline/change-format.js'
+import { CASE_SCHEMA, removePlaceholders } from '../headline/change-format.js'
 import { readFinding, type TypedFinding, type TypedStep } from '../headline/headline-input.js'
-import { describeProtocolMode } from '../headline/statement-format.js'
+import { describeProtocolMode, getSentText } from '../headline/statement-format.js'
 import { pluralize } from '../numbers.js'
 import { escapeInvisible, escapeInvisibleLines } from '../visible.js'
+import { wrapText } from '../wrap-text.js'
 import { selectRelevantSteps } from './relevant-steps.js'
+import { isReproduced } from './reproduction.js'
 
 export interface ScriptLimits {
   readonly columns: number
@@ -41,30 +47,97 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
         .slice(-limits.stepsMax)
         .map((one) => escapeInvisible(clipLine(removePlaceholders(one), limits.columns))),
     ]
-  const shown = selectRelevantSteps(typed, limits.stepsMax)
+  const all = typed.steps.slice(0, (stepIndex ?? Infinity) + 1)
+  // Only the whole case is known to show the bug.
+  const isWhole = isReproduced(finding) && all.length <= limits.stepsMax
+  const shown = isWhole ? all : selectRelevantSteps(typed, limits.stepsMax)
+  const copied = readCopyRows(finding, shown)
   const hasSessions = new Set(shown.map(({ session }) => session)).size > 1
-  const omitted = Math.min(typed.steps.length, (stepIndex ?? Infinity) + 1) - shown.length
+  const omitted = all.length - shown.length
   return [
     ...(omitted > 0 ? [comment(describeOmitted(omitted, typed.reduced?.minimal))] : []),
+    ...(shown.some(({ text }) => removePlaceholders(text).includes(CASE_SCHEMA))
+      ? SCHEMA_SETUP
+      : []),
     ...shown.flatMap((step) => {
-      const lines = formatStatement(step.text, limits)
+      const lines = formatStatement(step, limits)
+      const rows = copied.get(all.indexOf(step))
+      const data = rows && rows.length < limits.linesPerStepMax ? [...rows, '\\.'] : []
       const notes = listNotes(step, {
         hasSessions,
         isCulprit: step === typed.steps[stepIndex ?? -1],
+        hasData: data.length > 0,
       }).concat(describeWrite(step, typed))
-      if (notes.length === 0) return lines
+      if (notes.length === 0) return [...lines, ...data]
       const last = `${lines.at(-1)}  ${comment(notes.join(', '))}`
       return last.length <= limits.columns
-        ? lines.with(-1, last)
-        : [comment(notes.join(', ')), ...lines]
+        ? [...lines.with(-1, last), ...data]
+        : [
+            ...wrapText(
+              escapeInvisible(clip(notes.join(', '), 2 * limits.columns)),
+              limits.columns - 3,
+            ).map(comment),
+            ...lines,
+            ...data,
+          ]
     }),
     ...(typed.mismatch.code === 'wrong-final-state' && endsInTransaction(selectRelevantSteps(typed))
-      ? [comment('the client disconnects without COMMIT')]
+      ? [comment('the client disconnects without COMMIT, and connects again')]
       : []),
+    ...listFinalReads(typed),
     ...(facts.effect && !facts.detail && !typed.write && !typed.reduced?.minimal
       ? [comment('it is not known which write causes the difference')]
       : []),
   ]
+}
+
+/** Some queries name the case's schema, as in a filter of the catalog. */
+const SCHEMA_SETUP = [`CREATE SCHEMA ${CASE_SCHEMA};`, `SET search_path = '${CASE_SCHEMA}';`]
+
+const COPY_IN = /^COPY\b.*\bSTDIN\b/is
+
+/** Reads the printable rows of each COPY FROM STDIN from the finding's case, by the index of its step. */
+function readCopyRows(
+  finding: FindingSummary,
+  shown: readonly TypedStep[],
+): ReadonlyMap<number, readonly string[]> {
+  const rows = new Map<number, readonly string[]>()
+  if (!shown.some(({ text }) => COPY_IN.test(text))) return rows
+  for (const [at, step] of parseSteps(finding).entries()) {
+    const data = step.kind === 'statement' ? step.statement.copyData : undefined
+    const lines = data && 'text' in data ? data.text.replace(/\n$/, '').split('\n') : undefined
+    // A tab separates the columns, and is safe to print.
+    const isPrintable = (line: string) =>
+      line.split('\t').every((cell) => escapeInvisible(cell) === cell)
+    if (lines?.every((line) => line.length <= FULL_SCRIPT.columns && isPrintable(line)))
+      rows.set(at, lines)
+  }
+  return rows
+}
+
+/** Empty if the case is from another release, or if the logged steps are only an excerpt of it. */
+function parseSteps(finding: FindingSummary): Plan['steps'] {
+  try {
+    const { steps } = parseCase(finding.case, finding.id).plan
+    return steps.length === finding.steps.length ? steps : []
+  } catch {
+    return []
+  }
+}
+
+/** A wrong final state has no statement that shows it, so the script ends with one. */
+function listFinalReads({ mismatch, write, steps }: TypedFinding): readonly string[] {
+  const { variant, name, isQueryOnly } = mismatch.facts
+  const table = write && write.stepIndex === mismatch.stepIndex ? write.table : undefined
+  const isOfRows = variant === 'rows' || `${variant}:` === VARYING_KEY
+  const read = table ?? (mismatch.stepIndex === undefined && isOfRows && !isQueryOnly && name)
+  if (!read || steps.length === 0) return []
+  const where = mismatch.mismatch === 'nodes' ? '  -- on each node' : ''
+  return [escapeInvisible(`SELECT * FROM ${removePlaceholders(read)};${where}`)]
+}
+
+function isBatch({ text, delivery, driver }: TypedStep): boolean {
+  return !delivery && splitStatements(getSentText({ text, driver })).length > 1
 }
 
 function describeWrite(step: TypedStep, { write, steps, mismatch }: TypedFinding): string[] {
@@ -87,7 +160,11 @@ function endsInTransaction(steps: readonly TypedStep[]): boolean {
 
 function listNotes(
   step: TypedStep,
-  { hasSessions, isCulprit }: Readonly<Record<'hasSessions' | 'isCulprit', boolean>>,
+  {
+    hasSessions,
+    isCulprit,
+    hasData,
+  }: Readonly<Record<'hasSessions' | 'isCulprit' | 'hasData', boolean>>,
 ): readonly string[] {
   // The result of a fault names its node.
   if (!hasStatement(step.text) && !isCulprit) return step.subject ? [step.subject] : []
@@ -95,7 +172,8 @@ function listNotes(
     hasSessions && `session ${step.session}`,
     describeProtocolMode({ delivery: step.delivery }).trim(),
     step.params && `parameters: ${step.params}`,
-    /^COPY\b.*\bSTDIN\b/is.test(step.text) && 'with the rows in the case file',
+    isBatch(step) && 'as one query',
+    COPY_IN.test(step.text) && !hasData && 'with the rows in the case file',
     !isCulprit && describeFailure(step),
   ].flatMap((note) => note || [])
 }
@@ -113,13 +191,18 @@ function hasStatement(text: string): boolean {
 }
 
 /** Breaks lines only between tokens, so that the statement keeps its meaning. */
-function formatStatement(text: string, { columns, linesPerStepMax }: ScriptLimits): string[] {
-  const sql = clip(removePlaceholders(text).trim().replace(/;$/, ''), columns * linesPerStepMax)
+function formatStatement(step: TypedStep, { columns, linesPerStepMax }: ScriptLimits): string[] {
+  const sql = clip(
+    removePlaceholders(getSentText(step)).trim().replace(/;$/, ''),
+    columns * linesPerStepMax,
+  )
   const tokens = tokenize(sql)
   const last = hasStatement(sql) ? tokens.findLast(isSignificant) : undefined
   const words = ['']
   for (const token of tokens) {
     if (token.kind === 'whitespace') words.push(token.text.includes('\n') ? '\n  ' : ' ')
+    // psql splits a line at each `;`, but sends statements that `\;` joins as one query.
+    else if (token.text === ';' && token !== last && isBatch(step)) words[words.length - 1] += '\\;'
     else words[words.length - 1] += token === last ? `${token.text};` : token.text
   }
   const wrapped = words.reduce((done, word) => {
@@ -129,5 +212,5 @@ function formatStatement(text: string, { columns, linesPerStepMax }: ScriptLimit
   const lines = escapeInvisibleLines(wrapped)
   const shown = lines.slice(0, linesPerStepMax)
   if (lines.length > shown.length) shown[shown.length - 1] += ' …'
-  return shown.map((line) => clip(line, columns))
+  return shown
 }

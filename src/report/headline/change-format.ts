@@ -6,14 +6,14 @@ import { findTypeNameByOid } from '../../values/types/sql-types.js'
 const CHANGED_LENGTH_MAX = 30
 const CELL_LENGTH_MAX = 60
 
-export const NULL_TEXT = "the string 'NULL'"
+const NULL_TEXT = "the string 'NULL'"
 
 export function formatExpected(expected: string, actual: string): string {
   return `expected ${expected}, got ${actual}`
 }
 
 /** Formats a cell in canonical text, so that NULL, the string `'NULL'` and the empty string differ. */
-export function formatCell(cell: Cell): string {
+function formatCell(cell: Cell): string {
   if (cell === null) return 'NULL'
   const opaque = /^\?"((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1')
   const text = opaque ?? cell.replace(/^\?"NULL"/, NULL_TEXT)
@@ -80,9 +80,12 @@ export function formatSides({
     : [reference, subject]
 }
 
+/** The printed name of a case's own schema, whose real name varies by run. */
+export const CASE_SCHEMA = 'goldeneye_case'
+
 /** Makes SQL runnable in any schema: drops the case's own schema from names, and names the other placeholders. */
 export function removePlaceholders(text: string): string {
   return simplifyPlaceholders(
-    text.replaceAll(/("?)\$\{schema\}\1\./g, '').replaceAll('${schema}', 'goldeneye_case'),
+    text.replaceAll(/("?)\$\{schema\}\1\./g, '').replaceAll('${schema}', CASE_SCHEMA),
   )
 }

@@ -19,24 +19,23 @@ import {
   simplifyPlaceholders,
 } from './change-format.js'
 
-export const HEADLINE_LENGTH_MAX = 200
-/** The server's message comes last, and a statement with its protocol mode must not crowd it out. */
+const LENGTH_MAX = 200
 const ERROR_LENGTH_MAX = 280
 
-/** The two halves of `wrong row count: expected 1 row, got 0`. A headline may put the statement between them. */
-export interface MismatchText {
+/** The two halves of `wrong row count: expected 1 row, got 0`. */
+interface MismatchText {
   readonly problem: string
   readonly detail?: string
 }
 
-/** Describes a mismatch on one printable line, without its statement: `Wrong DATE value: expected X, got Y`. */
+/** Describes a mismatch for a log or an expectation file, on one line and without its statement: `Wrong DATE value: expected X, got Y`. */
 export function describeMismatch(mismatch: AnyMismatch): string {
   const sentence = joinText(renderMismatch(mismatch))
   return capitalize(fitToLine(sentence, mismatch)) + formatPrevious(mismatch)
 }
 
 /** Renders a mismatch from its code and facts. If they do not describe it, uses the oracle's summary. */
-export function renderMismatch(mismatch: AnyMismatch): MismatchText {
+function renderMismatch(mismatch: AnyMismatch): MismatchText {
   const { code, facts, summary } = upgradeMismatch(mismatch)
   const text = code && RENDERERS[code]?.(facts)
   if (text && facts.modes && text.detail)
@@ -45,14 +44,13 @@ export function renderMismatch(mismatch: AnyMismatch): MismatchText {
   return text ?? (problem ? { problem, detail: summary } : { problem: summary })
 }
 
-/** `where` is a phrase with a leading space, such as ` at SELECT 1`. */
-export function joinText({ problem, detail }: MismatchText, where = ''): string {
-  return `${problem}${where}${detail === undefined ? '' : `: ${detail}`}`
+function joinText({ problem, detail }: MismatchText): string {
+  return `${problem}${detail === undefined ? '' : `: ${detail}`}`
 }
 
-export function fitToLine(sentence: string, { mismatch, code }: AnyMismatch): string {
+function fitToLine(sentence: string, { mismatch, code }: AnyMismatch): string {
   const text = mismatch === 'protocol' ? expandMessageTypeBytes(sentence) : sentence
-  const lengthMax = code === 'unexpected-error' ? ERROR_LENGTH_MAX : HEADLINE_LENGTH_MAX
+  const lengthMax = code === 'unexpected-error' ? ERROR_LENGTH_MAX : LENGTH_MAX
   return clip(collapseToOneLine(simplifyPlaceholders(text)), lengthMax)
 }
 
@@ -62,9 +60,9 @@ export function capitalize(sentence: string): string {
 }
 
 /** For a regression, the suffix that says what the recorded server returned. */
-export function formatPrevious({ facts }: AnyMismatch): string {
+function formatPrevious({ facts }: AnyMismatch): string {
   const text = collapseToOneLine(simplifyPlaceholders(facts?.previous ?? ''))
-  return text && `; previously ${clip(text, HEADLINE_LENGTH_MAX / 2)}`
+  return text && `; previously ${clip(text, LENGTH_MAX / 2)}`
 }
 
 const PROBLEMS_BY_KIND = createLookupTable({

@@ -1,100 +1,144 @@
 import { FAULTS } from '../../core/compat/symptoms.js'
 import { LIVENESS_CHECK, OWN_SESSION } from '../../core/liveness-check.js'
-import { joinText, NO_MESSAGE, renderMismatch } from './describe-mismatch.js'
+import { isSingleValueSelect } from '../../sql/one-value.js'
+import { findErrorRow } from './error-row.js'
 import { isRejectedStep, type TypedFinding } from './headline-input.js'
-import { excerptSql } from './sql-excerpt.js'
+import { listAffectedTypes, nameTypes } from './scope.js'
 import {
-  describeContext,
-  describeProtocolMode,
-  findFocus,
-  formatAfterStep,
-  formatAtStatement,
+  addArticle,
+  describeStatement,
   getMismatchSql,
   getMismatchStep,
-  isErrorExpected,
+  nameStatement,
+  type Sentences,
 } from './statement-format.js'
 
-const LAST_STATEMENT_LENGTH_MAX = 140
-
-const COPY_OPTIONS = /^COPY .* FROM STDIN \S/i
-
-export function describeWrongOutcome(finding: TypedFinding): string {
-  const { mismatch } = finding
-  // The reference imitates these options, some of which DuckDB itself lacks.
-  const whose = COPY_OPTIONS.test(getMismatchSql(finding)) ? ' (PostgreSQL options)' : ''
-  const text = renderMismatch(mismatch)
-  if (text.detail === undefined)
-    return `${text.problem}: ${excerptSql(getMismatchSql(finding), findFocus(finding), LAST_STATEMENT_LENGTH_MAX) || 'a statement'}`
-  return joinText(text, formatAtStatement(finding) + (isErrorExpected(finding) ? '' : whose))
-}
-
-export function describeWrongError(finding: TypedFinding): string {
-  const { code } = finding.mismatch
-  const text = renderMismatch(finding.mismatch)
-  const isOfStatement =
-    text.detail !== undefined || code === 'sqlstate-internal' || code === 'sqlstate-unsupported'
-  return joinText(text, isOfStatement ? formatAtStatement(finding) : '')
-}
-
-export function describeLostConnection(finding: TypedFinding): string {
-  const { summary, subject, actual } = finding.mismatch
-  if (finding.mismatch.code === 'connect-failed') return `cannot open a session: ${subject}`
+export function describeCrashOrHang(finding: TypedFinding): Sentences {
+  const { mismatch: kind, code, expected, actual } = finding.mismatch
+  const isCancelled = expected.kind === 'error' && expected.errorClass === 'interrupt'
+  if (code === 'truncated-by-cancel') return ['a cancelled query returns partial rows as success']
+  if (isCancelled && (kind === 'hang' || (kind === 'outcome' && actual.kind !== 'error')))
+    return ['a cancel request does not stop a statement']
+  if (kind === 'hang' && [undefined, 'no-response', 'endless-response'].includes(code))
+    return describeHang(finding)
+  if (code === 'connect-failed') return ['the server accepts no new session']
   // The database may have crashed while the connection stays open.
-  if (actual.kind === 'unknown' && actual.reason === 'crash')
-    return `${summary}: ${getMismatchSql(finding) || 'a statement'}`
-  const closed = finding.hasDied ? 'server went down' : 'connection closed'
-  const inFlight = finding.mismatch.facts?.inFlight
-  if (inFlight) return `${closed} with ${inFlight.length} statements in flight`
-  const [error, ...later] = getMismatchStep(finding)?.actual ?? []
-  if (error?.kind === 'error' && later.some(({ kind }) => kind === 'unknown'))
-    return `${closed}${describeContext(finding)}, after the error: ${error.message || NO_MESSAGE}`
+  if (code === 'database-invalidated')
+    return describeStatement(finding, (name, after) => `${name} invalidates the database${after}`)
+  const isLost = [undefined, 'connection-closed', 'process-died'].includes(code)
+  return kind === 'crash' && isLost ? describeLostConnection(finding) : []
+}
+
+function describeLostConnection(finding: TypedFinding): Sentences {
+  const { mismatch, steps, hasDied, sighting, observed, reduced } = finding
+  const isCrash =
+    hasDied || (mismatch.actual.kind === 'unknown' && mismatch.actual.reason === 'crash')
+  const lost = isCrash ? 'the server crashes' : 'the server closes the connection'
+  if (mismatch.facts.inFlight)
+    return [`${lost} with ${mismatch.facts.inFlight.length} statements in flight`]
+  const before = steps[(mismatch.stepIndex ?? 0) - 1]
+  const earlier = before ? nameStatement(before) : []
   // A process may exit shortly after the statement that crashed it.
-  const before = formatAfterStep(finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1])
   const isOwn =
     getMismatchStep(finding)?.session === OWN_SESSION || getMismatchSql(finding) === LIVENESS_CHECK
-  if (isOwn && before) return closed + before
-  const at = describeContext(finding)
-  const isNamed = (finding.observed || finding.reduced) && !at.includes(' after ')
-  return describeCrashAfterError(finding) ?? closed + at + (isNamed ? before : '')
+  if (isOwn && before) return earlier.map((name) => `${lost} after ${name}`)
+  if (hasDied && before?.actual[0]?.kind === 'error' && !isRejectedStep(before))
+    return earlier.map((name) => `${lost} soon after it fails on ${name}`)
+  if (mismatch.expected.kind === 'error')
+    return [
+      ...describeStatement(finding, (name) => `${lost} instead of rejecting ${name}`),
+      `${lost} instead of sending an error`,
+    ]
+  const types = listAffectedTypes(finding)
+  const isOfValue = sighting !== undefined && isSingleValueSelect(sighting)
+  const what = sighting?.skeleton === 'SELECT ?' ? 'parameters' : 'values'
+  const byType = isOfValue ? nameTypes(types).map((all) => `${lost} on ${what} of type ${all}`) : []
+  // Without a rerun, the statement before may be the fatal one.
+  const isOpen = observed !== undefined && !reduced
+  const [sql, general] = nameStatement(
+    getMismatchStep(finding) ?? { text: getMismatchSql(finding) },
+  )
+  return [
+    ...(types.length > 1 || what === 'parameters' ? byType : []),
+    ...(isOpen ? [sql, general] : []).flatMap((name) =>
+      earlier.map((last) => `${lost} at ${name} after ${last}`),
+    ),
+    ...describeStatement(finding, (name, after) =>
+      name === sql || !isOfValue ? `${lost} at ${name}${after}` : byType[0],
+    ),
+    lost,
+  ]
 }
 
-/**
- * If the server was lost before a rerun, the best lead is an error that only the subject returned
- * at the previous step.
- */
-function describeCrashAfterError(finding: TypedFinding): string | undefined {
-  const { mismatch, steps, hasDied } = finding
-  const stepIndex = (mismatch.stepIndex ?? 0) - 1
-  const error = steps[stepIndex]?.actual[0]
-  if (error?.kind !== 'error' || isRejectedStep(steps[stepIndex]) || !hasDied) return undefined
-  const at = formatAtStatement({ ...finding, mismatch: { ...mismatch, stepIndex } })
-  return `server went down one statement after an error${at}: ${error.message || NO_MESSAGE}`
+function describeHang(finding: TypedFinding): Sentences {
+  const { expected, actual } = finding.mismatch
+  if (finding.sighting?.fault === FAULTS.missingReadyForQuery)
+    return expected.kind === 'error'
+      ? ['no ReadyForQuery follows an error, so the client hangs']
+      : describeStatement(
+          finding,
+          (name) => `no ReadyForQuery follows ${name}, so the client hangs`,
+        )
+  if (expected.kind === 'error' && /messages=\w*H/.test(getMismatchStep(finding)?.delivery ?? ''))
+    return ['an error is not sent after a Flush, so the client hangs']
+  const isUnfinished = actual.kind === 'unknown' && actual.isUnfinished
+  const verb = isUnfinished ? 'never finishes its response to' : 'does not answer'
+  const what = (name: string) =>
+    expected.kind === 'error' ? `hangs instead of rejecting ${name}` : `${verb} ${name}`
+  return describeStatement(finding, (name, after) => `the server ${what(name)}${after}`)
 }
 
-export function describeHang(finding: TypedFinding): string {
-  const { actual } = finding.mismatch
-  if (finding.sighting?.fault === FAULTS.missingReadyForQuery) {
-    const after = isErrorExpected(finding)
-      ? `an error${describeProtocolMode(getMismatchStep(finding))}`
-      : `the response${formatAtStatement(finding)}`
-    return `missing ReadyForQuery after ${after}, so the client hangs`
+export function describeError(finding: TypedFinding): Sentences {
+  const { code, facts, actual } = finding.mismatch
+  const say = (text: string) =>
+    describeStatement(finding, (name, after) => `${name} ${text}${after}`)
+  if (findErrorRow(finding) !== undefined) return say('fails, and returns the error as a row')
+  const sqlstate = actual.kind === 'error' && actual.sqlstate
+  switch (code) {
+    case 'unexpected-error':
+      return facts.detail === undefined ? [] : describeFailure(finding, facts.detail)
+    case 'missing-error':
+      return facts.actual ? ['errors arrive as result rows'] : describeSuccess(finding)
+    case 'wrong-error-class':
+    case 'unexpected-internal-error': {
+      const other = code === 'wrong-error-class' ? facts.actual : 'internal'
+      const classes = [other, facts.expected].map((name) => name && addArticle(`${name} error`))
+      return [
+        ...(classes.every(Boolean) ? say(`gives ${classes.join(' instead of ')}`) : []),
+        ...say('fails with the wrong error'),
+      ]
+    }
+    case 'sqlstate-internal':
+      return [
+        sqlstate && `an ordinary error has SQLSTATE ${sqlstate}, which means an internal error`,
+      ]
+    case 'sqlstate-unsupported':
+      return ['an ordinary error has SQLSTATE 0A000, which means an unsupported feature']
+    default:
+      return []
   }
-  const isFlushed = /messages=\w*H/.test(getMismatchStep(finding)?.delivery ?? '')
-  if (isFlushed && isErrorExpected(finding))
-    return `error is not sent after a Flush${describeProtocolMode(getMismatchStep(finding))}`
-  return `${actual.kind === 'unknown' && actual.isUnfinished ? 'incomplete response' : 'no response'}${describeContext(finding)}`
 }
 
-/** Describes an ignored cancel request: the reference was interrupted, but the subject succeeded or hung. */
-export function describeIgnoredCancel(finding: TypedFinding): string | undefined {
-  const { mismatch, summary, expected, actual } = finding.mismatch
-  const isOn = mismatch === 'hang' || (mismatch === 'outcome' && actual.kind !== 'error')
-  if (!isOn || expected.kind !== 'error' || expected.errorClass !== 'interrupt') return undefined
-  const step = getMismatchStep(finding)
-  const delivery = step?.delivery?.replace(/ cancel=\S+/, '')
-  const what =
-    finding.mismatch.code === 'truncated-by-cancel'
-      ? summary
-      : 'a cancel request does not stop a statement'
-  return `${what}${describeProtocolMode(step && { ...step, delivery })}`
+function describeFailure(finding: TypedFinding, message: string): Sentences {
+  const [, label, text] = /^([A-Z][\w ]* Error): (.*)$/s.exec(message) ?? []
+  const say = (ending: string) =>
+    describeStatement(finding, (name, after) => `${name} fails${after}${ending}`)
+  return [
+    ...(message ? say(`: ${message}`) : []),
+    ...(label ? [...say(`: ${text}`), ...say(` with ${addArticle(label)}`)] : []),
+    ...say(', although it is valid'),
+  ]
+}
+
+function describeSuccess(finding: TypedFinding): Sentences {
+  const label = /^[A-Z][\w ]* Error(?=: )/.exec(finding.mismatch.facts.detail ?? '')?.[0]
+  const answer = getMismatchStep(finding)?.actual.at(-1)
+  // Rows that precede the error show that the server lost it while it streamed them.
+  const rows = answer?.kind === 'other' && /^[1-9][\d,]+ rows$/.exec(answer.text)?.[0]
+  const error = label ? addArticle(label) : 'an error'
+  return describeStatement(finding, (name, after) =>
+    rows
+      ? `${name} returns ${rows}${after} instead of ${error}`
+      : `${name} succeeds${after} instead of failing`,
+  )
 }

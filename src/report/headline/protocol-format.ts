@@ -1,51 +1,106 @@
-import { clip } from '../../core/clip.js'
 import { FAULTS } from '../../core/compat/symptoms.js'
+import { translateViolation } from '../../core/compat/wording.js'
+import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { HEADLINE_LENGTH_MAX, joinText, renderMismatch } from './describe-mismatch.js'
+import { expandMessageTypeBytes } from '../message-names.js'
 import type { TypedFinding } from './headline-input.js'
+import { nameTypes } from './scope.js'
 import {
-  formatAfterStep,
-  formatAtStatement,
+  describeStatement,
   getMismatchSql,
   getMismatchStep,
-  STATEMENT_LENGTH_MAX,
+  type Sentences,
 } from './statement-format.js'
 
-/** The headline of a protocol mismatch; undefined if its summary says enough. */
-export function describeProtocol(finding: TypedFinding): string | undefined {
+/** Describes a wrong message, command tag, transaction status or kind of response. */
+export function describeProtocol(finding: TypedFinding): Sentences {
   const { code, facts } = finding.mismatch
-  // A format may be wrong for one type or one protocol mode only.
-  if (code === 'unrequested-binary' || code === 'misdescribed-format')
-    return `${finding.mismatch.summary}${formatAtStatement(finding)}`
-  if (finding.sighting?.fault === FAULTS.continuesAfterError)
-    return `extra messages after an error${formatAtStatement(finding)}: expected only ReadyForQuery, so drivers lose sync`
-  return code === 'protocol-violation' ? describeViolation(finding, facts.name) : undefined
+  const { expected, actual } = facts
+  const say = (text: string) =>
+    describeStatement(finding, (name, after) => `${name} ${text}${after}`)
+  switch (code) {
+    case 'protocol-violation':
+      return describeViolation(finding)
+    case 'unrequested-binary':
+      return nameValues(finding).map((values) => `${values} arrive in binary instead of text`)
+    case 'misdescribed-format':
+      return nameValues(finding).map(
+        (values) =>
+          actual && expected && `${values} are described as ${expected}, but sent as ${actual}`,
+      )
+    case 'wrong-tag':
+      return actual === undefined || !expected ? [] : describeTag(finding, expected, actual)
+    case 'wrong-status': {
+      const hasFailed = getMismatchStep(finding)?.actual[0]?.kind === 'error'
+      const status = `the transaction status is ${actual}${expected ? ` instead of ${expected}` : ''}`
+      if (!actual) return []
+      return hasFailed
+        ? [`${status} after an error`]
+        : [...describeStatement(finding, (name) => `${status} after ${name}`), status]
+    }
+    case 'missing-result-set':
+      return significantTokens(getMismatchSql(finding)).map(wordOf).includes('RETURNING')
+        ? ['RETURNING sends no rows']
+        : say('sends no result set')
+    case 'unexpected-result-set':
+      return say('sends an unexpected result set')
+    case 'missing-results':
+      return ['some statements of a batch get no response']
+    default:
+      return []
+  }
 }
 
-function describeViolation(finding: TypedFinding, unanswered: string | undefined): string {
+/** A format may be wrong for one type only. */
+function nameValues({ sighting }: TypedFinding): readonly string[] {
+  const types = sighting?.types.length === 1 ? nameTypes(sighting.types) : []
+  return [...types.map((type) => `${type} values`), 'results']
+}
+
+function describeTag(finding: TypedFinding, expected: string, actual: string): Sentences {
+  if (expected.startsWith('ROLLBACK') && statementKind(getMismatchSql(finding)) === 'COMMIT')
+    return ['COMMIT reports success for a transaction that has failed']
+  const tag = actual ? `the command tag ${actual}` : 'an empty command tag'
+  return describeStatement(finding, (name) => `${name} gets ${tag} instead of ${expected}`)
+}
+
+function describeViolation(finding: TypedFinding): Sentences {
   const { code, messageType } = finding.violation
+  const { name: unanswered, detail = '' } = finding.mismatch.facts
+  if (finding.sighting?.fault === FAULTS.continuesAfterError)
+    return ['the server keeps answering after an error, so drivers lose sync']
   if (statementKind(getMismatchSql(finding)) === 'COPY' && messageType === 'Z')
-    return `COPY FROM STDIN loads nothing in the ${copyFormatOf(finding)} format: the server ends the command before the client can send rows`
-  if (code === 'copy-not-started')
-    return 'COPY TO STDOUT sends no data: the server ends the command without a CopyOutResponse'
-  const unexpected = code === 'unexpected-message' && messageType
-  const before = finding.steps?.[(finding.mismatch.stepIndex ?? 0) - 1]
-  if (unexpected === 'Z' && before?.delivery?.includes('fetch='))
-    return `unexpected message${formatAfterStep(before)}: expected the next response, got ReadyForQuery`
-  const asked = formatAtStatement(finding).replace(/^ at /, '') || 'a statement'
+    return [`COPY FROM STDIN in the ${readCopyFormat(finding)} format ends before any row is sent`]
+  if (code === 'copy-not-started') return ['COPY TO STDOUT sends no data']
   if (code === 'unknown-message')
-    return `wrong message length or stray bytes in the response to ${asked}`
+    return describeStatement(
+      finding,
+      (name) => `the response to ${name} has stray bytes or a wrong length`,
+    )
+  const text = expandMessageTypeBytes(translateViolation(detail)).replace(/^the message /, '')
+  if (text.includes('exceeds the row limit')) return ['Execute sends more rows than its limit']
+  if (code !== 'unexpected-message')
+    return [
+      text,
+      code === 'wrong-length' && 'a message has the wrong length',
+      ...describeStatement(finding, (name) => `the response to ${name} violates the protocol`),
+    ]
+  if (unanswered) return [`the server does not answer ${unanswered}`]
+  const before = finding.steps[(finding.mismatch.stepIndex ?? 0) - 1]
+  if (messageType === 'Z' && before?.delivery?.includes('fetch='))
+    return ['an extra ReadyForQuery follows a query with a row limit']
   // ParseComplete and BindComplete begin the response to the next statement.
-  const isNext = unexpected === '1' || unexpected === '2'
-  if (!unanswered && isNext && getMismatchStep(finding)?.delivery?.startsWith('pipeline'))
-    return `missing response to Execute: got the next statement's response instead, at ${asked}`
-  // The violation comes last, so a long statement must not push it out of the headline.
-  const text = renderMismatch(finding.mismatch)
-  const room = Math.max(STATEMENT_LENGTH_MAX, HEADLINE_LENGTH_MAX - joinText(text, ' at ').length)
-  return joinText(text, ` at ${clip(asked, room)}`)
+  const isNext = messageType === '1' || messageType === '2'
+  if (isNext && getMismatchStep(finding)?.delivery?.startsWith('pipeline'))
+    return ['a statement in a pipeline gets no response to its Execute']
+  const message = /^[A-Z]\w+/.exec(text)?.[0] ?? 'message'
+  return describeStatement(
+    finding,
+    (name) => `the server sends an unexpected ${message} for ${name}`,
+  )
 }
 
 /** A server may support only some of the formats. */
-function copyFormatOf(finding: TypedFinding): string {
+function readCopyFormat(finding: TypedFinding): string {
   return /\bSTDIN\b.*\b(CSV|BINARY)\b/is.exec(getMismatchSql(finding))?.[1]?.toLowerCase() ?? 'text'
 }

@@ -1,32 +1,75 @@
-import { clip } from '../../core/clip.js'
 import { createLookupTable } from '../../core/word-table.js'
-import { splitStatements } from '../../sql/split.js'
-import { isDml } from '../../sql/statement-classes.js'
-import { statementKind } from '../../sql/statement-kind.js'
+import { isSingleValueSelect } from '../../sql/one-value.js'
+import { listStatementKinds, statementKind } from '../../sql/statement-kind.js'
 import type { EventStep } from '../events.js'
 import { formatFrontendMessages } from '../message-names.js'
 import { escapeSignificantWhitespace } from '../visible.js'
+import { shortenTypeName } from './change-format.js'
 import { isRejectedStep, type TypedFinding, type TypedStep } from './headline-input.js'
-import { excerptSql } from './sql-excerpt.js'
 
-export const STATEMENT_LENGTH_MAX = 70
+/** Alternative headlines, from the most specific to the most general. A falsy entry does not apply. */
+export type Sentences = readonly (string | false | undefined)[]
 
-/** Returns a phrase with a leading space that locates the mismatch. Empty if the statement is unknown. */
-export function describeContext(finding: TypedFinding): string {
-  // The reduction uses a query as a stand-in for any failing statement, so do not quote it.
-  const isAny = ['SELECT', ''].includes(statementKind(getMismatchSql(finding)))
-  if (isErrorExpected(finding))
-    return ` instead of an error${isAny ? describeProtocolMode(getMismatchStep(finding)) : formatAtStatement(finding)}`
-  return formatAtStatement(finding)
+export const SESSION_STEP = /^-- (\w+ session \S+)$/
+
+/** Returns two names for a step: its SQL, and a phrase such as `an INSERT`. */
+export function nameStatement(step: Pick<EventStep, 'text' | 'driver'>): readonly string[] {
+  const sql = getSqlSentToSubject(step)
+  const action = SESSION_STEP.exec(sql)?.[1]?.split(' ', 1)[0]
+  if (action) return Array(2).fill(SESSION_ACTIONS[action] ?? 'a change of session')
+  const [kind, ...more] = listStatementKinds(sql).filter(Boolean)
+  if (!kind) return Array(2).fill(sql ? 'a query that is only a comment' : 'an empty statement')
+  if (more.length > 0) return [`the batch ${sql}`, 'a batch']
+  return [sql, kind === 'SELECT' ? 'a query' : addArticle(kind)]
 }
 
-/** Appends a location such as ` at SELECT 1`, with a comma that separates it from the value before it. */
-export function appendContext(sentence: string, context: string): string {
-  return `${sentence}${/^ (?:at|after) /.test(context) ? ',' : ''}${context}`
+const SESSION_ACTIONS = createLookupTable({
+  close: 'a disconnect',
+  open: 'a new connection',
+  cancel: 'a cancel request',
+})
+
+export function addArticle(noun: string): string {
+  return `${/^(?!U[^NP]|UNI)[AEIOU]/i.test(noun) ? 'an' : 'a'} ${noun}`
 }
 
-export function isErrorExpected({ mismatch }: TypedFinding): boolean {
-  return mismatch.expected.kind === 'error'
+/**
+ * Builds a sentence about the mismatch's statement in each length. `after` is a phrase such as
+ * ` after an error`, or empty. It says more than the statement's SQL, so it is dropped last.
+ */
+export function describeStatement(
+  finding: TypedFinding,
+  build: (name: string, after: string) => string | undefined,
+): Sentences {
+  const step = getMismatchStep(finding) ?? (finding.statement && { text: finding.statement })
+  const [sql = 'a statement', general = sql] = step ? nameStatement(step) : []
+  const { sighting } = finding
+  const isOfValue = general === 'a query' && sighting && isSingleValueSelect(sighting)
+  const typed = isOfValue
+    ? [`a query for ${addArticle(shortenTypeName(sighting.types.join()))}`]
+    : []
+  const names = [sql, ...typed, general]
+  return [...describePrecondition(finding), ''].flatMap((after) =>
+    names.map((name) => build(name, after)),
+  )
+}
+
+/** Every case needs some of these, so they are no part of its bug. */
+const SETUP = /^(?:CREATE|INSERT|SELECT|ATTACH|$)/
+
+/** A minimal case needs each of its steps. Names the last one that is more than setup. */
+function describePrecondition({ steps, mismatch, reduced }: TypedFinding): readonly string[] {
+  if (!reduced?.minimal) return []
+  const earlier = steps.slice(0, mismatch.stepIndex ?? 0)
+  const last = earlier.findLast(
+    (step) =>
+      isRejectedStep(step) || SESSION_STEP.test(step.text) || !SETUP.test(statementKind(step.text)),
+  )
+  if (!last) return []
+  if (isRejectedStep(last)) return [' after an error']
+  if (last.text === 'BEGIN')
+    return last.session === steps[earlier.length]?.session ? [' in a transaction'] : []
+  return nameStatement(last).map((name) => ` after ${name}`)
 }
 
 /** Phrases for the options of a `-- @delivery` line, in the terms of PostgreSQL's documentation. */
@@ -60,97 +103,6 @@ export function describeProtocolMode(step: Partial<EventStep> | undefined): stri
   return `${PROTOCOL_MODE_PHRASES[kind] ?? ''}${all.length > 0 ? ` with ${all.join(' and ')}` : ''}`
 }
 
-/**
- * Returns ` at STATEMENT` with its context. With `isAtEnd`, a minimal statement may use the rest of
- * the headline.
- */
-export function formatAtStatement(finding: TypedFinding, isAtEnd = false): string {
-  const text = getMismatchSql(finding)
-  // A plain table read only reveals the effect of an earlier statement, so name that one too.
-  const isPlain = isPlainRead(text) || isRepeated(finding)
-  // The same holds for an error whose minimal case needs a transaction, a setting, an earlier error
-  // or a cancel request.
-  const isLater =
-    ['outcome', 'error-class'].includes(finding.mismatch.mismatch) &&
-    finding.reduced?.minimal &&
-    (isAfterError(finding) ||
-      finding.steps?.some(
-        ({ text }) => /^(?:BEGIN|SET)\b/.test(statementKind(text)) || SESSION_STEP.test(text),
-      ))
-  const before = (isPlain || isLater) && describeEarlierSteps(finding)
-  const after = before && before !== text ? ` after ${clip(before, STATEMENT_LENGTH_MAX)}` : ''
-  const { length } = finding.reduced?.minimal ? splitStatements(text) : []
-  const count =
-    length > 1 && !getMismatchStep(finding)?.delivery?.startsWith('pipeline')
-      ? `${length} statements in one batch: `
-      : ''
-  const again = isRepeated(finding) ? 'a repeated ' : ''
-  const shown = text ? `${count || again}${text}` : getMismatchStep(finding) && 'an empty statement'
-  const rest =
-    describeProtocolMode(getMismatchStep(finding)) + describeRequiredType(finding) + after
-  const isWhole = isAtEnd && !rest && finding.reduced?.minimal
-  if (!shown) return ''
-  const focus = count || again ? undefined : findFocus(finding)
-  return ` at ${isWhole ? shown : excerptSql(shown, focus, STATEMENT_LENGTH_MAX)}${rest}`
-}
-
-/** The word of the statement that the mismatch is about: its column, RETURNING, or what an error quotes. */
-export function findFocus({ mismatch }: TypedFinding): string | undefined {
-  const { code, facts } = mismatch
-  if (code === 'missing-result-set') return 'RETURNING'
-  return code === 'unexpected-error' ? /"(\w+)"/.exec(facts.detail ?? '')?.[1] : facts.name
-}
-
-/** Names the type that a failing write depends on. The reduction makes columns and parameters INTEGER where it can, so any other type matters. */
-function describeRequiredType(finding: TypedFinding): string {
-  const { mismatch, reduced, steps, sighting } = finding
-  const kind = statementKind(getMismatchSql(finding))
-  const isWrite = isDml(kind) || kind === 'COPY'
-  if (!reduced?.minimal || !isWrite || !FAILS.includes(mismatch.mismatch)) return ''
-  const columns = steps.flatMap(
-    ({ text }) => ONE_COLUMN.exec(text)?.[1]?.replaceAll(' [', '[') ?? [],
-  )
-  const parameters = sighting?.skeleton.includes('?') ? sighting.types : []
-  const [type, ...more] = new Set([...columns, ...parameters].filter((one) => one !== 'INTEGER'))
-  return type && more.length === 0 ? `, with type ${type}` : ''
-}
-
-const FAILS = ['outcome', 'crash', 'hang']
-
-/** Matches a table with a single, unconstrained column. */
-const ONE_COLUMN = /^CREATE TABLE [^(]+\(\w+ (\w+(?:\(.*\))?(?: ?\[\d*\])*)\)$/
-
-/** Whether the minimal case needs to run the same statement twice, as a stale plan or cache would require. */
-function isRepeated({ steps, mismatch: { stepIndex = 0 }, reduced }: TypedFinding): boolean {
-  const { text, delivery, session } = steps[stepIndex] ?? {}
-  const isSame = (one: EventStep) =>
-    one.text === text && one.delivery === delivery && one.session === session
-  return reduced?.minimal === true && steps.slice(0, stepIndex).some(isSame)
-}
-
-export const SESSION_STEP = /^-- (\w+ session \S+)$/
-
-/**
- * Describes the step before the mismatch. If that is a session step, lists the kinds of all earlier
- * steps except CREATE.
- */
-function describeEarlierSteps(finding: TypedFinding): string | undefined {
-  const { steps, mismatch } = finding
-  const before = steps.slice(0, mismatch.stepIndex ?? 0).map(getSqlSentToSubject)
-  const last = before.at(-1)
-  if (isAfterError(finding)) return `a failed ${statementKind(last ?? '')}`
-  // The reducer replaces a simple query whose text does not matter with `SELECT 0`.
-  if (last === 'SELECT 0' && !steps[before.length - 1]?.delivery) return 'a simple query'
-  if (last === undefined || statementKind(last) === 'SELECT') return undefined
-  if (!SESSION_STEP.test(last)) return last + describeProtocolMode(steps[before.length - 1])
-  const kinds = before.map((text) => SESSION_STEP.exec(text)?.[1] ?? statementKind(text))
-  return kinds.filter((kind) => !kind.startsWith('CREATE')).join(', ')
-}
-
-function isAfterError({ steps, mismatch: { stepIndex = 0 } }: TypedFinding): boolean {
-  return isRejectedStep(steps[stepIndex - 1])
-}
-
 export function getMismatchStep({ mismatch, steps }: TypedFinding): TypedStep | undefined {
   return steps[mismatch.stepIndex ?? steps.length - 1]
 }
@@ -161,25 +113,11 @@ export function getMismatchSql(finding: TypedFinding): string {
 }
 
 /** Returns the SQL that the subject got. A driver session sends the PostgreSQL form, not the reference's. */
-function getSqlSentToSubject({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
-  const sent = driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
-  return escapeSignificantWhitespace(sent.trim().replace(/^;$/, ''))
+export function getSentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>): string {
+  return driver ? text.replace(/^.*\n-- in PostgreSQL's words:/s, '') : text
 }
 
-export function formatAfterStep(step: TypedStep | undefined): string {
-  const text = step && getSqlSentToSubject(step).replace(SESSION_STEP, '$1')
-  // Leave room for the difference that follows.
-  const sent = describeProtocolMode(step)
-  const room = Math.max(STATEMENT_LENGTH_MAX - sent.length, STATEMENT_LENGTH_MAX / 2)
-  const answer = step?.actual[0]
-  const hasSucceeded = answer?.kind === 'done' || (answer?.kind === 'other' && answer.text !== '')
-  // If the two sides disagree, the sentence describes the server.
-  const hasFailed = answer?.kind === 'error' || (isRejectedStep(step) && !hasSucceeded)
-  const failed = hasFailed ? 'a failed ' : ''
-  return text ? ` after ${failed}${clip(text, room)}${sent}` : ''
-}
-
-/** Whether a query only lists the rows of a table, and so shows the effect of earlier statements. */
-export function isPlainRead(sql: string): boolean {
-  return /^SELECT [^()]+ FROM \S+(?: ORDER BY [^()]+)?$/.test(sql)
+/** Like `getSentText`, for use within one line. */
+export function getSqlSentToSubject(step: Pick<EventStep, 'text' | 'driver'>): string {
+  return escapeSignificantWhitespace(getSentText(step).trim().replace(/^;$/, ''))
 }

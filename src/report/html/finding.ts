@@ -12,8 +12,9 @@ import {
 } from '../format.js'
 import { formatSides } from '../headline/change-format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
-import { buildHeadline, buildTitle } from '../headline/headline.js'
+import { buildTitle } from '../headline/headline.js'
 import { readFinding } from '../headline/headline-input.js'
+import { listNotes } from '../headline/notes.js'
 import { pluralize } from '../numbers.js'
 import { hasNoReference } from '../on-both.js'
 import { buildFindingRemarks } from '../remarks.js'
@@ -56,16 +57,14 @@ export function renderFullEvidence(
   const original = renderCaseBlock(finding.originalCase, `findings/${id}/original.case.sql`)
   const source = describeExpectedSource(mismatch)
   const votes = buildAttributionTable(finding)
-  const headline = buildHeadline(finding)
   const caseTitle = finding.observed === NOT_TRIAGED ? 'Unreduced case' : 'Reduced case'
   const [fromFile, fromToken] = replayLines(summary.started, finding, folder).map(
     renderCopyableCommand,
   )
   const steps = html`${caseTitle} with each step's results · mismatch: ${renderEscapedLine(formatMismatchStep(finding))}`
   return html`${finding.steps.length > 0 ? renderLines(formatScript(finding)) : reduced}
-${renderResults(finding, summary)}${describeCombinations(finding.combinations, summary.basics).map((line) => html`<p>${renderEscapedLine(line)}</p>`)}
-${headline !== buildTitle(finding) && html`<p class="small">${headline}</p>`}
-${headline.endsWith('…') && html`<p class="small">${renderEscapedLine(mismatch.summary)}</p>`}${source && html`<p class="small">${source}</p>`}
+${renderResults(finding, summary)}${[...listNotes(finding), ...describeCombinations(finding.combinations, summary.basics)].map((line) => html`<p>${renderEscapedLine(line)}</p>`)}
+${source && html`<p class="small">${source}</p>`}
 <p class="chips"><span class="chip">${formatFindingStatus(finding)}</span>
 ${cause && html`<span class="chip">likely cause: ${cause}</span>`}
 <span class="chip">oracle: ${renderEscapedLine(finding.oracle)}</span>
@@ -114,7 +113,7 @@ const BRIEF = { columns: 120, stepsMax: 5, linesPerStepMax: 3, linesPerSideMax: 
 /** Renders only a finding's SQL and results, with a link to the rest. */
 export function renderBriefEvidence(finding: FindingSummary): Html {
   const { id } = finding
-  return html`${renderLines([...formatScript(finding, BRIEF), '', ...formatResults(finding, BRIEF)])}
+  return html`${renderLines([...formatScript(finding, BRIEF), '', ...formatResults(finding, BRIEF), ...listNotes(finding)])}
 <p class="small"><a href="findings/${id}/finding.md">${id}</a> · ${formatFindingStatus(finding)}</p>`
 }
 

@@ -5,6 +5,7 @@ import type { FindingSummary } from '../findings.js'
 import { formatFindingStatus, formatOccurrence } from '../format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
 import { buildTitle } from '../headline/headline.js'
+import { listNotes } from '../headline/notes.js'
 
 /** A finding as plain text of a few KB at most, safe to print on a terminal. */
 export function formatFindingText(finding: FindingSummary): readonly string[] {
@@ -16,7 +17,7 @@ export function formatFindingText(finding: FindingSummary): readonly string[] {
   ]
 }
 
-/** Formats the expected and the actual result, says if PostgreSQL's rules define the expected one, and names the combination. */
+/** Formats the expected and the actual result, and the notes below them. */
 export function formatBothResults(
   finding: FindingSummary,
   basics?: BasicsSummary,
@@ -24,6 +25,7 @@ export function formatBothResults(
   const source = describeExpectedSource(finding.mismatch)
   return [
     ...formatResults(finding),
+    ...listNotes(finding),
     ...(source === undefined ? [] : [source]),
     ...describeCombinations(finding.combinations, basics),
   ]

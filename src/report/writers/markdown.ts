@@ -15,7 +15,7 @@ import {
   replayLines,
 } from '../format.js'
 import { groupByHarm } from '../harm-sections.js'
-import { buildHeadline, buildTitle } from '../headline/headline.js'
+import { buildTitle } from '../headline/headline.js'
 import { loadTable } from '../loads.js'
 import { formatDuration } from '../numbers.js'
 import { hasNoReference } from '../on-both.js'
@@ -100,11 +100,9 @@ export function renderFindingMarkdown(
   summary: RunSummary,
   folder: string | undefined,
 ): string {
-  const headline = buildHeadline(finding)
   const votes = buildAttributionTable(finding)
   return `${[
     `# ${finding.id}: ${escapeMarkdown(buildTitle(finding))}`,
-    ...(headline === buildTitle(finding) ? [] : [escapeMarkdown(headline)]),
     renderFencedCode(listTargets(finding, summary).join('\n'), 'text'),
     ...renderResultsAndReplay(finding, summary, folder),
     finding.reduced ? 'Minimal case:' : 'Case:',

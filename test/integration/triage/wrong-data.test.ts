@@ -173,7 +173,7 @@ INSERT INTO \${schema}.counters VALUES (0, 0), (1, 0), (2, 0), (3, 0);
     nth: 1,
     act: loseWrite,
   })
-  expect(output).toMatch(/Nodes .* differ in the rows of plain.*with concurrent clients/)
+  expect(output).toMatch(/The nodes differ in the rows of plain.*with concurrent clients/s)
   expect(output).toMatch(/INSERT INTO plain .*-- session s\d through 127\.0\.0\.1/)
 })
 

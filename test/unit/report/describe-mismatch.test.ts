@@ -2,8 +2,6 @@ import { expect, test } from 'vitest'
 import type { MismatchCode, MismatchFacts } from '../../../src/core/mismatch-code.js'
 import { formatSides } from '../../../src/report/headline/change-format.js'
 import { describeMismatch } from '../../../src/report/headline/describe-mismatch.js'
-import { buildHeadline } from '../../../src/report/headline/headline.js'
-import { excerptSql } from '../../../src/report/headline/sql-excerpt.js'
 
 const BARE = {
   kind: 'mismatch',
@@ -58,18 +56,7 @@ test.each<[string, string, MismatchCode, MismatchFacts]>([
   ],
 ])('%s', (text, kind, code, facts) => {
   const mismatch = { ...BARE, mismatch: kind, code, facts }
-  expect([describeMismatch(mismatch), buildHeadline({ mismatch })]).toEqual([text, text])
-})
-
-const FILLER = '0, '.repeat(30)
-
-test.each([
-  [`SELECT ${FILLER}f(1, [2, 3]) AS c9 FROM t`, 'c9', 'SELECT … f(1, [2, 3]) AS c9 FROM t'],
-  [`INSERT INTO t VALUES (${FILLER}0) returning c`, 'RETURNING', 'INSERT … returning c'],
-  ['SELECT 1, 2 AS c', 'c', 'SELECT 1, 2 AS c'],
-  [`SELECT 1, c, ${FILLER}0`, 'c', 'SELECT 1, c, 0, 0, 0, 0, 0, 0, 0, 0, 0,…'],
-])('the excerpt of %s around %s', (sql, focus, shown) => {
-  expect(excerptSql(sql, focus, 40)).toBe(shown)
+  expect(describeMismatch(mismatch)).toBe(text)
 })
 
 test('results that print alike are shown as their differing cells', () => {

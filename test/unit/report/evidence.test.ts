@@ -1,5 +1,6 @@
-import { assert, expect, test } from 'vitest'
+import { assert, describe, expect, test } from 'vitest'
 import type { EventBody, EventMismatch } from '../../../src/report/events.js'
+import { formatResults } from '../../../src/report/evidence/results.js'
 import { formatScript } from '../../../src/report/evidence/script.js'
 import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'
 import { HARMS, rankHarm } from '../../../src/report/harm.js'
@@ -65,7 +66,8 @@ test('an unreduced finding shows the steps that touch the differing table', () =
     'CREATE TABLE t (i INT);',
     'BEGIN;',
     'DELETE FROM T; -- all',
-    '-- the client disconnects without COMMIT',
+    '-- the client disconnects without COMMIT, and connects again',
+    'SELECT * FROM t;',
   ])
 })
 
@@ -90,13 +92,17 @@ test('each statement in flight has its own line', () => {
 const RESTART = { type: 'incident', kind: 'node-restarted', target: 'db', detail: '' } as const
 
 test.each([
-  ['at once', [RESTART], 'Server went down at SELECT 1'],
-  ['only after it ran another case', [finishedCase(1), RESTART], 'Connection closed at SELECT 1'],
+  ['at once', [RESTART], 'The server crashes at SELECT 1'],
+  [
+    'only after it ran another case',
+    [finishedCase(1), RESTART],
+    'The server closes the connection at SELECT 1',
+  ],
 ])('the title of a lost connection if the server is restarted %s', (_, between, title) => {
   expect(buildTitle(buildFinding(CRASH, ['SELECT 1'], between))).toBe(title)
 })
 
-test('a wrong table is titled with its last write', () => {
+test('a wrong table is not blamed on a write without an experiment', () => {
   const facts = { variant: 'rows', name: 't', nodes: [], expected: '1 row', actual: '0 rows' }
   const finding = buildFinding({ code: 'wrong-final-state', facts }, [
     'BEGIN',
@@ -104,8 +110,8 @@ test('a wrong table is titled with its last write', () => {
     'DELETE FROM u',
     'COMMIT',
   ])
-  expect(buildTitle(finding)).toBe('Table t ends with 0 rows instead of 1 row after DELETE FROM t')
-  expect(formatScript(finding).at(-1)).toBe('COMMIT;')
+  expect(buildTitle(finding)).toBe('Table t ends with 0 rows instead of 1 row')
+  expect(formatScript(finding).slice(-2)).toEqual(['COMMIT;', 'SELECT * FROM t;'])
 })
 
 test.each([
@@ -133,8 +139,60 @@ test('transactions on other tables do not crowd out the steps of a table on whic
   ])
   const print = (stepsMax: number) =>
     formatScript(finding, { columns: 100, stepsMax, linesPerStepMax: 1 })
-      .slice(1)
+      .slice(1, -1)
       .map((line) => line.replace(/;$/, ''))
   expect(print(4)).toEqual(own)
-  expect(print(99)).toEqual(['CREATE TABLE u (i INT)', ...own, 'CHECKPOINT', 'CHECKPOINT'])
+  expect(print(15)).toEqual(['CREATE TABLE u (i INT)', ...own, 'CHECKPOINT', 'CHECKPOINT'])
+})
+
+describe('the SQL can be pasted into psql', () => {
+  const print = (...texts: readonly string[]) =>
+    formatScript(buildFinding({ ...CRASH, stepIndex: texts.length - 1 }, texts))
+
+  test('a confirmed case keeps the setup that its last statement does not name', () => {
+    const texts = ["CREATE TYPE mood AS ENUM ('ok')", 'CREATE TABLE t (m mood)', 'FROM t']
+    expect(print(...texts)).toEqual(texts.map((text) => `${text};`))
+  })
+
+  test('a batch stays one query', () => {
+    expect(print("BEGIN; SELECT ';'; COMMIT;")).toEqual([
+      "BEGIN\\; SELECT ';'\\; COMMIT;  -- as one query",
+    ])
+  })
+
+  test('a schema that a query names is created', () => {
+    expect(print("FROM duckdb_tables() WHERE schema_name = '${schema}'")).toEqual([
+      'CREATE SCHEMA goldeneye_case;',
+      "SET search_path = 'goldeneye_case';",
+      "FROM duckdb_tables() WHERE schema_name = 'goldeneye_case';",
+    ])
+  })
+
+  test('COPY is followed by its rows', () => {
+    const finding = buildFinding(CRASH, ['COPY t FROM STDIN'])
+    const lines = ['COPY t FROM STDIN;', '7\tx', '\\.']
+    expect(formatScript({ ...finding, case: `${lines.join('\n')}\n` })).toEqual(lines)
+    expect(formatScript(finding)).toEqual(['COPY t FROM STDIN;  -- with the rows in the case file'])
+  })
+})
+
+describe('expected and got never print alike', () => {
+  const print = (mismatch: Partial<EventMismatch>) =>
+    formatResults(buildFinding(mismatch, ['FROM t']), { columns: 70, linesPerSideMax: 1 })
+
+  test('if the difference lies beyond the printed lines', () => {
+    const [reference, subject] = ['a', 'b'].map((end) => `error io: ${'long '.repeat(60)}${end}`)
+    expect(print({ mismatch: 'error-class', reference, subject })).toEqual([
+      'expected  …long long a',
+      'got       …long long b',
+    ])
+  })
+
+  test('if the log has the same text for both', () => {
+    const side = 'n1\nrows:t: 3 rows'
+    expect(print({ code: 'wrong-final-state', reference: side, subject: side })).toEqual([
+      'expected  table t: 3 rows',
+      'got       a different result, whose difference was not recorded',
+    ])
+  })
 })

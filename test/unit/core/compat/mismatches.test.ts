@@ -11,7 +11,7 @@ import { FAULTS, SYMPTOMS } from '../../../../src/core/compat/symptoms.js'
 import { MISMATCH_CODES } from '../../../../src/core/mismatch-code.js'
 import { MISMATCH_KINDS } from '../../../../src/core/verdict.js'
 import { mismatchSchema } from '../../../../src/report/event-schemas/common.js'
-import { buildHeadline } from '../../../../src/report/headline/headline.js'
+import { buildTitle } from '../../../../src/report/headline/headline.js'
 import { EXAMPLES, identify } from './examples.js'
 
 /** Computed by release 286617f5, which had no codes. Users have stored such strings, so never update them. */
@@ -75,8 +75,8 @@ describe.each(Object.entries(EXAMPLES))('%s', (name, example) => {
   test('has the same ids and headline without a code, as in an old log or from a custom oracle', () => {
     expect(code).toBeDefined()
     expect(identify({ ...example, mismatch: uncoded })).toBe(RELEASED[name])
-    expect(buildHeadline({ mismatch: mismatchSchema.parse(uncoded) })).toBe(
-      buildHeadline({ mismatch: released }),
+    expect(buildTitle({ mismatch: mismatchSchema.parse(uncoded) })).toBe(
+      buildTitle({ mismatch: released }),
     )
   })
 })

@@ -163,9 +163,13 @@ describe('the final summary', () => {
         ✗ typed-mutations  20 cases  800 statements  3 findings
 
       WRONG RESULTS (2)
-      ✗ Wrong value: the text is </script><img src=x                                           GE-00c0ffee
-        onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>, at SELECT '</script><img src=x…
+      ✗ The text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>        GE-00c0ffee
           SELECT very_long_column_name, very_long_column_name, very_long_column_name,
+            very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name,
+            very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name,
+            very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name,
+            very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name,
+            very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name,
             very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name,
             very_long_column_name, very_long_column_name, very_long_column_name, very_long_column_name, …
           SELECT '</script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>', -0.0;
@@ -178,7 +182,7 @@ describe('the final summary', () => {
                     ␣trailing space
           typed-mutations #2001  flaky 3/5
 
-      ✗ Wrong row count: 5000 rows, and 4998 rows                                              GE-deadbeef
+      ✗ 5000 rows, and 4998 rows                                                               GE-deadbeef
           expected  i INTEGER
                     777
                     4321
@@ -187,7 +191,7 @@ describe('the final summary', () => {
                     … 4,998 other lines
 
       TYPES AND FORMATS (1)
-      ✗ sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2) at SELECT sum(c0) FROM t0           GE-7f3a9c21
+      ✗ sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2)                                     GE-7f3a9c21
           CREATE TABLE t0 (c0 DECIMAL(18,2));
           INSERT INTO t0 VALUES (1.50), (9.00);
           DELETE FROM t0
@@ -382,9 +386,9 @@ describe('the live console', () => {
     const left = screenAfter(watch(true))
     expect(left).toMatchInlineSnapshot(`
       [
-        "✗ GE-7f3a9c21  sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2) at SELECT sum(c0) FROM t0",
+        "✗ GE-7f3a9c21  sum(c0) is DOUBLE where DuckDB gives DECIMAL(38,2)",
         "! target died: duckdb, killed by SIGKILL while it ran SELECT 1",
-        "✗ GE-00c0ffee  Wrong value: the text is </script><img src=x…",
+        "✗ GE-00c0ffee  The text is </script><img src=x onerror="alert(1)">\`'|\\u0007\\u001b[31m\\u200b]]>",
       ]
     `)
   })
@@ -397,16 +401,14 @@ describe('the live console', () => {
       return { type: 'mismatch-seen', ...where, mismatch } as const
     })
     expect(watch(false, numbered(seen), true).match(/index=\d/g)).toEqual(['index=0', 'index=2'])
-    expect(watch(false, numbered(seen))).toBe(
-      'checking a mismatch: UPDATE\nchecking a mismatch: DELETE\n',
-    )
+    expect(watch(false, numbered(seen))).toBe('checking: UPDATE\nchecking: DELETE\n')
   })
 
   test('prints the same findings and incidents without a terminal, and no raw events', () => {
     expect(watch(false).trimEnd().split('\n')).toEqual(screenAfter(watch(true)))
   })
 
-  test('a run with hundreds of long findings leaves six of its 80 lines for progress', () => {
+  test('a run with hundreds of long findings leaves six of its 120 lines for progress', () => {
     const rows = (name: string) => Array.from({ length: 30 }, (_, at) => name + at).join('\n')
     const steps = Array.from({ length: 30 }, () => STEP)
     const bodies = Array.from({ length: 200 }, (_, index) => [
@@ -423,7 +425,9 @@ describe('the live console', () => {
     ])
     const events = numbered([started, ...bodies.flat()]).map((event) => ({ ...event, t: 0 }))
     const final = formatFinalSummary(summarizeRun(events), { color: false, folder: 'r' })
-    expect(watch(false, events).trimEnd().split('\n').length + final.length).toBeLessThanOrEqual(74)
+    expect(watch(false, events).trimEnd().split('\n').length + final.length).toBeLessThanOrEqual(
+      114,
+    )
     const named = final.filter((line) => line.startsWith('✗ ')).length
     expect(final).toContain(`TYPES AND FORMATS (${named} of 200)`)
     const verbose = formatFinalSummary(summarizeRun(events), {

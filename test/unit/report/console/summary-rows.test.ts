@@ -133,3 +133,13 @@ test('a default run sums up its verified faults, but names one that was not veri
   expect(text).toContain('checked 2 claims about injected faults')
   expect(text).toContain('"wipe": 1 of 2 faults; the rest: it kept its files')
 })
+
+test.each([
+  [1, '0 of 1 finding reproduced, 1 observed but not confirmed'],
+  [2, '1 of 1 finding reproduced\n'],
+])('an intermittent finding with %i occurrences: %s', (times, expected) => {
+  const events = finding('GE-00000001', 'crash', { status: 'flaky' }).map((event) =>
+    event.type === 'finding-confirmed' ? { ...event, times, of: 3 } : event,
+  )
+  expect(printSummary(started, finishedCase(1), ...events, end(1))).toContain(expected)
+})

@@ -247,7 +247,7 @@ describe('Markdown', () => {
     const [finding] = summary.findings
     const text = finding ? renderFindingMarkdown(finding, summary, 'reports/a-run') : ''
     expect(withoutBlobs(text)).toMatchInlineSnapshot(`
-      "# GE-00c0ffee: Wrong value: the text is \\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>, at SELECT '\\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>', -0.0 (intermittent)
+      "# GE-00c0ffee: The text is \\</script\\>\\<img src=x onerror="alert(1)"\\>\\\`'\\|\\\\u0007\\\\u001b\\[31m\\\\u200b\\]\\]\\>
 
       \`\`\`text
       reference  duckdb 1.5.6
