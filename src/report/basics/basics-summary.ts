@@ -44,6 +44,8 @@ export function summarizeBasics(
   const all = [...byName.values()]
   const { durationMs, cases } = events.find((event) => event.type === 'run-started')?.budget ?? {}
   const isTimeUp = durationMs !== undefined && (events.at(-1)?.t ?? 0) >= TIME_UP_SHARE * durationMs
+  // More time would not have helped a server that is gone.
+  if (events.some(({ type }) => type === 'target-lost')) return { all }
   const spentMs = sumBy(updates, ({ elapsedMs = 0 }) => elapsedMs)
   if (isTimeUp) return { all, neededMinutes: estimateMinutes(all, { durationMs, spentMs }) }
   if (events.some((event) => event.type === 'checks-started' && event.mode !== 'baseline'))

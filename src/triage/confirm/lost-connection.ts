@@ -158,7 +158,8 @@ export function isUnsentAlone({ records: [only, ...more] }: LostConnection): boo
 export function appendToPreviousPlan(last: PlanProgress | undefined, lost: LostConnection) {
   const [own, step, session] = [lost.records[0], lost.plan.steps[0], OWN_SESSION]
   if (!last || !step || own?.completedNs !== 0n || !findLostOutcome(own)) return undefined
-  const { plan, records } = last
+  const { plan } = last
+  const records = dropUnsentAfterViolation(last.records)
   const isTaken = plan.sessions.some(({ name }) => name === session)
   if (isTaken || plan.clients || records.some((one) => findLostOutcome(one) && !one.isReopened))
     return undefined
@@ -166,6 +167,15 @@ export function appendToPreviousPlan(last: PlanProgress | undefined, lost: LostC
   const steps = [...plan.steps.slice(0, records.length), { ...step, session }]
   const record = { ...own, stepIndex: records.length, session }
   return { plan: { ...plan, sessions, steps }, records: [...records, record] }
+}
+
+/**
+ * goldeneye itself closes a connection after an unreadable response, so the session's later steps are not sent.
+ * They say nothing about the server, which the messages of that last statement may still have crashed.
+ */
+function dropUnsentAfterViolation(records: readonly StepRecord[]): readonly StepRecord[] {
+  const end = records.findLastIndex((one) => findLostOutcome(one)?.isSent !== false)
+  return records[end]?.outcomes.at(-1)?.kind === 'violation' ? records.slice(0, end + 1) : records
 }
 
 function replaceGeneratedNames(sql: string): string {

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { planOfStatements } from '../../../src/core/plan.js'
 import { statement } from '../../../src/core/statement.js'
 import {
+  appendToPreviousPlan,
   buildInternalLoss,
   getLostSql,
   OwnLosses,
@@ -40,4 +42,23 @@ test('a statement that is abandoned when the run ends is not blamed on the serve
   isOver = true
   losses.add(lost)
   expect([told, losses.early]).toEqual([[0], [lost]])
+})
+
+test('a server that is gone after an unreadable response is traced to that statement', () => {
+  const unsent = { ...CLOSED, isSent: false } as const
+  const own = buildInternalLoss([statement('SELECT 0')], unsent)
+  const plan = planOfStatements(['SELECT 1', 'SELECT 2', 'SELECT 3'].map((sql) => statement(sql)))
+  const listBlamed = (second: object) => {
+    const records = [{ kind: 'done' }, second, unsent].map((outcome, stepIndex) => ({
+      stepIndex,
+      outcomes: [outcome],
+    }))
+    return appendToPreviousPlan({ plan, records } as never, own)?.plan.steps.map(
+      (step) => step.kind === 'statement' && step.statement.sql,
+    )
+  }
+  const violation = { kind: 'violation', what: 'a message that nobody asked for', hex: '' }
+  expect(listBlamed(violation)).toEqual(['SELECT 1', 'SELECT 2', 'SELECT 0'])
+  // The case reports a connection that the server has closed.
+  expect(listBlamed(CLOSED)).toBeUndefined()
 })
