@@ -3,7 +3,6 @@ import { translateViolation } from '../../core/compat/wording.js'
 import { VARYING_KEY } from '../../core/state.js'
 import type { ObjectSummary, OutcomeSummary } from '../../core/symptom.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
-import type { FindingSummary } from '../findings.js'
 import {
   formatCellPair,
   formatSides,
@@ -12,7 +11,7 @@ import {
 } from '../headline/change-format.js'
 import { NO_MESSAGE } from '../headline/describe-mismatch.js'
 import { findErrorRow } from '../headline/error-row.js'
-import { readFinding, type TypedFinding } from '../headline/headline-input.js'
+import { type HeadlineInput, readFinding, type TypedFinding } from '../headline/headline-input.js'
 import { expandMessageTypeBytes } from '../message-names.js'
 import { formatCount, pluralize } from '../numbers.js'
 import { buildSideBySideDiff, type ValueSide } from '../side-by-side.js'
@@ -31,7 +30,7 @@ type Sides = readonly (readonly string[])[]
 
 /** Formats the expected and the actual result, once each. */
 export function formatResults(
-  logged: FindingSummary,
+  logged: HeadlineInput,
   { columns, linesPerSideMax } = FULL_RESULTS,
 ): readonly string[] {
   const finding = readFinding(logged)

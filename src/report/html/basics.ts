@@ -5,12 +5,13 @@ import {
 } from '../../core/combination.js'
 import { groupBy } from '../../core/group-by.js'
 import { type Basic, type BasicsSummary, formatBasics } from '../basics/basics-summary.js'
+import type { FindingSummary } from '../findings.js'
+import { createResultRenderer, type ResultRenderer } from './basic-result.js'
 import {
   renderCard,
   renderCollapsible,
   renderEscapedLine,
   renderEscapedLines,
-  renderSection,
   renderTable,
 } from './parts.js'
 import { type Html, type HtmlFragment, html } from './template.js'
@@ -24,23 +25,27 @@ const MARKS: Readonly<Record<CombinationResult, readonly [glyph: string, tone: s
   'not run': ['○', 'soft'],
 }
 
-/** Renders one matrix for each family of basics. Each entry opens its SQL. */
-export function renderBasics(basics: BasicsSummary | undefined): HtmlFragment {
+/** Renders one matrix for each family of basics. Each entry opens its SQL, and a failed one also its result and findings. */
+export function renderBasics(
+  basics: BasicsSummary | undefined,
+  findings: readonly FindingSummary[] = [],
+): HtmlFragment {
   if (!basics) return false
+  const describe = createResultRenderer(findings)
   const legend = COMBINATION_RESULTS.toReversed().map((result) => `${MARKS[result][0]} ${result}`)
   const matrices = [...groupBy(basics.all, ({ family }) => family)].map(([family, all], at) =>
     renderCollapsible(
       renderEscapedLine(`${family}: ${formatBasics({ all })}`),
-      renderMatrix(all, `basic-${at}`),
+      renderMatrix(all, `basic-${at}`, describe),
       { isOpen: all.some(({ result }) => result === 'failed') },
     ),
   )
-  const intro = html`<p>${formatBasics(basics)}</p><p class="soft small">${legend.join(' · ')}. A blank cell is not among the basics. Select an entry to see its SQL. The remarks below say why statements were not executed.</p>`
-  return renderSection('Basics', renderCard(html`${intro}<div class="matrix">${matrices}</div>`))
+  const intro = html`<p>${formatBasics(basics)}</p><p class="soft small">${legend.join(' · ')}. A blank cell is not among the basics. Select an entry to see its SQL and result. The remarks below say why statements were not executed.</p>`
+  return html`<h2 id="basics">Basics</h2>\n${renderCard(html`${intro}<div class="matrix">${matrices}</div>`)}\n`
 }
 
 /** One axis has the first part of each name, and the other has the rest. The longer axis runs down the page. */
-function renderMatrix(all: readonly Basic[], id: string): Html {
+function renderMatrix(all: readonly Basic[], id: string, describe: ResultRenderer): Html {
   const places = all.map(({ name }) => {
     const [first = '', ...rest] = name.split(PART_SEPARATOR)
     return [first, rest.join(PART_SEPARATOR)]
@@ -55,17 +60,17 @@ function renderMatrix(all: readonly Basic[], id: string): Html {
     ...across.map((column) => {
       const name = (isByFirst ? [row, column] : [column, row]).join(PART_SEPARATOR)
       const at = all.findIndex((one) => one.name === name)
-      return all[at] && renderEntry(all[at], `${id}-${at}`)
+      return all[at] && renderEntry(all[at], `${id}-${at}`, describe(all[at]))
     }),
   ])
   return renderTable({ heads: ['', ...across], rows })
 }
 
-function renderEntry({ name, result, sql }: Basic, id: string): Html {
+function renderEntry({ name, result, sql }: Basic, id: string, details: HtmlFragment): Html {
   const [glyph, tone] = MARKS[result]
   const body =
     sql === undefined
       ? html`<p>It was not generated, because the server lacks a feature that it needs.</p>`
       : html`<pre>${renderEscapedLines(sql.trimEnd())}</pre>`
-  return html`<button class="${tone}" popovertarget="${id}" title="${name}: ${result}">${glyph}</button><div popover id="${id}"><h4>${renderEscapedLine(name)}: ${result}</h4>${body}</div>`
+  return html`<button class="${tone}" popovertarget="${id}" title="${name}: ${result}">${glyph}</button><div popover id="${id}"><h4>${renderEscapedLine(name)}: ${result}</h4>${details}${body}</div>`
 }

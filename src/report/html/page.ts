@@ -35,7 +35,7 @@ ${renderFaultTimelines(summary)}
 ${renderChecks(summary)}
 ${renderFindings(summary, folder)}
 ${isAboutFindings && nextStep}
-${renderBasics(summary.basics)}${renderRunDetails(summary)}`,
+${renderBasics(summary.basics, summary.findings)}${renderRunDetails(summary)}`,
   })
 }
 

@@ -67,6 +67,8 @@ function expandTarget() {
   target?.scrollIntoView()
 }
 addEventListener('hashchange', expandTarget)
+// An entry of the matrix would cover the finding that it links to.
+addEventListener('click', (event) => event.target.closest('[popover] a')?.closest('[popover]').hidePopover())
 expandTarget()
 `
 

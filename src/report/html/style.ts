@@ -66,6 +66,7 @@ h2 .chip, td .chip { white-space: nowrap; }
 .matrix button.fail { background: var(--tone); color: #20242c; font-weight: 700; }
 .matrix [popover] { width: min(60rem, 92vw); max-height: 80vh; padding: 0 1.25rem 1rem;
   background: var(--card); color: var(--ink); border: 1px solid var(--soft); border-radius: 12px; }
+.matrix [popover] pre { margin-top: .6rem; }
 .sides { display: grid; grid-template-columns: 1fr 1fr; gap: 1rem; margin-top: 1.1rem; }
 .sides > section { min-width: 0; }
 .sides h4 { margin-top: 0; }

@@ -1,5 +1,8 @@
+import { listRealNodes } from '../../core/topology.js'
+import { formatBasics } from '../basics/basics-summary.js'
 import { countSmokeChecks } from '../case-tables.js'
 import type { CheckSummary } from '../checks/check-summary.js'
+import { formatCluster } from '../cluster/cluster-summary.js'
 import type { RunVerdict } from '../conclusion.js'
 import { isCounted } from '../findings.js'
 import { formatDuration, pluralize } from '../numbers.js'
@@ -55,13 +58,24 @@ function formatRunSize({ totals, workloads }: RunSummary): string {
   ].join(', ')
 }
 
-/** Renders the lines below the heading: its reason, the size of the run, and nodes that need repair. */
+/** Renders the lines below the heading: its reason, nodes that need repair, the cluster, the basics and the size of the run. */
 export function renderVerdictDetails(summary: RunSummary): Html {
   const { reason, elapsedMs, exitCode, unrepaired } = summary
   const repeatsHeading = formatVerdict(summary).toLowerCase().startsWith(reason)
   const idle = listIdleWorkloads(summary).length
   const warnings = unrepaired.map((fault) => `${formatUnrepaired(fault)}: ${formatRepair(fault)}`)
   return html`${!repeatsHeading && html`<p>${renderEscapedLine(reason)}</p>`}
-${warnings.map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}
+${warnings.map((warning) => html`<p><b>Warning:</b> ${warning}</p>`)}${renderCoverage(summary)}
 <p class="soft">${formatRunSize(summary)} in ${formatDuration(elapsedMs)}${idle > 0 && ` · ${pluralize(idle, 'workload')} finished no case`} · exit code ${exitCode} · <a href="#details">run details</a></p>`
+}
+
+/** Renders the lines that say how much the verdict covers: the cluster and the basics. */
+function renderCoverage({ cluster, subject, checks, basics }: RunSummary): Html {
+  const nodes = cluster && subject ? [pluralize(listRealNodes(subject).length, 'node')] : []
+  const lines = [
+    ...nodes,
+    ...formatCluster(cluster, subject, { listsNodes: false, hasSuite: !!checks }),
+  ]
+  return html`${lines.length > 0 && html`<p><b>Cluster:</b> ${renderEscapedLine(lines.join('; '), Infinity)}</p>`}
+${basics && html`<p><b><a href="#basics">Basics</a>:</b> ${formatBasics(basics)}</p>`}`
 }

@@ -78,7 +78,10 @@ export class Redactor {
       case 'corpus-exercised':
         return { ...event, errors: event.errors.map((one) => ({ ...one, message: WITHHELD })) }
       case 'basics-updated':
-        return { ...event, basics: event.basics.map((one) => ({ ...one, sql: WITHHELD })) }
+        return {
+          ...event,
+          basics: event.basics.map((one) => ({ ...one, sql: WITHHELD, difference: undefined })),
+        }
       case 'claim':
         return redactVerdictReason(event)
       case 'clients-waited':
