@@ -7,6 +7,7 @@ import type { Statement } from '../../core/statement.js'
 import type { CaseList } from '../../core/workload.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import type { EventBody } from '../../report/events.js'
+import { findCombinationMismatches } from './combination-mismatches.js'
 import { judgeCombinations } from './combination-results.js'
 
 const TEXT_LENGTH_MAX = 600
@@ -53,6 +54,7 @@ export function listBasicsResults(
   const labels = listBasics(planned)
   if (labels.length === 0) return []
   const results = judgeCombinations(trial, profile)
+  const differences = findCombinationMismatches(trial, profile)
   const basics = labels.map((label) => {
     const judged = results.get(label.name) ?? 'unsupported'
     const isSimplified =
@@ -61,6 +63,9 @@ export function listBasicsResults(
     return {
       ...describe(label),
       result: isPartial && result === 'unsupported' ? ('inconclusive' as const) : result,
+      ...(['failed', 'minor difference'].includes(result) && {
+        difference: differences.get(label.name),
+      }),
     }
   })
   return [{ type: 'basics-updated', basics, elapsedMs }]
