@@ -203,6 +203,16 @@ const TRANSACTIONS: readonly (readonly string[])[] = [
     'SELECT count(DISTINCT c) FROM t',
     'ROLLBACK',
   ],
+  [TABLE, 'BEGIN; INSERT INTO t (i) VALUES (1); COMMIT', ROWS],
+  // A server that ends the transaction at its error commits the later write.
+  [
+    TABLE,
+    'BEGIN',
+    "SELECT CAST('duck' AS INTEGER)",
+    'INSERT INTO t (i) VALUES (1)',
+    'ROLLBACK',
+    ROWS,
+  ],
 ]
 
 /** Isolation checks: one session's changes must not reach another too early, or in some cases at all. */
