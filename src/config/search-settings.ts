@@ -5,7 +5,7 @@ import { createOptionReader } from './options/resolve.js'
 import { parseShard } from './shard.js'
 
 const DEFAULT_DURATION_MS = 60_000
-/** A minute is often too short to find the write behind each wrong row. */
+/** A minute is often too short to confirm every finding of a server with many bugs. */
 const DEFAULT_OVERTIME_MS = 120_000
 
 export type SearchSettings = Readonly<ReturnType<typeof resolveSearch>>

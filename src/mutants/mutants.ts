@@ -6,6 +6,7 @@ import type { ClusterFault, ClusterMutant } from './cluster-fault.js'
 import { COMMITS } from './commits.js'
 import { COPIES } from './copies.js'
 import { CURSORS } from './cursors.js'
+import { DISGUISED } from './disguised.js'
 import { ENDPOINTS } from './endpoints.js'
 import { INTROSPECTION } from './introspection.js'
 import { ISOLATION } from './isolation.js'
@@ -29,7 +30,7 @@ const AREAS = {
   wire: { ...MESSAGES, ...PREPARED, ...COPIES, ...LARGE_ANSWERS },
   robustness: ROBUSTNESS,
   sql: { ...CHOSEN_ROWS, ...CURSORS, ...QUERIES, ...WRITES },
-  transaction: TRANSACTIONS,
+  transaction: { ...TRANSACTIONS, ...DISGUISED },
   replication: REPLICATION,
   recovery: RECOVERY,
   'fault-steps': LOST_OBJECTS,
@@ -95,6 +96,7 @@ const ONLY_FOR_LAB: ReadonlySet<MutantName> = new Set([
   ...(['uncommitted-snapshot-seen', 'session-stays', 'file-stays-open', 'memory-stays'] as const),
   ...(['temporary-tables-stay', 'explain-executes', 'wal-lost'] as const),
   ...(['enum-as-ordinal', 'copy-in-binary-null-is-zero', 'stale-plan-after-ddl'] as const),
+  ...(['batch-answered-once', 'error-ends-transaction', 'settings-ignored'] as const),
   ...(Object.keys(TENANTS) as (keyof typeof TENANTS)[]),
 ])
 

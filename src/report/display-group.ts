@@ -5,7 +5,7 @@ import { type UpgradedMismatch, upgradeMismatch } from '../core/compat/older-fac
 import { FAULTS, SYMPTOMS } from '../core/compat/symptoms.js'
 import type { StoredStep } from '../core/compat/upgrade.js'
 import type { MismatchFacts } from '../core/mismatch-code.js'
-import { isDataMismatch } from '../core/severity.js'
+import { severityRank } from '../core/severity.js'
 import { isUnreadableChange } from '../core/symptom.js'
 import { identifierName } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
@@ -70,7 +70,8 @@ export function getFindingGroup(
   const { diagnosis, hasDied } = finding
   const parts = [getSymptomGroup(finding, options), diagnosis, hasDied && 'died']
   // One cause can both damage data and crash the server, and neither may hide the other.
-  const cause = isDataMismatch(finding.mismatch.mismatch ?? '') && normalizeToRootCause(diagnosis)
+  const isFatal = severityRank(finding.mismatch.mismatch ?? '') === severityRank('crash')
+  const cause = !isFatal && normalizeToRootCause(diagnosis)
   return cause || parts.filter(Boolean).join(' | ')
 }
 
@@ -80,7 +81,8 @@ function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions):
   const implied = mismatch.code === 'missing-result-set' ? 'RETURNING' : ''
   const sql = steps[(write ?? mismatch).stepIndex ?? -1]?.text ?? implied
   const { effect, detail: emptied } = mismatch.facts ?? {}
-  if (effect && emptied) return 'a node has no tables'
+  if (effect && emptied && steps.length !== 1) return 'a node has no tables'
+  if (!options.isRegression && continuesAfterError(finding)) return 'a write after an error'
   // Wrong data stays apart until its write is known.
   if (effect && !write) return `wrong data | ${finding.id}`
   if (write?.kind && write.stepIndex !== mismatch.stepIndex)
@@ -105,6 +107,15 @@ function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions):
   return verified ? `${group} | after ${statementKind(verified.text)}` : group
 }
 
+/** A write that an aborted transaction accepts has a wrong response, and may leave wrong rows too. */
+function continuesAfterError({ mismatch, steps, write }: GroupedFinding): boolean {
+  const step = steps[(write ?? mismatch).stepIndex ?? -1]
+  const isAccepted = write !== undefined || mismatch.code === 'missing-error'
+  return isAccepted && ABORTED.test(step?.reference ?? '') && !ABORTED.test(step?.subject ?? '')
+}
+
+const ABORTED = /Current transaction is aborted/
+
 const BYTEA_OID = 17
 
 /** Groups the wrong values that the server has encoded in the same way, whatever their types. */
@@ -113,12 +124,22 @@ function getEncodingGroup({ mismatch, steps, sighting }: GroupedFinding): string
   if (sighting?.fault === FAULTS.rawBytes) return 'wrong-value | raw bytes'
   // A list of an opaque type is compared as text, so only triage has looked at its elements.
   if (sighting?.fault === SYMPTOMS.lostNullElements) return 'wrong-value | LIST null-elements-lost'
+  if (isEscapedBlob(mismatch.facts ?? {})) return 'wrong-value | BLOB as its text'
   const isBytea = steps[mismatch.stepIndex ?? -1]?.oid === BYTEA_OID
   const facts = mismatch.facts ?? {}
   // A type that is sent as bytea has both the wrong OID and the format of that OID.
   return isBytea && facts.type !== 'BLOB' && describeTransformation(facts) === 'as bytes'
     ? `wrong-column-type | oid ${BYTEA_OID}`
     : undefined
+}
+
+/** Whether a BLOB was sent as DuckDB prints it, `\xFFa`. A client cannot read that, or reads the characters as its bytes. */
+function isEscapedBlob({ type, cell }: MismatchFacts): boolean {
+  if (type !== 'BLOB' || !cell?.expected || !cell.actual) return false
+  const readBytes = (hex: string): string => Buffer.from(hex.slice(2), 'hex').toString('latin1')
+  const text = parseMarked(cell.actual, type)?.text ?? readBytes(cell.actual)
+  const bytes = text.replaceAll(/\\x([0-9A-F]{2})/g, (hex) => readBytes(hex))
+  return bytes !== text && bytes === readBytes(cell.expected)
 }
 
 function classifyBatch(kinds: readonly string[]): string {

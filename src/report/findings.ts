@@ -104,7 +104,7 @@ export function listAliases(
 ): readonly string[] {
   const names = all
     .filter((one) => (one.cause ?? one.id) === id)
-    .flatMap((one) => [one.id, ...one.answers, ...(one.formerId ? [one.formerId] : [])])
+    .flatMap((one) => [one.id, ...one.answers, one.formerId ?? [], one.replaces ?? []].flat())
   return [...new Set(names)].filter((name) => name !== id)
 }
 

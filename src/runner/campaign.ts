@@ -46,7 +46,7 @@ import {
   SupportedTrials,
 } from './refusals/supported-trials.js'
 import { reportStartupFaults } from './startup-faults.js'
-import { TimeShares, TURN_SHARE } from './time-shares.js'
+import { REDUCING_OVERTIME_MS, TimeShares, TURN_SHARE } from './time-shares.js'
 import { TriageTurns } from './triage-turns.js'
 import { WAITING } from './waiting-cases.js'
 import { WorkerCases } from './worker-cases.js'
@@ -106,7 +106,7 @@ class Campaign {
   private readonly caseLog: CaseLog
   private readonly triage: TriageTurns
   private readonly startedMs: number
-  private hasOvertime = false
+  private hasWrongData = false
   private readonly known: KnownDifferences
   private readonly findings: Findings
   private readonly caseJudge: CaseJudge | undefined
@@ -137,7 +137,8 @@ class Campaign {
     this.log = log
     const settings = { ...options.settings, onCut: (cut: LostConnection) => log.cut(cut) }
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
-    this.findings = new Findings(sides, { ...found, isTimed }, log)
+    const confirmsFirst = isTimed && options.budget.maxFindings === undefined
+    this.findings = new Findings(sides, { ...found, isTimed, confirmsFirst }, log)
     this.caseLog = new CaseLog(sides, { ...options, findings: this.findings }, emit)
     const { clock } = this.findings
     this.cases = new GeneratedCases(this.agenda, this.shares, {
@@ -220,13 +221,13 @@ class Campaign {
         isDue: () => {
           const isSettled = findings.waitingCount === 0 && !findings.hasLeftover
           if (isSettled && !this.caseLog.hasEarlierMismatches) this.log.settled()
-          this.hasOvertime ||= this.needsOvertime
-          if (this.hasOvertime) options.allowOvertime?.()
+          this.hasWrongData ||= options.allowOvertime !== undefined && findings.hasDataToTrace
+          if (this.needsOvertime) options.allowOvertime?.()
           return this.triage.isDue()
         },
         next: async (isLastTask) => {
           // Triage may repeat a fault. If no case is left, those that wait may still give it work.
-          if (isLastTask ? !this.triage.hasWork || this.hasOvertime : findings.mayInjectFault)
+          if (isLastTask ? !this.triage.hasWork || this.hasWrongData : findings.mayInjectFault)
             await this.starter.waiting?.resumeAll()
           return this.triage.runNext(isLastTask)
         },
@@ -275,11 +276,16 @@ class Campaign {
     }
   }
 
-  /** Wrong data is of little use without its write, so a run with the default duration goes on to find it. */
+  /** A run with the default duration goes on to confirm its findings, and for a short while to reduce them. */
   private get needsOvertime(): boolean {
+    const { findings, options } = this
+    if (!options.allowOvertime) return false
     // A case that waits for its nodes to agree may be about to show more.
-    const mayShowMore = this.hasOvertime && this.starter.waiting?.isEmpty === false
-    return this.options.allowOvertime !== undefined && (this.findings.hasDataToTrace || mayShowMore)
+    if (this.hasWrongData && this.starter.waiting?.isEmpty === false) return true
+    const overtimeMs = options.nowMs() - this.startedMs - this.durationMs
+    return (
+      findings.hasEssentialWork || (findings.hasUnreducedGroup && overtimeMs < REDUCING_OVERTIME_MS)
+    )
   }
 
   /**
@@ -435,7 +441,7 @@ class Campaign {
     const { budget, nowMs } = this.options
     // Nodes that differ make every case wait, and another wrong write may be among the remaining basics.
     const finishesBasics =
-      this.hasOvertime && !this.options.context.faults && this.agenda.waitingBasics.length > 0
+      this.hasWrongData && !this.options.context.faults && this.agenda.waitingBasics.length > 0
     if (nowMs() - this.startedMs >= this.durationMs * (finishesBasics ? 2 : 1)) return TIME_IS_UP
     const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
     if (budget.maxFindings === undefined || count < budget.maxFindings) return undefined

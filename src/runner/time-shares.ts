@@ -53,6 +53,9 @@ const ROUND_MS_MAX = 60_000
 const REDUCTIONS_AHEAD = 6
 const REDUCTION_MS_MIN = 2_000
 
+/** This long after the default duration, only the findings that are of little use otherwise are still reduced. */
+export const REDUCING_OVERTIME_MS = 20_000
+
 /** Divides `--duration` into rounds. Each round tests first and ends with triage, and testing gets the time that triage does not need. */
 export class TimeShares {
   private readonly testedMs: Record<Track, number> = { main: 0, smoke: 0, other: 0, cluster: 0 }

@@ -27,10 +27,11 @@ export class TriageTurns {
   async runNext(isLastTask: boolean): Promise<boolean> {
     const { findings, masked } = this.campaign
     const isMaskedFirst =
-      findings.waitingCount === 0 || (findings.count > 0 && !findings.hasNewGroup)
+      findings.waitingCount === 0 ||
+      (findings.count > 0 && !findings.hasNewGroup && !this.isOvertime)
     return (
       (isMaskedFirst && (await masked.runNext())) ||
-      (await findings.next(isLastTask ? undefined : this.reductionLimitMs)) ||
+      (await findings.next(isLastTask ? undefined : this.reductionLimitMs, this.isOvertime)) ||
       findings.takeUpLeftover()
     )
   }
@@ -49,6 +50,11 @@ export class TriageTurns {
       return false
     if (findings.hasNewData && shares.hasTimeForData(findings.triagedMs)) return true
     return shares.isTriageDue(elapsedMs, findings.triagedMs)
+  }
+
+  private get isOvertime(): boolean {
+    const { options, startedMs } = this.campaign
+    return options.nowMs() - startedMs >= (options.budget.durationMs ?? Infinity)
   }
 
   private get reductionLimitMs(): number | undefined {

@@ -26,6 +26,8 @@ export interface FindingsOptions extends Investigation {
   readonly isFile?: boolean
   /** Testing and triage share a time limit. */
   readonly isTimed?: boolean
+  /** Time may run out, so every finding is confirmed before any is reduced. */
+  readonly confirmsFirst?: boolean
   /** The events logged by an earlier process of the same run. */
   readonly before?: readonly RunEvent[]
   /** Aborted a few seconds after the run's deadline. From then on, not even the reference is queried. */

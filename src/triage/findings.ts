@@ -6,6 +6,7 @@ import { Ledger } from '../execute/both-sides/ledger.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import type { TrialSettings, WorkerWatch } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
+import { describeExternalBlame } from '../report/findings.js'
 import { RESERVES } from './confirm/budget.js'
 import type { Investigation } from './confirm/investigation.js'
 import { Losses } from './confirm/losses.js'
@@ -23,6 +24,7 @@ import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-
 import type { CaseDifference } from './group/case-difference.js'
 import { type CaseDifferences, listCaseDifferences } from './group/differences.js'
 import type { Queue, WaitingDifference } from './group/queue.js'
+import { isBetterExample, type PendingReduction, type Reductions } from './group/reductions.js'
 import type { Repeats } from './group/repeats.js'
 import { triageMismatch } from './investigator.js'
 import { TriageClock } from './triage-clock.js'
@@ -50,8 +52,7 @@ export class Findings {
   /** The steps after whose response the server exited. */
   private readonly crashingSteps = new Set<Step | undefined>()
   private readonly damageInReruns = new Set<string>()
-  /** The findings whose reduction was put off, by id. */
-  private readonly unreduced = new Map<string, WaitingDifference>()
+  private readonly reductions: Reductions
   private readonly open: OpenMismatches
   /** For a file, its case. The ledger may have other files, which have their own triage. */
   private file: CaseId | undefined
@@ -75,6 +76,7 @@ export class Findings {
     this.conclusions = new Conclusions(sides, options, record, this.losses)
     this.queue = this.conclusions.queue
     this.repeats = this.conclusions.repeats
+    this.reductions = this.conclusions.reductions
     const { conclusions, upstream, clock, settings } = this
     this.screening = new Screening(sides, options, { conclusions, upstream, clock, settings })
   }
@@ -88,7 +90,7 @@ export class Findings {
   }
 
   get waitingCount(): number {
-    return this.queue.size + this.upstream.waitingCount + this.unreduced.size
+    return this.queue.size + this.upstream.waitingCount + this.reductions.size
   }
 
   /** Whether a combination has wrong data of a kind that has had no triage yet. */
@@ -98,9 +100,24 @@ export class Findings {
 
   /** Whether wrong data waits whose triage repeats no fault. */
   get hasDataToTrace(): boolean {
-    return [...this.queue.all, ...this.unreduced.values()].some(
-      ({ difference, trial }) => difference.data && !hasInjectedFault(trial.evidence),
+    return this.queue.some(isDataToTrace)
+  }
+
+  /** Whether a finding that would be printed is not confirmed yet, or of little use until it is reduced. Faults are not repeated for that. */
+  get hasEssentialWork(): boolean {
+    return (
+      this.queue.some((one) => this.isUnconfirmedGroup(one) || isDataToTrace(one)) ||
+      this.reductions.hasUrgent
     )
+  }
+
+  /** Whether a finding that would be printed is not reduced yet. */
+  get hasUnreducedGroup(): boolean {
+    return this.reductions.hasNewGroup
+  }
+
+  private isUnconfirmedGroup(one: WaitingDifference): boolean {
+    return this.queue.isNew(one) && !hasInjectedFault(one.trial.evidence)
   }
 
   /**
@@ -139,7 +156,10 @@ export class Findings {
 
   /** Whether the triage of a waiting mismatch may inject a fault. */
   get mayInjectFault(): boolean {
-    return this.queue.all.some(({ trial: { evidence } }) => hasInjectedFault(evidence))
+    return (
+      this.queue.some(({ trial: { evidence } }) => hasInjectedFault(evidence)) ||
+      this.reductions.mayInjectFault
+    )
   }
 
   /** Starts a new case. Connections lost from now on are attributed to it. */
@@ -240,14 +260,18 @@ export class Findings {
     this.conclusions.add(waiting, isFurther)
   }
 
-  /** Triages the most severe mismatch; returns false if none waits. `limitMs` caps its reduction. Throws TargetLost and Interrupted. */
-  async next(limitMs = Number.POSITIVE_INFINITY): Promise<boolean> {
+  /**
+   * Does the most important piece of triage; returns false if nothing waits. `limitMs` caps its reduction. `isLate`
+   * keeps a reduction short unless its finding is of little use without it. Throws TargetLost and Interrupted.
+   */
+  async next(limitMs = Number.POSITIVE_INFINITY, isLate = false): Promise<boolean> {
     if (this.waitingCount === 0) return false
-    const [unreduced] = this.queue.hasNewGroup ? [] : this.unreduced
-    const waiting = unreduced ? undefined : this.queue.take()
+    const reduceMs = isLate && !this.reductions.hasUrgent ? LATE_REDUCTION_MS_MIN : limitMs
+    const task = this.takeTask()
     await this.clock.charge(async () => {
-      if (unreduced) await this.reduceAgain(...unreduced, limitMs)
-      else await (waiting ? this.triage(waiting, limitMs) : this.upstream.next(limitMs))
+      if (!task) await this.upstream.next(limitMs)
+      else if ('finding' in task) await this.reduceFinding(task, reduceMs)
+      else await this.triage(task, limitMs, await this.defersReduction())
       for (const one of this.queue.all) {
         const id = this.repeats.find(one.difference)
         if (id === undefined && !isExcused(one.difference)) continue
@@ -258,23 +282,42 @@ export class Findings {
     return true
   }
 
-  /** The reduced case joins the group of its finding, and becomes the example. */
-  private async reduceAgain(
-    id: string,
-    waiting: WaitingDifference,
-    limitMs: number,
-  ): Promise<void> {
-    this.unreduced.delete(id)
-    const timeMs = Math.max(limitMs, LATE_REDUCTION_MS_MIN)
-    const context = this.buildInvestigatorContext(waiting, timeMs, undefined)
-    const conclude: InvestigatorContext['conclude'] = (one, result) => {
-      const isBetter = result.kind === 'finding' && result.reduction && result.write
-      return isBetter ? this.conclusions.conclude(one, { ...result, replaces: id }) : undefined
-    }
-    await ignoreLossOrInterrupt(() => triageMismatch(waiting, { ...context, conclude }, []))
+  /** Every group is confirmed before any finding is reduced. A reduced finding then explains many of the other mismatches. */
+  private takeTask(): WaitingDifference | PendingReduction | undefined {
+    const { queue, reductions } = this
+    if (queue.hasNewGroup || reductions.size === 0) return queue.take()
+    return (reductions.hasUrgent ? undefined : queue.take(isDataToTrace)) ?? reductions.take()
   }
 
-  private async triage(waiting: WaitingDifference, limitMs: number): Promise<Cause | undefined> {
+  /** Reduction cannot wait if it may show that a mismatch has an excuse. */
+  private async defersReduction(): Promise<boolean> {
+    const { confirmsFirst, reduceBudgetMs, known, baseline, perturbed } = this.options
+    if (!confirmsFirst || reduceBudgetMs === 0 || !known.isEmpty || baseline) return false
+    if (this.waitingCount === 0) return false
+    return this.count > 0 || !(await perturbed()).some(({ path }) => path === 'version')
+  }
+
+  /** The reduced case takes the place of its finding. */
+  private async reduceFinding(
+    { finding, waiting }: PendingReduction,
+    limitMs: number,
+  ): Promise<void> {
+    const timeMs = Math.max(limitMs, LATE_REDUCTION_MS_MIN)
+    const context = this.buildInvestigatorContext(waiting, timeMs, undefined)
+    const conclude: InvestigatorContext['conclude'] = (one, result) =>
+      isBetterExample(result, finding)
+        ? this.conclusions.conclude(one, { ...result, replaces: finding.id })
+        : undefined
+    await ignoreLossOrInterrupt(() =>
+      this.losses.during(waiting, () => triageMismatch(waiting, { ...context, conclude }, [])),
+    )
+  }
+
+  private async triage(
+    waiting: WaitingDifference,
+    limitMs: number,
+    defersReduction = false,
+  ): Promise<Cause | undefined> {
     const { ledger } = this.open
     const { from, difference } = waiting
     const watch = new RerunWatch(waiting.trial, { ledger, from }, this.damageInReruns, this.sides)
@@ -284,9 +327,9 @@ export class Findings {
         watch.observe(trial)
     }
     try {
-      const cause = await this.losses.during(waiting, () =>
-        triageMismatch(waiting, this.buildInvestigatorContext(waiting, limitMs, onTrial)),
-      )
+      const context = this.buildInvestigatorContext(waiting, limitMs, onTrial, defersReduction)
+      const cause = await this.losses.during(waiting, () => triageMismatch(waiting, context))
+      this.conclusions.noteCause(waiting, cause)
       // The experiments of a failing run may only show the same bug in another way.
       for (const one of this.count > 0 ? ledger.listOpen(from) : [])
         if (one.purpose === 'experiment' && !one.isReceived) one.release()
@@ -387,6 +430,7 @@ export class Findings {
     waiting: WaitingDifference,
     limitMs: number,
     onTrial: TrialSettings['onTrial'],
+    defersReduction = false,
   ): InvestigatorContext {
     const limited = this.limitInvestigation(waiting, limitMs)
     const { sides, options, stale } = this
@@ -399,9 +443,12 @@ export class Findings {
       known: options.known,
       stale,
       crashingSteps: this.crashingSteps,
-      // A known difference may match only a reduced case.
-      isCrowded: limitMs < options.reduceBudgetMs && options.known.isEmpty,
-      reduceLater: (id, one) => this.unreduced.set(id, this.unreduced.get(id) ?? one),
+      reduceLater: defersReduction
+        ? (finding, one) => {
+            if (!describeExternalBlame({ blame: finding.attribution?.blame }))
+              this.reductions.add({ finding, waiting: one })
+          }
+        : undefined,
       reportedWrites: this.repeats.writes,
       investigation: { ...limited, settings: { ...limited.settings, onTrial }, tell },
       origin: this.conclusions.originOf(from),
@@ -409,7 +456,7 @@ export class Findings {
       findCause: (one) => one.known ?? this.repeats.find(one),
       triageNow: async (one) => {
         const like = this.queue.takeLike(one)
-        return like && this.triage(like, limitMs)
+        return like && this.triage(like, limitMs, defersReduction)
       },
       again: (...seen) => this.conclusions.again(...seen),
       repeat: (id, one) => this.repeats.addMismatch(id, one),
@@ -419,4 +466,8 @@ export class Findings {
       conclude: (one, result) => this.conclusions.conclude(one, result),
     }
   }
+}
+
+function isDataToTrace({ difference, trial }: WaitingDifference): boolean {
+  return difference.data !== undefined && !hasInjectedFault(trial.evidence)
 }

@@ -26,6 +26,10 @@ import type { WaitingDifference } from './group/queue.js'
  */
 const KNOWN_BUDGET_FACTOR = 5
 
+/** Experiments with a longer case are slow, so most of them wait until it is reduced. */
+const LONG_CASE_STEPS = 20
+const LONG_CASE_BUDGET_MS = 2_000
+
 /** Triages one mismatch. Unless an explanation settles it first, it is confirmed, reduced, refined and reported. */
 export async function triageMismatch(
   waiting: WaitingDifference,
@@ -52,10 +56,10 @@ export async function triageMismatch(
     investigation: shortenRerunTimeout(found, investigation),
     reduce: () => reduceAndRefine(task),
     report: () => reduceAndReport(task),
-    continueWith: (other, how) =>
+    continueWith: (other) =>
       triageMismatch(
         { ...other, original: waiting.original ?? difference },
-        { ...context, investigation: { ...context.investigation, ...how, rerunBudget } },
+        { ...context, investigation: { ...context.investigation, rerunBudget } },
         untried,
       ),
   }
@@ -68,17 +72,31 @@ export async function triageMismatch(
 
 async function reduceAndReport(task: TriageTask): Promise<Cause | undefined> {
   const { context, waiting } = task
-  const result = await retryUntilReachable(task, () => reduceAndRefine(task))
+  const skipsReduction = context.reduceLater && !waiting.trial.evidence.concurrent
+  const own = skipsReduction ? withoutReduction(task) : task
+  const result = await retryUntilReachable(task, () => reduceAndRefine(own))
   const cause = context.conclude(waiting, result)
   const finding = typeof cause === 'string' && result.kind === 'finding' ? result : undefined
+  if (finding && skipsReduction) context.reduceLater?.(finding, waiting)
   for (const explanation of EXPLANATIONS)
     await ignoreLossOrInterrupt(async () => {
-      const rerun = await withinBudget(task, async (limited) =>
+      const rerun = await withinBudget(own, async (limited) =>
         explanation.uncover?.(limited, finding),
       )
       if (rerun) await context.consider(rerun)
     })
   return cause
+}
+
+function withoutReduction(task: TriageTask): TriageTask {
+  const { investigation, found } = task
+  const { stepIndex = found.trial.evidence.plan.steps.length } = found.mismatch
+  const budgetMs = Math.min(investigation.reduceBudgetMs, LONG_CASE_BUDGET_MS)
+  const rerunBudget =
+    stepIndex > LONG_CASE_STEPS
+      ? new FindingBudget(budgetMs, investigation.nowMs)
+      : investigation.rerunBudget
+  return { ...task, investigation: { ...investigation, rerunBudget, skipsReduction: true } }
 }
 
 async function reduceAndRefine(task: TriageTask): Promise<InvestigationResult> {

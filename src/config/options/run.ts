@@ -146,12 +146,13 @@ export const RUN = {
       ...READING,
       Budget: '',
       '--duration <time>': {
-        description: 'stop after this time, such as 90s or 10m (default: 60s)',
+        description:
+          'stop after this time, such as 90s or 10m (default: 60s, and up to 2m more to confirm findings)',
         type: CAMPAIGN_DURATION,
         hasVariable: true,
         config: {
           duration:
-            'The time after which `run` stops, such as `90s` or `10m`. A number means seconds. Default: `60s`, or no limit if `cases` is set.',
+            'The time after which `run` stops, such as `90s` or `10m`. A number means seconds. Default: `60s` and up to two more minutes to confirm findings, or no limit if `cases` is set.',
         },
         api: { durationMs: true },
         setting: 'durationMs',

@@ -66,7 +66,7 @@ export interface Investigation {
   readonly confirm: number
   /** The time for the reruns of one finding that do not decide the verdict. 0 disables them. */
   readonly reduceBudgetMs: number
-  /** Set if the case is short already, and other wrong data needs the time. Its write is still looked for. */
+  /** Set if other mismatches need the time. The wrong write and the component at fault are still looked for. */
   readonly skipsReduction?: boolean
   /** What is left of that time. Set once the triage of a mismatch has begun. */
   readonly rerunBudget?: FindingBudget

@@ -5,6 +5,7 @@ import { formatValueSymptom } from '../../core/value-format.js'
 import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { getFindingGroup } from '../../report/display-group.js'
 import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../../report/findings.js'
+import { rankHarm } from '../../report/harm.js'
 import type { InvestigationResult } from '../confirm/investigation.js'
 import { confirmLaggingResponses, findFirstLagging } from '../confirm/lagging-responses.js'
 import { isInternalStatement, type Losses } from '../confirm/losses.js'
@@ -24,6 +25,7 @@ import { computeResultsId } from '../group/identity/answers-id.js'
 import { buildDifferenceKey, type DifferenceKey } from '../group/identity/difference-key.js'
 import { getCulpritSql } from '../group/identity/signature.js'
 import { getWaitingGroup, Queue, type WaitingDifference } from '../group/queue.js'
+import { type FindingPlace, Reductions } from '../group/reductions.js'
 import { buildSymptomKey, Repeats } from '../group/repeats.js'
 import { buildUnreduced } from '../group/unreduced.js'
 import { excuseDifference, isExcused, listObservations } from './excuses.js'
@@ -38,8 +40,11 @@ export class Conclusions {
   readonly repeats = new Repeats()
   /** Maps each symptom to the id of the finding that was reported for it without triage. */
   private readonly untriaged = new Map<string, string>()
-  /** The display groups of the findings that fail the run. */
-  private readonly groups: Set<string>
+  /** The findings that fail the run, by id. */
+  private readonly places = new Map<string, FindingPlace>()
+  readonly reductions = new Reductions(this.places)
+  /** The waiting groups whose triage has led to a finding that fails the run. */
+  private readonly explained = new Set<string>()
   private readonly byResultsId: ReadonlyMap<string, string>
   /** The excuse of each finding that does not fail the run, by id. */
   private readonly external = new Map<string, Excuse>()
@@ -57,7 +62,13 @@ export class Conclusions {
     const closed = before.flatMap((event) => (event.type === 'finding-closed' ? event : []))
     this.repeats.addLogged(before)
     for (const { id, blame, attribution } of closed) this.noteBlame(id, blame, attribution)
-    this.groups = new Set(closed.filter(isCounted).map((one) => getFindingGroup(one)))
+    for (const one of closed.filter(isCounted)) {
+      this.places.delete(one.replaces ?? '')
+      this.places.set(one.id, {
+        group: getFindingGroup(one),
+        harm: rankHarm({ ...one, oracle: '' }),
+      })
+    }
     this.byResultsId = new Map(
       before.flatMap((event) => {
         const isSeen = event.type === 'finding-closed' || event.type === 'finding-seen'
@@ -67,7 +78,28 @@ export class Conclusions {
   }
 
   get count(): number {
-    return this.groups.size
+    return new Set([...this.places.values()].map(({ group }) => group)).size
+  }
+
+  private place(finding: Finding): void {
+    const { id } = finding
+    const isReduced = finding.reduction !== undefined || this.places.get(id)?.isReduced
+    this.places.set(id, { ...findPlace(finding, this.sides), isReduced })
+  }
+
+  /** Notes what the triage of a mismatch has led to. */
+  noteCause(waiting: WaitingDifference, cause: Cause | undefined): void {
+    if (typeof cause === 'string' && !this.external.has(cause))
+      this.explained.add(getWaitingGroup(waiting))
+  }
+
+  /** Whether a mismatch would be printed as a finding of its own, although triage has explained one like it. */
+  private isExplainedElsewhere(waiting: WaitingDifference): boolean {
+    if (this.count === 0 || waiting.difference.regressionGroup !== undefined) return false
+    if (!this.explained.has(getWaitingGroup(waiting))) return false
+    const { sides } = this
+    const { group } = findPlace(buildUnreduced(waiting, { sides, from: undefined }), sides)
+    return ![...this.places.values()].some((one) => one.group === group)
   }
 
   /** Queues one difference, unless it is known or repeats a finding. */
@@ -108,7 +140,7 @@ export class Conclusions {
     const runs = { seen: 1, of: 1, instead: [] }
     const finding = buildFinding(found, { from: this.originOf(from), sides: this.sides, runs })
     this.lateId = finding.id
-    this.groups.add(getGroup(finding, this.sides))
+    this.place(finding)
     this.record.finding(finding, { difference, others: all, trial, from })
     this.settle(finding.id, { difference: late })
     return step
@@ -145,7 +177,7 @@ export class Conclusions {
           )
       // A connection lost during one of goldeneye's internal statements may only mean that someone
       // restarted the server.
-      else if (isInternalStatement(waiting) || isListed) {
+      else if (isInternalStatement(waiting) || isListed || this.isExplainedElsewhere(waiting)) {
         if (!listed.has(symptom)) this.record.seen(difference, getDifferenceSql(difference), from)
         listed.add(symptom)
         if (this.count > 0) for (const one of [waiting, ...alike]) this.settle('', one)
@@ -210,7 +242,7 @@ export class Conclusions {
   reportUnreduced(waiting: WaitingDifference, observed: string, apart?: string): string {
     const from = this.originOf(waiting.from)
     const finding = buildUnreduced(waiting, { from, sides: this.sides, observed, apart })
-    this.groups.add(getGroup(finding, this.sides))
+    this.place(finding)
     this.record.finding(finding, waiting)
     this.noteBlame(finding.id, undefined)
     this.settle(finding.id, waiting)
@@ -273,7 +305,8 @@ export class Conclusions {
     this.repeats.addMismatch(id, difference)
     this.repeats.addReduced(member)
     if (elsewhere === undefined && conclusion.write) this.repeats.addWrite(member, conclusion.write)
-    if (elsewhere === undefined) this.groups.add(getGroup(conclusion, this.sides))
+    if (conclusion.replaces !== undefined) this.places.delete(conclusion.replaces)
+    if (elsewhere === undefined) this.place(conclusion)
     this.record.finding(conclusion, waiting)
     this.noteBlame(id, attribution?.blame, attribution?.sentence)
     this.repeats.addMembers(id, [difference, original])
@@ -326,19 +359,22 @@ function buildKnownOccurrence(
   return { known, oracle, kind, shows: way, isReduced }
 }
 
-function getGroup(finding: Finding, { profile }: LearningSides): string {
-  const { id, oracle, mismatch, write, trial, attribution } = finding
+function findPlace(finding: Finding, { profile }: LearningSides): FindingPlace {
+  const { id, oracle, mismatch, write, trial, attribution, status } = finding
   const { evidence } = trial
   const steps = describeStepsForReport(evidence)
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: profile.types })
-  return getFindingGroup({
+  const shown = {
     id,
+    oracle,
     mismatch,
     write,
     steps,
     sighting,
+    status,
     diagnosis: attribution?.diagnosis,
-  })
+  }
+  return { group: getFindingGroup(shown), harm: rankHarm(shown) }
 }
 
 function getDifferenceSql({ mismatch, evidence }: CaseDifference): string {

@@ -37,10 +37,7 @@ export interface TriageTask {
   /** Reduces and reports the mismatch, without trying further explanations. */
   report(): Promise<Cause | undefined>
   /** Triages a different mismatch in its place, with the explanations that follow. */
-  continueWith(
-    other: WaitingDifference,
-    how?: Pick<Investigation, 'skipsReduction'>,
-  ): Promise<Cause | undefined>
+  continueWith(other: WaitingDifference): Promise<Cause | undefined>
 }
 
 /** What explains a mismatch: the id of a finding, or a known difference. */
@@ -57,10 +54,8 @@ export interface InvestigatorContext {
   readonly stale: Map<StaleResultBug, Cause | undefined>
   /** The steps after whose response the server exited. */
   readonly crashingSteps: Set<Step | undefined>
-  /** Whether other mismatches wait, and the run has little time for each. */
-  readonly isCrowded: boolean
-  /** Reduces the case of a finding once nothing else waits. */
-  readonly reduceLater: (id: string, waiting: WaitingDifference) => void
+  /** Set if other mismatches wait. The finding is then only confirmed, and this takes it for a later reduction. */
+  readonly reduceLater?: (finding: Finding, waiting: WaitingDifference) => void
   /** The findings whose wrong write is known. */
   readonly reportedWrites: readonly ReportedWrite[]
   /** The settings of triage, before they are adapted to one mismatch. */

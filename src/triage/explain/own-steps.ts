@@ -1,12 +1,19 @@
 import type { CombinationLabel } from '../../core/combination.js'
+import { type Evidence, statusBefore } from '../../core/history.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import type { Step } from '../../core/plan.js'
+import { comparesServers } from '../../core/verdict.js'
 import { tryPlan } from '../../execute/both-sides/trial.js'
-import type { CaseDifference } from '../group/case-difference.js'
+import { isRead } from '../../sql/statement-kind.js'
+import { type CaseDifference, findOwner } from '../group/case-difference.js'
 import { listCaseDifferences } from '../group/differences.js'
+import { buildBaseSymptomKey } from '../group/identity/difference-key.js'
 import type { WaitingDifference } from '../group/queue.js'
+import { generateDependencySlices } from '../reduce/plans/slice.js'
 import { generateStateSlices } from '../reduce/plans/state-slice.js'
 import { normalizePlan } from '../reduce/plans/tidy.js'
+import { getStepSql } from '../reduce/plans/transactions.js'
+import { truncateEvidenceAfterStep } from '../reduce/up-to-mismatch.js'
 import {
   type Explanation,
   retryUntilReachable,
@@ -14,18 +21,19 @@ import {
   type TriageTask,
 } from './explanation.js'
 
-/** If a final state has several differences, each is triaged with only the steps that it depends on. */
+/**
+ * Reruns a mismatch with only the steps that it depends on: its smoke check or its combination, and their setup. That
+ * separates the differences of a final state, and gives a finding a short case until it is reduced.
+ */
 export const ownSteps: Explanation = {
   async explain(task) {
     const { context, waiting } = task
     const { data, mismatch } = waiting.difference
-    if (!data?.owner && !mismatch[LOCATION]?.part) return undefined
+    const isPart = data?.owner !== undefined || mismatch[LOCATION]?.part !== undefined
+    if (!isPart && !context.reduceLater) return undefined
     const alone = await retryUntilReachable(task, () => searchCause(task, reproduceAlone))
     if (!alone) return undefined
-    const narrowed = { ...waiting, ...alone, whole: waiting.trial }
-    const skipsReduction = data?.owner !== undefined && context.isCrowded
-    const cause = await task.continueWith(narrowed, { skipsReduction })
-    if (typeof cause === 'string' && skipsReduction) context.reduceLater(cause, narrowed)
+    const cause = await task.continueWith({ ...waiting, ...alone, whole: waiting.trial })
     if (typeof cause === 'string') context.repeat(cause, waiting.difference)
     return { cause }
   },
@@ -34,39 +42,85 @@ export const ownSteps: Explanation = {
 async function reproduceAlone({
   waiting: { difference, trial },
   context: { sides, known },
-  investigation: { settings },
+  investigation: { settings, oracles },
 }: TriageTask): Promise<Pick<WaitingDifference, 'trial' | 'difference' | 'others'> | undefined> {
   const { plan } = trial.evidence
+  // Confirmation must know what the other oracles find, so that it can ignore that.
+  const judges = comparesServers(difference.oracle, trial.evidence) ? [difference.oracle] : oracles
   for (const steps of listGuesses(difference)) {
     const smaller = normalizePlan({ ...plan, steps })
     if (!smaller || (steps.length === plan.steps.length && !difference.data?.owner)) continue
-    const rerun = await tryPlan(smaller, sides, [difference.oracle], settings)
+    const rerun = await tryPlan(smaller, sides, judges, settings)
     const { all } = listCaseDifferences(rerun, sides.profile, known)
-    const same = all.find(
-      ({ data, key }) =>
-        data?.object === difference.data?.object &&
-        data?.owner?.number === difference.data?.owner?.number &&
-        key.effect === difference.key.effect,
-    )
+    const same = all.find((one) => isSameAlone(one, difference))
     if (same) return { trial: rerun, difference: same, others: all }
   }
   return undefined
 }
 
-/** Smallest first, without repeats. */
-function listGuesses({ data, evidence, mismatch }: CaseDifference): readonly (readonly Step[])[] {
-  const number = data?.owner?.number
-  const own = evidence.plan.steps.filter(
-    (step) =>
-      number === undefined ||
-      step.kind !== 'statement' ||
-      (step.statement.combination?.number ?? number) === number,
+function isSameAlone(one: CaseDifference, sought: CaseDifference): boolean {
+  if (one.oracle.name !== sought.oracle.name) return false
+  if (sought.mismatch.stepIndex === undefined)
+    return (
+      one.data?.object === sought.data?.object &&
+      one.data?.owner?.number === sought.data?.owner?.number &&
+      one.key.effect === sought.key.effect
+    )
+  return (
+    one.key.skeleton === sought.key.skeleton &&
+    buildBaseSymptomKey(one.key) === buildBaseSymptomKey(sought.key)
   )
-  const slice = [...generateStateSlices(own, mismatch)].at(-1) ?? own
-  const smallest = slice.map((step) => keepOwnRows(step, data?.owner))
-  return smallest.every((step, at) => step === own[at]) && smallest.length === own.length
-    ? [own]
-    : [smallest, own]
+}
+
+/** Smallest first, without repeats. */
+function listGuesses(difference: CaseDifference): readonly (readonly Step[])[] {
+  const all = difference.data ? listGuessesForState(difference) : listGuessesForStep(difference)
+  const isSame = (one: readonly Step[], other: readonly Step[] = []): boolean =>
+    one.length === other.length && one.every((step, at) => step === other[at])
+  return all.filter((one, at) => !isSame(one, all[at - 1]))
+}
+
+function listGuessesForState({ data, evidence, mismatch }: CaseDifference): (readonly Step[])[] {
+  const own = keepOwnSteps(evidence.plan.steps, data?.owner)
+  const slice = addAborts([...generateStateSlices(own, mismatch)].at(-1) ?? own, own, evidence)
+  return [slice.map((step) => keepOwnRows(step, data?.owner)), own]
+}
+
+function listGuessesForStep(difference: CaseDifference): (readonly Step[])[] {
+  const { evidence, mismatch } = difference
+  const { stepIndex } = mismatch
+  if (stepIndex === undefined || evidence.plan.clients) return []
+  const owner = findOwner(difference)
+  const own = keepOwnSteps(truncateEvidenceAfterStep(evidence, stepIndex).plan.steps, owner)
+  const last = own.slice(-1)
+  const slices = [...generateDependencySlices(own)]
+  const [smallest = own] = slices
+  const needed = addAborts(slices.at(-1) ?? own, own, evidence)
+  const isQuery = (step: Step): boolean => step.kind === 'statement' && isRead(getStepSql(step))
+  // A query that names no object of the case seldom needs its settings.
+  const isAlone = last.every(isQuery) && !smallest.some((step) => /^CREATE/i.test(getStepSql(step)))
+  const guesses = [...(isAlone ? [last] : []), smallest, needed].map((steps) =>
+    steps.map((step) => keepOwnRows(step, owner)),
+  )
+  return owner ? [...guesses, own] : guesses
+}
+
+/** A statement that aborts its transaction matters to the later ones, whatever objects it names. */
+function addAborts(slice: readonly Step[], own: readonly Step[], { plan, reference }: Evidence) {
+  const aborts = plan.steps.filter(
+    (_, at) => reference.records[at]?.status === 'E' && statusBefore(reference, at) === 'T',
+  )
+  const kept = new Set([...slice, ...aborts])
+  return aborts.length === 0 ? slice : own.filter((step) => kept.has(step))
+}
+
+function keepOwnSteps(steps: readonly Step[], owner: CombinationLabel | undefined) {
+  return steps.filter(
+    (step) =>
+      !owner ||
+      step.kind !== 'statement' ||
+      (step.statement.combination ?? owner).number === owner.number,
+  )
 }
 
 /** A shared table starts with the rows of all combinations. The first value of each is its key. */

@@ -1,5 +1,8 @@
+import { findMismatchOwners, ownsAnyRow } from '../../compare/combination-owners.js'
 import type { WrongData } from '../../compare/wrong-data.js'
+import type { CombinationLabel } from '../../core/combination.js'
 import type { Evidence } from '../../core/history.js'
+import { LOCATION } from '../../core/mismatch-location.js'
 import { statementAt } from '../../core/plan.js'
 import type { Mismatch, Oracle } from '../../core/verdict.js'
 import { isRead, statementKind } from '../../sql/statement-kind.js'
@@ -21,6 +24,8 @@ export interface CaseDifference {
   readonly regressionGroup?: string
   /** For a read in a smoke check, the kind of write that it verifies. It repeats only reads after the same kind. */
   readonly verifiedWrite?: string
+  /** The statement has a wrong response, and the final state shows that it also left wrong rows. */
+  readonly leavesWrongRows?: true
   /** For a final state, the part that this difference stands for. */
   readonly data?: WrongData
   /** With `data`: its name, those of all parts, and the oracle's mismatches that they replace. */
@@ -40,4 +45,16 @@ export function markVerifiedWrite(difference: CaseDifference): CaseDifference {
   )
   if (!write || !read || isRead(write) || !isRead(read)) return difference
   return { ...difference, verifiedWrite: statementKind(write) }
+}
+
+/** The combination of a mismatch's statement or row. A query of a shared table may have the wrong rows of several. */
+export function findOwner({
+  data,
+  evidence,
+  mismatch,
+}: CaseDifference): CombinationLabel | undefined {
+  if (data) return data.owner
+  const owners = findMismatchOwners(evidence, mismatch)
+  const row = { columns: ['k'], rows: [mismatch[LOCATION]?.row ?? []] }
+  return owners.find((one) => ownsAnyRow(one, row)) ?? owners[0]
 }

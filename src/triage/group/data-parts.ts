@@ -1,10 +1,12 @@
 import { listStepIdentifiers } from '../../compare/affected-objects.js'
+import { hasConsequences } from '../../compare/consequences.js'
 import { listWrongData, type WrongData } from '../../compare/wrong-data.js'
 import type { Evidence } from '../../core/history.js'
+import { isSuccess } from '../../core/outcome.js'
 import { listOwnSteps } from '../../core/plan.js'
-import { getObjectName, type NodeState, type StateContents } from '../../core/state.js'
+import { getObjectName, type NodeState, ROWS_KEY, type StateContents } from '../../core/state.js'
 import type { Oracle } from '../../core/verdict.js'
-import { listStatementKinds } from '../../sql/statement-kind.js'
+import { isRead, listStatementKinds } from '../../sql/statement-kind.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import { mayFollowWrite } from '../explain/symptoms.js'
 import type { CaseDifference } from './case-difference.js'
@@ -64,6 +66,27 @@ export function markReadsOfWrongData(all: readonly CaseDifference[]): readonly C
     const read = parts.filter(({ object }) => listStepIdentifiers(step).includes(object))
     const suspects = [...new Set(read.map((data) => describeSuspects(data, one)))].join()
     return suspects && key.kind !== 'affected-rows' ? { ...one, key: { ...key, suspects } } : one
+  })
+}
+
+/** A response that only seems incomplete may belong to a lost write, which the final state of its case shows. */
+export function markWrongWrites(all: readonly CaseDifference[]): readonly CaseDifference[] {
+  let parts: readonly WrongData[] | undefined
+  return all.map((one) => {
+    const { evidence, mismatch, key } = one
+    const step = evidence.plan.steps[mismatch.stepIndex ?? -1]
+    if (step?.kind !== 'statement' || one.known || evidence.concurrent || key.kind !== 'outcome')
+      return one
+    if (isRead(step.statement.sql) || !hasConsequences(mismatch, evidence)) return one
+    parts ??= listWrongData(evidence, 'state')
+    const isOwn = ({ object, owner, keys }: WrongData): boolean =>
+      keys.some((name) => name.startsWith(ROWS_KEY)) &&
+      listStepIdentifiers(step).includes(object) &&
+      (!owner || owner.number === step.statement.combination?.number)
+    const hasFailed = evidence.subject.records[mismatch.stepIndex ?? -1]?.outcomes.some(
+      (outcome) => !isSuccess(outcome),
+    )
+    return !hasFailed && parts.some(isOwn) ? { ...one, leavesWrongRows: true } : one
   })
 }
 

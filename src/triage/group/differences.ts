@@ -18,7 +18,12 @@ import type { Trial } from '../../execute/both-sides/trial.js'
 import { isConclusiveWithoutRerun } from '../../execute/both-sides/unanswered.js'
 import { KnownDifferences } from '../excuse/known/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
-import { dropEffectsOfEmptiedNode, markReadsOfWrongData, splitFinalStates } from './data-parts.js'
+import {
+  dropEffectsOfEmptiedNode,
+  markReadsOfWrongData,
+  markWrongWrites,
+  splitFinalStates,
+} from './data-parts.js'
 import { dropLaterReads } from './diverged-tables.js'
 import { computeResultsId } from './identity/answers-id.js'
 import {
@@ -95,7 +100,7 @@ export function listCaseDifferences(
     trial.evidence,
     known,
   )
-  const all = splitFinalStates(markReadsOfWrongData(independent), known)
+  const all = splitFinalStates(markReadsOfWrongData(markWrongWrites(independent)), known)
   if (!all.some(({ mismatch }) => isOutage(mismatch))) return { all, blockedAt }
   // After an outage every statement is lost and every client stalls. Keep one such difference,
   // preferably the server's own report, which explains the most.

@@ -10,7 +10,12 @@ import type { CandidateCounts } from '../reduce/candidates.js'
 import type { Reduction } from '../reduce/plans/reduce.js'
 import { buildDifferenceKey, type DifferenceKey } from './identity/difference-key.js'
 import { collectFindingFacts } from './identity/finding-facts.js'
-import { computeDataId, computeFindingId, formatSignatureLines } from './identity/fingerprint.js'
+import {
+  computeDataId,
+  computeFindingId,
+  computeWriteId,
+  formatSignatureLines,
+} from './identity/fingerprint.js'
 import type { FoundMismatch } from './identity/signature.js'
 
 /**
@@ -22,6 +27,8 @@ export interface Finding extends Omit<ReproductionCounts, 'last'> {
   readonly id: string
   /** The id from releases that ignored the effect of wrong data, if it differs. */
   readonly formerId?: string
+  /** The id from releases that ignored the form of the write, if it differs. It equals `formerId`. */
+  readonly sharedId?: string
   /** The id under which the same case was reported before it was reduced. */
   readonly replaces?: string
   /** The oracle that reports the reduced case. It may differ from the one that reported the original. */
@@ -78,7 +85,8 @@ export function buildFinding(
   const { evidence } = trial
   const facts = collectFindingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
   const formerId = computeFindingId(facts)
-  const id = computeDataId(formerId, facts, reduction?.minimal === true)
+  const dataId = computeDataId(formerId, facts, reduction?.minimal === true)
+  const id = dataId === formerId ? computeWriteId(dataId, facts) : dataId
   const { seen = 0, of = 0, instead = [] } = runs ?? {}
   // A case that is still large may hit a flaky bug in each of its few runs, and so only seem deterministic.
   const mayMiss = seen > 0 && (seen < of || plan.clients || reduction?.minimal === false)
@@ -90,6 +98,7 @@ export function buildFinding(
     kind: 'finding',
     id,
     ...(formerId !== id && { formerId }),
+    ...(dataId !== id && { sharedId: dataId }),
     oracle: oracle.name,
     signature: formatSignatureLines(facts),
     mismatch,

@@ -1,9 +1,9 @@
 import { type CaseId, listOwnSteps } from '../../core/plan.js'
-import { FIRST_DEFERRABLE_RANK, severityRankForOracle } from '../../core/severity.js'
+import { FIRST_DEFERRABLE_RANK, severityRank, severityRankForOracle } from '../../core/severity.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { getDisplayGroup } from '../../report/display-group.js'
-import { controlsTransaction } from '../../sql/statement-kind.js'
-import type { CaseDifference } from './case-difference.js'
+import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
+import { type CaseDifference, findOwner } from './case-difference.js'
 import { isSystematicMismatch } from './identity/difference-key.js'
 import { getCulpritSql } from './identity/signature.js'
 import { listWriteNames } from './identity/write-kind.js'
@@ -49,25 +49,30 @@ export class Queue {
 
   /** Whether a wrong result, crash or hang waits. */
   get isUrgent(): boolean {
-    return [...this.waiting.values()].some(
-      (one) => rankDifferenceSeverity(one) < FIRST_DEFERRABLE_RANK,
-    )
+    return this.some((one) => rankDifferenceSeverity(one) < FIRST_DEFERRABLE_RANK)
   }
 
   /** Whether a mismatch waits behind another with its fingerprint. */
   get hasAlike(): boolean {
-    return [...this.waiting.values()].some(({ alike }) => alike?.length)
+    return this.some(({ alike = [] }) => alike.length > 0)
   }
 
   get hasNewGroup(): boolean {
-    return [...this.waiting.values()].some((one) => !this.taken.has(getWaitingGroup(one)))
+    return this.some((one) => this.isNew(one))
   }
 
   /** Whether a combination has wrong data whose group has had no triage yet. */
   get hasNewData(): boolean {
-    return [...this.waiting.values()].some(
-      (one) => one.difference.data?.owner && !this.taken.has(getWaitingGroup(one)),
-    )
+    return this.some((one) => one.difference.data?.owner !== undefined && this.isNew(one))
+  }
+
+  /** Whether no mismatch of its group has had triage. */
+  isNew(one: WaitingDifference): boolean {
+    return !this.taken.has(getWaitingGroup(one))
+  }
+
+  some(isWanted: (one: WaitingDifference) => boolean): boolean {
+    return [...this.waiting.values()].some(isWanted)
   }
 
   has(difference: CaseDifference): boolean {
@@ -86,8 +91,8 @@ export class Queue {
     return before === undefined
   }
 
-  take(): WaitingDifference | undefined {
-    const [next] = this.all
+  take(isWanted: (one: WaitingDifference) => boolean = () => true): WaitingDifference | undefined {
+    const next = this.all.find(isWanted)
     if (!next) return undefined
     this.taken.set(getWaitingGroup(next), (this.taken.get(getWaitingGroup(next)) ?? 0) + 1)
     return this.takeLike(next.difference)
@@ -121,18 +126,24 @@ export function getWaitingGroup({ difference }: WaitingDifference): string {
   return group
 }
 
-/** Wrong data gets a turn for each effect and each kind of write that its combination has. */
-function guessWrites({ data, evidence: { plan }, key }: CaseDifference): string {
-  if (!data) return ''
-  const steps = data.owner ? listOwnSteps(plan, data.owner) : []
+/** Wrong data gets a turn for each effect and each kind of write that may have left it. */
+function guessWrites(difference: CaseDifference): string {
+  const { data, evidence, key, mismatch, verifiedWrite, leavesWrongRows } = difference
+  const { plan } = evidence
+  if (leavesWrongRows) return ` | wrong rows | ${statementKind(getCulpritSql(mismatch, plan))}`
+  if (verifiedWrite) return ` | after ${verifiedWrite}`
+  if (!data && !key.suspects) return ''
+  const owner = findOwner(difference)
+  const steps = owner ? listOwnSteps(plan, owner) : []
   const names = listWriteNames({ ...plan, steps }, key.effect)
   const writes = names.filter((name) => name !== 'SELECT' && !controlsTransaction(name))
   return ` | ${key.effect} | ${[...new Set(writes)].sort()}`
 }
 
 function rankDifferenceSeverity({
-  difference: { key, evidence, mismatch },
+  difference: { key, evidence, mismatch, leavesWrongRows },
 }: WaitingDifference): number {
+  if (leavesWrongRows) return severityRank('state')
   // Diverging nodes explain much of what else goes wrong, and a sequential case can be reduced.
   if (key.kind === 'nodes' && !evidence.concurrent)
     return severityRankForOracle(key.oracle, key.kind) - 1 / 4

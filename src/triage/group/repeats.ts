@@ -32,6 +32,7 @@ export function buildMismatchFingerprint({
   regressionGroup,
   verifiedWrite,
   data,
+  leavesWrongRows,
 }: CaseDifference): string {
   if (regressionGroup !== undefined) return regressionGroup
   const hasNoStatement = evidence.concurrent !== undefined && mismatch.stepIndex === undefined
@@ -40,6 +41,7 @@ export function buildMismatchFingerprint({
   if (key.kind === 'nodes' && mismatch.facts?.detail) return `${buildSymptomKey(key)} emptied`
   if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle, table])
   if (data?.owner) return JSON.stringify([buildSymptomKey(key), key.suspects])
+  if (leavesWrongRows) return JSON.stringify([buildSymptomKey(key), key.skeleton, 'wrong rows'])
   if (key.operations) return JSON.stringify([buildSymptomKey(key), key.operations])
   if (isSystematicMismatch(key) || key.kind === 'invariant') return buildSymptomKey(key)
   const { skeleton, format, edge, suspects } = key
@@ -196,6 +198,8 @@ export class Repeats {
     const { key } = difference
     if (key.effect && !difference.mismatch.facts?.detail && !difference.regressionGroup)
       return this.byKey.get(buildMismatchFingerprint(difference)) ?? this.findByOwner(difference)
+    // A finding with the same response and right rows must not hide a lost write.
+    if (difference.leavesWrongRows) return this.byKey.get(buildMismatchFingerprint(difference))
     const same =
       this.byKey.get(buildMismatchFingerprint(difference)) ??
       this.byKey.get(buildSymptomKey(key)) ??

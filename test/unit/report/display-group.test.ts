@@ -156,3 +156,19 @@ test('raw bytes are one problem for all types, and do not hide a wrong date', ()
   expect(find('BIT', '\u0001', FAULTS.rawBytes)).toBe(raw)
   expect(find('DATE', '-0043-03-15')).not.toBe(raw)
 })
+
+test('a BLOB that is sent as its text is one finding, whether or not clients can read it', () => {
+  const groupOf = (expected: string, actual: string) =>
+    getFindingGroup({
+      mismatch: {
+        code: 'wrong-value',
+        summary: '',
+        facts: { type: 'BLOB', cell: { expected, actual } },
+      },
+      steps: [],
+    })
+  const escaped = groupOf('\\x5c', '\\x5c783543')
+  expect(groupOf('\\x4680', '\\x465c783830')).toBe(escaped)
+  expect(groupOf('\\x00ff6162', 'not BLOB: \\x00\\xFFab')).toBe(escaped)
+  expect(groupOf('\\x610062', '\\x61')).not.toBe(escaped)
+})

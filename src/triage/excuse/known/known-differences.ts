@@ -114,7 +114,8 @@ export class KnownDifferences {
       observed,
       attribution,
       formerId,
-    }: Pick<Finding, 'id' | 'formerId' | 'status' | 'observed' | 'attribution'>,
+      sharedId,
+    }: Pick<Finding, 'id' | 'formerId' | 'sharedId' | 'status' | 'observed' | 'attribution'>,
     key: DifferenceKey,
   ): KnownCase | undefined {
     if (status === 'unconfirmed' && observed === undefined) return undefined
@@ -124,7 +125,7 @@ export class KnownDifferences {
       this.find(key) ??
       this.all.find(({ case: { header }, known: { match } }) => {
         const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-        const isSameId = header.finding === id || (!match.effect && header.finding === formerId)
+        const isSameId = [id, match.effect ? sharedId : formerId].includes(header.finding)
         return header.finding !== undefined && isSameId && coversDifference(inAnyStatement, key)
       })
     )

@@ -14,6 +14,7 @@ import {
 } from '../../../sql/statement-kind.js'
 import { type DifferencePattern, describeOutcomeKind } from './difference-pattern.js'
 import { listPreconditions, listProtocolModes } from './preconditions.js'
+import { describeLastWrite } from './write-kind.js'
 
 /** Increment this whenever a change would give an existing finding a different id. */
 const FINGERPRINT_VERSION = 2
@@ -63,6 +64,19 @@ export function computeDataId(id: string, facts: FindingFacts, isMinimal: boolea
   const isLost = effect === predictLostWrite(write ?? '')
   const isNamed = variant !== 'rows' || listVolatileCauses(facts).length > 0
   return isLost || isNamed ? id : hashFindingId([id, effect])
+}
+
+/**
+ * Returns the id of a minimal case of lost data, given one that names only the kinds of its statements. That would be equal
+ * for `CREATE TABLE` and `CREATE TABLE AS`, or for `UPDATE` and `UPDATE ... FROM`, which a server handles separately.
+ */
+export function computeWriteId(id: string, { mismatch, evidence }: FindingFacts): string {
+  const { effect, detail } = mismatch.facts ?? {}
+  // A node that lacks the only table of a case has no tables either, but has lost just that write.
+  const isEmptied = detail !== undefined && evidence.plan.steps.length > 1
+  if (effect === undefined || isEmptied || evidence.concurrent) return id
+  const form = describeLastWrite(evidence.plan, effect)
+  return form.length > 0 ? hashFindingId([id, ...form]) : id
 }
 
 function predictLostWrite(kind: string): DataEffect {

@@ -4,7 +4,12 @@ import type { DataEffect } from '../../../core/mismatch-code.js'
 import type { Plan, Step } from '../../../core/plan.js'
 import { listIdentifiers } from '../../../sql/identifiers.js'
 import { splitStatements } from '../../../sql/split.js'
-import { isRead, listStatementKinds, statementKind } from '../../../sql/statement-kind.js'
+import {
+  controlsTransaction,
+  isRead,
+  listStatementKinds,
+  statementKind,
+} from '../../../sql/statement-kind.js'
 import { readTarget } from '../../../sql/statement-target.js'
 import { tokenizeWithDepth } from '../../../sql/token-depth.js'
 import {
@@ -81,8 +86,9 @@ export class WriteKind {
 
   /** Reports group wrong data by this name and its effect: `INSERT with random()`, `UPDATE in a batch`. */
   get name(): string {
+    const kinds = listWriteKinds(this.plan.steps.at(-1), this.effect)
     return [
-      this.kind,
+      kinds.findLast((kind) => !controlsTransaction(kind)) ?? this.kind,
       this.call && `with ${this.call}`,
       this.features.includes(MULTI_STATEMENT) && 'in a batch',
       this.features.some((one) => one.startsWith('delivery:')) && 'in the extended protocol',
@@ -140,6 +146,20 @@ export function listWriteNames(plan: Plan, effect: DataEffect | undefined): read
     const isQuery = listStatementKinds(sql).join() === 'SELECT' && !/\bnextval\b/i.test(sql)
     return isQuery ? [] : new WriteKind(plan, at, false, effect).name
   })
+}
+
+/** Lists what sets the last write of a plan apart from others of its kind. Empty for a plain write. */
+export function describeLastWrite(plan: Plan, effect: DataEffect): readonly string[] {
+  const isWrite = (step: Step): boolean =>
+    listStepStatementKinds(step).some((kind) => kind !== 'SELECT' && !controlsTransaction(kind))
+  const write = plan.steps.findLast(isWrite)
+  if (!write) return []
+  // Ids have the protocol mode and the volatile function already.
+  const features = listNonTypeFeatures(collectCaseFeatures({ ...plan, steps: [write] })).filter(
+    (one) => !/^(?:delivery|function|statement):/.test(one),
+  )
+  const creates = listWriteKinds(write, effect).filter((kind) => kind.startsWith('CREATE TABLE'))
+  return [...creates, ...features.toSorted()]
 }
 
 /** Lists the other objects that a write reads, also through views, macros and the defaults of its table. */

@@ -1,0 +1,106 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { isReplica, loseWrite, type Misbehavior } from '../../../bench/sensitivity/misbehavior.js'
+import { isCounted } from '../../../src/report/findings.js'
+import { groupByHarm } from '../../../src/report/harm-sections.js'
+import { readRun } from '../../../src/report/render.js'
+import { eventsOf, goldeneye, newPlace } from '../../e2e/cli.js'
+import { writeFixedWorkloads } from '../../e2e/fixed-workloads.js'
+import { useMisbehavingServer } from '../bench/misbehaving.js'
+
+const TABLE = 'CREATE TABLE t (k INTEGER, v VARCHAR);\n'
+const PADDING = `CREATE TABLE other (i INTEGER);\n${'INSERT INTO other VALUES (1);\n'.repeat(12)}`
+const batch = (sql: string) => `-- @batch\n${sql}\n-- @end\n`
+const store = (set: string, value: string) =>
+  `${TABLE}${set};\nINSERT INTO t VALUES (1, CAST(${value} AS VARCHAR));\nSELECT k, v FROM t;`
+
+/** The mild symptoms come first, and their cases are the smaller ones. */
+const CASES = [
+  batch('SELECT 1; SELECT 2'),
+  "SELECT 'nan'::DOUBLE;",
+  store('SET integer_division = true', '7 / 2'),
+  store('SET VARIABLE x = 5', "getvariable('x')"),
+  'SET order_by_non_integer_literal = true;\nSELECT 1 ORDER BY $$text$$;',
+  `${PADDING}${TABLE}BEGIN;\nSELECT 'x'::INTEGER;\nINSERT INTO t VALUES (1, 'a');\nROLLBACK;`,
+  `${PADDING}${TABLE}${batch("BEGIN; INSERT INTO t VALUES (1, 'a'); COMMIT")}`,
+]
+const SUBJECT =
+  'lab:nodes=1,mutant=batch-answered-once+error-ends-transaction+settings-ignored+nan-as-null'
+
+test('each of four bugs is one finding, and all are confirmed alone before any is reduced', async () => {
+  const place = newPlace()
+  writeFixedWorkloads(place, { fixed: CASES })
+  const limits = ['--cases', `${CASES.length}`, '--duration', '10h', '--reduce-budget', '10m']
+  const { code } = await goldeneye(place, [
+    'run',
+    '--subject',
+    SUBJECT,
+    '--workers',
+    '1',
+    ...limits,
+  ])
+  expect(code).toBe(1)
+
+  const events = eventsOf(place)
+  const firstReduction = events.findIndex(({ type }) => type === 'finding-reduced')
+  const confirmed = events.slice(0, firstReduction).filter(({ type }) => type === 'finding-closed')
+  const texts = confirmed.map((one) => String(one.case))
+  expect(confirmed.map(({ status }) => status)).toEqual(confirmed.map(() => 'confirmed'))
+  for (const part of ['BEGIN; INSERT', 'ROLLBACK', 'integer_division', 'nan'])
+    expect(texts).toContainEqual(expect.stringContaining(part))
+  // The lost write looks like the harmless batch, but its case ended without the row.
+  expect(texts.slice(0, 3).join()).toMatch(/CREATE TABLE t .*BEGIN; INSERT/s)
+  expect(texts.join()).not.toContain('other')
+
+  const { findings } = readRun(`${place.folder}/reports/latest`)
+  const findExample = (part: string) =>
+    findings.filter(isCounted).find((one) => one.case.includes(part))
+  for (const part of ['BEGIN; INSERT', "'x'::INTEGER", 'nan'])
+    expect(findExample(part)?.reduced?.minimal).toBe(true)
+  // Its minimal case is a query, which would not show that wrong rows are stored.
+  expect(findExample('SET ')).toMatchObject({
+    diagnosis: 'an earlier SET has no effect',
+    write: { kind: 'INSERT' },
+  })
+  const sections = groupByHarm(findings).map(({ name, findings: own }) => [name, own.length])
+  expect(sections).toEqual([
+    ['Lost or corrupted data', 3],
+    ['Wrong results', 1],
+  ])
+})
+
+test('accepting a CREATE TABLE that is not replicated does not accept CREATE TABLE AS', async () => {
+  const server = await useMisbehavingServer({
+    text: 'CREATE TABLE kept (i BIGINT);\nCREATE TABLE t (c INTEGER);\n',
+    nodes: 2,
+  })
+  const lose = (match: RegExp) => ({ match, on: isReplica, act: loseWrite })
+  const [losesPlain, losesFilled] = [
+    lose(/^CREATE TABLE \S+ \(\w+ INTEGER/),
+    lose(/^CREATE TABLE \S+ AS /),
+  ]
+  const replay = `replay ${server.file} --reduce-budget 10m`
+  const findOnly = async (bug: Misbehavior) => {
+    await server.run(replay, 1, bug)
+    const all = readRun(`${server.place.folder}/reports/latest`).findings
+    expect(all).toHaveLength(1)
+    return all[0]
+  }
+  const plain = await findOnly(losesPlain)
+  const added = await server.runAsIs(
+    `known add ${plain?.id} --issue https://example.org/1 --reason x`,
+    0,
+  )
+  await server.run(replay, 0, losesPlain)
+
+  server.write(server.file, 'CREATE TABLE kept (i BIGINT);\nCREATE TABLE c AS SELECT 1 AS id;\n')
+  const filled = await findOnly(losesFilled)
+  expect(filled?.id).not.toBe(plain?.id)
+  expect(filled?.formerId).toBe(plain?.formerId)
+
+  // An entry from a release that gave both one id accepts what it did then.
+  const file = join(server.place.folder, /\S+\.sql/.exec(added)?.[0] ?? '')
+  writeFileSync(file, readFileSync(file, 'utf8').replace(plain?.id ?? '', plain?.formerId ?? ''))
+  await server.run(replay, 0, losesFilled)
+})

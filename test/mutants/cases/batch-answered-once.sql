@@ -1,0 +1,4 @@
+CREATE TABLE t (k INTEGER);
+-- @batch
+BEGIN; INSERT INTO t VALUES (1); COMMIT
+-- @end

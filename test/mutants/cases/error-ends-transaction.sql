@@ -1,0 +1,6 @@
+-- detected by: state
+CREATE TABLE t (k INTEGER);
+BEGIN;
+SELECT 'x'::INTEGER;
+INSERT INTO t VALUES (1);
+ROLLBACK;

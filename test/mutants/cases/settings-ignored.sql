@@ -1,0 +1,2 @@
+SET integer_division = true;
+SELECT 7 / 2;
