@@ -83,8 +83,11 @@ export function formatUntriaged({ unfollowed, open, finished }: LeftOpen): reado
     }),
     ...unfollowed.map((event) => {
       const statement = event.statement?.replaceAll(/\s+/g, ' ').trim() ?? ''
-      const text = statement && `: ${clip(escapeInvisible(statement), STATEMENT_LENGTH_MAX)}`
-      return `not triaged: ${buildTitle(event)} in ${formatOccurrence(event)}${text}`
+      const title = buildTitle(event)
+      const text = title.includes(statement)
+        ? ''
+        : `: ${clip(escapeInvisible(statement), STATEMENT_LENGTH_MAX)}`
+      return `not triaged: ${title} in ${formatOccurrence(event)}${text}`
     }),
   ]
 }

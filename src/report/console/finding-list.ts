@@ -7,14 +7,10 @@ import { type FindingSummary, isCounted, NOT_TRIAGED } from '../findings.js'
 import { formatFindingStatus, formatOccurrence } from '../format.js'
 import { HARMS } from '../harm.js'
 import { groupByHarm } from '../harm-sections.js'
-import { removePlaceholders } from '../headline/change-format.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
 import { buildTitle } from '../headline/headline.js'
-import { readFinding } from '../headline/headline-input.js'
-import { describeConditions, listNotes } from '../headline/notes.js'
-import { getMismatchSql } from '../headline/statement-format.js'
+import { describeConditions, listNotes, quoteUnnamedSql } from '../headline/notes.js'
 import type { RunSummary } from '../summary.js'
-import { collapseToOneLine } from '../visible.js'
 import { wrapText } from '../wrap-text.js'
 import { type Layout, TEXT_COLUMNS } from './layout.js'
 import { formatCommand } from './next-commands.js'
@@ -105,13 +101,13 @@ function formatTitle(finding: FindingSummary, { paint, columns }: Layout): reado
   ]
 }
 
-/** Follows a headline whose SQL is not printed. If the headline says only `a query`, this line starts to quote it. */
+/** Follows a headline whose SQL is not printed. */
 function formatConditions(finding: FindingSummary, { paint, columns }: Layout): readonly string[] {
   const width = columns - INDENT.length
-  const conditions = describeConditions(finding)
-  const isVague = /\ba query (?!for|that)|\ba query$/i.test(buildTitle(finding))
-  const sql = isVague ? removePlaceholders(getMismatchSql(readFinding(finding))) : ''
-  const lines = [clip(collapseToOneLine(sql), width), ...wrapText(conditions, width)]
+  const lines = [
+    clip(quoteUnnamedSql(finding), width),
+    ...wrapText(describeConditions(finding), width),
+  ]
   return lines.filter(Boolean).map((line) => INDENT + paint('soft', line))
 }
 

@@ -1,6 +1,7 @@
 import { parseCase } from '../../cases/case-file.js'
 import { clip, clipLine } from '../../core/clip.js'
 import { groupBy } from '../../core/group-by.js'
+import type { MismatchFacts } from '../../core/mismatch-code.js'
 import type { Plan } from '../../core/plan.js'
 import { VARYING_KEY } from '../../core/state.js'
 import { isSignificant, tokenize } from '../../sql/lexer.js'
@@ -85,7 +86,7 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
       ? [comment('the client disconnects without COMMIT, and connects again')]
       : []),
     ...listFinalReads(typed),
-    ...(facts.effect && !facts.detail && !typed.write && !typed.reduced?.minimal
+    ...(facts.effect && isOfRows(facts) && !facts.detail && !typed.write && !typed.reduced?.minimal
       ? [comment('it is not known which write causes the difference')]
       : []),
   ]
@@ -127,13 +128,16 @@ function parseSteps(finding: FindingSummary): Plan['steps'] {
 
 /** A wrong final state has no statement that shows it, so the script ends with one. */
 function listFinalReads({ mismatch, write, steps }: TypedFinding): readonly string[] {
-  const { variant, name, isQueryOnly } = mismatch.facts
   const table = write && write.stepIndex === mismatch.stepIndex ? write.table : undefined
-  const isOfRows = variant === 'rows' || `${variant}:` === VARYING_KEY
-  const read = table ?? (mismatch.stepIndex === undefined && isOfRows && !isQueryOnly && name)
+  const read =
+    table ?? (mismatch.stepIndex === undefined && isOfRows(mismatch.facts) && mismatch.facts.name)
   if (!read || steps.length === 0) return []
   const where = mismatch.mismatch === 'nodes' ? '  -- on each node' : ''
   return [escapeInvisible(`SELECT * FROM ${removePlaceholders(read)};${where}`)]
+}
+
+function isOfRows({ variant, isQueryOnly }: MismatchFacts): boolean {
+  return (variant === 'rows' || `${variant}:` === VARYING_KEY) && !isQueryOnly
 }
 
 function isBatch({ text, delivery, driver }: TypedStep): boolean {

@@ -8,7 +8,13 @@ import { removePlaceholders } from './change-format.js'
 import { buildTitle, findUntoldSummary } from './headline.js'
 import { type HeadlineInput, readFinding, type TypedFinding } from './headline-input.js'
 import { formatNameList, listAffectedTypes, listGroupTypes } from './scope.js'
-import { describeProtocolMode, getMismatchSql, getMismatchStep } from './statement-format.js'
+import {
+  describeProtocolMode,
+  getMismatchSql,
+  getMismatchStep,
+  getSqlSentToSubject,
+  nameStatement,
+} from './statement-format.js'
 
 const LIST_LENGTH_MAX = 70
 const NOTE_LENGTH_MAX = 280
@@ -44,6 +50,18 @@ export function describeConditions(logged: HeadlineInput): string {
       .flat()
       .join('; '),
   )
+}
+
+/** Returns the statement on one line if its headline says no more than `a query` or `an INSERT`, and else an empty string. */
+export function quoteUnnamedSql(logged: HeadlineInput): string {
+  const { steps, write, mismatch } = readFinding(logged)
+  const step = steps[(write ?? mismatch).stepIndex ?? -1]
+  const [sql = '', general = ''] = step ? nameStatement(step) : []
+  const title = buildTitle(logged).toLowerCase()
+  // A server's message says more about a failure than the start of the SQL would.
+  const isVague =
+    sql !== general && title.includes(general.toLowerCase()) && !/: |\ba query for /.test(title)
+  return step && isVague ? collapseToOneLine(removePlaceholders(getSqlSentToSubject(step))) : ''
 }
 
 function listConditions(finding: TypedFinding): readonly string[] {

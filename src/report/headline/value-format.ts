@@ -47,6 +47,8 @@ export function describeWrongValue(finding: TypedFinding): Sentences {
   const [expected, actual] = formatCellPair(cell.expected, marked?.text ?? cell.actual)
   const types = nameTypes(listGroupTypes(finding))
   const ofTypes = (text: string) => types.map((all) => `values of type ${all} ${text}`)
+  // Without its example, a sentence must not claim more values than were seen.
+  const ofSome = (text: string) => ofTypes(text).map((sentence) => `some ${sentence}`)
   const example = types.map((all) => `${all}: ${expected} arrives as ${actual}`)
   const { fault, uses = [] } = finding.sighting ?? {}
   const ofQuery = [
@@ -63,15 +65,16 @@ export function describeWrongValue(finding: TypedFinding): Sentences {
       `are described as ${resolvePgTypeName(marked.reads) ?? marked.reads}, but sent in binary`,
     )
   if (marked?.reads)
-    return [`, such as ${actual}`, ''].flatMap((example) =>
-      types.map((all) => `clients misread values of type ${all}${example}`),
-    )
+    return [
+      ...types.map((all) => `clients misread values of type ${all}, such as ${actual}`),
+      ...types.map((all) => `clients misread some values of type ${all}`),
+    ]
   if (uses.length > 0 && !finding.scope) return ofQuery
   if (marked && isUnreadableChange(change))
     return [
       ...ofTypes(`arrive in a wrong format: ${actual} for ${expected}`),
       ...example,
-      ...ofTypes('arrive in a wrong format'),
+      ...ofSome('arrive in a wrong format'),
     ]
   if (getMismatchStep(finding)?.params && finding.steps.length === 1)
     return [
@@ -86,7 +89,7 @@ export function describeWrongValue(finding: TypedFinding): Sentences {
     change.code === 'parts'
       ? `arrive with the wrong ${change.parts[0]}`
       : change.code !== 'replaced' && CHANGES[change.code]
-  return [...example, ...(how ? ofTypes(how) : []), ...ofQuery]
+  return [...example, ...(how ? ofSome(how) : []), ...ofQuery]
 }
 
 const PLAIN_SETUP = ['CREATE TABLE', 'CREATE TYPE', 'INSERT']

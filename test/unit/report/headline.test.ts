@@ -12,7 +12,11 @@ import type { EventStep } from '../../../src/report/events.js'
 import { isPlainRead } from '../../../src/report/headline/behavior.js'
 import { buildTitle, HEADLINE_LENGTH_MAX } from '../../../src/report/headline/headline.js'
 import type { HeadlineInput } from '../../../src/report/headline/headline-input.js'
-import { describeConditions, listNotes } from '../../../src/report/headline/notes.js'
+import {
+  describeConditions,
+  listNotes,
+  quoteUnnamedSql,
+} from '../../../src/report/headline/notes.js'
 
 type Step = string | Partial<EventStep>
 type Given = Partial<HeadlineInput['mismatch']>
@@ -166,7 +170,7 @@ describe('a headline says what the server did', () => {
       ofValue('INTEGER[]'),
     ],
     [
-      'Values of type VARCHAR arrive truncated',
+      'Some values of type VARCHAR arrive truncated',
       value('VARCHAR', 'a'.repeat(99), 'a'.repeat(70)),
       [LONG_QUERY],
       ofValue('VARCHAR'),
@@ -415,6 +419,11 @@ describe('the circumstances go below the headline', () => {
   ])('%s', (expected, given, more) => {
     expect(listNotes(build(given, ['COMMIT'], more))).toEqual([expected])
   })
+})
+
+test('a statement that is too long for its headline is quoted below it', () => {
+  const quote = (sql: string) => quoteUnnamedSql(build(rowCount('1', '0'), [sql]))
+  expect([quote(LONG_QUERY), quote('SELECT 1')]).toEqual([LONG_QUERY, ''])
 })
 
 describe('a headline is never clipped', () => {

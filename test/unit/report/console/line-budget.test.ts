@@ -114,3 +114,31 @@ test('a warning is wrapped and counted, but a command is not wrapped', () => {
   expect(lines.filter(({ length }) => length > 100)).toEqual(commands)
   expect([takeStderrLineCount(), takeStderrLineCount()]).toEqual([lines.length, 0])
 })
+
+test('each of the first five of many findings prints its whole case', () => {
+  const findings = Array.from({ length: 40 }, (_, index) =>
+    findingEvents({
+      id: `GE-${`${index}`.padStart(8, '0')}`,
+      index,
+      kind: `own-${index}`,
+      summary: 'wrong result',
+      reference: '1',
+      subject: '2',
+      steps: ['CREATE TYPE', 'CREATE TABLE', 'INSERT INTO', 'FROM'].map((start) => ({
+        session: 'a',
+        text: `${start} t`,
+        reference: '',
+        subject: '',
+      })),
+    }).map((event) =>
+      event.type === 'finding-closed'
+        ? { ...event, mismatch: { ...event.mismatch, stepIndex: 3 } }
+        : event,
+    ),
+  )
+  const text = printRun(numbered([started, ...SERVER, ...findings.flat()]), 60).join('\n')
+  const whole =
+    /^✗ Wrong .*\n {4}CREATE TYPE t;\n {4}CREATE TABLE t;\n {4}INSERT INTO t;\n {4}FROM t;\n/gm
+  expect(text.match(whole)?.length).toBeGreaterThanOrEqual(5)
+  expect(text.match(/^✗ Wrong /gm)).toHaveLength(40)
+})
