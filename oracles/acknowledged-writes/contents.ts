@@ -17,6 +17,8 @@ interface ExpectedRow {
   readonly by: AnsweredWrite
   /** The updates and deletes of this row that the server rejected. */
   readonly rejected: readonly RejectedChange[]
+  /** What each update that may have been applied has added to the value. */
+  readonly increments?: readonly number[]
 }
 
 interface RejectedChange {
@@ -41,8 +43,13 @@ export function computeExpectedRows(writes: readonly AnsweredWrite[]): ExpectedR
     for (const { key, before, after } of expected.rows) {
       const row = before === null ? undefined : rows.get(key)
       const rejected = row?.rejected ?? []
-      if (end === 'done') rows.set(key, { values: [after], by, rejected })
-      else if (end === 'unknown') rows.set(key, { values: [before, after], by, rejected })
+      const increments = [
+        ...(row?.increments ?? []),
+        ...(row ? [Number(after) - Number(before)] : []),
+      ]
+      if (end === 'done') rows.set(key, { values: [after], by, rejected, increments })
+      else if (end === 'unknown')
+        rows.set(key, { values: [before, after], by, rejected, increments })
       else if (before === null) rows.set(key, { values: [null], by, rejected })
       else if (row) {
         const added = after === null ? null : Number(after) - Number(before)
@@ -124,17 +131,31 @@ function findRejectedCause(value: string | null, row: ExpectedRow): AnsweredWrit
   return undefined
 }
 
+/** Whether the row has this value if some of its updates are applied once more. */
+function isExplainedByRepeats(
+  value: string | null,
+  { values, increments = [] }: ExpectedRow,
+): boolean {
+  const reachable = new Set(values.filter((one) => one !== null).map(Number))
+  for (const added of increments)
+    for (const earlier of [...reachable]) reachable.add(earlier + added)
+  return reachable.has(Number(value))
+}
+
 function describeWrongValue({ key, value, session }: FoundValue, row: ExpectedRow): Mismatch {
   const { values } = row
   const by = findRejectedCause(value, row) ?? row.by
   const [right = null] = values
   // Updates add to a value, so applying one twice makes the value too large.
   const isTwice = value !== null && right !== null && Number(value) > Number(right)
+  const excess = isExplainedByRepeats(value, row)
+    ? 'a write was applied twice'
+    : 'a value exceeds the acknowledged writes'
   const [kind, code, what] =
     by.end === 'refused'
       ? (['stray-commit', 'rejected-write-visible', 'a rejected write was applied'] as const)
       : isTwice
-        ? (['double-commit', 'duplicate-write', 'a write was applied twice'] as const)
+        ? (['double-commit', 'duplicate-write', excess] as const)
         : (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
   const text = (one: string | null) => (one === null ? `no row ${key}` : `${key} | ${one}`)
   const summary = `${what}: written by ${by.session}, read by ${session}`

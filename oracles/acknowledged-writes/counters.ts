@@ -36,8 +36,14 @@ export function checkCounterTotals(
   reads: readonly AskedStatement[],
 ): readonly Mismatch[] {
   return [...groupByCounter(writes)].flatMap(([counter, own]) => [
-    ...checkCounterTotal(counter, own, reads),
+    ...checkCounterTotal(counter, own, { reads, sent: countIncrements(counter, writes) }),
   ])
+}
+
+/** Includes the rejected ones. */
+function countIncrements(counter: string, writes: readonly AnsweredWrite[]): number {
+  return writes.filter(({ expected }) => expected.kind === 'counts' && expected.counter === counter)
+    .length
 }
 
 function* checkCounterOrder(counter: string, writes: readonly AnsweredWrite[]): Iterable<Mismatch> {
@@ -86,7 +92,7 @@ function readReturnedNumber({ outcome, end }: AnsweredWrite): number | undefined
 function* checkCounterTotal(
   counter: string,
   writes: readonly AnsweredWrite[],
-  reads: readonly AskedStatement[],
+  { reads, sent }: { readonly reads: readonly AskedStatement[]; readonly sent: number },
 ): Iterable<Mismatch> {
   const done = writes.filter(({ end }) => end === 'done').length
   for (const { session, outcomes } of reads) {
@@ -95,17 +101,23 @@ function* checkCounterTotal(
     if (!row) continue
     const total = Number(row[1])
     if (total >= done && total <= writes.length) continue
+    // The server may as well have applied the increments that it rejected.
+    const excess =
+      total > sent ? 'a write was applied twice' : 'a value exceeds the acknowledged writes'
     const [kind, code, what] =
       total < done
         ? (['lost-commit', 'lost-write', 'an acknowledged write is lost'] as const)
-        : (['double-commit', 'duplicate-write', 'a write was applied twice'] as const)
+        : (['double-commit', 'duplicate-write', excess] as const)
     const summary = `${what}: an increment of counter ${counter}, read by ${session}`
     yield buildWriteMismatch(
       kind,
       { code, summary },
       {
         right: done === writes.length ? `${done}` : `${done} to ${writes.length}`,
-        found: String(total),
+        found:
+          total > done && sent > writes.length
+            ? `${total}, of ${sent} that were sent`
+            : String(total),
       },
     )
   }

@@ -303,7 +303,8 @@ function describeObject(key: string, own: Replica, other: Replica): string {
   if (digest === undefined) return 'absent'
   if (key.startsWith(VARYING_KEY)) return formatRows(digest, own.tables?.get(key))
   if (!key.startsWith(ROWS_KEY)) return digest
-  if (differsOnlyInDigest(key, own, other)) return `the digest ${quoteString(digest)}`
+  if (differsOnlyInDigest(key, own, other))
+    return digest.replace(/ rows (.*)/s, (_, sum) => ` rows, with the digest ${quoteString(sum)}`)
   const [table, otherTable] = [findRows(key, own), findRows(key, other)]
   if (!table || !otherTable) return digest
   // The table may hold only the rows of one combination.

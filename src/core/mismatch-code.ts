@@ -57,6 +57,7 @@ export const MISMATCH_CODES = [
   'wrong-final-state',
   'nodes-diverge',
   'node-unreadable',
+  'node-stopped',
   'database-missing',
   'database-unexpected',
   'database-lists-diverge',
@@ -183,6 +184,8 @@ export interface MismatchFacts {
   readonly effect?: DataEffect
   /** Set if only a digest or an oracle's query shows the mismatch: no row that was read plainly is wrong. */
   readonly isQueryOnly?: boolean
+  /** For a node that has stopped, the steps that write, from the last one that is known to have reached it. */
+  readonly suspectSteps?: readonly number[]
   /** The statements of concurrent clients that name a wrong row, each with its session and node. */
   readonly touches?: readonly string[]
   /** In a series of faults, the round after which the data first differed: `round 2 (kill n3)`. */

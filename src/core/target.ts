@@ -79,6 +79,8 @@ export interface Scope {
   readonly spreadsWriters?: boolean
   /** Keeps those clients on one node, and makes them wait for earlier commits even if it has not been seen to lag. */
   readonly clientsWait?: boolean
+  /** The addresses of the nodes that have stopped applying writes. The case neither uses nor reads them. */
+  readonly stoppedNodes?: readonly string[]
   /** Set while opening a session that uses the target's second login. */
   readonly tenant?: 2
 }
@@ -176,6 +178,8 @@ export interface Target {
    * models and trial runs behave like the target, or undefined if it cannot be installed.
    */
   readonly findLibrary?: () => Promise<string | undefined>
+  /** Set for a server. All its connections share this. */
+  readonly health?: ServerHealth
   /** Each plan runs on this reference first, and is not sent to this target if it crashes there. */
   readonly crashScreen?: { readonly reference: Target; readonly profile: Profile }
   /**
@@ -191,6 +195,12 @@ export interface Target {
    */
   keep?(scope: Scope, folder: string, how?: { readonly isCopy: boolean }): Promise<Kept>
   close(): Promise<void>
+}
+
+/** What the controls of a command have shown about a server. */
+export interface ServerHealth {
+  /** The addresses of the nodes that have stopped applying writes. */
+  readonly stoppedNodes: readonly string[]
 }
 
 /** What lies behind a DuckLake client. */

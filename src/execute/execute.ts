@@ -111,6 +111,7 @@ export async function executePlan(
   execution: Execution,
 ): Promise<History> {
   const scope = {
+    stoppedNodes: target.health?.stoppedNodes,
     ...execution.scope,
     turn: pickNodeNumber(plan, target),
     ...(plan.clients && { hasClients: true }),

@@ -112,7 +112,8 @@ export class Lab implements LabOfNodes {
       nodes: this.nodes,
       log: this.history,
       fault: () => this.fault,
-      isFaulty: (node) => this.hasFault('executes', node) || this.hasFault('keeps-writes', node),
+      isFaulty: (node) =>
+        (['executes', 'keeps-writes', 'stops'] as const).some((kind) => this.hasFault(kind, node)),
     })
   }
 
@@ -286,6 +287,7 @@ export class Lab implements LabOfNodes {
    */
   async mutate(mutations: Mutations): Promise<void> {
     this.mutations = mutations
+    this.replicator.stopped.clear()
     await this.assign()
   }
 
@@ -397,6 +399,7 @@ export class Lab implements LabOfNodes {
       ? recovery.entries
       : applyStartupFault(fault, 'wiped', history.entries)
     this.stoppedOnPurpose.delete(node)
+    this.replicator.stopped.delete(node)
     mkdirSync(directory, { recursive: true })
     const { snapshots } = history
     const kept = node.version > 1 ? applyStartupFault(fault, 'upgraded', entries) : entries

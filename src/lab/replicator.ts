@@ -29,6 +29,8 @@ export class Replicator {
    */
   private isolated: { readonly node: NodeProcess; readonly until: Promise<void> } | undefined
   private faultyCount = 0
+  /** With the follower-stops-applying mutant: the nodes that have met its statement since they started. */
+  readonly stopped = new Set<NodeProcess>()
 
   constructor(private readonly context: ReplicatorContext) {}
 
@@ -42,7 +44,8 @@ export class Replicator {
       CHANGES_ROWS.test(entry.sql)
     for (const node of this.isolated ? [this.isolated.node] : nodes) {
       const isRight = node === from || !isFaulty(node)
-      if (isKept && node !== from) node.replicate([markEntrySkipped(entry)])
+      if ((isKept || this.hasStopped(node, entry)) && node !== from)
+        node.replicate([markEntrySkipped(entry)])
       else node.replicate([isRight ? entry : this.wrong(entry)])
     }
   }
@@ -74,6 +77,13 @@ export class Replicator {
     const { log } = this.context
     for (let left = ISOLATED_PERIODS_MAX; left > 0 && log.lastIndex < index; left -= 1)
       await pause(ISOLATED_MS)
+  }
+
+  private hasStopped(node: NodeProcess, entry: Entry): boolean {
+    const fault = this.context.fault()
+    if (fault?.kind !== 'stops' || !this.context.isFaulty(node)) return false
+    if (entry.kind === 'execute' && fault.statements.test(entry.sql)) this.stopped.add(node)
+    return this.stopped.has(node)
   }
 
   private wrong(entry: Entry): Entry {

@@ -18,6 +18,8 @@ export type ClusterFault =
       readonly statements: RegExp
       readonly every: number
     })
+  /** The node applies nothing from a matching statement on, until it restarts. */
+  | { readonly kind: 'stops'; readonly node: FaultyNode; readonly statements: RegExp }
   /** The node executes its own clients' writes, but does not pass them on. */
   | { readonly kind: 'keeps-writes'; readonly node: FaultyNode }
   /** Volatile functions go into the log as they are, so that each node evaluates them. */

@@ -20,6 +20,10 @@ export const REPLICATION = {
     'each node executes only the statements of its own clients',
     { kind: 'executes', node: 'every', statements: /./, every: 1, times: 0 },
   ),
+  'follower-stops-applying': defineClusterMutant(
+    'one follower applies no more writes after an ADD COLUMN, until it restarts',
+    { kind: 'stops', node: 'follower', statements: /^\s*alter\s+table\b.*\badd\s+column\b/is },
+  ),
   'use-not-replicated': defineClusterMutant(
     "the other nodes execute a session's writes without its USE or search path",
     {

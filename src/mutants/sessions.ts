@@ -7,6 +7,7 @@ import { type ClusterMutant, defineFollowerMutant } from './cluster-fault.js'
 import { defineLostStatementMutant, fakeSuccess } from './proxy/fake-responses.js'
 import { defineRequestMutant, type Interceptor, type ProxyMutant, pass } from './proxy/fault.js'
 import type { ClientRequest } from './proxy/requests.js'
+import { createRewriteInterceptor } from './proxy/rewriting.js'
 
 const LOCK_MS = 2_000
 const POLL_MS = 5
@@ -18,7 +19,7 @@ const DROPS = /^(?:DETACH|DROP SCHEMA)$/
 /** Memory leaked for disconnected clients. */
 const leaked: Buffer[] = []
 
-/** Mutants that only take effect with many concurrent sessions. */
+/** Mutants that only take effect with several sessions. */
 export const SESSIONS = {
   // Every third request, because a session checks its default schema a few statements after setting it.
   'place-leaks': searchPathLeakMutant(
@@ -32,6 +33,19 @@ export const SESSIONS = {
   'place-survives-discard': defineLostStatementMutant(
     'DISCARD ALL keeps the search path, the default database and the settings of a session',
     (sql) => statementKind(sql) === 'DISCARD',
+  ),
+  'inserts-fail-for-good': defineRequestMutant(
+    'after a TRUNCATE, every INSERT of every session fails until the server restarts',
+    () => {
+      let isBroken = false
+      const fail = createRewriteInterceptor((sql) =>
+        statementKind(sql) === 'INSERT' ? "SELECT error('the storage is read-only')" : sql,
+      )
+      return () => (request, connection) => {
+        isBroken ||= hasStatementKind(request, /^TRUNCATE/)
+        return (isBroken ? fail : pass)(request, connection)
+      }
+    },
   ),
   'attach-polls-lock': defineRequestMutant(
     'an ATTACH or CREATE SCHEMA that overlaps with another one waits two seconds before retrying',

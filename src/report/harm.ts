@@ -5,6 +5,7 @@ import type { MismatchCode, MismatchFacts } from '../core/mismatch-code.js'
 import { severityRank, severityRankForOracle } from '../core/severity.js'
 import { changesSchema } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
+import { listNamesAndTypes } from '../values/compare/states.js'
 import type { EventMismatch } from './events.js'
 import { findVerifiedStep } from './headline/behavior.js'
 import { findErrorRow } from './headline/error-row.js'
@@ -91,11 +92,13 @@ function mayBeWrongWrite({ mismatch, steps = [], status }: Judged): boolean {
   return write !== undefined && !changesSchema(statementKind(write.text))
 }
 
-/** Whether an object that holds no data exists, but is described differently. */
+/** Whether an object exists, and only a part of its definition that holds no data is different. */
 function isWrongDefinition({ mismatch }: Judged): boolean {
   if (mismatch.code !== 'wrong-final-state') return false
   const { variant = '', expected, actual } = upgradeMismatch(mismatch).facts
-  return ['index', 'macro', 'view'].includes(variant) && ![expected, actual].includes('absent')
+  if ([expected, actual].includes('absent')) return false
+  if (variant === 'columns') return listNamesAndTypes(expected) === listNamesAndTypes(actual)
+  return ['index', 'macro', 'view', 'constraints'].includes(variant)
 }
 
 /** Returns 0 for the most harmful findings. */

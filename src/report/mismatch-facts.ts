@@ -23,6 +23,7 @@ const factsSchema = z
     alikeNodes: z.array(texts).readonly(),
     effect: z.enum(DATA_EFFECTS),
     isQueryOnly: z.boolean(),
+    suspectSteps: z.array(z.number()).readonly(),
     touches: texts,
     round: z.string(),
     modes: texts,

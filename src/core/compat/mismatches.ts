@@ -59,6 +59,7 @@ const STORED = {
   'server-report': ({ variant = '' }) => variant,
   'wrong-final-state': stateText,
   'nodes-diverge': stateText,
+  'node-stopped': 'a node stopped applying writes',
   'node-unreadable': 'a node cannot read what the other nodes can',
   'database-missing': 'an acknowledged database is not there',
   'database-unexpected': 'a database is there that must not be',

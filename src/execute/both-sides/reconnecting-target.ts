@@ -50,6 +50,10 @@ export class ReconnectingTarget implements AllMembers<Target> {
     return this.target.crashScreen
   }
 
+  get health() {
+    return this.target.health
+  }
+
   get writersWait() {
     return this.target.writersWait
   }

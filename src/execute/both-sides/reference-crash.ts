@@ -6,12 +6,6 @@ import { IN_PROCESS, type TargetFacts } from '../../core/target.js'
 export const REFERENCE_CRASHED = 'the case crashes the reference'
 export const WITHHELD_REASON = `${REFERENCE_CRASHED} (--reference-crashes send allows it)`
 
-const WITHHELD: Outcome = {
-  kind: 'error',
-  errorClass: 'not-sent',
-  message: WITHHELD_REASON,
-}
-
 /** Whether a history comes from standalone DuckDB or a DuckLake client, whose bugs are upstream of any server. */
 export function isStandalone({ target }: Pick<History, 'target'>): boolean {
   return target.address === IN_PROCESS || target.profile === 'ducklake'
@@ -40,11 +34,16 @@ export function hasCrashed(history: History): boolean {
 }
 
 /** Builds the history of a plan that was not sent, so that its statements count as not executed. */
-export function buildWithheldHistory({ steps }: Plan, target: TargetFacts): History {
+export function buildWithheldHistory(
+  { steps }: Plan,
+  target: TargetFacts,
+  message = WITHHELD_REASON,
+): History {
+  const withheld: Outcome = { kind: 'error', errorClass: 'not-sent', message }
   const records = steps.map(({ kind, session }, stepIndex) => ({
     stepIndex,
     session,
-    outcomes: kind === 'statement' ? [WITHHELD] : [],
+    outcomes: kind === 'statement' ? [withheld] : [],
     status: undefined,
     invokedNs: 0n,
     completedNs: 0n,

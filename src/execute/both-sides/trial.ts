@@ -33,6 +33,7 @@ import { executeWithRejections, listPermittedRejections } from './permitted-reje
 import { hasCrashed, REFERENCE_CRASHED } from './reference-crash.js'
 import { findWorstRun } from './retried-runs.js'
 import { judgeSubject, markUpstreamBug } from './shared-mismatches.js'
+import { executeWatched } from './stopped-nodes.js'
 import type { Sides, Trial, TrialSettings } from './trial-settings.js'
 
 export type { Trial }
@@ -65,12 +66,23 @@ function executeAndObserve(
 ): Promise<readonly Trial[]> {
   const { observer } = settings
   const both = describeBothSides(sides, oracles, settings)
-  const execute = (given: BothSides) => executeAndJudge(plan, sides, given)
-  const judge = (evidence: Evidence, some: readonly Oracle[]) =>
-    judgeWithOracles(evidence, sides, some)
+  const judge = (evidence: Evidence, some = oracles) => judgeWithOracles(evidence, sides, some)
+  const execute = (given: BothSides) =>
+    executeWatched({ plan, sides, oracles, settings, judge }, (onStep) =>
+      executeAndJudge(plan, sides, onStep ? addStepListener(given, onStep) : given),
+    )
   return observer
     ? observeExecutions({ observer, plan, sides, both, judge }, execute)
     : execute(both)
+}
+
+function addStepListener(both: BothSides, added: NonNullable<TrialSettings['onStep']>): BothSides {
+  const { settings } = both.asSubject
+  const onStep: typeof added = (step) => {
+    added(step)
+    settings.onStep?.(step)
+  }
+  return { ...both, asSubject: { ...both.asSubject, settings: { ...settings, onStep } } }
 }
 
 async function executeAndJudge(

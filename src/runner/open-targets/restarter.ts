@@ -10,6 +10,8 @@ type Endpoint = Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>
 const START_MS_MAX = 60_000
 /** How long a server that is still listening gets to stop, unless the command exits sooner. */
 const STOP_MS = 2_000
+/** The same for a cluster, whose command may still be setting up replication when the nodes respond. */
+const REPAIR_MS = 20_000
 const KNOCK_TIMEOUT_MS = 2_000
 const PAUSE_MS = 100
 
@@ -46,6 +48,11 @@ export class Restarter {
     return true
   }
 
+  /** Restarts a cluster whose nodes respond, but no longer replicate. */
+  async repair([first]: readonly Endpoint[]): Promise<void> {
+    if (first) await this.start(first, REPAIR_MS)
+  }
+
   /** Runs the command, and waits until the server responds, the command fails, or the timeout expires. */
   private async start(endpoint: Endpoint, stopMs = 0): Promise<void> {
     const state: { code?: number } = { code: 0 }
@@ -55,7 +62,9 @@ export class Restarter {
     const failed = () =>
       `the --restart command failed with ${state.code ? `exit code ${state.code}` : 'a signal'}`
     this.say('ran the --restart command', 'node-restarted')
-    await Promise.race([ended, pause(stopMs)])
+    const over = new AbortController()
+    await Promise.race([ended, pause(stopMs, undefined, over).catch(() => undefined)])
+    over.abort()
     const startedMs = performance.now()
     const msMax = Math.max(START_MS_MAX, endpoint.awayMsMax ?? 0)
     while (!(await isUp(endpoint))) {

@@ -10,6 +10,7 @@ import type { Profile } from '../../core/profile.js'
 import type { ServerLog } from '../../core/server-report.js'
 import { IN_PROCESS, type Target } from '../../core/target.js'
 import { wrapWithOverrides } from '../../core/wrap.js'
+import { ServerWatch } from '../../execute/both-sides/controls/server-watch.js'
 import {
   describeSettingDifferences,
   mergeFunctions,
@@ -220,7 +221,8 @@ class Opener {
   }
 
   async openLogged(spec: TargetSpec, side: SideEnvironment['role']): Promise<OpenedSide> {
-    const opened = this.addLibrary(await this.open(spec, side), spec)
+    const plain = this.addLibrary(await this.open(spec, side), spec)
+    const opened = side === 'reference' ? plain : this.addWatch(plain, side === 'subject')
     const log = this.care.logger?.child({ side })
     if (!log || opened === ABSENT) return opened
     const { address, version } = opened.target.facts
@@ -232,6 +234,20 @@ class Opener {
         target: logTarget((await opened.again(worker)).target, log.child({ worker }), this.pending),
       }),
     }
+  }
+
+  /** Sets `Target.health` for a server. */
+  private addWatch(opened: OpenedSide, isSubject: boolean): OpenedSide {
+    const { target, endpoints } = opened
+    if (isAbsent(target.facts) || isStandalone({ target: target.facts })) return opened
+    const { restarter } = this
+    const restart =
+      isSubject && restarter && endpoints ? () => restarter.repair(endpoints) : undefined
+    const health = new ServerWatch({ nextScope, nowNs: clock.nowNs, restart })
+    const wrap = (one: Pick<OpenedSide, 'target'>) => ({
+      target: wrapWithOverrides(one.target, { health }),
+    })
+    return { ...opened, ...wrap(opened), again: (worker) => opened.again(worker).then(wrap) }
   }
 
   /** Sets `Target.findLibrary`. Nothing is installed until a model needs it. */

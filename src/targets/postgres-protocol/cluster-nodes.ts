@@ -73,7 +73,8 @@ export class ClusterNodes {
   /** The nodes that hold the objects of a case, starting with its home. */
   async having(scope: Scope): Promise<readonly PgNode[]> {
     const home = await this.homeOf(scope)
-    return this.hasLocalTables ? [home] : [home, ...this.all.filter((node) => node !== home)]
+    const others = omitStopped(this.all, scope).filter((node) => node !== home)
+    return this.hasLocalTables ? [home] : [home, ...others]
   }
 
   /** The node through which a case's schema is created and dropped. */
@@ -115,11 +116,11 @@ export class ClusterNodes {
     scope: Scope,
   ): Promise<PgNode> {
     if (typeof choice === 'object') return this.findNodeAt(choice.address)
-    const { hosts } = this
+    const hosts = omitStopped(this.hosts, scope)
     const { reads, followers } = this.behavior
     if (hosts.length === 1 || this.staysAtHome(scope)) return this.homeOf(scope)
     if (choice === 'writer' && scope.spreadsWriters)
-      return pickInTurn(this.writable, this.writersOpened++)
+      return pickInTurn(omitStopped(this.writable, scope), this.writersOpened++)
     const isReader = choice === 'reader' || typeof choice === 'number'
     const needsHome =
       (followers === 'read-only' && !isReader) || (reads === 'local' && !(mayLag && isReader))
@@ -139,7 +140,8 @@ export class ClusterNodes {
   findPeer(scope: Scope): PgNode | undefined {
     const home = this.findOwnNode(scope)
     if (!home || this.staysAtHome(scope)) return undefined
-    const peer = pickInTurn(this.writable, this.writable.indexOf(home) + 1)
+    const writable = omitStopped(this.writable, scope)
+    const peer = pickInTurn(writable, writable.indexOf(home) + 1)
     return peer === home ? undefined : peer
   }
 
@@ -155,11 +157,15 @@ export class ClusterNodes {
   }
 
   /** The node whose turn it is. Undefined if the case follows the leader. */
-  findOwnNode({ schema, turn }: Scope): PgNode | undefined {
+  findOwnNode(scope: Scope): PgNode | undefined {
+    const { schema, turn } = scope
     if (this.pinned.has(schema)) return this.pinned.get(schema)
     if (this.hasLocalTables) return pickInTurn(this.writable, turn ?? 0)
     if (turn === undefined || this.moved.has(schema)) return undefined
-    return rotatesCases(this.layout.topology) ? pickInTurn(this.writable, turn) : undefined
+    if (!rotatesCases(this.layout.topology)) return undefined
+    const own = pickInTurn(this.writable, turn)
+    const working = omitStopped(this.writable, scope)
+    return working.includes(own) ? own : pickInTurn(working, turn)
   }
 
   /**
@@ -203,6 +209,12 @@ export class ClusterNodes {
   private get hasLocalTables(): boolean {
     return this.behavior.tables === 'local'
   }
+}
+
+/** Returns all nodes if none of them still works. */
+function omitStopped(nodes: readonly PgNode[], { stoppedNodes = [] }: Scope): readonly PgNode[] {
+  const working = nodes.filter(({ address }) => !stoppedNodes.includes(address))
+  return working.length > 0 ? working : nodes
 }
 
 function pickInTurn(nodes: readonly PgNode[], turn: number): PgNode {

@@ -14,6 +14,7 @@ import {
   type MismatchSignature,
 } from '../group/identity/signature.js'
 import { rerunUntil } from './confirmation-rule.js'
+import { findFailedControl } from './control.js'
 
 /** How often a finding reproduced in reruns, and what the other reruns showed. */
 export interface ReproductionCounts {
@@ -22,6 +23,8 @@ export interface ReproductionCounts {
   /** The distinct outcomes of the other reruns: `both sides agree`. */
   readonly instead: readonly string[]
   readonly last: Pick<FoundMismatch, 'trial' | 'mismatch'> | undefined
+  /** Why the reruns confirm nothing, if a control failed after them. */
+  readonly failedControl?: string
 }
 
 type Odds = Pick<ReproductionCounts, 'seen' | 'of'>
@@ -37,7 +40,9 @@ export interface ConfirmOptions {
 /** The minimum number of runs, even if time is up. Fewer would be inconclusive. */
 const RUNS_MIN = 3
 
-/** Reruns a case and counts how often it reproduces the finding with this signature. */
+const NO_CONTROL = 'not confirmed, because the run ended before a control could be sent'
+
+/** Reruns a case, counts how often it reproduces the finding with this signature, and then sends the controls. */
 export async function countRuns(
   plan: Plan,
   signature: MismatchSignature,
@@ -73,8 +78,20 @@ export async function countRuns(
     isDecided: () =>
       isCutShort || (signature.mismatch === 'hang' && seen > 0) || (of >= RUNS_MIN && shouldStop()),
   })
+  const shown = last
+  const failedControl =
+    shown &&
+    ((await ignoreLossOrInterrupt(async () => [
+      await findFailedControl(shown, sides, settings),
+    ])) ?? [NO_CONTROL])[0]
   // Discount runs that hung: an occasional hang does not make the server's other bugs flaky.
-  return { seen, of: seen > 0 ? of - hung : of, instead: [...instead], last }
+  return {
+    seen,
+    of: seen > 0 ? of - hung : of,
+    instead: [...instead],
+    last,
+    ...(failedControl && { failedControl }),
+  }
 }
 
 function wasCutOff({ evidence }: Trial): boolean {
@@ -97,6 +114,7 @@ export function mergeCounts(
     of: one.of + other.of,
     instead: [...new Set([...one.instead, ...other.instead])],
     last: other.last ?? one.last,
+    failedControl: other.failedControl ?? one.failedControl,
   }
 }
 

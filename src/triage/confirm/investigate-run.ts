@@ -13,6 +13,7 @@ import { listRounds, reduceSeries } from '../reduce/plans/fault-series.js'
 import { countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
 import { findDoubt, isConfirmed } from './confirmation-rule.js'
 import type { Investigation, InvestigationResult } from './investigation.js'
+import { buildObserved } from './observed.js'
 
 const NOT_REPEATED = 'no repetition finished'
 
@@ -79,6 +80,7 @@ async function confirmRun(
   const plan = appendOracleQuery(found, concurrent)
   const { oracle, mismatch } = found
   const runs = await repeatConcurrentRun(plan, found, sides, investigation)
+  if (runs.failedControl) return buildObserved(found, { sides, from, observed: runs.failedControl })
   const reruns = { ...runs, seen: runs.seen - 1, of: runs.of - 1 }
   // An outage that does not recur may have been an operator's restart. An internal error is always
   // a server bug.

@@ -36,6 +36,7 @@ import {
   type ReproductionCounts,
 } from './confirm.js'
 import { findDoubt, isConfirmed } from './confirmation-rule.js'
+import { explainStoppedNode } from './control.js'
 import { investigateConcurrentRun } from './investigate-run.js'
 import type {
   ConfirmedReduction,
@@ -43,7 +44,9 @@ import type {
   InvestigationResult,
   ShrinkProgress,
 } from './investigation.js'
+import { buildObserved } from './observed.js'
 import { isOnlyLag } from './only-lag.js'
+import { investigateStop } from './stopped-node.js'
 import { embedChecksOfEarlierOracles, embedTriggeringChecks } from './triggering-checks.js'
 
 /** The maximum number of confirmation series. A series restarts if a process dies during it. */
@@ -55,9 +58,25 @@ const HANGS_IN_A_ROW = 4
 /**
  * Investigates a mismatch: checks that the reference agrees with itself, confirms the mismatch,
  * reduces the case, finds the component at fault, and computes the id. A mismatch that needs
- * concurrent clients is only rerun as a whole.
+ * concurrent clients is only rerun as a whole. One whose control fails is reported as it was observed.
  */
 export async function investigateMismatch(
+  found: FoundMismatch,
+  from: CaseId | undefined,
+  sides: Sides,
+  given: Investigation,
+): Promise<InvestigationResult> {
+  if (found.mismatch.code === 'node-stopped') return investigateStop(found, { from, sides }, given)
+  const before = explainStoppedNode(found, sides)
+  if (before) return buildObserved(found, { from, sides, observed: before })
+  const result = await confirmAndReduce(found, from, sides, given)
+  // The reruns may have stopped the node, after which they could not reproduce anything.
+  const isSure = result.kind !== 'finding' || result.status === 'confirmed'
+  const observed = isSure ? undefined : explainStoppedNode(found, sides)
+  return observed ? buildObserved(found, { from, sides, observed }) : result
+}
+
+async function confirmAndReduce(
   asFound: FoundMismatch,
   from: CaseId | undefined,
   sides: Sides,
@@ -91,6 +110,8 @@ export async function investigateMismatch(
   const investigation: Investigation = { ...all, oracles, perturbed: async () => perturbed }
   const signature = buildMismatchSignature(found, sides.profile)
   const first = await confirmUndisturbed(found.trial.evidence.plan, signature, sides, investigation)
+  if (first.failedControl)
+    return buildObserved(asFound, { from, sides, observed: first.failedControl })
   const triggered = first.seen === 0 && (await embedTriggeringChecks(asFound, sides, investigation))
   if (triggered) return investigateMismatch(triggered, from, sides, asked)
   const original: Case = { header: { from }, plan: whole.trial.evidence.plan }
@@ -110,6 +131,9 @@ export async function investigateMismatch(
       const isLag = reduced && isOfNodes && (await isOnlyLag(reduced, sides, limited))
       return { easy, small: isLag ? undefined : reduced }
     })) ?? {}
+  // A candidate may have broken the server, after which every later one seemed to reproduce.
+  const isSpoiled = small?.runs.failedControl !== undefined
+  if (isSpoiled) return buildFinding(found, { sides, from, runs: first })
   const shrunk =
     small && embedsQueryLast
       ? await embedQueryAfterReduction(small, found.oracle, sides, all)

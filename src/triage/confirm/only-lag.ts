@@ -34,7 +34,8 @@ export async function isOnlyLag(
   return true
 }
 
-function appendWrite(plan: Plan): Plan {
+/** Ends a plan with a plain write in a new session. */
+export function appendWrite(plan: Plan): Plan {
   const { node = 'leader' } =
     plan.sessions.find(({ name }) => name === plan.steps.at(-1)?.session) ?? {}
   const write = statement(`CREATE TABLE ${LATER} (i INTEGER)`)

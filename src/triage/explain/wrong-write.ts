@@ -90,6 +90,7 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   const { status, mismatch, trial } = finding
   // In a flaky case, the write that the search finds would be arbitrary.
   if (status !== 'confirmed' || trial.evidence.concurrent) return finding
+  if (mismatch.code === 'node-stopped') return finding
   const isOfNodes = mismatch.mismatch === 'nodes'
   const isPart = mismatch.facts?.effect !== undefined && !finding.reduction?.minimal
   const objects = isPart ? [getObjectName(mismatch.facts?.name ?? '')] : undefined

@@ -25,6 +25,10 @@ export function listDifferingObjects(states: readonly StateContents[]): readonly
  * differ, the rows differ too.
  */
 function getColumnSignature({ objects }: StateContents, rowsKey: string): string | undefined {
-  const columns = objects.get(`columns:${rowsKey.slice(ROWS_KEY.length)}`)
+  return listNamesAndTypes(objects.get(`columns:${rowsKey.slice(ROWS_KEY.length)}`))
+}
+
+/** Removes everything else from the definition of a table's columns. */
+export function listNamesAndTypes(columns: string | undefined): string | undefined {
   return columns?.replaceAll(/ (?:NOT )?NULL\b.*?(?=, "|$)/gs, '')
 }

@@ -132,6 +132,22 @@ test('increments of a counter must return numbers that are consistent with real 
   expect(end('1', count('a', '1', [1, 2]), count('b', '2', [3, 4]))).toMatch(/^lost-commit/)
 })
 
+test('a write is called applied twice only if nothing else explains the value', () => {
+  const increment = (outcome: Outcome) =>
+    writes('a', { kind: 'counts', counter: '0' }, outcome, [1, 2])
+  const count = (total: string) =>
+    judge(
+      increment(rows(['1'])),
+      increment(CONFLICT),
+      reads('all rows', rows()),
+      reads('all counters', rows(['0', total])),
+    )
+  const update = (value: string) => judge(INSERTED, UPDATED, reads('all rows', rows(['1', value])))
+  for (const verdict of [count('3'), update('9')]) expect(verdict).toContain('applied twice')
+  for (const verdict of [count('2'), update('8')])
+    expect(verdict).toContain('a value exceeds the acknowledged writes')
+})
+
 test('a failed leader may serve stale reads, unless reads are linearizable', () => {
   const times = { invokedNs: 21n, completedNs: 22n }
   const paused = { kind: 'fault', session: 'f', action: 'pause', node: 'n1', ...times } as const

@@ -45,3 +45,12 @@ test.each([
   const mismatch = { mismatch: 'invariant', code, facts, summary: '' }
   expect(HARMS[rankHarm({ oracle: 'any', mismatch })]).toBe(harm)
 })
+
+test.each([
+  ['"c" TIMESTAMP NULL DEFAULT CURRENT_TIMESTAMP', false],
+  ['"c" DATE NULL DEFAULT now()', true],
+])('a column that is described as %s is damaged data: %s', (actual, is) => {
+  const facts = { variant: 'columns', expected: '"c" TIMESTAMP NULL DEFAULT now()', actual }
+  const mismatch = { mismatch: 'state', code: 'wrong-final-state', facts, summary: '' }
+  expect(showsDamagedData({ oracle: 'state', mismatch })).toBe(is)
+})

@@ -2,6 +2,7 @@ import { Interrupted } from '../../../core/errors.js'
 import type { Evidence } from '../../../core/history.js'
 import { endsSession } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
+import { ServerWatch } from '../../../execute/both-sides/controls/server-watch.js'
 import type { CountedReason, EventBody } from '../../../report/events.js'
 import { hasMishandledBatches, splitBatches } from '../../../runner/cases/single-statements.js'
 import { listSuiteBasics } from '../../../runner/events/basics-events.js'
@@ -54,6 +55,8 @@ export async function recordSuite(
   emit: Emit,
 ): Promise<RecordedCase[]> {
   const { runs, journal } = context
+  const watch = ServerWatch.of(context.sides.subject)
+  if (watch) watch.needsAllNodes = true
   const supported = createSupportedTrials(context, context.refusals)
   const started: (StartedPart & { readonly recorder: CaseRecorder })[] = []
   await runPass(cases, `run 1 of ${runs}`, context, async (source) => {

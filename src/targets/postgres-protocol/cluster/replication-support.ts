@@ -47,10 +47,10 @@ export class ReplicationSupport {
   }
 
   /** Starts the barrier of a scope, and waits until its new schema is visible. */
-  async begin({ schema }: Scope, home: PgNode): Promise<void> {
+  async begin({ schema, stoppedNodes }: Scope, home: PgNode): Promise<void> {
     if (!this.needsBarrier) return
     if (this.isOrdered) return this.useMarker(schema, home)
-    const options = this.describeBarrier(schema, home)
+    const options = this.describeBarrier(schema, home, stoppedNodes)
     this.barriers.set(schema, { home, barrier: new ObjectBarrier(options) })
     // With hooks, a server may replicate a schema only once it holds a table.
     for (const node of hasObjectHooks(this.options.hooks) ? [home] : options.readers)
@@ -80,13 +80,13 @@ export class ReplicationSupport {
   }
 
   /** Waits until the nodes agree, if a case changes between its home and its peer. */
-  async enter({ schema }: Scope, node: PgNode): Promise<void> {
+  async enter({ schema, stoppedNodes }: Scope, node: PgNode): Promise<void> {
     const pair = this.pairs.get(schema)
     if (!pair || node === pair.current || (node !== pair.home && node !== pair.peer)) return
     const barrier = this.barriers.get(schema)?.barrier
     await (this.markers.get(pair.current) ?? barrier)?.wait()
     pair.current = node
-    const options = this.describeBarrier(schema, node)
+    const options = this.describeBarrier(schema, node, stoppedNodes)
     // Lag between two nodes does not mean that either is behind its own writes.
     const agreement = new ObjectBarrier({ ...options, lagging: new Set() })
     agreement.recordWrite(pair.mayHaveMacros() ? [EVERYTHING, ALL_MACROS] : [EVERYTHING])

@@ -1,0 +1,129 @@
+import { listStepIdentifiers } from '../../../compare/affected-objects.js'
+import type { StepRecord } from '../../../core/history.js'
+import { mapStatements, type Plan, type Step } from '../../../core/plan.js'
+import { listReplicas } from '../../../core/replicas.js'
+import { getObjectName, type NodeState } from '../../../core/state.js'
+import { statement } from '../../../core/statement.js'
+import { isRead } from '../../../sql/statement-kind.js'
+
+/** What one execution has sent to the subject. */
+export interface Sent {
+  readonly plan: Plan
+  readonly records: readonly StepRecord[]
+}
+
+/** An execution whose statements may have stopped a node. */
+export interface Suspect {
+  sent: Sent
+  readonly startedNs: bigint
+  /** Set once the execution and its cleanup are over. */
+  endedNs?: bigint
+  state?: readonly NodeState[]
+}
+
+/** Whether the execution had sent all its statements by this time. */
+export function isOverAt({ sent: { plan, records }, endedNs }: Suspect, atNs: bigint): boolean {
+  const isSent = !plan.clients && records.length === plan.steps.length
+  const lastNs = endedNs ?? (isSent ? records.at(-1)?.completedNs : undefined)
+  return lastNs !== undefined && lastNs <= atNs
+}
+
+/**
+ * Lists the steps of the joined case that may have stopped these nodes. A node applies writes in order, so it
+ * was still working when the latest object that it has was first named.
+ */
+export function listSuspectSteps(
+  { plan, records }: Sent,
+  suspects: readonly Suspect[],
+  nodes: readonly string[],
+): readonly number[] {
+  const [sinceNs = 0n] = suspects
+    .flatMap((one) => listArrivals(one, nodes))
+    .toSorted((one, other) => Number(other - one))
+  // A transaction reaches the other nodes when it ends.
+  const endsNs = new Map<string, bigint | undefined>()
+  const isLate = records.toReversed().map(({ session, status, completedNs }) => {
+    if (status !== 'T' && completedNs > 0n) endsNs.set(session, completedNs)
+    return completedNs > 0n && (endsNs.get(session) ?? sinceNs) >= sinceNs
+  })
+  return plan.steps.flatMap((step, at) =>
+    isLate.at(-1 - at) && step.kind === 'statement' && !isRead(step.statement.sql) ? [at] : [],
+  )
+}
+
+function listArrivals({ sent, state = [] }: Suspect, nodes: readonly string[]): readonly bigint[] {
+  const [first, ...others] = listReplicas(state).filter(({ node }) => nodes.includes(node))
+  const keys = [...(first?.objects.keys() ?? [])]
+  const unseen = new Set(
+    keys.filter((key) => others.every(({ objects }) => objects.has(key))).map(getObjectName),
+  )
+  return sent.plan.steps.flatMap((step, at) => {
+    const created = listStepIdentifiers(step).filter((name) => unseen.delete(name))
+    return created.length > 0 ? (sent.records[at]?.invokedNs ?? []) : []
+  })
+}
+
+/** Joins executions into one case, in which each but the first has its own sessions and schema. */
+export function joinSuspects(suspects: readonly Suspect[]): Sent {
+  const parts = suspects
+    .map(({ sent: { plan, records } }) => ({
+      plan: { ...plan, clients: undefined, steps: plan.steps.slice(0, records.length) },
+      records,
+    }))
+    .filter(({ records }) => records.length > 0)
+    .map((part, at) => (at === 0 ? part : moveAside(part, `case${at + 1}`)))
+  const plans = parts.map(({ plan }) => plan)
+  const steps = plans.flatMap((plan) => plan.steps)
+  const plan: Plan = {
+    ...plans[0],
+    sessions: plans.flatMap(({ sessions }) => sessions),
+    steps: steps.map(unlabel),
+    features: [...new Set(plans.flatMap(({ features }) => features))],
+  }
+  const records = parts
+    .flatMap((part) => part.records)
+    .map((record, stepIndex) => ({
+      ...record,
+      stepIndex,
+      session: steps[stepIndex]?.session ?? record.session,
+    }))
+  return { plan, records }
+}
+
+/** No combination is to blame until an experiment shows it. */
+function unlabel(step: Step): Step {
+  if (step.kind !== 'statement') return step
+  const { combination: _, ...statement } = step.statement
+  return { ...step, statement }
+}
+
+function moveAside({ plan, records }: Sent, prefix: string): Sent {
+  const rename = (sql: string): string =>
+    sql.replaceAll(/\$\{(schema|db|dir)(?::(\w+))?\}/g, (whole, kind: string, name?: string) =>
+      name ? `\${${kind}:${prefix}_${name}}` : kind === 'schema' ? `\${schema:${prefix}}` : whole,
+    )
+  const renamed = mapStatements(plan, (one) => ({
+    ...one,
+    sql: rename(one.sql),
+    ...(one.postgres !== undefined && { postgres: rename(one.postgres) }),
+  }))
+  const setup = plan.sessions.flatMap(({ name: session }, at) =>
+    [...(at === 0 ? ['CREATE SCHEMA ${schema}'] : []), "SET search_path = '${schema}'"].map(
+      (sql): Step => ({ kind: 'statement', session, statement: statement(rename(sql)) }),
+    ),
+  )
+  const unsent = setup.map(({ session }, stepIndex): StepRecord => {
+    return { stepIndex, session, outcomes: [], status: undefined, invokedNs: 0n, completedNs: 0n }
+  })
+  return {
+    plan: {
+      ...renamed,
+      sessions: plan.sessions.map((one) => ({ ...one, name: `${prefix}_${one.name}` })),
+      steps: [...setup, ...renamed.steps].map((one) => ({
+        ...one,
+        session: `${prefix}_${one.session}`,
+      })),
+    },
+    records: [...unsent, ...records],
+  }
+}
