@@ -28,6 +28,9 @@ export function selectRelevantSteps(
 ): readonly TypedStep[] {
   const { mismatch, reduced } = finding
   const all = finding.steps.slice(0, (mismatch.stepIndex ?? Infinity) + 1)
+  const { suspectSteps } = mismatch.facts
+  // The later a write, the more likely the node had already stopped.
+  if (suspectSteps?.length) return suspectSteps.slice(0, stepsMax).flatMap((at) => all[at] ?? [])
   const culprit = all[mismatch.stepIndex ?? -1]
   const written = all[finding.write?.stepIndex ?? -1]
   const tables = listDifferingTables(finding, all)

@@ -104,6 +104,7 @@ const BY_CODE: Readonly<Partial<Record<MismatchCode, string>>> = {
   'outage-freeze': 'the server stops answering under concurrent clients',
   'outage-invalidated': 'an internal error invalidates the database under concurrent clients',
   'internal-error': 'a statement fails with an internal error',
+  'node-stopped': 'a node stopped applying writes',
   'node-unreadable': 'a node cannot read what the other nodes can',
   'database-missing': 'an attached database is missing',
   'database-unexpected': 'a database exists that should not',

@@ -156,6 +156,7 @@ test('the stored strings do not change', () => {
     wrong-final-state: VARIANT:NAME differs between A and B
     nodes-diverge: VARIANT:NAME differs between A and B
     node-unreadable: a node cannot read what the other nodes can
+    node-stopped: a node stopped applying writes
     database-missing: an acknowledged database is not there
     database-unexpected: a database is there that must not be
     database-lists-diverge: nodes list different databases
