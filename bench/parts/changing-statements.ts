@@ -27,11 +27,3 @@ export const NOT_EXECUTED: Readonly<Record<string, string>> = {
   'secrets belong to the whole server, so no plan may change them':
     'CreateSecretStmt SecretName SecretStorageSpecifier DropSecret DropSecretStorage',
 }
-
-/** The other rules that the basics do not commit on the bundled DuckDB, grouped by reason. */
-export const NOT_LISTED: Readonly<Record<string, string>> = {
-  'the basics have them only from DuckDB 2.0 on':
-    'CreateTriggerStmt TriggerTiming TriggerEvent TriggerTable TransitionTable TriggerLevel TriggerBody DropTrigger',
-  "OWNED BY is safe only in a scratch database, where DuckDB rejects the guard's name for the owner":
-    'AlterSequenceStmt AlterSequenceOptions SeqOwnedBy',
-}

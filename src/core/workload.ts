@@ -68,6 +68,8 @@ export interface CaseList {
   readonly unsupported: readonly { readonly family: string; readonly name: string }[]
   /** Lists the cases with the other combinations, in an order that the seed decides. */
   readonly listRest: (seed: number) => readonly (() => Plan)[]
+  /** Builds the cases that every suite has besides the basics. A run gets their combinations from `listRest`. */
+  readonly listInventory?: () => readonly Plan[]
   /** Draws longer sequences from the same tables. */
   readonly drawLonger?: (seed: number) => Plan | undefined
   readonly stored?: StoredCases

@@ -8,24 +8,34 @@ import { buildListedPlan, nameCombination } from './listed-plan.js'
 /** Each case costs a schema and a read of the catalog on every node, but a long one is slow to triage. */
 const PER_CASE_MAX = 32
 
-/** A list that also gives its combinations, so that they can be placed around faults. */
+interface Chosen {
+  readonly family: Family
+  readonly basics: ReadonlySet<Combination>
+}
+
+/** A list that also gives its combinations other than the inventory's, so that they can be placed around faults. */
 export interface FamilyList extends CaseList {
-  readonly chosen: readonly { readonly family: Family; readonly basics: ReadonlySet<Combination> }[]
+  readonly chosen: readonly Chosen[]
 }
 
 /** Packs the combinations that the subject supports into cases. The families take turns, in the given order. */
 export function buildCaseList(families: readonly Family[], context: WorkloadContext): FamilyList {
   const isSupported = (one: Combination): boolean => isSupportedCombination(one, context)
   const chosen = families.map((family) => ({ family, basics: chooseBasics(family, isSupported) }))
-  const packBasics = chosen.map(({ family, basics }) =>
+  const packBasics = ({ family, basics }: Chosen) =>
     packCases(
       family,
       [...basics].filter(isSupported).map((one) => ({ ...one, isBasic: true })),
-    ),
-  )
+    )
+  const listOthers = ({ family, basics }: Chosen) =>
+    family.combinations.filter((one) => !basics.has(one) && isSupported(one) && fitsTogether(one))
+  const inventory = chosen.filter(({ family }) => family.isInventory)
+  const main = chosen.filter(({ family }) => !family.isInventory)
   return {
-    chosen,
-    basics: takeInTurn(packBasics).map((build) => build()),
+    chosen: main,
+    basics: [main, inventory]
+      .flatMap((some) => takeInTurn(some.map(packBasics)))
+      .map((build) => build()),
     unsupported: chosen.flatMap(({ family, basics }) =>
       [...basics]
         .filter((one) => !isSupported(one))
@@ -33,14 +43,13 @@ export function buildCaseList(families: readonly Family[], context: WorkloadCont
     ),
     listRest: (seed) => {
       const dice = diceOf(seed)
-      const cases = chosen.map(({ family, basics }) => {
-        const rest = family.combinations.filter(
-          (one) => !basics.has(one) && isSupported(one) && fitsTogether(one),
-        )
-        return shuffle(dice, packCases(family, shuffle(dice, rest)))
-      })
+      const cases = chosen.map((one) =>
+        shuffle(dice, packCases(one.family, shuffle(dice, listOthers(one)))),
+      )
       return takeInTurn(cases)
     },
+    listInventory: () =>
+      inventory.flatMap((one) => packCases(one.family, listOthers(one))).map((build) => build()),
   }
 }
 

@@ -63,12 +63,17 @@ export const KEYS_PER_COMBINATION = 100
 /** The column for values that the reference cannot predict. Only the nodes must have the same values. */
 export const VOLATILE_COLUMN = 'vol'
 
+/** The text that long values repeat. Its length is prime, so that it fits no buffer evenly. */
+export const FILLER = 'goldeneye_0123456789_abcdefgh'
+
 /** The combinations of some tables. */
 export interface Family {
   readonly name: string
   readonly combinations: readonly Combination[]
   /** Another family makes sure that the basics have each entry of these tables. */
   readonly repeatsEntries?: true
+  /** It completes the inventory: its basics come after the others, and a suite has all its combinations. */
+  readonly isInventory?: true
   /** Lowers the size of its cases, if its combinations are expensive. */
   readonly perCaseMax?: number
 }

@@ -33,7 +33,7 @@ const REST = getCaseList(typedMutations, EVERYTHING)
   .listRest(1)
   .map((build) => build())
 
-test('the basics and smoke checks have at most 2,850 statements, also with the newest syntax', () => {
+test('the basics and smoke checks have at most 3,200 statements, also with the newest syntax', () => {
   const sql = {
     missingTypes: new Set<string>(),
     syntax: new Set(Object.keys(SYNTAX_PROBES) as OptionalSyntax[]),
@@ -41,7 +41,7 @@ test('the basics and smoke checks have at most 2,850 statements, also with the n
   const plans = [...listBasics({ ...EVERYTHING, sql }), ...buildSmokeChecks(() => true)]
   expect(
     plans.flatMap(statementsOf).flatMap((one) => splitStatements(one.sql)).length,
-  ).toBeLessThanOrEqual(2850)
+  ).toBeLessThanOrEqual(3200)
 })
 
 test('the basics have every entry of every table', () => {

@@ -10,6 +10,8 @@ import {
 } from '../../../src/building-blocks.js'
 import { listFileCases } from '../stored/list.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
+import { listClauses } from './inventory/clauses.js'
+import { listWrongKinds } from './inventory/wrong-kinds.js'
 import { listObjects } from './objects.js'
 import { listFurtherPostgresForms, listPostgresForms } from './postgres-forms.js'
 import { listRareForms } from './rare-forms.js'
@@ -36,6 +38,12 @@ export const FAMILIES: readonly ListFamily[] = [
   listSizes,
 ]
 
+/** Whatever else DuckDB's grammar and catalog have. The tests in test/integration/inventory/ compare it with them. */
+const INVENTORY: readonly ListFamily[] = [
+  listClauses,
+  listWrongKinds,
+]
+
 export function defineList(
   ...families: readonly ListFamily[]
 ): (subject: WorkloadContext) => CaseList {
@@ -48,7 +56,7 @@ export function defineList(
 
 export function listTypedMutations(subject: WorkloadContext): CaseList {
   return {
-    ...defineList(...FAMILIES, listFurtherPostgresForms)(subject),
+    ...defineList(...FAMILIES, listFurtherPostgresForms, ...INVENTORY)(subject),
     drawLonger: (seed) => drawLonger(seed, subject),
     stored: listFileCases(subject),
   }

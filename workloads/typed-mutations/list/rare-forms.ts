@@ -1,17 +1,19 @@
 import {
+  type Combination,
   cross,
   type Entry,
   type Family,
   listEntries,
+  type Named,
   toStatement,
   VOLATILE_COLUMN,
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
-import { selectContexts, sendInContext } from './contexts.js'
+import { type Context, selectContexts, sendInContext } from './contexts.js'
 import { allowRejection, copyIn, DUCKDB, expectError, KEYS, type Write } from './writes.js'
 
 /** Syntax that applications seldom send, and that a server therefore often routes or rewrites wrongly. */
-interface Form extends Entry {
+export interface Form extends Entry {
   readonly setup?: readonly Write[]
   readonly writes: readonly Write[]
   /** Tries what the writes forbid. */
@@ -19,10 +21,10 @@ interface Form extends Entry {
   /** It makes objects depend on each other, which can leave a schema that cannot be dropped. */
   readonly needsScratch?: true
   /** The newer syntax that both sides must have. */
-  readonly syntax?: 'trigger' | 'write-in-cte'
+  readonly syntax?: 'trigger' | 'write-in-cte' | 'secure-view'
 }
 
-const TABLE = "CREATE TABLE t# AS SELECT * FROM (VALUES (1, 'a'), (2, NULL)) AS s(k, v)"
+export const TABLE = "CREATE TABLE t# AS SELECT * FROM (VALUES (1, 'a'), (2, NULL)) AS s(k, v)"
 const MERGE = "MERGE INTO t# USING (VALUES (2, 'b'), (3, 'c')) AS s(k, v) USING (k)"
 
 /** One row with the integer 3 and a NULL, in COPY's binary format. */
@@ -138,14 +140,25 @@ const FORMS = listEntries<Form>({
   },
 })
 
-/** These are DuckDB's forms, and only the final state shows their effect. */
-export function listRareForms({ sql }: WorkloadContext): Family {
-  const forms = FORMS.filter(({ syntax }) => !syntax || sql?.syntax.has(syntax)).map((form) => ({
-    ...form,
-    needs: [...DUCKDB, 'duckdb-catalog' as const, ...(form.needs ?? [])],
-  }))
+export function listRareForms(subject: WorkloadContext): Family {
   const contexts = selectContexts('autocommit', 'committed transaction', 'another node')
-  const combinations = cross(forms, contexts).map(([form, context]) => ({
+  const combinations = crossForms(FORMS, contexts, subject)
+  return { name: 'rare forms', combinations, repeatsEntries: true }
+}
+
+/** These are DuckDB's forms, and only the final state shows their effect. */
+export function crossForms(
+  all: readonly Named<Form>[],
+  contexts: readonly Named<Context>[],
+  { sql }: WorkloadContext,
+): readonly Combination[] {
+  const forms = all
+    .filter(({ syntax }) => !syntax || sql?.syntax.has(syntax))
+    .map((form) => ({
+      ...form,
+      needs: [...DUCKDB, 'duckdb-catalog' as const, ...(form.needs ?? [])],
+    }))
+  return cross(forms, contexts).map(([form, context]) => ({
     parts: [form, context],
     isBasic: context.name === 'autocommit',
     needsScratch: form.needsScratch,
@@ -155,9 +168,8 @@ export function listRareForms({ sql }: WorkloadContext): Family {
       return body && { lines: [...setup, ...body, ...(probe ? [probe] : [])] }
     },
   }))
-  return { name: 'rare forms', combinations, repeatsEntries: true }
 }
 
-function onTable(...writes: readonly Write[]): Form {
+export function onTable(...writes: readonly Write[]): Form {
   return { setup: [TABLE], writes }
 }

@@ -77,11 +77,14 @@ export function generateCases(
 
 /** The cases that every suite has, unless it is recorded with a number of cases. Their indexes follow those of the candidates. */
 export function listFixedCases(
-  { name, suitePlans }: Workload,
+  workload: Workload,
   { seed, context, count }: GenerationOptions,
 ): SuiteCase[] {
-  const first = SEQUENTIAL_CASES_MAX * CANDIDATES_PER_CASE
-  const plans = count === undefined ? (suitePlans?.(context) ?? []) : []
+  if (count !== undefined) return []
+  const { name, suitePlans, requires } = workload
+  const list = requires.every(context.supports) ? getCaseList(workload, context) : undefined
+  const first = (list?.basics.length ?? 0) + SEQUENTIAL_CASES_MAX * CANDIDATES_PER_CASE
+  const plans = [...(suitePlans?.(context) ?? []), ...(list?.listInventory?.() ?? [])]
   return plans.map((plan, at) =>
     nameCase(plan, { workload: name, seed: seed.toString(), index: first + at }),
   )

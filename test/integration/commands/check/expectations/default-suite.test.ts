@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import {
   countStatements,
   generateCases,
+  listFixedCases,
 } from '../../../../../src/commands/check/expectations/suite/generate-cases.js'
 import { STEPS_MAX } from '../../../../../src/commands/run/run.js'
 import { listCombinations } from '../../../../../src/core/plan.js'
@@ -24,11 +25,17 @@ test('the default suite gives the main workloads half of its statements, and con
     some.reduce((sum, one) => sum + countStatements(one), 0)
   const main = cases.filter(({ id }) => MAIN_WORKLOADS.includes(id.workload))
   expect(count(main) / count(cases)).toBeGreaterThanOrEqual(0.5)
-  expect(count(cases)).toBeLessThan(6000)
+  expect(count(cases)).toBeLessThan(7500)
   const basics = dropUselessLists(WORKLOADS).flatMap((one) => getCaseList(one, context).basics)
   const listed = cases.map(({ plan }) => plan).filter((plan) => listCombinations(plan).size > 0)
   expect(basics.filter((plan) => !listed.includes(plan))).toEqual([])
   expect(listed.length).toBeGreaterThan(basics.length)
+  const fixed = dropUselessLists(WORKLOADS).flatMap((one) =>
+    listFixedCases(one, { seed: 1n, context }),
+  )
+  expect(cases.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(fixed.map(({ name }) => name)),
+  )
   const drivers = cases.flatMap(({ plan }) =>
     plan.sessions.map(({ driver }) => driver?.name.split(' ')[0]),
   )
