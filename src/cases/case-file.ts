@@ -26,6 +26,7 @@ import { LineCounter } from './line-counter.js'
 import { printSqlOnOneLine } from './one-line-text.js'
 import { type Place, PlanBuilder } from './plan-builder.js'
 import { printProtocolTest } from './protocol-test-line.js'
+import { abbreviateRepeats, expandRepeats } from './repeated-text.js'
 import { printDelivery } from './wire-form.js'
 
 /** Reads a case file, or plain SQL as a case with one session `a`. Throws UsageError with file and line. */
@@ -38,7 +39,7 @@ export function parseCaseWithLines(
   text: string,
   fileName: string,
 ): { readonly case: Case; readonly lines: readonly number[] } {
-  const reader = new CaseReader(text, fileName)
+  const reader = new CaseReader(expandRepeats(text, fileName), fileName)
   const found = reader.read()
   return { case: found, lines: reader.lines() }
 }
@@ -70,7 +71,7 @@ export function printCase({ header, plan }: Case): string {
     else lines.push(...printStatement(step.statement))
   }
   lines.push(...(clients.get(plan.steps.length) ?? []))
-  return `${lines.join('\n')}\n`
+  return abbreviateRepeats(`${lines.join('\n')}\n`)
 }
 
 function assertPrintable(plan: Plan): void {

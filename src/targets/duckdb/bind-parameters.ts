@@ -102,6 +102,8 @@ function buildParameterKey({ type, text }: Parameter): string {
  */
 function bindTyped(prepared: DuckDBPreparedStatement, at: number, typed: TypedValue): boolean {
   if (!canMake(typed.type)) return false
+  // node-api makes a zero without any bytes, which DuckDB stores and then cannot print.
+  if (typed.type.typeId === DuckDBTypeId.BIGNUM && typed.value === 0n) return false
   try {
     prepared.bindValue(at, typed.value, typed.type)
     return true

@@ -11,6 +11,8 @@ import {
 import { listFileCases } from '../stored/list.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
 import { listClauses } from './inventory/clauses.js'
+import { listLargeValues } from './inventory/large-values.js'
+import { listTypeWays } from './inventory/type-ways.js'
 import { listWrongKinds } from './inventory/wrong-kinds.js'
 import { listObjects } from './objects.js'
 import { listFurtherPostgresForms, listPostgresForms } from './postgres-forms.js'
@@ -42,6 +44,8 @@ export const FAMILIES: readonly ListFamily[] = [
 const INVENTORY: readonly ListFamily[] = [
   listClauses,
   listWrongKinds,
+  listTypeWays,
+  listLargeValues,
 ]
 
 export function defineList(
