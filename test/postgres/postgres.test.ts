@@ -8,6 +8,7 @@ import { ducklakeFitness } from './ducklake-fitness.js'
 import { catalogIntrospection } from './introspection.js'
 import { leftInLog } from './left-in-log.js'
 import { realNodePostgres } from './node-postgres.js'
+import { overloads } from './overloads.js'
 import { parameters } from './parameters.js'
 import { postgresWords } from './postgres-words.js'
 import { protocolRobustness } from './protocol-robustness.js'
@@ -38,6 +39,7 @@ if ('reason' in postgres) {
     describe('types', () => types(postgres))
     describe('parameters', () => parameters(postgres))
     describe('the type matrix', () => typeMatrix(postgres))
+    describe('the overloads of shared functions', () => overloads(postgres))
     describe('the wire oracle', () => wireOracle(postgres))
     describe('the protocol-states workload', () => workload(postgres))
     describe('recorded driver traffic', () => recordedDrivers(postgres))
