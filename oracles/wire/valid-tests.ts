@@ -14,7 +14,7 @@ type Anomaly = Pick<Mismatch, 'code' | 'summary' | 'reference' | 'subject'> & {
   readonly variant?: string
 }
 
-/** Judges the valid protocol tests of a case: Close, the severity of an error, and BackendKeyData. */
+/** Judges the valid protocol tests of a case: Close, the severity of an error, BackendKeyData and the rare requests. */
 export function judgeValidTests({ plan, subject }: Evidence) {
   const mismatches: Mismatch[] = []
   const ignored: Gap[] = []
@@ -44,6 +44,8 @@ const CHECKS: Readonly<Record<ValidTestName, Check>> = {
   'close-portal': (result) => checkClose(result, 'portal'),
   'error-severity': checkSeverity,
   'backend-key': checkBackendKey,
+  'gss-request': checkGssRequest,
+  'function-call': checkFunctionCall,
 }
 
 /** Both targets of Close give the same finding, because one missing handler is the likely cause. */
@@ -99,5 +101,36 @@ function checkBackendKey({ hasCancelKey }: ValidTestResult): Anomaly | undefined
     summary: 'no valid BackendKeyData at login, so clients cannot cancel statements',
     reference: 'BackendKeyData with a process id and a secret key of 4 bytes each',
     subject: 'no such message before the first ReadyForQuery',
+  }
+}
+
+/** Only servers older than PostgreSQL 12 may answer with an error. */
+function checkGssRequest({ response, version }: ValidTestResult): ReturnType<Check> {
+  const { types, end } = response
+  if (end === 'complete' && types !== 'E') return undefined
+  if (types === 'E' && !(Number.parseFloat(version ?? '') >= 12))
+    return { because: 'the server rejects GSSENCRequest, as PostgreSQL did before version 12' }
+  const isDeclined = types === 'N'
+  return {
+    code: 'gss-request-mishandled',
+    summary: isDeclined
+      ? 'the login fails after a declined GSSENCRequest, which libpq sends first if it has a Kerberos ticket'
+      : 'wrong response to a GSSENCRequest, which libpq sends first if it has a Kerberos ticket',
+    reference: 'the byte G, or the byte N and then a normal login on the same connection',
+    subject: isDeclined ? 'the byte N, then a failed login' : describeProtocolResponse(response),
+  }
+}
+
+/** A server without PostgreSQL's functions may send an error, and may then close the connection. */
+function checkFunctionCall({ response }: ValidTestResult): Anomaly | undefined {
+  const { types, end } = response
+  if (end === 'complete' ? /^[VE]Z$/.test(types) : end === 'closed' && types === 'E')
+    return undefined
+  return {
+    code: 'function-call-mishandled',
+    summary:
+      'a FunctionCall gets neither its result nor a complete error, so clients that send one hang or lose sync',
+    reference: 'FunctionCallResponse or ErrorResponse, then ReadyForQuery',
+    subject: describeProtocolResponse(response),
   }
 }

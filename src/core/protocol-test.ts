@@ -1,10 +1,15 @@
-/** The valid exchanges, each of which checks a message that ordinary statements do not depend on. */
-export const VALID_TESTS = [
+/** The valid exchanges of everyday clients, each of which checks a message that ordinary statements do not depend on. */
+export const ROUTINE_TESTS = [
   'close-statement',
   'close-portal',
   'error-severity',
   'backend-key',
 ] as const
+
+/** Valid requests that few clients send. A server may crash or ban the client, so a run sends each once, after the basics. */
+export const RARE_TESTS = ['gss-request', 'function-call'] as const
+
+export const VALID_TESTS = [...ROUTINE_TESTS, ...RARE_TESTS] as const
 
 export type ValidTestName = (typeof VALID_TESTS)[number]
 
@@ -176,6 +181,8 @@ export const PROTOCOL_TEST_CODES = [
   'close-unconfirmed',
   'wrong-error-severity',
   'backend-key-missing',
+  'gss-request-mishandled',
+  'function-call-mishandled',
 ] as const
 
 export function isProtocolTestCode(code: string | undefined): boolean {
@@ -194,6 +201,7 @@ const MESSAGE_NAMES: Readonly<Record<string, string>> = {
   E: 'ErrorResponse',
   I: 'EmptyQueryResponse',
   T: 'RowDescription',
+  V: 'FunctionCallResponse',
   Z: 'ReadyForQuery',
   n: 'NoData',
   t: 'ParameterDescription',

@@ -71,6 +71,13 @@ export const COPIES = {
       return answer
     },
   },
+  'copy-fail-ignored': {
+    summary: 'a COPY FROM STDIN that the client abandons with CopyFail stores its rows',
+    fault: () => () => (request, connection) =>
+      connection.exchange(
+        request.frames.map((one) => (one.type === 'f' ? buildWireMessage('c') : one)),
+      ),
+  },
   'copy-in-splits-letters': {
     summary: 'COPY FROM STDIN corrupts a character that is split across two messages',
     fault: () => () => (request, connection) =>

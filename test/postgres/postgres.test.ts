@@ -7,6 +7,7 @@ import { recordedDrivers } from './drivers.js'
 import { ducklakeFitness } from './ducklake-fitness.js'
 import { catalogIntrospection } from './introspection.js'
 import { leftInLog } from './left-in-log.js'
+import { messages } from './messages.js'
 import { realNodePostgres } from './node-postgres.js'
 import { overloads } from './overloads.js'
 import { parameters } from './parameters.js'
@@ -34,6 +35,7 @@ if ('reason' in postgres) {
   describe(`PostgreSQL ${postgres.major}`, () => {
     describe('protocol states', () => protocolStates(postgres))
     describe('protocol robustness', () => protocolRobustness(postgres))
+    describe('the messages of a client', () => messages(postgres))
     describe('protocol modes', () => deliveries(postgres))
     describe('COPY FROM STDIN', () => copyIn(postgres))
     describe('types', () => types(postgres))

@@ -2,10 +2,12 @@ import {
   anySession,
   type Dice,
   defineWorkload,
+  type Plan,
   planFrom,
+  ROUTINE_TESTS,
   reach,
   story,
-  VALID_TESTS,
+  toStep,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
 import type { PlanState } from '../plan-state.js'
@@ -54,6 +56,15 @@ function addBatchWithEmptyStatements(world: PlanState, dice: Dice): void {
   addStatement(world, anySession(world, dice), text, { delivery, expect: 'ok' })
 }
 
+const QUERY = toStep('SELECT 1 AS one')
+
+/** Gives every suite a CancelRequest, whatever its seed. */
+const IDLE_CANCEL: Plan = {
+  sessions: [{ name: 'a', node: 'any' }],
+  steps: [QUERY, { kind: 'cancel', session: 'a' }, QUERY],
+  features: ['cancel-idle'],
+}
+
 /** Steps reserved for the longest scenario and the final reads. */
 const CLOSING_STEPS = 12
 
@@ -64,6 +75,7 @@ export const protocolStates = defineWorkload({
   // The SQL is valid in PostgreSQL, too, because the workload tests PostgreSQL's protocol.
   requires: ['schemas', 'transactions', 'returning'],
   features: listWorkloadFeatures('protocol-states'),
+  suitePlans: ({ supports }) => (supports('cancel') ? [IDLE_CANCEL] : []),
   plan: (context) =>
     story<PlanState>({
       begin: () => createProtocolPlanState(context),
@@ -94,7 +106,7 @@ export const protocolStates = defineWorkload({
       length: { min: 5, max: 14 },
       full: ({ script }) => script.steps.length >= context.maxSteps - CLOSING_STEPS,
       end: (world, dice) => {
-        const protocolTest = { kind: 'valid', name: dice.pick(VALID_TESTS) } as const
+        const protocolTest = { kind: 'valid', name: dice.pick(ROUTINE_TESTS) } as const
         for (const [at, { name }] of world.script.sessions.entries())
           readWholeTable(world, name, at === 0 ? { protocolTest } : {})
         return planFrom(world.script)

@@ -4,9 +4,9 @@ import {
   type Plan,
   planOfSessions,
   planOfStatements,
+  ROUTINE_TESTS,
   type Statement,
   statement,
-  VALID_TESTS,
 } from '../../src/building-blocks.js'
 import { CLAUSES } from './examples/clauses.js'
 import type { FeatureExample, FeatureExamples } from './examples/feature.js'
@@ -45,7 +45,7 @@ export function buildSmokeChecks(
     planOfStatements(COMMENTS),
     ...batchIntoPlans(FUNCTION_CALLS.map((call) => statement(`SELECT ${call} AS v`))),
     planOfStatements(
-      VALID_TESTS.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
+      ROUTINE_TESTS.map((name) => statement('SELECT 1', { protocolTest: { kind: 'valid', name } })),
     ),
   ]
   if (!has('schemas') || !hasReference)

@@ -24,13 +24,13 @@ const CLAUSE =
 export class CopyRewriter {
   private readonly tables = new Map<string, readonly Column[]>()
 
-  /** Binary or malformed data, and a COPY inside a batch, stay as they are. */
+  /** Binary or malformed data, an abandoned COPY and one inside a batch stay as they are. */
   rewrite(statement: Statement): Statement {
     const { copyData, ...rest } = statement
     const parts = splitStatements(statement.sql)
     for (const { text } of parts) this.learnColumns(text)
     const copy = parts.length === 1 ? knownCopyFromStdin(statement.sql) : undefined
-    if (!copy || copy.format === 'binary') return statement
+    if (!copy || copy.format === 'binary' || statement.wire?.abandon) return statement
     const known =
       this.tables.get(normalizeIdentifier(significantTokens(copy.table).at(-1)?.text)) ?? []
     const named = copy.columns

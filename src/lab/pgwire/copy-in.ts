@@ -37,8 +37,12 @@ export async function copyIn(
     async (sql) => (await session.describe(sql, [])).columns ?? [],
   )
   connection.send(copyResponse('G', columns.length, copy.format === 'binary' ? 1 : 0))
-  const data = Buffer.concat(await copyMessages(connection))
   const execute = (text: string) => session.execute(text, [])
+  const data = await copyMessages(connection).then(Buffer.concat, async (error: unknown) => {
+    // As in PostgreSQL, a COPY that the client abandons aborts an open transaction.
+    await execute("SELECT error('abandoned')").catch(() => undefined)
+    throw error
+  })
   const rows = await readRowsOrAbortTransaction(data, { copy, columns }, execute).catch(
     (error: unknown) => {
       throw error instanceof CopyDataError

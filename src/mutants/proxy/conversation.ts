@@ -175,7 +175,7 @@ export class Conversation implements ProxiedConnection {
   private async take(frame: WireMessage): Promise<void> {
     if (frame.type === 'X' && this.outlivesClient) return
     const isCopyData = 'dcf'.includes(frame.type)
-    if ('pX'.includes(frame.type) || (isCopyData && !this.copying)) return this.forward([frame])
+    if ('pFX'.includes(frame.type) || (isCopyData && !this.copying)) return this.forward([frame])
     this.held.push(frame)
     // After the data of a COPY in a simple query there is no Sync.
     const isEndOfData = isCopyData && frame.type !== 'd' && !this.copying?.[0]?.portal

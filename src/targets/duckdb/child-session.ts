@@ -127,7 +127,7 @@ export class ChildSession {
       const isCopyIn = isCopyFromStdin(slice.text)
       const run = async () =>
         isCopyIn
-          ? copyIn(this.connection, slice.text, data)
+          ? copyIn(this.connection, slice.text, { copyData: data, wire })
           : readResult(await this.connection.run(text), text)
       const outcome = wire?.describeOnly
         ? await this.describe(text, [])
@@ -165,12 +165,12 @@ export class ChildSession {
   }
 
   private async runOne(request: SendRequest): Promise<Outcome> {
-    const { sql, params, delivery, wire, copyData } = request
+    const { sql, params, delivery, wire } = request
     const text = splitStatements(sql)[0]?.text
     if (text === undefined) return { kind: 'done', affected: undefined }
     if (wire?.describeOnly) return this.describe(sql, params)
     if (isCopyFromStdin(text))
-      return this.attempt(text, () => copyIn(this.connection, text, copyData))
+      return this.attempt(text, () => copyIn(this.connection, text, request))
     const isKept = delivery === 'prepared' && this.options.reusesPrepared
     return this.attempt(text, async () => {
       const prepared = isKept ? await this.keptStatement(request) : await this.prepare(request)

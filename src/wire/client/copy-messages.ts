@@ -4,8 +4,8 @@ import { serialize } from 'pg-protocol/dist/serializer.js'
 const MESSAGE_BYTES_MIN = 200
 const MESSAGE_BYTES_MAX = 64 << 10
 
-/** Splits COPY data into CopyData messages, regardless of row boundaries, and appends CopyDone. */
-export function copyMessages(data: Uint8Array): Buffer {
+/** Splits COPY data into CopyData messages, regardless of row boundaries, and appends CopyDone or CopyFail. */
+export function copyMessages(data: Uint8Array, isAbandoned = false): Buffer {
   const messages: Buffer[] = []
   let size = MESSAGE_BYTES_MIN
   for (let at = 0; at < data.length; ) {
@@ -13,5 +13,6 @@ export function copyMessages(data: Uint8Array): Buffer {
     at += size
     size = Math.min(size * 2, MESSAGE_BYTES_MAX)
   }
-  return Buffer.concat([...messages, serialize.copyDone()])
+  const end = isAbandoned ? serialize.copyFail('the client gave up') : serialize.copyDone()
+  return Buffer.concat([...messages, end])
 }

@@ -17,6 +17,8 @@ export const MARKER = 'goldeneye'
 
 const HEADER_BYTES = 5
 const INT4_OID = 23
+/** The function `int4abs`, whose OID is the same in every PostgreSQL. */
+const INT4ABS_OID = 1251
 const BINARY = 1
 
 function int16(value: number): Buffer {
@@ -92,12 +94,18 @@ export const MARKER_QUERY = message('Q', text(TEST_SQL.marker))
 export const TERMINATE = message('X')
 
 /** Only unnamed statements and portals are created, so that nothing stays on a pooled connection. */
-export const VALID_MESSAGES: Readonly<Record<ValidTestName, readonly Buffer[]>> = {
+export const VALID_MESSAGES: Readonly<
+  Record<Exclude<ValidTestName, 'gss-request'>, readonly Buffer[]>
+> = {
   'close-statement': [PARSE, BIND, DESCRIBE, EXECUTE, close('S'), SYNC],
   'close-portal': [PARSE, BIND, DESCRIBE, EXECUTE, close('P'), SYNC],
   'error-severity': [message('Q', text(TEST_SQL.failing))],
   'backend-key': [QUERY],
+  'function-call': [message('F', int32(INT4ABS_OID), EMPTY_LIST, list([sized(VALUE)]), int16(0))],
 }
+
+const GSS_REQUEST_CODE = 80_877_104
+export const GSS_REQUEST = Buffer.concat([int32(8), int32(GSS_REQUEST_CODE)])
 
 /** The messages of a Close test without the Close. */
 export const WITHOUT_CLOSE: readonly Buffer[] = [PARSE, BIND, DESCRIBE, EXECUTE, SYNC]

@@ -133,7 +133,7 @@ class Runner {
     { sql, params, delivery, compare, copyData }: Statement,
   ): Promise<string> {
     const connection = this.connection(name)
-    if (isCopyFromStdin(sql)) return JSON.stringify(await copyIn(connection, sql, copyData))
+    if (isCopyFromStdin(sql)) return JSON.stringify(await copyIn(connection, sql, { copyData }))
     const texts = params.map(({ text }) => text)
     const result =
       // DuckDB expands COPY FROM DATABASE to several statements, which cannot be prepared as one.

@@ -12,6 +12,7 @@ import { listFileCases } from '../stored/list.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
 import { listClauses } from './inventory/clauses.js'
 import { listLargeValues } from './inventory/large-values.js'
+import { listRareMessages } from './inventory/messages.js'
 import { listTypeWays } from './inventory/type-ways.js'
 import { listWrongKinds } from './inventory/wrong-kinds.js'
 import { listObjects } from './objects.js'
@@ -46,6 +47,7 @@ const INVENTORY: readonly ListFamily[] = [
   listWrongKinds,
   listTypeWays,
   listLargeValues,
+  listRareMessages,
 ]
 
 export function defineList(

@@ -1,6 +1,6 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import type { Outcome } from '../../../core/outcome.js'
-import type { CopyData } from '../../../core/statement.js'
+import type { Statement } from '../../../core/statement.js'
 import { copyBytes } from '../../../sql/copy-data.js'
 import {
   type CopyFromStdin,
@@ -17,13 +17,18 @@ import { readRowsOrAbortTransaction } from './read-rows.js'
 export async function copyIn(
   connection: DuckDBConnection,
   sql: string,
-  data: CopyData | undefined,
+  { copyData, wire }: Pick<Statement, 'copyData' | 'wire'>,
 ): Promise<Outcome> {
   const copy = parseCopyOptionsOrError(sql)
   if ('kind' in copy) return copy
   const columns = await resolveCopyColumns(copy, (sql) => describeResultColumns(connection, sql))
   const execute = (text: string) => connection.run(text)
-  const rows = await readRowsOrAbortTransaction(copyBytes(data), { copy, columns }, execute)
+  if (wire?.abandon) {
+    // Like any error in an execution, this aborts an open transaction.
+    await execute("SELECT error('abandoned')").catch(() => undefined)
+    throw new Error('INTERRUPT Error: the client abandoned the COPY')
+  }
+  const rows = await readRowsOrAbortTransaction(copyBytes(copyData), { copy, columns }, execute)
   const prepared = await connection.prepare(insertStatement({ copy, columns }, '$1'))
   try {
     prepared.bindVarchar(1, JSON.stringify(rows))

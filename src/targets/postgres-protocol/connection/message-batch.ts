@@ -74,6 +74,8 @@ export interface MessageBatch {
   readonly owed: readonly ExpectedResponse[]
   /** The data to send when the endpoint first requests COPY input. */
   readonly copyData?: Uint8Array
+  /** The data ends with CopyFail instead of CopyDone. */
+  readonly abandonsCopy?: true
   /** Called with each valid message of the response. The bytes may be overwritten after the call. */
   readonly onMessage?: (message: Buffer) => void
 }
@@ -93,8 +95,8 @@ const PAGES_MAX = 100_000
 const SYNC: Part = { bytes: [serialize.sync()], owed: [{ kind: 'sync' }] }
 
 export function buildMessageBatch(statement: WireStatement): MessageBatch {
-  const { copyData, onMessage } = statement
-  return { ...joinParts(buildParts(statement)), copyData, onMessage }
+  const { copyData, onMessage, wire } = statement
+  return { ...joinParts(buildParts(statement)), copyData, abandonsCopy: wire?.abandon, onMessage }
 }
 
 /**

@@ -111,6 +111,7 @@ export class ResponseCollector {
     owed: readonly ExpectedResponse[],
     /** The data for the first COPY FROM STDIN. Later ones get no data. */
     private data: Uint8Array = NO_DATA,
+    private readonly abandonsCopy = false,
   ) {
     this.owed = [...owed]
   }
@@ -438,7 +439,7 @@ export class ResponseCollector {
   /** A server ignores Sync during COPY FROM STDIN, so a Sync that was already sent is sent again. */
   private sendCopy(frame: BufferedMessage): Buffer {
     if (!this.isRunning || this.result || this.copy) throw this.unexpectedMessage(frame)
-    const data = copyMessages(this.data)
+    const data = copyMessages(this.data, this.abandonsCopy)
     this.data = NO_DATA
     const held = this.takeHeld(1)
     if (held) return Buffer.concat([data, held])

@@ -39,7 +39,15 @@ export async function openTransport(
   timeoutMs: number,
 ): Promise<Transport> {
   const untilMs = performance.now() + timeoutMs
-  const socket = await openSocket(settings, untilMs)
+  return negotiateTls(await openSocket(settings, untilMs), settings, { encryption, untilMs })
+}
+
+/** Throws ConnectFailure. */
+export async function negotiateTls(
+  socket: Socket,
+  settings: ConnectionSettings,
+  { encryption, untilMs }: { readonly encryption: Encryption; readonly untilMs: number },
+): Promise<Transport> {
   if (encryption === 'plain') return { socket, isTls: false, isKnown: false }
   const isDirect = settings.sslNegotiation === 'direct'
   const answer = isDirect ? 'S' : await sendSslRequest(socket, settings, untilMs)
@@ -64,7 +72,8 @@ function readErrorText(answer: string): string {
   return field.slice(1, 200).replaceAll(/[^ -~]/g, '?')
 }
 
-async function openSocket(settings: ConnectionSettings, untilMs: number): Promise<Socket> {
+/** Throws ConnectFailure. */
+export async function openSocket(settings: ConnectionSettings, untilMs: number): Promise<Socket> {
   const path = getUnixSocketPath(settings)
   const { host, port, hostAddress = host, over } = settings
   // A leading @ denotes a Linux abstract socket, whose real name starts with NUL.

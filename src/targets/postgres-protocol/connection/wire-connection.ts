@@ -86,13 +86,13 @@ export class WireConnection {
    * Sends a batch; call it once at a time. Always resolves: a missing response becomes an `unknown`
    * outcome.
    */
-  ask({ bytes, owed, copyData, onMessage }: MessageBatch): Promise<WireReply> {
+  ask({ bytes, owed, copyData, abandonsCopy, onMessage }: MessageBatch): Promise<WireReply> {
     const stray = this.stray
     this.stray = undefined
     if (stray) return Promise.resolve({ outcomes: [stray.asOutcome()], status: undefined })
     if (this.death !== undefined) return Promise.resolve(buildConnectionLostReply(this.death))
     return new Promise((settle) => {
-      const answers = new ResponseCollector(owed, copyData)
+      const answers = new ResponseCollector(owed, copyData, abandonsCopy)
       this.exchange = { answers, notices: [], noticeBytes: 0, onMessage, settle }
       this.socket.write(bytes)
     })

@@ -23,6 +23,7 @@ import {
 } from '../../../../wire/client/test-messages.js'
 import type { ConnectionSettings } from '../../settings/connection-settings.js'
 import { ConnectFailure } from '../connect-failure.js'
+import { runGssTest } from './gss-request.js'
 import {
   hasSucceeded,
   type IsLast,
@@ -84,13 +85,24 @@ function exchangeAlone(settings: ConnectionSettings, messages: readonly Buffer[]
   return RawConnection.with(settings, (connection) => exchange(connection, messages, limits))
 }
 
+const UNCLOSED = { messages: WITHOUT_CLOSE, otherwise: 'the request also fails without the Close' }
+
+/** The requests that must succeed before a server is blamed for a test. */
+const CONTROLS: Partial<Record<ValidTestName, typeof UNCLOSED>> = {
+  'close-statement': UNCLOSED,
+  'close-portal': UNCLOSED,
+  'function-call': { messages: [QUERY], otherwise: 'a plain query also fails' },
+}
+
 async function runValidTest(name: ValidTestName, settings: ConnectionSettings, limits: Limits) {
+  if (name === 'gss-request') return runGssTest(settings, limits)
   let wait: WaitLimits = limits
-  if (name === 'close-statement' || name === 'close-portal') {
+  const plain = CONTROLS[name]
+  if (plain) {
     const startedMs = performance.now()
-    const control = await exchangeAlone(settings, WITHOUT_CLOSE, limits)
+    const control = await exchangeAlone(settings, plain.messages, limits)
     if (control instanceof ConnectFailure) return control
-    if (!hasSucceeded(control)) return skip('the request also fails without the Close')
+    if (!hasSucceeded(control)) return skip(plain.otherwise)
     wait = shortenWait(limits, startedMs)
   }
   return RawConnection.with(settings, async (connection): Promise<ProtocolTestResult> => {
