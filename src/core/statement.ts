@@ -36,7 +36,7 @@ export interface WireForm {
   readonly fetchRows?: number
   /**
    * Abandons the portal after the first page, so the result has only that page's rows. Requires
-   * `fetchRows`.
+   * `fetchRows`. With COPY FROM STDIN, it ends the data with CopyFail instead.
    */
   readonly abandon?: true
   /** `each`: every statement of a pipeline has its own Sync, so that an error does not skip the others. */

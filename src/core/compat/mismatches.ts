@@ -50,6 +50,8 @@ const STORED = {
   'close-unconfirmed': ({ variant }) => `CloseComplete is ${variant}`,
   'wrong-error-severity': ({ variant }) => `the severity of an error is ${variant}`,
   'backend-key-missing': 'BackendKeyData is missing',
+  'gss-request-mishandled': 'GSSENCRequest is mishandled',
+  'function-call-mishandled': 'FunctionCall is mishandled',
   'outage-exit': 'the server ends under concurrent clients',
   'outage-disconnect': 'the server closes every connection under concurrent clients',
   'outage-freeze': 'the server stops answering anybody under concurrent clients',

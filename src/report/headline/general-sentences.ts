@@ -98,6 +98,8 @@ const BY_CODE: Readonly<Partial<Record<MismatchCode, string>>> = {
   'close-unconfirmed': 'Close gets no CloseComplete in time, so drivers hang or lose sync',
   'wrong-error-severity': 'an error has a missing or wrong severity',
   'backend-key-missing': 'the login has no valid BackendKeyData, so clients cannot cancel',
+  'gss-request-mishandled': 'a client that first sends GSSENCRequest cannot log in',
+  'function-call-mishandled': 'FunctionCall gets neither a result nor a complete error',
   'endless-response': 'the server never finishes a response',
   'outage-exit': 'the server crashes under concurrent clients',
   'outage-disconnect': 'the server closes every connection under concurrent clients',

@@ -147,6 +147,8 @@ test('the stored strings do not change', () => {
     close-unconfirmed: CloseComplete is VARIANT
     wrong-error-severity: the severity of an error is VARIANT
     backend-key-missing: BackendKeyData is missing
+    gss-request-mishandled: GSSENCRequest is mishandled
+    function-call-mishandled: FunctionCall is mishandled
     outage-exit: the server ends under concurrent clients
     outage-disconnect: the server closes every connection under concurrent clients
     outage-freeze: the server stops answering anybody under concurrent clients
