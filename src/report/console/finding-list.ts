@@ -1,4 +1,5 @@
 import { clip } from '../../core/clip.js'
+import { groupBy } from '../../core/group-by.js'
 import { describeCombinations } from '../basics/basics-summary.js'
 import { isReproduced } from '../evidence/reproduction.js'
 import { FULL_RESULTS, formatResults } from '../evidence/results.js'
@@ -9,7 +10,7 @@ import { HARMS } from '../harm.js'
 import { groupByHarm } from '../harm-sections.js'
 import { describeExpectedSource } from '../headline/expected-source.js'
 import { buildTitle } from '../headline/headline.js'
-import { describeConditions, listNotes, quoteUnnamedSql } from '../headline/notes.js'
+import { describeConditions, listNotes, quoteOmitted } from '../headline/notes.js'
 import type { RunSummary } from '../summary.js'
 import { wrapText } from '../wrap-text.js'
 import { type Layout, TEXT_COLUMNS } from './layout.js'
@@ -22,6 +23,7 @@ const WITH_SQL_FIRST = 5
 /** The limits of a finding's evidence, from SQL that can be pasted to the least that is still useful. */
 const WHOLE = { stepsMax: 12, linesPerStepMax: 8, linesPerSideMax: 3 }
 const BRIEF = { stepsMax: 7, linesPerStepMax: 3, linesPerSideMax: 3 }
+const EXCERPT = { stepsMax: 7, linesPerStepMax: 1, linesPerSideMax: 2 }
 const BRIEFEST = { stepsMax: 2, linesPerStepMax: 1, linesPerSideMax: 1 }
 /** After its first headline, each class of harm is filled up to this number. The severe classes go first. */
 const TITLES_FIRST = 2
@@ -77,15 +79,23 @@ export function formatFindingList(
   const severe = sections.filter(({ name }) => SEVERE_HARMS.includes(name))
   const worst = all.slice(0, WITH_SQL_FIRST)
   for (const one of [...worst, ...takeFromEach(1)]) show(one)
-  for (const one of worst) [WHOLE, BRIEF, BRIEFEST].some((limits) => show(one, limits))
+  for (const one of worst) [getLimits(one), BRIEF, BRIEFEST].some((limits) => show(one, limits))
   const titles = [
     ...takeFromEach(TITLES_FIRST, severe),
     ...takeFromEach(SEVERE_TITLES_FIRST, severe),
     ...takeFromEach(TITLES_FIRST),
   ]
-  for (const one of titles) show(one)
-  if (all.every((one) => show(one))) for (const one of all.slice(WITH_SQL_FIRST)) show(one, WHOLE)
+  // A headline that an earlier finding has too says nothing new, so it comes last.
+  const distinct = new Set([...groupBy(all, buildTitle).values()].map(([first]) => first))
+  for (const one of [...titles, ...all]) if (distinct.has(one)) show(one)
+  if (all.every((one) => show(one)))
+    for (const one of all.slice(WITH_SQL_FIRST)) show(one, getLimits(one))
   return render()
+}
+
+/** An excerpt of a long case cannot be pasted anyway, so it gets less room. */
+function getLimits({ steps, reduced }: FindingSummary): Limits {
+  return reduced || steps.length <= WHOLE.stepsMax ? WHOLE : EXCERPT
 }
 
 /** Formats a finding's headline, with its id at the right. `?` marks one that no rerun has confirmed. */
@@ -105,7 +115,7 @@ function formatTitle(finding: FindingSummary, { paint, columns }: Layout): reado
 function formatConditions(finding: FindingSummary, { paint, columns }: Layout): readonly string[] {
   const width = columns - INDENT.length
   const lines = [
-    clip(quoteUnnamedSql(finding), width),
+    clip(quoteOmitted(finding), width),
     ...wrapText(describeConditions(finding), width),
   ]
   return lines.filter(Boolean).map((line) => INDENT + paint('soft', line))
@@ -120,13 +130,15 @@ function formatEvidence(
   const { isVerbose, paint } = layout
   const columns = layout.columns - INDENT.length
   const limits = { ...(isVerbose ? { ...FULL_SCRIPT, ...FULL_RESULTS } : brief), columns }
-  const script = formatScript(finding, limits).map((line) => INDENT + line)
+  const script = formatScript(finding, { ...limits, indent: INDENT })
+  const [first = '', ...more] = describeCombinations(finding.combinations, summary.basics)
+  const combinations = [first, ...more].join('; ')
   const notes = [
     ...listNotes(finding),
-    describeCombinations(finding.combinations, summary.basics).join('; ') || [],
+    isVerbose || combinations.length <= columns ? combinations : first,
     ...describeOrigin(finding, summary, isVerbose),
   ]
-    .flat()
+    .filter(Boolean)
     .flatMap((note) => wrapText(note, columns))
   const commands = isVerbose ? [formatCommand('replay', finding, summary, layout.folder)] : []
   const below = [

@@ -3,7 +3,7 @@ import { isConclusiveSurvey } from '../remarks.js'
 import type { RunSummary } from '../summary.js'
 
 /** Room for five findings with their SQL, and the headlines of some dozens more. */
-const RUN_LINES_MAX = 120
+const RUN_LINES_MAX = 150
 const HEALTHY_RUN_LINES_MAX = 25
 
 /** Progress lines while a run of one minute lasts. */

@@ -89,13 +89,13 @@ export class Notices {
     { key, t }: { readonly key: string; readonly t: number },
     line: string,
   ): string | undefined {
-    if (this.#printed.has(key)) return undefined
+    if (this.#printed.has(key) || this.#printed.has(line)) return undefined
     const { durationMs = Infinity } = this.state.started?.budget ?? {}
     const period = `${topic} ${Math.floor(Math.min(t, durationMs) / PERIOD_MS)}`
     const count = this.#lineCounts.get(period) ?? 0
     this.#lineCounts.set(period, count + 1)
     if (count >= NOTICE_LINES[topic]) return undefined
-    this.#printed.add(key)
+    this.#printed.add(key).add(line)
     return line
   }
 }

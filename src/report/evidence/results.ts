@@ -12,6 +12,7 @@ import {
 import { NO_MESSAGE } from '../headline/describe-mismatch.js'
 import { findErrorRow } from '../headline/error-row.js'
 import { type HeadlineInput, readFinding, type TypedFinding } from '../headline/headline-input.js'
+import { getMismatchStep, isAftermath } from '../headline/statement-format.js'
 import { expandMessageTypeBytes } from '../message-names.js'
 import { formatCount, pluralize } from '../numbers.js'
 import { buildSideBySideDiff, type ValueSide } from '../side-by-side.js'
@@ -79,12 +80,17 @@ function tellApart({ mismatch, objects }: TypedFinding, described: Sides, column
 function describeResults(finding: TypedFinding): Sides {
   const { mismatch, objects, steps } = finding
   const error = findErrorRow(finding)
+  const { actual } = mismatch
+  if (isAftermath(getMismatchStep(finding), finding) && actual.kind === 'unknown')
+    return [['the server keeps answering'], [actual.message || actual.reason]]
   if (error !== undefined)
     return [[steps[mismatch.stepIndex ?? -1]?.reference ?? ''], [`a result row: ${error}`]]
   const { reference, subject } = buildSideBySideDiff(...formatSides(mismatch))
   const sides =
     objects.expected.length > 0
-      ? [objects.expected, objects.actual].map((all) => all.map(describeObject))
+      ? [objects.expected, objects.actual].map((all, side, both) =>
+          all.map((one, at) => describeObject(dropEqualColumns(one, both[1 - side]?.[at]))),
+        )
       : (describeFacts(finding, [reference, subject]) ?? [
           describeOutcome(mismatch.expected, reference),
           describeOutcome(mismatch.actual, subject),
@@ -133,6 +139,27 @@ function describeFacts(
     const rows = extra.map(({ text }) => text)
     return [`${count} row${count === '1' ? '' : 's'}${formatRows(rows, Number(count))}`]
   })
+}
+
+/** A table with more columns would push the difference out of view. */
+const COLUMNS_MAX = 5
+
+/** Of a wide table whose differing rows pair up, keeps the first column and those that differ. */
+function dropEqualColumns(one: ObjectSummary, other: ObjectSummary | undefined): ObjectSummary {
+  const { name, columns, extraRows } = one
+  if (columns.length <= COLUMNS_MAX || other?.name !== name) return one
+  const [ours = [], theirs = []] = [extraRows, other.extraRows].map((rows) =>
+    rows.map((row) => row.split(' | ')),
+  )
+  const isWhole = [...ours, ...theirs].every(({ length }) => length === columns.length)
+  if (ours.length !== theirs.length || !isWhole) return one
+  const isKept = (_: string, at: number) =>
+    at === 0 || ours.some((row, index) => row[at] !== theirs[index]?.[at])
+  return {
+    ...one,
+    columns: columns.filter(isKept),
+    extraRows: ours.map((row) => row.filter(isKept).join(' | ')),
+  }
 }
 
 function describeObject({

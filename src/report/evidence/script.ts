@@ -10,7 +10,7 @@ import { controlsTransaction, listStatementKinds } from '../../sql/statement-kin
 import type { FindingSummary } from '../findings.js'
 import { CASE_SCHEMA, removePlaceholders } from '../headline/change-format.js'
 import { readFinding, type TypedFinding, type TypedStep } from '../headline/headline-input.js'
-import { describeProtocolMode, getSentText } from '../headline/statement-format.js'
+import { describeProtocolMode, getSentText, isAftermath } from '../headline/statement-format.js'
 import { pluralize } from '../numbers.js'
 import { escapeInvisible, escapeInvisibleLines } from '../visible.js'
 import { wrapText } from '../wrap-text.js'
@@ -21,6 +21,8 @@ export interface ScriptLimits {
   readonly columns: number
   readonly stepsMax: number
   readonly linesPerStepMax: number
+  /** Precedes each line, except where it would become part of a string or of COPY's rows. */
+  readonly indent?: string
 }
 
 export const WRONG_WRITE = 'the wrong write'
@@ -32,7 +34,8 @@ export const FULL_SCRIPT: ScriptLimits = { columns: 200, stepsMax: 12, linesPerS
 export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): readonly string[] {
   const typed = readFinding(finding)
   const { stepIndex, facts } = typed.mismatch
-  const comment = (text: string) => clip(escapeInvisible(`-- ${text}`), limits.columns)
+  const { indent = '' } = limits
+  const comment = (text: string) => indent + clip(escapeInvisible(`-- ${text}`), limits.columns)
   if (facts.inFlight)
     return facts.inFlight.map((one) =>
       comment(`in flight in ${clipLine(removePlaceholders(one), limits.columns)}`),
@@ -46,21 +49,24 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
       ),
       ...facts.touches
         .slice(-limits.stepsMax)
-        .map((one) => escapeInvisible(clipLine(removePlaceholders(one), limits.columns))),
+        .map((one) => indent + escapeInvisible(clipLine(removePlaceholders(one), limits.columns))),
     ]
   const all = typed.steps.slice(0, (stepIndex ?? Infinity) + 1)
   // Only the whole case is known to show the bug.
   const isWhole = isReproduced(finding) && all.length <= limits.stepsMax
   const shown = isWhole ? all : selectRelevantSteps(typed, limits.stepsMax)
   const copied = readCopyRows(finding, shown)
-  const hasSessions = new Set(shown.map(({ session }) => session)).size > 1
+  const hasSessions =
+    new Set(shown.filter((step) => !isAftermath(step, typed)).map(({ session }) => session)).size >
+    1
   const omitted = all.length - shown.length
   return [
     ...(omitted > 0 ? [comment(describeOmitted(omitted, typed.reduced?.minimal))] : []),
     ...(shown.some(({ text }) => removePlaceholders(text).includes(CASE_SCHEMA))
-      ? SCHEMA_SETUP
+      ? SCHEMA_SETUP.map((line) => indent + line)
       : []),
     ...shown.flatMap((step) => {
+      if (isAftermath(step, typed)) return comment('the next statement fails')
       const lines = formatStatement(step, limits)
       const rows = copied.get(all.indexOf(step))
       const data = rows && rows.length < limits.linesPerStepMax ? [...rows, '\\.'] : []
@@ -68,10 +74,14 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
         hasSessions,
         isCulprit: step === typed.steps[stepIndex ?? -1],
         hasData: data.length > 0,
-      }).concat(describeWrite(step, typed))
+      }).concat(
+        describeWrite(step, typed),
+        // A terminal shows tabs as spaces.
+        data.some((row) => row.includes('\t')) ? 'with a tab between the columns' : [],
+      )
       if (notes.length === 0) return [...lines, ...data]
-      const last = `${lines.at(-1)}  ${comment(notes.join(', '))}`
-      return last.length <= limits.columns
+      const last = `${lines.at(-1)}  ${comment(notes.join(', ')).trimStart()}`
+      return last.length <= limits.columns + indent.length
         ? [...lines.with(-1, last), ...data]
         : [
             ...wrapText(
@@ -85,7 +95,7 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
     ...(typed.mismatch.code === 'wrong-final-state' && endsInTransaction(selectRelevantSteps(typed))
       ? [comment('the client disconnects without COMMIT, and connects again')]
       : []),
-    ...listFinalReads(typed),
+    ...listFinalReads(typed).map((line) => indent + line),
     ...(facts.effect && isOfRows(facts) && !facts.detail && !typed.write && !typed.reduced?.minimal
       ? [comment('it is not known which write causes the difference')]
       : []),
@@ -128,6 +138,9 @@ function parseSteps(finding: FindingSummary): Plan['steps'] {
 
 /** A wrong final state has no statement that shows it, so the script ends with one. */
 function listFinalReads({ mismatch, write, steps }: TypedFinding): readonly string[] {
+  const { variant, name } = mismatch.facts
+  if (variant === 'columns' && name && steps.length > 0)
+    return [escapeInvisible(`DESCRIBE ${removePlaceholders(name)};`)]
   const table = write && write.stepIndex === mismatch.stepIndex ? write.table : undefined
   const read =
     table ?? (mismatch.stepIndex === undefined && isOfRows(mismatch.facts) && mismatch.facts.name)
@@ -195,23 +208,28 @@ function hasStatement(text: string): boolean {
 }
 
 /** Breaks lines only between tokens, so that the statement keeps its meaning. */
-function formatStatement(step: TypedStep, { columns, linesPerStepMax }: ScriptLimits): string[] {
+function formatStatement(
+  step: TypedStep,
+  { columns, linesPerStepMax, indent = '' }: ScriptLimits,
+): string[] {
   const sql = clip(
     removePlaceholders(getSentText(step)).trim().replace(/;$/, ''),
     columns * linesPerStepMax,
   )
   const tokens = tokenize(sql)
   const last = hasStatement(sql) ? tokens.findLast(isSignificant) : undefined
-  const words = ['']
+  const words = [indent]
   for (const token of tokens) {
-    if (token.kind === 'whitespace') words.push(token.text.includes('\n') ? '\n  ' : ' ')
+    if (token.kind === 'whitespace') words.push(token.text.includes('\n') ? `\n${indent}  ` : ' ')
     // psql splits a line at each `;`, but sends statements that `\;` joins as one query.
     else if (token.text === ';' && token !== last && isBatch(step)) words[words.length - 1] += '\\;'
     else words[words.length - 1] += token === last ? `${token.text};` : token.text
   }
   const wrapped = words.reduce((done, word) => {
     const width = done.length - done.lastIndexOf('\n') - 1 + word.length
-    return width > columns && word.startsWith(' ') ? `${done}\n ${word}` : done + word
+    return width > columns + indent.length && word.startsWith(' ')
+      ? `${done}\n${indent} ${word}`
+      : done + word
   })
   const lines = escapeInvisibleLines(wrapped)
   const shown = lines.slice(0, linesPerStepMax)

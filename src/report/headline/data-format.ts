@@ -105,6 +105,11 @@ function describeFinalState({ mismatch }: TypedFinding): Sentences {
   if (actual === 'absent') return [`the server lacks the ${object}`, 'the server lacks an object']
   if (expected === 'absent')
     return [`the ${object} should not exist`, 'the server has an object that should not exist']
+  if (variant === 'columns')
+    return [
+      `table ${short} ends with wrong column definitions`,
+      'a table has wrong column definitions',
+    ]
   if (!hasRows(variant))
     return [`the catalog misdescribes the ${object}`, 'the catalog has a wrong definition']
   const isDifferent = expected && actual && expected !== actual

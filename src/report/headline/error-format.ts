@@ -1,5 +1,4 @@
 import { FAULTS } from '../../core/compat/symptoms.js'
-import { LIVENESS_CHECK, OWN_SESSION } from '../../core/liveness-check.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { findErrorRow } from './error-row.js'
 import { isRejectedStep, type TypedFinding } from './headline-input.js'
@@ -9,6 +8,7 @@ import {
   describeStatement,
   getMismatchSql,
   getMismatchStep,
+  isAftermath,
   nameStatement,
   type Sentences,
 } from './statement-format.js'
@@ -39,9 +39,8 @@ function describeLostConnection(finding: TypedFinding): Sentences {
   const before = steps[(mismatch.stepIndex ?? 0) - 1]
   const earlier = before ? nameStatement(before) : []
   // A process may exit shortly after the statement that crashed it.
-  const isOwn =
-    getMismatchStep(finding)?.session === OWN_SESSION || getMismatchSql(finding) === LIVENESS_CHECK
-  if (isOwn && before) return earlier.map((name) => `${lost} after ${name}`)
+  if (isAftermath(getMismatchStep(finding), finding))
+    return earlier.map((name) => `${lost} after ${name}`)
   if (hasDied && before?.actual[0]?.kind === 'error' && !isRejectedStep(before))
     return earlier.map((name) => `${lost} soon after it fails on ${name}`)
   if (mismatch.expected.kind === 'error')
@@ -101,6 +100,9 @@ export function describeError(finding: TypedFinding): Sentences {
       return facts.actual ? ['errors arrive as result rows'] : describeSuccess(finding)
     case 'wrong-error-class':
     case 'unexpected-internal-error': {
+      // The message names the right class, so only the SQLSTATE is wrong.
+      if (sqlstate && actual.errorClass === facts.expected)
+        return [`${addArticle(`${facts.expected} error`)} has the wrong SQLSTATE, ${sqlstate}`]
       const other = code === 'wrong-error-class' ? facts.actual : 'internal'
       const classes = [other, facts.expected].map((name) => name && addArticle(`${name} error`))
       return [

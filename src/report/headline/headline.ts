@@ -43,7 +43,11 @@ export function findUntoldSummary(logged: HeadlineInput): string | undefined {
   const isFromFacts = describeBehavior(finding).some(Boolean) && !isGuarantee(finding)
   const text = finding.headline ?? (isFromFacts ? '' : readSummary(finding.mismatch))
   const summary = capitalize(formatSentence(text))
-  return summary && summary !== buildTitle(logged) ? summary : undefined
+  const title = buildTitle(logged)
+  // A mere consequence of the headline says nothing new.
+  return summary && summary !== title && !summary.startsWith(`${title}, so the client `)
+    ? summary
+    : undefined
 }
 
 /** The sentences that follow from the facts. Empty if only the oracle's summary describes the mismatch. */

@@ -52,16 +52,17 @@ export function describeConditions(logged: HeadlineInput): string {
   )
 }
 
-/** Returns the statement on one line if its headline says no more than `a query` or `an INSERT`, and else an empty string. */
-export function quoteUnnamedSql(logged: HeadlineInput): string {
-  const { steps, write, mismatch } = readFinding(logged)
+/** Returns what a general headline had no room for, on one line: the server's error, or else the SQL behind `a query`. */
+export function quoteOmitted(logged: HeadlineInput): string {
+  const finding = readFinding(logged)
+  const { steps, write, mismatch } = finding
+  const title = buildTitle(logged).toLowerCase()
+  if (/: |\ba query for /.test(title) || describeCause(finding).length > 0) return ''
   const step = steps[(write ?? mismatch).stepIndex ?? -1]
   const [sql = '', general = ''] = step ? nameStatement(step) : []
-  const title = buildTitle(logged).toLowerCase()
-  // A server's message says more about a failure than the start of the SQL would.
-  const isVague =
-    sql !== general && title.includes(general.toLowerCase()) && !/: |\ba query for /.test(title)
-  return step && isVague ? collapseToOneLine(removePlaceholders(getSqlSentToSubject(step))) : ''
+  const error = mismatch.code === 'unexpected-error' && !write && mismatch.facts.detail
+  const isVague = step && sql !== general && title.includes(general.toLowerCase())
+  return collapseToOneLine(removePlaceholders(error || (isVague ? getSqlSentToSubject(step) : '')))
 }
 
 function listConditions(finding: TypedFinding): readonly string[] {

@@ -72,12 +72,11 @@ function describeViolation(finding: TypedFinding): Sentences {
   if (statementKind(getMismatchSql(finding)) === 'COPY' && messageType === 'Z')
     return [`COPY FROM STDIN in the ${readCopyFormat(finding)} format ends before any row is sent`]
   if (code === 'copy-not-started') return ['COPY TO STDOUT sends no data']
-  if (code === 'unknown-message')
-    return describeStatement(
-      finding,
-      (name) => `the response to ${name} has stray bytes or a wrong length`,
-    )
+  if (code === 'unknown-message' || (code === 'wrong-length' && messageType))
+    return describeStatement(finding, (name) => `the response to ${name} is malformed`)
   const text = expandMessageTypeBytes(translateViolation(detail)).replace(/^the message /, '')
+  if (text.includes('keeps suspending'))
+    return ['a portal is still suspended after its last row, so paging never ends']
   if (text.includes('exceeds the row limit')) return ['Execute sends more rows than its limit']
   if (code !== 'unexpected-message')
     return [

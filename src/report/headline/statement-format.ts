@@ -1,3 +1,4 @@
+import { LIVENESS_CHECK, OWN_SESSION } from '../../core/liveness-check.js'
 import { createLookupTable } from '../../core/word-table.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { listStatementKinds, statementKind } from '../../sql/statement-kind.js'
@@ -120,4 +121,14 @@ export function getSentText({ text, driver }: Pick<EventStep, 'text' | 'driver'>
 /** Like `getSentText`, for use within one line. */
 export function getSqlSentToSubject(step: Pick<EventStep, 'text' | 'driver'>): string {
   return escapeSignificantWhitespace(getSentText(step).trim().replace(/^;$/, ''))
+}
+
+/** Whether a step is one of goldeneye's own, which only noticed that an earlier one had ended the connection. */
+export function isAftermath(
+  step: TypedStep | undefined,
+  { mismatch, steps }: TypedFinding,
+): boolean {
+  const isOwn = step?.session === OWN_SESSION || step?.text === LIVENESS_CHECK
+  const { stepIndex = 0 } = mismatch
+  return isOwn && mismatch.mismatch === 'crash' && stepIndex > 0 && step === steps[stepIndex]
 }

@@ -70,16 +70,21 @@ export function describeWrongValue(finding: TypedFinding): Sentences {
       ...types.map((all) => `clients misread some values of type ${all}`),
     ]
   if (uses.length > 0 && !finding.scope) return ofQuery
+  if (getMismatchStep(finding)?.params && finding.steps.length === 1)
+    return [
+      `the ${shortenTypeName(type)} parameter ${expected} comes back as ${actual}`,
+      `a parameter of type ${shortenTypeName(type)} is altered`,
+    ]
+  if (
+    fault === FAULTS.finiteInfinity ||
+    (change.code === 'replaced' && change.expected === 'infinity' && change.actual === 'moment')
+  )
+    return [...example, ...ofSome('arrive finite instead of infinite')]
   if (marked && isUnreadableChange(change))
     return [
       ...ofTypes(`arrive in a wrong format: ${actual} for ${expected}`),
       ...example,
       ...ofSome('arrive in a wrong format'),
-    ]
-  if (getMismatchStep(finding)?.params && finding.steps.length === 1)
-    return [
-      `the ${shortenTypeName(type)} parameter ${expected} comes back as ${actual}`,
-      `a parameter of type ${shortenTypeName(type)} is altered`,
     ]
   if (!isStoredLiteral(finding)) return ofQuery
   if (isLostAsNull(facts)) return ofTypes('arrive as NULL')

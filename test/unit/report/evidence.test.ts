@@ -1,7 +1,8 @@
 import { assert, describe, expect, test } from 'vitest'
+import { LIVENESS_CHECK } from '../../../src/core/liveness-check.js'
 import type { EventBody, EventMismatch } from '../../../src/report/events.js'
 import { formatResults } from '../../../src/report/evidence/results.js'
-import { formatScript } from '../../../src/report/evidence/script.js'
+import { FULL_SCRIPT, formatScript } from '../../../src/report/evidence/script.js'
 import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'
 import { HARMS, rankHarm } from '../../../src/report/harm.js'
 import { buildTitle } from '../../../src/report/headline/headline.js'
@@ -168,10 +169,38 @@ describe('the SQL can be pasted into psql', () => {
     ])
   })
 
+  test('the indentation enters neither a string nor the rows of a COPY', () => {
+    const texts = ["SELECT 'a\nb'", 'COPY t FROM STDIN']
+    const finding = {
+      ...buildFinding({ ...CRASH, stepIndex: 1 }, texts),
+      case: `${texts.join(';\n')};\n7\n\\.\n`,
+    }
+    expect(formatScript(finding, { ...FULL_SCRIPT, indent: '  ' })).toEqual([
+      "  SELECT 'a",
+      "b';",
+      '  COPY t FROM STDIN;',
+      '7',
+      '\\.',
+    ])
+  })
+
+  test("goldeneye's own statement after a crash is left out", () => {
+    const given = { ...CRASH, stepIndex: 1, subject: 'unknown (connection-lost): gone' }
+    const finding = buildFinding(given, ['SELECT 4', LIVENESS_CHECK])
+    expect([...formatScript(finding), ...formatResults(finding)]).toEqual([
+      'SELECT 4;',
+      '-- the next statement fails',
+      'expected  the server keeps answering',
+      'got       gone',
+    ])
+  })
+
   test('COPY is followed by its rows', () => {
     const finding = buildFinding(CRASH, ['COPY t FROM STDIN'])
     const lines = ['COPY t FROM STDIN;', '7\tx', '\\.']
-    expect(formatScript({ ...finding, case: `${lines.join('\n')}\n` })).toEqual(lines)
+    expect(formatScript({ ...finding, case: `${lines.join('\n')}\n` })).toEqual(
+      lines.with(0, 'COPY t FROM STDIN;  -- with a tab between the columns'),
+    )
     expect(formatScript(finding)).toEqual(['COPY t FROM STDIN;  -- with the rows in the case file'])
   })
 })
@@ -185,6 +214,17 @@ describe('expected and got never print alike', () => {
     expect(print({ mismatch: 'error-class', reference, subject })).toEqual([
       'expected  …long long a',
       'got       …long long b',
+    ])
+  })
+
+  test('if one column of a wide table differs', () => {
+    const [reference, subject] = [5, 6].map(
+      (last) =>
+        `n1\nrows:t: 1 row, 1 only here\n| a | b | c | d | e | f\n| 0 | 1 | 2 | 3 | 4 | ${last}`,
+    )
+    expect(print({ code: 'wrong-final-state', reference, subject })).toEqual([
+      'expected  table t (a, f): 1 row: (0 | 5)',
+      'got       table t (a, f): 1 row: (0 | 6)',
     ])
   })
 

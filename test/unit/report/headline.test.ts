@@ -12,11 +12,7 @@ import type { EventStep } from '../../../src/report/events.js'
 import { isPlainRead } from '../../../src/report/headline/behavior.js'
 import { buildTitle, HEADLINE_LENGTH_MAX } from '../../../src/report/headline/headline.js'
 import type { HeadlineInput } from '../../../src/report/headline/headline-input.js'
-import {
-  describeConditions,
-  listNotes,
-  quoteUnnamedSql,
-} from '../../../src/report/headline/notes.js'
+import { describeConditions, listNotes, quoteOmitted } from '../../../src/report/headline/notes.js'
 
 type Step = string | Partial<EventStep>
 type Given = Partial<HeadlineInput['mismatch']>
@@ -151,7 +147,17 @@ describe('a headline says what the server did', () => {
       TABLE,
     ],
     ["The query for a table's digest returns a wrong result", state({ isQueryOnly: true }), TABLE],
+    [
+      'Table t ends with wrong column definitions',
+      state({ variant: 'columns', expected: 'a, b', actual: 'a' }),
+      TABLE,
+    ],
     // Values.
+    [
+      'DATE: infinity arrives as 5881580-07-11',
+      value('DATE', 'infinity', '5881580-07-11'),
+      ['SELECT k, x FROM t'],
+    ],
     [
       'Values of type ENUM, DATE arrive as NULL',
       value("ENUM('a')", 'a', null),
@@ -250,6 +256,16 @@ describe('a headline says what the server did', () => {
       'A cancel request does not stop a statement',
       { mismatch: 'outcome', reference: 'error interrupt: x' },
       ['SELECT 1'],
+    ],
+    [
+      'A parser error has the wrong SQLSTATE, 42000',
+      {
+        mismatch: 'error-class',
+        code: 'wrong-error-class',
+        facts: { expected: 'parser', actual: 'binder or catalog' },
+        subject: 'error parser 42000: Parser Error: no',
+      },
+      ['SELEC 1'],
     ],
     // Crashes and hangs.
     ['The server closes the connection at COMMIT', CRASH, ['DROP TABLE t', 'COMMIT']],
@@ -421,9 +437,10 @@ describe('the circumstances go below the headline', () => {
   })
 })
 
-test('a statement that is too long for its headline is quoted below it', () => {
-  const quote = (sql: string) => quoteUnnamedSql(build(rowCount('1', '0'), [sql]))
+test('a statement or message that is too long for its headline is quoted below it', () => {
+  const quote = (sql: string) => quoteOmitted(build(rowCount('1', '0'), [sql]))
   expect([quote(LONG_QUERY), quote('SELECT 1')]).toEqual([LONG_QUERY, ''])
+  expect(quoteOmitted(build(failure(LONG_QUERY), ['COMMIT']))).toBe(LONG_QUERY)
 })
 
 describe('a headline is never clipped', () => {

@@ -408,7 +408,7 @@ describe('the live console', () => {
     expect(watch(false).trimEnd().split('\n')).toEqual(screenAfter(watch(true)))
   })
 
-  test('a run with hundreds of long findings leaves six of its 120 lines for progress', () => {
+  test('a run with hundreds of long findings leaves six of its 150 lines for progress', () => {
     const rows = (name: string) => Array.from({ length: 30 }, (_, at) => name + at).join('\n')
     const steps = Array.from({ length: 30 }, () => STEP)
     const bodies = Array.from({ length: 200 }, (_, index) => [
@@ -426,7 +426,7 @@ describe('the live console', () => {
     const events = numbered([started, ...bodies.flat()]).map((event) => ({ ...event, t: 0 }))
     const final = formatFinalSummary(summarizeRun(events), { color: false, folder: 'r' })
     expect(watch(false, events).trimEnd().split('\n').length + final.length).toBeLessThanOrEqual(
-      114,
+      144,
     )
     const named = final.filter((line) => line.startsWith('✗ ')).length
     expect(final).toContain(`TYPES AND FORMATS (${named} of 200)`)

@@ -64,7 +64,7 @@ test.each([
   const events = numbered([started, ...SERVER, ...outages.flat(), ...findings.flat()])
   const lines = printRun(events, 290, warned)
   // Seven lines may warn about the cleanup.
-  expect(warned + lines.length + 7).toBeLessThanOrEqual(120)
+  expect(warned + lines.length + 7).toBeLessThanOrEqual(150)
   expect(lines.filter((line) => line.length > 100 && !line.includes(LAUNCHER))).toEqual([])
   expect(lines.join('\n')).toMatch(/^LOST OR CORRUPTED DATA .*\n✗ /m)
 })
