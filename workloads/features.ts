@@ -110,7 +110,7 @@ protocol-states abandoned-portal abandoned-portal-in-transaction cancel-idle
   pages-in-transaction pipeline-error-each pipeline-error-one-sync pipeline-transaction
   pipeline-transaction-fails pipeline-writes-each refused-in-failed-transaction
   second-statement-fails second-statement-fails-in-transaction skip-until-sync
-drivers Django DuckDB HikariCP SQLAlchemy asyncpg begin-in-other-words cancel copy error insert
+drivers Django DuckDB HikariCP SQLAlchemy asyncpg cancel copy error insert
   long-names lookup node-postgres pages pgjdbc pgx pool postgres.js psycopg savepoint
   temporary-tables tokio-postgres transaction
 queries aggregate aggregate-any aggregate-chosen aggregate-ordered-with-ties aggregate-unordered

@@ -60,6 +60,7 @@ export const DIRECTIVES = [
   'client',
   'delivery',
   'spelling',
+  'varied',
   'same',
   'params',
   'postgres',

@@ -23,6 +23,7 @@ import {
 } from './directives.js'
 import { readOneLine } from './one-line-text.js'
 import { readProtocolTest, suggestProtocolTest } from './protocol-test-line.js'
+import { readVaried } from './varied-line.js'
 import { readDelivery } from './wire-form.js'
 
 export type StatementOptions = Partial<Omit<Statement, 'sql'>>
@@ -193,6 +194,8 @@ export class PlanBuilder {
         this.addToNext(place, {
           spelling: read(parseSpelling, '`-- @spelling upper:c0 quote:t0 line-comment`'),
         }),
+      varied: () =>
+        this.addToNext(place, { varied: read(readVaried, '`-- @varied prepared line-comment`') }),
       same: () => this.addToNext(place, { same: read(readName, '`-- @same q1`') }),
       params: () => this.addToNext(place, { params: read(readParams, PARAMS_HINT) }),
       postgres: () => this.addToNext(place, { postgres: read(readWords, POSTGRES_HINT) }),
@@ -344,6 +347,7 @@ const ONLY_IN_CASE_FILES: ReadonlySet<string> = new Set([
   'volatile',
   'combination',
   'original',
+  'varied',
 ])
 
 const ORIGINAL_HINT = '`-- @original DROP TABLE a, b`, with the text that a server gets'

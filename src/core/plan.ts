@@ -88,6 +88,9 @@ export interface Plan {
 /** The feature that marks a plan whose sessions work in a database that the plan attaches. */
 export const SCRATCH_DATABASE = 'scratch-database'
 
+/** The feature of generated plans whose nodes a variation has chosen. */
+export const ROUTED = 'routed'
+
 /** The origin of a case: enough to generate the same plan again, byte for byte. */
 export interface CaseId {
   readonly workload: string

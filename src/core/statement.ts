@@ -127,10 +127,39 @@ export type CopyData = { readonly text: string } | { readonly hex: string }
  * A rewrite of SQL text that preserves its meaning. `upper:c0` writes references to c0 as C0, and
  * `quote:c0` adds or removes its quotes.
  */
-export type Spelling =
-  | 'lower-keywords'
-  | `${'leading' | 'block' | 'line'}-comment`
-  | `${'upper' | 'quote'}:${string}`
+export type Spelling = (typeof SPELLINGS)[number] | `${'upper' | 'quote'}:${string}`
+
+export const SPELLINGS = [
+  'lower-keywords',
+  'leading-comment',
+  'leading-line-comment',
+  'block-comment',
+  'line-comment',
+  'trailing-comment',
+  'leading-whitespace',
+  'trailing-whitespace',
+  'final-semicolon',
+  'synonyms',
+  'optional-keywords',
+  'function-beside',
+  'catalog-alias',
+] as const
+
+/** The variations that a generated statement has (generate/variations/table.ts), so that triage can take them back. */
+export interface VariationMarks {
+  readonly names: readonly string[]
+  /** The SQL that was left out before this statement. */
+  readonly omitted?: string
+}
+
+/** A variation without which the case of a finding passes. */
+export interface NeededVariation {
+  readonly name: string
+  /** Completes `only ...`. */
+  readonly phrase: string
+  /** The kinds of statement that had it. */
+  readonly kinds: readonly string[]
+}
 
 /** One SQL text with typed parameters. Targets replace its placeholders, such as `${schema:x}` (targets/binder.ts). */
 export interface Statement {
@@ -144,6 +173,7 @@ export interface Statement {
   readonly isOriginal?: true
   /** Applied to `sql` when the statement is sent, so that oracles and the reducer read the plain text. */
   readonly spelling?: readonly Spelling[]
+  readonly varied?: VariationMarks
   readonly params: readonly Parameter[]
   readonly delivery: Delivery
   readonly wire?: WireForm

@@ -24,6 +24,7 @@ export function wrapCustomWorkload(workload: Workload, file: string): Workload {
   }
   return {
     ...workload,
+    isCustom: true,
     summary: workload.summary ?? '',
     requires: workload.requires ?? [],
     features: workload.features ?? [],

@@ -1,26 +1,25 @@
 import fc from 'fast-check'
-import { parseCatalogQuery } from '../core/catalog-query.js'
-import { FAULT_SESSION } from '../core/fault-step.js'
-import { mapStatements, type Plan, statementsOf } from '../core/plan.js'
-import type { Statement, WireForm } from '../core/statement.js'
-import { usesSecondLogin } from '../core/tenants.js'
-import type { Workload, WorkloadContext } from '../core/workload.js'
-import { splitStatements } from '../sql/split.js'
-import { isQuery, statementKind } from '../sql/statement-kind.js'
-import { findListedPlan } from './combinations/sequence.js'
-import { type Dice, diceOf } from './dice.js'
+import { hasFaultSteps } from '../core/fault-step.js'
+import type { Plan } from '../core/plan.js'
+import type { CaseTurn, Workload, WorkloadContext } from '../core/workload.js'
+import { findListedPlan, getCaseList } from './combinations/sequence.js'
+import { diceOf } from './dice.js'
 import { caseSeed as deriveCaseSeed } from './seed.js'
-import { varySpelling } from './spelling.js'
-import { STORAGE_SESSION } from './storage/storage-steps.js'
+import { chooseAtRandom } from './variations/choose.js'
+import { routePlan } from './variations/route.js'
+import type { Depth } from './variations/variation.js'
+import { varyPlan } from './variations/vary.js'
 
 const arbitraries = new WeakMap<WorkloadContext, Map<Workload, fc.Arbitrary<Plan>>>()
 
-/** Makes the choice of protocol modes independent of the random numbers that generate the plan. */
-const DELIVERY_SALT = 0x5f37_59df
+/** Makes the choice of variations independent of the random numbers that generate the plan. */
+const VARIATION_SALT = 0x5f37_59df
+/** Every node of a cluster with up to six gets an equal share of these turns. */
+const ROUTE_TURNS = 60
 
 /**
- * Generates the plan of one case, with varied protocol modes and spelling. A seed gives the same
- * plan on every machine.
+ * Draws a plan, with the variations that leave its SQL and its steps as they are. A seed gives the
+ * same plan on every machine.
  */
 export function planOf(
   workload: Workload,
@@ -28,44 +27,68 @@ export function planOf(
   caseSeed: bigint,
   plans = getCachedArbitrary(workload, context),
 ): Plan {
-  const seed = Number(BigInt.asIntN(32, caseSeed ^ (caseSeed >> 32n)))
+  return vary(drawPlan(plans, caseSeed), { workload, context, caseSeed, depth: 'sending' })
+}
+
+/**
+ * Generates a case of a run or suite. Its plan depends only on the seed, the workload and the index.
+ * The basics have only their route, to which `planOfRunCase` adds the other variations.
+ */
+export function planOfCase(workload: Workload, context: WorkloadContext, turn: CaseTurn): Plan {
+  const listed = findListedPlan(workload, context, turn)
+  if (listed && turn.index < getCaseList(workload, context).basics.length) {
+    // Consecutive seeds send a case of basics through consecutive nodes.
+    const sum = BigInt.asUintN(64, turn.seed + BigInt(turn.index))
+    return routePlan(listed, workload, Number(sum % BigInt(ROUTE_TURNS)))
+  }
+  const caseSeed = deriveCaseSeed(turn.seed, workload.name, turn.index)
+  const { firstPlan } = workload
+  const sized = turn.index === 0 && firstPlan ? { ...workload, plan: firstPlan } : workload
+  const plan =
+    listed ??
+    drawPlan(workload.planAt?.(context, turn) ?? getCachedArbitrary(sized, context), caseSeed)
+  const routed = routePlan(plan, workload, Number(BigInt.asUintN(16, caseSeed)) % ROUTE_TURNS)
+  return vary(routed, { workload, context, caseSeed, depth: 'effect' })
+}
+
+/** Generates a case as a run sends it. For the basics, `plain` is the same case on the same nodes, without the other variations. */
+export function planOfRunCase(
+  workload: Workload,
+  context: WorkloadContext,
+  turn: CaseTurn,
+): { readonly plan: Plan; readonly plain?: Plan } {
+  const plain = planOfCase(workload, context, turn)
+  if (turn.index >= getCaseList(workload, context).basics.length) return { plan: plain }
+  // A case with faults is too slow to run a second time.
+  if (plain.clients || hasFaultSteps(plain)) return { plan: plain }
+  const caseSeed = deriveCaseSeed(turn.seed, workload.name, turn.index)
+  return { plan: vary(plain, { workload, context, caseSeed, depth: 'sql' }), plain }
+}
+
+interface CaseToVary {
+  readonly workload: Workload
+  readonly context: WorkloadContext
+  readonly caseSeed: bigint
+  readonly depth: Depth
+}
+
+function vary(plan: Plan, { caseSeed, ...how }: CaseToVary): Plan {
+  const dice = diceOf(foldSeed(caseSeed) ^ VARIATION_SALT)
+  return varyPlan(plan, { ...how, chooser: chooseAtRandom(dice) })
+}
+
+function drawPlan(plans: fc.Arbitrary<Plan>, caseSeed: bigint): Plan {
   const [plan] = fc.sample(plans, {
-    seed,
+    seed: foldSeed(caseSeed),
     numRuns: 1,
     randomType: 'xoroshiro128plus',
     unbiased: true,
   })
-  if (workload.isVerbatim) return plan as Plan
-  // Both tenants must send the same text, and give their named statements the same numbers.
-  if (usesSecondLogin(plan as Plan)) return plan as Plan
-  // Recorded catalog queries are sent exactly as their client sends them.
-  if (plan && statementsOf(plan).some(parseCatalogQuery)) return plan
-  const dice = diceOf(seed ^ DELIVERY_SALT)
-  // The DuckLake client runs in process and chooses its own protocol for the catalog.
-  const isInProcess = workload.requires.includes('ducklake-client')
-  // A user's SQL can have values that no binary format holds, such as DuckDB's earliest dates.
-  const supports: WorkloadContext['supports'] = (one) =>
-    context.supports(one) && (plan?.source === undefined || !one.startsWith('binary-'))
-  const sent = isInProcess ? (plan as Plan) : varyProtocol(plan as Plan, supports, dice)
-  return varySpelling(sent, context.supports, dice)
+  return plan as Plan
 }
 
-/** Generates a case of a run or suite. Its plan depends only on the seed, the workload and the index. */
-export function planOfCase(
-  workload: Workload,
-  context: WorkloadContext,
-  { seed, index }: { readonly seed: bigint; readonly index: number },
-): Plan {
-  const listed = findListedPlan(workload, context, { seed, index })
-  if (listed) return listed
-  const { firstPlan } = workload
-  const sized = index === 0 && firstPlan ? { ...workload, plan: firstPlan } : workload
-  return planOf(
-    sized,
-    context,
-    deriveCaseSeed(seed, workload.name, index),
-    workload.planAt?.(context, { seed, index }),
-  )
+function foldSeed(caseSeed: bigint): number {
+  return Number(BigInt.asIntN(32, caseSeed ^ (caseSeed >> 32n)))
 }
 
 /** Keeps one arbitrary for each workload and context, because building it takes longer than drawing a plan from it. */
@@ -75,81 +98,4 @@ function getCachedArbitrary(workload: Workload, context: WorkloadContext): fc.Ar
   const arbitrary = known.get(workload) ?? workload.plan(context)
   known.set(workload, arbitrary)
   return arbitrary
-}
-
-/**
- * Row limits for Execute messages. Each page costs a round trip, so only the `deliveries` workload
- * fetches single rows.
- */
-const FETCH_SIZES = [2, 7, 30] as const
-
-/**
- * Picks a random protocol mode for about half of the statements. Statements with wire options,
- * `same`, or the `pipeline` or `copy` mode keep their mode, and so does a prepared statement that is reused.
- */
-export function varyProtocol(plan: Plan, supports: WorkloadContext['supports'], dice: Dice): Plan {
-  const all = statementsOf(plan)
-  const isSentOnce = (one: Statement): boolean => all.indexOf(one) === all.lastIndexOf(one)
-  return mapStatements(
-    plan,
-    (one, at) =>
-      ![STORAGE_SESSION, FAULT_SESSION].includes(plan.steps[at]?.session ?? '') &&
-      isEligible(one) &&
-      !dice.chance(1, 2) &&
-      (one.delivery !== 'prepared' || isSentOnce(one)) &&
-      drawProtocolMode(one, supports, dice),
-  )
-}
-
-function isEligible({ wire, same, delivery }: Statement): boolean {
-  return wire === undefined && same === undefined && delivery !== 'pipeline' && delivery !== 'copy'
-}
-
-/**
- * Picks a protocol mode for one statement. A Parse message holds only one statement, so
- * multi-statement SQL keeps its mode or becomes a pipeline.
- */
-function drawProtocolMode(
-  statement: Statement,
-  supports: WorkloadContext['supports'],
-  dice: Dice,
-): Statement {
-  const count = isOneStatement(statement.sql) ? 1 : splitStatements(statement.sql).length
-  if (count === 0) return statement
-  if (count > 1) return dice.chance(1, 3) ? { ...statement, delivery: 'pipeline' } : statement
-  const hasParameters = statement.params.length > 0
-  const delivery = dice.pick(
-    hasParameters
-      ? (['extended', 'prepared'] as const)
-      : (['simple', 'extended', 'extended', 'prepared', 'prepared', 'pipeline'] as const),
-  )
-  const wire = delivery === 'simple' ? {} : drawWireForm({ ...statement, delivery }, supports, dice)
-  return { ...statement, delivery, ...(Object.keys(wire).length > 0 ? { wire } : {}) }
-}
-
-/**
- * A fast check that avoids tokenizing, which takes longer than generating the SQL. May return false
- * for a single statement.
- */
-function isOneStatement(sql: string): boolean {
-  return /^[A-Z]/.test(sql) && !sql.includes(';')
-}
-
-function drawWireForm(
-  { sql, params, delivery }: Statement,
-  supports: WorkloadContext['supports'],
-  dice: Dice,
-): WireForm {
-  const results = supports('binary-results') && isQuery(sql) && dice.chance(1, 2)
-  const parameters = supports('binary-parameters') && params.length > 0 && dice.chance(1, 2)
-  const pages =
-    supports('portals') &&
-    delivery !== 'pipeline' &&
-    (sql.startsWith('SELECT ') || statementKind(sql) === 'SELECT') &&
-    dice.chance(1, 3)
-  return {
-    ...(results ? { results: 'binary' } : {}),
-    ...(parameters ? { parameters: 'binary' } : {}),
-    ...(pages ? { fetchRows: dice.pick(FETCH_SIZES) } : {}),
-  }
 }

@@ -2,6 +2,7 @@ import { type CaseId, listCombinations, type Plan } from '../core/plan.js'
 import { findFirstMismatch, type Trial } from '../execute/both-sides/trial.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
 import { getCaseList } from '../generate/combinations/sequence.js'
+import { listVariations } from '../generate/variations/remove.js'
 import { isSmokeCheck, SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import type { EventBody, EventOf } from '../report/events.js'
 import { buildSkipNote } from '../report/note.js'
@@ -76,6 +77,13 @@ export class CaseLog {
     this.reportBasics(id, { trial, isPartial: true })
   }
 
+  /** Gives the results of some basics that have run again without their variations. */
+  reportPlain({ id, plan }: PlannedCase, [first, ...later]: readonly SupportedTrial[]): void {
+    const run = first && { trial: first.trial, isPartial: first.isCut, profile: this.sides.profile }
+    for (const event of run ? listBasicsResults(plan, run) : []) this.emit(event)
+    for (const { trial } of later) this.reportRerun(id, trial)
+  }
+
   private reportBasics(id: CaseId, run: Omit<BasicsRun, 'profile'>): void {
     const variant = this.variants.get(buildCaseKey(id))
     const [first] = listCombinations(run.trial.evidence.plan).keys()
@@ -92,7 +100,9 @@ export class CaseLog {
     judged: JudgedCase,
   ): void {
     const { trial, parts, done } = judged
-    this.reportBasics(planned.id, { trial: part.trial, elapsedMs, isPartial: part.isCut })
+    // The server may reject only a variation. The plain case decides what is unsupported.
+    const isPartial = part.isCut || (planned.plain && listVariations(planned.plan).length > 0)
+    this.reportBasics(planned.id, { trial: part.trial, elapsedMs, isPartial })
     for (const later of parts.slice(1)) this.reportRerun(planned.id, later.trial)
     this.reportEarlierMismatches(planned.id, trial)
     this.recordCoverage(planned.id, part.trial)

@@ -1,17 +1,17 @@
-import type { CaseId, Plan } from '../core/plan.js'
-import { planOfCase } from '../generate/sample.js'
+import type { CaseId } from '../core/plan.js'
+import { planOfRunCase } from '../generate/sample.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import type { TriageClock } from '../triage/triage-clock.js'
 import { type Agenda, type SmokeCheck, trackOf } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'
+import type { RunVariations, VariedCase } from './run-variations.js'
 import type { ScheduledCase } from './schedule.js'
 import type { TimeShares } from './time-shares.js'
 
 /** A case and its plan, without the reads that would only reproduce known differences. */
-export type PlannedCase = { readonly id: CaseId } & ReturnType<
-  KnownDifferences['withoutKnownReads']
->
+export type PlannedCase = { readonly id: CaseId } & VariedCase &
+  ReturnType<KnownDifferences['withoutKnownReads']>
 
 /** The number of workers is reconsidered between turns, so a turn takes no new case after this time. */
 const TURN_MS_MAX = 5_000
@@ -24,6 +24,7 @@ const LARGE_CASE_STEPS = 10_000
 type GeneratorSettings = Pick<CampaignSettings, 'seed' | 'context' | 'nowMs' | 'workers'> & {
   readonly known: KnownDifferences
   readonly clock: TriageClock
+  readonly variations: RunVariations
 }
 
 /** The case source of `run`: generates the plans of the agenda's cases, and charges their time to its tracks. */
@@ -85,12 +86,12 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   }
 
   private plan(scheduled: ScheduledCase | SmokeCheck): PlannedCase {
-    const { seed, context } = this.settings
+    const { seed, context, variations } = this.settings
     const { id } = scheduled
     const generate = () =>
       'plan' in scheduled
-        ? scheduled.plan
-        : planOfCase(scheduled.workload, context, { seed, index: id.index })
+        ? { plan: scheduled.plan }
+        : variations.adapt(planOfRunCase(scheduled.workload, context, { seed, index: id.index }))
     const planned = this.plans.get(scheduled) ?? this.prepare(id, generate())
     this.plans.set(scheduled, planned)
     return planned
@@ -106,11 +107,12 @@ export class GeneratedCases implements Iterable<PlannedCase> {
     )
   }
 
-  private prepare(id: CaseId, plan: Plan): PlannedCase {
+  private prepare(id: CaseId, { plan, plain }: VariedCase): PlannedCase {
     const { source } = plan
     return {
       id: source === undefined ? id : { ...id, source },
       ...this.settings.known.withoutKnownReads(plan),
+      ...(plain && { plain: this.settings.known.withoutKnownReads(plain).plan }),
     }
   }
 }

@@ -1,14 +1,37 @@
 import { mapStatements, type Plan } from '../core/plan.js'
-import type { Spelling, Statement } from '../core/statement.js'
+import { SPELLINGS, type Spelling, type Statement } from '../core/statement.js'
 import { identifierName } from './identifiers.js'
 import { isKeyword } from './keywords.js'
 import { significantTokens, type Token, wordOf } from './lexer.js'
+import { addCatalogAlias, addFunction, toggleOptionalKeywords, useSynonyms } from './rewording.js'
+import { splitStatements } from './split.js'
 
 /** Has the characters that mislead a server that splits or rewrites SQL without a lexer. */
 const COMMENT = "it's $1; ok?"
 
-const SPELLING =
-  /^(?:lower-keywords|(?:leading|block|line)-comment|(?:upper|quote):[a-z_][a-z0-9_]*)$/
+const SPELLING = new RegExp(`^(?:${SPELLINGS.join('|')}|(?:upper|quote):[a-z_][a-z0-9_]*)$`)
+
+/** The spellings that do not work token by token. */
+const REWRITES: Readonly<Partial<Record<Spelling, (sql: string) => string>>> = {
+  'leading-comment': (sql) => `/* ${COMMENT} */ ${sql}`,
+  'leading-line-comment': (sql) => `-- ${COMMENT}\n${sql}`,
+  'trailing-comment': (sql) => `${sql} /* ${COMMENT} */`,
+  'leading-whitespace': (sql) => `\n\t ${sql}`,
+  'trailing-whitespace': (sql) => `${sql} \t\n`,
+  'final-semicolon': (sql) => (splitStatements(sql).at(-1)?.end === sql.length ? `${sql};` : sql),
+  synonyms: rewriteEach(useSynonyms),
+  'optional-keywords': rewriteEach(toggleOptionalKeywords),
+  'function-beside': rewriteEach(addFunction),
+  'catalog-alias': rewriteEach(addCatalogAlias),
+}
+
+function rewriteEach(rewrite: (statement: string) => string): (sql: string) => string {
+  return (sql) =>
+    splitStatements(sql).reduceRight(
+      (whole, { text, start, end }) => whole.slice(0, start) + rewrite(text) + whole.slice(end),
+      sql,
+    )
+}
 
 /** Parses `upper:c0 line-comment`. Returns undefined for any other text. */
 export function parseSpelling(text: string): readonly Spelling[] | undefined {
@@ -29,7 +52,8 @@ export function applySpelling(statement: Statement): Statement {
 
 /** Rewrites a text without changing its meaning. */
 export function respellSql(sql: string, spelling: Spelling): string {
-  if (spelling === 'leading-comment') return `/* ${COMMENT} */ ${sql}`
+  const rewrite = REWRITES[spelling]
+  if (rewrite) return rewrite(sql)
   const tokens = significantTokens(sql)
   let [text, end] = ['', 0]
   for (const [at, token] of tokens.entries()) {

@@ -8,11 +8,7 @@ import {
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
-import {
-  addCommentedBeginScenario,
-  addLongNameScenario,
-  addTemporaryTableScenario,
-} from './others.js'
+import { addLongNameScenario, addTemporaryTableScenario } from './others.js'
 import { DRIVERS, loadRecording } from './recordings.js'
 import { randomizeRecordedValues } from './values.js'
 import {
@@ -62,7 +58,6 @@ export const drivers = defineWorkload({
       intents: [
         { weight: 8, act: replayAction },
         { weight: 1, act: addTemporaryTableScenario },
-        { weight: 1, act: addCommentedBeginScenario },
         { weight: 1, act: addLongNameScenario },
       ],
       length: { min: 4, max: 8 },

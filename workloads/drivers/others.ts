@@ -1,4 +1,4 @@
-import { type Dice, freshNumber, reach, statement } from '../../src/building-blocks.js'
+import { freshNumber, reach, statement } from '../../src/building-blocks.js'
 import { addDriverStatement, type DriverPlanState, reconnectDriver } from './world.js'
 
 /** Two consecutive connections each create a temporary table with the same name. */
@@ -14,24 +14,6 @@ export function addTemporaryTableScenario(world: DriverPlanState): void {
     addDriverStatement(world, statement(`SELECT client FROM ${name}`))
     reconnectDriver(world)
   }
-}
-
-/** Alternative spellings of BEGIN. Frameworks and tracers put a comment before each statement. */
-const BEGINS = [
-  'START TRANSACTION',
-  '/* trace=7 */ BEGIN',
-  '-- web\nBEGIN',
-  ' begin',
-  'BEGIN READ WRITE',
-]
-
-export function addCommentedBeginScenario(world: DriverPlanState, dice: Dice): void {
-  reach(world, 'begin-in-other-words')
-  const key = 100 * freshNumber(world)
-  addDriverStatement(world, statement(dice.pick(BEGINS)))
-  addDriverStatement(world, statement(`INSERT INTO duck (id) VALUES (${key})`))
-  addDriverStatement(world, statement('/* trace=7 */ ROLLBACK'))
-  addDriverStatement(world, statement(`SELECT count(*) AS c FROM duck WHERE id = ${key}`))
 }
 
 const LONG = 'a_name_of_which_only_the_end_behind_sixty_three_bytes_says_what_it_is_'

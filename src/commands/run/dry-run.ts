@@ -13,7 +13,7 @@ import { quoteShellWord } from '../../core/shell-word.js'
 import type { Oracle } from '../../core/verdict.js'
 import { addSecondLoginCapability } from '../../execute/both-sides/tenants.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
-import { planOfCase } from '../../generate/sample.js'
+import { planOfRunCase } from '../../generate/sample.js'
 import { LAB_ACTIONS } from '../../lab/lab-control.js'
 import { pluralize } from '../../report/numbers.js'
 import { printLine } from '../../report/terminal/lines.js'
@@ -111,7 +111,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   )
   for (const { id, plan } of smokeChecks) show(id, plan)
   for (const { workload, id } of tickets)
-    show(id, planOfCase(workload, context, { seed: search.seed, index: id.index }))
+    show(id, planOfRunCase(workload, context, { seed: search.seed, index: id.index }).plan)
   for (const { name, missing } of unable)
     printLine(`-- ${name} is skipped: ${describeMissingCapabilities(missing)}`)
   for (const { name, because } of corpus?.skipped ?? [])

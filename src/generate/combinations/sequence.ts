@@ -1,4 +1,5 @@
-import type { Plan } from '../../core/plan.js'
+import { hasFaultSteps } from '../../core/fault-step.js'
+import { mapStatements, type Plan } from '../../core/plan.js'
 import type { CaseList, CaseTurn, Workload, WorkloadContext } from '../../core/workload.js'
 import { deriveSeed } from '../seed.js'
 
@@ -23,7 +24,7 @@ export function getCaseList(workload: Workload, context: WorkloadContext): CaseL
 }
 
 /** After the basics, the cases take turns in this order. A source that has no case leaves its turn to `random`. */
-const TURNS = ['random', 'rest', 'random', 'longer'] as const
+const TURNS = ['random', 'rest', 'random', 'longer', 'again'] as const
 
 /** Returns the case at an index of a workload's sequence, or undefined if its random generator supplies that case. */
 export function findListedPlan(
@@ -40,12 +41,27 @@ export function findListedPlan(
   const position = later - storedCount
   const turn = TURNS[position % TURNS.length]
   if (turn === 'random') return undefined
+  if (turn === 'again') return repeatBasics(list, Math.floor(position / TURNS.length))
   const derive = (purpose: string | number): number =>
     Number(BigInt.asIntN(32, deriveSeed(seed, workload.name, purpose)))
   if (turn === 'longer') return list.drawLonger?.(derive(index))
   const rest = restBySeed.get(seed) ?? list.listRest(derive('rest'))
   restBySeed.set(seed, rest)
   return rest[Math.floor(position / TURNS.length)]?.()
+}
+
+/** A later round gets other variations. It does not count towards the basics, because some variations change their effect. */
+function repeatBasics({ basics }: CaseList, position: number): Plan | undefined {
+  const sequential = basics.filter((plan) => !plan.clients && !hasFaultSteps(plan))
+  const plan = sequential[position % sequential.length]
+  return (
+    plan &&
+    mapStatements(plan, (one) => {
+      if (!one.combination) return undefined
+      const { isBasic: _, ...combination } = one.combination
+      return { ...one, combination }
+    })
+  )
 }
 
 /**

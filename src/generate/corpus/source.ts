@@ -39,7 +39,13 @@ export function prepareForMutation({ sessions, steps, volatileColumns }: Plan): 
   return { sessions, steps: prepared, features: [], ...(volatileColumns && { volatileColumns }) }
 }
 
-function prepareStatement({ same: _, spelling: __, compare, ...one }: Statement): Statement {
+function prepareStatement({
+  same: _,
+  spelling: __,
+  varied: ___,
+  compare,
+  ...one
+}: Statement): Statement {
   // Changed data can have ties, so only the rules that relax a comparison still hold.
   const isRelaxed =
     compare && (compare.columns || compare.rows === 'count' || compare.rows === 'none')

@@ -79,6 +79,10 @@ export const findingClosed = z.object({
   originalCase: z.string(),
   /** The listed combinations that have the mismatch, starting with that of the reduced case. */
   combinations: listOf(z.string()).optional(),
+  /** The variations without which the case passes, each with the kinds of statement that had it. */
+  variations: listOf(
+    z.object({ name: z.string(), phrase: z.string(), kinds: listOf(z.string()) }),
+  ).optional(),
   /** Only in older logs: the title of a regression. */
   headline: z.string().optional(),
   /** For a regression: the arguments of `check` that run its case again. */

@@ -6,6 +6,7 @@ import type { Profile } from '../../core/profile.js'
 import type { Statement } from '../../core/statement.js'
 import type { CaseList } from '../../core/workload.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
+import { removeVariations } from '../../generate/variations/remove.js'
 import type { EventBody } from '../../report/events.js'
 import { findCombinationMismatches } from './combination-mismatches.js'
 import { judgeCombinations } from './combination-results.js'
@@ -55,10 +56,10 @@ export function listBasicsResults(
   if (labels.length === 0) return []
   const results = judgeCombinations(trial, profile)
   const differences = findCombinationMismatches(trial, profile)
+  const [wanted, sent] = [removeVariations(planned), removeVariations(trial.evidence.plan)]
   const basics = labels.map((label) => {
     const judged = results.get(label.name) ?? 'unsupported'
-    const isSimplified =
-      !planned.clients && listModes(planned, label) !== listModes(trial.evidence.plan, label)
+    const isSimplified = !planned.clients && listModes(wanted, label) !== listModes(sent, label)
     const result = judged !== 'failed' && isSimplified ? 'unsupported' : judged
     return {
       ...describe(label),

@@ -1,7 +1,8 @@
 import { findCatalogRejection } from '../../core/catalog-query.js'
 import type { Evidence } from '../../core/history.js'
 import { isSuccess } from '../../core/outcome.js'
-import type { Plan, Step } from '../../core/plan.js'
+import { mapStatements, type Plan, type Step, statementAt } from '../../core/plan.js'
+import { isVariedBasic } from '../../generate/variations/variation.js'
 import type { Grammar } from '../../sql/peg/grammar.js'
 import { isolateFeature } from './isolate-feature.js'
 import { describeRefusal, type Refusals } from './refusals.js'
@@ -59,6 +60,11 @@ export class Learner {
     const needs = needsOfStep(evidence, stepIndex)
     const grammar = await this.context.grammar?.()
     if (refusals.covers(needs)) return { stepIndex }
+    // What only a variation lacks must not rule out the plain basic, which runs next.
+    if (isVariedBasic(statementAt(evidence.plan, stepIndex)))
+      return (await this.isRejectedAgain(evidence.plan, stepIndex))
+        ? { stepIndex, skipReason: describeRefusal('a statement', error.message) }
+        : undefined
     if (grammar && (await this.learnTypes(evidence.plan, stepIndex, grammar))) return { stepIndex }
     if (refusals.filterUnproven(needs).size === 0) return undefined
     const isolated = await isolateFeature(evidence, stepIndex, {
@@ -99,7 +105,9 @@ export class Learner {
   private async probe(plan: Plan): Promise<Evidence | undefined> {
     if (this.probesLeft === 0) return undefined
     this.probesLeft -= 1
-    const evidence = await this.context.execute(plan)
+    // No feature stands for a spelling. If only that is rejected, the error is a mismatch.
+    const plain = mapStatements(plan, ({ spelling, ...one }) => one.varied && spelling && one)
+    const evidence = await this.context.execute(plain)
     this.context.refusals.recordSuccesses(evidence)
     const outcomes = evidence.subject.records.flatMap((record) => record.outcomes)
     // Each further probe might wait for the timeout again.

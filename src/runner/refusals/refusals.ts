@@ -5,6 +5,7 @@ import { type Plan, type Step, statementAt } from '../../core/plan.js'
 import type { Refused } from '../../core/profile.js'
 import type { Delivery } from '../../core/statement.js'
 import { listDependentSteps, SETUP_SKIPPED } from '../../execute/failed-setup.js'
+import { isVariedBasic } from '../../generate/variations/variation.js'
 import { pluralize } from '../../report/numbers.js'
 import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { controlsTransaction } from '../../sql/statement-kind.js'
@@ -143,7 +144,10 @@ export class Refusals {
     for (const record of subject.records) {
       const { stepIndex, isReopened = false } = record
       const { delivery = 'simple' } = statementAt(plan, stepIndex) ?? {}
-      if (isLost(record)) {
+      // The plain basic runs next, and shows whether more than the variation fails.
+      if (isVariedBasic(statementAt(plan, stepIndex))) {
+        if (endsSession(record)) return
+      } else if (isLost(record)) {
         const needs = needsOfStep(evidence, stepIndex)
         const isHung = record.outcomes.some(isTimeout)
         if (isHung && this.avoidUnproven(needs)) return

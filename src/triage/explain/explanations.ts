@@ -8,6 +8,7 @@ import { buildUnreduced } from '../group/unreduced.js'
 import { concurrentClients } from './concurrent-clients.js'
 import { earlierWrite } from './earlier-write.js'
 import { type Explanation, retryUntilReachable } from './explanation.js'
+import { attachVariations } from './needed-variations.js'
 import { ownSteps } from './own-steps.js'
 import { staleResult } from './stale-result.js'
 import { blameCheckQueryIfWrong } from './wrong-check.js'
@@ -25,8 +26,12 @@ const regression: Explanation = {
       return one.kind === 'finding' ? attachWrongWrite(one, search) : one
     })
     const { origin: from, sides } = context
+    const named =
+      result?.kind === 'finding'
+        ? await attachVariations(result, { found, sides, investigation })
+        : result
     const unreduced = () => buildUnreduced(waiting, { from, sides, observed: NOT_TRIAGED })
-    return { cause: context.conclude(waiting, result ?? unreduced()) }
+    return { cause: context.conclude(waiting, named ?? unreduced()) }
   },
 }
 
@@ -50,6 +55,11 @@ const wrongCheckQuery: Explanation = {
     )) ?? finding,
 }
 
+const neededVariations: Explanation = {
+  refine: (finding, { found, context: { sides }, investigation }) =>
+    attachVariations(finding, { found, sides, investigation }),
+}
+
 const alsoInBaseline: Explanation = { refine: (finding, _, how) => tryOnBaseline(finding, how) }
 
 /** Every stage of triage tries these in order. The order affects finding ids. */
@@ -62,5 +72,6 @@ export const EXPLANATIONS: readonly Explanation[] = [
   staleResult,
   wrongCheckQuery,
   earlierWrite,
+  neededVariations,
   alsoInBaseline,
 ]

@@ -2,6 +2,7 @@ import { printCase } from '../../cases/case-file.js'
 import { exportTest } from '../../cases/export/test.js'
 import { unlabelCombinations } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
+import { dropMarks } from '../../generate/variations/remove.js'
 import type { EventBody } from '../../report/events.js'
 import type { Occurrence } from '../../report/findings.js'
 import { isAbsent } from '../../targets/absent.js'
@@ -57,7 +58,11 @@ export function buildFindingEvents(
       status: conclusion.status,
       ...(conclusion.observed !== undefined && { observed: conclusion.observed }),
       ...(where.combinations && { combinations: where.combinations }),
-      case: printCase({ ...conclusion.case, plan: unlabelCombinations(conclusion.case.plan) }),
+      ...(conclusion.variations && { variations: conclusion.variations }),
+      case: printCase({
+        ...conclusion.case,
+        plan: dropMarks(unlabelCombinations(conclusion.case.plan)),
+      }),
       originalCase: printCase(conclusion.original),
       test: exportFindingTest(conclusion),
       ...describeMismatchWithRows(conclusion),

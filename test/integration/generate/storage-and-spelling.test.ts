@@ -8,8 +8,9 @@ import type { Target } from '../../../src/core/target.js'
 import { wrapWithOverrides } from '../../../src/core/wrap.js'
 import { findFirstMismatch, tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { diceOf } from '../../../src/generate/dice.js'
-import { varySpelling } from '../../../src/generate/spelling.js'
 import { addStorage } from '../../../src/generate/storage/with-storage.js'
+import { chooseAtRandom } from '../../../src/generate/variations/choose.js'
+import { varyPlan } from '../../../src/generate/variations/vary.js'
 import { STORAGE } from '../../../src/mutants/storage.js'
 import { applySpellings, respellSql } from '../../../src/sql/spelling.js'
 import { absentTarget } from '../../../src/targets/absent.js'
@@ -112,9 +113,22 @@ test.each([true, false])('a bug of the reference is upstream (shared: %s)', asyn
 
 test('spellings keep results, and survive a case file', async () => {
   const run = async (plan: Plan) =>
-    (await runAlone(plan)).evidence.subject.records.map(({ outcomes }) => outcomes)
+    (await runAlone(plan)).evidence.subject.records.map(({ outcomes }) =>
+      // START TRANSACTION has another tag than BEGIN.
+      outcomes.map((one) => ({
+        ...one,
+        ...(one.kind === 'done' && (one.tag ?? 'BEGIN') === 'BEGIN' && { tag: undefined }),
+      })),
+    )
   const expected = await run(plain)
-  const varied = new Sample((seed) => varySpelling(plain, context.supports, diceOf(seed)))
+  const varied = new Sample((seed) =>
+    varyPlan(plain, {
+      workload: { requires: [] },
+      context,
+      depth: 'sending',
+      chooser: chooseAtRandom(diceOf(seed)),
+    }),
+  )
     .filter((plan) => plan !== plain)
     .take(12)
   for (const plan of varied) {

@@ -26,6 +26,7 @@ const combinations = NAMES.flatMap((name) =>
 ).map((one) => ({ ...one, isBasic: true }))
 const workload = {
   ...typedMutations,
+  isVerbatim: true as const,
   list: () => buildCaseList([{ name: 'rows', combinations }], EVERYTHING),
 }
 

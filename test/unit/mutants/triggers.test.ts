@@ -56,6 +56,7 @@ const TRIGGERS: Readonly<Record<string, readonly Trigger[]>> = {
       'generated-column-not-updated': /GENERATED ALWAYS[\s\S]*^UPDATE /m,
       'conflict-counts-all-rows': /ON CONFLICT.*DO NOTHING;/,
       'returning-not-counted': /^(?:INSERT|UPDATE|DELETE).* RETURNING /m,
+      'commented-begin-ignored': /^-- @spelling leading-comment\n(?:--.*\n)*BEGIN/m,
       'copy-in-null-is-n': /FROM STDIN[\s\S]*\\N/,
       'copy-in-binary-null-is-zero': /^-- @data hex 5047434f5059\w*ffffffff\w/m,
       'volatile-per-node': /^-- @volatile [\s\S]*\b(?:now|random|uuid)\(\)/m,
@@ -109,7 +110,6 @@ const TRIGGERS: Readonly<Record<string, readonly Trigger[]>> = {
   drivers: listPatterns({
     'names-cut': /\w{64}/,
     'backslash-n-as-null': /\\N/,
-    'commented-begin-ignored': /\*\/\s*BEGIN|^--[^@\n]*\nBEGIN/m,
     'temporary-tables-stay': /CREATE TEMP/,
   }),
   'rare-statements': listPatterns({

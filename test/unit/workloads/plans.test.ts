@@ -53,7 +53,9 @@ describe('large-results', () => {
 
   test('without any capability, results are read in text format and without paging', () => {
     const plans = sampleOf(largeResults, { supports: () => false, maxSteps: 60 }).take(20)
-    expect(plans.flatMap(statementsOf).filter(({ wire }) => wire !== undefined)).toEqual([])
+    expect(
+      plans.flatMap(statementsOf).filter(({ wire }) => wire?.results ?? wire?.fetchRows),
+    ).toEqual([])
   })
 })
 

@@ -70,7 +70,8 @@ describe.each([
 
   test(`takes one case in ${period} from the stored combinations`, () => {
     const turn = { seed: 1n, index: basics.length + 2 * period - 1 }
-    expect(planOfCase(workload, EVERYTHING, turn)).toEqual(stored?.build(1n, 1))
+    const plan = planOfCase({ ...workload, isVerbatim: true }, EVERYTHING, turn)
+    expect(plan).toEqual(stored?.build(1n, 1))
   })
 
   test('no storage step meets a transaction of the combinations', () => {

@@ -52,11 +52,6 @@ export const CONTEXTS = listEntries<Context>({
     needs: ['transactions'],
     send: (all) => [join('BEGIN', ...all, 'COMMIT')],
   },
-  comments: {
-    commitsEach: true,
-    send: (all) =>
-      all.map((one) => ({ ...inline(one), spelling: ['lower-keywords', 'leading-comment'] })),
-  },
 })
 
 /** These suit only writes of rows. */
