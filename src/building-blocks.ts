@@ -60,6 +60,8 @@ export {
 export * from './generate/combinations/stored-cases.js'
 export { IDLE_MS_MAX } from './generate/dimensions/repetition.js'
 export { replaceKeywords, VOLATILE_EXPRESSIONS } from './generate/dimensions/volatile-calls.js'
+/** @internal */
+export { listCoveringPlans } from './generate/variations/covering.js'
 
 /** @internal The query generator. */
 

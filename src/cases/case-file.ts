@@ -27,6 +27,7 @@ import { printSqlOnOneLine } from './one-line-text.js'
 import { type Place, PlanBuilder } from './plan-builder.js'
 import { printProtocolTest } from './protocol-test-line.js'
 import { abbreviateRepeats, expandRepeats } from './repeated-text.js'
+import { printVaried } from './varied-line.js'
 import { printDelivery } from './wire-form.js'
 
 /** Reads a case file, or plain SQL as a case with one session `a`. Throws UsageError with file and line. */
@@ -134,6 +135,7 @@ function printStatement(statement: Statement): readonly string[] {
     ...(protocolTest ? [`-- @protocol ${printProtocolTest(protocolTest)}`] : []),
     ...(delivery === undefined ? [] : [`-- @delivery ${delivery}`]),
     ...(spelling?.length ? [`-- @spelling ${spelling.join(' ')}`] : []),
+    ...(statement.varied ? [`-- @varied ${printVaried(statement.varied)}`] : []),
     ...(same === undefined ? [] : [`-- @same ${same}`]),
     ...(params.length === 0 ? [] : [`-- @params ${printParams(params)}`]),
     ...(postgres === undefined

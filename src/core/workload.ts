@@ -103,8 +103,10 @@ export interface Workload {
   readonly makesLakes?: boolean
   /** The cases are slow, so a run with several workloads executes only one case of this one. */
   readonly isShownOnce?: true
-  /** Its statements are sent as generated, without varied protocol modes and spelling. */
+  /** Its cases are sent as generated, without variations. */
   readonly isVerbatim?: true
+  /** @internal The user wrote it, and perhaps an oracle that reads its plans. No variation changes their SQL or nodes. */
+  readonly isCustom?: true
   readonly plan: (context: WorkloadContext) => Arbitrary<Plan>
   /** The combinations with which its cases start. */
   readonly list?: (context: WorkloadContext) => CaseList

@@ -45,6 +45,7 @@ import {
   type SupportedTrial,
   SupportedTrials,
 } from './refusals/supported-trials.js'
+import { RunVariations } from './run-variations.js'
 import { reportStartupFaults } from './startup-faults.js'
 import { REDUCING_OVERTIME_MS, TimeShares, TURN_SHARE } from './time-shares.js'
 import { TriageTurns } from './triage-turns.js'
@@ -118,6 +119,7 @@ class Campaign {
   /** The latest case that injected a node fault. */
   private faulted: CaseId | undefined
   private readonly workerCases: WorkerCases
+  private readonly variations: RunVariations
 
   constructor(
     private readonly sides: Sides & { readonly subject: ReconnectingTarget },
@@ -133,7 +135,10 @@ class Campaign {
     this.agenda = new Agenda({ ...options, finished: before?.finished }, this.shares)
     this.startedMs = options.nowMs()
     this.known = options.known ?? new KnownDifferences([])
-    const log = new FindingsLog(sides, emit, { openedBefore: before?.opened })
+    this.variations = new RunVariations(sides, before?.events)
+    const log = new FindingsLog(sides, this.variations.listenTo(emit), {
+      openedBefore: before?.opened,
+    })
     this.log = log
     const settings = { ...options.settings, onCut: (cut: LostConnection) => log.cut(cut) }
     const found = { ...options, settings, known: this.known, signal: stop, before: before?.events }
@@ -144,6 +149,7 @@ class Campaign {
     this.cases = new GeneratedCases(this.agenda, this.shares, {
       ...options,
       known: this.known,
+      variations: this.variations,
       clock,
     })
     this.reruns = {
@@ -314,7 +320,11 @@ class Campaign {
       execute: (planned, sides) => this.executeOnWorker(planned, sides),
       isPassing: (run) =>
         run === WAITING ||
-        !(hasMismatch(run.part.trial) || hasMishandledBatches(run.part.trial.evidence)),
+        !(
+          hasMismatch(run.part.trial) ||
+          hasMishandledBatches(run.part.trial.evidence) ||
+          this.variations.mayMaskBasics(run.part)
+        ),
       reportPassing: (planned, run) => {
         if (run === WAITING) return
         this.findings.upstream.consider(run.part.trial, planned.id)
@@ -355,8 +365,24 @@ class Campaign {
     if (run === undefined || run === WAITING) return
     if (!ran && hasMismatch(run.part.trial)) this.options.workers?.backOff()
     this.report(planned, run, await this.judge(planned, run.part))
-    const { evidence } = run.part.trial
-    if (hasMishandledBatches(evidence)) await this.runVariant(id, splitBatches(plan, evidence))
+    const plain = this.variations.findUntested(planned, run.part)
+    const last = plain ? await this.runPlain({ ...planned, plan: plain }, run.part) : run.part
+    if (last && hasMishandledBatches(last.trial.evidence))
+      await this.runVariant(id, splitBatches(plain ?? plan, last.trial.evidence))
+  }
+
+  /** Tests the basics that a variation may have masked. */
+  private async runPlain(
+    planned: PlannedCase,
+    varied: SupportedTrial,
+  ): Promise<SupportedTrial | undefined> {
+    if (this.findLimit() !== undefined) return undefined
+    const plain = await this.createReruns(planned.id).run(planned.plan)
+    this.variations.compare(planned.plan, { varied, plain })
+    const { parts } = await this.judge(planned, plain)
+    this.masked.add(planned.id, parts.at(-1)?.postponed)
+    this.caseLog.reportPlain(planned, parts)
+    return plain
   }
 
   /** Runs another form of a case of basics. Unlike other reruns, it does not wait for triage to have time. */

@@ -16,6 +16,7 @@ import {
   drawWriteStyle,
   filterAllowedActions,
   type Language,
+  listCoveringPlans,
   maybeFocusOnObjects,
   OBJECT_ACTIONS,
   type Outline,
@@ -50,6 +51,7 @@ export const typedMutations = defineWorkload({
   },
   features: listWorkloadFeatures('typed-mutations'),
   list: listTypedMutations,
+  suitePlans: listCoveringPlans,
   plan: (context) => fc.nat().map((salt) => drawPlan(context, diceOf(salt))),
 })
 

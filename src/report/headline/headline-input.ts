@@ -23,6 +23,7 @@ export interface HeadlineInput {
   /** The types and kinds of statement of all findings in its group. */
   readonly scope?: { readonly types: readonly string[]; readonly statements: readonly string[] }
   readonly combinations?: readonly string[]
+  readonly variations?: readonly { readonly phrase: string }[]
   readonly votes?: EventOf<'finding-closed'>['votes']
   readonly reduced?: { readonly minimal: boolean }
 }

@@ -73,6 +73,7 @@ function listConditions(finding: TypedFinding): readonly string[] {
   // The real client may ignore the error, or send other messages for the reduced statement.
   const driver = !rootCause && steps[stepIndex ?? -1]?.driver
   return [
+    finding.variations && `only ${finding.variations.map(({ phrase }) => phrase).join(' and ')}`,
     engineSettings && `DuckDB itself returns a different result with ${engineSettings}`,
     round ? `after ${round}` : faults && `under injected faults: ${faults}`,
     touches && !round && 'with concurrent clients',

@@ -1,6 +1,7 @@
 import type { Case } from '../../core/case.js'
 import type { DataEffect } from '../../core/mismatch-code.js'
 import type { CaseId, Plan } from '../../core/plan.js'
+import type { NeededVariation } from '../../core/statement.js'
 import type { Mismatch } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
@@ -52,6 +53,7 @@ export interface Finding extends Omit<ReproductionCounts, 'last'> {
   readonly attribution?: Attribution
   /** Set if the mismatch only exposes wrong rows that a step of the reduced case left in a table. */
   readonly write?: WrongRows
+  readonly variations?: readonly NeededVariation[]
 }
 
 /** The first step after which a table has wrong rows, and how they differ. */

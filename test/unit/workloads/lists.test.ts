@@ -77,13 +77,13 @@ test('a new entry is crossed with the others, and is a basic where the subject s
   expect(limited.unsupported).toEqual([{ family: 'f', name: 'old / keyed' }])
 })
 
-test('no seed changes the basics, and listed and random cases take turns after them', () => {
+test('no seed changes the steps of the basics, and listed and random cases take turns after them', () => {
   const { basics } = getCaseList(typedMutations, EVERYTHING)
   const take = (seed: bigint, index: number) =>
     planOfCase(typedMutations, EVERYTHING, { seed, index })
-  expect(basics.every((plan, index) => take(1n, index) === plan && take(2n, index) === plan)).toBe(
-    true,
-  )
+  expect(
+    basics.every((plan, index) => [1n, 2n].every((seed) => take(seed, index).steps === plan.steps)),
+  ).toBe(true)
   expect(listNames([take(1n, basics.length)])).toEqual([])
   const [one, other] = [1n, 2n].map((seed) => listNames([take(seed, basics.length + 1)]))
   expect(one).not.toEqual([])

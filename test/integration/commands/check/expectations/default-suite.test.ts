@@ -28,7 +28,7 @@ test('the default suite gives the main workloads half of its statements, and con
   expect(count(cases)).toBeLessThan(7500)
   const basics = dropUselessLists(WORKLOADS).flatMap((one) => getCaseList(one, context).basics)
   const listed = cases.map(({ plan }) => plan).filter((plan) => listCombinations(plan).size > 0)
-  expect(basics.filter((plan) => !listed.includes(plan))).toEqual([])
+  expect(basics.filter((plan) => !listed.some(({ steps }) => steps === plan.steps))).toEqual([])
   expect(listed.length).toBeGreaterThan(basics.length)
   const fixed = dropUselessLists(WORKLOADS).flatMap((one) =>
     listFixedCases(one, { seed: 1n, context }),
