@@ -1,5 +1,6 @@
 import { hasInjectedFault } from '../compare/unread-state.js'
 import { reportsTransactions } from '../compare/unreported-transactions.js'
+import { TargetLost } from '../core/errors.js'
 import type { CaseId, Step } from '../core/plan.js'
 import { type CutShort, ignoreLossOrInterrupt } from '../execute/both-sides/cut-short.js'
 import { Ledger } from '../execute/both-sides/ledger.js'
@@ -23,7 +24,7 @@ import type { Cause, InvestigatorContext } from './explain/explanation.js'
 import type { FindingsOptions, FindingsRecord, LearningSides } from './findings-options.js'
 import type { CaseDifference } from './group/case-difference.js'
 import { type CaseDifferences, listCaseDifferences } from './group/differences.js'
-import type { Queue, WaitingDifference } from './group/queue.js'
+import { isMinorConcurrent, type Queue, type WaitingDifference } from './group/queue.js'
 import { isBetterExample, type PendingReduction, type Reductions } from './group/reductions.js'
 import type { Repeats } from './group/repeats.js'
 import { triageMismatch } from './investigator.js'
@@ -285,7 +286,10 @@ export class Findings {
   /** Every group is confirmed before any finding is reduced. A reduced finding then explains many of the other mismatches. */
   private takeTask(): WaitingDifference | PendingReduction | undefined {
     const { queue, reductions } = this
-    if (queue.hasNewGroup || reductions.size === 0) return queue.take()
+    const mayBeNew = (one: WaitingDifference): boolean =>
+      queue.isNew(one) && !this.conclusions.followsIgnoredStatement(one)
+    if (queue.hasNewGroup) return queue.take(mayBeNew) ?? queue.take()
+    if (reductions.size === 0) return queue.take()
     return (reductions.hasUrgent ? undefined : queue.take(isDataToTrace)) ?? reductions.take()
   }
 
@@ -364,8 +368,11 @@ export class Findings {
     for (const { waiting, observed } of left) {
       this.queue.takeLike(waiting.difference)
       const id = this.repeats.find(waiting.difference)
-      if (id === undefined) this.conclusions.reportUnrepeatable(waiting, observed)
-      else this.conclusions.again(id, waiting)
+      if (id !== undefined) this.conclusions.again(id, waiting)
+      // A confirmed crash stands for those like it, but not for the one that ended the run.
+      else if (!(because instanceof TargetLost) && this.conclusions.isExplainedElsewhere(waiting))
+        this.conclusions.reportUntriaged([waiting])
+      else this.conclusions.reportUnrepeatable(waiting, observed)
     }
     this.conclusions.reportUntriaged(this.queue.all, countMax)
     await this.addAtEnd(
@@ -432,7 +439,10 @@ export class Findings {
     onTrial: TrialSettings['onTrial'],
     defersReduction = false,
   ): InvestigatorContext {
-    const limited = this.limitInvestigation(waiting, limitMs)
+    const given = this.limitInvestigation(waiting, limitMs)
+    // A rerun of concurrent clients takes as long as a dozen other confirmations.
+    const isBrief = defersReduction && isMinorConcurrent(waiting)
+    const limited = isBrief ? { ...given, confirm: Math.min(given.confirm, 1) } : given
     const { sides, options, stale } = this
     const { from } = waiting
     // Name the case, because others may have run since.

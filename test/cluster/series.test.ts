@@ -9,6 +9,7 @@ import type { TrialSettings } from '../../src/execute/both-sides/trial-settings.
 import { planOf } from '../../src/generate/sample.js'
 import { EngineError } from '../../src/lab/engine.js'
 import type { EventBody } from '../../src/report/events.js'
+import type { FindingSummary } from '../../src/report/findings.js'
 import { buildTrialSettings } from '../../src/runner/build-trial-settings.js'
 import { listLossIncidents } from '../../src/runner/events/indeterminate-events.js'
 import { selectOracles } from '../../src/runner/registry.js'
@@ -189,4 +190,24 @@ test('check runs the cases with faults only if it is asked to', async () => {
   const commands = project.read('commands')
   expect(commands.match(/^kill/gm)?.length).toBeLessThanOrEqual(4)
   expect(commands).toMatch(/^(?:kill (n\d)\nstart \1\n)+$/)
+})
+
+test('a write that is wrongly reported as failed does not hide the lost writes of its series', async () => {
+  const { hosts, options } = await useAsyncCluster()
+  const project = createProject(toUrl(hosts))
+  const log = join(project.place.folder, 'commands')
+  project.configure({ cluster: GENEROUS, faults: buildCommands(hosts, log) })
+  project.write('series.sql', buildFaultCase({ series: 'kill-follower+long' }))
+  const insertsRow = (sql: string) => /^INSERT INTO \S*plain/.test(sql)
+  const hasFirstKey = (sql: string) => sql.includes('(2000000, ')
+  options.after = (sql) => {
+    if (insertsRow(sql) && hasFirstKey(sql))
+      throw new EngineError('could not extend file', 'other', '53000')
+  }
+  options.rewrite = (sql) =>
+    insertsRow(sql) && !hasFirstKey(sql) ? sql.replace('plain', 'keyed') : sql
+  const output = await project.run('replay series.sql --faults kill-follower --reduce-budget 0s', 1)
+  expect(output).toContain('LOST OR CORRUPTED DATA (2)')
+  const kinds = project.report().findings.map(({ mismatch }: FindingSummary) => mismatch.mismatch)
+  expect(kinds.toSorted()).toEqual(['lost-commit', 'stray-commit'])
 })

@@ -1,11 +1,13 @@
+import { normalizeToRootCause, parseNoEffect } from '../../core/compat/diagnoses.js'
 import type { Excuse, ExcuseReason } from '../../core/excuse.js'
 import { LOCATION } from '../../core/mismatch-location.js'
-import type { CaseId } from '../../core/plan.js'
+import { type CaseId, listOwnSteps } from '../../core/plan.js'
 import { formatValueSymptom } from '../../core/value-format.js'
 import type { TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { getFindingGroup } from '../../report/display-group.js'
 import { describeExternalBlame, isCounted, NOT_TRIAGED } from '../../report/findings.js'
 import { rankHarm } from '../../report/harm.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import type { InvestigationResult } from '../confirm/investigation.js'
 import { confirmLaggingResponses, findFirstLagging } from '../confirm/lagging-responses.js'
 import { isInternalStatement, type Losses } from '../confirm/losses.js'
@@ -18,7 +20,7 @@ import type {
   LearningSides,
   SeenDifference,
 } from '../findings-options.js'
-import type { CaseDifference } from '../group/case-difference.js'
+import { type CaseDifference, findOwner } from '../group/case-difference.js'
 import { listCaseDifferences } from '../group/differences.js'
 import { buildFinding, buildFindingDifferenceKey, type Finding } from '../group/finding.js'
 import { computeResultsId } from '../group/identity/answers-id.js'
@@ -28,6 +30,7 @@ import { getWaitingGroup, Queue, type WaitingDifference } from '../group/queue.j
 import { type FindingPlace, Reductions } from '../group/reductions.js'
 import { buildSymptomKey, Repeats } from '../group/repeats.js'
 import { buildUnreduced } from '../group/unreduced.js'
+import { getStepSql } from '../reduce/plans/transactions.js'
 import { excuseDifference, isExcused, listObservations } from './excuses.js'
 import type { KnownOccurrence } from './known/known-events.js'
 
@@ -48,6 +51,8 @@ export class Conclusions {
   private readonly byResultsId: ReadonlyMap<string, string>
   /** The excuse of each finding that does not fail the run, by id. */
   private readonly external = new Map<string, Excuse>()
+  /** The kinds of statement that a finding has shown to have no effect. */
+  private readonly ignoredKinds = new Set<string>()
   private lateId: string | undefined
   /** Whether the subject has ever reported an open transaction. */
   hasReportedTransaction = false
@@ -83,8 +88,17 @@ export class Conclusions {
 
   private place(finding: Finding): void {
     const { id } = finding
+    const ignored = parseNoEffect(normalizeToRootCause(finding.attribution?.diagnosis))
+    if (ignored) this.ignoredKinds.add(ignored.kind)
     const isReduced = finding.reduction !== undefined || this.places.get(id)?.isReduced
     this.places.set(id, { ...findPlace(finding, this.sides), isReduced })
+  }
+
+  /** Whether a mismatch comes after a statement of its own that the server is known to ignore. Only triage can tell if that is its cause. */
+  followsIgnoredStatement({ difference }: WaitingDifference): boolean {
+    const owner = this.ignoredKinds.size > 0 ? findOwner(difference) : undefined
+    const steps = owner ? listOwnSteps(difference.evidence.plan, owner) : []
+    return steps.some((step) => this.ignoredKinds.has(statementKind(getStepSql(step))))
   }
 
   /** Notes what the triage of a mismatch has led to. */
@@ -94,7 +108,7 @@ export class Conclusions {
   }
 
   /** Whether a mismatch would be printed as a finding of its own, although triage has explained one like it. */
-  private isExplainedElsewhere(waiting: WaitingDifference): boolean {
+  isExplainedElsewhere(waiting: WaitingDifference): boolean {
     if (this.count === 0 || waiting.difference.regressionGroup !== undefined) return false
     if (!this.explained.has(getWaitingGroup(waiting))) return false
     const { sides } = this

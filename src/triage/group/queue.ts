@@ -140,6 +140,16 @@ function guessWrites(difference: CaseDifference): string {
   return ` | ${key.effect} | ${[...new Set(writes)].sort()}`
 }
 
+/** Whether only a slow rerun of concurrent clients can confirm a mismatch that has lost no data, and that counts without one. */
+export function isMinorConcurrent({
+  difference: { evidence, key, oracle },
+}: WaitingDifference): boolean {
+  const isLoss = severityRankForOracle(key.oracle, key.kind) === severityRank('state')
+  return (
+    evidence.concurrent !== undefined && !isLoss && !oracle.needsRepetition && key.kind !== 'crash'
+  )
+}
+
 function rankDifferenceSeverity({
   difference: { key, evidence, mismatch, leavesWrongRows },
 }: WaitingDifference): number {
