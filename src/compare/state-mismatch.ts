@@ -216,9 +216,18 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
 function differsOnlyInDigest(key: string, left: Replica, right: Replica): boolean {
   const [one, other] = [left, right].map(({ objects }) => objects.get(key)?.split(' ', 1)[0])
   if (!key.startsWith(ROWS_KEY) || one === undefined || one !== other) return false
-  const [rows, otherRows] = [findRows(key, left), findRows(key, right)]
-  if (!rows || !otherRows) return true
-  return rows.rows.length === otherRows.rows.length && subtractRows(rows, otherRows).length === 0
+  return !findRows(key, left) || !findRows(key, right) || hasEqualRows(key, { left, right })
+}
+
+/** Whether both states have the table, its rows were read, and they are the same. */
+export function hasEqualRows(
+  key: string,
+  { left, right }: Pick<StateDifference, 'left' | 'right'>,
+): boolean {
+  if (!key.startsWith(ROWS_KEY) || !left.objects.has(key) || !right.objects.has(key)) return false
+  const [one, other] = [findRows(key, left), findRows(key, right)]
+  if (!one || !other) return false
+  return one.rows.length === other.rows.length && subtractRows(one, other).length === 0
 }
 
 function findEffect(key: string, { left, right, arbiter }: StateDifference): DataEffect {
@@ -304,7 +313,9 @@ function describeObject(key: string, own: Replica, other: Replica): string {
   if (key.startsWith(VARYING_KEY)) return formatRows(digest, own.tables?.get(key))
   if (!key.startsWith(ROWS_KEY)) return digest
   if (differsOnlyInDigest(key, own, other))
-    return digest.replace(/ rows (.*)/s, (_, sum) => ` rows, with the digest ${quoteString(sum)}`)
+    return digest
+      .replace(/ rows (.*)/s, (_, sum) => ` rows, with the digest ${quoteString(sum)}`)
+      .replace(/^1 rows/, '1 row')
   const [table, otherTable] = [findRows(key, own), findRows(key, other)]
   if (!table || !otherTable) return digest
   // The table may hold only the rows of one combination.

@@ -128,6 +128,10 @@ export const PREPARED = {
         ? Buffer.from(bytes.toString('latin1').replace(/^ +| +$/g, ''), 'latin1')
         : bytes,
   ),
+  'empty-parameter-as-null': defineParameterMutant(
+    'an empty parameter is taken for NULL',
+    (bytes) => (bytes.length === 0 ? null : bytes),
+  ),
   'int8-parameter-reversed': defineParameterMutant(
     'a binary int8 parameter is read in the wrong byte order',
     (bytes, format, oid) =>
@@ -138,7 +142,7 @@ export const PREPARED = {
 /** Defines a mutant that changes bound parameters. `oid` is the type that the client declared, or 0. */
 function defineParameterMutant(
   summary: string,
-  change: (bytes: Buffer, format: number, oid: number) => Buffer,
+  change: (bytes: Buffer, format: number, oid: number) => Buffer | null,
 ): ProxyMutant {
   const fault = () => {
     const declared = new Map<string, readonly number[]>()

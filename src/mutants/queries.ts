@@ -96,6 +96,10 @@ export const QUERIES = {
     'an aggregate ignores its FILTER',
     createSqlReplacement(`FILTER\\s*${BRACKETS}`, ''),
   ),
+  'sum-as-double': rewriteMutant(
+    'sum() returns a DOUBLE, which also changes the digest of every table',
+    createSqlReplacement(`sum\\s*(${BRACKETS})(?!\\s*(?:FILTER|OVER)\\b)`, 'CAST(sum$1 AS DOUBLE)'),
+  ),
   'having-ignored': rewriteMutant(
     'HAVING keeps every group',
     createSqlReplacement(`HAVING${CLAUSE}`, ''),

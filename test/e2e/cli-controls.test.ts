@@ -18,6 +18,8 @@ interface Reported {
   readonly observed?: string
   readonly case: string
   readonly mismatch: { readonly code: string }
+  readonly steps: readonly { readonly text: string }[]
+  readonly write?: { readonly stepIndex: number }
 }
 
 async function replay(place: Place, files: Readonly<Record<string, string>>, flags: string) {
@@ -88,4 +90,27 @@ test('reruns on a broken server confirm nothing, and blame no plain statement', 
     expect(status).toBe('unconfirmed')
     expect(observed).toContain('the server then also failed INSERT INTO control')
   }
+})
+
+const FILLED = "CREATE TABLE t (c VARCHAR);\nINSERT INTO t VALUES ('');\n"
+
+test('a wrong digest is no lost data, even if a correct value also arrives wrongly', async () => {
+  const flags = '--subject lab:nodes=1,mutant=sum-as-double+empty-text-as-null'
+  const files = { 'a.sql': `-- goldeneye case 1\n${FILLED}` }
+  const { code, stdout, findings } = await replay(newPlace(), files, flags)
+  expect(code).toBe(1)
+  expect(stdout).toContain('digest')
+  expect(stdout).not.toContain('LOST OR CORRUPTED DATA')
+  expect(findings.filter(({ write }) => write)).toEqual([])
+})
+
+test('beside a wrong digest, the write that stores a wrong value is the one that is blamed', async () => {
+  const update = "-- @delivery extended\n-- @params VARCHAR ''\nUPDATE t SET c = $1;\n"
+  const files = { 'a.sql': `-- goldeneye case 1\n${FILLED}${update}` }
+  const flags =
+    '--subject lab:nodes=1,mutant=sum-as-double+empty-parameter-as-null --reduce-budget 4m'
+  const { stdout, findings } = await replay(newPlace(), files, flags)
+  expect(stdout).toContain('LOST OR CORRUPTED DATA (1)')
+  const blamed = findings.flatMap(({ steps, write }) => steps[write?.stepIndex ?? -1]?.text ?? [])
+  expect(blamed).toEqual(['UPDATE t SET c = $1'])
 })

@@ -126,7 +126,8 @@ export const TARGETS = {
       "report sanitizer errors, panics and failed assertions in the server's log: a file, or a command such as 'docker logs -f --tail 0 db'",
     hasVariable: true,
   },
-  '--restart <command>': 'run this shell command to restart the server after a crash or hang',
+  '--restart <command>':
+    'run this shell command to restart the server after a crash, a hang or a stop of replication',
   ...CONFIG,
   ...WAIT,
 } satisfies Flags

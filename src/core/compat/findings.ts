@@ -13,6 +13,9 @@ export function parseReferenceSettings(voter: string): string | undefined {
   return /^the reference with (.*)$/s.exec(voter)?.[1]
 }
 
+/** The attribution run that changes nothing, and so is the control of the others. */
+export const REFERENCE_AGAIN = 'the reference again'
+
 /** The values of `write.summary` for a table that exists on one side only. */
 export const TABLE_PRESENCE = {
   missing: 'the table is missing',

@@ -2,7 +2,12 @@
 import type { ObjectSummary, OutcomeSummary, Symptom } from '../symptom.js'
 import { parseValueSymptom as splitFormat, type ValueFormat } from '../value-format.js'
 import { matchStaleDiagnosis, normalizeToRootCause, parseNoEffect } from './diagnoses.js'
-import { isServerLost, parseReferenceSettings, parseTablePresence } from './findings.js'
+import {
+  isServerLost,
+  parseReferenceSettings,
+  parseTablePresence,
+  REFERENCE_AGAIN,
+} from './findings.js'
 import type { AnyMismatch } from './mismatches.js'
 import { type UpgradedMismatch, upgradeMismatch } from './older-facts.js'
 import { type DecodedViolation, decodeViolation, parseOutcome, parseOutcomes } from './outcomes.js'
@@ -25,7 +30,11 @@ interface StoredFinding<Mismatch, Step> {
   readonly diagnosis?: string
   readonly observed?: string
   readonly hasDied?: boolean
-  readonly votes?: readonly { readonly voter: string; readonly says: string }[]
+  readonly votes?: readonly {
+    readonly voter: string
+    readonly says: string
+    readonly detail?: string
+  }[]
 }
 
 interface Both<T> {
@@ -53,6 +62,8 @@ export interface UpgradedFinding<Mismatch, Step> {
   readonly hasDied: boolean
   /** The settings with which standalone DuckDB returns a different result too. */
   readonly engineSettings?: string
+  /** Set if the reference, with its usual settings, has this very mismatch. */
+  readonly isInReference?: boolean
 }
 
 export function upgradeFinding<Mismatch extends AnyMismatch, Step extends StoredStep>(
@@ -75,9 +86,15 @@ export function upgradeFinding<Mismatch extends AnyMismatch, Step extends Stored
     noEffect: parseNoEffect(diagnosis),
     tablePresence: parseTablePresence(finding.write?.summary ?? ''),
     hasDied: finding.hasDied === true || isServerLost(finding.observed),
-    engineSettings: votes
-      .filter(({ says }) => says === 'differs')
-      .flatMap(({ voter }) => parseReferenceSettings(voter) ?? [])[0],
+    isInReference: votes.some(
+      ({ voter, detail }) => voter === REFERENCE_AGAIN && detail === mismatch.summary,
+    ),
+    // A setting is the cause only if the reference does not show the mismatch without it.
+    engineSettings: votes.some(({ voter, says }) => voter === REFERENCE_AGAIN && says !== 'agrees')
+      ? undefined
+      : votes
+          .filter(({ says }) => says === 'differs')
+          .flatMap(({ voter }) => parseReferenceSettings(voter) ?? [])[0],
   }
 }
 

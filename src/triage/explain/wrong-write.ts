@@ -4,6 +4,7 @@ import {
   buildStateMismatch,
   compareNodes,
   compareWithReference,
+  hasEqualRows,
   type StateDifference,
 } from '../../compare/state-mismatch.js'
 import { DIAGNOSES } from '../../core/compat/diagnoses.js'
@@ -15,7 +16,7 @@ import { type Plan, type Step, statementsOf } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { getObjectName, parseKey, ROWS_KEY } from '../../core/state.js'
 import { statement } from '../../core/statement.js'
-import type { Mismatch } from '../../core/verdict.js'
+import { type Mismatch, NODE_ORACLE, STATE_ORACLE } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
 import {
   findFirstMismatch,
@@ -39,13 +40,19 @@ export interface Search {
   readonly isOfNodes?: boolean
   /** Ignores the other objects. */
   readonly objects?: readonly string[]
+  /** A table also counts as wrong if only its digest differs, and its rows do not. */
+  readonly seeksDigest?: boolean
 }
 
 /** An object that is wrong at the end of a plan. */
 interface WrongTable {
   readonly table: string
   readonly mismatch: Mismatch
+  readonly hasEqualRows: boolean
 }
+
+/** The state could not be compared, so it is not known to be right. */
+const UNKNOWN = 'unknown'
 
 interface WrongStep extends WrongTable {
   readonly stepIndex: number
@@ -94,7 +101,7 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   const isOfNodes = mismatch.mismatch === 'nodes'
   const isPart = mismatch.facts?.effect !== undefined && !finding.reduction?.minimal
   const objects = isPart ? [getObjectName(mismatch.facts?.name ?? '')] : undefined
-  const search = { ...given, isOfNodes, objects }
+  const search = { ...given, isOfNodes, objects, seeksDigest: mismatch.facts?.isQueryOnly }
   const discarded = await ignoreLossOrInterrupt(() => readDiscardedWrite(finding, search))
   if (discarded) return { ...finding, write: discarded }
   if (!isDataMismatch(mismatch.mismatch) || mismatch.facts?.detail) return finding
@@ -110,7 +117,10 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   const isRight = async () => (await findWrongTable(ended, search)) === undefined
   const isAsCommitted = isOpen && (await ignoreLossOrInterrupt(isRight))
   // The reads saw nothing of an open transaction, which the server may commit afterward.
-  const isQueryOnly = !isAsCommitted && mismatch.facts?.variant === 'rows'
+  const { variant, name: table = '' } = mismatch.facts ?? {}
+  const readAtEnd = () => compareTableRows({ table, varying: [] }, plan, search)
+  const isQueryOnly =
+    !isAsCommitted && variant === 'rows' && (await ignoreLossOrInterrupt(readAtEnd)) === RIGHT_ROWS
   const checked = isQueryOnly
     ? { ...finding, mismatch: { ...mismatch, facts: { ...mismatch.facts, isQueryOnly } } }
     : finding
@@ -161,6 +171,8 @@ async function findFirstWrongWrite(finding: Finding, search: Search) {
       ? mismatch
       : await compareTableRows({ table, varying }, planOf(stepIndex), search)
     if (typeof rows !== 'object') return rows
+    // The stored rows are right, so the server has only sent them wrongly.
+    if (first.hasEqualRows) return undefined
     return describeWrite(finding, { ...first, effect: mismatch.facts?.effect }, rows)
   }
   return undefined
@@ -172,8 +184,17 @@ async function findOrigin(
   planOf: (stepIndex: number) => Plan,
   search: Search,
 ): Promise<WrongStep | undefined> {
-  const first = await bisectWrongStep(steps, (at) => findWrongTable(planOf(at), search), true)
-  if (!first || !search.objects) return first
+  const unknown = new Set<number>()
+  const wrongAfter = async (at: number) => {
+    const found = await compareTables(planOf(at), search)
+    if (found !== UNKNOWN) return found
+    unknown.add(at)
+    return undefined
+  }
+  const first = await bisectWrongStep(steps, wrongAfter, true)
+  // A write is to blame only if the table was seen to be right before it.
+  if (!first || unknown.has(first.stepIndex - 1)) return undefined
+  if (!search.objects) return first
   const objects = listInputs(planOf(first.stepIndex), first.stepIndex)
   if (objects.length === 0) return first
   const earlier = steps.filter((at) => at < first.stepIndex)
@@ -256,11 +277,23 @@ function takePrefix(plan: Plan, count: number): Plan {
  * describe every table differently.
  */
 async function findWrongTable(plan: Plan, search: Search): Promise<WrongTable | undefined> {
-  const { sides, investigation, isOfNodes, objects } = search
+  const found = await compareTables(plan, search)
+  return found === UNKNOWN ? undefined : found
+}
+
+async function compareTables(
+  plan: Plan,
+  search: Search,
+): Promise<WrongTable | typeof UNKNOWN | undefined> {
+  const { sides, investigation, isOfNodes, objects, seeksDigest } = search
   const ofState = investigation.oracles.filter(({ readsState }) => readsState === true)
   if (ofState.length === 0) return undefined
   const trial = await tryPlan(plan, sides, ofState, investigation.settings)
-  if (!findFirstMismatch(trial)) return undefined
+  const judge = isOfNodes ? NODE_ORACLE : STATE_ORACLE
+  const isOpen = trial.verdicts.some(
+    ({ oracle, verdict }) => oracle.name === judge && verdict.kind === 'inconclusive',
+  )
+  if (!findFirstMismatch(trial)) return isOpen ? UNKNOWN : undefined
   const differences = isOfNodes
     ? compareNodes(trial.evidence)
     : await compareEachNode(trial.evidence, search)
@@ -269,11 +302,14 @@ async function findWrongTable(plan: Plan, search: Search): Promise<WrongTable | 
     (isOfNodes || key.startsWith(ROWS_KEY)) &&
     (objects === undefined || objects.includes(getObjectName(key)))
   for (const difference of differences) {
-    const keys = difference.keys.filter(isSought)
+    const isSame = (key: string): boolean => hasEqualRows(key, difference)
+    const keys = difference.keys.filter((key) => isSought(key) && (seeksDigest || !isSame(key)))
     const mismatch = keys.length > 0 && buildStateMismatch({ ...difference, keys })
-    if (mismatch) return { table: mismatch.facts?.name ?? '', mismatch }
+    if (mismatch)
+      return { table: mismatch.facts?.name ?? '', mismatch, hasEqualRows: keys.every(isSame) }
   }
-  return undefined
+  const isUndetermined = differences.some(({ undetermined }) => undetermined?.some(isSought))
+  return isOpen || isUndetermined ? UNKNOWN : undefined
 }
 
 async function compareEachNode(

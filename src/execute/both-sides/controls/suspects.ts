@@ -4,7 +4,7 @@ import { mapStatements, type Plan, type Step } from '../../../core/plan.js'
 import { listReplicas } from '../../../core/replicas.js'
 import { getObjectName, type NodeState } from '../../../core/state.js'
 import { statement } from '../../../core/statement.js'
-import { isRead } from '../../../sql/statement-kind.js'
+import { controlsTransaction, isRead, listStatementKinds } from '../../../sql/statement-kind.js'
 
 /** What one execution has sent to the subject. */
 export interface Sent {
@@ -46,9 +46,24 @@ export function listSuspectSteps(
     if (status !== 'T' && completedNs > 0n) endsNs.set(session, completedNs)
     return completedNs > 0n && (endsNs.get(session) ?? sinceNs) >= sinceNs
   })
-  return plan.steps.flatMap((step, at) =>
-    isLate.at(-1 - at) && step.kind === 'statement' && !isRead(step.statement.sql) ? [at] : [],
-  )
+  return listWrites({ plan, records }).filter((at) => isLate.at(-1 - at))
+}
+
+/** The steps that may change something, with the BEGIN and the end of their transactions. */
+function listWrites({ plan, records }: Sent): readonly number[] {
+  const writes: number[] = []
+  const open = new Map<string, { readonly steps: number[]; hasWrite: boolean }>()
+  for (const [at, step] of plan.steps.entries()) {
+    if (step.kind !== 'statement') continue
+    const { sql } = step.statement
+    const own = open.get(step.session) ?? { steps: [], hasWrite: false }
+    if (!isRead(sql)) own.steps.push(at)
+    own.hasWrite ||= !isRead(sql) && !listStatementKinds(sql).every(controlsTransaction)
+    if (own.hasWrite) writes.push(...own.steps.splice(0))
+    if ((records[at]?.status ?? 'I') === 'I') open.delete(step.session)
+    else open.set(step.session, own)
+  }
+  return writes.sort((one, other) => one - other)
 }
 
 function listArrivals({ sent, state = [] }: Suspect, nodes: readonly string[]): readonly bigint[] {

@@ -1,4 +1,5 @@
 import { discountVariantFailures } from '../../../compare/variant-failures.js'
+import { REFERENCE_AGAIN } from '../../../core/compat/findings.js'
 import { TargetLost } from '../../../core/errors.js'
 import type { History } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
@@ -126,7 +127,7 @@ function planAttributionRuns(
   const inside = hasRows(trial, mismatch.stepIndex)
     ? buildSubqueryVariants(plan, mismatch)
     : undefined
-  const again = { voter: 'the reference again', about: 'again', plan } as const
+  const again = { voter: REFERENCE_AGAIN, about: 'again', plan } as const
   const ofReference: readonly PlannedRun[] = [
     ...(isAbsent(reference.facts) ? [] : [{ ...again, open: async () => reference }]),
     ...perturbed.flatMap(({ what, path, open }) => {

@@ -45,6 +45,8 @@ export interface MismatchSignature {
   readonly pattern: string
   /** For a final state, whether it has missing, extra or changed rows. */
   readonly effect?: DataEffect
+  /** Set if a row or object differs. A case in which only a digest does has another bug. */
+  readonly needsRow?: boolean
   /** Set if nodes differ in a long value. As a small integer, a random value would often be equal by chance. */
   readonly needsLongValue?: boolean
   /** Set if a multi-statement text lost a write. A smaller case must still lose one. */
@@ -79,6 +81,7 @@ export function buildMismatchSignature(
     answers: summarizeOutcomes(mismatch, evidence),
     pattern: formatMismatchPattern(mismatch, evidence, types),
     effect: mismatch.facts?.effect,
+    needsRow: !mismatch.facts?.isQueryOnly,
     needsLongValue:
       hasLongValue(mismatch) && statementsOf(evidence.plan).some(({ sql }) => volatileCall(sql)),
     discardsWrite: findUnansweredWrite(evidence, mismatch) !== undefined,
@@ -125,6 +128,7 @@ function differsFromSignature(
     oracle.name !== signature.oracle ||
     mismatch.mismatch !== signature.mismatch ||
     (signature.effect !== undefined && mismatch.facts?.effect !== signature.effect) ||
+    (signature.needsRow === true && mismatch.facts?.isQueryOnly === true) ||
     (signature.needsLongValue === true && !hasLongValue(mismatch)) ||
     (signature.discardsWrite === true && findUnansweredWrite(evidence, mismatch) === undefined) ||
     !isKindSubset(getMismatchStatementKinds(mismatch, evidence.plan), signature.verbs) ||

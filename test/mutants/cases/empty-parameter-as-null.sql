@@ -1,0 +1,3 @@
+-- @delivery extended
+-- @params VARCHAR ''
+SELECT $1::VARCHAR AS v;
