@@ -67,7 +67,9 @@ export function getFindingGroup(
   finding: GroupedFinding,
   options: DisplayGroupOptions = {},
 ): string {
-  const { diagnosis, hasDied } = finding
+  const { hasDied } = finding
+  // Only a reduced case of a wrong digest has a diagnosis.
+  const diagnosis = finding.mismatch.facts?.isQueryOnly ? undefined : finding.diagnosis
   const parts = [getSymptomGroup(finding, options), diagnosis, hasDied && 'died']
   // One cause can both damage data and crash the server, and neither may hide the other.
   const isFatal = severityRank(finding.mismatch.mismatch ?? '') === severityRank('crash')
@@ -82,6 +84,7 @@ function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions):
   const sql = steps[(write ?? mismatch).stepIndex ?? -1]?.text ?? implied
   const { effect, detail: emptied } = mismatch.facts ?? {}
   if (effect && emptied && steps.length !== 1) return 'a node has no tables'
+  if (effect && mismatch.facts?.isQueryOnly && !write) return 'a wrong digest'
   if (!options.isRegression && continuesAfterError(finding)) return 'a write after an error'
   // Wrong data stays apart until its write is known.
   if (effect && !write) return `wrong data | ${finding.id}`

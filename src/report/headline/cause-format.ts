@@ -6,6 +6,8 @@ import type { Sentences } from './statement-format.js'
 /** A cause that an experiment has confirmed says more than its symptom, unless the symptom is a crash or a hang. */
 export function describeCause(finding: TypedFinding): Sentences {
   const { rootCause, diagnosis = '', mismatch } = finding
+  if (finding.isInReference && mismatch.code === 'internal-error')
+    return ['DuckDB itself has the same internal error']
   if (!rootCause || ['crash', 'hang'].includes(mismatch.mismatch)) return []
   return [refineNoEffect(finding), formatDiagnosis(diagnosis)]
 }

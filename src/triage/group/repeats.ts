@@ -39,6 +39,8 @@ export function buildMismatchFingerprint({
   const table = key.effect && [key.effect, mismatch.facts?.name]
   // A node that lacks every table does so in every case.
   if (key.kind === 'nodes' && mismatch.facts?.detail) return `${buildSymptomKey(key)} emptied`
+  // So does a wrong digest, which must not stand for wrong rows.
+  if (mismatch.facts?.isQueryOnly) return `${buildSymptomKey(key)} query`
   if (hasNoStatement) return JSON.stringify([buildSymptomKey(key), key.oracle, table])
   if (data?.owner) return JSON.stringify([buildSymptomKey(key), key.suspects])
   if (leavesWrongRows) return JSON.stringify([buildSymptomKey(key), key.skeleton, 'wrong rows'])
@@ -140,8 +142,8 @@ export class Repeats {
   }
 
   /** A combination owns its rows, so one of its own writes has left them. */
-  private findByOwner({ data, evidence, key }: CaseDifference): string | undefined {
-    if (!data?.owner) return undefined
+  private findByOwner({ data, evidence, key, mismatch }: CaseDifference): string | undefined {
+    if (!data?.owner || mismatch.facts?.isQueryOnly) return undefined
     const plan = { ...evidence.plan, steps: listOwnSteps(evidence.plan, data.owner) }
     // The other features of a write that has not been reduced may be incidental.
     const isLike = ({ kind, isMinimal }: ReportedWrite): boolean =>

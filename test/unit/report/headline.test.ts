@@ -401,6 +401,11 @@ describe('the circumstances go below the headline', () => {
     ['with 2 sessions', [{ text: 'SELECT 0', session: 'b' }, 'SELECT 1'], MINIMAL],
     ['', [{ text: 'SELECT 0', session: 'b' }, 'SELECT 1'], {}],
     ['DuckDB itself returns a different result with its optimizers off', ['SELECT 1'], { votes }],
+    [
+      '',
+      ['SELECT 1'],
+      { votes: [{ voter: 'the reference again', says: 'differs', detail: 'x' }, ...votes] },
+    ],
   ])('"%s"', (expected, steps, more) => {
     const finding = build(HANG, steps, more)
     expect([buildTitle(finding), describeConditions(finding)]).toEqual([

@@ -71,7 +71,8 @@ export function computeDataId(id: string, facts: FindingFacts, isMinimal: boolea
  * for `CREATE TABLE` and `CREATE TABLE AS`, or for `UPDATE` and `UPDATE ... FROM`, which a server handles separately.
  */
 export function computeWriteId(id: string, { mismatch, evidence }: FindingFacts): string {
-  const { effect, detail } = mismatch.facts ?? {}
+  const { effect, detail, isQueryOnly } = mismatch.facts ?? {}
+  if (effect && isQueryOnly) return hashFindingId([id, 'digest'])
   // A node that lacks the only table of a case has no tables either, but has lost just that write.
   const isEmptied = detail !== undefined && evidence.plan.steps.length > 1
   if (effect === undefined || isEmptied || evidence.concurrent) return id
