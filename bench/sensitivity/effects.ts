@@ -26,7 +26,9 @@ export interface Effect {
 }
 
 export function observe(place: Place, result: EngineResult, isOrdered = false): Observation {
-  const { rows, verb, columns = [] } = result
+  const { verb, columns = [] } = result
+  // A query plan has timings, so it differs between any two runs.
+  const rows = columns.some(({ name }) => name === 'explain_value') ? [] : result.rows
   // DuckDB counts the truncated rows, but the command tag has no place for the count.
   const affected = verb === 'TRUNCATE TABLE' ? undefined : result.affected
   const print = (values: readonly unknown[]): string => {
