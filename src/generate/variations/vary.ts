@@ -4,6 +4,7 @@ import { mapStatements, type Plan, type Step, statementAt, statementsOf } from '
 import type { Statement } from '../../core/statement.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { WorkloadContext } from '../../core/workload.js'
+import { splitStatements } from '../../sql/split.js'
 import { recountCombinations } from '../combinations/listed-plan.js'
 import { STORAGE_SESSION } from '../storage/storage-steps.js'
 import type { Chooser } from './choose.js'
@@ -147,7 +148,10 @@ function varyStatements(
   { around, chooser }: Varying,
 ): Plan {
   const prepared = statementsOf(plan).filter(({ delivery }) => delivery === 'prepared')
+  const hasBasics = statementsOf(plan).some(({ combination }) => combination?.isBasic)
   return mapStatements(plan, (plain, at) => {
+    // Many servers mishandle batches. Among the basics, each such case would have to run twice to show why.
+    if (hasBasics && splitStatements(plain.sql).length > 1) return undefined
     const session = plan.steps[at]?.session
     // Another text would be another prepared statement.
     const isReused = prepared.filter(({ sql }) => sql === plain.sql).length > 1

@@ -3,6 +3,7 @@ import { isSuccess, readLeniently } from '../../core/outcome.js'
 import { listCombinations, mapStatements, type Plan } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
 import { recountCombinations } from '../../generate/combinations/listed-plan.js'
+import { removeVariations } from '../../generate/variations/remove.js'
 import { splitStatements } from '../../sql/split.js'
 
 /** The feature of plans that commit as the DuckLake client does. Each of their combinations needs the earlier batches. */
@@ -20,10 +21,11 @@ export function hasMishandledBatches(evidence: Evidence): boolean {
 }
 
 /**
- * Returns a case with each statement sent by itself. Its combinations get new names, because they no
- * longer test what the client sends. `evidence` is from a trial of `plan`.
+ * Returns a case with each statement sent by itself, and without variations. Its combinations get new names, because they no
+ * longer test what the client sends. `evidence` is from a trial of the case.
  */
-export function splitBatches(plan: Plan, evidence: Evidence): Plan {
+export function splitBatches(varied: Plan, evidence: Evidence): Plan {
+  const plan = removeVariations(varied)
   const sent = listSentBatches(evidence)
   const steps = plan.steps.flatMap((step) => {
     if (step.kind !== 'statement' || !isBatch(step.statement)) return step
