@@ -103,10 +103,8 @@ function sendIn(group: TypeGroup, way: Named<WayIn>, subject: WorkloadContext): 
 function sendOut(group: TypeGroup, way: Named<WayOut>): Combination {
   const types = listCarried(group, way)
   const names = ['k', ...types.map((_, at) => `x${at}`)].join(', ')
-  const print = (value: TypedText): string =>
-    value.text === null ? `NULL::${value.type}` : literal(value, true)
   const select = (rows: Rows) =>
-    statement(`SELECT * FROM (${printValues(rows, print)}) AS s(${names})`, {
+    statement(`SELECT * FROM (${printValues(rows, printOnOneLine)}) AS s(${names})`, {
       ...way.form,
       expect: 'ok',
     })
@@ -114,6 +112,13 @@ function sendOut(group: TypeGroup, way: Named<WayOut>): Combination {
     parts: [group, way],
     write: () => (types.length > 0 ? { lines: listRowSets(types).map(select) } : undefined),
   }
+}
+
+/** A server may not recognize a COPY that has a line break, and the guard would then withhold it. */
+function printOnOneLine({ type, text }: TypedText): string {
+  if (text === null) return `NULL::${type}`
+  const lines = text.split('\n').map((line) => literal({ type, text: line }, true))
+  return lines.join(' || chr(10) || ')
 }
 
 function listCarried({ types }: TypeGroup, { carries }: Way): readonly ScalarType[] {
