@@ -32,6 +32,7 @@ import {
   type Occurrence,
 } from './findings.js'
 import { rankHarm } from './harm.js'
+import { removePlaceholders } from './headline/change-format.js'
 import { buildTitle } from './headline/headline.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import type { RunSummary } from './summary.js'
@@ -82,7 +83,9 @@ export function formatUntriaged({ unfollowed, open, finished }: LeftOpen): reado
       return `the run ${how} during triage of: ${place}`
     }),
     ...unfollowed.map((event) => {
-      const statement = event.statement?.replaceAll(/\s+/g, ' ').trim() ?? ''
+      const statement = removePlaceholders(event.statement ?? '')
+        .replaceAll(/\s+/g, ' ')
+        .trim()
       const title = buildTitle(event)
       const text = title.includes(statement)
         ? ''

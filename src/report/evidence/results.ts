@@ -96,7 +96,14 @@ function describeResults(finding: TypedFinding): Sides {
           describeOutcome(mismatch.actual, subject),
         ])
   const table = describeWrittenTable(finding)
-  const plain = sides.map((lines, at) => [...lines.map(removePlaceholders), ...(table[at] ?? [])])
+  const [first] = getMismatchStep(finding)?.actual ?? []
+  const lastWords =
+    actual.kind === 'unknown' && first?.kind === 'error'
+      ? [`after the error: ${first.message || NO_MESSAGE}`]
+      : []
+  const plain = sides.map((lines, at) =>
+    [...lines, ...(table[at] ?? []), ...(at === 1 ? lastWords : [])].map(removePlaceholders),
+  )
   // The schema of a name may be the whole difference.
   return areAlike(plain) && !areAlike(sides) ? sides : plain
 }
@@ -129,6 +136,7 @@ function describeFacts(
   }
   if (code === 'protocol-violation' && facts.detail)
     return [['a valid response'], [expandMessageTypeBytes(translateViolation(facts.detail))]]
+  if (code === 'missing-result-set' && step) return [[step.reference], ['no result set']]
   if (code === 'missing-results' && step)
     return [step.expected, step.actual].map(({ length }) => [pluralize(length, 'response')])
   if (!expected || !actual) return undefined

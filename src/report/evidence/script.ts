@@ -10,7 +10,12 @@ import { controlsTransaction, listStatementKinds } from '../../sql/statement-kin
 import type { FindingSummary } from '../findings.js'
 import { CASE_SCHEMA, removePlaceholders } from '../headline/change-format.js'
 import { readFinding, type TypedFinding, type TypedStep } from '../headline/headline-input.js'
-import { describeProtocolMode, getSentText, isAftermath } from '../headline/statement-format.js'
+import {
+  describeProtocolMode,
+  getSentText,
+  isAftermath,
+  SESSION_STEP,
+} from '../headline/statement-format.js'
 import { pluralize } from '../numbers.js'
 import { escapeInvisible, escapeInvisibleLines } from '../visible.js'
 import { wrapText } from '../wrap-text.js'
@@ -51,10 +56,12 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
         .slice(-limits.stepsMax)
         .map((one) => indent + escapeInvisible(clipLine(removePlaceholders(one), limits.columns))),
     ]
-  const all = typed.steps.slice(0, (stepIndex ?? Infinity) + 1)
+  const all = typed.steps.slice(0, (stepIndex ?? Infinity) + 1).filter(hasEffect)
   // Only the whole case is known to show the bug.
   const isWhole = isReproduced(finding) && all.length <= limits.stepsMax
-  const shown = isWhole ? all : selectRelevantSteps(typed, limits.stepsMax)
+  const shown = isWhole
+    ? all
+    : selectRelevantSteps(typed, limits.stepsMax).filter((step) => all.includes(step))
   const copied = readCopyRows(finding, shown)
   const hasSessions =
     new Set(shown.filter((step) => !isAftermath(step, typed)).map(({ session }) => session)).size >
@@ -67,8 +74,15 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
       : []),
     ...shown.flatMap((step) => {
       if (isAftermath(step, typed)) return comment('the next statement fails')
+      // The guard has kept this statement from the server, so pasting must not send it either.
+      const [answer] = step.actual
+      if (answer?.kind === 'not-sent' && step !== typed.steps[stepIndex ?? -1])
+        return [
+          clipLine(removePlaceholders(step.text), limits.columns),
+          `not sent: ${answer.message}`,
+        ].map(comment)
       const lines = formatStatement(step, limits)
-      const rows = copied.get(all.indexOf(step))
+      const rows = copied.get(typed.steps.indexOf(step))
       const data = rows && rows.length < limits.linesPerStepMax ? [...rows, '\\.'] : []
       const notes = listNotes(step, {
         hasSessions,
@@ -93,13 +107,24 @@ export function formatScript(finding: FindingSummary, limits = FULL_SCRIPT): rea
           ]
     }),
     ...(typed.mismatch.code === 'wrong-final-state' && endsInTransaction(selectRelevantSteps(typed))
-      ? [comment('the client disconnects without COMMIT, and connects again')]
+      ? [comment('the client disconnects without COMMIT')]
       : []),
     ...listFinalReads(typed).map((line) => indent + line),
-    ...(facts.effect && isOfRows(facts) && !facts.detail && !typed.write && !typed.reduced?.minimal
+    ...(facts.effect &&
+    isOfRows(facts) &&
+    !facts.detail &&
+    !typed.rootCause &&
+    !typed.write &&
+    !typed.reduced?.minimal
       ? [comment('it is not known which write causes the difference')]
       : []),
   ]
+}
+
+/** A reader's first statement opens a new session anyway. */
+function hasEffect({ text, session }: TypedStep, at: number, all: readonly TypedStep[]): boolean {
+  const isUsed = (step: TypedStep) => step.session === session && !SESSION_STEP.test(step.text)
+  return !SESSION_STEP.test(text) || at === all.length - 1 || all.slice(0, at).some(isUsed)
 }
 
 /** Some queries name the case's schema, as in a filter of the catalog. */
@@ -138,15 +163,16 @@ function parseSteps(finding: FindingSummary): Plan['steps'] {
 
 /** A wrong final state has no statement that shows it, so the script ends with one. */
 function listFinalReads({ mismatch, write, steps }: TypedFinding): readonly string[] {
-  const { variant, name } = mismatch.facts
-  if (variant === 'columns' && name && steps.length > 0)
-    return [escapeInvisible(`DESCRIBE ${removePlaceholders(name)};`)]
-  const table = write && write.stepIndex === mismatch.stepIndex ? write.table : undefined
-  const read =
-    table ?? (mismatch.stepIndex === undefined && isOfRows(mismatch.facts) && mismatch.facts.name)
-  if (!read || steps.length === 0) return []
-  const where = mismatch.mismatch === 'nodes' ? '  -- on each node' : ''
-  return [escapeInvisible(`SELECT * FROM ${removePlaceholders(read)};${where}`)]
+  const { variant, name = '' } = mismatch.facts
+  const read = (verb: string, table: string, where = '') =>
+    table && steps.length > 0
+      ? [escapeInvisible(`${verb} ${removePlaceholders(table)};${where}`)]
+      : []
+  if (mismatch.stepIndex !== undefined)
+    return read('SELECT * FROM', write?.stepIndex === mismatch.stepIndex ? write.table : '')
+  const where = mismatch.mismatch === 'nodes' ? '  -- on each node' : '  -- in a new session'
+  if (variant === 'columns') return read('DESCRIBE', name, where)
+  return isOfRows(mismatch.facts) ? read('SELECT * FROM', name, where) : []
 }
 
 function isOfRows({ variant, isQueryOnly }: MismatchFacts): boolean {

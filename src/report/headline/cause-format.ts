@@ -1,4 +1,5 @@
 import { formatDiagnosis, printNoEffect } from '../../core/compat/diagnoses.js'
+import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { isRejectedStep, type TypedFinding } from './headline-input.js'
 import type { Sentences } from './statement-format.js'
@@ -23,7 +24,8 @@ export function refineNoEffect({ noEffect, steps, mismatch }: TypedFinding): str
   const { kind, isRepeated } = noEffect
   const meant = steps
     .slice(0, mismatch.stepIndex)
-    .filter(({ text }) => statementKind(text) === kind)
+    .map((step) => ({ ...step, text: splitStatements(step.text)[0]?.text ?? '' }))
+    .filter(({ text }) => statementKind(text) === kind || (kind === 'SET' && SETTING.test(text)))
   if (!isRepeated && meant.length > 0 && meant.every(isRejectedStep))
     return 'an error does not abort its transaction'
   const [setting = kind, ...others] = new Set(meant.flatMap(({ text }) => SETTING.exec(text) ?? []))

@@ -1,5 +1,5 @@
 import { VARYING_KEY } from '../../core/state.js'
-import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
+import { controlsTransaction, isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 import { pluralize } from '../numbers.js'
 import { formatCellPair, shortenObjectName } from './change-format.js'
 import { isRejectedStep, type TypedFinding, type TypedStep } from './headline-input.js'
@@ -28,12 +28,26 @@ function describeWrite(finding: TypedFinding, write: Write, step: TypedStep): Se
     const first = count === 1 ? 'statement' : pluralize(count, 'statement')
     return [`a batch silently loses the writes after its first ${first}`]
   }
+  if (survivesRollback(finding, step))
+    return [`${nameStatement(step)[1]} after an error survives ROLLBACK`]
   const effects =
     finding.mismatch.mismatch === 'nodes'
       ? describeEffectOnNodes(finding, write)
       : describeEffect(finding, write)
   const names = nameWrite(finding, write, step)
   return effects.flatMap((effect) => names.map((name) => `${name} ${effect}`))
+}
+
+/** Whether a write that an earlier error should have blocked is still there after its transaction's ROLLBACK. */
+function survivesRollback({ steps, mismatch }: TypedFinding, write: TypedStep): boolean {
+  const own = steps.slice(0, mismatch.stepIndex).filter(({ session }) => session === write.session)
+  const at = own.indexOf(write)
+  const isBoundary = ({ text }: TypedStep) => controlsTransaction(statementKind(text))
+  const start = own.slice(0, at).findLastIndex(isBoundary)
+  const end = own.slice(at + 1).find(isBoundary)
+  const isBlocked = isRejectedStep(write) && own.slice(start + 1, at).some(isRejectedStep)
+  const isRolledBack = statementKind(end?.text ?? '') === 'ROLLBACK'
+  return at >= 0 && isBlocked && write.actual[0]?.kind !== 'error' && isRolledBack
 }
 
 function nameWrite({ steps }: TypedFinding, write: Write, step: TypedStep): readonly string[] {

@@ -31,6 +31,9 @@ export function describeCrashOrHang(finding: TypedFinding): Sentences {
 
 function describeLostConnection(finding: TypedFinding): Sentences {
   const { mismatch, steps, hasDied, sighting, observed, reduced } = finding
+  // The client closes the connection itself if it cannot follow the responses.
+  if (!hasDied && mismatch.actual.kind === 'unknown' && isBrokenProtocol(mismatch.actual.message))
+    return describeStatement(finding, (name) => `the response to ${name} violates the protocol`)
   const isCrash =
     hasDied || (mismatch.actual.kind === 'unknown' && mismatch.actual.reason === 'crash')
   const lost = isCrash ? 'the server crashes' : 'the server closes the connection'
@@ -52,8 +55,8 @@ function describeLostConnection(finding: TypedFinding): Sentences {
   const isOfValue = sighting !== undefined && isSingleValueSelect(sighting)
   const what = sighting?.skeleton === 'SELECT ?' ? 'parameters' : 'values'
   const byType = isOfValue ? nameTypes(types).map((all) => `${lost} on ${what} of type ${all}`) : []
-  // Without a rerun, the statement before may be the fatal one.
-  const isOpen = observed !== undefined && !reduced
+  // Without a rerun, the statement before may have crashed the process.
+  const isOpen = hasDied && observed !== undefined && !reduced
   const [sql, general] = nameStatement(
     getMismatchStep(finding) ?? { text: getMismatchSql(finding) },
   )
@@ -63,10 +66,16 @@ function describeLostConnection(finding: TypedFinding): Sentences {
       earlier.map((last) => `${lost} at ${name} after ${last}`),
     ),
     ...describeStatement(finding, (name, after) =>
-      name === sql || !isOfValue ? `${lost} at ${name}${after}` : byType[0],
+      name === sql || !isOfValue
+        ? `${lost} at ${name}${after}`
+        : `${lost} on a value of type ${types[0]}`,
     ),
     lost,
   ]
+}
+
+function isBrokenProtocol(message: string): boolean {
+  return message.includes('broke the protocol')
 }
 
 function describeHang(finding: TypedFinding): Sentences {

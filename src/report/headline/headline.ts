@@ -44,10 +44,11 @@ export function findUntoldSummary(logged: HeadlineInput): string | undefined {
   const text = finding.headline ?? (isFromFacts ? '' : readSummary(finding.mismatch))
   const summary = capitalize(formatSentence(text))
   const title = buildTitle(logged)
-  // A mere consequence of the headline says nothing new.
-  return summary && summary !== title && !summary.startsWith(`${title}, so the client `)
-    ? summary
-    : undefined
+  // A consequence of the headline says nothing new, and the results name the session.
+  const isTold =
+    summary.startsWith(title) &&
+    /^(?:$|, so the client |: session \S+$)/.test(summary.slice(title.length))
+  return summary && !isTold ? summary : undefined
 }
 
 /** The sentences that follow from the facts. Empty if only the oracle's summary describes the mismatch. */

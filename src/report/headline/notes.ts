@@ -57,11 +57,18 @@ export function quoteOmitted(logged: HeadlineInput): string {
   const finding = readFinding(logged)
   const { steps, write, mismatch } = finding
   const title = buildTitle(logged).toLowerCase()
-  if (/: |\ba query for /.test(title) || describeCause(finding).length > 0) return ''
+  if (title.includes(': ') || describeCause(finding).length > 0) return ''
   const step = steps[(write ?? mismatch).stepIndex ?? -1]
   const [sql = '', general = ''] = step ? nameStatement(step) : []
-  const error = mismatch.code === 'unexpected-error' && !write && mismatch.facts.detail
-  const isVague = step && sql !== general && title.includes(general.toLowerCase())
+  const { code, facts } = mismatch
+  const missed = code === 'missing-error' && title.endsWith('instead of failing') && facts.detail
+  const error =
+    !write && (missed ? `expected: ${missed}` : code === 'unexpected-error' && facts.detail)
+  const isVague =
+    step &&
+    sql !== general &&
+    title.includes(general.toLowerCase()) &&
+    !title.includes('a query for ')
   return collapseToOneLine(removePlaceholders(error || (isVague ? getSqlSentToSubject(step) : '')))
 }
 

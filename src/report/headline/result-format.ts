@@ -1,7 +1,7 @@
 import { formatSides, resolvePgTypeName } from './change-format.js'
 import type { TypedFinding } from './headline-input.js'
 import { listGroupTypes, nameTypes } from './scope.js'
-import { describeStatement, type Sentences } from './statement-format.js'
+import { addArticle, describeStatement, type Sentences } from './statement-format.js'
 import { describeWrongValue } from './value-format.js'
 
 /** Describes wrong rows or columns as the result of their statement. */
@@ -47,7 +47,10 @@ function describeType(finding: TypedFinding, expected: string, actual: string): 
   const types = listGroupTypes(finding)
   return [
     ...(isComputed
-      ? describeStatement(finding, (name) => `${name} describes a ${expected} result as ${actual}`)
+      ? describeStatement(
+          finding,
+          (name) => `${name} describes ${addArticle(expected)} result as ${actual}`,
+        )
       : []),
     ...nameTypes(types.length > 0 ? types : [expected]).map(
       (all) => `columns of type ${all} are described as ${actual}`,

@@ -62,7 +62,8 @@ const SETUP = /^(?:CREATE|INSERT|SELECT|ATTACH|$)/
 function describePrecondition({ steps, mismatch, reduced }: TypedFinding): readonly string[] {
   if (!reduced?.minimal) return []
   const earlier = steps.slice(0, mismatch.stepIndex ?? 0)
-  const last = earlier.findLast(
+  const sent = earlier.filter(({ actual }) => actual[0]?.kind !== 'not-sent')
+  const last = sent.findLast(
     (step) =>
       isRejectedStep(step) || SESSION_STEP.test(step.text) || !SETUP.test(statementKind(step.text)),
   )

@@ -67,8 +67,8 @@ test('an unreduced finding shows the steps that touch the differing table', () =
     'CREATE TABLE t (i INT);',
     'BEGIN;',
     'DELETE FROM T; -- all',
-    '-- the client disconnects without COMMIT, and connects again',
-    'SELECT * FROM t;',
+    '-- the client disconnects without COMMIT',
+    'SELECT * FROM t;  -- in a new session',
   ])
 })
 
@@ -112,7 +112,10 @@ test('a wrong table is not blamed on a write without an experiment', () => {
     'COMMIT',
   ])
   expect(buildTitle(finding)).toBe('Table t ends with 0 rows instead of 1 row')
-  expect(formatScript(finding).slice(-2)).toEqual(['COMMIT;', 'SELECT * FROM t;'])
+  expect(formatScript(finding).slice(-2)).toEqual([
+    'COMMIT;',
+    'SELECT * FROM t;  -- in a new session',
+  ])
 })
 
 test.each([
@@ -153,6 +156,26 @@ describe('the SQL can be pasted into psql', () => {
   test('a confirmed case keeps the setup that its last statement does not name', () => {
     const texts = ["CREATE TYPE mood AS ENUM ('ok')", 'CREATE TABLE t (m mood)', 'FROM t']
     expect(print(...texts)).toEqual(texts.map((text) => `${text};`))
+  })
+
+  test('a reconnection is printed only if its session has been used', () => {
+    expect(print('-- close session a', 'BEGIN', '-- close session a', 'FROM t')).toEqual([
+      'BEGIN;',
+      '-- close session a  -- done',
+      'FROM t;',
+    ])
+  })
+
+  test('a statement that the guard has blocked is only a comment', () => {
+    const finding = buildFinding({ ...CRASH, stepIndex: 1 }, ['DROP SCHEMA main', 'FROM t'])
+    const steps = finding.steps.map((step, at) =>
+      at === 0 ? { ...step, subject: 'not sent: it is not ours' } : step,
+    )
+    expect(formatScript({ ...finding, steps })).toEqual([
+      '-- DROP SCHEMA main',
+      '-- not sent: it is not ours',
+      'FROM t;',
+    ])
   })
 
   test('a batch stays one query', () => {
@@ -235,4 +258,14 @@ describe('expected and got never print alike', () => {
       'got       a different result, whose difference was not recorded',
     ])
   })
+})
+
+test('an error before a closed connection is shown', () => {
+  const closed = 'unknown (connection-lost): closed'
+  const finding = buildFinding({ ...CRASH, subject: closed }, ['FROM t'])
+  const steps = finding.steps.map((step) => ({ ...step, subject: `error other: no; ${closed}` }))
+  expect(formatResults({ ...finding, steps }).slice(1)).toEqual([
+    'got       closed',
+    '          after the error: no',
+  ])
 })

@@ -152,6 +152,28 @@ describe('a headline says what the server did', () => {
       state({ variant: 'columns', expected: 'a, b', actual: 'a' }),
       TABLE,
     ],
+    [
+      'An INSERT after an error survives ROLLBACK',
+      state({}),
+      [
+        'BEGIN',
+        { text: 'SELECT x', ...REJECTED },
+        { text: 'INSERT INTO t VALUES (1)', reference: 'error transaction: aborted' },
+        'ROLLBACK',
+      ],
+      written(2, rowCount('0', '1')),
+    ],
+    [
+      'An INSERT leaves 1 row in the table instead of 0',
+      state({}),
+      [
+        'BEGIN',
+        { text: 'SELECT x', ...REJECTED },
+        { text: `INSERT INTO t ${LONG_QUERY}`, reference: 'error transaction: aborted' },
+        'COMMIT',
+      ],
+      written(2, rowCount('0', '1')),
+    ],
     // Values.
     [
       'DATE: infinity arrives as 5881580-07-11',
@@ -306,6 +328,11 @@ describe('a headline says what the server did', () => {
       { ...HANG, subject: describeOutcome(lateAnswer({ timeoutMs: 5 }, true)) },
       ['SELECT 1'],
     ],
+    [
+      'The response to FROM t violates the protocol',
+      { ...CRASH, subject: 'unknown (connection-lost): the endpoint broke the protocol: no' },
+      ['FROM t'],
+    ],
     // The protocol.
     [
       'COMMIT reports success for a transaction that has failed',
@@ -341,7 +368,7 @@ describe('a headline says what the server did', () => {
     [
       'SET TimeZone has no effect',
       rowCount('1', '2'),
-      ["SET TimeZone = 'UTC'", 'FROM t'],
+      ["\n /* a */ SET TimeZone = 'UTC'", 'FROM t'],
       { diagnosis: 'an earlier SET has no effect' },
     ],
     [
