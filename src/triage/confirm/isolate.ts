@@ -98,7 +98,7 @@ function focusOnDifference(
   others: readonly CaseDifference[],
   sought: CaseDifference,
   trial: Trial,
-  { investigation: { oracles } }: TriageContext,
+  { sides, investigation: { oracles } }: TriageContext,
 ): IsolatedMismatch {
   const { oracle, mismatch } = sought
   // For internal statements only the lost response is recorded, so other oracles' differences there
@@ -109,5 +109,11 @@ function focusOnDifference(
       : ignoreDifferences(one, others, sought),
   )
   const same = blind.find(({ name }) => name === oracle.name) ?? oracle
-  return { trial, oracle: same, mismatch, oracles: blind }
+  // A wrong response may mask further ones, which are not among `others`. They would hide a wrong state in every rerun.
+  const hides = (one: Oracle): boolean =>
+    sought.data !== undefined &&
+    !one.readsState &&
+    trial.verdicts.some((it) => it.oracle.name === one.name && it.verdict.kind === 'mismatch') &&
+    one.judge(trial.evidence, sides.profile).kind === 'mismatch'
+  return { trial, oracle: same, mismatch, oracles: blind.filter((one) => !hides(one)) }
 }

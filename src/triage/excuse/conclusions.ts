@@ -34,6 +34,8 @@ import { getStepSql } from '../reduce/plans/transactions.js'
 import { excuseDifference, isExcused, listObservations } from './excuses.js'
 import type { KnownOccurrence } from './known/known-events.js'
 
+const LONG_CASE_STEPS = 100
+
 type Concluded = Pick<WaitingDifference, 'difference' | 'original'>
 
 /** Records what each mismatch turns out to be: a finding, a repeat of one, or something that has an excuse. */
@@ -53,6 +55,8 @@ export class Conclusions {
   private readonly external = new Map<string, Excuse>()
   /** The kinds of statement that a finding has shown to have no effect. */
   private readonly ignoredKinds = new Set<string>()
+  /** The cases with a finding of wrong data that fails the run. */
+  private readonly damagedCases = new Set<string>()
   private lateId: string | undefined
   /** Whether the subject has ever reported an open transaction. */
   hasReportedTransaction = false
@@ -101,10 +105,18 @@ export class Conclusions {
     return steps.some((step) => this.ignoredKinds.has(statementKind(getStepSql(step))))
   }
 
+  /** Whether a long case has a finding of wrong data already. One bug can damage many of its tables. */
+  private isFurtherPart({ trial, from }: WaitingDifference): boolean {
+    return (
+      trial.evidence.plan.steps.length > LONG_CASE_STEPS && this.damagedCases.has(formatCase(from))
+    )
+  }
+
   /** Notes what the triage of a mismatch has led to. */
   noteCause(waiting: WaitingDifference, cause: Cause | undefined): void {
-    if (typeof cause === 'string' && !this.external.has(cause))
-      this.explained.add(getWaitingGroup(waiting))
+    if (typeof cause !== 'string' || this.external.has(cause)) return
+    this.explained.add(getWaitingGroup(waiting))
+    if (waiting.difference.data) this.damagedCases.add(formatCase(waiting.from))
   }
 
   /** Whether a mismatch would be printed as a finding of its own, although triage has explained one like it. */
@@ -169,7 +181,9 @@ export class Conclusions {
         difference.regressionGroup ??
         `${getWaitingGroup(waiting)} ${buildSymptomKey(difference.key)} ${difference.verifiedWrite ?? ''}`
       // Wrong data with the same symptom may have another cause, so it is listed instead of merged.
-      const isApart = difference.data !== undefined && this.untriaged.has(symptom)
+      const isApart =
+        difference.data !== undefined &&
+        (this.untriaged.has(symptom) || this.isFurtherPart(waiting))
       const id =
         this.repeats.find(difference) ?? (isApart ? undefined : this.untriaged.get(symptom))
       const isListed = isApart || this.count >= countMax || this.repeats.mayRepeat(difference)
@@ -198,6 +212,7 @@ export class Conclusions {
       } else {
         const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
         this.untriaged.set(symptom, reported)
+        if (difference.data) this.damagedCases.add(formatCase(from))
         for (const one of alike) this.again(reported, one)
       }
     }
@@ -393,4 +408,8 @@ function findPlace(finding: Finding, { profile }: LearningSides): FindingPlace {
 
 function getDifferenceSql({ mismatch, evidence }: CaseDifference): string {
   return getCulpritSql(mismatch, evidence.plan)
+}
+
+function formatCase({ workload, index }: CaseId): string {
+  return `${workload} #${index}`
 }

@@ -104,3 +104,16 @@ test('accepting a CREATE TABLE that is not replicated does not accept CREATE TAB
   writeFileSync(file, readFileSync(file, 'utf8').replace(plain?.id ?? '', plain?.formerId ?? ''))
   await server.run(replay, 0, losesFilled)
 })
+
+test('a wrong state is confirmed although a wrong response masks other ones before it', async () => {
+  const place = newPlace()
+  const steps = "BEGIN;\nINSERT INTO t VALUES (1, 'a');\nFROM no_such_table;\nCOMMIT;\nFROM t;"
+  writeFileSync(join(place.folder, 'a.sql'), TABLE + steps)
+  const subject = 'lab:nodes=1,mutant=status-failed-after-compile-error'
+  await goldeneye(place, ['replay', 'a.sql', '--subject', subject, '--reduce-budget', '0s'])
+  const { findings } = readRun(`${place.folder}/reports/latest`)
+  expect(findings.map(({ mismatch, status }) => `${mismatch.code} ${status}`)).toEqual([
+    'wrong-final-state confirmed',
+    'wrong-status confirmed',
+  ])
+})

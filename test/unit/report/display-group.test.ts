@@ -172,3 +172,19 @@ test('a BLOB that is sent as its text is one finding, whether or not clients can
   expect(groupOf('\\x00ff6162', 'not BLOB: \\x00\\xFFab')).toBe(escaped)
   expect(groupOf('\\x610062', '\\x61')).not.toBe(escaped)
 })
+
+test('wrong digests of right rows share a group, but wrong rows do not join it', () => {
+  const groupOf = (id: string, isQueryOnly: boolean) =>
+    getFindingGroup({
+      id,
+      mismatch: {
+        mismatch: 'state',
+        code: 'wrong-final-state',
+        summary: '',
+        facts: { effect: 'changed', isQueryOnly },
+      },
+      steps: [],
+    })
+  expect(groupOf('GE-1', true)).toBe(groupOf('GE-2', true))
+  expect(groupOf('GE-3', false)).not.toBe(groupOf('GE-1', true))
+})
