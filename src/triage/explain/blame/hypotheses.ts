@@ -58,7 +58,16 @@ export function simulateSnapshotAtBegin(plan: Plan): readonly Hypothesis[] {
   if (plan.sessions.length < 2 || !statementsOf(plan).some(isBegin)) return []
   const reading = (one: Statement) =>
     isBegin(one) && statement(`${one.sql}\n; FROM duckdb_tables()`)
-  return [{ diagnosis: DIAGNOSES.earlySnapshot, plan: mapStatements(plan, reading) }]
+  // Reading the catalog has other effects too, so the server must also miss a commit that follows BEGIN.
+  const question = planOfSessions([
+    ['a', 'CREATE TABLE t (i INTEGER)'],
+    ['a', 'BEGIN'],
+    ['b', 'INSERT INTO t VALUES (1)'],
+    ['a', 'SELECT count(*) FROM t'],
+    ['b', 'SELECT count(*) FROM t'],
+  ])
+  const proof: Hypothesis['proof'] = { question, holds: (counts) => counts.join() === '0,1' }
+  return [{ diagnosis: DIAGNOSES.earlySnapshot, plan: mapStatements(plan, reading), proof }]
 }
 
 export function simulateCommitOnClose({ plan, subject }: Evidence): readonly Hypothesis[] {
