@@ -1,5 +1,5 @@
 import type { DuckDBConnection, DuckDBPreparedStatement } from '@duckdb/node-api'
-import { canMake } from '../../targets/duckdb/bind-parameters.js'
+import { canBind } from '../../targets/duckdb/bind-parameters.js'
 import {
   castTexts,
   getResolvedParameterType,
@@ -32,7 +32,7 @@ export async function bindParameters(
   const values = await castTexts(connection, casts)
   for (const [at, { index, text }] of casts.entries()) {
     const { value, type } = values[at] as TypedValue
-    if (canMake(type)) prepared.bindValue(index, value, type)
+    if (canBind({ value, type })) prepared.bindValue(index, value, type)
     else prepared.bindVarchar(index, text)
   }
 }

@@ -101,15 +101,18 @@ function buildParameterKey({ type, text }: Parameter): string {
  * C function for it.
  */
 function bindTyped(prepared: DuckDBPreparedStatement, at: number, typed: TypedValue): boolean {
-  if (!canMake(typed.type)) return false
-  // node-api makes a zero without any bytes, which DuckDB stores and then cannot print.
-  if (typed.type.typeId === DuckDBTypeId.BIGNUM && typed.value === 0n) return false
+  if (!canBind(typed)) return false
   try {
     prepared.bindValue(at, typed.value, typed.type)
     return true
   } catch {
     return false
   }
+}
+
+/** node-api makes a BIGNUM zero without any bytes, which DuckDB stores and then cannot print. */
+export function canBind({ type, value }: TypedValue): boolean {
+  return canMake(type) && !(type.typeId === DuckDBTypeId.BIGNUM && value === 0n)
 }
 
 /** The C functions that create values and were added after DuckDB 1.1, by type. */
@@ -132,7 +135,7 @@ const MAKERS: ReadonlyMap<DuckDBTypeId, string> = new Map([
  * Whether this DuckDB can create values of a type and its nested types. It must also be able to
  * create NULL, which any value may contain.
  */
-export function canMake(type: DuckDBType): boolean {
+function canMake(type: DuckDBType): boolean {
   const makers = ['duckdb_create_null_value', MAKERS.get(type.typeId)]
   return (
     makers.every((name) => name === undefined || hasFunction(name)) &&
