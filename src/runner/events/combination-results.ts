@@ -78,6 +78,8 @@ function isUnsupported(evidence: Evidence, stepIndex: number): boolean {
     records[stepIndex]?.outcomes.at(-1),
   )
   if (actual?.kind === 'error' && isNotSent(actual)) return actual.message !== SETUP_SKIPPED
+  const testResult = subject.records[stepIndex]?.protocolTest?.kind ?? 'skipped'
+  if (statementAt(plan, stepIndex)?.protocolTest && testResult === 'skipped') return true
   return (
     (expected?.kind === 'error' && statementAt(plan, stepIndex)?.expect === 'ok') ||
     rejected?.some((one) => one.stepIndex === stepIndex) === true ||
