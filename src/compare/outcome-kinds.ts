@@ -85,7 +85,20 @@ export function compareOutcomeKinds(
     const what = 'a nested BEGIN, or COMMIT or ROLLBACK outside a transaction'
     return { kind: 'ignored', gap: buildGap('tolerated', 'cell', what, because) }
   }
+  if (subject?.kind === 'done' && isEmptySuccess(reference)) {
+    const because = 'DuckDB returns one without rows, and PostgreSQL none'
+    return {
+      kind: 'ignored',
+      gap: buildGap('tolerated', 'cell', 'the result set of CHECKPOINT', because),
+    }
+  }
   return { kind: 'different', difference: buildWrongOutcome(reference, subject) }
+}
+
+/** DuckDB executes CHECKPOINT as a table function, whose only column is `Success`. */
+function isEmptySuccess(outcome: Outcome | undefined): boolean {
+  if (outcome?.kind !== 'rows' || outcome.rows.length > 0) return false
+  return outcome.columns.map(({ name }) => name).join() === 'Success'
 }
 
 export function buildWrongOutcome(

@@ -115,10 +115,7 @@ const OTHER_FORMS = listEntries<Form>({
   'ALTER DATABASE IF EXISTS': inDatabase(
     'ALTER DATABASE IF EXISTS ${db:d#} SET ALIAS TO ${db:renamed#}',
   ),
-  CHECKPOINT: inDatabase({
-    ...allowRejection('CHECKPOINT ${db:d#}'),
-    compare: { rows: 'none', because: 'DuckDB returns an empty result, and PostgreSQL none' },
-  }),
+  CHECKPOINT: inDatabase(allowRejection('CHECKPOINT ${db:d#}')),
   'COPY through a file': {
     ...onTable(
       ...[
