@@ -14,7 +14,8 @@ export function readResult(sql: string, result: DuckDBMaterializedResult): Engin
     const verb = deriveCommandTag(sql, type, false)
     return { columns, rows, verb, affected: isDml(verb) ? rows.length : undefined }
   }
-  const created = type === StatementType.CREATE ? readCreatedRowCount(result) : undefined
+  const isTable = type === StatementType.CREATE && statementKind(sql) === 'CREATE TABLE'
+  const created = isTable ? readCreatedRowCount(result) : undefined
   const verb = deriveCommandTag(sql, type, created !== undefined)
   const changed = result.returnType === ResultReturnType.CHANGED_ROWS
   return { columns: undefined, rows: [], verb, affected: changed ? result.rowsChanged : created }
@@ -35,7 +36,7 @@ function deriveCommandTag(sql: string, type: StatementType, createdRows: boolean
   return createdRows ? 'SELECT' : (CHANGES.get(type) ?? kind)
 }
 
-/** CREATE TABLE AS returns its row count. Other CREATE statements return no rows. */
+/** CREATE TABLE AS returns its row count. So does a CREATE INDEX IF NOT EXISTS that does nothing, but that count is garbage. */
 function readCreatedRowCount(result: DuckDBMaterializedResult): number | undefined {
   const count = result.rowCount > 0 ? result.getChunk(0).getColumnValues(0)[0] : undefined
   return typeof count === 'bigint' ? Number(count) : undefined

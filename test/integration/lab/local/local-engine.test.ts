@@ -184,6 +184,12 @@ test.each([
   expect(JSON.stringify(rows[0]?.[0], bigints)).toBe(JSON.stringify(value, bigints))
 })
 
+test('a CREATE INDEX IF NOT EXISTS that does nothing keeps its tag', async () => {
+  const create = 'CREATE INDEX IF NOT EXISTS twice_i ON twice (k)'
+  for (const sql of ['CREATE TABLE twice AS SELECT 1 AS k', create]) await run(sql)
+  expect(await run(create)).toMatchObject({ verb: 'CREATE INDEX', affected: undefined })
+})
+
 test('an untyped parameter gets the type that DuckDB infers', async () => {
   await run('create table t (a decimal(5,2))')
   await session.execute('insert into t values ($1)', [{ type: undefined, text: '1.25' }])
