@@ -5,6 +5,7 @@ import type { Profile } from '../core/profile.js'
 import { LISTED } from '../generate/combinations/listed-plan.js'
 import { findPlainKind, listVariations, removeVariations } from '../generate/variations/remove.js'
 import { setRole } from '../generate/variations/route.js'
+import { listImplied } from '../generate/variations/table.js'
 import type { EventBody } from '../report/events.js'
 import { splitStatements } from '../sql/split.js'
 import { hasMishandledBatches } from './cases/single-statements.js'
@@ -56,8 +57,10 @@ export class RunVariations {
   adapt({ plan, plain }: VariedCase): VariedCase {
     if (plain && this.costlyCases >= COSTLY_CASES_MAX) return { plan: plain }
     if (this.avoided.size === 0) return { plan, plain }
-    const rest = removeVariations(plan, ({ name }, one) =>
-      this.avoided.has(`${name} ${findPlainKind(one)}`),
+    const rest = removeVariations(plan, (value, one) =>
+      [value.name, ...listImplied(value)].some((name) =>
+        this.avoided.has(`${name} ${findPlainKind(one)}`),
+      ),
     )
     return { plan: plain ? rest : this.reroute(rest), plain }
   }

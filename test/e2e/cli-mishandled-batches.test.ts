@@ -48,7 +48,7 @@ function listResults({ folder }: Place, isSingle: boolean): readonly string[] {
 test('run reports the batch, and tests the DuckLake basics as single statements', async () => {
   const [place, { subject }] = [newPlace(), await startServer()]
   const run = ['run', 'ducklake-metadata', '--cases', '2', '--reduce-budget', '0', ...subject]
-  expect(await expectExit(place, run, 1)).toContain('only 1 is answered')
+  expect(await expectExit(place, run, 1)).toContain('Some statements of a batch get no response')
   const batches = listResults(place, false)
   expect(batches).toContain('inconclusive')
   expect(listResults(place, true)).toEqual(batches.map(() => 'passed'))

@@ -56,8 +56,17 @@ export function listSequences(plan: Plan, { supports }: Surroundings): (readonly
   const drawing = statementsOf(plan)
     .filter(({ sql }) => DRAWS_FROM_SEQUENCE.test(sql))
     .flatMap(({ sql }) => readTarget(sql)?.name ?? [])
-  const isPredictable = ({ sql, mayReject, waits, same, compare, wire }: Statement): boolean =>
-    !(mayReject || waits || same || compare || wire) &&
+  const isPredictable = ({
+    sql,
+    mayReject,
+    waits,
+    same,
+    compare,
+    wire,
+    isOriginal,
+  }: Statement): boolean =>
+    // The translation of an original, such as a FETCH, depends on the statements before it.
+    !(mayReject || waits || same || compare || wire || isOriginal) &&
     !DRAWS_FROM_SEQUENCE.test(sql) &&
     !NAMES_VOLATILE_COLUMN.test(sql) &&
     !drawing.some((name) => sql.includes(name))

@@ -81,3 +81,9 @@ export const VARIATION_GROUPS: readonly VariationGroup[] = [
 ]
 
 export const VARIATIONS: readonly Variation[] = VARIATION_GROUPS.flatMap(({ values }) => values)
+
+/** The values after `extended` all use that protocol. */
+export function listImplied(value: Variation): readonly string[] {
+  const extendedAt = VARIATIONS.findIndex(({ name }) => name === 'extended')
+  return VARIATIONS.indexOf(value) > extendedAt && !value.isUsual ? ['extended'] : []
+}

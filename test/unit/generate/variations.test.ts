@@ -229,6 +229,19 @@ test('no variation leaves out an ATTACH or USE, or gives an unqualified table a 
   }
 })
 
+test('a cursor keeps its sequence, because each FETCH is translated for its own position', () => {
+  const fetch = statement('SELECT 1 LIMIT 1 OFFSET 0', { postgres: 'FETCH c', isOriginal: true })
+  const plain = planOfStatements([fetch, statement('COMMIT')])
+  for (let seed = 0; seed < 50; seed += 1) {
+    const how = {
+      workload: { requires: [] },
+      context: EVERYTHING,
+      chooser: chooseAtRandom(diceOf(seed)),
+    }
+    expect(varyPlan(plain, { ...how, depth: 'effect' }).steps).toHaveLength(2)
+  }
+})
+
 test.each<[Spelling, string, string?]>([
   ['final-semicolon', 'SELECT 1', 'SELECT 1;'],
   ['final-semicolon', 'SELECT 1;'],
