@@ -10,7 +10,12 @@ import { describeFromSummary, getGeneralSentence, readSummary } from './general-
 import { type HeadlineInput, readFinding, type TypedFinding } from './headline-input.js'
 import { describeProtocol } from './protocol-format.js'
 import { describeResult } from './result-format.js'
-import { getMismatchSql, getSqlSentToSubject, type Sentences } from './statement-format.js'
+import {
+  describeStatement,
+  getMismatchSql,
+  getSqlSentToSubject,
+  type Sentences,
+} from './statement-format.js'
 
 export const HEADLINE_LENGTH_MAX = 80
 
@@ -32,7 +37,7 @@ export function buildTitle(logged: HeadlineInput): string {
       headline,
       ...describeCause(finding),
       ...describeBehavior(finding),
-      ...describeFromSummary(mismatch),
+      ...(isWithheld(finding) ? describeWithoutValues(finding) : describeFromSummary(mismatch)),
     ]) ?? getGeneralSentence(mismatch)
   return startsWithSql(sentence, finding) ? sentence : capitalize(sentence)
 }
@@ -62,6 +67,18 @@ function describeBehavior(finding: TypedFinding): Sentences {
     [describeWrongData, describeCrashOrHang, describeError, describeProtocol, describeResult]
       .map((describe) => describe(finding))
       .find((sentences) => sentences.some(Boolean)) ?? []
+  )
+}
+
+/** A log without values has digests in place of the results, and the same summary for every mismatch. */
+function isWithheld({ mismatch }: TypedFinding): boolean {
+  return mismatch.reference.startsWith('sha256:')
+}
+
+function describeWithoutValues(finding: TypedFinding): Sentences {
+  const general = getGeneralSentence(finding.mismatch)
+  return describeStatement(finding, (name) =>
+    general.replace(/^a (?:query|statement|write)\b/, () => name),
   )
 }
 

@@ -249,6 +249,11 @@ describe('a headline says what the server did', () => {
       },
       ['FROM t'],
     ],
+    [
+      'FROM t returns a wrong value',
+      { summary: 'the results differ', reference: 'sha256:1' },
+      ['FROM t'],
+    ],
     // Errors.
     ['COMMIT fails: it is aborted', failure('it is aborted'), ['COMMIT']],
     [
