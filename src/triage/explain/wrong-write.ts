@@ -101,7 +101,7 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   const isOfNodes = mismatch.mismatch === 'nodes'
   const isPart = mismatch.facts?.effect !== undefined && !finding.reduction?.minimal
   const objects = isPart ? [getObjectName(mismatch.facts?.name ?? '')] : undefined
-  const search = { ...given, isOfNodes, objects, seeksDigest: mismatch.facts?.isQueryOnly }
+  const search = { ...given, isOfNodes, objects, seeksDigest: isOfDigest(finding) }
   const discarded = await ignoreLossOrInterrupt(() => readDiscardedWrite(finding, search))
   if (discarded) return { ...finding, write: discarded }
   if (!isDataMismatch(mismatch.mismatch) || mismatch.facts?.detail) return finding
@@ -128,6 +128,12 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   if (!attribution || !finding.reduction?.minimal) return checked
   const { diagnosis = isAsCommitted ? DIAGNOSES.commitsAtEnd : RIGHT_ROWS } = attribution
   return { ...checked, attribution: { ...attribution, diagnosis } }
+}
+
+/** Whether no row of the table that the finding names was seen to differ. */
+function isOfDigest({ mismatch: { facts }, trial }: Finding): boolean {
+  const difference = facts?.name !== undefined && compareWithReference(trial.evidence)
+  return facts?.isQueryOnly || (!!difference && hasEqualRows(ROWS_KEY + facts.name, difference))
 }
 
 /**

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { isSuccess } from '../../../core/outcome.js'
 import { type NodeState, ROWS_KEY } from '../../../core/state.js'
-import { statement } from '../../../core/statement.js'
+import { type Statement, statement } from '../../../core/statement.js'
 import type { Limits, Scope, Target } from '../../../core/target.js'
 
 /** How much of a case a node has received. Each level includes the ones before it. */
@@ -71,6 +71,13 @@ export async function findStoppedNodes(
   }
 }
 
+export function listControlWrites(table: string): readonly Statement[] {
+  return [
+    statement(`CREATE TABLE \${schema}.${table} (k INTEGER PRIMARY KEY)`),
+    statement(`INSERT INTO \${schema}.${table} VALUES (1)`),
+  ]
+}
+
 async function writeRow(
   target: Target,
   scope: Scope,
@@ -78,11 +85,8 @@ async function writeRow(
 ): Promise<boolean> {
   const session = await target.open('leader', scope)
   try {
-    for (const sql of [
-      `CREATE TABLE \${schema}.${table} (k INTEGER PRIMARY KEY)`,
-      `INSERT INTO \${schema}.${table} VALUES (1)`,
-    ])
-      if (!(await session.send(statement(sql), limits)).outcomes.every(isSuccess)) return false
+    for (const write of listControlWrites(table))
+      if (!(await session.send(write, limits)).outcomes.every(isSuccess)) return false
     return true
   } finally {
     await session.close()

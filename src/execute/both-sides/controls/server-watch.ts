@@ -1,11 +1,17 @@
 import type { Evidence } from '../../../core/history.js'
-import type { Plan } from '../../../core/plan.js'
+import { type Plan, planOfStatements } from '../../../core/plan.js'
 import { listReplicas } from '../../../core/replicas.js'
 import type { Limits, Scope, ServerHealth, Target } from '../../../core/target.js'
 import { listDifferingObjects } from '../../../values/compare/states.js'
 import { pickNodeNumber } from '../../turn.js'
 import { PlainControl } from './plain-control.js'
-import { findStoppedNodes, isAtLeast, type Route, readReceipt } from './replication-control.js'
+import {
+  findStoppedNodes,
+  isAtLeast,
+  listControlWrites,
+  type Route,
+  readReceipt,
+} from './replication-control.js'
 import { isOverAt, joinSuspects, listSuspectSteps, type Sent, type Suspect } from './suspects.js'
 
 /** Nodes that applied writes earlier, and then did not receive the control. */
@@ -46,6 +52,8 @@ export class ServerWatch implements ServerHealth {
   /** By the address that the writes were sent to. */
   private readonly routes = new Map<string, Route>()
   private suspects: Suspect[] = []
+  /** The latest time at which the nodes are known to have applied writes. */
+  private workedNs = 0n
   private pending: Promise<unknown> = Promise.resolve()
 
   constructor(readonly options: WatchOptions) {}
@@ -61,7 +69,9 @@ export class ServerWatch implements ServerHealth {
   /** The caller keeps `sent` and `endedNs` of the result up to date. */
   begin(plan: Plan): Suspect {
     const suspect = { sent: { plan, records: [] }, startedNs: this.options.nowNs() }
-    this.suspects = [...this.suspects.slice(1 - SUSPECTS_MAX), suspect]
+    const oldest = this.suspects.find(({ isCleared }) => isCleared) ?? this.suspects[0]
+    const isFull = this.suspects.length >= SUSPECTS_MAX
+    this.suspects = [...this.suspects.filter((one) => !isFull || one !== oldest), suspect]
     return suspect
   }
 
@@ -112,8 +122,9 @@ export class ServerWatch implements ServerHealth {
       const startedNs = this.options.nowNs()
       const { stoppedNodes } = this
       const control = await this.sendControl(target, { limits, home, stoppedNodes })
-      if (control?.nodes.length === 0) this.clearBefore(startedNs)
-      else if (control) this.addStop(control)
+      if (control?.nodes.length) return this.addStop(control)
+      this.suspects.push(describeControl(startedNs, this.options.nowNs()))
+      if (control) this.clearBefore(startedNs)
     }
     // Concurrent cases meet the same stop, so they take turns.
     const checked = this.pending.then(check)
@@ -138,17 +149,34 @@ export class ServerWatch implements ServerHealth {
 
   /** The nodes were applying writes at this time, so no earlier statement has stopped them. */
   private clearBefore(atNs: bigint, kept?: Suspect): void {
-    this.suspects = this.suspects.filter((one) => one === kept || !isOverAt(one, atNs))
+    if (atNs > this.workedNs) this.workedNs = atNs
+    for (const one of this.suspects) one.isCleared ||= one !== kept && isOverAt(one, atNs)
+    const open = this.suspects.filter(({ isCleared }) => !isCleared)
+    this.suspects = this.suspects.filter(
+      ({ isCleared, endedNs = atNs }) =>
+        !isCleared || open.some(({ startedNs }) => startedNs < endedNs),
+    )
   }
 
   private addStop(control: Pick<NodeStop, 'nodes' | 'home'>): void {
     const sent = joinSuspects(this.suspects)
-    const suspectSteps = listSuspectSteps(sent, this.suspects, control.nodes)
+    const suspectSteps = listSuspectSteps(sent, this.suspects, {
+      ...control,
+      workedNs: this.workedNs,
+    })
     const stop = { ...control, sent, suspectSteps, atNs: this.options.nowNs() }
     this.stops.push(stop)
     this.suspects = []
     this.onStop?.(stop)
   }
+}
+
+/** The control's own DDL can affect a case that is waiting. */
+function describeControl(startedNs: bigint, endedNs: bigint): Suspect {
+  const plan = planOfStatements(listControlWrites('control'))
+  const sent = { outcomes: [], status: undefined, invokedNs: startedNs, completedNs: startedNs }
+  const records = plan.steps.map(({ session }, stepIndex) => ({ ...sent, session, stepIndex }))
+  return { sent: { plan, records }, startedNs, endedNs, isCleared: true }
 }
 
 interface ControlRequest {

@@ -4,6 +4,7 @@ import { mapStatements, type Plan, type Step } from '../../../core/plan.js'
 import { listReplicas } from '../../../core/replicas.js'
 import { getObjectName, type NodeState } from '../../../core/state.js'
 import { statement } from '../../../core/statement.js'
+import { changesSchema } from '../../../sql/statement-classes.js'
 import { controlsTransaction, isRead, listStatementKinds } from '../../../sql/statement-kind.js'
 
 /** What one execution has sent to the subject. */
@@ -19,6 +20,8 @@ export interface Suspect {
   /** Set once the execution and its cleanup are over. */
   endedNs?: bigint
   state?: readonly NodeState[]
+  /** Set if the nodes still applied writes after it. It is kept while it may have affected a suspect that ran at the same time. */
+  isCleared?: boolean
 }
 
 /** Whether the execution had sent all its statements by this time. */
@@ -35,11 +38,12 @@ export function isOverAt({ sent: { plan, records }, endedNs }: Suspect, atNs: bi
 export function listSuspectSteps(
   { plan, records }: Sent,
   suspects: readonly Suspect[],
-  nodes: readonly string[],
+  { nodes, workedNs }: { readonly nodes: readonly string[]; readonly workedNs: bigint },
 ): readonly number[] {
-  const [sinceNs = 0n] = suspects
-    .flatMap((one) => listArrivals(one, nodes))
-    .toSorted((one, other) => Number(other - one))
+  const [sinceNs = 0n] = [
+    workedNs,
+    ...suspects.flatMap((one) => listArrivals(one, nodes)),
+  ].toSorted((one, other) => Number(other - one))
   // A transaction reaches the other nodes when it ends.
   const endsNs = new Map<string, bigint | undefined>()
   const isLate = records.toReversed().map(({ session, status, completedNs }) => {
@@ -78,31 +82,49 @@ function listArrivals({ sent, state = [] }: Suspect, nodes: readonly string[]): 
   })
 }
 
-/** Joins executions into one case, in which each but the first has its own sessions and schema. */
+/** Joins executions into one case, in the order in which their steps were sent. Each but the first has its own sessions and schema. */
 export function joinSuspects(suspects: readonly Suspect[]): Sent {
   const parts = suspects
-    .map(({ sent: { plan, records } }) => ({
-      plan: { ...plan, clients: undefined, steps: plan.steps.slice(0, records.length) },
-      records,
-    }))
+    .toSorted((one, other) => Number(one.isCleared ?? false) - Number(other.isCleared ?? false))
+    .map(selectSteps)
     .filter(({ records }) => records.length > 0)
     .map((part, at) => (at === 0 ? part : moveAside(part, `case${at + 1}`)))
+  const timed = parts
+    .flatMap(({ plan, records }) => {
+      let atNs = 0n
+      return records.map((record, at) => {
+        // The steps of one execution keep their order.
+        if (record.invokedNs > atNs) atNs = record.invokedNs
+        return { step: unlabel(plan.steps[at] as Step), record, atNs }
+      })
+    })
+    .sort((one, other) => Number(one.atNs - other.atNs))
   const plans = parts.map(({ plan }) => plan)
-  const steps = plans.flatMap((plan) => plan.steps)
   const plan: Plan = {
     ...plans[0],
     sessions: plans.flatMap(({ sessions }) => sessions),
-    steps: steps.map(unlabel),
+    steps: timed.map(({ step }) => step),
     features: [...new Set(plans.flatMap(({ features }) => features))],
   }
-  const records = parts
-    .flatMap((part) => part.records)
-    .map((record, stepIndex) => ({
-      ...record,
-      stepIndex,
-      session: steps[stepIndex]?.session ?? record.session,
-    }))
+  const records = timed.map(({ record, step: { session } }, stepIndex) => ({
+    ...record,
+    stepIndex,
+    session,
+  }))
   return { plan, records }
+}
+
+/** The steps that were sent. Of a cleared execution, only DDL can have had an effect outside its schema. */
+function selectSteps({ sent: { plan, records }, isCleared }: Suspect): Sent {
+  const isKept = (_: unknown, at: number): boolean => {
+    const step = plan.steps[at]
+    if (!step || at >= records.length) return false
+    if (!isCleared) return true
+    return step.kind === 'statement' && listStatementKinds(step.statement.sql).some(changesSchema)
+  }
+  const steps = plan.steps.filter(isKept)
+  const sessions = plan.sessions.filter(({ name }) => steps.some((one) => one.session === name))
+  return { plan: { ...plan, clients: undefined, sessions, steps }, records: records.filter(isKept) }
 }
 
 /** No combination is to blame until an experiment shows it. */
