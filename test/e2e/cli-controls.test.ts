@@ -64,20 +64,21 @@ test('the statements that stop a node are narrowed down if it can be restarted',
   expect(again.findings).toMatchObject([{ mismatch: { code: 'node-stopped' } }])
 })
 
-test('check --update records nothing once a node has stopped', async () => {
+test('check blames only the case that stops a node, and --update then records nothing', async () => {
   const place = newPlace()
-  writeFixedWorkloads(place, { fixed: [`-- goldeneye case 1\n${STOPS}`] })
-  const { code, stderr } = await goldeneye(place, [
-    'check',
-    '--update',
-    '--workload',
-    'fixed',
-    '--subject',
-    STOPPING_LAB,
-  ])
-  expect(stderr).toMatch(/node \S+ stopped applying writes.*ADD COLUMN a/s)
-  expect(code).toBe(2)
+  const [first, second] = [STOPS, PLAIN].map((text) => `-- goldeneye case 1\n${text}`)
+  writeFixedWorkloads(place, { first: first ?? '', second: second ?? '' })
+  const check = (flags: string) => goldeneye(place, ['check', ...flags.split(' ')])
+  const update = '--update --workload first --workload second --runs 1 --subject lab:nodes=2'
+  const stopped = await check(`${update},mutant=follower-stops-applying`)
+  expect(stopped.stderr).toMatch(/node \S+ stopped applying writes.*ADD COLUMN a/s)
+  expect(stopped.code).toBe(2)
   expect(readdirSync(place.folder, { recursive: true }).join()).not.toContain('.expected')
+  expect((await check(update)).code).toBe(0)
+  const { code, stdout } = await check(`--subject ${STOPPING_LAB},nodes=2 --reduce-budget 0s`)
+  expect(stdout).toMatch(/Node \S+ stopped applying writes/)
+  expect(stdout).toContain('1 check regressed in 1 case')
+  expect(code).toBe(1)
 })
 
 test('reruns on a broken server confirm nothing, and blame no plain statement', async () => {

@@ -174,12 +174,19 @@ function buildMasked(nodes: readonly string[], what: string): Verdict {
   return buildInconclusive(because, [buildGap('masked', 'case', what, because)])
 }
 
+const AGREEMENT = 'the agreement of the nodes'
+
+/** Whether a verdict is inconclusive only because of a stop, which has failed the command already. */
+export function isMaskedByStop({ ignored }: Verdict): boolean {
+  return ignored.some(({ reason, what }) => reason === 'masked' && what === AGREEMENT)
+}
+
 /** Agreement of the remaining nodes does not show that the case is replicated. */
 function addGap(trial: Trial, { oracles }: WatchedRun, { stoppedNodes }: ServerWatch): Trial {
   const oracle = oracles.find(({ name }) => name === NODE_ORACLE)
   const own = trial.verdicts.find((one) => one.oracle === oracle)
   if (!oracle || own?.verdict.kind === 'mismatch') return trial
-  const verdict = buildMasked(stoppedNodes, 'the agreement of the nodes')
+  const verdict = buildMasked(stoppedNodes, AGREEMENT)
   return {
     ...trial,
     verdicts: [...trial.verdicts.filter((one) => one !== own), { oracle, verdict }],

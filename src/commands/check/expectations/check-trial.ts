@@ -5,6 +5,7 @@ import type { Evidence, InternalLoss } from '../../../core/history.js'
 import type { Profile } from '../../../core/profile.js'
 import { isNewInternalError } from '../../../core/severity.js'
 import { type Mismatch, mismatchesIn, STATE_ORACLE } from '../../../core/verdict.js'
+import { isMaskedByStop } from '../../../execute/both-sides/stopped-nodes.js'
 import type { Trial } from '../../../execute/both-sides/trial.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 import { buildDifferencePattern } from '../../../triage/group/identity/difference-pattern.js'
@@ -109,7 +110,7 @@ function placeAssertions(
   const named = own?.map((one) => ({ ...one, name: escapeWord(one.name) }))
   if (named && oracle.name === STATE_ORACLE)
     return named.map((one) => ({ ...one, section: 'state' }))
-  if (verdict.kind === 'inconclusive' && !verdict.isPartial) return []
+  if (verdict.kind === 'inconclusive' && !verdict.isPartial && !isMaskedByStop(verdict)) return []
   const anomalies = named ?? mismatchesIn(verdict).map((one) => toAnomaly(one, evidence))
   const section = `oracle ${escapeWord(oracle.name)}`
   return [{ name: JUDGED, failures: [] }, ...anomalies].map((one) => ({ ...one, section }))
