@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { stripVTControlCharacters } from 'node:util'
 
-const SUBJECT = 'lab:nodes=1,mutant=update-applied-twice+list-nulls-dropped'
-const ARGUMENTS = `run typed-mutations --cases 6 --seed 1 --max-findings 2 --subject ${SUBJECT}`
+const SUBJECT = 'lab:nodes=1,mutant=update-applied-twice'
+const ARGUMENTS = `run typed-mutations --cases 6 --seed 1 --max-findings 1 --subject ${SUBJECT}`
 const COLUMNS = 100
 const CHARACTER_WIDTH = 7.9
 const LINE_HEIGHT = 18
@@ -65,7 +65,7 @@ function renderPicture(lines: readonly string[]): string {
   const width = Math.ceil(longest * CHARACTER_WIDTH) + 2 * MARGIN
   const height = lines.length * LINE_HEIGHT + 2 * MARGIN
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" xml:space="preserve" fill="#e6edf3">
-<title>The output of goldeneye run on a server with two bugs</title>
+<title>The output of goldeneye run on a server with a bug</title>
 <style>text { font-size: 13px; font-family: ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace; white-space: pre; }</style>
 <rect width="100%" height="100%" rx="8" fill="#161b22"/>
 ${lines.map(renderLine).join('\n')}

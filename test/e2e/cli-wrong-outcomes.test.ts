@@ -33,7 +33,7 @@ test('a write that survives ROLLBACK is reported with its row, in every command'
   for (const command of [`replay ${server.file}`, 'check', `run fixed --cases 1 ${fixed}`]) {
     const output = await server.run(command, 1, ENDS_TRANSACTION)
     expect(output).toMatch(/LOST OR CORRUPTED DATA.*3 rows, including \(4 \| 444\)/s)
-    expect(output).not.toContain('after a failed INSERT INTO acct VALUES (4, 444)')
+    expect(output).not.toContain('A failed INSERT')
   }
 })
 
@@ -44,7 +44,9 @@ test('a known or recorded error excuses no effect of the write that failed', asy
   const [{ id }] = server.report().findings
   await server.runAsIs(`known add ${id} --issue https://example.org/1 --reason full`, 0)
   await server.replay(0, REFUSED)
-  expect(await server.replay(1, APPLIED)).toMatch(/LOST OR CORRUPTED DATA.*after a failed UPDATE/s)
+  expect(await server.replay(1, APPLIED)).toMatch(
+    /LOST OR CORRUPTED DATA.*UPDATE acct [^\n]*-- fails: /s,
+  )
   await server.record(1, REFUSED)
   await server.run('check', 0, REFUSED)
   expect(await server.run('check', 1, APPLIED)).toContain('LOST OR CORRUPTED DATA')

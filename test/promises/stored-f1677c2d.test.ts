@@ -34,7 +34,7 @@ test('regenerates the reports of a run, with its finding and its basics', async 
   const run = storedCopy(`f1677c2d/${RUN}`)
   const { code, stdout } = await printedBy(() => runReportCommand(run))
   expect(code).toBe(0)
-  expect(stdout).toContain('returns 2 instead of 1')
+  expect(stdout).toContain('stores 2 instead of 1')
   expect(stdout).toContain('28 of 362 combinations tested, 5 of them failed')
   const read = (name: string) => readFileSync(join(run, name), 'utf8')
   for (const name of ['index.html', 'junit.xml', 'summary.md', 'report.json'])

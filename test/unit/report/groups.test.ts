@@ -143,7 +143,7 @@ test('the terminal lists the first groups, and the page has the SQL of every unr
   const story = ['finding-opened', 'finding-closed'].flatMap(
     (type) => run.find((one) => one.type === type) ?? [],
   )
-  const ids = Array.from({ length: 60 }, (_, at) => `GE-${`${at}`.padStart(8, '0')}`)
+  const ids = Array.from({ length: 140 }, (_, at) => `GE-${`${at}`.padStart(8, '0')}`)
   const more = ids.flatMap((id, at) => {
     const steps = [{ session: 'a', text: `SELECT member_${at}_`, reference: '', subject: '' }]
     const facts = { finding: id, id, steps, status: 'unconfirmed', observed: NOT_TRIAGED } as const
@@ -159,8 +159,8 @@ test('the terminal lists the first groups, and the page has the SQL of every unr
   })
   const summary = summarizeRun([...run, ...more])
   const terminal = formatFinalSummary(summary, { color: false, folder: 'reports/x' }).join('\n')
-  expect(terminal).toMatch(/^TYPES AND FORMATS \(\d+ of 61\)$/m)
-  expect(terminal).toContain('60 observed but not confirmed')
+  expect(terminal).toMatch(/^TYPES AND FORMATS \(\d+ of 141\)$/m)
+  expect(terminal).toContain('140 observed but not confirmed')
   const page = renderReportPage(summary, 'reports/x')
   expect(ids.filter((_, at) => !page.includes(`member_${at}_`))).toEqual([])
 })
