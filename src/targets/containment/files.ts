@@ -46,6 +46,9 @@ export function redirectFiles(
     if (!hasFiles) return { refused: 'it writes a file on the server (--subject-files allows it)' }
     edits.set(at, `'${names.files.add(path)}'`)
   }
+  // `EXPORT DATABASE 'path'` exports the session's default database, which may hold the user's tables.
+  if (statement.rule === 'ExportStatement' && !isOwnServer && at === statement.start + 2)
+    return { refused: "it would write all of the server's tables to files" }
   const option = findUnsafeOption(statement.rule, tokens.slice(at + 1, statement.end))
   if (option !== undefined)
     return { refused: `goldeneye cannot tell which files ${option} affects` }

@@ -310,6 +310,20 @@ test("keeps the path of a read-only database on goldeneye's own DuckDB, which re
   expect(sent([sql], OWN)).toEqual(["ATTACH '/u/books.db' AS ${db:b} (READ_ONLY)"])
 })
 
+test("exports only a database of the case, unless the server is goldeneye's own", () => {
+  const statements = [
+    "ATTACH ':memory:' AS crm",
+    "EXPORT DATABASE crm TO 'x'",
+    "EXPORT DATABASE 'y'",
+  ]
+  expect(sent([...statements, "EXPORT DATABASE memory TO 'z'"], WITH_FILES).slice(1)).toEqual([
+    expect.stringMatching(/^EXPORT DATABASE \$\{db:crm\} TO '\$\{dir:/),
+    expect.stringMatching(/^not sent: it would write all of the server's tables/),
+    expect.stringMatching(/^not sent|^EXPORT DATABASE \$\{db:/),
+  ])
+  expect(sent(statements, OWN)[2]).toMatch(/^EXPORT DATABASE '/)
+})
+
 test('a rejection names the flag that would allow the statement, if any', () => {
   expect(sent(['VACUUM', "ATTACH 'x.db'"])).toEqual([
     expect.stringMatching(/--unprotected <database> allows it/),

@@ -114,7 +114,7 @@ export const OTHERWISE_OMITTED: Readonly<Record<string, readonly string[]>> = {
   'it would give an existing sequence an owner, which can leave a schema that cannot be dropped': [
     'AlterSequenceStmt: no IfExists',
   ],
-  "a reduced form without the name of a database would write all the server's tables to files": [
+  'it writes files on the server, and a default suite must run without --subject-files': [
     'Statement: ExportStatement',
   ],
   'an earlier alternative of the grammar matches the same text': [
