@@ -1,5 +1,7 @@
 import { hasInjectedFault } from '../../compare/unread-state.js'
 import { normalizeToRootCause } from '../../core/compat/diagnoses.js'
+import { statementsOf } from '../../core/plan.js'
+import { statementKind } from '../../sql/statement-kind.js'
 import type { InvestigationResult } from '../confirm/investigation.js'
 import type { Finding } from './finding.js'
 import type { WaitingDifference } from './queue.js'
@@ -99,5 +101,17 @@ export function isBetterExample(result: InvestigationResult, finding: Finding): 
     normalizeToRootCause(one.attribution?.diagnosis),
   )
   if (before !== undefined && before !== after) return false
-  return result.write !== undefined || finding.write === undefined
+  if (finding.write === undefined) return true
+  // A disconnect rolls back too, so reduction drops the ROLLBACK that a row survives. That hides what went wrong.
+  const isShort = finding.case.plan.steps.length <= SHORT_CASE_STEPS
+  const losesRollback = isShort && hasRollback(finding) && !hasRollback(result)
+  return result.write !== undefined && !(losesRollback && endsAborted(result))
+}
+
+function hasRollback({ case: { plan } }: Finding): boolean {
+  return statementsOf(plan).some(({ sql }) => statementKind(sql) === 'ROLLBACK')
+}
+
+function endsAborted({ trial }: Finding): boolean {
+  return trial.evidence.reference.records.at(-1)?.status === 'E'
 }

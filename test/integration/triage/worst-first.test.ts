@@ -56,8 +56,9 @@ test('each of four bugs is one finding, and all are confirmed alone before any i
   const { findings } = readRun(`${place.folder}/reports/latest`)
   const findExample = (part: string) =>
     findings.filter(isCounted).find((one) => one.case.includes(part))
-  for (const part of ['BEGIN; INSERT', "'x'::INTEGER", 'nan'])
+  for (const part of ['BEGIN; INSERT', 'nan'])
     expect(findExample(part)?.reduced?.minimal).toBe(true)
+  expect(findExample("'x'::INTEGER")?.case).toContain('ROLLBACK')
   // Its minimal case is a query, which would not show that wrong rows are stored.
   expect(findExample('SET ')).toMatchObject({
     diagnosis: 'an earlier SET has no effect',
