@@ -25,7 +25,7 @@ const WHOLE = { stepsMax: 12, linesPerStepMax: 8, linesPerSideMax: 3 }
 const BRIEF = { stepsMax: 7, linesPerStepMax: 3, linesPerSideMax: 3 }
 const EXCERPT = { stepsMax: 7, linesPerStepMax: 1, linesPerSideMax: 2 }
 const BRIEFEST = { stepsMax: 2, linesPerStepMax: 1, linesPerSideMax: 1 }
-/** After its first headline, each class of harm is filled up to this number. The severe classes go first. */
+/** The severe classes of harm are filled up to these numbers before the others get a second headline. */
 const TITLES_FIRST = 2
 const SEVERE_TITLES_FIRST = 8
 const SEVERE_HARMS: readonly string[] = HARMS.slice(0, HARMS.indexOf('Wrong results') + 1)
@@ -83,11 +83,12 @@ export function formatFindingList(
   const titles = [
     ...takeFromEach(TITLES_FIRST, severe),
     ...takeFromEach(SEVERE_TITLES_FIRST, severe),
-    ...takeFromEach(TITLES_FIRST),
+    // The classes take turns, so that a long one does not crowd out those after it.
+    ...all.flatMap((_, at) => sections.flatMap(({ findings }) => findings[at] ?? [])),
   ]
   // A headline that an earlier finding has too says nothing new, so it comes last.
   const distinct = new Set([...groupBy(all, buildTitle).values()].map(([first]) => first))
-  for (const one of [...titles, ...all]) if (distinct.has(one)) show(one)
+  for (const one of titles) if (distinct.has(one)) show(one)
   if (all.every((one) => show(one)))
     for (const one of all.slice(WITH_SQL_FIRST)) show(one, getLimits(one))
   return render()
