@@ -59,8 +59,8 @@ export function planOfRunCase(
 ): { readonly plan: Plan; readonly plain?: Plan } {
   const plain = planOfCase(workload, context, turn)
   if (turn.index >= getCaseList(workload, context).basics.length) return { plan: plain }
-  // A case with faults is too slow to run a second time.
-  if (plain.clients || hasFaultSteps(plain)) return { plan: plain }
+  // If a variation masked a basic here, the whole case would have to run again, which takes too long.
+  if (plain.clients || hasFaultSteps(plain) || workload.makesLakes) return { plan: plain }
   const caseSeed = deriveCaseSeed(turn.seed, workload.name, turn.index)
   return { plan: vary(plain, { workload, context, caseSeed, depth: 'sql' }), plain }
 }

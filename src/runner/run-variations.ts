@@ -1,16 +1,12 @@
 import type { CombinationResult } from '../core/combination.js'
-import type { Evidence } from '../core/history.js'
-import { type Plan, ROUTED, statementAt, statementsOf } from '../core/plan.js'
+import { type Plan, ROUTED, statementsOf } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { LISTED } from '../generate/combinations/listed-plan.js'
 import { findPlainKind, listVariations, removeVariations } from '../generate/variations/remove.js'
 import { setRole } from '../generate/variations/route.js'
 import { listImplied } from '../generate/variations/table.js'
 import type { EventBody } from '../report/events.js'
-import { splitStatements } from '../sql/split.js'
-import { hasMishandledBatches } from './cases/single-statements.js'
 import { listBasics, listBasicsResults } from './events/basics-events.js'
-import { isRefusedAt } from './refusals/rejection.js'
 import type { SupportedTrial } from './refusals/supported-trials.js'
 
 /** Once variations have cost this many cases some of their basics, the remaining basics are sent without. */
@@ -85,7 +81,6 @@ export class RunVariations {
   /** Returns the basics that a varied case has left untested, without variations. */
   findUntested({ plan, plain }: VariedCase, part: SupportedTrial): Plan | undefined {
     if (!plain || listVariations(plan).length === 0) return undefined
-    if (hasMishandledPlainBatch(part.trial.evidence)) return undefined
     const names = this.listUntested(plain, part)
     if (names.length === 0) return undefined
     // In other cases, each combination needs the earlier ones.
@@ -108,11 +103,4 @@ export class RunVariations {
       .flatMap((event) => (event.type === 'basics-updated' ? event.basics : []))
       .flatMap(({ name, result }) => (UNTESTED.includes(result) ? name : []))
   }
-}
-
-/** Such a case would fail in the same way without its variations. It runs as single statements instead. */
-function hasMishandledPlainBatch(evidence: Evidence): boolean {
-  const first = evidence.subject.records.findIndex((_, at) => isRefusedAt(evidence, at))
-  const { sql = '', varied } = statementAt(evidence.plan, first) ?? {}
-  return hasMishandledBatches(evidence) && !varied && splitStatements(sql).length > 1
 }

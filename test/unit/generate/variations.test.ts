@@ -92,9 +92,9 @@ describe('the basics of a run', () => {
   test('differ from seed to seed, and are the plain basics without their variations', () => {
     expect(runs[0]).not.toEqual(runs[1])
     expect(listCases(7n)).toEqual(runs[0])
-    for (const { plan, plain } of runs.flat())
+    for (const { plan, plain = plan } of runs.flat())
       expect(statementsOf(removeVariations(plan)).map(({ varied, ...one }) => one)).toEqual(
-        plain && statementsOf(plain),
+        statementsOf(plain),
       )
   })
 
@@ -111,7 +111,7 @@ describe('the basics of a run', () => {
     'over three seeds, go through a follower, and each kind through the leader, with %s',
     (_, isFollower) => {
       const writes = runs.map((cases) =>
-        cases.flatMap(({ plain = expect.unreachable() }) =>
+        cases.flatMap(({ plan, plain = plan }) =>
           plain.steps.flatMap(({ session }, at) => {
             const { sql = '' } = statementAt(plain, at) ?? {}
             if (!/write|schema/.test(classifyStatement(sql) ?? '')) return []
