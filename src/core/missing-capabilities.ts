@@ -32,3 +32,8 @@ const MISSING_CAPABILITY_TEXT: Readonly<Record<Capability, string>> = {
 export function describeMissingCapabilities(missing: readonly Capability[]): string {
   return missing.map((capability) => MISSING_CAPABILITY_TEXT[capability]).join('; ')
 }
+
+/** Whether a sentence gives a missing capability as its reason. */
+export function endsWithMissingCapability(sentence: string): boolean {
+  return Object.values(MISSING_CAPABILITY_TEXT).some((text) => sentence.endsWith(text))
+}

@@ -2,6 +2,7 @@ import { formatBuild } from '../core/build.js'
 import { clip } from '../core/clip.js'
 import { translateReason } from '../core/compat/wording.js'
 import { groupBy } from '../core/group-by.js'
+import { endsWithMissingCapability } from '../core/missing-capabilities.js'
 import { formatValueSymptom } from '../core/value-format.js'
 import { WITHOUT_PROFILE } from '../core/without-profile.js'
 import {
@@ -222,10 +223,10 @@ function formatBriefIncidents(
   all: RunSummary['incidents'],
   omitsSkips: boolean,
 ): readonly string[] {
-  const lacking = all.flatMap((one) => (isSkipNote(one) && LACKING.exec(one.detail)?.[1]) || [])
+  const lacking = all.flatMap((one) => (isSkipNote(one) && findLacking(one.detail)) || [])
   const isJoined = !omitsSkips && lacking.length > SKIPS_LISTED_MAX
   const shown = all.filter(
-    (one) => !(isSkipNote(one) && (omitsSkips || (isJoined && LACKING.test(one.detail)))),
+    (one) => !(isSkipNote(one) && (omitsSkips || (isJoined && findLacking(one.detail)))),
   )
   const lines = [...groupBy(shown, getIncidentKey).values()].flatMap(([first, ...others]) => {
     const more = others.length > 0 ? ` (and ${formatCount(others.length)} similar)` : ''
@@ -237,6 +238,11 @@ function formatBriefIncidents(
 
 const SKIPS_LISTED_MAX = 2
 const LACKING = /^the (?:workload|oracle) (\S+) (?:is skipped|skips)\b/
+
+/** Returns the workload or oracle that a note skips because the server lacks a feature. */
+function findLacking(note: string): string | undefined {
+  return endsWithMissingCapability(note) ? LACKING.exec(note)?.[1] : undefined
+}
 
 /** Masks counts and case numbers, but not the addresses and names of nodes. */
 export function getIncidentKey({ kind, target, detail }: FactsOf<'incident'>): string {

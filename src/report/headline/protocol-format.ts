@@ -53,7 +53,9 @@ export function describeProtocol(finding: TypedFinding): Sentences {
 
 /** A format may be wrong for one type only. */
 function nameValues({ sighting }: TypedFinding): readonly string[] {
-  const types = sighting?.types.length === 1 ? nameTypes(sighting.types) : []
+  // Before triage, nothing shows that all results are affected.
+  if (!sighting) return ['some values']
+  const types = sighting.types.length === 1 ? nameTypes(sighting.types) : []
   return [...types.map((type) => `${type} values`), 'results']
 }
 
