@@ -77,6 +77,11 @@ export function normalizeToRootCause(diagnosis = ''): string | undefined {
   return NO_EFFECT.test(text) ? text : Object.values(DIAGNOSES).find((one) => one === text)
 }
 
+/** Returns the kind of statement that the subject ignores, if that is the root cause of the diagnosis. */
+export function findIgnoredKind(diagnosis: string | undefined): string | undefined {
+  return parseNoEffect(normalizeToRootCause(diagnosis))?.kind
+}
+
 /**
  * Returns the diagnosis if it is in STALE. Many other bugs fail the same smoke check, so only the
  * diagnosis identifies such a finding.

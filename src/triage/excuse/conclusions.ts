@@ -1,4 +1,4 @@
-import { normalizeToRootCause, parseNoEffect } from '../../core/compat/diagnoses.js'
+import { findIgnoredKind } from '../../core/compat/diagnoses.js'
 import type { Excuse, ExcuseReason } from '../../core/excuse.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import { type CaseId, listOwnSteps } from '../../core/plan.js'
@@ -92,8 +92,8 @@ export class Conclusions {
 
   private place(finding: Finding): void {
     const { id } = finding
-    const ignored = parseNoEffect(normalizeToRootCause(finding.attribution?.diagnosis))
-    if (ignored) this.ignoredKinds.add(ignored.kind)
+    const ignored = findIgnoredKind(finding.attribution?.diagnosis)
+    if (ignored) this.ignoredKinds.add(ignored)
     const isReduced = finding.reduction !== undefined || this.places.get(id)?.isReduced
     this.places.set(id, { ...findPlace(finding, this.sides), isReduced })
   }
