@@ -65,7 +65,7 @@ function renderCliPage(): readonly string[] {
   )
   return [
     '# Command line reference',
-    'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags. [Running goldeneye](running.md) explains the terms and targets.',
+    'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags, or `-h` for a short version in `run`, `check` and `replay`. [Running goldeneye](running.md) explains the terms and targets.',
     renderTable(['Use', 'Commands'], uses),
     '## Exit codes',
     renderTable(['Code', 'Meaning'], exitCodes),

@@ -3,6 +3,7 @@ import { COMMANDS } from '../../config/options/commands.js'
 import { expandFlag, type Flag } from '../../config/options/flag.js'
 import { LIST } from '../../config/options/value-types.js'
 import { UsageError } from '../../core/errors.js'
+import { addShortHelp } from './short-help.js'
 import { HANDLERS, listCommandGroups } from './verbs.js'
 
 const HELP_COMMAND = ['help [command]', 'show help for a command'] as const
@@ -25,6 +26,7 @@ function addCommand(program: Command, top: string, done: (exitCode: number) => v
     const run = HANDLERS[name]
     if (!run) parent.helpCommand(...HELP_COMMAND)
     const command = (second ? parent.command(second) : parent).description(description)
+    addShortHelp(command, name)
     for (const [typed, text] of Object.entries(takes)) {
       const { description, default: value } = expandFlag(text)
       command.argument(typed, description, value)

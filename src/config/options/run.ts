@@ -54,12 +54,12 @@ export const RUN = {
       '--guidance <file>':
         'favor what an earlier run did not cover, using its guidance.json; pass none to start learning from scratch',
       '--workers <n>': {
-        description: 'run this many cases concurrently (default: automatic, 1 to 4)',
+        description: 'run this many cases concurrently (default: automatic, 1 to 16)',
         type: campaignCountType(WORKERS_MAX),
         hasVariable: true,
         config: {
           workers:
-            'The number of cases that `run` executes concurrently. Default: automatic, 1 to 4.',
+            'The number of cases that `run` executes concurrently. Default: automatic, 1 to 16.',
         },
         api: {
           /** How many cases run concurrently. By default, goldeneye chooses. */
