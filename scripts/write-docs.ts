@@ -6,7 +6,7 @@ import { renderReferencePages } from './reference-pages.js'
 
 const pages = {
   ...renderReferencePages(),
-  [CATALOG_PATH]: await renderCatalogPage(),
+  [CATALOG_PATH]: renderCatalogPage(),
   [README_PATH]: renderReadme(),
 }
 

@@ -96,7 +96,7 @@ async function listInvariantEntries(): Promise<readonly Entry[]> {
  * By mutant area: how to trigger mutants that most workloads miss, at least with their default
  * number of sessions.
  */
-export const TRIGGER_HINTS: Readonly<Record<string, string>> = {
+const TRIGGER_HINTS: Readonly<Record<string, string>> = {
   session: 'attach-storm --sessions 20',
   writes: 'write-bursts --sessions 20',
   tenant: 'tenants',
@@ -107,7 +107,7 @@ export const TRIGGER_HINTS: Readonly<Record<string, string>> = {
   robustness: 'protocol-robustness or protocol-states',
 }
 
-export async function listMutantEntries(): Promise<readonly Entry[]> {
+async function listMutantEntries(): Promise<readonly Entry[]> {
   const { isForAnyServer, isProxyMutant, MUTANTS } = await import('../../mutants/mutants.js')
   return MUTANTS.map((mutant) => {
     const { name } = mutant
