@@ -4,7 +4,6 @@ import { buildConfigJsonSchema } from '../src/config/config.js'
 import { COMMANDS } from '../src/config/options/commands.js'
 import { type Commands, type Flags, listFlags, toVariableName } from '../src/config/options/flag.js'
 import * as FLAGS from '../src/config/options/shared.js'
-import { EXIT } from '../src/core/exit-codes.js'
 
 type Schema = z.core.JSONSchema.JSONSchema
 
@@ -28,16 +27,6 @@ function renderTable(header: readonly string[], rows: readonly (readonly string[
   return [renderRow(header), `|${'---|'.repeat(header.length)}`, ...rows.map(renderRow)].join('\n')
 }
 
-const EXIT_MEANINGS: Readonly<Record<keyof typeof EXIT, string>> = {
-  agree: 'Passed',
-  findings: 'Findings or regressions',
-  usage: 'Usage error, such as an invalid flag or a failed login',
-  inconclusive: 'Inconclusive',
-  ourBug: 'A bug in goldeneye',
-  interrupted: 'Interrupted by Ctrl-C',
-  terminated: 'Stopped by SIGTERM',
-}
-
 /** Flag groups that many commands share. The page lists each of them once. */
 const SHARED_FLAGS: Readonly<Record<string, Flags>> = {
   'Target flags': FLAGS.TARGETS,
@@ -53,10 +42,7 @@ function renderCliPage(): readonly string[] {
     names.map((name) => renderLink(`\`${name}\``, name)).join(', '),
   ])
   const common = findCommonRows(commands.map(([, { flags }]) => listOwnRows(flags)))
-  const exitCodes = Object.entries(EXIT_MEANINGS).map(([name, meaning]) => [
-    String(EXIT[name as keyof typeof EXIT]),
-    meaning,
-  ])
+
   const variables = new Set(
     commands
       .flatMap(([, { flags }]) => listFlags(flags))
@@ -65,10 +51,9 @@ function renderCliPage(): readonly string[] {
   )
   return [
     '# Command line reference',
-    'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags, or `-h` for a short version in `run`, `check` and `replay`. [Running goldeneye](running.md) explains the terms and targets.',
+    'Run a command as `npx --no-install goldeneye COMMAND`. Add `--help` to see its flags, or `-h` for a short version in `run`, `check` and `replay`. [Running goldeneye](running.md) explains the terms and targets, and [Exit codes](exit-codes.md) the results.',
     renderTable(['Use', 'Commands'], uses),
-    '## Exit codes',
-    renderTable(['Code', 'Meaning'], exitCodes),
+
     '## Commands',
     ...commands.flatMap(([name, command]) => renderCommand(name, command, common)),
     '## Shared flags',

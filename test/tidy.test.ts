@@ -326,9 +326,20 @@ test('no link between pages is broken', () => {
   expect(links.filter((broken) => broken)).toEqual([])
 })
 
-test('docs/README.md links to every guide and reference page', () => {
+test('messages and comments name only pages and headings that exist', () => {
+  const text = sources('src', 'workloads', 'oracles').map(textOf).join('\n')
+  const named = [...text.matchAll(/(?:"([^"\n]+)" in )?(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)]
+  const isBroken = ([, title, page = '', anchor]: RegExpExecArray): boolean => {
+    const heading = anchor ?? title?.toLowerCase().replaceAll(' ', '-')
+    return !PAGES.includes(page) || (heading !== undefined && !anchorsOf(page).includes(heading))
+  }
+  expect(named.length).toBeGreaterThan(20)
+  expect(named.filter(isBroken).map(([whole]) => whole)).toEqual([])
+})
+
+test('docs/README.md links to every guide, reference page and appendix', () => {
   const index = textOf('docs/README.md')
-  const pages = PAGES.filter((page) => /^docs\/(guides|reference)\//.test(page))
+  const pages = PAGES.filter((page) => /^docs\/(guides|reference|appendix)\//.test(page))
   expect(pages.filter((page) => !index.includes(`](${relative('docs', page)})`))).toEqual([])
 })
 

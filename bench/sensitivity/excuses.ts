@@ -43,7 +43,7 @@ const WRONG_AMOUNT = {
 }
 const WRONG_TOTAL = { match: /^SELECT sum\(/, act: rewrite(' AS total', ' + 1 AS total') }
 
-/** The foreign key race of docs/upstream-bugs.md. */
+/** The foreign key race of docs/appendix/upstream-bugs.md. */
 function buildUpstreamCase(nodes: number): ExcuseCase {
   return {
     name: `an upstream bug in other tables, on ${nodes > 1 ? 'a cluster' : 'one server'}`,

@@ -85,8 +85,8 @@ function chooseReads(plan: Plan, { check, outcome }: CheckRecord): ColumnReads |
 }
 
 /**
- * DuckDB answers ORDER BY with LIMIT wrongly after some checkpoints (docs/upstream-bugs.md). If the
- * server or a restart chose their time, the reference could not show that the bug is DuckDB's.
+ * DuckDB answers ORDER BY with LIMIT wrongly after some checkpoints (docs/appendix/upstream-bugs.md).
+ * If the server or a restart chose their time, the reference could not show that the bug is DuckDB's.
  */
 function controlsCheckpoints({ features, steps }: Plan): boolean {
   const isOwnDatabase = features.includes(SCRATCH_DATABASE) || features.includes(MODELLED_READS)

@@ -45,6 +45,8 @@ const COVERS = {
 
 export type ExcuseReason = keyof typeof COVERS
 
+export const EXCUSE_REASONS = Object.keys(COVERS) as readonly ExcuseReason[]
+
 export interface Excuse {
   readonly reason: ExcuseReason
   /** The known difference, check, finding or experiment that shows it. */

@@ -21,7 +21,7 @@ let connection: DuckDBConnection
 beforeAll(async () => {
   instance = await DuckDBInstance.create(':memory:', { threads: '1' })
   connection = await instance.connect()
-  // This optimizer moves repeated expressions out of TRY (docs/upstream-bugs.md).
+  // This optimizer moves repeated expressions out of TRY (docs/appendix/upstream-bugs.md).
   await connection.run("SET disabled_optimizers = 'common_subexpressions'")
   const columns = types.map((type, at) => {
     const values = [...type.usual, 'NULL'].map((value) => formatCastLiteral(type, value))
