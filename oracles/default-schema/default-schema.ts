@@ -72,17 +72,27 @@ interface Comparison {
 }
 
 /** Only the case's own databases and schemas have the same names on both sides. */
-function listComparisons({ reference, subject }: Evidence): readonly Comparison[] {
+function listComparisons(evidence: Evidence): readonly Comparison[] {
+  const { reference, subject } = evidence
   const expectedRows = new Map(listResults(reference).map((one) => [one.check.after, one.row]))
   const differsFrom = findDifferentOutcome(reference, subject)
   return listResults(subject)
-    .filter(({ check }) => check.after < differsFrom)
+    .filter(({ check }) => check.after < differsFrom && followsChange(check, evidence))
     .flatMap(({ check, row }) =>
       FUNCTIONS.flatMap((call, at) => {
         const expected = expectedRows.get(check.after)?.[at]
         return expected?.includes('${') ? { check, call, expected, actual: row[at] } : []
       }),
     )
+}
+
+/** If every change failed or was not sent, the session is where it started, which need not be the case's schema. */
+function followsChange({ after, session }: Check, { plan, subject }: Evidence): boolean {
+  return subject.records.some(({ stepIndex, outcomes }) => {
+    const step = plan.steps[stepIndex]
+    if (stepIndex > after || step?.kind !== 'statement' || step.session !== session) return false
+    return outcomes.some(isSuccess) && changesDefaultSchema(step.statement.sql)
+  })
 }
 
 function listResults({ checks = [] }: History) {
