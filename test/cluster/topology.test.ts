@@ -109,7 +109,9 @@ test.each([
   await project.run(`run ${project.addFixedWorkload(RACING)} --cases 1`, 0)
   project.configure({ cluster: { ...cluster, ...BRIEF } })
   Object.assign(options, { rewrite: miscount, isSynchronous: true })
-  expect(await project.replay(SCRIPT, 1, UNREDUCED)).toContain(`and ${hosts[2]} differ`)
+  expect(await project.replay(SCRIPT, 1, UNREDUCED)).toMatch(
+    new RegExp(`^ +${hosts[2]} +table t: 2 rows, including \\(13\\)$`, 'm'),
+  )
   expect(
     received.filter(({ node, sql }) => node > 0 && !/^(?:SELECT|SET|SHOW|RESET)/.test(sql)),
   ).toEqual([])

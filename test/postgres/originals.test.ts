@@ -64,6 +64,8 @@ COPY (SELECT id FROM acct WHERE false) TO STDOUT (HEADER, NULL 'id');`
     expect(await useProject().replay(text, 0)).toContain('100% executed on both')
     const response = (bytes: string) => bytes.replace('id,bal\n', 'bal,id\n')
     const swapped = useProject(await useTextRelay(getUrl(), { response }))
-    expect(await swapped.replay(text, 1, '--reduce-budget 0s')).toMatch(/column name/i)
+    expect(await swapped.replay(text, 1, '--reduce-budget 0s')).toContain(
+      'names a column bal instead of id',
+    )
   })
 })
