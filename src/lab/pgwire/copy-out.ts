@@ -1,4 +1,6 @@
+import { parseCopyToStdout } from '../../sql/copy-to-stdout.js'
 import { significantTokens } from '../../sql/lexer.js'
+import { splitStatements } from '../../sql/split.js'
 import { BINARY_HEADER, copyField, END_OF_BINARY_ROWS } from '../../wire/client/copy-writer.js'
 import {
   buildDataRow,
@@ -48,6 +50,10 @@ export function parseCopyOut(sql: string): CopyOut | undefined {
   const list = sql.slice((tokens[open]?.start ?? 0) + 1, tokens[to - 1]?.start)
   const table = sql.slice(tokens[1]?.start, tokens[open]?.start)
   return { query: `SELECT ${list} FROM ${table}`, ...how }
+}
+
+export function hasCopyOut(sql: string): boolean {
+  return /\bstdout\b/i.test(sql) && splitStatements(sql).some(({ text }) => parseCopyToStdout(text))
 }
 
 /** Executes a COPY FROM STDIN or TO STDOUT. Returns false for other statements. */

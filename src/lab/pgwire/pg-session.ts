@@ -11,7 +11,7 @@ import {
 import { ProtocolError } from '../../wire/server/protocol-error.js'
 import { EngineError, type EngineResult, type EngineSession } from '../engine.js'
 import type { Connection, ServedClient } from './connection.js'
-import { executeCopy } from './copy-out.js'
+import { executeCopy, hasCopyOut } from './copy-out.js'
 import { CursorSession } from './cursors.js'
 import { DialectSession } from './dialect.js'
 import { ExtendedQuery } from './extended-query.js'
@@ -107,9 +107,10 @@ export class PgSession implements ServedClient {
   private async simpleQuery(sql: string): Promise<void> {
     this.extended.forgetUnnamed()
     // DuckDB's parser rejects some COPY forms that PostgreSQL clients send, such as `(FORMAT BINARY)`.
-    const texts = hasCopyFromStdin(sql)
-      ? splitStatements(sql).map(({ text }) => text)
-      : await this.session.split(sql)
+    const texts =
+      hasCopyFromStdin(sql) || hasCopyOut(sql)
+        ? splitStatements(sql).map(({ text }) => text)
+        : await this.session.split(sql)
     if (texts.length === 0) this.connection.send(buildEmptyMessage('I'))
     for (const text of texts) await this.oneStatement(text)
   }

@@ -528,6 +528,16 @@ describe('COPY TO STDOUT', () => {
     expect(await copied(query(sql))).toBe(expected)
   })
 
+  test.each(['(FORMAT binary)', 'WITH (FORMAT BINARY)', 'BINARY'])(
+    'a simple query with %s gets binary rows',
+    async (options) => {
+      client.send(query(`COPY (SELECT 1) TO STDOUT ${options}`))
+      const frames = await client.until('Z')
+      expect(frames.map(({ type }) => type).join('')).toBe('HddcCZ')
+      expect(String(frames[1]?.body)).toMatch(/^PGCOPY/)
+    },
+  )
+
   test('in binary, with the header and the first row in one message', async () => {
     const header = `${Buffer.from('PGCOPY\n\xff\r\n\0', 'latin1').toString('hex')}${'00'.repeat(8)}`
     const bytesOf = async (sql: string) => {
