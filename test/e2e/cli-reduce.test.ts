@@ -65,3 +65,48 @@ test.each([
   expect(stdout).toContain(`kind: ${kind}`)
   expect(stderr).toContain(note)
 })
+
+test('reduce replaces the history of a change feed before it removes statements', async () => {
+  const place = newPlace()
+  const batch = (op: string, id: number): string => `BEGIN; DELETE FROM changes;
+    INSERT INTO changes VALUES ('${op}', ${id});
+    MERGE INTO t USING changes s ON t.id = s.id WHEN MATCHED AND s.op = 'd' THEN DELETE
+    WHEN NOT MATCHED THEN INSERT VALUES (s.id); COMMIT;`
+  const text = [
+    'CREATE TABLE t (id INTEGER); CREATE TABLE changes (op VARCHAR, id INTEGER);',
+    ...Array.from({ length: 40 }, (_, id) => batch('c', id)),
+    batch('d', 7),
+  ]
+  writeFileSync(join(place.folder, 'feed.sql'), text.join('\n'))
+  const subject = ['--subject', 'lab:nodes=1,mutant=merge-deletes-nothing']
+  const limits = ['--max-executions', '1', '--reduce-budget', '1h']
+  const { code, stderr } = await goldeneye(place, ['reduce', 'feed.sql', ...subject, ...limits])
+  expect(code).toBe(1)
+  expect(stderr).toContain('207 → 8 statements')
+  expect(stderr).toMatch(/effort {2}1 execution\b/)
+})
+
+test('the first run counts toward the budget, and its mismatch ends the case', async () => {
+  const place = newPlace()
+  writeFileSync(join(place.folder, 'a.sql'), `SELECT 1; ${SHOWS}; SELECT 2;`)
+  writeFileSync(join(place.folder, 'b.sql'), 'SELECT 1;')
+  const limits = [...ON_VECTORS, '--reduce-budget', '1ms']
+  const failing = await goldeneye(place, ['reduce', 'a.sql', ...limits])
+  expect(failing.stderr).toContain('3 → 2 statements')
+  expect(failing.stderr).toMatch(/to resume: .* --reduce-budget \d+s/)
+  const agreeing = await goldeneye(place, ['reduce', 'b.sql', ...limits])
+  expect(agreeing.code).toBe(3)
+  expect(agreeing.stderr).toContain(
+    '--reduce-budget is spent; both sides agree so far (1 of 10 runs)',
+  )
+  expect(agreeing.stderr).toMatch(/duration {2}\d/)
+})
+
+test('reduce does not blame a setting for an error that DuckDB has with its defaults', async () => {
+  const place = newPlace()
+  const text = `CREATE TABLE t (c INTEGER PRIMARY KEY); BEGIN; INSERT INTO t VALUES (0);
+    DELETE FROM t USING (VALUES (0), (0));`
+  writeFileSync(join(place.folder, 'a.sql'), text)
+  const { stderr } = await goldeneye(place, ['reduce', 'a.sql', '--subject', 'lab:nodes=1'])
+  expect(stderr).toContain('DuckDB itself has the same internal error')
+})

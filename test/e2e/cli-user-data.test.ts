@@ -58,7 +58,7 @@ const REPLAY = ['replay', '--reduce-budget', '1s']
  * Once reduction removes a CREATE, the remaining statements may refer to the user's table of the
  * same name.
  */
-const REDUCE = ['reduce', join(FILES, 'one-difference.sql'), '--reduce-budget', '3s']
+const REDUCE = ['reduce', join(FILES, 'one-difference.sql'), '--max-executions', '30']
 /** The user has a schema whose name also starts with `goldeneye_`. */
 const CLEAN = ['clean', '--older-than', '0']
 

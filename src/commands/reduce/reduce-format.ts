@@ -52,7 +52,6 @@ export function summarizeReduction(
       ['also tried', more > 0 ? [...tried, `and ${formatCount(more)} more`] : tried],
       ['effort', [formatReductionEffort(finding)]],
     ],
-    duration: formatDuration(finding.reduceMs),
   }
 }
 
@@ -121,9 +120,12 @@ export function measurePlanSize(plan: Plan) {
 
 const PROGRESS_INTERVAL_MS = 1_000
 
-export function reduceProgress(say: (text: string) => void, nowMs: () => number) {
-  const startedMs = nowMs()
-  let lastMs = startedMs
+export function reduceProgress(
+  say: (text: string) => void,
+  nowMs: () => number,
+  startedMs = nowMs(),
+) {
+  let lastMs = nowMs()
   return ({ case: { plan }, executions, recalled }: ShrinkProgress): void => {
     const now = nowMs()
     if (now - lastMs < PROGRESS_INTERVAL_MS) return

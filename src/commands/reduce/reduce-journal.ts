@@ -28,6 +28,8 @@ const FORMAT = 'goldeneye reduction 1'
 interface JournalSection {
   readonly of: string
   readonly known: Map<string, CandidateResult>
+  /** Set if the reduction started from the case up to its mismatch. Releases up to 0.3 started from the whole case. */
+  readonly isCut: boolean
   isFinished: boolean
 }
 
@@ -40,12 +42,12 @@ export function openJournal(
   what: ReduceJournalKey,
   { isOwn, mask }: { readonly isOwn: boolean; readonly mask: (text: string) => string },
 ): ReduceJournal {
-  const of = shortHash(JSON.stringify(what), 32)
+  const of = hashJournalKey(what)
   const before = readSection(file, isOwn)
   const unused = !before || before.isFinished || before.of === of ? undefined : KEY_MISMATCH_REASON
   const isSame = before !== undefined && unused === undefined && !before.isFinished
   terminateLastLine(file)
-  if (!isSame) appendJournalEntry(file, { format: FORMAT, of })
+  if (!isSame) appendJournalEntry(file, { format: FORMAT, of, cut: true })
   const known = isSame ? before.known : new Map<string, CandidateResult>()
   return {
     size: known.size,
@@ -66,6 +68,16 @@ export function openJournal(
       else appendJournalEntry(file, { finished: true })
     },
   }
+}
+
+/** Whether the journal has unfinished results for candidates of the whole case. Throws UsageError. */
+export function startsFromWholeCase(file: string, what: ReduceJournalKey): boolean {
+  const section = readSection(file, true)
+  return section?.of === hashJournalKey(what) && !section.isFinished && !section.isCut
+}
+
+function hashJournalKey(what: ReduceJournalKey): string {
+  return shortHash(JSON.stringify(what), 32)
 }
 
 /**
@@ -113,9 +125,9 @@ function readSection(file: string, isOwn: boolean): JournalSection | undefined {
   return section
 }
 
-function createJournalSection(file: string, { format, of }: Line): JournalSection {
+function createJournalSection(file: string, { format, of, cut }: Line): JournalSection {
   if (format !== FORMAT || typeof of !== 'string') throw notAJournalError(file)
-  return { of, known: new Map(), isFinished: false }
+  return { of, known: new Map(), isCut: cut === true, isFinished: false }
 }
 
 type Line = Readonly<Record<string, unknown>>

@@ -16,9 +16,11 @@ import { explainUnparsableCase } from '../../execute/both-sides/unreadable.js'
 import { type CommandResult, maskResult } from '../../report/command-result.js'
 import { formatFailure } from '../../report/input/input-summary.js'
 import { createMasker } from '../../report/mask.js'
+import { formatDuration } from '../../report/numbers.js'
 import { writeCaseText } from '../../report/terminal/guard.js'
 import { createPrinter } from '../../report/terminal/printer.js'
 import { escapeInvisible } from '../../report/visible.js'
+import { isAgreeing } from '../../runner/cases/run-case.js'
 import { findExclusiveAccessReason } from '../../runner/exclusive-access.js'
 import { accountForCase } from '../../runner/input/input-ledger.js'
 import { StepResults } from '../../runner/input/step-results.js'
@@ -28,7 +30,7 @@ import type { OpenedSides } from '../../runner/open-targets/sides.js'
 import { selectOracles } from '../../runner/registry.js'
 import { getAgreementMessage } from '../../targets/absent.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
-import { FindingBudget } from '../../triage/confirm/budget.js'
+import { FindingBudget, RESERVES } from '../../triage/confirm/budget.js'
 import { FLAKY_RUNS } from '../../triage/confirm/confirm.js'
 import { investigateMismatch } from '../../triage/confirm/investigate.js'
 import type {
@@ -46,6 +48,7 @@ import { findRecordedMismatch } from '../../triage/group/unreduced.js'
 import { hashCandidatePlan } from '../../triage/reduce/plans/search.js'
 import { loadSingleCase, requireSecrets } from '../shared/inputs/one-case.js'
 import type { CommandOptions } from '../shared/options.js'
+import { findEarlyMismatch } from './early-mismatch.js'
 import {
   formatCaseCommand,
   formatUnconfirmedReason,
@@ -53,7 +56,12 @@ import {
   resumeCommand,
   summarizeReduction,
 } from './reduce-format.js'
-import { openJournal, type ReduceJournal, validateJournalFile } from './reduce-journal.js'
+import {
+  openJournal,
+  type ReduceJournal,
+  startsFromWholeCase,
+  validateJournalFile,
+} from './reduce-journal.js'
 
 const CONFIRM = 3
 /** With more concurrent candidates, most of their runs are wasted. */
@@ -91,7 +99,8 @@ export async function reduceInput(
     const outcome = await reduceOn(both, request)
     return maskResult({ ...outcome, subject: sides.subject.facts.name }, createMasker(secrets))
   }
-  return runToResult((signal) => useBothSides(options, signal, reduce), flags)
+  const outcome = await runToResult((signal) => useBothSides(options, signal, reduce), flags)
+  return { ...outcome, duration: formatDuration(clock.nowMs() - request.startedMs) }
 }
 
 async function resolveReduceRequest(word: string, flags: CommandOptions<'reduce'>) {
@@ -99,6 +108,7 @@ async function resolveReduceRequest(word: string, flags: CommandOptions<'reduce'
   const read = createOptionReader('reduce', flags)
   const request = {
     word,
+    startedMs: clock.nowMs(),
     reduceBudgetMs: read('reduceBudget'),
     maxExecutions: read('maxExecutions') ?? EXECUTIONS_MAX,
     workers: read('workers') ?? cores,
@@ -133,9 +143,10 @@ async function reduceOn(both: BothSides, request: ReduceRequest): Promise<Reduce
   if (typeof first === 'string') return notReduced(`${name}: ${first}`)
   const kept: KeptJournal = {}
   const target = await selectMismatch(first, loaded.case, both)
-  const rerunBudget = new FindingBudget(request.reduceBudgetMs, investigation.nowMs)
+  const rerunBudget = new FindingBudget(request.reduceBudgetMs, clock.nowMs, request.startedMs)
   const how: Investigation = {
     ...investigation,
+    nowMs: clock.nowMs,
     rerunBudget,
     oracles: target.oracles,
     confirm: CONFIRM,
@@ -191,17 +202,17 @@ async function buildShrinkOptions(
     lanes: await opened.lanes(why === undefined ? request.workers : 1),
     // With --anonymize each run uses different values, so earlier results cannot be reused.
     ...(flags.anonymize === undefined && {
-      journal: (signature) => {
+      keepsWholeCase: keepsWholeCase(opened, request),
+      journal: (signature, stage) => {
         kept.journal ??= openReduceJournal(opened, request)
-        return kept.journal.about(serializeSignature(signature))
+        return kept.journal.about(serializeSignature(signature) + (stage ?? ''))
       },
     }),
-    onProgress: reduceProgress(say, clock.nowMs),
+    onProgress: reduceProgress(say, clock.nowMs, request.startedMs),
   }
 }
 
-function openReduceJournal({ sides, secrets }: OpenedSides, request: ReduceRequest): ReduceJournal {
-  const { flags, specs, loaded, say } = request
+function locateJournal({ sides }: OpenedSides, { flags, specs, loaded }: ReduceRequest) {
   const key = hashCandidatePlan(loaded.case.plan)
   const identity = {
     tool: JOURNAL_KEY_VERSION,
@@ -210,7 +221,18 @@ function openReduceJournal({ sides, secrets }: OpenedSides, request: ReduceReque
     versions: [sides.reference, sides.subject].map(({ facts }) => facts.version),
   }
   const file = flags.journal ?? join(resolveReportsFolder(flags), 'reductions', `${key}.ndjson`)
-  const mask = createMasker(secrets)
+  return { file, identity }
+}
+
+function keepsWholeCase(opened: OpenedSides, request: ReduceRequest): boolean {
+  const { file, identity } = locateJournal(opened, request)
+  return startsFromWholeCase(file, identity)
+}
+
+function openReduceJournal(opened: OpenedSides, request: ReduceRequest): ReduceJournal {
+  const { flags, say } = request
+  const { file, identity } = locateJournal(opened, request)
+  const mask = createMasker(opened.secrets)
   const journal = openJournal(file, identity, { isOwn: flags.journal === undefined, mask })
   if (journal.unused) say(`${file} is not used: ${journal.unused}`)
   if (journal.size > 0) say(`resuming from ${file}: ${journal.size} results are cached`)
@@ -227,22 +249,35 @@ function notReduced(conclusion: string): ReduceOutcome {
   return { exitCode: EXIT.inconclusive, conclusion }
 }
 
+const BUDGET_GROWTH = 3
+
+const NOT_STARTED =
+  'the difference reproduces, but the reduction ended before it had a result; try a larger --reduce-budget'
+
 function saveReduction(
   result: InvestigationResult,
-  { word, name, loaded, flags }: ReduceRequest,
+  { word, name, loaded, flags, startedMs, reduceBudgetMs }: ReduceRequest,
   { journal }: KeptJournal,
 ): ReduceOutcome {
   if (result.kind === 'doubtful') return notReduced(`${name}: ${result.because}`)
-  if (!result.reduction) return notReduced(`${name}: ${formatUnconfirmedReason(result)}`)
+  if (!result.reduction)
+    return notReduced(
+      `${name}: ${result.status === 'confirmed' ? NOT_STARTED : formatUnconfirmedReason(result)}`,
+    )
   const text = printCase(result.case)
   if (flags.output !== undefined)
     writeNewFile({ path: flags.output, flag: '--output' }, text, false)
   else if (!flags.isSilent) writeCaseText(text)
   // Do this after writing: the journal must survive a failed write, and the resume command needs an
   // unused output name.
-  const { minimal } = result.reduction
+  const { minimal, executions } = result.reduction
   if (minimal) journal?.finish()
-  const resume = journal ? resumeCommand(word, flags) : 'reduce the printed case'
+  // If the budget ended before the first candidate, it would do so again.
+  const elapsedMs = clock.nowMs() - startedMs
+  const isStuck = executions === 0 && elapsedMs > (1 - RESERVES.reduction) * reduceBudgetMs
+  const enough = `${Math.ceil((BUDGET_GROWTH * elapsedMs) / 1000)}s`
+  const again = isStuck ? { ...flags, reduceBudget: enough } : flags
+  const resume = journal ? resumeCommand(word, again) : 'reduce the printed case'
   return {
     ...summarizeReduction(result, loaded.case),
     exitCode: EXIT.findings,
@@ -257,12 +292,19 @@ const TRIES = 10
 const NOTHING_TO_JUDGE = 'no oracle can check this case, so there is nothing to reduce'
 
 async function reproduceMismatch(
-  { name, loaded, flags }: ReduceRequest,
-  { opened, tryCase }: BothSides,
+  request: ReduceRequest,
+  both: BothSides,
 ): Promise<FoundMismatch | string> {
+  const { name, loaded, flags, startedMs, reduceBudgetMs } = request
+  const { opened, tryCase } = both
   const { header, plan } = loaded.case
+  const early = keepsWholeCase(opened, request)
+    ? undefined
+    : await findEarlyMismatch(loaded.case, both)
+  if (early) return early
   const repeat = Math.max(header.repeat ?? 1, TRIES)
-  const trial = await tryCase({ header: { repeat }, plan })
+  const isSpent = (): boolean => clock.nowMs() > startedMs + reduceBudgetMs
+  const trial = await tryCase({ header: { repeat }, plan }, (one) => !isAgreeing(one) || isSpent())
   const shown = findFirstMismatch(trial)
   if (shown) return { trial, ...shown }
   if (trial.verdicts.length === 0) return NOTHING_TO_JUDGE
@@ -279,21 +321,25 @@ async function reproduceMismatch(
     )
   const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
   if (unclear?.kind !== 'inconclusive')
-    return formatNotReproduced(
-      trial.runs ?? 1,
-      getAgreementMessage(opened.sides.reference.facts),
-      repeat,
-    )
+    return formatNotReproduced(trial.runs ?? 1, getAgreementMessage(opened.sides.reference.facts), {
+      planned: repeat,
+      isSpent: isSpent(),
+    })
   const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
   return `the result is inconclusive${where}, so there is nothing to reduce: ${unclear.because}`
 }
 
 /**
  * Explains why there is no mismatch after `tries` runs. `agreement` is a phrase such as `both sides
- * agree`. Fewer runs than planned mean that the user interrupted.
+ * agree`. Fewer runs than planned mean that the user interrupted, or that the budget is spent.
  */
-export function formatNotReproduced(tries: number, agreement: string, planned = TRIES): string {
+export function formatNotReproduced(
+  tries: number,
+  agreement: string,
+  { planned = TRIES, isSpent = false } = {},
+): string {
   if (tries === 0) return 'interrupted before the case ran, so there is no result'
-  if (tries < planned) return `interrupted; ${agreement} so far (${tries} of ${planned} runs)`
+  const why = isSpent ? '--reduce-budget is spent' : 'interrupted'
+  if (tries < planned) return `${why}; ${agreement} so far (${tries} of ${planned} runs)`
   return `${agreement}, there is nothing to reduce (${tries} runs)`
 }

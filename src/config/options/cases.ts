@@ -155,7 +155,7 @@ export const CASES = {
         },
       }),
       '--reduce-budget <time>': {
-        description: 'stop reducing after this time',
+        description: 'stop reducing this long after the command starts',
         default: '60s',
         type: durationType(),
         api: {

@@ -10,11 +10,12 @@ export const RESERVES = { reduction: 0.25, attribution: 0.12 } as const
 /** The time for all reruns of one finding that do not decide the verdict. An execution that has started always ends. */
 export class FindingBudget {
   private spentMs = 0
-  private startedMs: number | undefined
 
+  /** With `startedMs`, all time since then counts, not only that of `charge`. */
   constructor(
     private readonly totalMs: number,
     private readonly nowMs: () => number,
+    private startedMs?: number,
   ) {}
 
   /** The time at which a phase must end to leave this share of the budget. */

@@ -25,6 +25,7 @@ import {
   type MismatchSignature,
 } from '../group/identity/signature.js'
 import { buildOracleQueryFilter, embedOracleQuery } from '../reduce/embed-oracle-query.js'
+import { type ReplacedHistory, replaceHistory } from '../reduce/history/replace-history.js'
 import { tryTemplates } from '../reduce/repro-templates.js'
 import { reduceAndConfirmCase } from '../reduce/shrink.js'
 import { truncateAtMismatch } from '../reduce/up-to-mismatch.js'
@@ -85,15 +86,102 @@ async function confirmAndReduce(
   const { rerunBudget = new FindingBudget(given.reduceBudgetMs, given.nowMs) } = given
   const asked = { ...given, rerunBudget }
   const { concurrent } = asFound.trial.evidence
-  const tell = asked.tell ?? (() => undefined)
-  tell(`confirming: ${describeMismatch(asFound.mismatch)}`)
+  asked.tell?.(`confirming: ${describeMismatch(asFound.mismatch)}`)
   if (concurrent) return investigateConcurrentRun(asFound, { concurrent, from, sides }, asked)
+  const quick = shortenRerunTimeout(asFound, asked)
+  const whole = asFound.oracle.checksFollowPlan
+    ? asFound
+    : await embedOracleQuery(asFound, sides, quick)
+  const proceed = (needed: FoundMismatch, earlier?: HistoryStage) =>
+    confirmAndReduceFrom({ asFound, whole, needed, from }, sides, deductExecutions(asked, earlier))
+  if (asked.shrinking?.keepsWholeCase) return proceed(whole)
+  const cut = truncateAtMismatch(whole, sides)
+  const replaced = await shortenHistory(cut, sides, { ...quick, rerunBudget })
+  const result = replaced?.found && (await proceed(replaced.found, replaced))
+  // A shorter case that does not hold up says nothing about the original.
+  const holds = result?.kind === 'finding' && (result.reduction || result.status === 'confirmed')
+  return addExecutions(holds ? result : await proceed(cut, replaced), replaced)
+}
+
+type BudgetedInvestigation = Investigation & { readonly rerunBudget: FindingBudget }
+
+type HistoryStage = ReplacedHistory & { readonly elapsedMs: number }
+
+async function shortenHistory(
+  found: FoundMismatch,
+  sides: Sides,
+  all: BudgetedInvestigation,
+): Promise<HistoryStage | undefined> {
+  const { rerunBudget, signal, nowMs, shrinking } = all
+  if (all.skipsReduction || all.reduceBudgetMs === 0) return undefined
+  const deadlineMs = rerunBudget.findDeadline(RESERVES.reduction)
+  const task = {
+    oracles: selectOraclesUpTo(found, all.oracles),
+    settings: enableReferenceRerunsIfUsed(all, found.trial).settings,
+    shouldStop: () => signal.aborted || nowMs() > deadlineMs,
+    shrinking,
+  }
+  const startedMs = nowMs()
+  const replaced = await rerunBudget.charge(() =>
+    ignoreLossOrInterrupt(() => replaceHistory(found, sides, task)),
+  )
+  return replaced && { ...replaced, elapsedMs: nowMs() - startedMs }
+}
+
+function deductExecutions<T extends Investigation>(all: T, earlier: HistoryStage | undefined): T {
+  const { shrinking } = all
+  if (!earlier || !shrinking) return all
+  const maxExecutions = shrinking.maxExecutions && shrinking.maxExecutions - earlier.executions
+  const onProgress = ({ case: smallest, executions, recalled }: ShrinkProgress) =>
+    shrinking.onProgress?.({
+      case: smallest,
+      executions: executions + earlier.executions,
+      recalled: recalled + earlier.recalled,
+    })
+  return { ...all, shrinking: { ...shrinking, maxExecutions, onProgress } }
+}
+
+function addExecutions(
+  result: InvestigationResult,
+  earlier: HistoryStage | undefined,
+): InvestigationResult {
+  if (!earlier || result.kind !== 'finding' || !result.reduction) return result
+  const { reduction } = result
+  return {
+    ...result,
+    reduceMs: result.reduceMs + earlier.elapsedMs,
+    reduction: {
+      ...reduction,
+      executions: reduction.executions + earlier.executions,
+      recalled: reduction.recalled + earlier.recalled,
+      runs: reduction.runs + earlier.runs,
+    },
+  }
+}
+
+/** Earlier oracles must still agree, or else reduction has drifted to a different mismatch. Later oracles are not used. */
+function selectOraclesUpTo({ oracle, trial }: FoundMismatch, all: readonly Oracle[]) {
+  return comparesServers(oracle, trial.evidence) ? [oracle] : all.slice(0, all.indexOf(oracle) + 1)
+}
+
+interface MismatchForms {
+  readonly asFound: FoundMismatch
+  /** With its oracle's query in the plan. */
+  readonly whole: FoundMismatch
+  /** The shortest form so far, which is confirmed and reduced. */
+  readonly needed: FoundMismatch
+  readonly from: CaseId | undefined
+}
+
+async function confirmAndReduceFrom(
+  { asFound, whole, needed, from }: MismatchForms,
+  sides: Sides,
+  asked: BudgetedInvestigation,
+): Promise<InvestigationResult> {
+  const { rerunBudget, tell = () => undefined } = asked
   const quick = shortenRerunTimeout(asFound, asked)
   const perturbed = await quick.perturbed()
   const embedsQueryLast = asFound.oracle.checksFollowPlan === true
-  const whole = embedsQueryLast ? asFound : await embedOracleQuery(asFound, sides, quick)
-  // Do not truncate the case if there is a journal, whose entries refer to candidates of the whole case.
-  const needed = asked.shrinking?.journal ? whole : truncateAtMismatch(whole, sides)
   const { found, doubt } = await checkReferenceStability(needed, sides, {
     settings: quick.settings,
     oracles: quick.oracles,
@@ -101,12 +189,8 @@ async function confirmAndReduce(
   })
   if (!found) return { kind: 'doubtful', because: doubt }
   const all = enableReferenceRerunsIfUsed(quick, found.trial)
-  // Earlier oracles must still agree, or else reduction has drifted to a different mismatch. Later
-  // oracles are not used.
   const isOfNodes = comparesServers(found.oracle, found.trial.evidence)
-  const oracles = isOfNodes
-    ? [found.oracle]
-    : all.oracles.slice(0, all.oracles.indexOf(found.oracle) + 1)
+  const oracles = selectOraclesUpTo(found, all.oracles)
   const investigation: Investigation = { ...all, oracles, perturbed: async () => perturbed }
   const signature = buildMismatchSignature(found, sides.profile)
   const first = await confirmUndisturbed(found.trial.evidence.plan, signature, sides, investigation)

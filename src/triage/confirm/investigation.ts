@@ -35,9 +35,11 @@ export interface ShrinkOptions {
   readonly lanes?: readonly Sides[]
   /**
    * Opens a reduction's journal: the results from an interrupted attempt, and a function that
-   * stores new ones.
+   * stores new ones. The replacement of the history has entries of its own.
    */
-  readonly journal?: (signature: MismatchSignature) => ReductionJournal
+  readonly journal?: (signature: MismatchSignature, stage?: 'history') => ReductionJournal
+  /** Starts from the whole case instead of a shortened one, as the release that began the journal did. */
+  readonly keepsWholeCase?: boolean
   readonly onProgress?: (progress: ShrinkProgress) => void
 }
 

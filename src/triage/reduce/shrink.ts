@@ -65,8 +65,8 @@ export async function reduceAndConfirmCase(
   return often?.runs.seen && isReduced ? often : small
 }
 
-function buildReduceOptions(
-  { original, shouldStop, grammar, signature }: ShrinkTask,
+export function buildReduceOptions(
+  { original, shouldStop, grammar, signature }: Omit<ShrinkTask, 'runs'>,
   { profile }: Sides,
   { lanes, maxExecutions = REDUCE_EXECUTIONS_MAX, journal, onProgress }: ShrinkOptions,
 ): ReduceOptions {

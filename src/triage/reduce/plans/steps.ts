@@ -76,7 +76,7 @@ export async function cutToMismatch(
 const ROW_GUESS_STEPS_MIN = 100
 
 /** A query's wrong row in a long script usually depends only on the writes that mention its key. */
-function guessStepsOfRow(steps: readonly Step[], row: Row | undefined): (readonly Step[])[] {
+export function guessStepsOfRow(steps: readonly Step[], row: Row | undefined): (readonly Step[])[] {
   return row && steps.length >= ROW_GUESS_STEPS_MIN ? [sliceToRow(steps, row)] : []
 }
 

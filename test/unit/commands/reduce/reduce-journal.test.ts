@@ -12,6 +12,7 @@ import { afterAll, beforeEach, expect, test } from 'vitest'
 import {
   openJournal,
   type ReduceJournalKey,
+  startsFromWholeCase,
 } from '../../../../src/commands/reduce/reduce-journal.js'
 import { UsageError } from '../../../../src/core/errors.js'
 import { createMasker } from '../../../../src/report/mask.js'
@@ -110,4 +111,15 @@ test('reports an unwritable path when the journal is opened', () => {
 test('no secret reaches the file', () => {
   open().about('x').remember('k1', { fails: false, instead: 'the password is hunter2' })
   expect(readFileSync(file, 'utf8')).not.toContain('hunter2')
+})
+
+test('only an unfinished journal of a release up to 0.3 starts from the whole case', () => {
+  expect(startsFromWholeCase(file, WHAT)).toBe(false)
+  open()
+  expect(startsFromWholeCase(file, WHAT)).toBe(false)
+  writeFileSync(file, readFileSync(file, 'utf8').replace(',"cut":true', ''))
+  expect(startsFromWholeCase(file, WHAT)).toBe(true)
+  expect(startsFromWholeCase(file, { ...WHAT, case: 'other' })).toBe(false)
+  open().finish()
+  expect(startsFromWholeCase(file, WHAT)).toBe(false)
 })
