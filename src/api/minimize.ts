@@ -16,12 +16,15 @@ export interface KeptCase {
 
 export interface MinimizeResult extends CallResult {
   readonly kept: readonly KeptCase[]
-  /** The paths of the cases that can be removed without losing a feature. */
+  /** The paths of the cases that can be removed without losing a feature, or that a limit leaves out. */
   readonly redundant: readonly string[]
   readonly deleted: readonly string[]
   /** The cases that could not run. They are kept too, and make the verdict `inconclusive`. */
   readonly notAnalyzed: readonly { readonly file: string; readonly reason: string }[]
+  /** The number of features that the kept cases have. */
   readonly featureCount: number
+  /** The features that `maxCases` or `maxTimeMs` gives up, the most common first. */
+  readonly lostFeatures: readonly string[]
 }
 
 /** Selects the cheapest cases that cover every feature, like `goldeneye corpus minimize`. Throws UsageError. */
@@ -41,7 +44,7 @@ export async function minimizeCorpus(
     deleted = [],
     ...result
   } = await minimizeFolders(paths, { ...flags, ignoresProcessSignals: true, yes: flags.delete })
-  const { kept = [], gone = [], broken = [], features } = selection ?? {}
+  const { kept = [], gone = [], broken = [], lost = [], features } = selection ?? {}
   return {
     ...(await finishCall(result, options.isPrinted ? 'stdout' : undefined)),
     kept: kept.map(({ file, pinned, alone }) => ({
@@ -53,5 +56,6 @@ export async function minimizeCorpus(
     deleted,
     notAnalyzed: broken.map(({ file, because }) => ({ file, reason: because })),
     featureCount: features?.after ?? 0,
+    lostFeatures: lost.map(({ feature }) => feature),
   }
 }

@@ -11,13 +11,14 @@ export interface DeletionResult {
   readonly problem?: string
 }
 
-/** Deletes the redundant cases if the user confirms, and a second run shows that no feature is lost. */
+/** Deletes the redundant cases if the user confirms, and a second run shows that no further feature is lost. */
 export async function confirmAndDelete(
   deletion: Deletion,
   observed: ObservedCorpus,
   { flags, print, signal }: MinimizeTask & { readonly signal: AbortSignal },
 ): Promise<DeletionResult> {
-  const { gone } = deletion
+  const { gone, lost } = deletion
+  const loss = lost.length > 0 ? pluralize(lost.length, 'feature') : undefined
   const count = (cases: readonly MinimizedFile[]): string =>
     pluralize(cases.flatMap(({ files }) => files).length, 'file')
   const stop = (message: string, problem?: string): DeletionResult => {
@@ -25,13 +26,14 @@ export async function confirmAndDelete(
     return { deleted: [], problem }
   }
   if (gone.length === 0) return stop('there is nothing to delete')
-  print.note(`${count(gone)} would be deleted (listed above)`)
+  print.note(`${count(gone)} would be deleted (listed above)${loss ? `, and ${loss} lost` : ''}`)
   if (!flags.yes && !(await askForConfirmation(`Delete ${count(gone)}?`, signal)))
     return stop('nothing was deleted')
   const problem = await verifyRemaining(deletion, observed)
   if (signal.aborted) return stop('nothing was deleted')
   if (problem !== undefined) return stop(`nothing was deleted: ${problem}`, problem)
-  print.note('ran the remaining cases again: they have every feature of the others')
+  const except = loss ? `, except for ${loss}` : ''
+  print.note(`ran the remaining cases again: they have every feature of the others${except}`)
   const deleted = gone.filter(deleteIfUnchanged)
   print.note(`deleted ${count(deleted)}`)
   for (const { file } of gone.filter((one) => !deleted.includes(one)))

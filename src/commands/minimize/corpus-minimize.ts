@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs'
+import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { findArchive } from '../../core/files/file-tree.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
@@ -11,6 +12,7 @@ import { type Inputs, printSkippedFiles } from '../shared/inputs/load-inputs.js'
 import { confirmAndDelete } from './confirm-deletion.js'
 import { copyCases } from './copy-cases.js'
 import { chooseCases } from './coverage/choose.js'
+import type { SelectionLimit } from './coverage/limit.js'
 import { describeCases, type MinimizedFile } from './minimize-files.js'
 import {
   buildSelectionReport,
@@ -38,7 +40,7 @@ export interface MinimizeOutcome extends CommandResult {
 
 /**
  * `goldeneye corpus minimize`: selects the cheapest cases that cover all features of the corpus.
- * Changes no case unless asked to. Throws UsageError.
+ * With a limit, selects those that cover most. Changes no case unless asked to. Throws UsageError.
  */
 export async function minimizeFolders(
   folders: readonly string[],
@@ -68,15 +70,16 @@ function observeAndConclude(
       for (const message of formatErrors(observed)) task.print.note(message)
       const outcome = await conclude(observed, signal)
       if (outcome.exitCode !== EXIT.agree) return outcome
-      const claims = [buildAnalysisClaim(files.length, observed.broken.length)]
+      const isLimited = (task.maxCases ?? task.maxTimeMs) !== undefined
+      const claims = [buildAnalysisClaim(files.length, observed.broken.length, isLimited)]
       return { ...outcome, ...requireEvidence({ ...outcome, claims }) }
     })
   return runToResult(work, task.flags)
 }
 
-function buildAnalysisClaim(caseCount: number, brokenCount: number): Claim {
+function buildAnalysisClaim(caseCount: number, brokenCount: number, isLimited: boolean): Claim {
   return {
-    what: 'the features of every case are kept',
+    what: `the features of every case are ${isLimited ? 'known' : 'kept'}`,
     verb: 'analyzed',
     unit: 'case',
     asked: caseCount,
@@ -93,8 +96,13 @@ async function selectFromCorpus(task: MinimizeTask): Promise<MinimizeOutcome> {
   const { roots, flags, print } = task
   const found = takeCases(await loadCorpus(roots), roots)
   return observeAndConclude(found, task, async (observed, signal) => {
-    const { choice, files } = chooseWithDependencies(pinIncomplete(found, observed), observed)
-    storeSelection(choice, files, observed)
+    const limit = resolveLimit(task, found.length - observed.broken.length)
+    // With a limit, the user accepts a loss, so a case that ran only in part competes like any other.
+    const pinned = limit ? found : pinIncomplete(found, observed)
+    const { choice, files } = chooseWithDependencies(pinned, observed, limit)
+    if (!limit) storeSelection(choice, files, observed)
+    if (limit && choice.kept.length === 0 && choice.lost.length > 0)
+      throw new UsageError('no case runs within --max-time', 'pass a longer time')
     const minimized = { ...observed, choice, files: new Map(files.map((one) => [one.file, one])) }
     const selection = buildSelectionReport(minimized)
     const outcome = { ...summarizeSelection(minimized), selection }
@@ -112,10 +120,14 @@ async function selectFromCorpus(task: MinimizeTask): Promise<MinimizeOutcome> {
       print.note('nothing was deleted, because the analysis is inconclusive')
       return { ...outcome, deleted: [] }
     }
-    const { deleted, problem } = await confirmAndDelete({ roots, kept, gone }, observed, {
-      ...task,
-      signal,
-    })
+    const { deleted, problem } = await confirmAndDelete(
+      { roots, kept, gone, lost: choice.lost },
+      observed,
+      {
+        ...task,
+        signal,
+      },
+    )
     if (problem === undefined) return { ...outcome, deleted: deleted.map(({ file }) => file) }
     return {
       ...outcome,
@@ -124,6 +136,16 @@ async function selectFromCorpus(task: MinimizeTask): Promise<MinimizeOutcome> {
       next: 'run the command again; if this recurs, put -- pin in the cases to keep',
     }
   })
+}
+
+/** A share refers to the analyzed cases, and allows at least one. */
+function resolveLimit(
+  { maxCases, maxTimeMs: ms }: MinimizeTask,
+  caseCount: number,
+): SelectionLimit | undefined {
+  if (maxCases === undefined) return ms === undefined ? undefined : { ms }
+  const { count, isPercent } = maxCases
+  return { ms, cases: isPercent ? Math.max(1, Math.floor((caseCount * count) / 100)) : count }
 }
 
 function takeCases(inputs: Inputs, roots: readonly string[]): readonly MinimizedFile[] {

@@ -2,6 +2,7 @@ import { accessSync, constants, unlinkSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import { loadCorpus } from '../corpus/corpus-folder.js'
+import type { LostFeature } from './coverage/choose.js'
 import { describeCases, hashFiles, type MinimizedFile } from './minimize-files.js'
 import type { ObservedCorpus } from './minimize-observe.js'
 
@@ -9,6 +10,8 @@ export interface Deletion {
   readonly roots: readonly string[]
   readonly kept: readonly MinimizedFile[]
   readonly gone: readonly MinimizedFile[]
+  /** The features that the user's limit gives up. */
+  readonly lost: readonly LostFeature[]
 }
 
 /**
@@ -16,7 +19,7 @@ export interface Deletion {
  * the deletion is not safe, or undefined if it is.
  */
 export async function verifyRemaining(
-  { roots, kept, gone }: Deletion,
+  { roots, kept, gone, lost: accepted }: Deletion,
   observed: ObservedCorpus,
 ): Promise<string | undefined> {
   const without = new Set(gone.flatMap(({ files }) => files.map((file) => resolve(file))))
@@ -31,6 +34,7 @@ export async function verifyRemaining(
   const again = await observed.rerun(kept.filter((one) => observed.get(one)))
   if (again.broken[0]) return again.broken[0].error.message
   const covered = new Set(kept.flatMap((one) => observed.get(one)?.features ?? []))
+  for (const { feature } of accepted) covered.add(feature)
   for (const { file, features } of wanted) {
     const lost = features.find((feature) => !covered.has(feature))
     if (lost !== undefined)

@@ -6,9 +6,10 @@ import { LAUNCHER } from '../../core/launcher.js'
 import type { CommandResult } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
 import type { Candidate } from './coverage/candidate.js'
-import type { CorpusSelection, KeptCase } from './coverage/choose.js'
+import type { CorpusSelection, KeptCase, LostFeature } from './coverage/choose.js'
 import type { MinimizedFile } from './minimize-files.js'
 import type { ObservedCorpus } from './minimize-observe.js'
+import { describeGap } from './selection.js'
 
 export interface MinimizedCorpus extends ObservedCorpus {
   readonly choice: CorpusSelection
@@ -34,7 +35,10 @@ export function formatSelection(minimized: MinimizedCorpus): string {
       .join('  ')
   }
   const stay = `${pluralize(kept.length, 'case')} ${kept.length === 1 ? 'is kept' : 'are kept'}`
-  const go = `${pluralize(gone.length, 'case')} can be removed without losing any feature:`
+  const why = isLossy(minimized)
+    ? `${gone.length === 1 ? 'is' : 'are'} left out to meet the limit`
+    : 'can be removed without losing any feature'
+  const go = `${pluralize(gone.length, 'case')} ${why}:`
   return [
     ...(kept.length > 0
       ? ['', `${stay}${kept.length > LISTED_MAX ? '' : ', each with its unique features'}:`]
@@ -54,9 +58,47 @@ export function formatSelection(minimized: MinimizedCorpus): string {
       gone.flatMap((one) => [line(one), ...listParts(one, minimized)]),
       gone.map(({ name }) => name),
     ),
+    ...formatLostFeatures(minimized.choice.lost),
   ]
     .join('\n')
     .trimStart()
+}
+
+function formatLostFeatures(lost: readonly LostFeature[]): readonly string[] {
+  if (lost.length === 0) return []
+  const more = lost.length - LISTED_MAX
+  return [
+    '',
+    `${pluralize(lost.length, 'feature')} ${lost.length === 1 ? 'is lost' : 'are lost, the most common first'}:`,
+    ...lost.slice(0, LISTED_MAX).map(({ feature, cases: [first, ...others] }) => {
+      const also = others.length > 0 ? ` and ${pluralize(others.length, 'other case')}` : ''
+      return `  ${feature}  in ${first}${also}`
+    }),
+    ...(more > 0 ? [`  and ${more} more; --json lists every feature`] : []),
+  ]
+}
+
+/** The cases that are left out although their features are not all known. Only a limit leaves them out. */
+function listPartial(minimized: MinimizedCorpus) {
+  return minimized.choice.gone.flatMap(({ name }) => {
+    const one = minimized.files.get(name)
+    const because = one && describeGap(one, minimized)
+    return because === undefined ? [] : [{ file: name, because }]
+  })
+}
+
+function isLossy(minimized: MinimizedCorpus): boolean {
+  return minimized.choice.lost.length > 0 || listPartial(minimized).length > 0
+}
+
+function describeLoss(minimized: MinimizedCorpus): readonly string[] {
+  const { lost } = minimized.choice
+  const single = lost.filter(({ cases }) => cases.length === 1).length
+  const { length: partial } = listPartial(minimized)
+  return [
+    lost.length > 0 && `${pluralize(lost.length, 'feature')}, ${single} of them from a single case`,
+    partial > 0 && `the unknown features of ${pluralize(partial, 'case')} that ran only in part`,
+  ].flatMap((line) => line || [])
 }
 
 /** Returns the lines if they are few, and otherwise the number of these cases in each folder. */
@@ -95,9 +137,16 @@ export function summarizeSelection(minimized: MinimizedCorpus): CommandResult {
   }
   return {
     exitCode: EXIT.agree,
-    conclusion: `${choice.gone.length} of ${pluralize(all.length, 'case')} redundant`,
+    conclusion: `${choice.gone.length} of ${pluralize(all.length, 'case')} ${isLossy(minimized) ? 'left out' : 'redundant'}`,
     rows: [
-      ['features', [`${choice.featuresBefore} before = ${choice.featuresAfter} after`]],
+      [
+        'features',
+        [
+          `${choice.featuresBefore} before ${choice.lost.length > 0 ? '→' : '='} ${choice.featuresAfter} after`,
+        ],
+      ],
+      ['lost', describeLoss(minimized)],
+      ['limit', choice.isOverLimit ? ['the pinned cases alone exceed it, and are kept'] : []],
       [
         'cases',
         [`${all.length} → ${kept.length}${pinned > 0 ? `, ${pinned} of them pinned` : ''}`],
@@ -145,6 +194,8 @@ export function buildSelectionReport(minimized: MinimizedCorpus) {
       return { ...facts(candidate), pinned, alone }
     }),
     gone: choice.gone.map(facts),
+    lost: choice.lost,
+    partial: listPartial(minimized),
     broken: broken.map(({ file, error }) => ({ file, because: error.message })),
   }
 }

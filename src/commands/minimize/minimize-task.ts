@@ -30,6 +30,8 @@ export function resolveMinimizeTask(folders: readonly string[], flags: MinimizeF
     flags,
     roots,
     index: flags.index ?? join(resolveReportsFolder(flags), 'corpus-features.ndjson'),
+    maxCases: read('maxCases'),
+    maxTimeMs: read('maxTime'),
     workers: read('workers'),
     timeoutMs: read('timeout'),
     extensionDirectory: resolveSetting(
@@ -46,6 +48,11 @@ function rejectConflictingFlags({ to, merge, yes, ...flags }: MinimizeFlags): vo
   const given = [to && '--to', flags.delete && '--delete', merge && '--merge'].filter(Boolean)
   if (given.length > 1)
     throw new UsageError(`${given.join(' and ')} cannot be used together`, 'pass only one of them')
+  if (merge && (flags.maxCases ?? flags.maxTime) !== undefined)
+    throw new UsageError(
+      '--merge cannot be used with --max-cases or --max-time',
+      'merge first, then minimize the result',
+    )
   if (yes && !flags.delete)
     throw new UsageError('--yes requires --delete', 'add --delete, or omit --yes')
 }

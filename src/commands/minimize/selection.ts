@@ -1,6 +1,7 @@
 import type { Candidate } from './coverage/candidate.js'
 import { type CorpusSelection, chooseCases } from './coverage/choose.js'
 import { findSkippedStatement } from './coverage/gaps.js'
+import type { SelectionLimit } from './coverage/limit.js'
 import { computeCaseWeights } from './coverage/weight.js'
 import { pinDependencies } from './dependencies.js'
 import type { MinimizedFile } from './minimize-files.js'
@@ -13,12 +14,14 @@ import type { ObservedCorpus } from './minimize-observe.js'
 export function chooseWithDependencies(
   files: readonly MinimizedFile[],
   observed: ObservedCorpus,
+  limit?: SelectionLimit,
 ): { readonly choice: CorpusSelection; readonly files: readonly MinimizedFile[] } {
-  const choice = chooseCases(buildCandidates(files, observed, ({ pinned }) => pinned !== undefined))
+  const candidates = buildCandidates(files, observed, ({ pinned }) => pinned !== undefined)
+  const choice = chooseCases(candidates, limit)
   const next = pinDependencies(files, new Set(choice.gone.map(({ name }) => name)), observed)
   return next.every((one, at) => one === files[at])
     ? { choice, files }
-    : chooseWithDependencies(next, observed)
+    : chooseWithDependencies(next, observed, limit)
 }
 
 /** Pins the cases that ran only in part, because the features of the rest are unknown. */
@@ -27,11 +30,16 @@ export function pinIncomplete(
   observed: ObservedCorpus,
 ): readonly MinimizedFile[] {
   return files.map((one) => {
-    const seen = observed.get(one)
-    const gap = seen?.gapLine === undefined ? one.loaded && findSkippedStatement(one.loaded) : seen
-    if (one.pinned || !gap) return one
-    return { ...one, pinned: `line ${gap.gapLine} could not run: ${gap.gapReason}` }
+    const gap = describeGap(one, observed)
+    return one.pinned || !gap ? one : { ...one, pinned: gap }
   })
+}
+
+/** Says why a case ran only in part, if it did. */
+export function describeGap(one: MinimizedFile, observed: ObservedCorpus): string | undefined {
+  const seen = observed.get(one)
+  const gap = seen?.gapLine === undefined ? one.loaded && findSkippedStatement(one.loaded) : seen
+  return gap && `line ${gap.gapLine} could not run: ${gap.gapReason}`
 }
 
 /** A case with requirements is skipped on some servers, so it never replaces a case without any. */
@@ -54,6 +62,7 @@ export function buildCandidates(
     name: file.file,
     features: observed.features.filter((feature) => !(hasNeeds && portable.has(feature))),
     weight: weights[at] ?? 1,
+    ms: observed.ms,
     isPinned: isPinned(file),
     wasKept: index.wasKept(file.key),
     age: index.ageOf(file.key),

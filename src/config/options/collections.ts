@@ -15,7 +15,7 @@ import {
   TIMEOUT,
   WORKERS_MAX,
 } from './shared.js'
-import { countType, LIST } from './value-types.js'
+import { COUNT_OR_PERCENT, countType, durationType, LIST } from './value-types.js'
 
 const CORPUS = { '[folder...]': 'folders and case files (default: corpus)' } satisfies Flags
 
@@ -76,7 +76,7 @@ export const COLLECTIONS = {
       '--delete': {
         description: 'delete the redundant cases, after confirmation',
         api: {
-          /** Deletes the redundant cases, without a prompt, if a second run confirms that no feature is lost. */
+          /** Deletes the redundant cases, without a prompt, if a second run confirms that the others have the reported features. */
           delete: true,
         },
       },
@@ -84,6 +84,25 @@ export const COLLECTIONS = {
       '--merge <folder...>': {
         description: 'add the cases from these folders that cover new features',
         type: LIST,
+      },
+      Limits: '',
+      '--max-cases <n>': {
+        description:
+          'keep at most this many cases, or a share such as 25%, even if features are lost',
+        type: COUNT_OR_PERCENT,
+        api: {
+          /** Keeps at most this many cases, or a share such as `'25%'`, even if features are lost. */
+          maxCases: true,
+        },
+      },
+      '--max-time <time>': {
+        description:
+          'keep only what standalone DuckDB runs in this time, even if features are lost',
+        type: durationType(),
+        api: {
+          /** Keeps only what standalone DuckDB runs in this time, even if features are lost. */
+          maxTimeMs: true,
+        },
       },
       Execution: '',
       '--workers <n>': {

@@ -83,6 +83,24 @@ export function countType({ min = 1, max = Number.MAX_SAFE_INTEGER } = {}) {
   }
 }
 
+/** A number of things, or a share of them such as `25%`. */
+export const COUNT_OR_PERCENT = {
+  parse(given: string | number, flag: string) {
+    const [, digits, sign] = /^(\d+)(%?)$/.exec(String(given)) ?? []
+    const [count, isPercent] = [Number(digits), sign === '%']
+    if (count >= 1 && !(isPercent && count > 100)) return { count, isPercent }
+    throw new UsageError(
+      `${flag} ${given} is not a positive whole number or a percentage`,
+      `pass a number such as ${flag} 20, or a share up to 100%, such as ${flag} 25%`,
+    )
+  },
+  config: textOrNumber,
+  api: z.union(
+    [positiveInteger, z.templateLiteral([z.number(), '%'])],
+    'a positive integer or a percentage',
+  ),
+}
+
 /** Parses to milliseconds. A number means seconds in the config file, and milliseconds in the API. */
 export function durationType(minMs = 1) {
   return {

@@ -4,6 +4,8 @@ export interface Candidate {
   readonly features: readonly string[]
   /** The cost of keeping the case, greater than 0 (see weight.ts). */
   readonly weight: number
+  /** The run time, which only a time limit uses. */
+  readonly ms?: number
   /**
    * Whether the case is kept regardless of coverage: regressions, known differences, and cases
    * marked with `-- pin`.

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../core/group-by.js'
 import {
   type Candidate,
   type IndexedCandidate,
@@ -5,6 +6,7 @@ import {
   indexCandidates,
 } from './candidate.js'
 import { completeCover, type FeatureCover, sumCoverWeight, updateCover } from './cover.js'
+import { coverWithinLimit, isWithinLimit, type SelectionLimit } from './limit.js'
 
 export interface KeptCase {
   readonly candidate: Candidate
@@ -12,13 +14,23 @@ export interface KeptCase {
   readonly alone: readonly string[]
 }
 
+export interface LostFeature {
+  readonly feature: string
+  /** The names of the cases that have it. */
+  readonly cases: readonly string[]
+}
+
 export interface CorpusSelection {
   readonly kept: readonly KeptCase[]
   /** Sorted by name. */
   readonly gone: readonly Candidate[]
   readonly featuresBefore: number
-  /** The number of distinct features in the kept cases. It always equals `featuresBefore`. */
+  /** The number of distinct features in the kept cases. Without a limit, it equals `featuresBefore`. */
   readonly featuresAfter: number
+  /** The features that no kept case has, the most common first. */
+  readonly lost: readonly LostFeature[]
+  /** Set if the pinned cases alone exceed the limit. */
+  readonly isOverLimit: boolean
 }
 
 /** A new selection replaces the previous one only if it costs less than this fraction of it. */
@@ -26,16 +38,42 @@ const WORTH_A_CHANGE = 0.9
 
 /**
  * Selects a cheap set of cases that covers all features. The previous selection stays unless a new
- * one is at least 10% cheaper.
+ * one is at least 10% cheaper. If that set exceeds the limit, selects the cases that cover most within it.
  */
-export function chooseCases(candidates: readonly Candidate[]): CorpusSelection {
+export function chooseCases(
+  candidates: readonly Candidate[],
+  limit: SelectionLimit = {},
+): CorpusSelection {
   const { items, names } = indexCandidates(candidates)
   const nothing: FeatureCover = { items: [], counts: new Int32Array(names.length) }
   const pinned = items.filter(({ candidate }) => candidate.isPinned)
   const free = items.filter(({ candidate }) => !candidate.isPinned)
   const { counts } = updateCover(nothing, { taken: pinned })
   const cover = findStableCover(free, { items: [], counts })
-  return buildSelectionFromCover({ items, names }, { ...cover, items: [...pinned, ...cover.items] })
+  const complete = { ...cover, items: [...pinned, ...cover.items] }
+  const chosen = isWithinLimit(complete.items, limit)
+    ? complete
+    : coverWithinLimit(free, { items: pinned, counts }, limit)
+  return {
+    ...buildSelectionFromCover({ items, names }, chosen),
+    lost: listLostFeatures({ items, names }, chosen),
+    isOverLimit: !isWithinLimit(pinned, limit),
+  }
+}
+
+function listLostFeatures(
+  { items, names }: IndexedCandidates,
+  { counts }: FeatureCover,
+): readonly LostFeature[] {
+  const uses = items.flatMap(({ candidate: { name }, features }) =>
+    Array.from(
+      features.filter((one) => counts[one] === 0),
+      (one) => ({ one, name }),
+    ),
+  )
+  return [...groupBy(uses, ({ one }) => names[one] ?? '')]
+    .map(([feature, all]) => ({ feature, cases: all.map(({ name }) => name).sort() }))
+    .sort((a, b) => b.cases.length - a.cases.length || (a.feature < b.feature ? -1 : 1))
 }
 
 function findStableCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {

@@ -506,3 +506,42 @@ test('--merge copies the setup of a new case', async () => {
   await minimize(folder, { merge: [newFolder({ 'schema.sql': WRITES, 'q/a.sql': 'FROM t;' })] })
   expect(filesIn(join(folder, 'corpus'))).toEqual(['all.sql', 'q/a.sql', 'schema.sql'])
 })
+
+test('a limit keeps the pinned cases and the best others, and says what is lost', async () => {
+  const folder = newFolder(
+    inCorpus({
+      'all.sql': `${WRITES}SELECT sum(k) FROM t;\n`,
+      'partial.sql': 'SELECT no_such_function(1);\n',
+      'rare.sql': "SELECT reverse('a');\n",
+      'regressions/held.sql': 'SELECT 1;\n',
+    }),
+  )
+  const { stdout } = await minimize(folder, { maxCases: '50%', quiet: false })
+  expect(stdout).toContain('2 cases are left out to meet the limit')
+  expect(stdout).toContain('function:reverse  in /corpus/rare.sql')
+  expect(stdout).toContain('the unknown features of 1 case that ran only in part')
+  expect(stdout).not.toMatch(/redundant|without losing/)
+  const over = await minimize(folder, { maxCases: '1', json: true })
+  expect(JSON.parse(over.stdout)).toMatchObject({
+    kept: [{ file: '/corpus/regressions/held.sql' }],
+    partial: [{ file: '/corpus/partial.sql' }],
+  })
+  const deleted = await minimize(folder, { maxCases: '2', delete: true, yes: true, quiet: false })
+  expect(deleted.stderr).toMatch(/2 files would be deleted \(listed above\), and \d+ features lost/)
+  expect(filesIn(join(folder, 'corpus'))).toEqual(['all.sql', 'regressions/held.sql'])
+})
+
+test('a time limit that no case meets deletes nothing', async () => {
+  const folder = newFolder(inCorpus({ 'a.sql': 'SELECT sum(hash(range)) FROM range(5000000);\n' }))
+  await expect(minimize(folder, { maxTime: '1ms', delete: true, yes: true })).rejects.toThrow(
+    'no case runs within --max-time',
+  )
+  expect(filesIn(join(folder, 'corpus'))).toEqual(['a.sql'])
+})
+
+test.each<MinimizeFlags>([
+  ...['0', '0%', '101%', '1.5', 'half'].map((maxCases) => ({ maxCases })),
+  { maxCases: '2', merge: ['other'] },
+])('rejects the limit %j', (flags) => {
+  expect(() => resolveMinimizeTask(['corpus'], flags)).toThrow(/--max-cases/)
+})

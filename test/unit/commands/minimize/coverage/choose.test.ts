@@ -99,7 +99,14 @@ describe('selection', () => {
   })
 
   test('handles an empty corpus and cases without features', () => {
-    expect(chooseCases([])).toEqual({ kept: [], gone: [], featuresBefore: 0, featuresAfter: 0 })
+    expect(chooseCases([])).toEqual({
+      kept: [],
+      gone: [],
+      featuresBefore: 0,
+      featuresAfter: 0,
+      lost: [],
+      isOverLimit: false,
+    })
     expect(kept(chooseCases([candidate('empty', '')]))).toEqual([])
   })
 })
@@ -204,3 +211,44 @@ function randomCorpus(
     return { ...candidate(`c${at}`, '', { weight }), features: [...features] }
   })
 }
+
+describe('with a limit', () => {
+  const corpus = [
+    candidate('common', 'ab', { ms: 10 }),
+    candidate('half', 'a', { ms: 2 }),
+    candidate('other half', 'b', { ms: 2 }),
+    candidate('rare', 'xyz', { ms: 5 }),
+  ]
+
+  test('prefers common features to a larger number of rare ones, and lists what is lost', () => {
+    const choice = chooseCases(corpus, { cases: 1 })
+    expect(kept(choice)).toEqual(['common'])
+    expect(choice.lost).toEqual([...'xyz'].map((feature) => ({ feature, cases: ['rare'] })))
+  })
+
+  test('fills a time limit with quick cases, or with one better case', () => {
+    expect(kept(chooseCases(corpus, { ms: 9 }))).toEqual(['half', 'other half', 'rare'])
+    const uneven = [candidate('quick', 'xy', { ms: 0 }), candidate('slow', 'abcde', { ms: 10 })]
+    expect(kept(chooseCases(uneven, { ms: 10, cases: 1 }))).toEqual(['slow'])
+  })
+
+  test('changes nothing if all features fit', () => {
+    expect(chooseCases(corpus, { cases: 3 })).toEqual(chooseCases(corpus))
+  })
+
+  test('keeps every pinned case, exceeds the limit only for them, and accounts for every feature', () =>
+    fc.assert(
+      fc.property(anyCorpus, fc.integer({ min: 1, max: 6 }), (all, cases) => {
+        const choice = chooseCases(all, { cases })
+        const pinned = all.filter(({ isPinned }) => isPinned).map(({ name }) => name)
+        expect(kept(choice)).toEqual(expect.arrayContaining(pinned))
+        expect(choice.kept.length).toBeLessThanOrEqual(Math.max(cases, pinned.length))
+        expect(choice.isOverLimit).toBe(pinned.length > cases)
+        const covered = new Set(choice.kept.flatMap((one) => one.candidate.features))
+        const missing = new Set(
+          all.flatMap(({ features }) => features).filter((one) => !covered.has(one)),
+        )
+        expect(new Set(choice.lost.map(({ feature }) => feature))).toEqual(missing)
+      }),
+    ))
+})
