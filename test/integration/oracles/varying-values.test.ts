@@ -81,7 +81,7 @@ test.each([
 
 test('a column that is NULL at random for no visible reason excuses only itself', async () => {
   // Two runs must not have the same values in other rows, or it is unknown which column varies.
-  const coin = 'json_extract_string(to_json([uuid()]), CAST(random() AS INTEGER))'
+  const coin = 'json_extract_string(json_array(i), CAST(random() AS INTEGER))'
   const script = `CREATE TABLE t AS SELECT i, ${coin} AS x, now() AS made FROM range(99) AS s(i)`
   expect(await judge(script, {})).toBe('')
   expect(await judge(script, { 'now()': 'NULL::TIMESTAMPTZ' })).toBe('state')
