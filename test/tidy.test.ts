@@ -199,7 +199,7 @@ const SQL_READING: readonly (readonly [
     /(?:\b(?:insert|update|delete|merge|truncate)(?:\||',\s+'| )){2}(?:insert|update|delete|merge|truncate)\b/i,
     [
       // Command tags, log text and names of actions, which are not statements.
-      'src/cases/import/psql/transcript.ts',
+      'src/cases/import/paste/transcript.ts',
       'src/compare/tags.ts',
       'src/generate/writes/migrations.ts',
       'src/generate/dimensions/ordinary-writes.ts',

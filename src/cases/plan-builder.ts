@@ -35,6 +35,8 @@ export interface Place {
   readonly mainLine: number
   /** The database that the script is connected to. */
   readonly database?: string
+  /** The error message that a pasted session shows after the statement. */
+  readonly shownError?: string
 }
 
 export type PlaceAt = (offset: number) => Place
@@ -68,6 +70,13 @@ export class PlanBuilder {
   /** Sessions that so far appear only in a `@cancel`, with its position. */
   private readonly onlyCancelled = new Map<string, Place>()
 
+  /** Whether each session that has sent a statement to a database is still connected to it. */
+  private readonly connections = new Map<string, boolean>()
+
+  get sessionName(): string {
+    return this.current ?? DEFAULT_SESSION
+  }
+
   get sessions(): readonly SessionSpec[] {
     return [...this.nodes].map(([name, node]) => {
       const driver = this.drivers.get(name)
@@ -87,7 +96,35 @@ export class PlanBuilder {
       this.fail(place, `there is no session ${session} to cancel`, CANCEL_HINT)
   }
 
+  /** Unlike `@session`, this adds the session to the plan only if it sends a statement. */
+  useSession(session: string): void {
+    this.current = session
+  }
+
+  /** Closes the current session, which its next statement opens again. Returns false if it is not connected. */
+  disconnect(place: Place): boolean {
+    const key = `${this.sessionName} ${place.database}`
+    if (!this.connections.get(key)) return false
+    this.connections.set(key, false)
+    this.places.push(place)
+    this.steps.push({ kind: 'close', session: this.session() })
+    return true
+  }
+
+  /** Notes an error that the input shows after the last statement. */
+  showError(shownError: string): void {
+    const at = this.steps.findLastIndex(({ kind }) => kind === 'statement')
+    const place = this.places[at]
+    if (place) this.places[at] = { shownError, ...place }
+  }
+
   push(sql: string, place: Place, manner: StatementOptions = {}): void {
+    const key = `${this.sessionName} ${place.database}`
+    if (this.connections.get(key) === false) {
+      this.places.push(place)
+      this.steps.push({ kind: 'open', session: this.session() })
+    }
+    this.connections.set(key, true)
     this.places.push(place)
     const statement = {
       sql,
@@ -259,6 +296,7 @@ export class PlanBuilder {
   private sessionStep(kind: 'open' | 'close' | 'cancel', session: string, place: Place): void {
     this.assertNothingPending(`@${kind}`)
     this.declare(session)
+    if (kind !== 'cancel') this.connections.delete(`${session} ${place.database}`)
     this.places.push(place)
     this.steps.push({ kind, session })
   }

@@ -17,6 +17,10 @@ export interface SourceStatement extends SourcePlace {
   /** The text that a client sent, if its steps differ from it in more than `written` shows. */
   readonly recorded?: string
   readonly original?: OriginalForm
+  /** The result that a test file states. */
+  readonly expected?: 'error' | { readonly rows: string } | { readonly count: number }
+  /** The error message that a pasted session shows after it. */
+  readonly shownError?: string
 }
 
 /** A statement that DuckDB needs translated, but that has the same meaning on any server that accepts it. */
@@ -26,6 +30,8 @@ export interface OriginalForm {
   readonly params?: readonly Parameter[]
   /** The SQL of its steps. If they have been changed since, for example to hide a secret, the original is not sent. */
   readonly translation: readonly string[]
+  /** It creates a table with a storage clause such as `USING columnstore`, which the translation does not test. */
+  readonly hasOwnStorage?: boolean
 }
 
 /** The possible results of an input statement. If it became several steps, the result latest in this list counts. */

@@ -122,6 +122,12 @@ export function listRemarks(
       'info',
     ],
     [
+      'Both sides contradict the file',
+      (input.contradictions ?? []).map(formatFailure),
+      '! both sides contradict ',
+      'info',
+    ],
+    [
       'Not sent as written',
       formatGroups({ groups: input.translated ?? [] }, 'compared', placesMax),
       'translated: ',

@@ -68,9 +68,7 @@ function listIdleMutants({ stated, checks }: RunEvidence): readonly Claim[] {
 function buildCaseClaims({ finished, notRun }: RunEvidence): readonly Claim[] {
   const cases = finished.filter(({ workload }) => !isSmokeCheck(workload))
   if (cases.length === 0) return []
-  const judged = cases.filter(({ verdicts }) =>
-    verdicts.some(({ verdict }) => verdict !== 'inconclusive'),
-  )
+  const judged = cases.filter(isJudged)
   // An optional workload that is not configured has no cases, and neither do skipped smoke checks.
   const missed = notRun.filter(({ isOptional, workload }) => !isOptional && !isSmokeCheck(workload))
   const asked = cases.length + missed.length
@@ -80,6 +78,17 @@ function buildCaseClaims({ finished, notRun }: RunEvidence): readonly Claim[] {
   return [
     { what: 'the results are correct', unit: 'case', asked, verified: judged.length, ...cause },
   ]
+}
+
+/** Oracles agree on a case whose statements were all skipped, but have checked no result. */
+function isJudged(one: EventOf<'case-finished'>): boolean {
+  const isUnsent =
+    one.executedOnBoth + one.failedOnBoth === 0 &&
+    one.skipped.length > 0 &&
+    one.clients.length === 0
+  return one.verdicts.some(
+    ({ verdict }) => verdict === 'mismatch' || (verdict === 'agree' && !isUnsent),
+  )
 }
 
 const FAULT_ADVICE = 'see "How faults are verified" in docs/reference/faults.md'

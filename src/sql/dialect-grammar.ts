@@ -61,6 +61,10 @@ TargetOptAlias <- 'ONLY'? BaseTableName 'AS'? ColId?
 TruncateStatement <- 'TRUNCATE' 'TABLE'? 'ONLY'? BaseTableName
 AlterTableStmt <- 'TABLE' IfExists? 'ONLY'? BaseTableName List(AlterTableOptions)
 ColumnDefinition <- DottedIdentifier (GeneratedColumn / (Type? GeneratedColumn?)) ConstraintNameClause? ColumnConstraint*
+CreateColumnList <- Parens(CreateTableColumnList?) PartitionSortedOptions? TableMethod? WithList?
+CreateTableAs <- IdentifierList? PartitionSortedOptions? TableMethod? WithList? 'AS' Statement WithData?
+TableMethod <- 'USING' ColLabel
+SubqueryAny <- 'ANY' / 'SOME'
 PositionExpression <- 'POSITION' Parens(BaseExpression 'IN' BaseExpression)
 `
 

@@ -230,6 +230,22 @@ describe('a file that lost its point is inconclusive in every command', () => {
     expect(older).toContain('after the next --update')
   })
 
+  test('a query depends on a skipped write, or is only in prose', async () => {
+    const setup = 'CREATE TABLE t (k integer);\nINSERT INTO t VALUES (1);\n'
+    const place = createProject({
+      'skipped.sql': `${setup}UPDATE t SET k = length(to_char(k, '9'));\nSELECT k FROM t;\n`,
+      'prose.sql': `\`\`\`sql\n${setup}\`\`\`\nThen \`SELECT k FROM t\` is wrong.\n`,
+    })
+    const { flags } = await startRelay()
+    expect(await record(place, flags, 3)).toMatch(/skipped\.sql:3|prose\.sql:5/)
+    await expectExit(place, ['check', ...flags], 3)
+
+    const manifest = join(place.folder, 'corpus/expected/goldeneye-suite.json')
+    const older = readFileSync(manifest, 'utf8').replaceAll(/("translation": ?)3/g, '$12')
+    writeFileSync(manifest, older)
+    expect(await expectExit(place, ['check', ...flags], 0)).toContain('after the next --update')
+  })
+
   test('the server rejects its writes', async () => {
     const place = createProject({ 'transfer.sql': TRANSFER })
     const relay = await startRelay((sql) => (/^(?:UPDATE|DELETE)/.test(sql) ? UNSUPPORTED : sql))

@@ -55,14 +55,15 @@ export class DatabaseChoice {
   }
 
   /** Keeps the records that name the chosen database or none. The others are counted in `skips`. */
-  select<T extends Pick<TraceRecord, 'database' | 'sql'> & SourcePlace>(
+  select<T extends Pick<TraceRecord, 'database' | 'sql'> & SourcePlace & { isStatement?: boolean }>(
     records: readonly T[],
     skips: SkipCount,
   ): readonly T[] {
     const chosen = this.chosen()
-    return records.filter(({ database, sql, line, file }) => {
+    return records.filter(({ database, sql, line, file, isStatement = true }) => {
       const isOwn = database === undefined || database === chosen
-      if (!isOwn) skips.add('was sent to another database', sql, { line, file })
+      if (!isOwn && isStatement)
+        skips.add('was sent to another database', sql, { line, file, isElsewhere: true })
       return isOwn
     })
   }

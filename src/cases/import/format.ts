@@ -1,9 +1,11 @@
 import { basename } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import { LAUNCHER } from '../../core/launcher.js'
+import { startsWithSql } from './paste/sql-start.js'
+import { hasOwnStatement, isTranscript } from './paste/transcript.js'
 import { hasCaseTitle } from './plain-sql.js'
 import type { Origin } from './postgres/origin.js'
-import { isTranscript, startsWithSql } from './psql/transcript.js'
+import { isMarkdown } from './psql/script-source.js'
 import type { RecordSource } from './record-source.js'
 import { isContainerLog, unwrapContainerLog } from './server-log/container.js'
 import { CSVLOG } from './server-log/entries.js'
@@ -128,7 +130,9 @@ function isSqlLogicTest(head: string): boolean {
     /^[a-z][a-z_-]*(?:\s[^;(]*)?$/.test(first) || /^(?:statement|query) /.test(first)
   return (
     isDirective &&
-    /^(?:statement (?:ok|error|maybe|count \d+)|query (?:error|[TIRBDP?]+))(?:\s|$)/m.test(head)
+    /^(?:statement (?:ok|error|maybe|count \d+)|query (?:error|[TIRBDP?]+))(?:\s|$)|^query\r?\n(?:.+\r?\n)+?----/m.test(
+      head,
+    )
   )
 }
 
@@ -149,7 +153,7 @@ export function findReaderByName(path: string): Reader | undefined {
 export function findReaderByContent(text: string): Reader | undefined {
   const head = text.slice(0, HEAD_LENGTH)
   const isLog = (reader: Reader) => 'open' in reader
-  const isScript = startsWithStatement(head)
+  const isScript = startsWithStatement(head) || hasOwnStatement(head)
   const log = isContainerLog(head) ? unwrapContainerLog(head) : head
   return READERS.find((reader) =>
     isLog(reader) ? !isScript && reader.matches(log) : reader.matches(head),
@@ -176,7 +180,7 @@ export function chooseReader(
   if (
     byContent === SCRIPT &&
     byName?.format === 'test' &&
-    (!text.includes(';') || /^(?:statement|query) /m.test(text))
+    (!text.includes(';') || /^(?:statement |query\b)/m.test(text))
   )
     return byName
   const reader = byContent ?? byName
@@ -184,7 +188,7 @@ export function chooseReader(
   const hasLabels = detectLinePrefix(text.slice(0, HEAD_LENGTH).split('\n')) !== undefined
   if (logLinePrefix !== undefined || hasLabels || /\p{Lu}: {2}\S/u.test(text.slice(0, HEAD_LENGTH)))
     return STDERR_LOG
-  if (isStandardInput(path)) return SCRIPT
+  if (isStandardInput(path) || isMarkdown(path)) return SCRIPT
   throw new UsageError(
     `${path}: the format of this file is not recognized.`,
     hasStatementLine(text)

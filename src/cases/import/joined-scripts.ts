@@ -58,6 +58,7 @@ function convertFiles(script: ScriptSteps, files: readonly (ScriptPart & ScriptF
     found: script.found,
     skipped: script.skipped(),
     remarks: script.remarks(),
+    reading: script.reading(),
     foreignKeys: script.listForeignKeys(),
     lines: parts.flatMap(({ lines }) => lines),
     sources: parts.flatMap(({ sources }) => sources),

@@ -121,6 +121,12 @@ function validateLoadedCase(loaded: LoadedCase, name: string, log?: LogFormatRea
   if (statementsOf(loaded.case.plan).length > 0 || loaded.isTest) return loaded
   const skipped = loaded.skipped.find(({ unit }) => unit === 'statement')
   const message = `${name}: no statements to run.`
+  const prose = loaded.reading?.doubts?.find(({ kind }) => kind === 'prose')
+  if (prose && !skipped)
+    throw new UsageError(
+      `${name}: no statements to run: line ${prose.line} has SQL, but only in prose or in a program.`,
+      'Copy the statements to lines of their own, each with a semicolon.',
+    )
   if (!skipped)
     throw log ? new EmptyLogError(message, log.howToLog) : new UsageError(message, KNOWN_FORMATS)
   throw new AllSkippedError(
@@ -184,7 +190,7 @@ function loadSqlLogicTest(text: string, path: string, options: LoadOptions): Loa
   const repository = testData === undefined ? findRepository(path) : resolve(testData)
   const variables = Object.entries(environment).map(([name, value = '']) => [name, value] as const)
   const found = convertSqlLogicTest(text, path, { repository, environment: new Map(variables) })
-  return { ...found, isTest: true }
+  return { ...found, isTest: true, reading: { form: 'test' } }
 }
 
 async function loadRecords(
@@ -212,6 +218,7 @@ async function loadRecords(
     skipped,
     lines,
     sources,
+    reading: { form: 'log' } as const,
     remarks: [...log.remarks(), ...choice.remarks(), ...remarks],
   }
   return origin.isDuckDB

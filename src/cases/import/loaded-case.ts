@@ -1,6 +1,7 @@
 import type { Case } from '../../core/case.js'
 import type { SourceStatement } from '../../core/input.js'
 import type { Step } from '../../core/plan.js'
+import type { ReaderDoubt } from './lost/lost-statement.js'
 import type { SkippedInput } from './skips.js'
 import type { FileNeeds } from './sqllogictest/convert.js'
 import type { StreamOptions } from './stream/records.js'
@@ -19,6 +20,15 @@ export interface OmittedForeignKey {
   readonly parentColumns: readonly string[]
 }
 
+/** What a reader has learned about an input as a whole. */
+export interface InputReading {
+  /** A `report` is a pasted shell session or Markdown page. A `log` may also be a trace. */
+  readonly form: 'script' | 'report' | 'log' | 'test'
+  readonly doubts?: readonly ReaderDoubt[]
+  /** Its sessions follow from labels, prompts or `\connect`. */
+  readonly infersSessions?: boolean
+}
+
 export interface LoadedCase {
   readonly case: Case
   /** The number of input statements, including skipped ones. */
@@ -26,6 +36,7 @@ export interface LoadedCase {
   /** The input statement of each step, or undefined for a step that goldeneye added. By default, each step is one. */
   readonly sources?: readonly (SourceStatement | undefined)[]
   readonly skipped: readonly SkippedInput[]
+  readonly reading?: InputReading
   /** The line on which each step begins, counted from 1, if the format has line numbers. */
   readonly lines?: readonly number[]
   /** The absolute paths of the files that it includes, directly or not. */

@@ -9,6 +9,12 @@ import { stripLimit } from '../../sql/query-shape.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import {
+  addStorageClause,
+  createsTable,
+  isOrdinaryStorage,
+  splitStorageClause,
+} from '../../sql/storage-clause.js'
 import type { DialectTexts } from './postgres/source.js'
 import { isArithmeticTerm } from './untyped-value.js'
 
@@ -32,12 +38,28 @@ export function findOriginalForm(
   const [only, ...more] = texts
   const isSame = more.length === 0 && only?.sql === written
   if (!only || (isSame && !bound) || splitStatements(written).length !== 1) return undefined
+  const stored = bound ? undefined : findStorageOriginal(written, texts)
+  if (stored) return stored
   if (!bound) return lacksOnlySyntax(written, texts) ? { sql: written, translation } : undefined
   // In a write, translation also converts the literals of arrays and bytes, which the server must read as parameters.
   const isAlike = isSame || onlySpellsOutArrays(written, only) || isDml(statementKind(written))
   return isAlike && more.length === 0 && !computesWithParameter(bound.sql)
     ? { ...bound, translation }
     : undefined
+}
+
+/** Only the last statement of a translation creates the table. Options that merely tune it are not sent. */
+function findStorageOriginal(
+  written: string,
+  texts: readonly DialectTexts[],
+): OriginalForm | undefined {
+  const storage = splitStorageClause(written)
+  const { sql = '', postgres = sql } = texts.at(-1) ?? {}
+  if (!storage || !createsTable(sql) || splitStorageClause(sql)) return undefined
+  const hasOwnStorage = !isOrdinaryStorage(storage)
+  if (!hasOwnStorage && storage.method === undefined) return undefined
+  const original = postgres === storage.rest ? written : addStorageClause(postgres, storage.text)
+  return { sql: original, translation: [sql], hasOwnStorage }
 }
 
 function lacksOnlySyntax(written: string, texts: readonly DialectTexts[]): boolean {

@@ -14,11 +14,7 @@ const inputGroup = z.object({
 
 const inputFailure = z.object({ file: z.string(), line: count, sql: z.string(), error: z.string() })
 
-/**
- * A statement that left a part of its input untested: a load, ATTACH, definition or setting that did not run,
- * one that rewriting broke, a write or query that the subject rejected, the first of a majority
- * that failed on both sides, an INSERT without which a queried table was empty, or the first of only skipped queries.
- */
+/** A statement without which the pass of its input has no evidence. input-gaps.ts explains each kind. */
 const inputGap = inputFailure.extend({
   kind: z.enum([
     'load',
@@ -31,6 +27,13 @@ const inputGap = inputFailure.extend({
     'setting',
     'empty',
     'queries',
+    'dependency',
+    'result',
+    'invalid',
+    'unread',
+    'prose',
+    'session',
+    'storage',
   ]),
   /** The affected statements, including this one. */
   statements: count,
@@ -52,6 +55,8 @@ export const inputAccounted = z.object({
   /** The first statement that failed on both sides although the input does not expect it. */
   firstFailure: inputFailure.optional(),
   gaps: z.array(inputGap).optional(),
+  /** The records of a test file whose expected result both sides contradict. */
+  contradictions: z.array(inputFailure).optional(),
 })
 
 export type InputAccount = z.output<typeof inputAccounted>

@@ -17,6 +17,34 @@ const WORDING: Readonly<Record<InputGap['kind'], MissingEvidence>> = {
     reason: 'no query of a file was compared',
     next: 'rephrase the query so that both sides can run it',
   },
+  result: {
+    reason: 'a result that the file is about was not compared',
+    next: 'rephrase the statement so that both sides can run it, and only one result is correct',
+  },
+  dependency: {
+    reason: 'a statement did not run, and the rest of the file may depend on it',
+    next: 'rephrase the statement so that both sides can run it, or remove it if nothing depends on it',
+  },
+  invalid: {
+    reason: 'a statement of a report failed on both sides, but the report shows no such error',
+    next: 'add what the statement needs, or put -- @expect and its error class above it',
+  },
+  unread: {
+    reason: 'a part of the file could not be read as SQL',
+    next: 'correct the statement, or turn the text into a comment',
+  },
+  prose: {
+    reason: 'a statement was not executed, because it is in prose or in a program',
+    next: 'move the statement to a line of its own in a ```sql block, or remove it',
+  },
+  session: {
+    reason: 'it is unclear which session a statement belongs to',
+    next: 'put a line such as "-- @session a" or "-- @session b" above the statements of each session',
+  },
+  storage: {
+    reason: 'a table was created without its storage clause, so that storage was not tested',
+    next: 'pass --scratch with the name of a disposable database, or remove the clause',
+  },
   attach: {
     reason: 'a database was missing, because an ATTACH did not run',
     next: "attach a database that both sides can create, such as ':memory:', or a file with --subject-files",

@@ -10,6 +10,7 @@ export type InputSummary = ReturnType<typeof summarizeInput>
 export function summarizeInput(accounts: readonly InputAccount[]) {
   const groups = mergeGroups(accounts.flatMap(({ groups }) => groups))
   const translated = mergeGroups(accounts.flatMap(({ translated = [] }) => translated))
+  const contradictions = accounts.flatMap(({ contradictions = [] }) => contradictions)
   const countOf = (status: InputStatus) =>
     sumBy(groups, (group) =>
       group.unit === 'statement' && group.status === status ? group.count : 0,
@@ -25,6 +26,7 @@ export function summarizeInput(accounts: readonly InputAccount[]) {
     gaps: accounts.flatMap(({ gaps = [] }) => gaps),
     groups,
     ...(translated.length > 0 && { translated }),
+    ...(contradictions.length > 0 && { contradictions }),
   }
 }
 

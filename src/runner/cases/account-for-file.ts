@@ -2,6 +2,7 @@ import { findStepLineNumber } from '../../cases/import/loaded-case.js'
 import { findFirstMismatch, type Trial } from '../../execute/both-sides/trial.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { InputAccount } from '../../report/input/input-event.js'
+import { listContradictions } from '../input/contradictions.js'
 import { accountForCase } from '../input/input-ledger.js'
 import { markRewriteFailures } from '../input/rewrite-failures.js'
 import type { StepResults } from '../input/step-results.js'
@@ -32,7 +33,13 @@ export async function accountForFile(
     await markRewriteFailures(loaded, results, sides.reference)
     await markUnknownSyntax(loaded.case.plan, results, sides.reference)
   }
-  const account = accountForCase(name, loaded, results)
+  const { profile } = sides
+  results.markUncompared(trial.evidence, profile)
+  const contradictions = listContradictions(name, loaded, { trial, results, profile })
+  const account = {
+    ...accountForCase(name, loaded, results),
+    ...(contradictions.length > 0 && { contradictions }),
+  }
   const vacuous = findVacuousStep(trial, sides, loaded.sources !== undefined)
   if (!vacuous) return { account }
   const line = findStepLineNumber(loaded, trial.evidence.plan.steps[vacuous.stepIndex])

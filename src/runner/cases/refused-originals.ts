@@ -13,11 +13,17 @@ import type { Profile } from '../../core/profile.js'
 import type { Statement } from '../../core/statement.js'
 import { significantTokens } from '../../sql/lexer.js'
 import { isOriginalCursor } from '../../sql/original.js'
+import { splitStorageClause } from '../../sql/storage-clause.js'
 import { saysUnsupported } from '../../sql/unsupported.js'
+import { SERVER_REJECTED } from '../input/step-results.js'
 import type { CaseContext } from './run-case.js'
 import { runTrialProbe } from './trial-probe.js'
 
 const ERROR_LENGTH_MAX = 120
+
+/** The errors of PostgreSQL and DuckDB for a table method or option that they lack. */
+const UNKNOWN_STORAGE =
+  /access method .* does not exist|unrecognized parameter|WITH clause is not supported/i
 
 interface Refusal {
   /** The guard did not send the original. Otherwise the server said that it does not support it. */
@@ -60,7 +66,7 @@ function listRefusals(evidence: Evidence, profile: Profile): ReadonlyMap<number,
     if (isSuccess(actual)) worked.add(form)
     if (actual?.kind !== 'error' || isInternalError(actual)) continue
     const expected = evidence.reference.records[stepIndex]?.outcomes.at(-1)
-    const own = worked.has(form) ? undefined : readRefusal({ expected, actual }, profile)
+    const own = worked.has(form) ? undefined : readRefusal(one, { expected, actual }, profile)
     // A cursor's other statements fail once one of them is missing.
     const refusal = own ?? (isOriginalCursor(one) ? ofCursors : undefined)
     if (refusal) refusals.set(stepIndex, refusal)
@@ -70,6 +76,7 @@ function listRefusals(evidence: Evidence, profile: Profile): ReadonlyMap<number,
 }
 
 function readRefusal(
+  { postgres = '' }: Statement,
   { expected, actual }: { readonly expected: Outcome | undefined; readonly actual: Failure },
   profile: Profile,
 ): Refusal | undefined {
@@ -81,8 +88,11 @@ function readRefusal(
   const isShared =
     compareOutcomes(expected, actual, rules).kind === 'same' &&
     !/^(?:parser|not-implemented)$/.test(actual.errorClass)
-  const because = `the server rejected the original: ${clipLine(message, ERROR_LENGTH_MAX)}`
-  return saysUnsupported(actual) && !isShared ? { isWithheld: false, because } : undefined
+  const because = `${SERVER_REJECTED}: ${clipLine(message, ERROR_LENGTH_MAX)}`
+  const lacksStorage = UNKNOWN_STORAGE.test(message) && splitStorageClause(postgres) !== undefined
+  return (saysUnsupported(actual) || lacksStorage) && !isShared
+    ? { isWithheld: false, because }
+    : undefined
 }
 
 /** Two statements have the same form if they differ only in their constants. */

@@ -74,6 +74,11 @@ export class Redactor {
           })),
           firstFailure: event.firstFailure && { ...event.firstFailure, sql: '', error: WITHHELD },
           gaps: event.gaps?.map((gap) => ({ ...gap, sql: '', error: WITHHELD })),
+          contradictions: event.contradictions?.map((one) => ({
+            ...one,
+            sql: '',
+            error: WITHHELD,
+          })),
         }
       case 'corpus-exercised':
         return { ...event, errors: event.errors.map((one) => ({ ...one, message: WITHHELD })) }

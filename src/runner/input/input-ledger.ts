@@ -1,11 +1,6 @@
 import type { FolderEntry } from '../../cases/import/folder.js'
-import type { LoadedCase } from '../../cases/import/loaded-case.js'
-import {
-  describeSkippedSetup,
-  isUserQuery,
-  printInputSql,
-  type SkippedSetup,
-} from '../../cases/import/skipped-setup.js'
+import type { InputReading, LoadedCase } from '../../cases/import/loaded-case.js'
+import { type LostStatement, printInputSql } from '../../cases/import/lost/lost-statement.js'
 import {
   INPUT_STATUSES,
   PLACES_MAX,
@@ -13,20 +8,10 @@ import {
   type SourceStatement,
 } from '../../core/input.js'
 import type { Step } from '../../core/plan.js'
-import { REFERENCE_CRASHED } from '../../execute/both-sides/reference-crash.js'
-import { sumBy } from '../../report/case-tables.js'
-import type {
-  InputAccount,
-  InputFailure,
-  InputGap,
-  InputGroup,
-} from '../../report/input/input-event.js'
+import type { InputAccount, InputFailure, InputGroup } from '../../report/input/input-event.js'
 import { splitStatements } from '../../sql/split.js'
-import { mayChangeRows } from '../../sql/statement-classes.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
-import { UNPARSED } from '../../targets/containment/containment.js'
-import { FilePoint } from './file-point.js'
-import { MissingSetup } from './missing-setup.js'
+import { PassEvidence } from './pass-evidence.js'
 import { NOT_REACHED, type StepResult, type StepResults } from './step-results.js'
 
 const GROUPS_MAX = 1_000
@@ -47,32 +32,60 @@ export class InputLedger {
       }
     | undefined
 
-  private readonly missing = new MissingSetup()
-  private readonly point: FilePoint
+  private readonly evidence: PassEvidence
+  /** How many lost statements of each reason the evidence has got. */
+  private readonly lostCounts = new Map<string, number>()
   /** The statements for which the subject got another text. They are in `groups` too. */
   private readonly translated = new Map<string, InputGroup>()
-  /** The first statement of each kind of gap that the results show, with their number. */
-  private readonly found = new Map<InputGap['kind'], InputGap>()
 
   constructor(
     private readonly name: string,
-    skipped: LoadedCase['skipped'] = [],
+    form: InputReading['form'] = 'script',
+    files?: ReadonlySet<string | undefined>,
   ) {
-    for (const setup of skipped.flatMap(({ setups = [] }) => setups)) this.missing.add(setup)
-    const [query] = skipped.flatMap(({ query, reason }) => (query ? { ...query, reason } : []))
-    this.point = new FilePoint(query)
+    this.evidence = new PassEvidence(form, files)
+  }
+
+  /** Call it with all that the reader has skipped so far, before the steps that it has read. */
+  addSkipped(skipped: LoadedCase['skipped']): void {
+    const added = skipped.flatMap(({ unit, reason, lost = [] }) => {
+      const known = this.lostCounts.get(`${unit} ${reason}`)
+      this.lostCounts.set(`${unit} ${reason}`, Math.max(known ?? 0, lost.length))
+      return lost.slice(known)
+    })
+    const rank = ({ effect }: LostStatement): number => Number(effect?.kind !== 'function')
+    for (const lost of added.sort((a, b) => rank(a) - rank(b) || a.line - b.line))
+      this.evidence.addSkipped(lost)
   }
 
   /** Steps must be added in order. */
   addStep(step: Step, source: SourceStatement | undefined, observed: StepResult): void {
-    if (step.kind !== 'statement' || !source) return
+    if (step.kind !== 'statement') return
     const { sql, expect = 'ok', mayReject } = step.statement
+    if (!source) {
+      this.evidence.addSetup(sql, observed)
+      return
+    }
     const isExpected =
       observed.status === 'failed' && (source.mayFail || mayReject || expect !== 'ok')
     const result: StepResult = isExpected ? { status: 'failed-as-expected', reason: '' } : observed
-    const isMeantToRun = !source.mayFail && expect === 'ok' && result.reason !== NOT_REACHED
-    if (isMeantToRun) this.followCauses(sql, source, result)
-    if (result.reason !== NOT_REACHED) this.point.follow(sql, source, result)
+    const isMeantToRun = !source.mayFail && expect === 'ok'
+    // A finding may be about a crash, whatever the query returns.
+    const judged = source.mayFail ? { ...result, uncompared: undefined } : result
+    const cause =
+      result.reason === NOT_REACHED
+        ? undefined
+        : this.evidence.addStep({ sql, source, result: judged, isMeantToRun })
+    if (result.status === 'failed' && !this.firstFailure) {
+      const own = {
+        ...source,
+        sql: printInputSql(source.original?.sql ?? sql),
+        reason: result.reason,
+      }
+      this.firstFailure = this.toFailure(
+        cause ? { ...cause, reason: `skipped: ${cause.reason}` } : own,
+      )
+    }
     if (this.open?.source !== source) this.closeStatement()
     this.open ??= { source, result, isControl: true }
     this.open.translation ??= explainTranslation(source, observed)
@@ -82,89 +95,18 @@ export class InputLedger {
     if (rank(result) > rank(this.open.result)) this.open.result = result
   }
 
-  private followCauses(
-    sql: string,
-    source: SourceStatement,
-    { status, reason, gap, isLimitation }: StepResult,
-  ): void {
-    const cause = this.missing.follow(sql, source)
-    if (status === 'compared') return
-    const describe = () =>
-      this.toFailure({ ...source, sql: printInputSql(source.original?.sql ?? sql), reason })
-    if (status === 'failed')
-      this.firstFailure ??= cause
-        ? this.toFailure({ ...cause, reason: `skipped: ${cause.reason}` })
-        : describe()
-    const count = (kind: InputGap['kind']): void => {
-      const first = this.found.get(kind) ?? { ...describe(), kind, statements: 0 }
-      this.found.set(kind, { ...first, statements: first.statements + 1 })
-    }
-    const kind = statementKind(sql)
-    if (gap === 'unsupported' && (isWriteOrQuery(kind) || controlsTransaction(kind)))
-      count('rejected')
-    if (gap === 'failed-on-both' && !cause && !controlsTransaction(kind)) count('failed')
-    const isFetch = statementKind(source.recorded ?? source.written ?? sql) === 'FETCH'
-    if (isFetch && gap === 'known') return
-    const isLostPage = isFetch && status === 'skipped' && gap !== 'unsupported'
-    if (
-      isLimitation ||
-      isLostPage ||
-      (reason.startsWith(UNPARSED) && (isUserQuery(sql) || mayChangeRows(kind)))
-    )
-      count('rewrite')
-    else if (!cause) {
-      const setup = describeSkippedSetup(sql, reason, source)
-      // A load that both sides reject leaves its table empty, too.
-      if (status === 'skipped' || setup?.kind === 'load')
-        this.missing.add(setup, gap === 'unsupported')
-    }
-  }
-
-  private toFailure({
-    file = this.name,
-    line,
-    sql,
-    reason,
-  }: Omit<SkippedSetup, 'kind' | 'name'>): InputFailure {
+  private toFailure({ file = this.name, line, sql, reason }: LostStatement): InputFailure {
     return { file, line, sql, error: reason }
-  }
-
-  private listGaps(isTest: boolean | undefined): InputGap[] {
-    const setups = this.missing.listNeeded().map(
-      ([setup, count]): InputGap => ({
-        ...this.toFailure(setup),
-        kind: setup.reason.startsWith(REFERENCE_CRASHED) ? 'withheld' : setup.kind,
-        statements: count + 1,
-      }),
-    )
-    const sent = sumBy([...this.groups.values()], (one) =>
-      one.status === 'skipped' ? 0 : one.count,
-    )
-    // A few failures are the file's own errors. A test file states which statements must succeed.
-    const found = [...this.found.values()].filter(
-      ({ kind, statements }) =>
-        kind !== 'failed' || (!isTest && statements * 2 > sent - this.transactionControl),
-    )
-    // Any other gap already says why the queries tested nothing.
-    const isExplained = isTest || setups.length + found.length > 0
-    const lost = [
-      ['empty', this.point.findEmptyRead()],
-      ['queries', this.point.uncomparedQuery],
-    ] as const
-    const pointless = lost.flatMap(([kind, one]) =>
-      one && !isExplained
-        ? { ...this.toFailure({ ...one, sql: printInputSql(one.sql) }), kind, statements: 1 }
-        : [],
-    )
-    return [...setups, ...found, ...pointless].map((gap) => ({
-      ...gap,
-      isTest,
-    }))
   }
 
   /** Adds what the reader skipped. `isCutShort`: the replay stopped before the end of the input. */
   finish(
-    { found, skipped, isTest }: Pick<LoadedCase, 'found' | 'skipped' | 'isTest'>,
+    {
+      found,
+      skipped,
+      isTest,
+      reading,
+    }: Pick<LoadedCase, 'found' | 'skipped' | 'isTest' | 'reading'>,
     isCutShort = false,
   ): InputAccount {
     this.closeStatement()
@@ -181,7 +123,12 @@ export class InputLedger {
       ...(this.translated.size > 0 && { translated: [...this.translated.values()] }),
       transactionControl: this.transactionControl,
       firstFailure: this.firstFailure,
-      gaps: this.listGaps(isTest),
+      gaps: this.evidence.listDoubts(reading, found).map((one) => ({
+        ...this.toFailure(one),
+        kind: one.kind,
+        statements: one.statements,
+        isTest,
+      })),
     }
   }
 
@@ -235,13 +182,10 @@ function explainTranslation(
   { written, recorded = written, original }: SourceStatement,
   { sent, rejection }: StepResult,
 ): string | undefined {
-  if (recorded === undefined || sent === recorded || (original && sent === original.sql))
-    return undefined
+  // A table's storage clause is added to the translation of its columns.
+  const isOriginal = original && sent === original.sql && original.hasOwnStorage === undefined
+  if (recorded === undefined || sent === recorded || isOriginal) return undefined
   return rejection ?? 'rewritten for both sides'
-}
-
-function isWriteOrQuery(kind: string): boolean {
-  return kind === 'SELECT' || mayChangeRows(kind) || /^(?:CREATE|ALTER|DROP) TABLE$/.test(kind)
 }
 
 /** Accounts for a case that was loaded whole. A `ge1:` token has no lines, so its steps are numbered instead. */
@@ -250,7 +194,9 @@ export function accountForCase(
   loaded: LoadedCase,
   results: StepResults,
 ): InputAccount {
-  const ledger = new InputLedger(name, loaded.skipped)
+  const files = new Set(loaded.sources?.flatMap((source) => (source ? [source.file] : [])))
+  const ledger = new InputLedger(name, loaded.reading?.form, files)
+  ledger.addSkipped(loaded.skipped)
   const {
     sources,
     lines,

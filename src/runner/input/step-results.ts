@@ -1,3 +1,4 @@
+import { comparisonAt } from '../../compare/unrepeated.js'
 import { clipLine } from '../../core/clip.js'
 import type { GapReason } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
@@ -5,6 +6,8 @@ import { type InputStatus, LIMITATION } from '../../core/input.js'
 import { RESULT_TOO_LARGE } from '../../core/limits.js'
 import { isOversized } from '../../core/outcome.js'
 import { type Plan, type Step, statementAt } from '../../core/plan.js'
+import type { Profile } from '../../core/profile.js'
+import { IN_PROCESS } from '../../core/target.js'
 import type { SkipReason } from '../../execute/both-sides/step-skip-reason.js'
 import { isAbsent } from '../../targets/absent.js'
 import type { KnownDifferences } from '../../triage/excuse/known/known-differences.js'
@@ -22,9 +25,14 @@ export interface StepResult {
   readonly sent?: string
   /** Why the subject got the translation in place of the original. */
   readonly rejection?: string
+  /** The subject is known not to support the original. */
+  readonly lacksOriginal?: boolean
+  /** Why neither the rows of a query nor their number were compared. */
+  readonly uncompared?: string
 }
 
 export const NOT_REACHED = 'was not reached, because the case ended early'
+export const SERVER_REJECTED = 'the server rejected the original'
 const ERROR_LENGTH_MAX = 300
 
 /** The result of each step of a replay, collected over all runs of its case. */
@@ -41,7 +49,13 @@ export class StepResults {
     const result = this.results.get(step) ?? this.results.get(this.originals.get(step) ?? step)
     const rejection = this.rejections.get(step)
     if (!result) return { status: 'skipped', reason: this.fallback }
-    return rejection === undefined ? result : { ...result, rejection }
+    if (rejection === undefined) return result
+    return { ...result, rejection, lacksOriginal: rejection.startsWith(SERVER_REJECTED) }
+  }
+
+  /** Returns the step that was sent for a step of the file. */
+  findSent(step: Step): Step {
+    return this.originals.get(step) ?? step
   }
 
   /** Makes a step of the file share the result of the step that was sent for it. */
@@ -96,6 +110,22 @@ export class StepResults {
     }
   }
 
+  /** Marks the queries of a run whose results allow any rows, unless the case itself asks for that. */
+  markUncompared(evidence: Evidence, profile: Profile): void {
+    for (const [stepIndex, step] of evidence.plan.steps.entries()) {
+      const result = this.results.get(step)
+      const outcomes = evidence.reference.records[stepIndex]?.outcomes ?? []
+      if (step.kind !== 'statement' || step.statement.compare || result?.status !== 'compared')
+        continue
+      const answers = outcomes.length
+      const all = outcomes.flatMap(({ kind }, answer) =>
+        kind === 'rows' ? comparisonAt(evidence, { stepIndex, answer, answers }, profile) : [],
+      )
+      if (all.length > 0 && all.every(({ rows }) => rows === 'columns' || rows === 'none'))
+        this.results.set(step, { ...result, uncompared: all[0]?.because })
+    }
+  }
+
   /** Records a rerun without the step that ended the case, keeping the results that are already known. */
   observeRest(evidence: Evidence): void {
     for (const [index, step] of evidence.plan.steps.entries()) {
@@ -108,9 +138,9 @@ export class StepResults {
 function classifyStep(evidence: Evidence, index: number): StepResult | undefined {
   const result = classifyOutcomes(evidence, index)
   const { sql, postgres = sql, isOriginal } = statementAt(evidence.plan, index) ?? {}
-  return (
-    result && { ...result, sent: isOriginal || !evidence.subject.target.duckdb ? postgres : sql }
-  )
+  const { duckdb, address } = evidence.subject.target
+  const sent = isOriginal || !duckdb ? postgres : sql
+  return result && { ...result, sent, lacksOriginal: address === IN_PROCESS }
 }
 
 function classifyOutcomes({ reference, subject }: Evidence, index: number): StepResult | undefined {

@@ -3,6 +3,7 @@ import type { ObjectName } from '../../sql/names/object-names.js'
 import type { StatementFacts, StatementNode } from '../../sql/names/statement-facts.js'
 import type { ContainmentRules } from './rules.js'
 import { checkSettingStatement } from './settings.js'
+import { checkTableStorage } from './storage.js'
 
 /** Returns why a statement would affect something outside the case, or undefined if it is safe. */
 type Check = (
@@ -76,9 +77,12 @@ export function checkStatementKind(
   { rule, start, end }: StatementNode,
   tokens: readonly Token[],
   { names }: StatementFacts,
-  { isOwnServer, traits }: ContainmentRules,
+  rules: ContainmentRules,
 ): string | undefined {
-  const because = PERMANENT_KINDS[rule]?.(tokens.slice(start, start + 5))
+  const { isOwnServer, traits } = rules
+  const because =
+    PERMANENT_KINDS[rule]?.(tokens.slice(start, start + 5)) ??
+    checkTableStorage(rule, tokens.slice(start, end), rules)
   if (because !== undefined) return because
   const check = STATEMENT_KINDS[rule]
   if (!check) return `the effects of ${rule} are unknown`

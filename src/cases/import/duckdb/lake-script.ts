@@ -66,7 +66,7 @@ export function adaptLakeScript(loaded: LoadedCase): LoadedCase {
     const one = adapt(sql)
     if (one.kind === 'send')
       return [...copies, one.sql].map((sql) => ({ ...step, statement: { ...step.statement, sql } }))
-    skips.add(one.because, step.statement.sql, { line: 1, ...loaded.sources?.[at], isNeeded: true })
+    skips.add(one.because, step.statement.sql, { line: 1, ...loaded.sources?.[at] })
     return []
   })
   return {

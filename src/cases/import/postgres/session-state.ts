@@ -1,7 +1,9 @@
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { isCursorKind } from '../../../sql/original.js'
+import { rewriteSetConfig } from '../../../sql/set-config.js'
 import { endsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
+import { INERT } from '../skips.js'
 import { Cursors } from './cursors.js'
 import type { Translation } from './source.js'
 
@@ -79,7 +81,7 @@ export class SessionState {
 
   translateFailing(translate: () => Translation): Translation {
     // The application can recover from this error. Without savepoints, it would abort the transaction.
-    if (this.open?.savepoints.length) return ['failed after a SAVEPOINT, and changed nothing']
+    if (this.open?.savepoints.length) return [INERT.recovered]
     this.isFailing = true
     const all = translate()
     this.isFailing = false
@@ -87,6 +89,8 @@ export class SessionState {
   }
 
   translate(sql: string): Translation {
+    const settings = rewriteSetConfig(sql)
+    if (settings) return settings.flatMap((one) => this.translate(one))
     const { open } = this
     if (!this.isInTransaction) this.updated.clear()
     const kind = statementKind(sql)
@@ -136,9 +140,7 @@ export class SessionState {
     const name = setting.toLowerCase().replace(' ', '')
     this.open?.changedSettings.add(name)
     if (/local/i.test(scope))
-      return this.open
-        ? this.translateOne(code.replace(/ local/i, ''))
-        : ['only PostgreSQL has SET LOCAL without BEGIN']
+      return this.open ? this.translateOne(code.replace(/ local/i, '')) : [INERT.localSetting]
     this.settings.set(name, sql)
     return this.translateOne(sql)
   }

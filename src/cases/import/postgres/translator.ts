@@ -3,6 +3,7 @@ import { LIMITATION } from '../../../core/input.js'
 import { memoizeByText } from '../../../sql/cached-by-text.js'
 import { quoteString } from '../../../sql/identifiers.js'
 import { isCursorKind } from '../../../sql/original.js'
+import { rewriteSetConfig } from '../../../sql/set-config.js'
 import { splitStatements } from '../../../sql/split.js'
 import {
   controlsTransaction,
@@ -12,6 +13,7 @@ import {
   writesInCte,
 } from '../../../sql/statement-kind.js'
 import { readTarget } from '../../../sql/statement-target.js'
+import { splitStorageClause } from '../../../sql/storage-clause.js'
 import { isPostgresOnlySetting } from '../../../targets/containment/settings.js'
 import type { OmittedForeignKey } from '../loaded-case.js'
 import { translateAlterTable } from './alter.js'
@@ -70,7 +72,8 @@ export class Translator {
    * changes no definition.
    */
   translate(sql: string, session = '', { fails = false } = {}): Translation {
-    if (this.origin.isDuckDB) return this.keepAsWritten(sql)
+    if (this.origin.isDuckDB)
+      return (rewriteSetConfig(sql) ?? [sql]).flatMap((one) => this.keepAsWritten(one))
     const state = this.sessions.get(session) ?? new SessionState((one) => this.translateCached(one))
     this.sessions.set(session, state)
     this.context.session = state
@@ -154,6 +157,9 @@ export class Translator {
   private translateStatement(sql: string): Translation {
     const setting = translateExtensionSetting(sql)
     if (setting) return setting
+    const storage = splitStorageClause(sql)
+    // A server gets the clause back with the statement's original form.
+    if (storage?.method !== undefined) return this.translateStatement(storage.rest)
     const source = Source.read(sql)
     const { tables, types } = this.context
     if (!source) {

@@ -9,6 +9,11 @@ type Branch = 'taken' | 'waiting' | 'past' | 'unknown'
 export class Conditions {
   private readonly open: Branch[] = []
 
+  /** Whether psql would skip the current line, too. */
+  get isUntaken(): boolean {
+    return /^(?:waiting|past)$/.test(this.open.find((one) => one !== 'taken') ?? '')
+  }
+
   /** Explains why the current line is skipped. Returns undefined if psql would execute it. */
   leftOut(): string | undefined {
     const branch = this.open.find((one) => one !== 'taken')

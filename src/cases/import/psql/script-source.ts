@@ -23,6 +23,10 @@ export interface Source {
   taken: number
 }
 
+export function isMarkdown(path: string): boolean {
+  return /\.(?:md|markdown)$/i.test(path)
+}
+
 export function createScriptSource(name: string, text: string, firstLine = 1): Source {
   const lines = new LineCounter(text, firstLine)
   return { name, text, lines, isWhole: false, at: 0, taken: 0 }

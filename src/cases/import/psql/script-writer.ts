@@ -14,6 +14,7 @@ import type { Place, PlanBuilder, StatementOptions } from '../../plan-builder.js
 import { MigrationSections } from '../migrations/sections.js'
 import { INERT, type SkipCount } from '../skips.js'
 import { Conditions } from './conditions.js'
+import type { ConnectedDatabase } from './connect.js'
 import { readCopyCommand } from './copy-command.js'
 import { decodeIfUtf8, IncludedFiles, type IncludeSearchPath } from './included-files.js'
 import type { ScriptFile, Source } from './script-source.js'
@@ -36,7 +37,10 @@ export class ScriptWriter {
   readonly includes: IncludedFiles
   copying: OpenCopy | undefined
   /** The current database. It is assumed to be `postgres` until a `\connect`. */
-  database = 'postgres'
+  private database = 'postgres'
+  /** The name of the first database, if a `\connect` has shown it. */
+  private firstDatabase: string | undefined
+  private hasConnected = false
 
   constructor(
     private readonly file: ScriptFile,
@@ -52,6 +56,13 @@ export class ScriptWriter {
     const folder = dirname(this.file.path)
     const isCase = file === (this.file.caseName ?? this.file.path)
     return { line, file: isCase ? undefined : join(folder, relative(folder, file)) }
+  }
+
+  connect(target: ConnectedDatabase | undefined): void {
+    if (!target) return
+    if (!this.hasConnected && target.hasEarlierTables) this.firstDatabase = target.name
+    this.hasConnected = true
+    this.database = target.name === this.firstDatabase ? 'postgres' : target.name
   }
 
   explainSkip(): string | undefined {
@@ -133,7 +144,7 @@ export class ScriptWriter {
   skip(because: string, text: string, place: Place): void {
     this.skips.add(because, text, {
       ...this.locate(place),
-      isNeeded: this.explainSkip() === undefined && because !== INERT.canceled,
+      isIdle: this.sections.isDown || this.conditions.isUntaken,
     })
   }
 

@@ -17,8 +17,13 @@ import {
   type StatementOptions,
 } from '../../plan-builder.js'
 import { isExportScript, listImportedScripts } from '../duckdb/exports.js'
+import type { InputReading } from '../loaded-case.js'
+import { hasColorCodes, removeColorCodes } from '../paste/colors.js'
+import { Paste } from '../paste/paste.js'
+import { readShellCommand } from '../paste/shell-command.js'
 import type { SkipCount } from '../skips.js'
 import { readArguments, resolveWords } from './arguments.js'
+import { readConnectedDatabase } from './connect.js'
 import { decodeIfUtf8, FILE_MISSING } from './included-files.js'
 import { isPgbenchScript, Pgbench } from './pgbench.js'
 import {
@@ -29,7 +34,6 @@ import {
 } from './script-source.js'
 import { ScriptWriter } from './script-writer.js'
 import { SemicolonRule } from './semicolons.js'
-import { Transcript } from './transcript.js'
 import { type Substitute, Variables } from './variables.js'
 
 interface QueryBuffer {
@@ -49,6 +53,8 @@ const SEND_COMMANDS = createLookupTable<StatementOptions>({
   watch: {},
   gdesc: { delivery: 'extended', wire: { describeOnly: true } },
 })
+/** How far a comment after a statement is read. It may name the statement's session. */
+const COMMENT_LENGTH_MAX = 200
 const CONDITIONS: ReadonlySet<string> = new Set(['if', 'elif', 'else', 'endif'])
 const INCLUDES: ReadonlySet<string> = new Set(['i', 'include', 'ir', 'include_relative'])
 /** Commands whose arguments are the whole line, even with a backslash in it. */
@@ -71,19 +77,31 @@ export class ScriptReader {
   private bound: readonly string[] | undefined
 
   private readonly mainFile: string
-  private readonly transcript: Transcript
+  private readonly paste: Paste
+  private readonly isColored: boolean
   private readonly pgbench: Pgbench | undefined
 
   constructor(
     private readonly file: ScriptFile,
     private readonly plan: PlanBuilder,
-    private readonly skips: SkipCount,
+    skips: SkipCount,
   ) {
-    const { path, head } = file
+    this.isColored = hasColorCodes(file.head)
+    const { path } = file
+    const head = this.isColored ? removeColorCodes(file.head) : file.head
     this.mainFile = path
     this.including = [path]
     this.writer = new ScriptWriter(file, plan, skips)
-    this.transcript = new Transcript(head)
+    this.paste = new Paste(
+      { path, head },
+      {
+        plan,
+        skips,
+        writer: this.writer,
+        readSql: (sql, { file, line, mainLine }) =>
+          this.source({ ...createScriptSource(file, sql, line), isWhole: true, mainLine }),
+      },
+    )
     this.pgbench = isPgbenchScript(head) ? new Pgbench(this.variables) : undefined
   }
 
@@ -93,8 +111,13 @@ export class ScriptReader {
       : []
   }
 
+  reading(): InputReading {
+    return this.paste.describe()
+  }
+
   /** Reads the next chunk of complete lines. A long COPY is split into one statement per chunk. */
-  read(text: string, isLast: boolean): void {
+  read(chunk: string, isLast: boolean): void {
+    const text = this.isColored ? removeColorCodes(chunk) : chunk
     const { rest, mainFile } = this
     if (!this.hasStarted && isExportScript(mainFile))
       this.includeFile('schema.sql', this.writer.placeAt(createScriptSource(mainFile, ''), 0))
@@ -126,15 +149,11 @@ export class ScriptReader {
   /** Skips a prompt, a Markdown fence or a line of output. Returns false if there is none. */
   private skipDecoration(source: Source): boolean {
     const { text, at } = source
-    const found = source.mainLine === undefined && this.transcript.match(text, at, this.isBegun())
+    const found = source.mainLine === undefined && this.paste.match(text, at, this.isBegun())
     if (!found) return false
     if (found.kind === 'continuation') this.take(source, at)
     else this.endStatement(source)
-    if (found.kind === 'output')
-      this.skips.add('is output or prose, not SQL', '', {
-        ...this.writer.locate(this.writer.placeAt(source, at)),
-        unit: 'line',
-      })
+    this.paste.follow(found, this.writer.placeAt(source, at))
     source.at += found.length
     source.taken = source.at
     return true
@@ -143,7 +162,7 @@ export class ScriptReader {
   /** Consumes the next token. Returns false if it needs more input. */
   private token(source: Source): boolean {
     if (this.skipDecoration(source)) return true
-    const token = this.transcript.readToken(source.text, source.at)
+    const token = this.paste.transcript.readToken(source.text, source.at)
     if (token.kind === 'comment' && this.writer.sections.isMarker(token.text)) {
       this.endStatement(source)
       this.writer.sections.follow(token.text)
@@ -170,7 +189,8 @@ export class ScriptReader {
     this.begin(source, token.start)
     this.buffer.semicolons.next(token)
     if (token.kind !== 'string') return
-    const text = this.pgbench?.substitute(token.text) ?? this.transcript.removePrompts(token.text)
+    const text =
+      this.pgbench?.substitute(token.text) ?? this.paste.transcript.removePrompts(token.text)
     if (text === token.text) return
     this.take(source, token.start)
     this.buffer.sql += text
@@ -199,6 +219,7 @@ export class ScriptReader {
     const isLeftOut = token.kind !== 'comment' || this.writer.explainSkip() !== undefined
     const placeAt = (offset: number) => this.writer.placeAt(source, offset)
     const end = isLeftOut ? batch?.end : this.plan.directive(text, token, placeAt)
+    if (!isLeftOut && end === undefined) this.paste.followComment(token.text)
     source.at = end ?? source.at
     // `/* app:shop */ BEGIN`: a comment on the line of its statement is sent with it.
     const isOfNext =
@@ -261,7 +282,12 @@ export class ScriptReader {
       if (reason !== undefined) this.writer.skip(reason, line, this.writer.placeAt(source, at))
       else if (word === 'copy')
         this.writer.copy(line.slice(word.length + 1), this.writer.placeAt(source, at))
-      else this.writer.skipCommand(line, this.writer.placeAt(source, at))
+      else {
+        const place = this.writer.placeAt(source, at)
+        const client = word === '!' ? readShellCommand(line, 0, line) : undefined
+        if (client?.texts.length && !this.isBegun()) this.paste.runCommand(client, place)
+        else this.writer.skipCommand(line, place)
+      }
       return
     }
     const { words, end } = readArguments(text, at + 1 + word.length, this.variables)
@@ -279,18 +305,15 @@ export class ScriptReader {
     const { word, words, written } = command
     if (SEND_COMMANDS[word]) this.runSendCommand(word, words, source)
     else if (INCLUDES.has(word)) this.include(command)
-    else if (word === 'c' || word === 'connect') this.connect(words)
-    else if (!this.applyStateCommand(word, words)) this.writer.skipCommand(written, command.place)
+    else if (word === 'c' || word === 'connect') this.connect(command, source)
+    else if (!this.applyStateCommand(word, words)) this.paste.skipCommand(written, command.place)
   }
 
-  /**
-   * Handles `\connect`. The argument is a database name, a connection string, or `-` for the
-   * current database.
-   */
-  private connect([first]: Command['words']): void {
-    const text = first && 'text' in first ? first.text : '-'
-    const name = /\bdbname=(\S+)/.exec(text)?.[1] ?? /^\w+:\/\/[^/]*\/([^?]+)/.exec(text)?.[1]
-    if (text !== '-') this.writer.database = name ?? text
+  /** Handles `\connect`. Whatever server it names, the session reconnects to the subject's own database. */
+  private connect({ words, place }: Command, { text, at }: Source): void {
+    this.paste.sessions.disconnect(place)
+    const name = readConnectedDatabase(words, { before: text.slice(0, at), after: text.slice(at) })
+    this.writer.connect(name)
   }
 
   /** Runs a command that changes a variable or the query buffer. Returns false for any other command. */
@@ -316,7 +339,7 @@ export class ScriptReader {
     const written = readRestOfLine(source)
     const [, name] = /^\.read\s+(['"]?.*?['"]?)\s*;?\s*$/i.exec(written) ?? []
     const isRead = name !== undefined && this.writer.explainSkip() === undefined
-    if (!isRead) this.writer.skipCommand(written, place)
+    if (!isRead) this.paste.skipCommand(written, place)
     else
       this.include({
         word: 'i',
@@ -385,10 +408,14 @@ export class ScriptReader {
     const { place = this.writer.placeAt(source, source.at), because, semicolons } = buffer
     const sql = bound ? inlineBindValues(buffer.sql, bound) : buffer.sql
     this.writer.sections.followStatement(sql)
-    const reason = this.writer.explainSkip() ?? this.transcript.explainSkip(sql) ?? because
+    const reason = this.writer.explainSkip() ?? this.paste.transcript.explainSkip(sql) ?? because
     const manner: StatementOptions = bound ? { ...how, ...describeBinding(buffer.sql, bound) } : how
     this.buffer = createQueryBuffer()
     this.bound = undefined
+    const comment = /^(?:[^\n']|'[^\n']*')*?(--.*)/.exec(
+      source.text.slice(source.at, source.at + COMMENT_LENGTH_MAX),
+    )?.[1]
+    if (reason === undefined) this.paste.followStatement(sql, place, comment)
     if (reason === undefined) this.last = buffer
     else this.writer.skip(reason, sql, place)
     const imported = reason === undefined ? listImportedScripts(sql, this.file) : []

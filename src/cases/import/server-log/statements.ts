@@ -143,8 +143,10 @@ export class LogReader implements RecordReader {
     }
     const { what, sql, durationMs } = message
     if (what === undefined) this.recordEnd(entry)
-    else if (what === 'fastpath') this.skips.add('calls a function without SQL', sql, entry)
-    else if (what === 'fetch') this.skips.add('fetches more rows of an earlier query', sql, entry)
+    else if (what === 'fastpath')
+      this.skips.add('calls a function without SQL', sql, { ...entry, isIdle: true })
+    else if (what === 'fetch')
+      this.skips.add('fetches more rows of an earlier query', sql, { ...entry, isIdle: true })
     else this.push(entry, sql, { durationMs, delivery: DELIVERED_BY[what] })
   }
 
@@ -169,7 +171,10 @@ export class LogReader implements RecordReader {
   private push(entry: LogEntry, logged: string, how: Sending): void {
     const sql = this.inlineValues(entry, logged)
     if (sql === undefined) {
-      this.skips.add('has parameters whose values are not in the log', logged, entry)
+      this.skips.add('has parameters whose values are not in the log', logged, {
+        ...entry,
+        isIdle: how.failed !== undefined,
+      })
       return
     }
     const { line, session, database, timeMs } = entry

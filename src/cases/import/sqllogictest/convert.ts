@@ -92,7 +92,7 @@ export function convertSqlLogicTest(
   const places = { folders: [folder, root], root }
   const file = new TestFile(text, fileName, { run, files, places, around: [] })
   file.follow()
-  for (const { reason, text: sql, line } of run.skipped) skips.add(reason, sql, { line })
+  for (const { reason, text: sql, ...place } of run.skipped) skips.add(reason, sql, place)
   const usesLake = run.extensions.has('ducklake') || /'ducklake:/i.test(text)
   const lake = usesLake ? new LakeStatements() : undefined
   const adapt = (sql: string): AdaptedStatement => {
@@ -146,8 +146,8 @@ function planOf(unrolled: readonly UnrolledStep[], isSqlite: boolean) {
     if (step.kind !== 'statement') continue
     line = step.line
     const compare = chooseCatalogComparison(step.sql)
-    const { expect, mayFail } = step
-    sources.set(steps.length, { line, mayFail })
+    const { expect, mayFail, expected } = step
+    sources.set(steps.length, { line, mayFail, ...(expected && { expected }) })
     send(session, trimTrailingSemicolon(step.sql), {
       ...(compare && { compare }),
       ...(expect && { expect }),

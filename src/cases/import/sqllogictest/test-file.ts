@@ -1,4 +1,5 @@
 import { UsageError } from '../../../core/errors.js'
+import type { SourceStatement } from '../../../core/input.js'
 import { NESTING_MAX } from '../../../core/limits.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { classifyDuckDBError } from '../../../sql/duckdb-error.js'
@@ -148,26 +149,27 @@ export class TestFile {
     if (reason !== '' && (word === 'statement' || word === 'query')) {
       // A loop may repeat a skipped record, so it counts toward the limit too.
       if (this.shared.around.length > 0) this.shared.run.count()
-      this.skipRecord(reason)
+      this.skipRecord(reason, true)
     }
     while (this.at < this.lines.length && !endsText(this.lineAt())) this.at += 1
     // The result of a query may contain lines that begin with `#`.
     if (this.lineAt().startsWith('#') && word === 'query') this.block()
   }
 
-  private skipRecord(reason: string): void {
-    this.shared.run.skip(reason, this.lineAt(this.at + 1), this.mainLine ?? this.at + 1)
+  private skipRecord(reason: string, isIdle: boolean): void {
+    this.shared.run.skip(reason, this.lineAt(this.at + 1), this.mainLine ?? this.at + 1, isIdle)
   }
 
   private countRest(reason: string): void {
     for (; this.at < this.lines.length; this.at += 1)
-      if (/^(?:statement|query)\s/.test(this.lineAt())) this.skipRecord(reason)
+      if (/^(?:statement|query)(?:\s|$)/.test(this.lineAt()))
+        this.skipRecord(reason, reason === HALTED)
   }
 
   private runRecord(head: Head, turn: LoopIteration): boolean {
     const { line, word, words } = head
     const { run } = this.shared
-    if (this.dialect === 'rust' && this.settings.take(word, words)) return true
+    if (this.settings.take(word, words)) return true
     switch (word) {
       case 'statement':
       case 'query':
@@ -187,7 +189,7 @@ export class TestFile {
         this.include(head, turn)
         return true
       case 'halt':
-        throw new SkipRestOfFile('comes after "halt"')
+        throw new SkipRestOfFile(HALTED)
       case 'mode':
         // The other modes control what DuckDB's runner prints.
         if (words[0] === 'skip') this.skipLevel += 1
@@ -195,7 +197,7 @@ export class TestFile {
         return true
       case 'system':
         run.skip('runs a shell command', this.text(line), this.mainLine ?? line)
-        this.result(this.dialect === 'rust')
+        this.result(true)
         return true
     }
     const control = run.controls[word]
@@ -206,26 +208,31 @@ export class TestFile {
     return true
   }
 
-  /** Adds a statement or query. The file's expected rows are ignored, because the reference supplies them. */
+  /** Adds a statement or query. A record that the file's dialect lacks is read in the other one. */
   private statement({ line, word, words }: Head, turn: LoopIteration): void {
     const [first = '', second] = words
-    const isRust = this.dialect === 'rust'
     const isQuery = word === 'query'
     const isKnown = isQuery ? /^[TIR]+$/.test(first) : EXPECTED.has(first)
-    if (!(isRust ? isRustHead(word, words) : isKnown)) {
+    const isRust =
+      isRustHead(word, words) && (this.dialect === 'rust' || (!isKnown && RUST_WORD.test(first)))
+    if (!isRust && !isKnown) {
       const hint = isQuery ? QUERY_HINT : STATEMENT_HINT
       this.fail(line, `"${[word, ...words].join(' ')}" is not recognized`, hint)
     }
     const named = SORT_MODES.has(second ?? '') ? undefined : second
-    const connection = isRust ? this.settings.next() : named
+    const isNamed = !isRust || (first === 'ok' && words.length === 2)
+    const connection = this.settings.next() ?? (isNamed ? named : undefined)
     const written = this.text(line)
-    const sql = isRust ? this.settings.substituted(written) : written
+    const sql = this.settings.substituted(written)
+    // A query with a label has the result of another one.
+    const hasRows = isQuery && this.isAtResult() && (isRust || words.length < 3)
     const result = this.result(isRust && first === 'error')
     const expect = first === 'error' ? classifyDuckDBError(result) : 'other'
     if (first === 'debug_skip') this.skipLevel += 1
     const expected = {
       ...(expect !== 'other' && { expect }),
       mayFail: first === 'error' || first === 'maybe',
+      expected: readExpectation(words, hasRows ? result : undefined),
     }
     this.shared.run.statement({ line: this.mainLine ?? line, sql, connection, ...expected }, turn)
   }
@@ -374,6 +381,15 @@ export class TestFile {
   }
 }
 
+function readExpectation(
+  [first, second]: readonly string[],
+  rows: string | undefined,
+): SourceStatement['expected'] {
+  if (first === 'error') return 'error'
+  if (first === 'count') return { count: Number(second) }
+  return rows === undefined ? undefined : { rows }
+}
+
 function interleaveSteps(lanes: readonly (readonly UnrolledStep[])[]): readonly UnrolledStep[] {
   const longest = Math.max(0, ...lanes.map(({ length }) => length))
   return Array.from({ length: longest }, (_, at) =>
@@ -393,6 +409,10 @@ function isBlankOrComment(line: string): boolean {
 const RECORD_HEAD =
   /^(?:statement (?:ok|error|count|maybe)\b|query(?: error\b|(?: [A-Z?]+(?: .*)?)?$)|(?:halt|endloop|restart|reconnect)$|(?:onlyif|skipif|include|connection|sleep|subtest|mode|require|load|system) \S+$|(?:control|(?:concurrent)?(?:loop|foreach)) \S+ \S)/
 
+const HALTED = 'comes after "halt"'
+
+/** What may follow `statement` or `query` in sqllogictest-rs, whose runners accept any letters as types. */
+const RUST_WORD = /^(?:[TIRBDPF?]*|error|count|\w*sort)$/
 const EXPECTED: ReadonlySet<string> = new Set(['ok', 'error', 'maybe', 'debug', 'debug_skip'])
 /** Any other word in this position is a connection name. */
 const SORT_MODES: ReadonlySet<string> = new Set([

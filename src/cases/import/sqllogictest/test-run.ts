@@ -1,4 +1,5 @@
 import type { ErrorClass } from '../../../core/error-class.js'
+import type { SourceStatement } from '../../../core/input.js'
 import { formatLimit, STATEMENTS_MAX, TEXT_LENGTH_MAX } from '../../../core/limits.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { INERT } from '../skips.js'
@@ -14,6 +15,7 @@ export type UnrolledStep =
       readonly line: number
       readonly mayFail?: boolean
       readonly expect?: ErrorClass
+      readonly expected?: SourceStatement['expected']
     }
   | { readonly kind: 'open' | 'close'; readonly session: string }
 
@@ -49,7 +51,12 @@ type Control = (words: readonly string[], line: number, turn: LoopIteration) => 
 /** The state of a file's interpretation: its steps so far, its sessions and its requirements. */
 export class TestRun {
   steps: UnrolledStep[] = []
-  readonly skipped: { readonly reason: string; readonly text: string; readonly line: number }[] = []
+  readonly skipped: {
+    readonly reason: string
+    readonly text: string
+    readonly line: number
+    readonly isIdle: boolean
+  }[] = []
   readonly extensions = new Set<string>()
   private readonly used = new Set<string>()
   private readonly closed = new Set<string>()
@@ -67,8 +74,9 @@ export class TestRun {
 
   constructor(private readonly surroundings: SqlLogicEnvironment) {}
 
-  skip(reason: string, text: string, line: number): void {
-    this.skipped.push({ reason, text, line })
+  /** `isIdle`: the file's own runner would skip it, too. */
+  skip(reason: string, text: string, line: number, isIdle = false): void {
+    this.skipped.push({ reason, text, line, isIdle })
   }
 
   count(): void {
@@ -88,7 +96,7 @@ export class TestRun {
     this.length += text.length
     if (this.length > TEXT_LENGTH_MAX) throw new SkipRestOfFile(TOO_LONG)
     if (this.isReadOnly && more.mayFail) {
-      this.skip('expects a read-only database', text, more.line)
+      this.skip('expects a read-only database', text, more.line, true)
       return
     }
     this.isEmpty &&= ONE_SETTING.test(text)

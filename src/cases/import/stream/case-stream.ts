@@ -8,6 +8,7 @@ import type { SessionSpec, Step } from '../../../core/plan.js'
 import { redactFileSecrets, redactSqlSecrets } from '../../file-secrets.js'
 import { DatabaseChoice } from '../databases.js'
 import { chooseReader, detectLogOrigin, isStandardInput } from '../format.js'
+import type { InputReading } from '../loaded-case.js'
 import { readHead } from '../read-input.js'
 import { rejectUnsendable } from '../reject-unsendable.js'
 import { SkipCount, type SkippedInput } from '../skips.js'
@@ -56,7 +57,9 @@ export interface CaseStream {
   /** Caveats about the input for the report, as sentences without a final period. */
   remarks(): readonly string[]
   parts(): AsyncGenerator<StepsPart>
+  /** What has been skipped in the parts so far. */
   skipped(): readonly SkippedInput[]
+  reading(): InputReading
 }
 
 /**
@@ -116,6 +119,7 @@ export async function openCaseStream(
     remarks,
     parts: streamStepBatches,
     skipped: () => skips.list(),
+    reading: () => ({ form: 'log' }),
   }
 }
 
@@ -181,6 +185,7 @@ async function openScriptStream(
     remarks: () => steps.remarks(),
     parts: () => readStepBatches(steps.choice),
     skipped: () => steps.skipped(),
+    reading: () => steps.reading(),
   }
 }
 

@@ -79,6 +79,6 @@ export function countRecords(records: readonly TraceRecord[]): number {
 function skipPartialRecord(text: string, skips: SkipCount): string {
   const before = text.slice(0, Math.max(0, text.search(CSVLOG)))
   if (before.trim() === '' || /^"?(?:sep=|log_time)/i.test(text)) return text
-  skips.add('is cut off at the beginning of the log', before, { line: 1 })
+  skips.add('is cut off at the beginning of the log', before, { line: 1, isIdle: true })
   return '\n'.repeat(countSubstring('\n', before)) + text.slice(before.length)
 }

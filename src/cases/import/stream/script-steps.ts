@@ -5,7 +5,7 @@ import { hasSqlcAnnotation, numberPlaceholders } from '../../../sql/named-parame
 import { dropOriginal } from '../../../sql/original.js'
 import { type Place, PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
-import type { OmittedForeignKey } from '../loaded-case.js'
+import type { InputReading, OmittedForeignKey } from '../loaded-case.js'
 import { type BoundForm, findOriginalForm } from '../original-form.js'
 import { detectOrigin } from '../postgres/origin.js'
 import { Translator } from '../postgres/translator.js'
@@ -83,14 +83,21 @@ export class ScriptSteps {
       const { inlined, bound } = separateBinding(given)
       const step = this.isFuzzed ? this.numberParameters(inlined) : inlined
       const sql = step.kind === 'statement' ? step.statement.sql : ''
-      return { ...place, ...this.script.writer.locate(place), step, sql, bound }
+      return {
+        ...place,
+        ...this.script.writer.locate(place),
+        step,
+        sql,
+        bound,
+        isStatement: step.kind === 'statement',
+      }
     })
     plan.steps = []
     plan.places = []
-    if (!this.isCounted) this.choice.count(read)
+    if (!this.isCounted) this.choice.count(read.filter(({ isStatement }) => isStatement))
     const placed = this.choice
       .select(read, this.skips)
-      .flatMap(({ step, sql, bound, mainLine, line, file }) => {
+      .flatMap(({ step, sql, bound, mainLine, line, file, shownError }) => {
         const { steps, original } = this.translateStep(step, { line, file }, bound)
         const isChanged = steps.some((one) => one.kind === 'statement' && one.statement.sql !== sql)
         const source: SourceStatement = {
@@ -99,6 +106,7 @@ export class ScriptSteps {
           ...(isChanged && { written: sql }),
           ...(bound && { recorded: bound.sql }),
           ...(original && { original }),
+          ...(shownError && { shownError }),
         }
         return steps.map((one) => ({ step: one, mainLine, source }))
       })
@@ -123,6 +131,11 @@ export class ScriptSteps {
 
   skipped(): readonly SkippedInput[] {
     return this.skips.list()
+  }
+
+  /** Describes the last file, which is the case's own. */
+  reading(): InputReading {
+    return this.script.reading()
   }
 
   remarks(): readonly string[] {
@@ -157,8 +170,8 @@ export class ScriptSteps {
     const reasons = parts.filter((part) => typeof part === 'string')
     this.skips.addRemoved(reasons, statement.sql, {
       ...place,
-      isNeeded: true,
-      runs: texts.length > 0,
+      isIdle: fails,
+      kept: texts,
     })
     return {
       steps: texts.map((text) => ({ ...step, statement: { ...statement, ...text } })),
@@ -192,6 +205,7 @@ export function convertScript(
     isDuckDB: options.isDuckDB,
     skipped: script.skipped(),
     remarks: script.remarks(),
+    reading: script.reading(),
     foreignKeys: script.listForeignKeys(),
     includes: script.includes,
   }

@@ -1,5 +1,6 @@
 import { identifierName } from '../../../sql/identifiers.js'
 import { isSignificant, type Token, tokenize } from '../../../sql/lexer.js'
+import { rewriteSetConfig } from '../../../sql/set-config.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
 
@@ -119,7 +120,7 @@ export function explainUnreplayable(
   const kind = statementKind(sql)
   const byKind =
     hasData || (hasLocalFiles && kind === 'COPY') ? undefined : UNREPLAYABLE_KINDS[kind]
-  if (byKind !== undefined) return byKind
+  if (byKind !== undefined || rewriteSetConfig(sql)) return byKind
   const [first, second] = tokens.map(({ text }) => text)
   if (SERVER_WIDE.test(`${first} ${second}`)) return OUTSIDE_THE_CASE
   for (const [index, token] of tokens.entries()) {

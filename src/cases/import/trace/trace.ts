@@ -152,12 +152,12 @@ export class TraceConverter {
   private textsOf(record: TraceRecord, session: string): readonly DialectTexts[] {
     const { connection, line, leftOut } = record
     if (leftOut !== undefined) {
-      this.skips.add(leftOut, record.sql, { line, isNeeded: this.isDuckDB })
+      this.skips.add(leftOut, record.sql, { line, isIdle: record.failed !== undefined })
       return []
     }
     const originals = splitStatementTexts(record.sql)
     if (!this.transactionUs.has(connection) && isConnectionReset(originals)) {
-      this.skips.add('returns a connection to its pool', record.sql, { line })
+      this.skips.add('returns a connection to its pool', record.sql, { line, isIdle: true })
       if (this.pool.isUsed(session)) this.reopen(session, line)
       this.onCommit.forget(connection)
       this.translator.forget(connection)
@@ -193,8 +193,8 @@ export class TraceConverter {
     reasons.push(...all.filter((one) => typeof one === 'string'))
     this.skips.addRemoved(reasons, record.sql, {
       line,
-      isNeeded: this.isDuckDB,
-      runs: texts.length > 0,
+      isIdle: fails,
+      kept: texts,
     })
     return texts.map(({ sql, postgres }) => ({
       sql: bound(sql),

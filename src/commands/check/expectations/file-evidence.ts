@@ -16,6 +16,9 @@ import { isSample } from './first-run.js'
 import type { CheckContext } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
 
+/** The kinds of gap that came with the third version of the translation. Earlier ones did not follow what a log or test lost. */
+const DEPENDENCY_RULES = /^(?:dependency|result|invalid|unread|prose|session|storage)$/
+
 /**
  * Applies the evidence rules of `replay` to the corpus file that a case was recorded from. In a
  * suite that is older than these rules, they only warn.
@@ -39,6 +42,10 @@ export async function listFileEvents(
   const skipped = source?.skipped ?? {}
   const results = new StepResults()
   results.skipAll(plan, skipped)
+  for (const [at, step] of plan.steps.entries()) {
+    const rejection = source?.unstored?.[at]
+    if (rejection !== undefined) results.reject(step, rejection)
+  }
   const sent = plan.steps.filter((_, at) => !(at in skipped))
   alignSteps(sent, trial, results)
   results.observe(trial.evidence)
@@ -46,8 +53,14 @@ export async function listFileEvents(
   const { account, notRun } = await accountForFile(named, { trial, results }, context)
   const isOlder = expectations?.values().next().value?.isBeforeFormat4 === true
   const isFirstTranslation = !one.isUnrecorded && source?.translation === undefined
-  const isNewRule = ({ kind, sql, error }: InputGap): boolean =>
+  const isBeforeDependencies = !one.isUnrecorded && (source?.translation ?? 1) < 3
+  const isNewRule = ({ kind, sql, error, isTest }: InputGap): boolean =>
     isBeforeEvidenceRules ||
+    (isBeforeDependencies &&
+      (isTest
+        ? kind === 'queries'
+        : file.reading?.form === 'log' && /^(?:load|definition|setting|queries)$/.test(kind))) ||
+    (isBeforeDependencies && DEPENDENCY_RULES.test(kind)) ||
     (isFirstTranslation && statementKind(sql) === 'FETCH' && !error.endsWith(LIMITATION)) ||
     (isOlder && /^(?:empty|queries|rewrite)$/.test(kind))
   const { gaps = [] } = account

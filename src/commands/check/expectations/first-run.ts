@@ -21,15 +21,24 @@ export async function runUnrecordedFile<Case extends SuiteCase>(
 ): Promise<{ readonly one: Case; readonly run: CheckedRun }> {
   const recorded = new Set(one.old?.plan.steps.map((step) => printStep(one.plan, step)))
   const mustRun = (step: Step): boolean => recorded.has(printStep(one.plan, step))
-  const { trial, skipped, sent } = await runFile(file, withFullTimeout(context), mustRun)
+  const { trial, skipped, sent, findRejection } = await runFile(
+    file,
+    withFullTimeout(context),
+    mustRun,
+  )
   const plan = { ...one.plan, steps: sent.map(({ step }) => step) }
   // The file is stored by its own steps, without the queries that goldeneye added.
   const own = [...one.plan.steps.entries()].filter(([, step]) => !isSample(step))
   const entries = own.flatMap(([at], index) => (skipped[at] ? [[index, skipped[at]]] : []))
+  const unstored = own.flatMap(([at], index) => {
+    const rejection = file.sources?.[at]?.original?.hasOwnStorage && findRejection(at)
+    return rejection ? [[index, rejection]] : []
+  })
   const source = one.source && {
     ...one.source,
     translation: TRANSLATION_VERSION,
     skipped: Object.fromEntries(entries),
+    ...(unstored.length > 0 && { unstored: Object.fromEntries(unstored) }),
   }
   return { one: { ...one, plan, source }, run: toCheckedRun(trial, context) }
 }

@@ -1,6 +1,7 @@
 import {
   type CaseStream,
   openCaseStream,
+  type StepsPart,
   type StreamObserver,
 } from '../../../cases/import/stream/case-stream.js'
 import type { StreamOptions } from '../../../cases/import/stream/records.js'
@@ -77,7 +78,13 @@ export async function replayLargeFile(
   const { sides } = opened
   const startedMs = clock.nowMs()
   const totals = new Totals()
-  const ledger = new InputLedger(name, stream.skipped())
+  const ledger = new InputLedger(name, stream.reading().form)
+  async function* readParts(): AsyncGenerator<StepsPart> {
+    for await (const part of stream.parts()) {
+      ledger.addSkipped(stream.skipped())
+      yield part
+    }
+  }
   let isCutShort = false
   let notRun: NotRunReason | undefined
   const id = { workload: name, index }
@@ -99,7 +106,7 @@ export async function replayLargeFile(
     record.within(`${counts}, ${pluralize(findings, 'finding')}: ${name}`)
   }
   try {
-    await replayWindows(streamWithTableSamples(stream.parts(), sides), {
+    await replayWindows(streamWithTableSamples(readParts(), sides), {
       sides,
       investigation,
       known,
@@ -148,7 +155,12 @@ export async function replayLargeFile(
       skipped: [],
     }
     if (!isVariant)
-      record.emit(ledger.finish({ found: stream.found, skipped: stream.skipped() }, isCutShort))
+      record.emit(
+        ledger.finish(
+          { found: stream.found, skipped: stream.skipped(), reading: stream.reading() },
+          isCutShort,
+        ),
+      )
     record.emit({ ...finished, ...(isVariant && uncounted) })
     if (notRun) record.emit({ type: 'case-not-run', ...id, ...notRun })
   }

@@ -1,4 +1,4 @@
-import { printInputSql } from '../../../cases/import/skipped-setup.js'
+import { printInputSql } from '../../../cases/import/lost/lost-statement.js'
 import { TargetLost } from '../../../core/errors.js'
 import type { Evidence, StepRecord } from '../../../core/history.js'
 import { LIMITATION } from '../../../core/input.js'

@@ -120,6 +120,7 @@ class LongReplay {
     if (this.context.investigation.signal.aborted) throw new Interrupted()
     this.context.totals.addEvidence(evidence)
     this.results.observe(evidence)
+    this.results.markUncompared(evidence, this.context.sides.profile)
     const supported = this.context.isVariant ? evidence : this.withoutRefused(evidence)
     const runs = this.context.isVariant
       ? []

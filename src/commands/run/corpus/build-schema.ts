@@ -1,5 +1,5 @@
 import type { OmittedForeignKey } from '../../../cases/import/loaded-case.js'
-import { printInputSql } from '../../../cases/import/skipped-setup.js'
+import { printInputSql } from '../../../cases/import/lost/lost-statement.js'
 import { isSuccess } from '../../../core/outcome.js'
 import type { Step } from '../../../core/plan.js'
 import type { CorpusSchema, Definition } from '../../../generate/corpus/schema.js'

@@ -117,8 +117,10 @@ function toSource(
     setup: prepare(plan.steps.slice(0, stepCount)).steps,
     foreignKeys: loaded.foreignKeys ?? [],
     skippedCount: sumBy(skipped, ({ unit, count }) => (unit === 'statement' ? count : 0)),
-    skippedSettings: skipped.flatMap(({ setups = [] }) =>
-      setups.filter(({ kind }) => kind === 'setting'),
+    skippedSettings: skipped.flatMap(({ lost = [], reason }) =>
+      lost.flatMap(({ effect }) =>
+        effect?.kind === 'setting' ? { name: effect.name, reason } : [],
+      ),
     ),
     isFolder: isFolder(file),
     ...role,

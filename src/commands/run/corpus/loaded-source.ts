@@ -1,5 +1,4 @@
 import type { OmittedForeignKey } from '../../../cases/import/loaded-case.js'
-import type { SkippedSetup } from '../../../cases/import/skipped-setup.js'
 import type { FileNeeds } from '../../../cases/import/sqllogictest/convert.js'
 import type { CorpusSource } from '../../../generate/corpus/source.js'
 import type { Steps } from '../../../generate/corpus/steps.js'
@@ -21,7 +20,7 @@ export interface LoadedSource extends CorpusSource {
   /** The number of statements that translation dropped. */
   readonly skippedCount: number
   /** The settings of extensions that translation dropped. */
-  readonly skippedSettings: readonly SkippedSetup[]
+  readonly skippedSettings: readonly { readonly name: string; readonly reason: string }[]
   /** What is left out of the file. */
   readonly notes: readonly string[]
 }

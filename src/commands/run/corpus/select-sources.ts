@@ -62,7 +62,7 @@ export async function selectSources(
     const detail = `${name}: ${notes.join('; ')}`
     emit(buildNote(sides.subject.facts.name, detail))
   }
-  for (const { name = '', reason } of sources.flatMap(({ skippedSettings }) => skippedSettings))
+  for (const { name, reason } of sources.flatMap(({ skippedSettings }) => skippedSettings))
     emit(buildSettingClaim(name, false, reason))
   const files = sources.map(({ name, lines, skippedCount, isSelfContained }) => ({
     file: name,

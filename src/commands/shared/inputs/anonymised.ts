@@ -40,9 +40,15 @@ export function anonymiseLoadedCase(loaded: LoadedCase, flag: string | undefined
   // Reports quote a skipped statement that later ones need.
   const skipped = loaded.skipped.map((one) => ({
     ...one,
-    setups: one.setups?.map((setup) => ({ ...setup, sql: '' })),
+    lost: one.lost?.map((lost) => ({ ...lost, sql: '' })),
   }))
-  return { ...loaded, skipped, case: applyAnonymiseFlag(loaded.case, flag).case }
+  const doubts = loaded.reading?.doubts?.map((doubt) => ({ ...doubt, sql: '' }))
+  const reading = loaded.reading && { ...loaded.reading, doubts }
+  // Each step of a test file has a source of its own. Its expected rows have the original values.
+  const sources = loaded.sources?.map((one) =>
+    one?.expected ? { ...one, expected: undefined } : one,
+  )
+  return { ...loaded, skipped, reading, sources, case: applyAnonymiseFlag(loaded.case, flag).case }
 }
 
 /**

@@ -63,8 +63,8 @@ test('a sqllogictest file finds its data, and is a case even when all of it is s
 test.each([
   [
     'bad.test',
-    'statement ok\nSELECT 1\n\nquery\nSELECT 2\n',
-    'bad.test:4: "query" is not recognized',
+    'statement ok\nSELECT 1\n\nquerry I\nSELECT 2\n',
+    'bad.test:4: "querry" is not a sqllogictest directive',
   ],
   ['bad.csv', 'a,b\n', 'bad.csv:1: this record has 2 columns'],
   ['bad.json', '{}\n', 'bad.json:1: this line is not a PostgreSQL jsonlog entry'],

@@ -13,7 +13,7 @@ test('replays a SQLMesh log inside the case', async () => {
 })
 
 test.each([
-  ['09:00 app ran: SELECT 1;\n09:01 app ran: SELECT 2;\n', false],
+  ['09:00 app ran: SELECT 1;\n09:01 then came SELECT 2;\n', false],
   ['SELEC 1;\nSELECT 2;\n', true],
 ])('advises renaming %j to .sql only if that can help', async (text, isAdvised) => {
   const { hint } = await loadContent(text).catch((error) => error)

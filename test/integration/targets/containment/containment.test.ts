@@ -561,3 +561,37 @@ test('dropping a trigger keeps its temporary table', () => {
   const script = ['CREATE TEMP TABLE t (i INT)', 'DROP TRIGGER IF EXISTS g ON t', 'FROM t']
   expect(sent(script).at(-1)).toBe('FROM temp.t')
 })
+
+const SCRATCH: ContainmentRules = { ...SHARED_SERVER, isDisposable: true }
+
+test.each([
+  'CREATE TABLE t (a INT) USING columnstore',
+  'CREATE TEMP TABLE t USING "ducklake" AS SELECT 1',
+  "CREATE TABLE t (a INT) USING heap WITH (fillfactor = 70, format = 'parquet')",
+  'EXPLAIN ANALYZE CREATE TABLE t USING iceberg AS SELECT 1',
+  'SELECT 1; CREATE TABLE t (a INT) WITH (timescaledb.hypertable)',
+  "ALTER TABLE t SET (format = 'parquet')",
+  'SET default_table_access_method = columnstore',
+  "SET SESSION default_table_access_method TO 'ducklake'",
+])('a table that may leave files behind needs --scratch: %s', (sql) => {
+  expect(sent([sql])[0]).toMatch(/^not sent: .*--scratch/)
+  for (const rules of [SCRATCH, OWN]) expect(sent([sql], rules)[0]).not.toMatch(/^not sent: /)
+})
+
+test.each([
+  "CREATE TABLE t (a INT) USING iceberg WITH (location = 's3://bucket/sales')",
+  "CREATE TABLE t WITH (load_from = E'\\x2fetc') AS SELECT 1",
+  "ALTER TABLE t SET (data_path = 'sales')",
+])('a table never gets a location of its own: %s', (sql) => {
+  for (const rules of [SHARED_SERVER, SCRATCH, OWN])
+    expect(sent([sql], rules)[0]).toMatch(/^not sent: .*location/)
+})
+
+test.each([
+  'CREATE TABLE ${schema}.t (a INT) USING heap WITH (fillfactor = 70, toast.vacuum_truncate = true)',
+  'CREATE TABLE ${schema}.t AS WITH c AS (SELECT 1 a) FROM c JOIN c d USING (a)',
+  'SET default_table_access_method = heap',
+  'SELECT 1 = SOME (SELECT a FROM ${schema}.t), 1 <> SOME ([1, 2])',
+])('sends %s', (sql) => {
+  expect(sent([sql.replace('${schema}.', '')])).toEqual([sql])
+})

@@ -91,6 +91,8 @@ const manifestSchema = z.object({
           hash: z.string(),
           /** The version of the file's translation. Absent in older suites. */
           translation: z.number().int().optional(),
+          /** Why the copy lacks the storage clause of a step. */
+          unstored: z.record(z.string(), z.string()).optional(),
           skipped: z.record(
             z.string(),
             z.object({ reason: z.enum(GAP_REASONS), because: z.string() }),

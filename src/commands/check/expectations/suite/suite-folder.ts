@@ -31,6 +31,7 @@ export interface SuiteCase {
     readonly hash: string
     readonly translation?: number
     readonly skipped: SkippedSteps
+    readonly unstored?: Readonly<Record<number, string>>
   }
   /** The corpus file, if it still exists and the case is up to date with it. */
   readonly file?: LoadedCase

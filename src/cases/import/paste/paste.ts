@@ -1,0 +1,128 @@
+import { splitStatements } from '../../../sql/split.js'
+import type { Place, PlanBuilder } from '../../plan-builder.js'
+import type { InputReading } from '../loaded-case.js'
+import { isMarkdown, type ScriptFile } from '../psql/script-source.js'
+import type { ScriptWriter } from '../psql/script-writer.js'
+import type { SkipCount } from '../skips.js'
+import { isUnmistakable } from './prompts.js'
+import { Prose } from './prose.js'
+import { InferredSessions } from './sessions.js'
+import type { ShellCommand } from './shell-command.js'
+import { type Decoration, Transcript } from './transcript.js'
+
+interface ScriptParts {
+  readonly plan: PlanBuilder
+  readonly skips: SkipCount
+  readonly writer: ScriptWriter
+  /** Reads a text as a part of the script. */
+  readonly readSql: (sql: string, place: Place) => void
+}
+
+/** Acts on the parts of a script that are not statements: prompts, labels, command lines, prose and output. */
+export class Paste {
+  readonly transcript: Transcript
+  readonly sessions: InferredSessions
+  private readonly prose = new Prose()
+  private isReport: boolean
+  private hasStatement = false
+  /** The comment after the last statement, which has been followed before it. */
+  private trailing: string | undefined
+  /** The last statement followed a prompt, and the shell has printed nothing since. */
+  private mayEcho = false
+
+  constructor(
+    { path, head }: ScriptFile,
+    private readonly script: ScriptParts,
+  ) {
+    this.isReport = isMarkdown(path)
+    this.transcript = new Transcript(head, this.isReport)
+    this.sessions = new InferredSessions(head, script.plan)
+  }
+
+  describe(): InputReading {
+    const { doubt, hasActed } = this.sessions
+    const doubts = [...(doubt ? [doubt] : []), ...this.prose.listDoubts()]
+    return { form: this.isReport ? 'report' : 'script', doubts, infersSessions: hasActed }
+  }
+
+  /** Returns the prompt, fence or line that starts at this offset, if it is not SQL. */
+  match(text: string, at: number, isInStatement: boolean): Decoration | undefined {
+    const found = this.transcript.match(text, at, isInStatement)
+    if (found || isInStatement || !this.mayEcho || text[at - 1] !== '\n') return found
+    const [line = ''] = /^.*/.exec(text.slice(at, at + ECHO_LENGTH_MAX)) ?? []
+    return this.prose.isEcho(line.trimEnd())
+      ? { kind: 'output', length: line.length, line }
+      : undefined
+  }
+
+  follow(found: Decoration, place: Place): void {
+    const { plan, skips, writer, readSql } = this.script
+    if (found.kind !== 'continuation') this.mayEcho = false
+    if (found.kind === 'prompt') this.sessions.followPrompt(found.prompt, found.identity)
+    if (found.kind === 'code') readSql(found.sql, place)
+    if (found.kind === 'command') this.runCommand(found.command, place)
+    if (found.kind === 'error') plan.showError(found.line)
+    if (found.kind === 'text' || found.kind === 'prose') {
+      this.sessions.followLine(found.line, found.kind === 'prose')
+      this.prose.addLine(found.line, place.line)
+    }
+    if (
+      found.kind === 'prompt'
+        ? isUnmistakable(found.prompt)
+        : /^(?:fence|command|code)$/.test(found.kind)
+    )
+      this.isReport = true
+    if ('line' in found || (found.kind === 'command' && found.command.texts.length === 0))
+      skips.add('is output or prose, not SQL', '', { ...writer.locate(place), unit: 'line' })
+  }
+
+  followComment(comment: string): void {
+    const isFollowed = this.trailing !== undefined && comment.startsWith(this.trailing)
+    this.trailing = undefined
+    if (!isFollowed) this.sessions.followComment(comment)
+  }
+
+  /** Call it before a statement is added to the plan. `comment` ends its line. */
+  followStatement(sql: string, place: Place, comment?: string): void {
+    if (comment !== undefined && comment !== this.trailing) this.sessions.followComment(comment)
+    this.trailing = comment
+    this.sessions.followStatement(sql, place, this.isReport)
+    this.prose.addStatement(sql)
+    this.hasStatement = true
+    this.mayEcho = this.transcript.hasPrompt
+  }
+
+  runCommand({ client, texts, hasInput }: ShellCommand, place: Place): void {
+    const { plan, writer, readSql } = this.script
+    if (texts.length === 0) {
+      if (!hasInput || this.hasStatement) this.sessions.followNewShell(place)
+      return
+    }
+    this.sessions.runAlone(place, () => {
+      for (const { text, isExpanded } of texts) {
+        // psql sends its argument as one query.
+        const isBatch =
+          client === 'psql' && !text.startsWith('\\') && splitStatements(text).length > 1
+        if (isExpanded) writer.skip('has a part that the shell replaces', text, place)
+        else if (!isBatch) readSql(text, place)
+        else {
+          this.followStatement(text, place)
+          plan.push(text.trim(), place)
+        }
+      }
+    })
+  }
+
+  /** Skips a command of psql or of DuckDB's shell. */
+  skipCommand(written: string, place: Place): void {
+    const { writer, skips } = this.script
+    // Every case starts with a new database.
+    if (/^\.open\b/.test(written) && !this.hasStatement)
+      skips.add('is a shell command', written, { ...writer.locate(place), isIdle: true })
+    else writer.skipCommand(written, place)
+    if (this.isReport && /^(?:\\q(?:uit)?|\.(?:quit|exit))\b/.test(written))
+      this.sessions.disconnect(place)
+  }
+}
+
+const ECHO_LENGTH_MAX = 4_000
