@@ -96,6 +96,15 @@ export function isExcusable({ mismatch }: Mismatch): boolean {
   return !NEVER_EXCUSED.has(mismatch)
 }
 
+/** No earlier bug explains an internal error, but the reference may have the same one at the same step. */
+function isSameFailure(one: Mismatch, other: Mismatch): boolean {
+  return (
+    one.stepIndex === other.stepIndex &&
+    one.code === other.code &&
+    one.facts?.detail === other.facts?.detail
+  )
+}
+
 const UPSTREAM = 'the case hits an upstream bug'
 
 /** Judges the subject, without the steps and objects that a bug in the reference can have affected. */
@@ -117,7 +126,9 @@ export function judgeSubject(oracle: Oracle, evidence: Evidence, profile: Profil
   }
   const isExcused = (one: Mismatch): boolean => {
     const { stepIndex = plan.steps.length } = one
-    if (stepIndex < upstreamFrom || !isExcusable(one) || isFatalMismatch(one)) return false
+    if (stepIndex < upstreamFrom || !isExcusable(one)) return false
+    if (isFatalMismatch(one))
+      return judgeReference(oracle, evidence, profile).some((own) => isSameFailure(own, one))
     const table = findTable(one)
     if (table !== undefined) return excuse.coversObject(table)
     return !oracle.judgeEachStep || excuse.coversStep(stepIndex)

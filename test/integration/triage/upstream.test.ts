@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
+import { indexReads } from '../../../oracles/integrity/index-reads.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { TargetLost } from '../../../src/core/errors.js'
 import { SCRATCH_DATABASE, statementsOf } from '../../../src/core/plan.js'
 import type { Target } from '../../../src/core/target.js'
+import { mismatchesIn } from '../../../src/core/verdict.js'
 import { wrapWithOverrides } from '../../../src/core/wrap.js'
 import { tryPlan } from '../../../src/execute/both-sides/trial.js'
 import { duckdb } from '../../../src/targets/profile/duckdb.js'
@@ -117,4 +119,19 @@ test('confirms an upstream bug in a scratch case that builds an index', async ()
 test('an internal error of the reference is upstream even if it does not recur', async () => {
   const { all } = await triage(failInternally(two.reference, 1), two.honest, unoptimized)
   expect(all).toMatchObject([{ status: 'flaky', attribution: { blame: 'upstream' } }])
+})
+
+test('an internal error is upstream only at the step where the reference has it too', async () => {
+  const deleteRow = (table: string, keys: string) =>
+    `BEGIN; CREATE TABLE ${table} (c INTEGER PRIMARY KEY); INSERT INTO ${table} VALUES (0); DELETE FROM ${table} USING (VALUES ${keys}); ROLLBACK;`
+  const { plan } = parseCase(`${deleteRow('t', '(0), (0)')}\n${deleteRow('u', '(1)')}`, 'a.sql')
+  const listFailedSteps = async (subject: Target) => {
+    const sides = { reference: two.reference, subject, profile: duckdb }
+    const { evidence, verdicts } = await tryPlan(plan, sides, [indexReads], two.settings)
+    expect(evidence.upstreamFrom).toBe(3)
+    return verdicts.flatMap(({ verdict }) => mismatchesIn(verdict)).map((one) => one.stepIndex)
+  }
+  expect(await listFailedSteps(two.honest)).toEqual([])
+  const doubling = mistakenTarget(two.honest, (sql) => sql.replace('(1)', '(1), (1)'))
+  expect(await listFailedSteps(doubling)).toEqual([8])
 })
