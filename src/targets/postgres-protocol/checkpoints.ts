@@ -1,5 +1,5 @@
 import { isSuccess, type Outcome, type Reply } from '../../core/outcome.js'
-import { listStatementKinds } from '../../sql/statement-kind.js'
+import { controlsTransaction, listStatementKinds } from '../../sql/statement-kind.js'
 import { describeFailureReason } from './pg-node.js'
 import { pollUntil } from './poll.js'
 
@@ -17,18 +17,25 @@ export class Checkpoints {
   /** Whether the case may have executed a risky statement. */
   isRisky = false
   private isPending = false
+  /** The sessions that have sent a BEGIN, and no COMMIT or ROLLBACK since. */
+  private readonly begun = new WeakSet<object>()
 
   constructor(private readonly checkpointer: () => Promise<Checkpointer>) {}
 
   /** Call after each statement. Runs a pending checkpoint as soon as the session has no open transaction. */
-  async after(sql: string, { outcomes, status }: Reply): Promise<void> {
+  async after(session: object, sql: string, { outcomes, status }: Reply): Promise<void> {
     const kinds = listStatementKinds(sql)
+    const control = kinds.findLast(controlsTransaction)
+    if (control === 'BEGIN' && outcomes.every(({ kind }) => kind !== 'error'))
+      this.begun.add(session)
+    else if (control) this.begun.delete(session)
     const isNew =
       kinds.some((kind) => RISKY.has(kind)) && outcomes.some(({ kind }) => kind !== 'error')
     if (isNew) this.isRisky = true
     // Some endpoints never report that a transaction is open, so a checkpoint follows each later COMMIT, too.
     if (isNew || (this.isRisky && kinds.includes('COMMIT'))) this.isPending = true
-    if (!this.isPending || status !== 'I') return
+    // If such an endpoint also shares its connections, a checkpoint would fail inside the transaction and abort it.
+    if (!this.isPending || status !== 'I' || this.begun.has(session)) return
     this.isPending = false
     await (await this.checkpointer()).attempt()
   }

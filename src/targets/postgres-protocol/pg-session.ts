@@ -191,7 +191,7 @@ export class PgSession implements Session {
     const first = await send({ ...statement, sql })
     const again = retries && { ...statement, sql: await binder.withCopies(contained.sql) }
     const reply = again ? await retries.complete({ one: again, first }, limits, send) : first
-    await checkpoints?.after(sql, reply)
+    await checkpoints?.after(this, sql, reply)
     return markDeclaredRejection(reply, rejections)
   }
 

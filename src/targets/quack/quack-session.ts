@@ -62,7 +62,7 @@ export class QuackSession implements Session {
     const isLost = outcomes.some(({ kind }) => kind === 'unknown')
     const reply = { outcomes, status: isLost ? undefined : this.transaction.status }
     this.guard.answered(contained, reply)
-    await checkpoints?.after(sql, reply)
+    await checkpoints?.after(this, sql, reply)
     return this.guard.asWritten(one.sql, reply)
   }
 
