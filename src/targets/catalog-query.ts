@@ -56,7 +56,8 @@ function listSections(schema: string, isAfterFault = false): readonly Section[] 
   return [
     {
       source: 'duckdb_databases',
-      select: "'database', database_name, '', database_name, 'readonly=' || {readonly}::VARCHAR",
+      select: `'database', database_name, '', database_name,
+  coalesce('readonly=' || {readonly}::VARCHAR, '')`,
       where: `starts_with(database_name, ${quoteString(`${schema}_`)})`,
     },
     {

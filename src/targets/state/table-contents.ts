@@ -29,8 +29,9 @@ export function readChecksums(
   tables: readonly StoredTable[],
   run: RunQuery,
 ): Promise<Outcome> {
-  const select =
-    "count(*)::VARCHAR, concat_ws(':', sum(md5_number_lower(text)), sum(md5_number_upper(text)))"
+  // Before 0.10, DuckDB sums a UBIGINT as a DOUBLE.
+  const sums = ['lower', 'upper'].map((half) => `sum(md5_number_${half}(text)::HUGEINT)`)
+  const select = `count(*)::VARCHAR, concat_ws(':', ${sums.join(', ')})`
   return queryTables({ scope, select }, tables, run)
 }
 
@@ -53,7 +54,7 @@ export async function readColumnSummaries(
     `coalesce(substr(${aggregate}(nullif(cell, ${NULL})), 1, ${CELL_LENGTH_MAX}), ${NULL})`
   // One aggregate for each column would split every row that many times.
   const from = (rows: string, { columns }: StoredTable): string =>
-    `(SELECT place, sum(md5_number_lower(cell))::VARCHAR AS total, ${bound('min')} AS low, ${bound('max')} AS high,
+    `(SELECT place, sum(md5_number_lower(cell)::HUGEINT)::VARCHAR AS total, ${bound('min')} AS low, ${bound('max')} AS high,
 CASE WHEN bool_or(cell = ${NULL}) THEN ${NULL} ELSE ${bound('min')} END AS gap
 FROM (SELECT unnest(string_split(text, ${BETWEEN_COLUMNS})) AS cell, unnest(range(${columns.length})) AS place FROM ${rows})
 WHERE place IS NOT NULL GROUP BY place)`
