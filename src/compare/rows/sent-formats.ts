@@ -47,6 +47,8 @@ function detectSentFormat(
   // Being readable is not enough, because any four characters also form a binary number: the text
   // `+Inf` would read as 7e-13.
   const isText = cells.every((cell) => /^[ -~]+$/.test(cell))
+  // Any bytes form a binary BLOB, and DuckDB's text of one equals its bytes if they are printable.
+  if (type.name === 'BLOB' && other.format && /^[ -~]*$/.test(cells.join(''))) return declared
   const fitOf = (from: typeof declared) => {
     const read = createCellDecoder(type, from)
     const values = cells.map((cell) =>

@@ -77,3 +77,12 @@ test.each([
     mismatch,
   )
 })
+
+test.each([
+  [String.raw`\x00\xFF`, ['wrong-value']],
+  ['\x00\xff', ['misdescribed-format']],
+])('a BLOB sent as %j beside a printable one is: %s', (cell, codes) => {
+  const reference = { ...right(['BLOB'], []), rows: [[String.raw`\x61`], [String.raw`\x00ff`]] }
+  const { all } = compare(reference, { ...sent([17], []), rows: [['a'], [cell]] }, RULES)
+  expect(all.map(({ code }) => code)).toEqual(codes)
+})
