@@ -174,11 +174,14 @@ function sortByHarm(findings: readonly FindingSummary[]): readonly FindingSummar
   // The startup probe has met its findings once already.
   const isWaiting = ({ observed, seen }: FindingSummary) =>
     Number(observed === NOT_TRIAGED && !seen.some(({ workload }) => workload === PROBE_WORKLOAD))
+  // It is why the others could not be confirmed.
+  const isStop = ({ mismatch }: FindingSummary) => Number(mismatch.code === 'node-stopped')
   const isLong = ({ steps }: FindingSummary) =>
     Number(steps.length === 0 || steps.length > SHORT_CASE_STEPS)
   return findings.toSorted(
     (one, other) =>
       rankHarm(one) - rankHarm(other) ||
+      isStop(other) - isStop(one) ||
       isWaiting(one) - isWaiting(other) ||
       isLong(one) - isLong(other) ||
       rankWithinHarm(one) - rankWithinHarm(other) ||

@@ -50,7 +50,29 @@ export function listSuspectSteps(
     if (status !== 'T' && completedNs > 0n) endsNs.set(session, completedNs)
     return completedNs > 0n && (endsNs.get(session) ?? sinceNs) >= sinceNs
   })
-  return listWrites({ plan, records }).filter((at) => isLate.at(-1 - at))
+  const skipped = new Set(suspects.flatMap((one) => findFirstMissingCreation(one, nodes) ?? []))
+  return listWrites({ plan, records }).filter(
+    (at) => isLate.at(-1 - at) || skipped.has(records[at]?.invokedNs ?? 0n),
+  )
+}
+
+/** Returns when an execution first created an object that the nodes lack. A later write to it may have stopped them. */
+function findFirstMissingCreation(
+  { sent, state = [], isCleared }: Suspect,
+  nodes: readonly string[],
+): bigint | undefined {
+  const replicas = isCleared ? [] : listReplicas(state)
+  const stopped = replicas.filter(({ node }) => nodes.includes(node))
+  const missing = [...(replicas[0]?.objects.keys() ?? [])]
+    .filter((key) => stopped.some(({ objects }) => !objects.has(key)))
+    .map(getObjectName)
+  const at = sent.plan.steps.findIndex(
+    (step) =>
+      step.kind === 'statement' &&
+      listStatementKinds(step.statement.sql).some(changesSchema) &&
+      listStepIdentifiers(step).some((name) => missing.includes(name)),
+  )
+  return sent.records[at]?.invokedNs
 }
 
 /** The steps that may change something, with the BEGIN and the end of their transactions. */
