@@ -53,7 +53,13 @@ function hasSameEnd(
   if (hasMissingResults(evidence, stepIndex)) return false
   if (haveBothSucceeded(evidence, stepIndex)) return true
   const [left, right] = [evidence.reference.records[stepIndex], evidence.subject.records[stepIndex]]
-  if (!left || !right || isUnfinished(right) || losesConnection(evidence, stepIndex)) return false
+  if (!left || !right || losesConnection(evidence, stepIndex)) return false
+  // Whatever follows the error of a single statement, the client has been told that it has no effect.
+  const isSingle = splitStatements(statementAt(evidence.plan, stepIndex)?.sql ?? '').length === 1
+  const isRejected = [left, right].every(({ outcomes }) => outcomes[0]?.kind === 'error')
+  if (isSingle && isRejected && left.status === 'I' && right.outcomes[1]?.kind === 'violation')
+    return true
+  if (isUnfinished(right)) return false
   if (hasDivergedStatus(evidence, stepIndex, profile)) return false
   return (
     right.outcomes.some((one) => one.kind === 'violation' || findErrorInRows(one)) &&

@@ -1,4 +1,5 @@
 import { statementKind } from '../sql/statement-kind.js'
+import type { WireMessage } from '../wire/server/frame-reader.js'
 import { buildCommandComplete, buildReadyForQuery, isError } from '../wire/server/messages.js'
 import { defineLostStatementMutant, fakeSuccess } from './proxy/fake-responses.js'
 import { defineRequestMutant, pass } from './proxy/fault.js'
@@ -33,6 +34,24 @@ export const DISGUISED = {
           isEnded = true
         }
         return pass(request, connection)
+      }
+    },
+  ),
+  'failed-parse-repeats-write': defineRequestMutant(
+    'after a failed Parse, the previous unnamed statement is executed with the new parameters',
+    () => () => {
+      let previous: WireMessage | undefined
+      return async (request, connection) => {
+        const [parse, ...rest] = request.frames
+        const answer = await pass(request, connection)
+        const isUnnamed = parse?.type === 'P' && parse.body[0] === 0
+        if (!isUnnamed || rest.at(-1)?.type !== 'S') return answer
+        if (answer[0]?.type === '1') previous = parse
+        else if (previous) {
+          const [, ...repeated] = await connection.exchange([previous, ...rest])
+          return [...answer.slice(0, -1), ...repeated]
+        }
+        return answer
       }
     },
   ),

@@ -97,6 +97,7 @@ const ONLY_FOR_LAB: ReadonlySet<MutantName> = new Set([
   ...(['temporary-tables-stay', 'explain-executes', 'wal-lost'] as const),
   ...(['enum-as-ordinal', 'copy-in-binary-null-is-zero', 'stale-plan-after-ddl'] as const),
   ...(['batch-answered-once', 'error-ends-transaction', 'settings-ignored'] as const),
+  'failed-parse-repeats-write',
   ...(Object.keys(TENANTS) as (keyof typeof TENANTS)[]),
 ])
 

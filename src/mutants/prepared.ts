@@ -128,6 +128,13 @@ export const PREPARED = {
         ? Buffer.from(bytes.toString('latin1').replace(/^ +| +$/g, ''), 'latin1')
         : bytes,
   ),
+  'digits-as-number': defineParameterMutant(
+    'a text parameter that has only digits is read as a number, so 007 becomes 7',
+    (bytes, format) =>
+      format === 0
+        ? Buffer.from(bytes.toString('latin1').replace(/^0+(?=\d+$)/, ''), 'latin1')
+        : bytes,
+  ),
   'empty-parameter-as-null': defineParameterMutant(
     'an empty parameter is taken for NULL',
     (bytes) => (bytes.length === 0 ? null : bytes),

@@ -294,12 +294,28 @@ const PREPARED: readonly Statement[] = [
 
 const KEYLESS = statement("CREATE TABLE t AS SELECT 1 AS i, 'a' AS v")
 
+const TEXTS = statement('CREATE TABLE t (v VARCHAR)')
+
+/** Like most drivers, it leaves the parameter's type to the server. */
+function insertText(table: string, text: string): Statement {
+  return statement(`INSERT INTO ${table} VALUES ($1)`, {
+    delivery: 'extended',
+    params: [{ type: 'VARCHAR', text }],
+    wire: { declared: '0' },
+  })
+}
+
 /** Each write can look right and have a wrong effect, so it gets its own plan and a read. */
 const WRITES: readonly (readonly Statement[])[] = [
   // A server that executes a statement to describe it inserts the row twice.
   [KEYLESS, statement("INSERT INTO t VALUES (2, 'b')", { delivery: 'extended' }), statement(ROWS)],
   // A server that cuts the text at any semicolon loses the WHERE clause.
   [KEYLESS, statement('DELETE FROM t -- one row; not all\nWHERE i = 2'), statement(ROWS)],
+  // A server that guesses a parameter's type from its text stores 7.
+  [TEXTS, insertText('t', '007'), statement('SELECT v FROM t')],
+  // A server that goes on after a failed Parse executes the previous statement with the new parameter.
+  // Its response ends the connection, so only the final state can show that.
+  [TEXTS, insertText('t', 'a'), insertText('no_such_table', 'b')],
   // No workaround changes a driver's statement, so this shows an error that `Profile.commands` avoids.
   [
     statement('CREATE TABLE u (i INTEGER)'),

@@ -1,7 +1,7 @@
 import { printDelivery } from '../../cases/wire-form.js'
 import { hasConsequences } from '../../compare/consequences.js'
 import { isOutage } from '../../compare/outage.js'
-import { generalizeSymptom } from '../../core/compat/symptoms.js'
+import { FAULTS, generalizeSymptom } from '../../core/compat/symptoms.js'
 import type { Evidence } from '../../core/history.js'
 import { statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
@@ -124,6 +124,8 @@ function leavesStateIntact(one: CaseDifference): boolean {
     one.known !== undefined ||
     isReportingDifference(one.key) ||
     hasReconnected(one) ||
+    (one.key.fault === FAULTS.continuesAfterError &&
+      !hasConsequences(one.mismatch, one.evidence)) ||
     isOutage(one.mismatch)
   )
 }
