@@ -1,8 +1,14 @@
 import { clipLine } from '../core/clip.js'
 import { buildGap, type Gap } from '../core/gap.js'
 import { groupBy } from '../core/group-by.js'
-import { type Evidence, type History, summarizeAnswers, type Unrepeated } from '../core/history.js'
-import type { DataEffect, MismatchFacts } from '../core/mismatch-code.js'
+import {
+  type Evidence,
+  type History,
+  type StepRecord,
+  summarizeAnswers,
+  type Unrepeated,
+} from '../core/history.js'
+import type { DataEffect, MismatchFacts, ResponseClaim } from '../core/mismatch-code.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listReplicas, type Replica } from '../core/replicas.js'
 import {
@@ -34,6 +40,8 @@ export interface StateDifference {
   readonly excused?: Unrepeated['columns']
   /** The objects that differ, but may do so only because of a wrong outcome. */
   readonly undetermined?: readonly string[]
+  /** The objects that equal the reference's own, and contradict only what the server's responses claimed. */
+  readonly contradicting?: { readonly keys: readonly string[]; readonly claim: ResponseClaim }
   /** The tables whose varying columns were compared. */
   readonly varying?: readonly VaryingTable[]
   /** For two nodes, the states of all nodes. */
@@ -90,7 +98,22 @@ export function compareWithReference(evidence: Evidence): StateDifference | unde
     keys: keys.filter((key) => !isOpen(key)),
     excused: answered.excused ?? stable?.excused,
     undetermined: keys.filter(isOpen),
+    contradicting: {
+      keys: keys.filter((key) => !own.keys.includes(key)),
+      claim: findResponseClaim(evidence, asAnswered.diverged),
+    },
   }
+}
+
+function findResponseClaim(evidence: Evidence, diverged: readonly number[]): ResponseClaim {
+  const isOnlyOnSubject = (test: (record: StepRecord) => boolean): boolean =>
+    diverged.some((at) => {
+      const [expected, actual] = [evidence.reference.records[at], evidence.subject.records[at]]
+      return expected && actual && test(actual) && !test(expected)
+    })
+  if (isOnlyOnSubject(({ status }) => status === 'E')) return 'failed-transaction'
+  const hasError = ({ outcomes }: StepRecord) => outcomes.some(({ kind }) => kind === 'error')
+  return isOnlyOnSubject(hasError) ? 'failed-statement' : 'success'
 }
 
 function compareStates(evidence: Evidence): StateDifference | undefined {
@@ -178,17 +201,18 @@ export function compareNodes({ reference, subject }: Evidence): readonly StateDi
     .filter(({ keys }) => keys.length > 0)
 }
 
-/** Builds the mismatch, which shows the definitions and rows that differ. The first key names it. */
+/** Builds the mismatch, which shows the definitions and rows that differ. The first object that was read plainly names it. */
 export function buildStateMismatch(difference: StateDifference): Mismatch {
-  const { kind, keys, excused, ...states } = difference
+  const { kind, keys, excused, contradicting, ...states } = difference
   const [left, right] = [hideColumns(states.left, excused), hideColumns(states.right, excused)]
-  const [first = ''] = dropRepeatedKeys(keys)
+  const plain = keys.filter((key) => !differsOnlyInDigest(key, left, right))
+  const isQueryOnly = plain.length === 0
+  const [first = ''] = dropRepeatedKeys(isQueryOnly ? keys : plain)
   const [variant, name] = parseKey(first).key.split(/:(.*)/s)
   const isUnreplicated = kind === 'nodes' && hasTables(left) !== hasTables(right)
   const detail = isUnreplicated ? (hasTables(left) ? right : left).node : undefined
   const [one, other] = [findRows(first, left), findRows(first, right)]
   const row = one && other && (subtractRows(one, other)[0] ?? subtractRows(other, one)[0])
-  const isQueryOnly = keys.every((key) => differsOnlyInDigest(key, left, right))
   return {
     kind: 'mismatch',
     mismatch: kind,
@@ -202,6 +226,7 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
       ...listAlikeNodes(first, difference),
       ...(detail && { detail }),
       ...(isQueryOnly && { isQueryOnly }),
+      ...(contradicting?.keys.includes(first) && { despite: contradicting.claim }),
     },
     stepIndex: undefined,
     summary: `${first} differs between ${left.node} and ${right.node}`,

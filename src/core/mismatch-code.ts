@@ -184,6 +184,8 @@ export interface MismatchFacts {
   readonly effect?: DataEffect
   /** Set if only a digest or an oracle's query shows the mismatch: no row that was read plainly is wrong. */
   readonly isQueryOnly?: boolean
+  /** Set if a final state equals the reference's, and is wrong only because the server's responses claimed this. */
+  readonly despite?: ResponseClaim
   /** For a node that has stopped, the steps that write, from the last one that is known to have reached it. */
   readonly suspectSteps?: readonly number[]
   /** The statements of concurrent clients that name a wrong row, each with its session and node. */
@@ -203,6 +205,10 @@ export interface MismatchFacts {
 }
 
 export const DATA_EFFECTS = ['missing', 'extra', 'changed'] as const
+
+export type ResponseClaim = (typeof RESPONSE_CLAIMS)[number]
+
+export const RESPONSE_CLAIMS = ['failed-statement', 'failed-transaction', 'success'] as const
 
 export type DataEffect = (typeof DATA_EFFECTS)[number]
 

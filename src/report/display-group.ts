@@ -2,7 +2,7 @@ import { firstLine } from '../core/clip.js'
 import { normalizeToRootCause } from '../core/compat/diagnoses.js'
 import type { AnyMismatch } from '../core/compat/mismatches.js'
 import { type UpgradedMismatch, upgradeMismatch } from '../core/compat/older-facts.js'
-import { FAULTS, SYMPTOMS } from '../core/compat/symptoms.js'
+import { FAULTS, LAST_WORDS, SYMPTOMS } from '../core/compat/symptoms.js'
 import type { StoredStep } from '../core/compat/upgrade.js'
 import type { MismatchFacts } from '../core/mismatch-code.js'
 import { severityRank } from '../core/severity.js'
@@ -70,11 +70,18 @@ export function getFindingGroup(
   const { hasDied } = finding
   // Only a reduced case of a wrong digest has a diagnosis.
   const diagnosis = finding.mismatch.facts?.isQueryOnly ? undefined : finding.diagnosis
-  const parts = [getSymptomGroup(finding, options), diagnosis, hasDied && 'died']
+  const lastWords = !options.isRegression && getLastWordsGroup(finding.sighting?.fault)
+  const parts = [getSymptomGroup(finding, options), lastWords, diagnosis, hasDied && 'died']
   // One cause can both damage data and crash the server, and neither may hide the other.
   const isFatal = severityRank(finding.mismatch.mismatch ?? '') === severityRank('crash')
   const cause = !isFatal && normalizeToRootCause(diagnosis)
   return cause || parts.filter(Boolean).join(' | ')
+}
+
+/** A server that says why it closes a connection has another bug for each reason. What follows a colon is usually a value. */
+export function getLastWordsGroup(fault = ''): string {
+  if (!fault.startsWith(LAST_WORDS)) return ''
+  return maskNamesAndValues(fault.slice(LAST_WORDS.length), '').replace(/(?<![Ee]rror): .*/, '')
 }
 
 function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions): string {
@@ -86,6 +93,8 @@ function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions):
   if (effect && emptied && steps.length !== 1) return 'a node has no tables'
   if (effect && mismatch.facts?.isQueryOnly && !write) return 'a wrong digest'
   if (!options.isRegression && continuesAfterError(finding)) return 'a write after an error'
+  const { despite = 'success' } = mismatch.facts ?? {}
+  if (despite !== 'success' && !write && !options.isRegression) return `wrong data | ${despite}`
   // Wrong data stays apart until its write is known.
   if (effect && !write) return `wrong data | ${finding.id}`
   if (write?.kind && write.stepIndex !== mismatch.stepIndex)

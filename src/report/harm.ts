@@ -7,7 +7,12 @@ import { changesSchema } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { listNamesAndTypes } from '../values/compare/states.js'
 import type { EventMismatch } from './events.js'
-import { findVerifiedStep } from './headline/behavior.js'
+import {
+  findPartialRows,
+  findVerifiedStep,
+  isEndlessPaging,
+  isOtherValue,
+} from './headline/behavior.js'
 import { findErrorRow } from './headline/error-row.js'
 
 /** The classes by which every report sorts findings, the most harmful first. They do not affect the exit code. */
@@ -24,7 +29,8 @@ type Harm = (typeof HARMS)[number]
 
 interface Judged {
   readonly oracle: string
-  readonly mismatch: AnyMismatch & Pick<EventMismatch, 'mismatch' | 'stepIndex'>
+  readonly mismatch: AnyMismatch &
+    Pick<EventMismatch, 'mismatch' | 'stepIndex'> & { readonly subject?: string }
   readonly steps?: readonly (Partial<StoredStep> & { readonly text: string })[]
   readonly status?: string
   /** Set if triage has shown that a write left wrong rows. */
@@ -75,12 +81,14 @@ function getHarm(finding: Judged): Harm {
     mismatch: { mismatch, code, facts },
   } = finding
   if (showsDamagedData(finding)) return 'Lost or corrupted data'
-  if (code === 'internal-error') return 'Crashes and hangs'
+  if (code === 'internal-error' || isEndlessPaging(facts)) return 'Crashes and hangs'
   if (findErrorRow(finding) !== undefined) return 'Wrong results'
-  if (mismatch === 'value' && facts?.postgresRule === 'value-format') return 'Types and formats'
+  if (mismatch === 'value' && facts?.postgresRule === 'value-format' && !isOtherValue(facts))
+    return 'Types and formats'
   // The client gets no error, and takes the response for its data.
   if (code === 'missing-result-set' || (code === 'missing-error' && facts?.actual))
     return 'Wrong results'
+  if (code === 'missing-error' && findPartialRows(finding.mismatch.subject)) return 'Wrong results'
   // A kind from a later version ranks last.
   return HARMS_BY_SEVERITY.get(severityRankForOracle(oracle, mismatch)) ?? 'Types and formats'
 }

@@ -1,5 +1,10 @@
 import * as z from 'zod'
-import { DATA_EFFECTS, type MismatchFacts, POSTGRES_RULES } from '../core/mismatch-code.js'
+import {
+  DATA_EFFECTS,
+  type MismatchFacts,
+  POSTGRES_RULES,
+  RESPONSE_CLAIMS,
+} from '../core/mismatch-code.js'
 
 const texts = z.array(z.string()).readonly()
 
@@ -23,6 +28,7 @@ const factsSchema = z
     alikeNodes: z.array(texts).readonly(),
     effect: z.enum(DATA_EFFECTS),
     isQueryOnly: z.boolean(),
+    despite: z.enum(RESPONSE_CLAIMS),
     suspectSteps: z.array(z.number()).readonly(),
     touches: texts,
     round: z.string(),

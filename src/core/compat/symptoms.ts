@@ -4,6 +4,9 @@
  */
 
 /** The stored `fault` strings: what several symptoms have in common. */
+/** Precedes the error that a server sent before it closed the connection. */
+export const LAST_WORDS = 'closes after: '
+
 export const FAULTS = {
   rawBytes: 'raw bytes as text',
   unquotedElements: 'elements without quotes',

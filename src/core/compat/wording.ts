@@ -91,6 +91,10 @@ const VIOLATION_RULES: readonly Rule[] = [
     'has the wrong column count: expected $2, got $1',
   ],
   [/counts (\w+) rows where (\w+) have come/, 'has the wrong row count: expected $2, got $1'],
+  [
+    /expects type (\w+) where parameters of type (\d+) are/,
+    'has type $1 for a parameter of type $2',
+  ],
   [/has a row more than the (\d+) that were asked for/, 'exceeds the row limit of $1'],
   [/suspends a page of (\d+) rows of (\d+)/, 'suspends the portal after $1 of $2 requested rows'],
   [

@@ -6,6 +6,7 @@ import {
   classifyValueDifference,
   type ValueDifference,
 } from '../../values/compare/value-difference.js'
+import { recoverIntendedValue } from '../../values/postgres/column-reader.js'
 import { anyDuckType } from '../../values/types/duck-type.js'
 
 /** Classifies the cell of a wrong value. Undefined if the mismatch names none. */
@@ -20,6 +21,21 @@ export function isLostAsNull(facts: MismatchFacts): boolean {
   const { type, change } = classifyCell(facts) ?? {}
   if (facts.cell?.actual !== null || change?.code !== 'replaced') return false
   return change.expected === 'value' || type === 'ENUM'
+}
+
+/** Whether a value that clients misread would be wrong even if they read it as it was meant. */
+export function isOtherValue({ type, cell }: MismatchFacts): boolean {
+  const meant = type && recoverIntendedValue(cell?.actual ?? '', anyDuckType(type))
+  return Boolean(meant) && meant !== cell?.expected
+}
+
+/** Returns `12288 rows` for such a response. Many rows in place of an error show that the server lost it while it streamed them. */
+export function findPartialRows(response = ''): string | undefined {
+  return /^[1-9][\d,]+ rows$/.exec(response)?.[0]
+}
+
+export function isEndlessPaging({ detail = '' }: MismatchFacts = {}): boolean {
+  return detail.includes('keeps suspending')
 }
 
 /** If a plain read of a table has wrong rows, returns the last statement before it that is not a read. */

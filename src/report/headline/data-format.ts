@@ -112,10 +112,14 @@ function describeNodes({ mismatch }: TypedFinding): Sentences {
 }
 
 function describeFinalState({ mismatch }: TypedFinding): Sentences {
-  const { variant, name, expected, actual } = mismatch.facts
+  const { variant, name, expected, actual, despite } = mismatch.facts
+  if (despite === 'failed-statement') return ['a statement returns an error, but takes effect']
+  if (despite === 'failed-transaction')
+    return ['a transaction is reported as failed, but its writes are committed']
   if (!variant || !name) return []
   const short = shortenObjectName(name)
-  const object = hasRows(variant) ? `table ${short}` : nameObject(variant, short)
+  const isOfTable = hasRows(variant) || variant === 'columns'
+  const object = isOfTable ? `table ${short}` : nameObject(variant, short)
   if (actual === 'absent') return [`the server lacks the ${object}`, 'the server lacks an object']
   if (expected === 'absent')
     return [`the ${object} should not exist`, 'the server has an object that should not exist']

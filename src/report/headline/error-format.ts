@@ -1,5 +1,6 @@
 import { FAULTS } from '../../core/compat/symptoms.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
+import { findPartialRows } from './behavior.js'
 import { findErrorRow } from './error-row.js'
 import { isRejectedStep, type TypedFinding } from './headline-input.js'
 import { listAffectedTypes, nameTypes } from './scope.js'
@@ -89,6 +90,9 @@ function describeHang(finding: TypedFinding): Sentences {
         )
   if (expected.kind === 'error' && /messages=\w*H/.test(getMismatchStep(finding)?.delivery ?? ''))
     return ['an error is not sent after a Flush, so the client hangs']
+  // The response may only lack a message, which other clients do not wait for.
+  if (/messages=\w*H\w/.test(getMismatchStep(finding)?.delivery ?? ''))
+    return describeStatement(finding, (name) => `a client that waits after Flush hangs at ${name}`)
   const isUnfinished = actual.kind === 'unknown' && actual.isUnfinished
   const verb = isUnfinished ? 'never finishes its response to' : 'does not answer'
   const what = (name: string) =>
@@ -144,8 +148,7 @@ function describeFailure(finding: TypedFinding, message: string): Sentences {
 function describeSuccess(finding: TypedFinding): Sentences {
   const label = /^[A-Z][\w ]* Error(?=: )/.exec(finding.mismatch.facts.detail ?? '')?.[0]
   const answer = getMismatchStep(finding)?.actual.at(-1)
-  // Rows that precede the error show that the server lost it while it streamed them.
-  const rows = answer?.kind === 'other' && /^[1-9][\d,]+ rows$/.exec(answer.text)?.[0]
+  const rows = answer?.kind === 'other' && findPartialRows(answer.text)
   const error = label ? addArticle(label) : 'an error'
   return describeStatement(finding, (name, after) =>
     rows

@@ -38,13 +38,20 @@ export function listNotes(logged: HeadlineInput): readonly string[] {
   )
 }
 
+/** Mismatch kinds that often depend on the protocol mode, which their headlines do not imply. */
+const MODE_KINDS = ['outcome', 'status', 'tag', 'crash', 'hang']
+
 /** Says in one line when the bug occurs, for a report that omits the SQL. Empty if nothing special is known to matter. */
 export function describeConditions(logged: HeadlineInput): string {
   const finding = readFinding(logged)
   const { steps, write, reduced, sighting, status } = finding
   const step = write ? steps[write.stepIndex] : getMismatchStep(finding)
   // Reduction turns every statement into a simple query if the bug allows it.
-  const mode = (reduced?.minimal || sighting?.format) && describeProtocolMode(step).trim()
+  const isNeeded = reduced?.minimal || sighting?.format
+  // Until then, a reader who tries a simple query may not see the bug.
+  const mayMatter = MODE_KINDS.includes(finding.mismatch.mismatch) && !step?.params && !step?.driver
+  const used = describeProtocolMode(step).trim()
+  const mode = used && (isNeeded ? used : mayMatter && `seen ${used}`)
   return collapseToOneLine(
     [mode || [], status === 'flaky' ? 'intermittent' : [], listConditions(finding)]
       .flat()

@@ -3,6 +3,7 @@ import { translateViolation } from '../../core/compat/wording.js'
 import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { expandMessageTypeBytes } from '../message-names.js'
+import { isEndlessPaging } from './behavior.js'
 import type { TypedFinding } from './headline-input.js'
 import { nameTypes } from './scope.js'
 import {
@@ -77,7 +78,7 @@ function describeViolation(finding: TypedFinding): Sentences {
   if (code === 'unknown-message' || (code === 'wrong-length' && messageType))
     return describeStatement(finding, (name) => `the response to ${name} is malformed`)
   const text = expandMessageTypeBytes(translateViolation(detail)).replace(/^the message /, '')
-  if (text.includes('keeps suspending'))
+  if (isEndlessPaging(finding.mismatch.facts))
     return ['a portal is still suspended after its last row, so paging never ends']
   if (text.includes('exceeds the row limit')) return ['Execute sends more rows than its limit']
   if (code !== 'unexpected-message')
@@ -86,7 +87,8 @@ function describeViolation(finding: TypedFinding): Sentences {
       code === 'wrong-length' && 'a message has the wrong length',
       ...describeStatement(finding, (name) => `the response to ${name} violates the protocol`),
     ]
-  if (unanswered) return [`the server does not answer ${unanswered}`]
+  // A ParameterDescription answers no later request, so it is a surplus message.
+  if (unanswered && messageType !== 't') return [`the server does not answer ${unanswered}`]
   const before = finding.steps[(finding.mismatch.stepIndex ?? 0) - 1]
   if (messageType === 'Z' && before?.delivery?.includes('fetch='))
     return ['an extra ReadyForQuery follows a query with a row limit']

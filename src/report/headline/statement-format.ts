@@ -21,7 +21,9 @@ export function nameStatement(step: Pick<EventStep, 'text' | 'driver'>): readonl
   const [kind, ...more] = listStatementKinds(sql).filter(Boolean)
   if (!kind) return Array(2).fill(sql ? 'a query that is only a comment' : 'an empty statement')
   if (more.length > 0) return [`the batch ${sql}`, 'a batch']
-  return [sql, kind === 'SELECT' ? 'a query' : addArticle(kind)]
+  const general = kind === 'SELECT' ? 'a query' : addArticle(kind)
+  // On one line, a leading comment would seem to include the statement.
+  return [sql.startsWith('--') ? general : sql, general]
 }
 
 const SESSION_ACTIONS = createLookupTable({

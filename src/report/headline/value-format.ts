@@ -3,8 +3,8 @@ import { isUnreadableChange, isUnspecificChange, type PlainChange } from '../../
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
-import { classifyCell, isLostAsNull, isPlainRead } from './behavior.js'
-import { formatCellPair, joinCells, resolvePgTypeName, shortenTypeName } from './change-format.js'
+import { classifyCell, isLostAsNull, isOtherValue, isPlainRead } from './behavior.js'
+import { formatCellPair, joinCells, shortenTypeName } from './change-format.js'
 import type { TypedFinding } from './headline-input.js'
 import { listGroupTypes, nameTypes } from './scope.js'
 import {
@@ -57,13 +57,13 @@ export function describeWrongValue(finding: TypedFinding): Sentences {
       actual === 'NULL' ? 'NULL instead of a value' : `a wrong ${shortenTypeName(type)} value`,
     ),
   ]
+  const isBinary = getMismatchStep(finding)?.delivery?.includes('results=binary')
+  if (marked?.reads?.startsWith('oid ') || (isBinary && fault === FAULTS.rawBytes))
+    return ofSome('are unreadable in binary results')
   if (fault === FAULTS.rawBytes) return ofTypes('arrive as raw bytes instead of text')
   if (fault === FAULTS.unquotedElements)
     return ['array elements arrive without the quotes that they need']
-  if (marked?.reads?.startsWith('oid '))
-    return ofTypes(
-      `are described as ${resolvePgTypeName(marked.reads) ?? marked.reads}, but sent in binary`,
-    )
+  if (isOtherValue(facts)) return ofQuery
   if (marked?.reads)
     return [
       ...types.map((all) => `clients misread values of type ${all}, such as ${actual}`),

@@ -110,6 +110,8 @@ async function traceWrongWrite(finding: Finding, given: Search): Promise<Finding
   if (statementsOf(finding.case.plan).every(({ sql }) => isRead(sql))) return finding
   const write = await ignoreLossOrInterrupt(() => findFirstWrongWrite(finding, search))
   if (write !== RIGHT_ROWS) return write ? { ...finding, write } : finding
+  // A SELECT agrees with the reference here, and still contradicts the server's responses.
+  if (mismatch.facts?.despite) return finding
   if (mismatch.mismatch !== 'state' || !mismatch.reference.includes(`\n${ROWS_KEY}`)) return finding
   const { plan } = trial.evidence
   const ended = takeCommittedPrefix(trial.evidence, plan.steps.length)

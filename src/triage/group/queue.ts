@@ -1,7 +1,7 @@
 import { type CaseId, listOwnSteps } from '../../core/plan.js'
 import { FIRST_DEFERRABLE_RANK, severityRank, severityRankForOracle } from '../../core/severity.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
-import { getDisplayGroup } from '../../report/display-group.js'
+import { getDisplayGroup, getLastWordsGroup } from '../../report/display-group.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { type CaseDifference, findOwner } from './case-difference.js'
 import { isSystematicMismatch } from './identity/difference-key.js'
@@ -117,11 +117,13 @@ const ROUND_RANK = 10
 const groups = new WeakMap<CaseDifference, string>()
 
 export function getWaitingGroup({ difference }: WaitingDifference): string {
-  const { mismatch, evidence, regressionGroup } = difference
+  const { mismatch, evidence, key, regressionGroup } = difference
   const group =
     regressionGroup ??
     groups.get(difference) ??
-    getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan)) + guessWrites(difference)
+    getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan)) +
+      getLastWordsGroup(key.fault) +
+      guessWrites(difference)
   groups.set(difference, group)
   return group
 }

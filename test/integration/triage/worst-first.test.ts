@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { isReplica, loseWrite, type Misbehavior } from '../../../bench/sensitivity/misbehavior.js'
 import { isCounted } from '../../../src/report/findings.js'
 import { groupByHarm } from '../../../src/report/harm-sections.js'
+import { buildTitle } from '../../../src/report/headline/headline.js'
 import { readRun } from '../../../src/report/render.js'
 import { eventsOf, goldeneye, newPlace } from '../../e2e/cli.js'
 import { writeFixedWorkloads } from '../../e2e/fixed-workloads.js'
@@ -118,3 +119,31 @@ test('a wrong state is confirmed although a wrong response masks other ones befo
     'wrong-status confirmed',
   ])
 })
+
+test.each([
+  [
+    'status-failed-after-compile-error',
+    "BEGIN;\nINSERT INTO t VALUES (1, 'a');\nFROM no_such_table;\nCOMMIT;",
+    'A transaction is reported as failed, but its writes are committed',
+  ],
+  [
+    'failed-parse-repeats-write',
+    ['t', 'no_such_table']
+      .map((name) => `-- @delivery extended\nINSERT INTO ${name} (k) VALUES (1);\n`)
+      .join(''),
+    'A failed INSERT leaves 2 rows in the table instead of 1',
+  ],
+])(
+  'the rows that %s leaves are the first finding, and damaged data',
+  async (mutant, steps, title) => {
+    const place = newPlace()
+    writeFileSync(join(place.folder, 'a.sql'), `-- goldeneye case 1\n${TABLE}${steps}`)
+    const subject = `lab:nodes=1,mutant=${mutant}`
+    await goldeneye(place, ['replay', 'a.sql', '--subject', subject, '--reduce-budget', '10m'])
+    const [first] = groupByHarm(readRun(`${place.folder}/reports/latest`).findings)
+    expect([first?.name, first?.findings.map(buildTitle)]).toEqual([
+      'Lost or corrupted data',
+      [title],
+    ])
+  },
+)

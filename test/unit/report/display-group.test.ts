@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { FAULTS } from '../../../src/core/compat/symptoms.js'
+import { FAULTS, LAST_WORDS } from '../../../src/core/compat/symptoms.js'
 import type { MismatchCode, MismatchFacts } from '../../../src/core/mismatch-code.js'
 import { getDisplayGroup, getFindingGroup } from '../../../src/report/display-group.js'
 import { groupFindings, isCounted, NOT_TRIAGED } from '../../../src/report/findings.js'
@@ -187,4 +187,15 @@ test('wrong digests of right rows share a group, but wrong rows do not join it',
     })
   expect(groupOf('GE-1', true)).toBe(groupOf('GE-2', true))
   expect(groupOf('GE-3', false)).not.toBe(groupOf('GE-1', true))
+})
+
+test('closed connections are grouped by the error that preceded them, without its values', () => {
+  const closeAfter = (error: string) =>
+    getFindingGroup({
+      mismatch: { code: 'connection-closed', summary: '', stepIndex: 0 },
+      steps: [{ text: 'FROM t' }],
+      sighting: { fault: LAST_WORDS + error },
+    })
+  expect(closeAfter('item n: int found')).toBe(closeAfter('item n: float found'))
+  expect(closeAfter('item n: int found')).not.toBe(closeAfter('year n is out of range'))
 })

@@ -54,3 +54,46 @@ test.each([
   const mismatch = { mismatch: 'state', code: 'wrong-final-state', facts, summary: '' }
   expect(showsDamagedData({ oracle: 'state', mismatch })).toBe(is)
 })
+
+test('a digest never names a mismatch that has a plainly different object', () => {
+  const add = (state: Replica, sql: string): Replica => ({
+    ...state,
+    objects: new Map([...state.objects, ['view:${schema}.v', sql]]),
+  })
+  const [left, right] = [
+    add(buildState('9 rows a'), 'FROM t'),
+    add(buildState('9 rows b'), 'FROM u'),
+  ]
+  const mismatch = buildStateMismatch({
+    kind: 'state',
+    left,
+    right,
+    keys: [...left.objects.keys()],
+  })
+  expect(mismatch.facts).toMatchObject({ variant: 'view', name: '${schema}.v' })
+})
+
+const misread = (expected: string) => ({
+  mismatch: 'value',
+  code: 'wrong-value',
+  facts: {
+    type: 'BOOLEAN',
+    cell: { expected, actual: 'not BOOLEAN (psycopg reads False): true' },
+    postgresRule: 'value-format' as const,
+  },
+})
+
+test.each([
+  ['Wrong results', { mismatch: 'outcome', code: 'missing-error', subject: '12288 rows' }],
+  [
+    'Wrong errors or transaction state',
+    { mismatch: 'outcome', code: 'missing-error', subject: 'done' },
+  ],
+  ['Crashes and hangs', { mismatch: 'protocol', facts: { detail: 'keeps suspending a portal' } }],
+  ['Wrong results', misread('false')],
+  ['Types and formats', misread('true')],
+])('a client suffers %s from %j', (harm, given) => {
+  expect(HARMS[rankHarm({ oracle: 'differential', mismatch: { summary: '', ...given } })]).toBe(
+    harm,
+  )
+})

@@ -369,7 +369,48 @@ describe('a headline says what the server did', () => {
       violation("a message of type '1' has no place here"),
       [{ text: 'SELECT 1; SELECT 2', delivery: 'pipeline' }],
     ],
+    [
+      'The server sends an unexpected ParameterDescription for END',
+      violation("a message of type 't' has no place here", 'Describe'),
+      ['END'],
+    ],
+    [
+      'ParameterDescription has type 0 for a parameter of type 23',
+      violation("a message of type 't' expects type 0 where parameters of type 23 are"),
+      ['END'],
+    ],
+    [
+      'A client that waits after Flush hangs at a BEGIN',
+      HANG,
+      [{ text: '-- a comment\nBEGIN', delivery: 'extended messages=PBDHE' }],
+    ],
+    [
+      'Some values of type VARCHAR[] are unreadable in binary results',
+      value('VARCHAR[]', '["a,b"]', 'not VARCHAR[] (oid 25): bytes 5b612c625d'),
+      [{ text: 'FROM t', delivery: 'extended results=binary' }],
+    ],
+    [
+      "SELECT 'ab' ~ 'a' returns true instead of false",
+      value('BOOLEAN', 'false', 'not BOOLEAN (psycopg reads False): true'),
+      ["SELECT 'ab' ~ 'a'"],
+    ],
+    [
+      'A statement returns an error, but takes effect',
+      state({ despite: 'failed-statement' }),
+      TABLE,
+    ],
+    [
+      'The table t should not exist',
+      state({ variant: 'columns', expected: 'absent', actual: '"c" INTEGER' }),
+      TABLE,
+    ],
     // Causes that an experiment has confirmed.
+    [
+      'DETACH has no effect after a ROLLBACK',
+      rowCount('0', '1'),
+      ['BEGIN', 'DETACH d', 'ROLLBACK', 'FROM duckdb_databases()'],
+      { diagnosis: 'an earlier DETACH has no effect' },
+    ],
     [
       'SET TimeZone has no effect',
       rowCount('1', '2'),
@@ -413,7 +454,7 @@ describe('the circumstances go below the headline', () => {
 
   test.each<[string, readonly Step[], object]>([
     ['in the extended protocol with binary results', [BINARY], MINIMAL],
-    ['', [BINARY], {}],
+    ['seen in the extended protocol with binary results', [BINARY], {}],
     ['through COPY TO STDOUT', [{ text: 'SELECT 1', delivery: 'copy' }], MINIMAL],
     [
       'in the extended protocol with the messages Parse, Bind, Execute',

@@ -9,6 +9,7 @@ import {
 } from '../../../core/compat/mismatches.js'
 import {
   FAULTS,
+  LAST_WORDS,
   printInjectedFaults,
   printReplacement,
   printWrongOutcome,
@@ -163,7 +164,7 @@ function describeConnectionLoss(
       }
     if (said?.kind === 'error' && ours?.kind !== 'error')
       return {
-        fault: `closes after: ${buildUntypedPattern(normalizeErrorSentence(said.message)).how}`,
+        fault: `${LAST_WORDS}${buildUntypedPattern(normalizeErrorSentence(said.message)).how}`,
       }
   }
   return {}
