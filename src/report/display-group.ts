@@ -81,7 +81,8 @@ export function getFindingGroup(
 /** A server that says why it closes a connection has another bug for each reason. What follows a colon is usually a value. */
 export function getLastWordsGroup(fault = ''): string {
   if (!fault.startsWith(LAST_WORDS)) return ''
-  return maskNamesAndValues(fault.slice(LAST_WORDS.length), '').replace(/(?<![Ee]rror): .*/, '')
+  const message = fault.slice(LAST_WORDS.length).replaceAll(/\btype \w+/g, 'type')
+  return maskNamesAndValues(message, '').replace(/(?<![Ee]rror): .*/, '')
 }
 
 function getSymptomGroup(finding: GroupedFinding, options: DisplayGroupOptions): string {

@@ -74,8 +74,9 @@ export function quoteOmitted(logged: HeadlineInput): string {
   const isVague =
     step &&
     sql !== general &&
-    title.includes(general.toLowerCase()) &&
-    !title.includes('a query for ')
+    // Other values of that type may work.
+    (title.includes(' on a value of type ') ||
+      (title.includes(general.toLowerCase()) && !title.includes('a query for ')))
   return collapseToOneLine(removePlaceholders(error || (isVague ? getSqlSentToSubject(step) : '')))
 }
 

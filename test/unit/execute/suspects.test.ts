@@ -38,27 +38,14 @@ test('the case of a stop has the DDL that ran while its suspect was waiting, in 
   ])
 })
 
-test('only the writes since the nodes last worked are suspected', () => {
+test('only the writes since the nodes last worked are suspected, and what created their table', () => {
   const since = { nodes: ['n2'], workedNs: 5n }
-  expect(listSuspectSteps(joinSuspects(SUSPECTS), SUSPECTS, since)).toEqual([5])
-})
-
-test('so is the earlier statement that created what the stopped node lacks', () => {
-  const node = (name: string, ...tables: string[]) =>
-    ({
-      node: name,
-      kind: 'state',
-      objects: new Map(tables.map((one) => [`table:s.${one}`, ''])),
-    }) as const
-  const suspect = {
-    ...send(
-      [1n, 'CREATE TABLE kept (i INT)'],
-      [2n, 'CREATE TABLE t (i INT)'],
-      [3n, 'INSERT INTO t VALUES (1)'],
-      [9n, 'INSERT INTO t VALUES (2)'],
-    ),
-    state: [node('n1', 'kept', 't'), node('n2', 'kept')],
-  }
-  const since = { nodes: ['n2'], workedNs: 5n }
+  expect(listSuspectSteps(joinSuspects(SUSPECTS), SUSPECTS, since)).toEqual([2, 5])
+  const suspect = send(
+    [1n, 'CREATE TABLE other (i INT)'],
+    [2n, 'CREATE TABLE u (i INT); CREATE TABLE t (i INT)'],
+    [3n, 'INSERT INTO t VALUES (1)'],
+    [9n, 'INSERT INTO t VALUES (2)'],
+  )
   expect(listSuspectSteps(suspect.sent, [suspect], since)).toEqual([1, 3])
 })

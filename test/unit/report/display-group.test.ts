@@ -197,5 +197,6 @@ test('closed connections are grouped by the error that preceded them, without it
       sighting: { fault: LAST_WORDS + error },
     })
   expect(closeAfter('item n: int found')).toBe(closeAfter('item n: float found'))
+  expect(closeAfter('type time is no JSON')).toBe(closeAfter('type bytes is no JSON'))
   expect(closeAfter('item n: int found')).not.toBe(closeAfter('year n is out of range'))
 })

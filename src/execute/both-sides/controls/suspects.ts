@@ -1,11 +1,18 @@
 import { listStepIdentifiers } from '../../../compare/affected-objects.js'
 import type { StepRecord } from '../../../core/history.js'
-import { mapStatements, type Plan, type Step } from '../../../core/plan.js'
+import { mapStatements, type Plan, type Step, statementAt } from '../../../core/plan.js'
 import { listReplicas } from '../../../core/replicas.js'
 import { getObjectName, type NodeState } from '../../../core/state.js'
 import { statement } from '../../../core/statement.js'
+import { splitStatements } from '../../../sql/split.js'
 import { changesSchema } from '../../../sql/statement-classes.js'
-import { controlsTransaction, isRead, listStatementKinds } from '../../../sql/statement-kind.js'
+import {
+  controlsTransaction,
+  isRead,
+  listStatementKinds,
+  statementKind,
+} from '../../../sql/statement-kind.js'
+import { readTarget } from '../../../sql/statement-target.js'
 
 /** What one execution has sent to the subject. */
 export interface Sent {
@@ -50,29 +57,33 @@ export function listSuspectSteps(
     if (status !== 'T' && completedNs > 0n) endsNs.set(session, completedNs)
     return completedNs > 0n && (endsNs.get(session) ?? sinceNs) >= sinceNs
   })
-  const skipped = new Set(suspects.flatMap((one) => findFirstMissingCreation(one, nodes) ?? []))
-  return listWrites({ plan, records }).filter(
-    (at) => isLate.at(-1 - at) || skipped.has(records[at]?.invokedNs ?? 0n),
-  )
+  const writes = listWrites({ plan, records })
+  const late = new Set(writes.filter((at) => isLate.at(-1 - at)))
+  const lateNs = new Set([...late].map((at) => records[at]?.invokedNs))
+  const creationsNs = new Set(suspects.map(({ sent }) => findCreationNs(sent, lateNs)))
+  return writes.filter((at) => late.has(at) || creationsNs.has(records[at]?.invokedNs ?? 0n))
 }
 
-/** Returns when an execution first created an object that the nodes lack. A later write to it may have stopped them. */
-function findFirstMissingCreation(
-  { sent, state = [], isCleared }: Suspect,
-  nodes: readonly string[],
+/**
+ * Returns when an execution first defined a table that one of its suspected writes changes. A node that has
+ * skipped this statement stops only at such a write.
+ */
+function findCreationNs(
+  { plan, records }: Sent,
+  lateNs: ReadonlySet<bigint | undefined>,
 ): bigint | undefined {
-  const replicas = isCleared ? [] : listReplicas(state)
-  const stopped = replicas.filter(({ node }) => nodes.includes(node))
-  const missing = [...(replicas[0]?.objects.keys() ?? [])]
-    .filter((key) => stopped.some(({ objects }) => !objects.has(key)))
-    .map(getObjectName)
-  const at = sent.plan.steps.findIndex(
-    (step) =>
-      step.kind === 'statement' &&
-      listStatementKinds(step.statement.sql).some(changesSchema) &&
-      listStepIdentifiers(step).some((name) => missing.includes(name)),
+  const statements = records.flatMap(({ invokedNs }, at) =>
+    splitStatements(statementAt(plan, at)?.sql ?? '').map(({ text }) => ({
+      invokedNs,
+      kind: statementKind(text),
+      table: readTarget(text)?.name,
+    })),
   )
-  return sent.records[at]?.invokedNs
+  const written = new Set(
+    statements.flatMap(({ invokedNs, table }) => (lateNs.has(invokedNs) && table) || []),
+  )
+  return statements.find(({ kind, table = '' }) => changesSchema(kind) && written.has(table))
+    ?.invokedNs
 }
 
 /** The steps that may change something, with the BEGIN and the end of their transactions. */
