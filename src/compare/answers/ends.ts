@@ -16,7 +16,8 @@ export function readEnd(plan: Plan, { records }: History, stepIndex: number): En
   const isDone = (one: Outcome): boolean => isSuccess(one) && findErrorInRows(one) === undefined
   if (outcomes.length >= length && outcomes.every(isDone)) return 'success'
   // A batch or a sequence of messages may fail after a part of it was committed.
-  const isWhole = length === 1 && outcomes.length === 1 && !sent.wire
+  const isPlain = !sent.wire || (sent.wire.client !== undefined && sent.delivery === 'simple')
+  const isWhole = length === 1 && outcomes.length === 1 && isPlain
   return isWhole && isCleanFailure(outcomes[0]) ? 'failure' : 'unclear'
 }
 
