@@ -13,6 +13,7 @@ import {
   getMismatchSql,
   getMismatchStep,
   getSqlSentToSubject,
+  isAftermath,
   nameStatement,
 } from './statement-format.js'
 
@@ -45,7 +46,9 @@ const MODE_KINDS = ['outcome', 'status', 'tag', 'crash', 'hang']
 export function describeConditions(logged: HeadlineInput): string {
   const finding = readFinding(logged)
   const { steps, write, reduced, sighting, status } = finding
-  const step = write ? steps[write.stepIndex] : getMismatchStep(finding)
+  const own = getMismatchStep(finding)
+  const culprit = own && isAftermath(own, finding) ? steps[steps.indexOf(own) - 1] : own
+  const step = write ? steps[write.stepIndex] : culprit
   // Reduction turns every statement into a simple query if the bug allows it.
   const isNeeded = reduced?.minimal || sighting?.format
   // Until then, a reader who tries a simple query may not see the bug.

@@ -1,6 +1,6 @@
 import { hasInjectedFault } from '../../compare/unread-state.js'
 import { normalizeToRootCause } from '../../core/compat/diagnoses.js'
-import { statementsOf } from '../../core/plan.js'
+import { type Plan, statementsOf } from '../../core/plan.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { InvestigationResult } from '../confirm/investigation.js'
 import type { Finding } from './finding.js'
@@ -101,15 +101,23 @@ export function isBetterExample(result: InvestigationResult, finding: Finding): 
     normalizeToRootCause(one.attribution?.diagnosis),
   )
   if (before !== undefined && before !== after) return false
+  const [whole, reduced] = [finding.case.plan, result.case.plan]
+  if (result.mismatch.mismatch === 'state' && losesSharedRollback(whole, reduced)) return false
   if (finding.write === undefined) return true
   // A disconnect rolls back too, so reduction drops the ROLLBACK that a row survives. That hides what went wrong.
-  const isShort = finding.case.plan.steps.length <= SHORT_CASE_STEPS
-  const losesRollback = isShort && hasRollback(finding) && !hasRollback(result)
-  return result.write !== undefined && !(losesRollback && endsAborted(result))
+  return result.write !== undefined && !(losesRollback(whole, reduced) && endsAborted(result))
 }
 
-function hasRollback({ case: { plan } }: Finding): boolean {
-  return statementsOf(plan).some(({ sql }) => statementKind(sql) === 'ROLLBACK')
+/** If sessions share a connection, goldeneye rolls back what a client leaves open. Nothing does that for the reader of the case. */
+export function losesSharedRollback(whole: Plan, reduced: Plan): boolean {
+  const sessions = new Set(reduced.steps.map(({ session }) => session))
+  return sessions.size > 1 && losesRollback(whole, reduced)
+}
+
+function losesRollback(whole: Plan, reduced: Plan): boolean {
+  const hasRollback = (plan: Plan): boolean =>
+    statementsOf(plan).some(({ sql }) => statementKind(sql) === 'ROLLBACK')
+  return whole.steps.length <= SHORT_CASE_STEPS && hasRollback(whole) && !hasRollback(reduced)
 }
 
 function endsAborted({ trial }: Finding): boolean {

@@ -224,7 +224,7 @@ describe('SQL is sent in a form that the server accepts', () => {
     expect(found).toEqual(['2 wrong-row-count'])
     const driver = '-- @delivery simple client=node-postgres\n'
     const shown = await run(`${driver}SELECT 1 AS i;\n${driver}CREATE TABLE t (i INTEGER);`)
-    expect(shown.found).toEqual(['1 unexpected-error'])
+    expect(shown.found).toEqual(['1 unexpected-error', 'end wrong-final-state'])
   })
 
   test('a regression check does not work around failing DDL', async () => {

@@ -487,6 +487,11 @@ describe('the circumstances go below the headline', () => {
     ])
   })
 
+  test('a crash has the protocol mode of its statement, not of the one that noticed it', () => {
+    const finding = build(CRASH, [BINARY, { text: 'SELECT 2', session: OWN_SESSION }])
+    expect(describeConditions(finding)).toBe('seen in the extended protocol with binary results')
+  })
+
   test.each<[string, Given, object]>([
     [
       'the server rewrites the statement to DETACH AS a',
