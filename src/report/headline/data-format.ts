@@ -28,8 +28,8 @@ function describeWrite(finding: TypedFinding, write: Write, step: TypedStep): Se
     const first = count === 1 ? 'statement' : pluralize(count, 'statement')
     return [`a batch silently loses the writes after its first ${first}`]
   }
-  if (survivesRollback(finding, step))
-    return [`${nameStatement(step)[1]} after an error survives ROLLBACK`]
+  const survival = describeSurvival(finding, step)
+  if (survival) return [`${nameStatement(step)[1]} after an error ${survival}`]
   const effects =
     finding.mismatch.mismatch === 'nodes'
       ? describeEffectOnNodes(finding, write)
@@ -38,16 +38,18 @@ function describeWrite(finding: TypedFinding, write: Write, step: TypedStep): Se
   return effects.flatMap((effect) => names.map((name) => `${name} ${effect}`))
 }
 
-/** Whether a write that an earlier error should have blocked is still there after its transaction's ROLLBACK. */
-function survivesRollback({ steps, mismatch }: TypedFinding, write: TypedStep): boolean {
+/** Describes a write that an earlier error should have blocked, and that is there although its transaction was not committed. */
+function describeSurvival({ steps, mismatch }: TypedFinding, write: TypedStep): string | undefined {
   const own = steps.slice(0, mismatch.stepIndex).filter(({ session }) => session === write.session)
   const at = own.indexOf(write)
   const isBoundary = ({ text }: TypedStep) => controlsTransaction(statementKind(text))
   const start = own.slice(0, at).findLastIndex(isBoundary)
   const end = own.slice(at + 1).find(isBoundary)
   const isBlocked = isRejectedStep(write) && own.slice(start + 1, at).some(isRejectedStep)
-  const isRolledBack = statementKind(end?.text ?? '') === 'ROLLBACK'
-  return at >= 0 && isBlocked && write.actual[0]?.kind !== 'error' && isRolledBack
+  if (at < 0 || !isBlocked || write.actual[0]?.kind === 'error') return undefined
+  if (end) return statementKind(end.text) === 'ROLLBACK' ? 'survives ROLLBACK' : undefined
+  const isOpen = statementKind(own[start]?.text ?? '') === 'BEGIN'
+  return isOpen && mismatch.stepIndex === undefined ? 'is stored without a COMMIT' : undefined
 }
 
 function nameWrite({ steps }: TypedFinding, write: Write, step: TypedStep): readonly string[] {

@@ -164,6 +164,16 @@ describe('a headline says what the server did', () => {
       written(2, rowCount('0', '1')),
     ],
     [
+      'An INSERT after an error is stored without a COMMIT',
+      state({}),
+      [
+        'BEGIN',
+        { text: 'SELECT x', ...REJECTED },
+        { text: 'INSERT INTO t VALUES (1)', reference: 'error transaction: aborted' },
+      ],
+      written(2, rowCount('0', '1')),
+    ],
+    [
       'An INSERT leaves 1 row in the table instead of 0',
       state({}),
       [
