@@ -1,6 +1,7 @@
 import { LOCATION } from '../../core/mismatch-location.js'
 import type { KnownCase } from '../excuse/known/known-case.js'
 import { reportStrayData } from '../excuse/stray-data.js'
+import type { Finding } from '../group/finding.js'
 import { WriteKind } from '../group/identity/write-kind.js'
 import {
   type Explanation,
@@ -13,14 +14,31 @@ import { isLostUnlikeKnown } from './lost-write.js'
 import { mayFollowWrite } from './symptoms.js'
 import { attachWrongWrite, findWrongWriteOfKind, isStillWrong } from './wrong-write.js'
 
+/** The search in a longer case takes too many reruns to exceed the budget for it. */
+const SHORT_CASE_STEPS = 7
+
+/** Whether a short case reads a table that ended wrong. Without its write, it would be reported as a wrong result. */
+function decidesHarm(
+  { case: { plan }, mismatch }: Finding,
+  { waiting, investigation }: TriageTask,
+) {
+  const isRead = waiting.difference.key.suspects !== undefined && mismatch.stepIndex !== undefined
+  return isRead && plan.steps.length <= SHORT_CASE_STEPS && investigation.reduceBudgetMs > 0
+}
+
 /** Traces wrong rows to the write that left them. */
 export const earlierWrite: Explanation = {
   async explain(task) {
     const cause = (await findAcceptedWrite(task)) ?? (await findReportedWrite(task))
     return cause ? { cause } : undefined
   },
-  refine: (finding, { context: { sides }, investigation }) =>
-    attachWrongWrite(finding, { sides, investigation }),
+  refine: (finding, task) =>
+    attachWrongWrite(finding, {
+      sides: task.context.sides,
+      investigation: decidesHarm(finding, task)
+        ? { ...task.investigation, rerunBudget: undefined }
+        : task.investigation,
+    }),
   // The wrong rows of a write may mask a second bug, so the case runs again without such writes.
   async uncover(task, finding) {
     if (!finding?.write || task.waiting.difference.data?.owner) return undefined

@@ -147,3 +147,13 @@ test.each([
     ])
   },
 )
+
+test('a wrong value that a short case has stored is damaged data, even if the budget is spent', async () => {
+  const place = newPlace()
+  const insert = "-- @delivery extended\n-- @params VARCHAR '007'\nINSERT INTO t VALUES (1, $1);\n"
+  writeFileSync(join(place.folder, 'a.sql'), `${TABLE}${insert}SELECT v FROM t;`)
+  const subject = 'lab:nodes=1,mutant=digits-as-number'
+  await goldeneye(place, ['replay', 'a.sql', '--subject', subject, '--reduce-budget', '1ms'])
+  const sections = groupByHarm(readRun(`${place.folder}/reports/latest`).findings)
+  expect(sections.map(({ name }) => name)).toEqual(['Lost or corrupted data'])
+})
