@@ -47,3 +47,12 @@ export function readsPostgresCatalog(sql: string, failure: Failure): boolean {
   const names = kind === 'SHOW' ? SHOWN_SETTINGS : POSTGRES_CATALOG
   return significantTokens(sql).some(({ kind: of, text }) => of === 'word' && names.test(text))
 }
+
+const MISSING_SYSTEM_COLUMN =
+  /^.*(?:Referenced column|does not have a column named) "?(ctid|tableoid|[xc]m(?:in|ax))\b/i
+
+/** Names the column that every table of PostgreSQL has, if its absence made DuckDB reject a statement. */
+export function findSystemColumn({ errorClass, message }: Failure): string | undefined {
+  const name = errorClass === 'binder' ? MISSING_SYSTEM_COLUMN.exec(message)?.[1] : undefined
+  return name && `the system column ${name.toLowerCase()}`
+}

@@ -1,6 +1,10 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { describeOutcome } from '../../compare/describe.js'
-import { findPostgresFeature, readsPostgresCatalog } from '../../compare/dialect.js'
+import {
+  findPostgresFeature,
+  findSystemColumn,
+  readsPostgresCatalog,
+} from '../../compare/dialect.js'
 import { isTranslationError } from '../../compare/translation-errors.js'
 import type { Gap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
@@ -44,7 +48,8 @@ export function findStepSkipReason(
     return notSent(`only its translation fails: ${describeOutcome(left)} ${LIMITATION}`)
   const feature = findPostgresFeature(sql, left)
   if (isSuccess(right)) {
-    const more = feature ?? (readsPostgresCatalog(sql, left) ? CATALOG : undefined)
+    const more =
+      feature ?? findSystemColumn(left) ?? (readsPostgresCatalog(sql, left) ? CATALOG : undefined)
     return more ? notSent(`the subject supports it and DuckDB does not: ${more}`) : undefined
   }
   return isSame && expect === undefined && feature !== undefined

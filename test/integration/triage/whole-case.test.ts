@@ -152,6 +152,23 @@ test('statements that only one side supports are skipped, and the rest is rerun 
   expect(trial.verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'agree'])
 })
 
+test("a server may have PostgreSQL's system columns, but no other column that is missing", async () => {
+  const { plan } = parseCase(
+    'CREATE TABLE t (i INTEGER);\nSELECT ctid FROM t;\nSELECT t.XMIN FROM t;\nSELECT xmin_old FROM t WHERE i > 0;',
+    'a.sql',
+  )
+  const { reference, honest } = duckdbs
+  const subject = mistakenTarget(honest, (sql) => sql.replace(/\b(?:ctid|XMIN|xmin_old)\b/, 'i'))
+  const sides = { reference, subject, profile: duckdb }
+  const loaded = { case: { header: {}, plan }, found: 4, skipped: [] }
+  const { trial, skipped } = await runFile(loaded, { ...investigation, sides, oracles })
+  expect(Object.values(skipped).map(({ because }) => because)).toEqual([
+    'the subject supports it and DuckDB does not: the system column ctid',
+    'the subject supports it and DuckDB does not: the system column xmin',
+  ])
+  expect(trial.verdicts[0]?.verdict.kind).toBe('mismatch')
+})
+
 test('the final state is judged after a hang, and each statement counts once', async () => {
   const { trial, executed } = await findingsOf(
     'CREATE TABLE t (i INTEGER);\nSELECT 1;\nSELECT 7;\nINSERT INTO t VALUES (2);',
