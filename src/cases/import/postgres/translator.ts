@@ -42,7 +42,7 @@ import {
 } from './source.js'
 import { toStatementTemplate } from './statement-template.js'
 import { findUnsupported, writesRandomRows } from './unsupported.js'
-import { hasByteaLiteral, rewriteInsertValues } from './values.js'
+import { hasByteaLiteral, nameLeadingColumns, rewriteInsertValues } from './values.js'
 
 type Rules = { readonly [T in Tag]?: (source: Source, node: NodeOf<T>) => Translation }
 
@@ -203,6 +203,7 @@ export class Translator {
     IndexStmt: (source, node) => createIndex(source, node, this.context),
     InsertStmt: (source, node) => {
       rewriteInsertValues(source, node, this.context.tables)
+      if (this.origin.isPostgres) nameLeadingColumns(source, node, this.context.tables)
       return [source.written()]
     },
     SelectStmt: (source, node) => {

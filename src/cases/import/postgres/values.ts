@@ -1,8 +1,9 @@
-import type { InsertStmt } from 'libpg-query'
+import type { InsertStmt, SelectStmt } from 'libpg-query'
 import { findClosingBracket } from '../../../sql/brackets.js'
 import { foldPostgresIdentifier } from '../../../sql/identifiers.js'
 import { rewriteLiteral } from './expressions.js'
-import { type Source, unwrapNode } from './source.js'
+import { quoteIfNeeded } from './names.js'
+import { findNodes, type Source, unwrapNode } from './source.js'
 import { hasKey, type Tables } from './tables.js'
 
 /**
@@ -70,4 +71,23 @@ export function rewriteInsertValues(source: Source, node: InsertStmt, tables: Ta
     if (!omitsGenerated) source.removeParts(parts, isKept, 'duckdb')
     open = findClosingBracket(source.tokens, open) + 2
   }
+}
+
+/** In PostgreSQL, an INSERT without a column list may fill only the first columns. DuckDB needs their names. */
+export function nameLeadingColumns(source: Source, node: InsertStmt, tables: Tables): void {
+  const { relation, cols, selectStmt } = node
+  const columns = tables.find(relation)?.columns ?? []
+  const count = countResultColumns(unwrapNode('SelectStmt', selectStmt))
+  if (cols || !count || count >= columns.length || columns.some((one) => one.generated)) return
+  const names = columns.slice(0, count).map(({ name }) => quoteIfNeeded(name))
+  const afterName = source.nameEnd(source.at(relation?.location))
+  source.insert(afterName + (relation?.alias ? 2 : 0), ` (${names.join(', ')})`, 'duckdb')
+}
+
+/** Undefined if a `*` hides the number. */
+function countResultColumns(select: SelectStmt = {}): number | undefined {
+  const { larg, valuesLists, targetList } = select
+  if (larg) return countResultColumns(larg)
+  if (valuesLists) return unwrapNode('List', valuesLists[0])?.items?.length
+  return findNodes('A_Star', targetList).length > 0 ? undefined : targetList?.length
 }

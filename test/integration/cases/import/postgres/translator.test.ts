@@ -37,6 +37,27 @@ test.each([
   expect(translated(OF_DUMP, sql)).toEqual([[`only PostgreSQL has ${what}`]])
 })
 
+test.each([
+  ['t VALUES (1), (2)', 't (a) VALUES (1), (2)'],
+  [
+    'public.t AS x SELECT 1, 2 UNION SELECT 3, 4',
+    'public.t AS x (a, "B c") SELECT 1, 2 UNION SELECT 3, 4',
+  ],
+  ['t (SELECT a FROM t)', 't (a) (SELECT a FROM t)'],
+  ['t SELECT * FROM t', undefined],
+  ['t VALUES (1, 2, 3, 4)', undefined],
+  ['t (a, d) VALUES (1)', undefined],
+  ['t DEFAULT VALUES', undefined],
+  ['unknown VALUES (1)', undefined],
+])('names the columns that PostgreSQL fills in INSERT INTO %s', (written, expected) => {
+  const setup = ['CREATE TABLE t (a int, "B c" int, d int)', 'INSERT INTO t VALUES (1, 2, 3)']
+  const translate = (origin: typeof OF_DUMP) =>
+    translated(origin, ...setup, `INSERT INTO ${written}`).at(-1)
+  expect(translate(OF_DUMP)).toEqual([`INSERT INTO ${expected ?? written}`])
+  // In DuckDB's dialect, a missing value is an error that the server must report.
+  expect(translate(BY_HAND)).toEqual([`INSERT INTO ${written}`])
+})
+
 test('rewrites types, defaults and constraints for DuckDB', () => {
   expect(
     translated(
