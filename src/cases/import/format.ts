@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { startsWithSql } from './paste/sql-start.js'
-import { hasOwnStatement, isTranscript } from './paste/transcript.js'
+import { hasOwnStatement, hasUnloggedStatement, isTranscript } from './paste/transcript.js'
 import { hasCaseTitle } from './plain-sql.js'
 import type { Origin } from './postgres/origin.js'
 import { isMarkdown } from './psql/script-source.js'
@@ -183,6 +183,8 @@ export function chooseReader(
     (!text.includes(';') || /^(?:statement |query\b)/m.test(text))
   )
     return byName
+  // A report without fences may quote a few lines of a log.
+  if (byContent === STDERR_LOG && isMarkdown(path) && hasUnloggedStatement(text)) return SCRIPT
   const reader = byContent ?? byName
   if (reader) return reader
   const hasLabels = detectLinePrefix(text.slice(0, HEAD_LENGTH).split('\n')) !== undefined

@@ -6,7 +6,7 @@ const NAME = String.raw`(?!(?:as|if|add|drop|alter|from|set|select|values|statem
 /** What makes a statement complete, unlike a mention such as `SELECT DISTINCT` or `ALTER TABLE ADD COLUMN`. */
 const COMPLETE = new RegExp(
   String.raw`^(?:explain\s+(?:analyze\s+|\([^)]*\)\s*)?)?(?:${String.raw`
-    select\s+\S.*\sfrom\s+\S|select\s+(?:[-\d'[{]|null\b|[\w.]+\s*\()|from\s+\S+\s+(?:select|where)\s|from\s+\S+;
+    select\s+\S.*\sfrom\s+\S|select\s+from\s+\S+(?:$|\s+where\s)|select\s+(?:[-\d'[{]|null\b|[\w.]+\s*\()|from\s+\S+\s+(?:select|where)\s|from\s+\S+;
     with\s+(?:recursive\s+)?\S+.*\bas\s*\(.*\)\s*\w
     insert\s+(?:or\s+\w+\s+)?into\s+${NAME}.*\b(?:values\s*\(|(?:select|from)\s+\S)
     update\s+${NAME}\s.*\bset\s+\S+\s*=\s*\S|update\s+${NAME}\s+set\s+\S+\s*=\s*\S|delete\s+from\s+${NAME}|merge\s+into\s.*\bthen\b
@@ -19,6 +19,11 @@ const COMPLETE = new RegExp(
   'is',
 )
 
+/** Outside quotes, these are more likely to be English: "the logs show nothing;". */
+const COMPLETE_IN_QUOTES = /^(?:show|describe|summarize|execute)\s+[\w.]+\s*(?:\(.*\)\s*)?;/i
+/** A server's message up to a `from`, as in "ERROR no answer from node; closing". */
+const MESSAGE_BEFORE_FROM = /\b(?:ERROR|FATAL|PANIC|WARN(?:ING)?)\b.*\w from \S+;$/
+
 /** A statement in quotes, or one that starts a line, a cell of a table or follows a colon. */
 const CANDIDATE = new RegExp(
   String.raw`(?<quote>["'${'`'}])\s*(?<quoted>(?:${KEYWORDS})\b.{0,4000}?)(?:\k<quote>|$)|(?<=^|\n|[:|>] {0,8})[ \t]*(?<bare>(?:${KEYWORDS})\b[^\n;|${'`'}]{0,4000};?)|(?<=\s)(?<ended>(?:${KEYWORDS})\b[^\n;|${'`'}]{0,4000};)`,
@@ -30,6 +35,7 @@ const PLACEHOLDER = /\.\.\.|…|<\w[\w -]*>/
 const MENTION = /^SELECT \w+\([^()]*\)(?: (?!from|as|over|filter|union)[a-z]+){2}[^;]*$/
 const VERSION = /^select\s+version\(\)\s*;?$/i
 const LENGTH_MAX = 1_000_000
+const MESSAGE_LENGTH_MAX = 500
 
 interface Paragraph {
   readonly line: number
@@ -92,15 +98,24 @@ function listStatements(text: string): readonly { readonly sql: string; readonly
     const isCode =
       quoted !== undefined || sql.endsWith(';') || /^[A-Z]{3}/.test(sql) || /[*=(]/.test(sql)
     const isPlain = STARTS_PLAINLY.test(sql) || quoted !== undefined
-    const isMention = [PLACEHOLDER, MENTION, VERSION].some((pattern) => pattern.test(sql))
-    if (isCode && isPlain && COMPLETE.test(sql) && !isMention)
-      found.push({ sql, index: match.index })
+    const isMention =
+      [PLACEHOLDER, MENTION, VERSION].some((pattern) => pattern.test(sql)) ||
+      (ended?.startsWith('from ') &&
+        MESSAGE_BEFORE_FROM.test(readLineUpTo(text, CANDIDATE.lastIndex)))
+    const isComplete = COMPLETE.test(sql) || (quoted !== undefined && COMPLETE_IN_QUOTES.test(sql))
+    if (isCode && isPlain && isComplete && !isMention) found.push({ sql, index: match.index })
     // Another statement may start inside.
     else CANDIDATE.lastIndex = match.index + match[0].indexOf(sql) + 1
   }
   return found
 }
 
+function readLineUpTo(text: string, end: number): string {
+  const before = text.slice(Math.max(0, end - MESSAGE_LENGTH_MAX), end)
+  return before.slice(before.lastIndexOf('\n') + 1)
+}
+
+/** A debugger or a log in JSON prints the line breaks of a statement as `\n`. */
 function squeeze(sql: string): string {
-  return sql.toLowerCase().replaceAll(/[\s;"'\\]+/g, '')
+  return sql.toLowerCase().replaceAll(/\\[nrt]|[\s;"'\\]/g, '')
 }

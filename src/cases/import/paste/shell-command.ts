@@ -22,6 +22,9 @@ const WORD =
 const PART = /\$'((?:[^'\\]|\\[\s\S])*)'|'([^']*)'|"((?:[^"\\]|\\[\s\S])*)"|(\\.|[^'"\\$]+|\$)/g
 const BLANKS = /(?:[ \t]|\\\r?\n(?:> )?)*/y
 const EXPANSION = /(?<!\\)(?:\\\\)*(?:\$[\w{($]|`)/
+/** In "a single psql -c command", the next word is not SQL. Few statements consist of one word. */
+const PROSE_WORD =
+  /^(?!(?:abort|analy[sz]e|begin|checkpoint|cluster|commit|end|rollback|select|vacuum)$)\p{L}+[.,:)]?$/iu
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' }
 
 /** Reads the command in the line that starts at this offset. Its quotes and backslashes may continue the line. */
@@ -35,7 +38,8 @@ export function readShellCommand(text: string, at: number, line: string): ShellC
   const { words, end } = readWords(text, at + found.index + found[0].length)
   // An unbalanced quote: the command is itself an argument, or this is prose.
   if (/['"]/.test(text[end] ?? '')) return undefined
-  const texts = client === 'psql' ? listPsqlTexts(words) : listDuckDBTexts(words)
+  const all = client === 'psql' ? listPsqlTexts(words) : listDuckDBTexts(words)
+  const texts = all.filter((word) => !PROSE_WORD.test(word.text))
   const hasInput =
     text[end] === '<' || words.some((word) => /^(?:-f|--file|--version|-l$)/.test(word.text))
   return { client, texts, hasInput, end }

@@ -69,6 +69,12 @@ export function hasOwnStatement(text: string): boolean {
   return prose.listDoubts().length > 0
 }
 
+/** Whether a statement has a line of its own, outside the entries of a server's log. */
+export function hasUnloggedStatement(text: string): boolean {
+  const statement = new RegExp(`^${PLAIN_KEYWORD}.*;[ \\t]*$`, 'm')
+  return statement.test(text.slice(0, LOOKAHEAD_LENGTH).replaceAll(LOG_ENTRY, ''))
+}
+
 export type Decoration = { readonly length: number } & (
   | { readonly kind: 'fence' | 'continuation' }
   | { readonly kind: 'prompt'; readonly prompt: string; readonly identity: string }

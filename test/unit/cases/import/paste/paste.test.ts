@@ -159,6 +159,18 @@ describe('a command line', () => {
     ])
   })
 
+  test.each([
+    '# Two queries in one psql -c argument hang',
+    'It only happens with psql -c and pipes.',
+    'So does duckdb -c sometimes.',
+  ])('is only mentioned in %j', (line) => {
+    expect(read(`${line}\n\n${fence('SELECT 1;')}`).steps).toEqual(['a: SELECT 1'])
+  })
+
+  test.each(['checkpoint', '"SELEC 1"'])('runs %s', (word) => {
+    expect(read(`psql -c ${word}`).steps[0]).toBe(`shell: ${word.replaceAll('"', '')}`)
+  })
+
   test.each(['$TABLE', '$(cat name)', '`cat name`'])('with %s is skipped', (word) => {
     const { steps, skipped } = read(`psql -c "SELECT a FROM ${word}"`)
     expect([steps, skipped[0]?.lost?.[0]?.query]).toEqual([[], 'table'])
@@ -180,6 +192,11 @@ describe('prose', () => {
       -1,
     ),
     'STATEMENT:  select owner from pets;',
+    'The server rejects `SELECT FROM owners`.',
+    'It hangs in `SHOW search_path;` afterwards.',
+    'Typing from owners; gives an ERROR.',
+    '10:00 ERROR while running select owner from pets; closing',
+    '#1 run (text=0x1 "SELECT owner\\n  FROM pets;") at main.c:2',
   ])('has a statement in %j', (text) => {
     expect(read(SETUP + text).doubts[0]).toMatch(/^prose at [45]$/)
   })
@@ -190,6 +207,9 @@ describe('prose', () => {
     'The query `select count(*) from pets` is wrong.',
     '# Bug: SELECT MAX(id) gives the wrong result',
     'Version: `SELECT version();` says 17.',
+    'The logs show nothing; it just hangs.',
+    '10:00 FATAL no answer from replica; closing',
+    '#1 run (text=0x1 "SELECT count(*)\\n  FROM pets\\n\\tWHERE id > 1;") at main.c:2',
     'STATEMENT:  SELECT count(*)\n FROM pets WHERE id > 1;',
     'ERROR:  cannot run "SELECT 1 FROM shadow"\nLINE 1: SELECT count(*) FROM db.pets WHERE',
     fence(' definition\n------------\n SELECT id FROM pets;\n(1 row)', ''),
@@ -213,5 +233,11 @@ describe('prose', () => {
       expect(chooseReader(own + log, 'input').format).toBe('sql')
     expect(chooseReader(`Look at \`SELECT 1\`:\n${log}`, 'input').format).not.toBe('sql')
     expect(chooseReader(log, 'input').format).toBe('stderr-log')
+  })
+
+  test('a page without fences is a log only if the log has all of its statements', () => {
+    const log = logLine('statement: BEGIN;\n\tSELECT 1;')
+    expect(chooseReader(`It hangs.\nSELECT 2;\n${log}`, 'bug.md').format).toBe('sql')
+    expect(chooseReader(`It hangs.\n${log}`, 'bug.md').format).toBe('stderr-log')
   })
 })
