@@ -1,5 +1,5 @@
 import { type Evidence, isUnfinished } from '../core/history.js'
-import { isSuccess, readLeniently } from '../core/outcome.js'
+import { isNotSent, isSuccess, readLeniently } from '../core/outcome.js'
 import { statementAt } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { isProtocolTestCode } from '../core/protocol-test.js'
@@ -115,7 +115,9 @@ export function findUnansweredWrite(
 /** Whether the step's session gets no further response, or only the remainder of a malformed one. */
 function losesConnection({ subject: { records } }: Evidence, stepIndex: number): boolean {
   const { session, outcomes } = records[stepIndex] ?? {}
-  const next = records.find((record) => record.stepIndex > stepIndex && record.session === session)
+  const next = records.find(
+    (one) => one.stepIndex > stepIndex && one.session === session && !isNotSent(one.outcomes[0]),
+  )
   // A response with a status was read to its end, so it is not the remainder of an earlier one.
   const isBroken = outcomes?.at(-1)?.kind === 'violation' && next?.status === undefined
   return (

@@ -1,5 +1,5 @@
 import type { StepRecord } from '../core/history.js'
-import { type Reply, readLeniently, type Unknown } from '../core/outcome.js'
+import { isNotSent, type Reply, readLeniently, type Unknown } from '../core/outcome.js'
 import type { Plan, Step } from '../core/plan.js'
 import { isRead, statementKind } from '../sql/statement-kind.js'
 
@@ -16,7 +16,10 @@ export function endsConnection({ steps }: Plan, records: readonly StepRecord[]):
   // The error that invalidated the database is reported separately.
   const isInvalidated = unknown.isInvalidated === true || records.some(hasInternalError)
   if (unknown.isSent === false && unknown.reason === 'crash' && isInvalidated) return false
-  const before = records.slice(0, -1).findLast(({ session }) => session === last.session)
+  // The guard's refusal of a statement does not show that the connection was still open.
+  const before = records
+    .slice(0, -1)
+    .findLast(({ session, outcomes }) => session === last.session && !isNotSent(outcomes[0]))
   if (before && steps[before.stepIndex]?.kind === 'cancel') return false
   // If the connection closed between two statements, the previous one may be the cause, provided
   // that it was answered.

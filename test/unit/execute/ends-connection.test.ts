@@ -7,6 +7,7 @@ import { endsConnection } from '../../../src/execute/ends-connection.js'
 
 const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: '' }
 const DONE: Outcome = { kind: 'done', affected: undefined }
+const REFUSED: Outcome = { kind: 'error', errorClass: 'not-sent', sqlstate: undefined, message: '' }
 const send = (more = {}): Step => ({
   kind: 'statement',
   session: 'a',
@@ -39,6 +40,18 @@ test.each<[boolean, string, readonly Step[], readonly (Outcome | undefined)[]]>(
     'closed by goldeneye because the result is too large',
     [send()],
     [{ ...LOST, isTooLarge: true }],
+  ],
+  [
+    false,
+    'lost before a statement that was not sent',
+    [send(), send(), send()],
+    [LOST, REFUSED, { ...LOST, isSent: false }],
+  ],
+  [
+    true,
+    'closed after an answer and a statement that was not sent',
+    [send(), send(), send()],
+    [DONE, REFUSED, { ...LOST, isSent: false }],
   ],
   [false, 'a timeout', [send()], [{ ...LOST, reason: 'timeout' }]],
   [false, 'canceled by the plan', [send({ wire: { cancelAfterMs: 1 } })], [LOST]],
