@@ -98,8 +98,20 @@ function listConditions(finding: TypedFinding): readonly string[] {
     divergence && `with concurrent writers, from snapshot ${divergence.snapshot} on`,
     reduced?.minimal && size > 1 && !rootCause && !divergence && `with ${size} sessions`,
     driver && `in a simulated ${driver} session`,
+    describeQualifiedName(finding),
   ].flatMap((condition) => condition || [])
 }
+
+/** The guard qualifies the name of a temporary table. If the error is about that name, the printed SQL alone may succeed. */
+function describeQualifiedName(finding: TypedFinding): string | undefined {
+  const { actual } = finding.mismatch
+  const [qualified, name = ''] = (actual.kind === 'error' && TEMPORARY.exec(actual.message)) || []
+  const sql = getMismatchSql(finding)
+  const isAdded = qualified !== undefined && sql.includes(name) && !TEMPORARY.test(sql)
+  return isAdded ? `sent with the name ${qualified}` : undefined
+}
+
+const TEMPORARY = /\btemp\.(?:main\.)?(\w+)/i
 
 /** Mismatch kinds that the statement itself causes. Wrong rows, by contrast, may come from any earlier step. */
 const STATEMENT_KINDS = ['outcome', 'status', 'protocol', 'tag', 'affected-rows', 'crash', 'hang']

@@ -607,3 +607,11 @@ test.each([
 ])('whether %s only reads a table: %s', (sql, expected) => {
   expect(isPlainRead(sql)).toBe(expected)
 })
+
+test.each([
+  ['COPY staged FROM STDIN', 'Table "temp.staged" not found', 'sent with the name temp.staged'],
+  ['COPY temp.staged FROM STDIN', 'Table "temp.staged" not found', ''],
+  ['COPY staged FROM STDIN', 'cannot open temp.db', ''],
+])('the conditions of %s with the error %s name what the guard added', (sql, error, expected) => {
+  expect(describeConditions(build(failure(error), [sql]))).toBe(expected)
+})
