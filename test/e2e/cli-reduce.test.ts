@@ -109,4 +109,15 @@ test('reduce does not blame a setting for an error that DuckDB has with its defa
   writeFileSync(join(place.folder, 'a.sql'), text)
   const { stderr } = await goldeneye(place, ['reduce', 'a.sql', '--subject', 'lab:nodes=1'])
   expect(stderr).toContain('DuckDB itself has the same internal error')
+  expect(stderr).toContain('use --subject duckdb --reference none')
+  const alone = await goldeneye(place, [
+    'reduce',
+    'a.sql',
+    '--subject',
+    'duckdb',
+    '--reference',
+    'none',
+  ])
+  expect(alone.stdout).toContain('DELETE FROM')
+  expect(alone.code).toBe(1)
 })

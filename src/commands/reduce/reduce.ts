@@ -11,7 +11,7 @@ import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { refuseToOverwrite, writeNewFile } from '../../core/files/new-files.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
-import { findFirstMismatch } from '../../execute/both-sides/trial.js'
+import { findFirstMismatch, type JudgedMismatch } from '../../execute/both-sides/trial.js'
 import { explainUnparsableCase } from '../../execute/both-sides/unreadable.js'
 import { type CommandResult, maskResult } from '../../report/command-result.js'
 import { formatFailure } from '../../report/input/input-summary.js'
@@ -40,6 +40,7 @@ import type {
 } from '../../triage/confirm/investigation.js'
 import { type IsolatedMismatch, isolateDifference } from '../../triage/confirm/isolate.js'
 import { KnownDifferences } from '../../triage/excuse/known/known-differences.js'
+import { findUpstreamBugs } from '../../triage/excuse/upstream.js'
 import { attachWrongWrite } from '../../triage/explain/wrong-write.js'
 import { listCaseDifferences } from '../../triage/group/differences.js'
 import type { Finding } from '../../triage/group/finding.js'
@@ -319,6 +320,10 @@ async function reproduceMismatch(
         createMasker(opened.secrets)(`first failure: ${formatFailure(firstFailure)}`),
       ),
     )
+  const [upstream] = findUpstreamBugs(trial, opened.sides.profile).flatMap(
+    (one) => findFirstMismatch(one) ?? [],
+  )
+  if (upstream) return formatUpstreamBug(upstream)
   const unclear = trial.verdicts.find(({ verdict }) => verdict.kind === 'inconclusive')?.verdict
   if (unclear?.kind !== 'inconclusive')
     return formatNotReproduced(trial.runs ?? 1, getAgreementMessage(opened.sides.reference.facts), {
@@ -327,6 +332,11 @@ async function reproduceMismatch(
     })
   const where = unclear.stepIndex === undefined ? '' : ` at step ${unclear.stepIndex + 1}`
   return `the result is inconclusive${where}, so there is nothing to reduce: ${unclear.because}`
+}
+
+function formatUpstreamBug({ mismatch }: JudgedMismatch): string {
+  const what = mismatch.code === 'internal-error' ? 'the same internal error' : 'a bug in this case'
+  return `DuckDB itself has ${what}, so the subject is not at fault; to reduce DuckDB's bug, use --subject duckdb --reference none`
 }
 
 /**
