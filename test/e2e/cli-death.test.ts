@@ -113,7 +113,7 @@ test('reports the logged mismatch after kill -9 of a replay during triage', asyn
   expect(code).toBe(0)
   expect(stdout).toContain('the run was killed during triage of a mismatch')
   expect(stdout).toMatch(
-    /^! (?:not triaged|the run was killed during triage of): Some values [^\n]+blob\.sql #0: SELECT 'a'::BLOB$/m,
+    /^! (?:not triaged|the run was killed during triage of): Values of type BLOB arrive in a wrong format[^\n]+blob\.sql #0: SELECT 'a'::BLOB$/m,
   )
   const page = readFileSync(join(runFolder(place) ?? '', 'index.html'), 'utf8')
   expect(page).toContain('Untriaged mismatches')

@@ -84,7 +84,8 @@ test('two roles with their own databases pass, and the report names what Postgre
   const place = configure()
   const ended = await run(place)
   expect(ended.stdout).toContain('checked whether tenants are isolated: 1 of 1 case')
-  expect(ended.stdout + ended.stderr).toContain('because the server lacks features: tenants,')
+  expect(ended.stdout + ended.stderr).toContain('the workload tenants skips attached databases: ')
+  expect(ended.stdout + ended.stderr).toContain('the oracle state is skipped: ')
   expect(JSON.stringify(eventsOf(place))).toContain('the workload tenants skips attached databases')
   expect(ended.code).toBe(0)
   expect(eventsOf(place).find(({ type }) => type === 'case-finished')).toMatchObject({
