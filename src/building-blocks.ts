@@ -53,7 +53,9 @@ export * from './generate/combinations/combination.js'
 export {
   buildListedPlan,
   labelSteps,
+  moveToScratch,
   nameCombination,
+  nameOwnObjects,
   recountCombinations,
   SCRATCH,
 } from './generate/combinations/listed-plan.js'
@@ -272,7 +274,7 @@ export * from './core/plan.js'
 export * from './core/prediction.js'
 export * from './core/profile.js'
 export * from './core/protocol-test.js'
-export { listReplicas } from './core/replicas.js'
+export { ALL_VOLATILE, listReplicas } from './core/replicas.js'
 export * from './core/server-report.js'
 export { isFatalMismatch } from './core/severity.js'
 export type * from './core/state.js'

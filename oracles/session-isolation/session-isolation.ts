@@ -1,14 +1,17 @@
 import {
   type AskedStatement,
   askedIn,
+  buildInconclusive,
   type ClientEvent,
   type ClientStatement,
   type Described,
   defineOracle,
   describeRow,
   distinctAnomalies,
+  isSuccess,
   type Mismatch,
   type Row,
+  USES_OWN_OBJECT,
   verdictOf,
 } from '../../src/building-blocks.js'
 
@@ -37,20 +40,29 @@ const CLEAN_SESSION_CHECKS: ReadonlyMap<string, Described> = new Map([
 export const sessionIsolation = defineOracle({
   name: 'session-isolation',
   summary:
-    'The default database, settings and temporary tables of a session are never visible in another session.',
+    'A session sees what it has created, and no other session sees its default database, settings or temporary tables.',
   judgesSubjectAlone: true,
   mayMissCanary: true,
   appliesTo: ({ concurrent }) =>
-    concurrent?.clients.some((events) => askedIn(events).some(({ about }) => about === NEW)) ===
-    true,
+    concurrent?.clients.some((events) =>
+      askedIn(events).some(({ about }) => about === NEW || about === USES_OWN_OBJECT),
+    ) === true,
   judge: ({ concurrent }) => {
     const events = concurrent?.clients.flat() ?? []
     const asked = askedIn(events)
     const own = new Set(asked.flatMap(({ row }) => row ?? []))
     const found = [
       ...asked.flatMap((one) => checkSessionState(one, own)),
+      ...asked.flatMap(findMissingObject),
       ...events.flatMap((event) => findForeignObject(event)),
     ]
+    const failed = asked.find(
+      ({ about, outcomes }) => about === USES_OWN_OBJECT && !outcomes.every(isSuccess),
+    )
+    if (found.length === 0 && failed)
+      return buildInconclusive(
+        `a client could not use its own objects: ${failed.statement.sql} failed`,
+      )
     return verdictOf(distinctAnomalies(found))
   },
 })
@@ -82,6 +94,22 @@ function checkSessionState(
       actual,
     ),
   ]
+}
+
+/** A client stops at its first error, so the server has acknowledged each object that its statement names. */
+function findMissingObject({
+  about,
+  session,
+  statement,
+  outcomes,
+}: AskedStatement): readonly Mismatch[] {
+  const last = outcomes.at(-1)
+  if (about !== USES_OWN_OBJECT || last?.kind !== 'error') return []
+  if (!/does not exist|not found/i.test(last.message) || statement.sql.startsWith('ATTACH'))
+    return []
+  const summary = `a session does not see its ${about}: ${session} at ${statement.sql}`
+  const described = { code: 'session-state-lost', facts: { variant: about }, summary } as const
+  return [buildLeakMismatch(described, ['done'], [last.message])]
 }
 
 /**

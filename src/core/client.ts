@@ -160,6 +160,9 @@ export type TestedGuarantee = 'quorum' | 'readiness' | 'damaged-storage' | 'back
 /** The `asks` label of a statement that several clients send at the same moment. */
 export const SENT_BY_POOL = 'sent by a pool'
 
+/** The label of a statement that needs only objects which its own client has created. */
+export const USES_OWN_OBJECT = 'own object'
+
 /** The `asks` label of a query that reads all rows directly from one node. */
 export const ROWS_OF_NODE = 'rows of node'
 

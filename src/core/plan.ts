@@ -88,6 +88,12 @@ export interface Plan {
 /** The feature that marks a plan whose sessions work in a database that the plan attaches. */
 export const SCRATCH_DATABASE = 'scratch-database'
 
+/** The feature of generated plans that treat the server's own database like a scratch database. */
+export const DISPOSABLE_DATABASE = 'disposable-database'
+
+/** The feature of generated plans that overwrite the same few rows again and again. */
+export const WALK = 'walk'
+
 /** The feature of generated plans whose nodes a variation has chosen. */
 export const ROUTED = 'routed'
 

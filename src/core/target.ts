@@ -29,6 +29,8 @@ export interface TargetFacts {
   readonly conflicts?: 'commit'
   /** Set for a server that the user runs. */
   readonly server?: ResolvedServerFacts
+  /** Set for a server if every side is one that goldeneye started, or whose database `--scratch` names. */
+  readonly isDisposable?: true
   /** Set if the target has a second login. */
   readonly tenants?: TenantFacts
 }

@@ -37,6 +37,8 @@ export interface WorkloadContext {
   readonly hasQuorum?: boolean
   /** Whether goldeneye started these nodes, so that they hold no user data. */
   readonly ownsNodes?: boolean
+  /** Whether no other client relies on the subject's database: goldeneye started it, or `--scratch` names it. */
+  readonly isDisposable?: boolean
   /** The names of the faults that the user selected. Undefined means all. */
   readonly faults?: readonly string[]
   /**
@@ -70,8 +72,8 @@ export interface CaseList {
   readonly listRest: (seed: number) => readonly (() => Plan)[]
   /** Builds the cases that every suite has besides the basics. A run gets their combinations from `listRest`. */
   readonly listInventory?: () => readonly Plan[]
-  /** Draws longer sequences from the same tables. */
-  readonly drawLonger?: (seed: number) => Plan | undefined
+  /** Draws a walk: hundreds of statements from the same tables, on a few long-lived ones. */
+  readonly drawLonger?: (seed: number) => Plan
   readonly stored?: StoredCases
 }
 

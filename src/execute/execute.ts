@@ -196,7 +196,9 @@ async function executeEachStep(
       ? withholdAfterFailedSetup(plan, index, { records, reference: expectedSetup })
       : undefined) ??
     // The absent reference answers nothing, so its USE never counts as a success.
-    (isAbsent(target.facts) ? undefined : withholdOutsideScratch(plan, index, records)) ??
+    (isAbsent(target.facts)
+      ? undefined
+      : withholdOutsideScratch(plan, index, { records, facts: target.facts })) ??
     sendWithCatalogLookup({ plan, stepIndex: index, records }, async (step) =>
       step?.kind === 'fault'
         ? { ...EMPTY_REPLY, effect: await faults.execute(step, index) }

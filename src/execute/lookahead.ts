@@ -66,7 +66,11 @@ export class Lookahead {
     if (step?.kind !== 'statement' || !session?.session.announce) return false
     const { statement } = step
     if (statement.sql === LIVENESS_CHECK || parseCatalogQuery(statement)) return false
-    if (options.isStop(at) || withholdOutsideScratch(plan, at, records)) return false
+    if (
+      options.isStop(at) ||
+      withholdOutsideScratch(plan, at, { records, facts: sessions.target.facts })
+    )
+      return false
     const spelled = applySpelling(statement)
     this.spelled.set(at, spelled)
     if (!session.announce(spelled, options)) return false

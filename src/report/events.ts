@@ -249,7 +249,8 @@ export function buildTargetDescribedEvent(
   role: 'reference' | 'subject',
   facts: TargetFacts,
 ): EventBody {
-  return { type: 'target-described', role, facts: { ...facts, nodes: [...facts.nodes] } }
+  const { isDisposable: _, ...logged } = facts
+  return { type: 'target-described', role, facts: { ...logged, nodes: [...facts.nodes] } }
 }
 
 export type TargetFactsOfRun = z.output<typeof factsSchema>

@@ -1,5 +1,5 @@
 import { hasFaultSteps } from '../core/fault-step.js'
-import type { Plan } from '../core/plan.js'
+import type { CaseId, Plan } from '../core/plan.js'
 import type { Workload } from '../core/workload.js'
 import { getCaseList } from '../generate/combinations/sequence.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
@@ -34,7 +34,12 @@ interface AgendaOptions extends CaseSelection {
 const POSTPONED_MAX = 8
 
 /** This many cases of each workload are generated ahead, so that the small ones can run first. */
-const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = { main: 2, other: 1, cluster: 1 }
+const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = {
+  main: 2,
+  other: 1,
+  cluster: 1,
+  walk: 0,
+}
 
 type MeasureCase = (one: ScheduledCase) => number
 
@@ -58,7 +63,17 @@ function limitLargeToFirstCase(workload: Workload): Workload {
   return workload.isLarge ? { ...workload, isShownOnce: true } : workload
 }
 
-export function trackOf(workload: string): Track {
+/** The fields of a case that decide its track. */
+export interface TrackedCase {
+  readonly id: Pick<CaseId, 'workload'>
+  readonly isWalk?: true
+}
+
+export function findTrack({ id, isWalk }: TrackedCase): Track {
+  return isWalk ? 'walk' : trackOf(id.workload)
+}
+
+function trackOf(workload: string): Track {
   if (workload === SMOKE_CHECK_WORKLOAD) return 'smoke'
   if (CLUSTER_WORKLOADS.includes(workload)) return 'cluster'
   return MAIN_WORKLOADS.includes(workload) ? 'main' : 'other'
@@ -87,6 +102,7 @@ export class Agenda {
     main: [],
     other: [],
     cluster: [],
+    walk: [],
   }
 
   constructor(
@@ -96,16 +112,17 @@ export class Agenda {
     const { smokeChecks = [], seed, budget, shard, finished, context } = options
     const isShort = shares?.isShort && budget.cases === undefined
     const workloads = isShort ? options.workloads.map(limitLargeToFirstCase) : options.workloads
-    const isIn =
-      (track: WorkloadTrack) =>
-      ({ name }: Workload) =>
-        this.findSchedule(name) === track
+    const isIn = (track: WorkloadTrack) => (one: Workload) =>
+      track === 'walk'
+        ? !!shares && !!context && getCaseList(one, context).drawLonger !== undefined
+        : this.findSchedule({ id: { workload: one.name } }) === track
     const schedule = (track: WorkloadTrack) =>
       new Schedule(workloads, seed, budget.cases, {
         shard,
         finished,
         context,
         includes: isIn(track),
+        isWalk: shares && track === 'walk',
       })
     this.smokeChecks = numberSmokeChecks(smokeChecks, seed, options)
     this.smokeCheckCount = this.smokeChecks.length
@@ -113,6 +130,7 @@ export class Agenda {
       main: schedule('main'),
       other: schedule('other'),
       cluster: schedule('cluster'),
+      walk: schedule('walk'),
     }
     this.hasFaults = ({ workload, id }) =>
       !!context && hasFaultSteps(getCaseList(workload, context).basics[id.index] as Plan)
@@ -121,7 +139,7 @@ export class Agenda {
     this.leading = [RACING_WORKLOAD, ...later]
     this.opening = [RACING_WORKLOAD, ...MAIN_WORKLOADS, ...later]
       .filter((name) => shares && workloads.some((one) => one.name === name))
-      .map((name) => this.findSchedule(name))
+      .map((workload) => this.findSchedule({ id: { workload } }))
   }
 
   /** Whether smoke checks, or the first case of one of the most important workloads, go before everything else. */
@@ -145,7 +163,7 @@ export class Agenda {
   /** Takes the next case or smoke check; undefined if none is left. */
   take(measure: MeasureCase): ScheduledCase | SmokeCheck | undefined {
     if (this.isSmokeDue) return this.smokeChecks.shift()
-    const basics = this.waitingBasics.map(({ id }) => this.findSchedule(id.workload))
+    const basics = this.waitingBasics.map((one) => this.findSchedule(one))
     const ranked = this.shares?.rankTracks(this.hasUntried) ?? (['other'] as const)
     const opening = this.delaysSeries ? [] : this.opening.splice(0, 1)
     for (const track of [...opening, ...basics, ...ranked]) {
@@ -168,9 +186,9 @@ export class Agenda {
     (this.first[track]?.length ?? this.countWorkloads(track)) > 0 ||
     this.postponed[track].some((one) => one.id.index === 0)
 
-  /** Takes another case from the track of a workload, for a worker that is idle. */
-  takeAlong(workload: string, measure: MeasureCase): ScheduledCase | undefined {
-    const track = this.findSchedule(workload)
+  /** Takes another case from the track of `first`, for a worker that is idle. */
+  takeAlong(first: TrackedCase, measure: MeasureCase): ScheduledCase | undefined {
+    const track = this.findSchedule(first)
     // Among the first cases, a large one must not overtake a small one that has to run alone.
     const postponedMax = this.first[track]?.length ? 1 : POSTPONED_MAX
     if (this.isOpening || this.postponed[track].length >= postponedMax) return undefined
@@ -190,11 +208,11 @@ export class Agenda {
 
   /** Returns a case from `takeAlong`, which then runs in one of the next turns of its track. */
   postpone(one: ScheduledCase): void {
-    this.postponed[this.findSchedule(one.id.workload)].push(one)
+    this.postponed[this.findSchedule(one)].push(one)
   }
 
-  private findSchedule(workload: string): WorkloadTrack {
-    const track = trackOf(workload)
+  private findSchedule(one: TrackedCase): WorkloadTrack {
+    const track = findTrack(one)
     return this.shares && track !== 'smoke' ? track : 'other'
   }
 }

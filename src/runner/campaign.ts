@@ -2,7 +2,13 @@ import { hasNodeFault, outageIn } from '../compare/outage.js'
 import type { ClientGroup } from '../core/client.js'
 import { TargetLost } from '../core/errors.js'
 import { findFaultClient, hasFaultSteps } from '../core/fault-step.js'
-import type { CaseId, Plan } from '../core/plan.js'
+import {
+  type CaseId,
+  DISPOSABLE_DATABASE,
+  type Plan,
+  SCRATCH_DATABASE,
+  WALK,
+} from '../core/plan.js'
 import { isDataMismatch } from '../core/severity.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { ignoreLossOrInterrupt, isCutShort } from '../execute/both-sides/cut-short.js'
@@ -11,7 +17,7 @@ import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import type { EventBody } from '../report/events.js'
-import { buildNote } from '../report/note.js'
+import { buildNote, buildSkipNote } from '../report/note.js'
 import {
   buildNextPart,
   dropLostCombination,
@@ -52,6 +58,8 @@ import { TriageTurns } from './triage-turns.js'
 import { WAITING } from './waiting-cases.js'
 import { WorkerCases } from './worker-cases.js'
 
+const RESTRICTED_WALK =
+  "the walk skips new keys, indexes and type changes after a delete in the server's own database: --scratch <database> adds them"
 const TIME_IS_UP = 'the time limit was reached'
 
 /** Runs a campaign and passes its events to `emit`, in order. It prints nothing and writes no files. */
@@ -108,6 +116,7 @@ class Campaign {
   private readonly triage: TriageTurns
   private readonly startedMs: number
   private hasWrongData = false
+  private hasRestrictedWalk = false
   private readonly known: KnownDifferences
   private readonly findings: Findings
   private readonly caseJudge: CaseJudge | undefined
@@ -443,11 +452,19 @@ class Campaign {
   private report(planned: PlannedCase, run: CaseRun, judged: JudgedCase): void {
     this.masked.add(planned.id, judged.parts.at(-1)?.postponed)
     this.tried.add(planned.id.workload)
+    this.reportRestrictedWalk(planned.plan)
     this.caseLog.report(
       planned,
       { ...run, alone: !this.workerCases.mayShare(planned.plan) },
       judged,
     )
+  }
+
+  private reportRestrictedWalk({ features }: Plan): void {
+    const isPrivate = features.includes(SCRATCH_DATABASE) || features.includes(DISPOSABLE_DATABASE)
+    if (this.hasRestrictedWalk || isPrivate || !features.includes(WALK)) return
+    this.hasRestrictedWalk = true
+    this.emit(buildSkipNote(this.sides.subject.facts.name, RESTRICTED_WALK))
   }
 
   private get durationMs(): number {

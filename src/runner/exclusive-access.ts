@@ -1,4 +1,4 @@
-import type { Plan, Step } from '../core/plan.js'
+import { DISPOSABLE_DATABASE, type Plan, type Step } from '../core/plan.js'
 import { significantTokens, type Token, wordOf } from '../sql/lexer.js'
 import { readSetting } from '../sql/setting.js'
 import { namesCaseDatabase, readsSharedCatalog } from '../sql/shared-state.js'
@@ -14,9 +14,11 @@ export interface SharingOptions {
  * databases, or depends on timing. Undefined if it can run concurrently with other plans.
  */
 export function findExclusiveAccessReason(
-  { steps }: Plan,
+  { steps, features }: Plan,
   options: SharingOptions = {},
 ): string | undefined {
+  if (features.includes(DISPOSABLE_DATABASE))
+    return 'the transactions of others would change its indexes'
   for (const step of steps) {
     const why = findExclusiveReasonInStep(step, options)
     if (why !== undefined) return why

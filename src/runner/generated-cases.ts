@@ -3,14 +3,14 @@ import { planOfRunCase } from '../generate/sample.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import type { TriageClock } from '../triage/triage-clock.js'
-import { type Agenda, type SmokeCheck, trackOf } from './agenda.js'
+import { type Agenda, findTrack, type SmokeCheck } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { RunVariations, VariedCase } from './run-variations.js'
 import type { ScheduledCase } from './schedule.js'
 import type { TimeShares } from './time-shares.js'
 
 /** A case and its plan, without the reads that would only reproduce known differences. */
-export type PlannedCase = { readonly id: CaseId } & VariedCase &
+export type PlannedCase = { readonly id: CaseId; readonly isWalk?: true } & VariedCase &
   ReturnType<KnownDifferences['withoutKnownReads']>
 
 /** The number of workers is reconsidered between turns, so a turn takes no new case after this time. */
@@ -46,19 +46,19 @@ export class GeneratedCases implements Iterable<PlannedCase> {
       const next = this.agenda.take(this.measure)
       if (!next) return
       const planned = this.plan(next)
-      this.shares?.charge(trackOf(next.id.workload), nowMs() - startedMs)
+      this.shares?.charge(findTrack(next), nowMs() - startedMs)
       yield planned
     }
   }
 
-  async chargeTurn({ id }: PlannedCase, turn: () => Promise<void>): Promise<void> {
+  async chargeTurn(first: PlannedCase, turn: () => Promise<void>): Promise<void> {
     const { nowMs, clock, workers } = this.settings
     const [startedMs, triagedMs] = [nowMs(), clock.spentMs]
     const turnMsMax = workers?.isAutomatic === false ? FIXED_TURN_MS_MAX : TURN_MS_MAX
     this.turnEndMs =
-      startedMs + Math.min(turnMsMax, this.shares?.limitTurn(trackOf(id.workload)) ?? Infinity)
+      startedMs + Math.min(turnMsMax, this.shares?.limitTurn(findTrack(first)) ?? Infinity)
     await turn()
-    this.shares?.charge(trackOf(id.workload), nowMs() - startedMs - (clock.spentMs - triagedMs))
+    this.shares?.charge(findTrack(first), nowMs() - startedMs - (clock.spentMs - triagedMs))
   }
 
   /**
@@ -68,7 +68,7 @@ export class GeneratedCases implements Iterable<PlannedCase> {
   takeAlong(first: PlannedCase, mayShare: (one: PlannedCase) => boolean): PlannedCase | undefined {
     while (this.settings.nowMs() <= this.turnEndMs) {
       if (isSmokeCheck(first.id.workload)) return this.takeSmokeCheck(mayShare)
-      const next = this.agenda.takeAlong(first.id.workload, this.measure)
+      const next = this.agenda.takeAlong(first, this.measure)
       const planned = next && this.plan(next)
       if (!planned || !this.shares || mayShare(planned)) return planned
       this.agenda.postpone(next)
@@ -92,7 +92,10 @@ export class GeneratedCases implements Iterable<PlannedCase> {
       'plan' in scheduled
         ? { plan: scheduled.plan }
         : variations.adapt(planOfRunCase(scheduled.workload, context, { seed, index: id.index }))
-    const planned = this.plans.get(scheduled) ?? this.prepare(id, generate())
+    const planned = this.plans.get(scheduled) ?? {
+      ...this.prepare(id, generate()),
+      ...('isWalk' in scheduled && { isWalk: scheduled.isWalk }),
+    }
     this.plans.set(scheduled, planned)
     return planned
   }

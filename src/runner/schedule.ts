@@ -1,7 +1,7 @@
 import type { CaseId, Plan } from '../core/plan.js'
 import type { Workload, WorkloadContext } from '../core/workload.js'
 import { takeInTurn } from '../generate/combinations/case-list.js'
-import { getCaseList } from '../generate/combinations/sequence.js'
+import { getCaseList, isWalkTurn } from '../generate/combinations/sequence.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 
 /** The limits of a campaign. It ends at the first one that is reached; `cases` or `durationMs` must be set. */
@@ -15,6 +15,7 @@ export interface ScheduledCase {
   readonly workload: Workload
   readonly id: CaseId
   readonly isBasic?: true
+  readonly isWalk?: true
 }
 
 /** One of several processes that share the cases of a campaign: the third of eight is `{ part: 3, of: 8 }`. */
@@ -32,6 +33,8 @@ export interface CaseSelection {
   readonly finished?: ReadonlySet<string>
   /** Restricts the schedule to some workloads without changing which of their cases run. */
   readonly includes?: (workload: Workload) => boolean
+  /** Restricts it in the same way to the walks, or to the other cases. */
+  readonly isWalk?: boolean
 }
 
 export function buildCaseKey({ workload, index }: Pick<CaseId, 'workload' | 'index'>): string {
@@ -76,6 +79,9 @@ export function countOpeningCases(
   return workloads.reduce((sum, one) => sum + Math.max(1, countBasicCases(one, context)), 0)
 }
 
+/** The search for a walk ends after this many cases, because all walks may belong to other shards. */
+const WALK_GAP_MAX = 5_000
+
 /**
  * Selects the next case, from each workload in turn. After the first round, the remaining basics go first. A case depends only on the seed, the workload and its index, not
  * on when, by which worker or in which shard it is run.
@@ -111,7 +117,8 @@ export class Schedule {
   take(most: number): readonly ScheduledCase[] {
     const taken: ScheduledCase[] = []
     const { includes = () => true } = this.share
-    while (taken.length < most && this.position < this.casesMax) {
+    const end = Math.min(this.casesMax, this.share.isWalk ? this.position + WALK_GAP_MAX : Infinity)
+    while (taken.length < most && this.position < end) {
       if (this.isRoundDone && !this.again.some(includes)) break
       const next = this.at(this.position)
       if (!next) break
@@ -121,8 +128,9 @@ export class Schedule {
     return taken
   }
 
-  private isSelected({ workload, id }: ScheduledCase): boolean {
+  private isSelected({ workload, id, isWalk }: ScheduledCase): boolean {
     return (
+      this.share.isWalk !== !isWalk &&
       this.share.includes?.(workload) !== false &&
       isSelectedCase(this.share, id, this.workloads.indexOf(workload))
     )
@@ -140,10 +148,12 @@ export class Schedule {
 
   private buildCase(workload: Workload, index: number): ScheduledCase {
     const id = { workload: workload.name, seed: this.seed.toString(), index }
+    const { context } = this.share
     return {
       workload,
       id,
-      ...(index < countBasicCases(workload, this.share.context) && { isBasic: true }),
+      ...(index < countBasicCases(workload, context) && { isBasic: true }),
+      ...(context && isWalkTurn(workload, context, index) && { isWalk: true }),
     }
   }
 

@@ -15,12 +15,15 @@ export const RACING_WORKLOAD = 'replication-concurrent'
 export const CLUSTER_WORKLOADS: readonly string[] = ['replication', RACING_WORKLOAD]
 
 /** The parts of a run that share its testing time. */
-export type Track = 'main' | 'smoke' | 'other' | 'cluster'
+export type Track = 'main' | 'smoke' | 'other' | 'cluster' | 'walk'
 
 /** Smoke checks run first, for at most this fraction of the run's time. */
 const SMOKE_SHARE = 1 / 3
 
-/** The shares of the testing time after the smoke checks. Without a cluster, `other` gets that share too. */
+/** The share of the walk in all testing time, including that of the smoke checks and the basics. */
+const WALK_SHARE = 1 / 4
+
+/** The shares of the testing time after the smoke checks, and besides the walk. Without a cluster, `other` gets that share too. */
 const MAIN_SHARE = 2 / 3
 const CLUSTER_SHARE = 0.2
 /** The main workloads stay this fraction of the run's time ahead of their share, so that they still have it after another case. */
@@ -58,7 +61,13 @@ export const REDUCING_OVERTIME_MS = 20_000
 
 /** Divides `--duration` into rounds. Each round tests first and ends with triage, and testing gets the time that triage does not need. */
 export class TimeShares {
-  private readonly testedMs: Record<Track, number> = { main: 0, smoke: 0, other: 0, cluster: 0 }
+  private readonly testedMs: Record<Track, number> = {
+    main: 0,
+    smoke: 0,
+    other: 0,
+    cluster: 0,
+    walk: 0,
+  }
 
   constructor(private readonly durationMs: number) {}
 
@@ -87,13 +96,17 @@ export class TimeShares {
       ? ['cluster', 'smoke', 'other']
       : ['smoke', 'other', 'cluster']
     const isMainDue = main <= MAIN_SHARE * (total + MAIN_LEAD * this.durationMs)
-    return isMainDue ? ['main', ...rest] : [...rest, 'main']
+    const ranked: readonly Track[] = isMainDue ? ['main', ...rest] : [...rest, 'main']
+    // A workload's first case is worth more than a second walk.
+    const mayWalk = this.testedMs.walk === 0 || !(hasUntried('other') || hasUntried('cluster'))
+    return mayWalk && this.owedToWalkMs >= 0 ? ['walk', ...ranked] : [...ranked, 'walk']
   }
 
   /** How long a turn of this track may go on taking cases. */
   limitTurn(track: Track): number {
     const { main } = this.testedMs
     const limitMs = TURN_SHARE * this.durationMs
+    if (track === 'walk') return Math.min(limitMs, this.owedToWalkMs)
     if (track === 'main' || main === 0) return limitMs
     return Math.min(limitMs, main / MAIN_SHARE - this.sharedMs)
   }
@@ -101,6 +114,11 @@ export class TimeShares {
   /** Whether the run is too short for a case that takes many seconds. */
   get isShort(): boolean {
     return TURN_SHARE * this.durationMs < LARGE_CASE_MS
+  }
+
+  private get owedToWalkMs(): number {
+    const totalMs = Object.values(this.testedMs).reduce((sum, one) => sum + one)
+    return WALK_SHARE * totalMs - this.testedMs.walk
   }
 
   /** The testing time that the tracks have shared so far. */

@@ -16,7 +16,7 @@ import {
   type WorkloadContext,
 } from '../../src/building-blocks.js'
 import { listLabels } from '../plan-state.js'
-import { buildPoolPlans } from './at-once/pool.js'
+import { buildConcurrentBasics } from './at-once/basics.js'
 
 const NAME = '${db:d#}'
 const FILE = "'${dir:files}/d#.duckdb'"
@@ -140,9 +140,9 @@ const ACTIVITIES = listEntries<Activity>({
 
 export function listAttachStorm(context: WorkloadContext): CaseList {
   const list = buildCaseList([listAttachForms(context)], context)
-  const pools = buildPoolPlans()
-  if (context.supports('multi-session')) return { ...list, basics: [...list.basics, ...pools] }
-  return { ...list, unsupported: [...list.unsupported, ...pools.flatMap(listLabels)] }
+  const concurrent = buildConcurrentBasics()
+  if (context.supports('multi-session')) return { ...list, basics: [...list.basics, ...concurrent] }
+  return { ...list, unsupported: [...list.unsupported, ...concurrent.flatMap(listLabels)] }
 }
 
 /** The basics have every form where it succeeds, the common forms where they fail too, and DETACH during every activity. */

@@ -26,6 +26,7 @@ import {
 } from '../../src/building-blocks.js'
 import { listWorkloadFeatures } from '../features.js'
 import { listTypedMutations } from './list/list.js'
+import { listSuiteWalks } from './walk/walk.js'
 import { buildWritePlan, ORDINARY_ACTIONS } from './write-plan.js'
 
 /** More than a case needs, because a move that does not suit its table sends nothing. */
@@ -51,7 +52,7 @@ export const typedMutations = defineWorkload({
   },
   features: listWorkloadFeatures('typed-mutations'),
   list: listTypedMutations,
-  suitePlans: listCoveringPlans,
+  suitePlans: (context) => [...listCoveringPlans(context), ...listSuiteWalks(context)],
   plan: (context) => fc.nat().map((salt) => drawPlan(context, diceOf(salt))),
 })
 

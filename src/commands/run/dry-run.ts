@@ -20,7 +20,10 @@ import { printLine } from '../../report/terminal/lines.js'
 import { escapeInvisible } from '../../report/visible.js'
 import { createStatementScorer } from '../../runner/guidance/weights.js'
 import { findUnmetNeed } from '../../runner/needs.js'
-import { buildContainmentRules } from '../../runner/open-targets/containment-rules.js'
+import {
+  areSidesDisposable,
+  buildContainmentRules,
+} from '../../runner/open-targets/containment-rules.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
 import { countOpeningCases, numberSmokeChecks, Schedule } from '../../runner/schedule.js'
 import { splitStatements } from '../../sql/split.js'
@@ -68,6 +71,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     maxSteps: STEPS_MAX,
     clients: search,
     hasExtremeSizes: search.hasExtremeSizes,
+    isDisposable: areSidesDisposable(specs),
     ducklake: search.ducklake,
     faults: search.faults,
     hasQuorum: server.kind === 'lab' || specs.faults?.quorum,

@@ -30,6 +30,7 @@ import { AutomaticWorkers, canIsolateCases } from '../../runner/loop/automatic-w
 import { countConnections } from '../../runner/loop/count-connections.js'
 import type { RunEnd } from '../../runner/loop/pipeline.js'
 import { createFixedWorkers, type Workers } from '../../runner/loop/workers.js'
+import { areSidesDisposable } from '../../runner/open-targets/containment-rules.js'
 import { Refusals } from '../../runner/refusals/refusals.js'
 import { mayCancel } from '../../runner/registry.js'
 import { createCapabilityChecker } from '../../runner/requirements.js'
@@ -249,6 +250,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
         maxSteps: STEPS_MAX,
         clients: search,
         hasExtremeSizes: search.hasExtremeSizes,
+        isDisposable: areSidesDisposable(specs),
         ducklake: search.ducklake,
         faults: search.faults,
         nodeActions: listFaultActions(sides.subject),

@@ -1,6 +1,6 @@
 import { hasFaultSteps } from '../../core/fault-step.js'
 import type { RequiredRead } from '../../core/history.js'
-import { type Plan, type Step, statementAt } from '../../core/plan.js'
+import { type Plan, type Step, statementAt, WALK } from '../../core/plan.js'
 import type { TargetFacts } from '../../core/target.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
@@ -37,6 +37,9 @@ export class TableReadPlanner {
   private nextSample = FIRST_SAMPLE_WRITES
   private filteredDeletes = 0
 
+  /** `isSteady`: the samples keep their distance, because the case keeps overwriting its rows. */
+  constructor(private readonly isSteady = false) {}
+
   /** Returns the reads that this step makes necessary. `followsWholeRead`: the whole state is read before it. */
   add(step: Step, followsWholeRead = false): readonly RequiredRead[] {
     this.at += 1
@@ -57,7 +60,7 @@ export class TableReadPlanner {
 
   private takeSample(): readonly RequiredRead[] {
     if (this.commits < this.nextSample || this.idleAt < this.at) return []
-    this.nextSample = 2 * this.commits
+    this.nextSample = this.commits + (this.isSteady ? FIRST_SAMPLE_WRITES : this.commits)
     return [...this.unread.keys()].flatMap((table) => this.take(table))
   }
 
@@ -159,7 +162,8 @@ export function listRequiredReads(plan: Plan, { profile }: TargetFacts): readonl
     return []
   const cached = cache.get(plan)
   if (cached) return cached
-  const [planner, finalDrops] = [new TableReadPlanner(), findFinalDrops(plan)]
+  const planner = new TableReadPlanner(plan.features.includes(WALK))
+  const finalDrops = findFinalDrops(plan)
   const reads = plan.steps.flatMap((step, at) => planner.add(step, at === finalDrops))
   cache.set(plan, reads)
   return reads

@@ -26,6 +26,27 @@ export function getCaseList(workload: Workload, context: WorkloadContext): CaseL
 /** After the basics, the cases take turns in this order. A source that has no case leaves its turn to `random`. */
 const TURNS = ['random', 'rest', 'random', 'longer', 'again'] as const
 
+/** Whether the case at an index of a workload's sequence is a walk. */
+export function isWalkTurn(workload: Workload, context: WorkloadContext, index: number): boolean {
+  const list = getCaseList(workload, context)
+  return list.drawLonger !== undefined && findTurn(list, index).turn === 'longer'
+}
+
+/** Says which source has the case at an index, and how many cases of that source precede it. */
+function findTurn(
+  { basics, stored }: CaseList,
+  index: number,
+): { readonly turn: (typeof TURNS)[number] | 'basic' | 'stored'; readonly count: number } {
+  const later = index - basics.length
+  if (later < 0) return { turn: 'basic', count: index }
+  const period = stored?.period ?? Infinity
+  const storedCount = Math.floor(later / period)
+  if (later % period === period - 1) return { turn: 'stored', count: storedCount }
+  const position = later - storedCount
+  const turn = TURNS[position % TURNS.length] as (typeof TURNS)[number]
+  return { turn, count: Math.floor(position / TURNS.length) }
+}
+
 /** Returns the case at an index of a workload's sequence, or undefined if its random generator supplies that case. */
 export function findListedPlan(
   workload: Workload,
@@ -33,21 +54,17 @@ export function findListedPlan(
   { seed, index }: CaseTurn,
 ): Plan | undefined {
   const { list, restBySeed } = getCachedList(workload, context)
-  const later = index - list.basics.length
-  if (later < 0) return list.basics[index]
-  const { period = Infinity, build } = list.stored ?? {}
-  const storedCount = Math.floor(later / period)
-  if (later % period === period - 1) return build?.(seed, storedCount)
-  const position = later - storedCount
-  const turn = TURNS[position % TURNS.length]
+  const { turn, count } = findTurn(list, index)
+  if (turn === 'basic') return list.basics[index]
+  if (turn === 'stored') return list.stored?.build(seed, count)
   if (turn === 'random') return undefined
-  if (turn === 'again') return repeatBasics(list, Math.floor(position / TURNS.length))
+  if (turn === 'again') return repeatBasics(list, count)
   const derive = (purpose: string | number): number =>
     Number(BigInt.asIntN(32, deriveSeed(seed, workload.name, purpose)))
   if (turn === 'longer') return list.drawLonger?.(derive(index))
   const rest = restBySeed.get(seed) ?? list.listRest(derive('rest'))
   restBySeed.set(seed, rest)
-  return rest[Math.floor(position / TURNS.length)]?.()
+  return rest[count]?.()
 }
 
 /** A later round gets other variations. It does not count towards the basics, because some variations change their effect. */

@@ -18,7 +18,7 @@ export function buildContainmentRules(specs: SideSpecs): ContainmentRules {
   )
   return {
     isOwnServer,
-    isDisposable: ROLES.every((role) => isDisposable(specs, role)),
+    isDisposable: areSidesDisposable(specs),
     functions: isOwnServer ? undefined : new FunctionCatalog(),
     traits: isOwnServer ? undefined : new Set(),
     hasFiles: sides.every(hasFiles),
@@ -28,6 +28,10 @@ export function buildContainmentRules(specs: SideSpecs): ContainmentRules {
 }
 
 const ROLES = ['reference', 'subject', 'baseline'] as const
+
+export function areSidesDisposable(specs: SideSpecs): boolean {
+  return ROLES.every((role) => isDisposable(specs, role))
+}
 
 function isDisposable(specs: SideSpecs, role: (typeof ROLES)[number]): boolean {
   const spec = specs[role]

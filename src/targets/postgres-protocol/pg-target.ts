@@ -130,6 +130,7 @@ export class PgTarget implements Target {
       ...(topology && { topology }),
       ...(options.cluster?.conflicts && { conflicts: options.cluster.conflicts }),
       ...(options.server && { server: options.server }),
+      ...(options.containment.isDisposable && { isDisposable: true }),
     }
   }
 

@@ -114,7 +114,12 @@ async function createTarget(server: QuackServer, options: QuackOptions): Promise
   await server.client.clean(probe)
   const { name } = server.client.facts
   const known = { name, version: versionText, duckdb: duckdb?.version, profile: quack.name }
-  const facts = { ...known, address, nodes: [address] }
+  const facts = {
+    ...known,
+    address,
+    nodes: [address],
+    ...(containment.isDisposable && { isDisposable: true as const }),
+  }
   return new QuackTarget({ server, reader, containment, duckdb, facts, deployment, probe })
 }
 

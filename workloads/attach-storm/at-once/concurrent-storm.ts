@@ -10,6 +10,7 @@ import {
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
 import { stormClock } from './clock.js'
+import { ddlClient } from './ddl-client.js'
 import { stormGauge } from './gauge.js'
 import { stormLooker } from './looker.js'
 import { poolConnection } from './pool-connection.js'
@@ -69,7 +70,15 @@ export const attachStormWithSessions = defineWorkload({
   summary: 'Up to 500 sessions connect concurrently, attach databases, use them and disconnect.',
   requires: ['multi-session', 'schemas', 'transactions'],
   features: Object.keys(SHAPES),
-  programs: [stormSession, stormWriter, stormClock, stormLooker, stormGauge, poolConnection],
+  programs: [
+    stormSession,
+    stormWriter,
+    stormClock,
+    stormLooker,
+    stormGauge,
+    poolConnection,
+    ddlClient,
+  ],
   plan: ({ supports, clients }) =>
     fc.constantFrom(...Object.keys(SHAPES)).map((shape) =>
       planOf({

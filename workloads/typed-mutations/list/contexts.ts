@@ -19,6 +19,8 @@ export interface Context extends Entry {
   readonly commitsEach?: true
   /** It sends each statement unchanged, so it also suits COPY. */
   readonly isPlain?: true
+  /** It relies on rows that only its combination writes, or on writes that cannot fail. */
+  readonly needsOwnRows?: true
   /** The statements that it cannot send. */
   readonly excludes?: RegExp
 }
@@ -32,6 +34,7 @@ export const CONTEXTS = listEntries<Context>({
   rollback: { ...enclose('BEGIN', 'ROLLBACK'), isCommon: true, undoes: true },
   'failed transaction': { ...enclose('BEGIN', FAILURE, 'COMMIT'), undoes: true },
   'another node': {
+    needsOwnRows: true,
     isCommon: true,
     isPlain: true,
     commitsEach: true,
@@ -49,6 +52,7 @@ export const CONTEXTS = listEntries<Context>({
   // A server that routes a query by its first word takes this for a read.
   batch: { isCommon: true, send: (all) => [join('SELECT 1 AS i', ...all)] },
   'transaction in a batch': {
+    needsOwnRows: true,
     needs: ['transactions'],
     send: (all) => [join('BEGIN', ...all, 'COMMIT')],
   },
@@ -63,6 +67,7 @@ export const ROW_CONTEXTS = listEntries<Context>({
     send: (all) => [join('BEGIN', ...all), 'ABORT'],
   },
   disconnect: {
+    needsOwnRows: true,
     needs: ['transactions', 'multi-session'],
     isPlain: true,
     undoes: true,

@@ -1,14 +1,11 @@
 import {
   buildCaseList,
-  buildListedPlan,
   type CaseList,
-  diceOf,
   type Family,
-  isSupportedCombination,
-  type Plan,
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
 import { listFileCases } from '../stored/list.js'
+import { drawWalk } from '../walk/walk.js'
 import { listSessionValues, listVolatileValues } from './input-combinations.js'
 import { listClauses } from './inventory/clauses.js'
 import { listLargeValues } from './inventory/large-values.js'
@@ -18,8 +15,7 @@ import { listWrongKinds } from './inventory/wrong-kinds.js'
 import { listObjects } from './objects.js'
 import { listFurtherPostgresForms, listPostgresForms } from './postgres-forms.js'
 import { listRareForms } from './rare-forms.js'
-import { drawRowSequences, listRowPairs, listRowWrites } from './row-combinations.js'
-import { SHAPES } from './shapes.js'
+import { listRowPairs, listRowWrites } from './row-combinations.js'
 import { listSizes } from './sizes.js'
 import { listTableChanges, listTablePairs } from './table-combinations.js'
 import { listTypes } from './types.js'
@@ -63,18 +59,7 @@ export function defineList(
 export function listTypedMutations(subject: WorkloadContext): CaseList {
   return {
     ...defineList(...FAMILIES, listFurtherPostgresForms, ...INVENTORY)(subject),
-    drawLonger: (seed) => drawLonger(seed, subject),
+    drawLonger: (seed) => drawWalk(seed, subject),
     stored: listFileCases(subject),
   }
-}
-
-/** About half of them fit together. */
-const SEQUENCES_DRAWN = 40
-
-function drawLonger(seed: number, subject: WorkloadContext): Plan | undefined {
-  const dice = diceOf(seed)
-  const usable = drawRowSequences(SEQUENCES_DRAWN, dice.pick(SHAPES), dice).filter(
-    (one) => isSupportedCombination(one, subject) && one.write(0),
-  )
-  return usable.length > 0 ? buildListedPlan('sequences of row writes', usable) : undefined
 }

@@ -17,8 +17,6 @@ interface ObjectKind extends Entry {
   /** Returns what follows the name in CREATE. Each version gives `use` a different result. */
   readonly define: (version: number) => string
   readonly use: Write
-  /** The catalog stores it like the kind before it, so the basics do not drop it. */
-  readonly isVariant?: true
 }
 
 const KINDS = listEntries<ObjectKind>({
@@ -39,7 +37,6 @@ const KINDS = listEntries<ObjectKind>({
     use: 'SELECT o#(1) AS x',
   },
   function: {
-    isVariant: true,
     needs: DUCKDB,
     keyword: 'FUNCTION',
     define: (version) => `() AS ${version}`,
@@ -59,7 +56,6 @@ const KINDS = listEntries<ObjectKind>({
     use: 'SELECT enum_last(CAST(NULL AS o#)) AS x',
   },
   'type alias': {
-    isVariant: true,
     needs: DUCKDB,
     keyword: 'TYPE',
     define: (version) => ` AS DECIMAL(9, ${version})`,
@@ -86,8 +82,7 @@ export function listObjects(): Family {
   const contexts = CONTEXTS.filter(({ isCommon }) => isCommon)
   const combinations = cross(KINDS, CHANGES, contexts).map(([kind, change, context]) => ({
     parts: [change, kind, context],
-    isBasic:
-      change.isCommon && !(kind.isVariant && change.removes) && context.name === 'autocommit',
+    isBasic: change.isCommon && context.name === 'autocommit',
     write: () => writeChange(kind, change, context),
   }))
   return { name: 'catalog objects', combinations }

@@ -1,17 +1,17 @@
 import type { Parameter } from '../../../src/building-blocks.js'
+import type { RowChooser } from './row-writes.js'
 import type { Shape } from './shapes.js'
 import { integer, text } from './writes.js'
 
 /** Texts that go wrong if a server pastes them into SQL, or searches the SQL for words. */
-const TEXTS = ["it's; -- É🦆 ", 'a\\n"b" ?', 'now()', 'NULL', 'COMMIT']
+export const TEXTS = ["it's; -- É🦆 ", 'a\\n"b" ?', 'now()', 'NULL', 'COMMIT']
 
 /**
  * Follows the rows of one combination, so that each write matches a row. The combination starts with
  * its current row, and a neighbor that most writes must leave alone.
  */
-export class OwnedRows {
+export class OwnedRows implements RowChooser {
   readonly neighbor: Parameter
-  /** The start of a condition on the key, which a value completes. */
   readonly keyIs: string
   private currentKey: number | undefined
   /** The key that a write has just freed. The next new row takes it. */
@@ -30,26 +30,22 @@ export class OwnedRows {
     this.keyIs = shape.hasTwins ? 'p = 1 AND k =' : 'k ='
   }
 
-  /** Undefined if the row was deleted. */
   get current(): Parameter | undefined {
     return this.currentKey === undefined ? undefined : this.toValue(this.currentKey)
   }
 
-  /** Returns the key of a new row, which becomes the current one. */
   add(): Parameter {
     this.currentKey = this.freedKey ?? this.nextKey++
     this.freedKey = undefined
     return this.toValue(this.currentKey)
   }
 
-  /** Returns the key of the current row, which no longer exists afterward. */
   remove(): Parameter {
     this.freedKey = this.currentKey
     this.currentKey = undefined
     return this.toValue(this.freedKey as number)
   }
 
-  /** Gives the current row another key, and returns that key. */
   move(): Parameter {
     const { currentKey } = this
     const moved = this.add()
@@ -57,7 +53,6 @@ export class OwnedRows {
     return moved
   }
 
-  /** Returns new values for `k`, `v` and `n`. By default, no other write uses the key. */
   createRow(key: Parameter = this.toValue(this.nextKey++)): readonly Parameter[] {
     return [key, this.createText(), integer(10 + this.valueCount)]
   }

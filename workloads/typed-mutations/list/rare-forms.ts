@@ -6,7 +6,6 @@ import {
   listEntries,
   type Named,
   toStatement,
-  VOLATILE_COLUMN,
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
 import { type Context, selectContexts, sendInContext } from './contexts.js'
@@ -44,12 +43,6 @@ const FORMS = listEntries<Form>({
   'MERGE with two matching branches': onTable(
     "MERGE INTO t# USING (SELECT 2 AS a) AS s ON k <= a WHEN MATCHED AND k = 1 THEN UPDATE SET v = 'x' WHEN MATCHED AND k > 0 THEN DELETE",
   ),
-  // Either value may win, but it must be the same one on every node.
-  'upsert of one key twice': {
-    needs: KEYS,
-    setup: [`CREATE TABLE t# (k INTEGER PRIMARY KEY, ${VOLATILE_COLUMN} INTEGER)`],
-    writes: [allowRejection('INSERT OR REPLACE INTO t# SELECT 1, 1 UNION ALL SELECT 1, 2')],
-  },
   'COPY as CSV': {
     ...onTable(copyIn('COPY t# FROM STDIN (FORMAT csv, HEADER true)', 'k,v\n3,"a,""b"\n4,\n')),
     needs: ['copy-from-stdin'],

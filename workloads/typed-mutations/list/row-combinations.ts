@@ -2,7 +2,6 @@ import {
   type Combination,
   type CombinationScript,
   cross,
-  type Dice,
   type Family,
   type Named,
   nameAsNext,
@@ -12,7 +11,7 @@ import { OwnedRows } from './owned-rows.js'
 import { ROW_WRITES, type RowWrite } from './row-writes.js'
 import { COMMON_SHAPES, listFilledColumns, printRows, SHAPES, type Shape } from './shapes.js'
 
-const ALL_CONTEXTS = [...CONTEXTS, ...ROW_CONTEXTS]
+export const ALL_CONTEXTS = [...CONTEXTS, ...ROW_CONTEXTS]
 
 /** The basics have each common write on every shape and in every common context. */
 export function listRowWrites(): Family {
@@ -41,19 +40,6 @@ export function listRowPairs(): Family {
     }),
   )
   return { name: 'pairs of row writes', combinations, repeatsEntries: true }
-}
-
-/** Draws sequences of three to six writes on one shape. Some of them may not fit together. */
-export function drawRowSequences(
-  count: number,
-  shape: Named<Shape>,
-  dice: Dice,
-): readonly Combination[] {
-  const fitting = ROW_WRITES.filter(({ only }) => !only || shape[only])
-  return Array.from({ length: count }, () => {
-    const writes = Array.from({ length: 3 + dice.below(4) }, () => dice.pick(fitting))
-    return combineRowWrites(writes, shape, dice.pick(dice.pick([PAIR_CONTEXTS, ALL_CONTEXTS])))
-  })
 }
 
 function combineRowWrites(

@@ -4,15 +4,47 @@ import {
   type Parameter,
   type Statement,
 } from '../../../src/building-blocks.js'
-import type { OwnedRows } from './owned-rows.js'
-import { allowRejection, copyIn, DUCKDB, expectError, integer, text, write } from './writes.js'
+import type { Shape } from './shapes.js'
+import {
+  allowRejection,
+  copyIn,
+  DUCKDB,
+  expectError,
+  integer,
+  text,
+  type Value,
+  write,
+} from './writes.js'
+
+/** Chooses the keys and values of a write. */
+export interface RowChooser {
+  readonly table: string
+  readonly shape: Shape
+  /** The start of a condition on the key, which a value completes. */
+  readonly keyIs: string
+  /** The key of the row to change. Undefined if that row was deleted. */
+  readonly current: Parameter | undefined
+  /** The key of a second row. */
+  readonly neighbor: Parameter
+  /** Returns the key of a new row, which becomes the current one. */
+  add(): Parameter
+  /** Returns the key of the current row, which no longer exists afterward. */
+  remove(): Parameter
+  /** Gives the current row another key, and returns that key. */
+  move(): Parameter
+  /** Returns values for `k`, `v` and `n`. By default, the key is not the current one. */
+  createRow(key?: Parameter): readonly Value[]
+  createText(): Value
+}
 
 /** A statement that changes rows. */
 export interface RowWrite extends Entry {
   /** Returns undefined if the row that it needs was deleted. */
-  readonly print: (rows: OwnedRows) => Statement | undefined
+  readonly print: (rows: RowChooser) => Statement | undefined
   /** The property that its table's shape must have. */
   readonly only?: 'key' | 'hasDuplicates' | 'hasDefaults'
+  /** It has several source rows. If two of them match one row, either may win. */
+  readonly joinsOnKey?: true
 }
 
 export const ROW_WRITES = listEntries<RowWrite>({
@@ -90,6 +122,7 @@ export const ROW_WRITES = listEntries<RowWrite>({
   'insert-or-replace': { ...insertTwo('INSERT OR REPLACE'), needs: DUCKDB },
   'insert-or-ignore': { ...insertTwo('INSERT OR IGNORE'), needs: DUCKDB },
   merge: {
+    joinsOnKey: true,
     print: (r) =>
       write`MERGE INTO ${r.table} USING (VALUES (${r.createRow(r.current ?? r.add())}), (${r.createRow()})) AS s(a, b, c) ON ${r.keyIs} a WHEN MATCHED THEN UPDATE SET v = b WHEN NOT MATCHED THEN INSERT (k, v, n) VALUES (a, b, c)`,
   },
@@ -114,7 +147,7 @@ export const ROW_WRITES = listEntries<RowWrite>({
 })
 
 /** Defines a write that needs the current row. */
-function change(print: (rows: OwnedRows, key: Parameter) => Statement): RowWrite['print'] {
+function change(print: (rows: RowChooser, key: Parameter) => Statement): RowWrite['print'] {
   return (rows) => rows.current && print(rows, rows.current)
 }
 

@@ -11,15 +11,13 @@ import {
 import { selectContexts, sendInContext } from './contexts.js'
 import { COMMON_SHAPES } from './shapes.js'
 import { readUnlessStateIsRead } from './table-combinations.js'
-import { copyIn, integer, KEYS, text, type Write } from './writes.js'
+import { copyIn, integer, text, type Write } from './writes.js'
 
 /** Writes to the table `t#` that exceed a usual limit of buffers, log entries or idle time. */
 interface Size extends Entry {
   readonly write: (
     sizes: Readonly<Record<keyof typeof SIZE_THRESHOLDS, number>>,
   ) => readonly Write[]
-  /** A replica may get only the changed columns of a row that has a key, so the basics use such a table. */
-  readonly prefersKey?: true
 }
 
 const INSERT = 'INSERT INTO t# (k, v)'
@@ -39,7 +37,6 @@ const SIZES = listEntries<Size>({
     ],
   },
   'long computed value': {
-    prefersKey: true,
     write: ({ valueBytes }) => [
       `${INSERT} VALUES (1, repeat('é€', ${Math.ceil(valueBytes / 5)}))`,
       'UPDATE t# SET n = 1',
@@ -95,9 +92,7 @@ const READ =
 export function listSizes(subject: WorkloadContext): Family {
   const contexts = selectContexts('autocommit', 'committed transaction')
   const combinations = cross(SIZES, COMMON_SHAPES, contexts).map(([size, shape, context]) => {
-    const wantsKey = size.prefersKey === true && KEYS.every(subject.supports)
-    const isBasicContext = (size.name === 'idle time') !== (context.commitsEach === true)
-    const isBasic = isBasicContext && wantsKey === (shape.key !== undefined)
+    const isBasic = !shape.key && (size.name === 'idle time') !== (context.commitsEach === true)
     const write = () => {
       const body = sendInContext(context, size.write(chooseSizes(subject, isBasic)))
       return (

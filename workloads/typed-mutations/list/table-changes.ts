@@ -1,17 +1,21 @@
 import { type Entry, listEntries } from '../../../src/building-blocks.js'
 import { DUCKDB, expectError, KEYS, type Write } from './writes.js'
 
-/** A combination's own table, which starts with the keys 1 to 3. A change updates these fields. */
+/** A table that starts with the keys 1 to 3. A change updates these fields. */
 export interface OwnedTable {
   name: string
   /** The current names of the columns `k` and `n`. */
   k: string
   n: string
   hasKey: boolean
-  /** The new name of the table that had this one's name before. */
-  predecessor?: string
-  /** Returns a number that is new to the combination, for a key or a name. */
+  /** The column `v` is gone. */
+  lacksText?: boolean
+  /** A CREATE has made this table, which has no constraints. */
+  isRecreated?: boolean
+  /** Returns a number for a key or a name. */
   readonly next: () => number
+  /** Returns a free table name, for this table or for its copy. */
+  readonly takeName: (purpose: 'renamed' | 'old' | 'copy') => string
 }
 
 /** A statement that changes a table's definition or many of its rows. */
@@ -20,8 +24,6 @@ export interface TableChange extends Entry {
   readonly apply: (table: OwnedTable) => readonly Write[] | undefined
   /** Uses what the change made possible, or tries what it forbids. By default, a row is inserted. */
   readonly probe?: (table: OwnedTable) => readonly Write[]
-  /** A replica has to find the rows from before the change in a new way, and this write makes it do so. */
-  readonly changeOldRows?: (table: OwnedTable) => Write
   readonly changesRows?: true
   /** It scans the rows to build an index, validate a constraint or convert a column. */
   readonly scansRows?: true
@@ -36,12 +38,11 @@ export const TABLE_CHANGES = listEntries<TableChange>({
   'update-all': {
     isCommon: true,
     changesRows: true,
-    apply: (t) => [updateAll(t)],
+    apply: (t) => [`UPDATE ${t.name} SET ${t.n} = ${t.n} * 3`],
   },
   'delete-last': {
     changesRows: true,
     apply: (t) => [`DELETE FROM ${t.name} WHERE ${t.k} = (SELECT max(${t.k}) FROM ${t.name})`],
-    changeOldRows: updateAll,
   },
   'delete-all': { changesRows: true, apply: (t) => [`DELETE FROM ${t.name}`, ...refill(t)] },
   truncate: { changesRows: true, apply: (t) => [`TRUNCATE ${t.name}`, ...refill(t)] },
@@ -50,7 +51,7 @@ export const TABLE_CHANGES = listEntries<TableChange>({
     apply: (t) => [alter(t, 'ADD COLUMN IF NOT EXISTS added DECIMAL(9,3) DEFAULT 1.5')],
     probe: (t) => [`UPDATE ${t.name} SET added = added + 0.125 WHERE ${t.k} = 1`],
   },
-  'drop-column': { apply: (t) => [alter(t, 'DROP COLUMN IF EXISTS v RESTRICT')] },
+  'drop-column': { apply: (t) => [dropText(t)] },
   'drop-and-add-column': {
     apply: (t) => [alter(t, `DROP COLUMN ${t.n}`), alter(t, `ADD COLUMN ${t.n} INTEGER DEFAULT 8`)],
   },
@@ -93,7 +94,6 @@ export const TABLE_CHANGES = listEntries<TableChange>({
     scansRows: true,
     apply: addPrimaryKey,
     probe: (t) => [expectError('constraint', insertFirstKey(t))],
-    changeOldRows: updateAll,
   },
   'create-index': {
     needs: KEYS,
@@ -122,11 +122,7 @@ export const TABLE_CHANGES = listEntries<TableChange>({
   },
   'rename-and-create': {
     namesTable: true,
-    apply: (t) => {
-      t.predecessor = `old${t.next()}#`
-      return [alter(t, `RENAME TO ${t.predecessor}`), ...recreate(t, 'CREATE')]
-    },
-    changeOldRows: (t) => `DELETE FROM ${t.predecessor} WHERE ${t.k} = 1`,
+    apply: (t) => [alter(t, `RENAME TO ${t.takeName('old')}`), ...recreate(t, 'CREATE')],
   },
   'drop-and-create': {
     namesTable: true,
@@ -142,19 +138,22 @@ export const TABLE_CHANGES = listEntries<TableChange>({
     namesTable: true,
     apply: (t) => [copyTable(t, 'CREATE OR REPLACE', t.name)],
   },
-  'create-as': { namesTable: true, apply: (t) => [copyTable(t, 'CREATE', `copy${t.next()}#`)] },
+  'create-as': { namesTable: true, apply: (t) => [copyTable(t, 'CREATE', t.takeName('copy'))] },
   'create-if-not-exists': {
     namesTable: true,
     apply: (t) => [`CREATE TABLE IF NOT EXISTS ${t.name} (other DATE)`],
   },
 })
 
-export function insertRow(t: OwnedTable, value = '5', key = t.next()): string {
-  return `INSERT INTO ${t.name} (${t.k}, ${t.n}) VALUES (${key}, ${value})`
+/** Describes a table whose new keys and names no other table or row of its combination has. */
+export function createOwnedTable(name: string, hasKey: boolean): OwnedTable {
+  let counter = 3
+  const next = (): number => ++counter
+  return { name, k: 'k', n: 'n', hasKey, next, takeName: (purpose) => `${purpose}${next()}#` }
 }
 
-function updateAll(t: OwnedTable): string {
-  return `UPDATE ${t.name} SET ${t.n} = ${t.n} * 3`
+export function insertRow(t: OwnedTable, value = '5', key = t.next()): string {
+  return `INSERT INTO ${t.name} (${t.k}, ${t.n}) VALUES (${key}, ${value})`
 }
 
 function insertFirstKey(t: OwnedTable): string {
@@ -170,8 +169,13 @@ function alter({ name }: OwnedTable, action: string): string {
   return `ALTER TABLE ${name} ${action}`
 }
 
+function dropText(t: OwnedTable): string {
+  t.lacksText = true
+  return alter(t, 'DROP COLUMN IF EXISTS v RESTRICT')
+}
+
 function rename(t: OwnedTable): string {
-  t.name = `renamed${t.next()}#`
+  t.name = t.takeName('renamed')
   return t.name
 }
 
@@ -189,7 +193,7 @@ function addPrimaryKey(t: OwnedTable): readonly string[] | undefined {
 
 /** The new table has the old name and other columns, so a replica must forget what it knew about it. */
 function recreate(t: OwnedTable, verb: string): readonly string[] {
-  t.hasKey = false
+  Object.assign(t, { hasKey: false, lacksText: false, isRecreated: true })
   return [
     `${verb} TABLE ${t.name} (${t.k} BIGINT, ${t.n} INTEGER, v VARCHAR DEFAULT 'new')`,
     ...refill(t),
@@ -198,7 +202,6 @@ function recreate(t: OwnedTable, verb: string): readonly string[] {
 
 function copyTable(t: OwnedTable, verb: string, name: string): string {
   const query = `SELECT ${t.k}, ${t.n} + 1 AS ${t.n} FROM ${t.name}`
-  t.name = name
-  t.hasKey = false
+  Object.assign(t, { name, hasKey: false, lacksText: true, isRecreated: true })
   return `${verb} TABLE ${name} AS ${query}`
 }

@@ -10,7 +10,7 @@ import {
 import { CONTEXTS, type Context, sendInContext } from './contexts.js'
 import { PAIR_CONTEXTS } from './row-combinations.js'
 import { COMMON_SHAPES, printRows, SHAPES, type Shape } from './shapes.js'
-import { insertRow, type OwnedTable, TABLE_CHANGES, type TableChange } from './table-changes.js'
+import { createOwnedTable, insertRow, TABLE_CHANGES, type TableChange } from './table-changes.js'
 
 const DDL_SHAPES = SHAPES.filter(({ allowsDdl }) => allowsDdl)
 
@@ -83,9 +83,8 @@ function writeChanges(
   { changes, shape, context }: Choice,
   subject: WorkloadContext,
 ): CombinationScript | undefined {
-  let counter = 3
   const name = shape.nameTable?.('t#') ?? 't#'
-  const before: OwnedTable = { name, k: 'k', n: 'n', hasKey: !!shape.key, next: () => ++counter }
+  const before = createOwnedTable(name, !!shape.key)
   const changed = { ...before }
   const writes = changes.map(({ apply }) => apply(changed))
   const body = writes.every((one) => one !== undefined) && sendInContext(context, writes.flat())
@@ -98,10 +97,7 @@ function writeChanges(
       `INSERT INTO ${name} (k, v, n) VALUES ${printRows(shape, [1, 2, 3]).join(', ')}`,
       ...body,
       ...(last?.probe?.(after) ?? (last?.changesRows ? [] : [insertRow(after)])),
-      ...(last?.changeOldRows && changes.length === 1 ? [last.changeOldRows(after)] : []),
-      ...[after.name, after.predecessor].flatMap((table) =>
-        table ? readUnlessStateIsRead(`SELECT * FROM ${table}`, subject) : [],
-      ),
+      ...readUnlessStateIsRead(`SELECT * FROM ${after.name}`, subject),
     ],
   }
 }

@@ -24,19 +24,20 @@ export function text(value: string | null): Parameter {
   return { type: 'VARCHAR', text: value }
 }
 
-/** A template tag. It inserts a string as SQL, and a value or a list of values as parameters. */
+/** SQL, or a parameter. */
+export type Value = string | Parameter
+
+/** A template tag. It inserts values, and lists of them with commas. */
 export function write(
   parts: TemplateStringsArray,
-  ...values: readonly (string | Parameter | readonly Parameter[])[]
+  ...values: readonly (Value | readonly Value[])[]
 ): Statement {
   const params: Parameter[] = []
   const print = (value: (typeof values)[number] = ''): string =>
-    typeof value === 'string'
-      ? value
-      : [value]
-          .flat()
-          .map((one) => `$${params.push(one)}`)
-          .join(', ')
+    [value]
+      .flat()
+      .map((one) => (typeof one === 'string' ? one : `$${params.push(one)}`))
+      .join(', ')
   const sql = parts.map((part, at) => part + print(values[at])).join('')
   return statement(sql, { params, expect: 'ok' })
 }

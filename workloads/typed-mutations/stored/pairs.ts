@@ -11,7 +11,12 @@ import {
 import { OwnedRows } from '../list/owned-rows.js'
 import { ROW_WRITES, type RowWrite } from '../list/row-writes.js'
 import { listFilledColumns, printRows, type Shape } from '../list/shapes.js'
-import { insertRow, type OwnedTable, type TableChange } from '../list/table-changes.js'
+import {
+  createOwnedTable,
+  insertRow,
+  type OwnedTable,
+  type TableChange,
+} from '../list/table-changes.js'
 import { inline, integer, printLiteral, write } from '../list/writes.js'
 import type { Arrangement, Change, Pair } from './arrangements.js'
 
@@ -103,9 +108,8 @@ function writeTablePair(
   { overlaps }: Arrangement,
 ): Pair | undefined {
   const setup = setUpTable(shape, [1, 2, 3])
-  let counter = 3
   const { name } = setup.fill.table
-  const before: OwnedTable = { name, k: 'k', n: 'n', hasKey: !!shape.key, next: () => ++counter }
+  const before = createOwnedTable(name, !!shape.key)
   const apply = (change: TableChange, owned: OwnedTable): Change | undefined => {
     const lines = change.apply(owned)
     const [number, key] = setup.fill.table.columns

@@ -1,0 +1,62 @@
+import type { Dice, Parameter } from '../../../src/building-blocks.js'
+import { TEXTS } from '../list/owned-rows.js'
+import type { RowChooser } from '../list/row-writes.js'
+import type { Shape } from '../list/shapes.js'
+import { integer, text, type Value } from '../list/writes.js'
+
+export const KEY_COUNT = 6
+
+/** The last text is long enough that a server may store or replicate it apart from its row. */
+const VALUES: readonly Value[] = [...[...TEXTS, '', null].map(text), "repeat('long ', 1000)"]
+const NUMBER_COUNT = 3
+
+/** With a handful of keys, these match no row, one, some or all. */
+const COMPARISONS = ['=', '=', '=', '>=', '<>']
+
+/** What the keys of one write may be. */
+export interface KeyRules {
+  readonly needsEquality: boolean
+  /** The write may have one key twice, so that the reference cannot say which row wins. */
+  readonly repeatsKeys: boolean
+}
+
+/** Draws the keys and values of one write, without knowing which rows the table has. */
+export class RandomRows implements RowChooser {
+  readonly keyIs: string
+  readonly current: Parameter
+  readonly neighbor: Parameter
+
+  constructor(
+    readonly table: string,
+    readonly shape: Shape,
+    private readonly dice: Dice,
+    { needsEquality, repeatsKeys }: KeyRules,
+  ) {
+    const toKey = (at: number): Parameter => (shape.toKey ?? integer)(1 + (at % KEY_COUNT))
+    const first = dice.below(KEY_COUNT)
+    const distance = repeatsKeys && dice.chance(1, 2) ? 0 : 1 + dice.below(KEY_COUNT - 1)
+    this.current = toKey(first)
+    this.neighbor = toKey(first + distance)
+    this.keyIs = `${shape.hasTwins ? 'p = 1 AND ' : ''}k ${needsEquality ? '=' : dice.pick(COMPARISONS)}`
+  }
+
+  add(): Parameter {
+    return this.current
+  }
+
+  remove(): Parameter {
+    return this.current
+  }
+
+  move(): Parameter {
+    return this.neighbor
+  }
+
+  createRow(key: Parameter = this.neighbor): readonly Value[] {
+    return [key, this.createText(), integer(1 + this.dice.below(NUMBER_COUNT))]
+  }
+
+  createText(): Value {
+    return this.dice.pick(VALUES)
+  }
+}
