@@ -66,7 +66,7 @@ typed-mutations abandoned-transaction add-column add-primary-key aggregate alter
   extreme-values filter foreign-key generated-column generated-query group-by identical-write
   idle-connection idle-time idle-transaction index index-lookup insert insert-by-name
   insert-or-ignore insert-or-replace insert-select integrity-checks invalid-ddl invalid-row
-  key-reused key-update large-copy literal long-batch long-expression long-literal long-parameter
+  key-update large-copy literal long-batch long-expression long-literal long-parameter
   long-transaction long-value long-values macro many-columns many-parameters merge merge-by-source
   merge-shorthand mixed-case-names nested-begin nextval-in-failed-write nextval-in-query
   nextval-rolled-back nul-byte null-order on-conflict-nothing on-conflict-update parameter

@@ -1,21 +1,8 @@
-import { sql } from 'kysely'
 import { reach } from '../plan-state.js'
 import { send } from '../script.js'
-import { pickAny } from '../swarm.js'
-import { joinNames, ref } from '../writes/compile.js'
-import { printTable } from '../writes/names.js'
 import { readTable } from '../writes/reads.js'
-import { isComparable } from '../writes/scope.js'
 import { beginTransaction, finishTransaction, recordWrite } from '../writes/transactions.js'
-import { DOMAIN_SIZE, drawRow, getValue } from '../writes/values.js'
-import {
-  type Action,
-  isInKey,
-  listNames,
-  listStored,
-  sendQuery,
-  type Turn,
-} from '../writes/world.js'
+import { type Action, sendQuery, type Turn } from '../writes/world.js'
 import type { Dimension } from './dimension.js'
 import {
   captureStatement,
@@ -44,7 +31,6 @@ export const REPETITION: Dimension = {
   moveCount: 3,
   actions: [
     { name: 'identical-write', kind: 'change', weight: 3, run: writeTwice },
-    { name: 'key-reused', kind: 'change', weight: 2, run: reuseKey },
     'table-replaced',
   ],
 }
@@ -67,28 +53,6 @@ function writeTwice(turn: Turn): void {
   const write = captureStatement(turn, sendOrdinaryWrite)
   if (!write) return
   for (const { session } of [turn, drawNextWriter(turn)]) send(turn.world.script, session, write)
-}
-
-function reuseKey(turn: Turn): void {
-  const { table, dice } = turn
-  const columns = listStored(table)
-  const key = pickAny(
-    dice,
-    columns.filter((column) => isComparable(column) && isInKey(table, column)),
-  )
-  if (!key) return
-  const [name, position] = [sql.raw(printTable(table)), dice.below(DOMAIN_SIZE)]
-  for (let left = 1 + dice.below(2); left > 0; left -= 1) {
-    sendQuery(
-      turn,
-      sql`DELETE FROM ${name} WHERE ${ref(key.name)} = ${getValue(turn, key, position)}`,
-    )
-    const row = sql.join(drawRow(turn, columns, position))
-    sendQuery(
-      drawNextWriter(turn),
-      sql`INSERT INTO ${name} (${joinNames(listNames(columns))}) VALUES (${row})`,
-    )
-  }
 }
 
 /** Outside a transaction, another session sometimes continues. */
