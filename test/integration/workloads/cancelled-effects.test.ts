@@ -92,6 +92,10 @@ function listBasics({ context }: Server): readonly Plan[] {
   return supported.flatMap((one) => getCaseList(one, context).basics)
 }
 
+function hasProgram({ clients = [] }: Plan, name: string): boolean {
+  return clients.some(({ program }) => program === name)
+}
+
 function execute(plan: Plan, subject: Target, { profile, oracles }: Server) {
   const settings = { ...two.settings, timeoutMs: 600_000, programs }
   const sides = { reference: two.reference, subject, profile }
@@ -215,7 +219,7 @@ test('without the final state, a basic is inconclusive if no query shows its eff
 test('no statement of a pool passes if it has no effect', async () => {
   const server = { ...WITH_STATE, oracles: ['catalog-convergence'] }
   const results: string[] = []
-  for (const plan of listBasics(server).filter(({ clients }) => clients)) {
+  for (const plan of listBasics(server).filter((one) => hasProgram(one, 'pool-connection'))) {
     const [{ name } = expect.unreachable()] = listCombinations(plan).keys()
     const done: Reply = { outcomes: [{ kind: 'done', affected: undefined }], status: 'I' }
     const lazy = swallow(({ sql }) => (sql.startsWith(name.slice(0, 6)) ? done : undefined))
@@ -223,6 +227,27 @@ test('no statement of a pool passes if it has no effect', async () => {
       results.push(`${judgeCombinations(await execute(plan, subject, server), duckdb).get(name)}`)
   }
   expect(results.join(' ')).toBe('passed failed passed failed passed failed')
+})
+
+test.for(['ATTACH', 'CREATE TABLE', 'INSERT', 'ALTER TABLE', 'UPDATE'])(
+  'the overlapping DDL fails if %s has no effect',
+  async (kind) => {
+    const server = { ...WITH_STATE, oracles: ['catalog-convergence', 'session-isolation'] }
+    const plan = listBasics(server).find((one) => hasProgram(one, 'ddl-client')) as Plan
+    const done: Reply = { outcomes: [{ kind: 'done', affected: undefined }], status: 'I' }
+    const lazy = swallow(({ sql }) => (sql.startsWith(kind) ? done : undefined))
+    const results: string[] = []
+    for (const subject of [two.honest, lazy])
+      results.push(...judgeCombinations(await execute(plan, subject, server), duckdb).values())
+    expect(results).toEqual(['passed', 'failed'])
+  },
+)
+
+test('the two tests above cover every basic with concurrent clients', () => {
+  const others = listBasics(WITH_STATE).filter(
+    (one) => one.clients && !hasProgram(one, 'pool-connection') && !hasProgram(one, 'ddl-client'),
+  )
+  expect(others).toEqual([])
 })
 
 const PARTS = [0, 1, 2, 3, 4, 5]

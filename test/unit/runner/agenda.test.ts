@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest'
+import { WALK } from '../../../src/core/plan.js'
 import { dropUselessLists, getCaseList } from '../../../src/generate/combinations/sequence.js'
-import { Agenda } from '../../../src/runner/agenda.js'
+import { planOfCase } from '../../../src/generate/sample.js'
+import { Agenda, findTrack } from '../../../src/runner/agenda.js'
 import { WORKLOADS } from '../../../src/runner/registry.js'
 import {
   buildCaseKey,
@@ -10,6 +12,7 @@ import {
 } from '../../../src/runner/schedule.js'
 import { MAIN_WORKLOADS, TimeShares } from '../../../src/runner/time-shares.js'
 import { TriageTurns } from '../../../src/runner/triage-turns.js'
+import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { EVERYTHING } from '../workloads/samples.js'
 
 function takeCases(length: number, faults?: readonly string[]) {
@@ -76,4 +79,20 @@ test('triage waits for the basics, unless the run is about to end', () => {
     false,
     true,
   ])
+})
+
+test('the walk gets a quarter of a timed run, and no case is taken twice', () => {
+  const budget = { durationMs: 60_000 }
+  const shares = new TimeShares(budget.durationMs)
+  const agenda = new Agenda({ workloads: SELECTED, seed: 1n, budget, context: EVERYTHING }, shares)
+  const taken = Array.from({ length: 240 }, () => {
+    const one = agenda.take(() => 1) ?? expect.unreachable()
+    shares.charge(findTrack(one), 250)
+    return one
+  })
+  const walks = taken.filter((one) => findTrack(one) === 'walk')
+  expect(walks.length / taken.length).toBeCloseTo(0.25, 1)
+  for (const { id } of walks.slice(0, 3))
+    expect(planOfCase(typedMutations, EVERYTHING, { ...id, seed: 1n }).features).toContain(WALK)
+  expect(new Set(taken.map(({ id }) => buildCaseKey(id))).size).toBe(taken.length)
 })

@@ -3,8 +3,8 @@ import { TableReadPlanner } from '../../../../src/compare/required/table-reads.j
 import { statement } from '../../../../src/core/statement.js'
 
 /** Lists the reads as `table@point`, with `!` if a read is impossible. */
-function planReads(script: readonly string[]): readonly string[] {
-  const planner = new TableReadPlanner()
+function planReads(script: readonly string[], isSteady = false): readonly string[] {
+  const planner = new TableReadPlanner(isSteady)
   return script
     .flatMap((sql) => planner.add({ kind: 'statement', session: 'a', statement: statement(sql) }))
     .map(({ table, point, isImpossible }) => `${table}@${point}${isImpossible ? '!' : ''}`)
@@ -32,4 +32,8 @@ test.each([
 
 test('a long case is sampled at doubling distances', () => {
   expect(planReads(Array(200).fill(WRITE))).toEqual(['t@16', 't@32', 't@64', 't@128'])
+})
+
+test('a walk is sampled at a steady distance', () => {
+  expect(planReads(Array(70).fill(WRITE), true)).toEqual(['t@16', 't@32', 't@48', 't@64'])
 })

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest'
+import { parseCase, printCase } from '../../../src/cases/case-file.js'
+import {
+  DISPOSABLE_DATABASE,
+  type Plan,
+  SCRATCH_DATABASE,
+  statementsOf,
+} from '../../../src/core/plan.js'
+import { findExclusiveAccessReason } from '../../../src/runner/exclusive-access.js'
+import { listStatementKinds } from '../../../src/sql/statement-kind.js'
+import { drawWalk, listSuiteWalks } from '../../../workloads/typed-mutations/walk/walk.js'
+import { EVERYTHING, POSTGRES, Sample } from './samples.js'
+
+const WALKS = new Sample((seed) => drawWalk(seed, EVERYTHING))
+const DISPOSABLE = new Sample((seed) => drawWalk(seed, { ...EVERYTHING, isDisposable: true }))
+
+const listSql = (plan: Plan) => statementsOf(plan).map(({ sql }) => sql)
+const isInOwnDatabase = ({ features }: Plan) => !features.includes(SCRATCH_DATABASE)
+
+/** Whether a statement scans a table in which an earlier one may have deleted rows. */
+function scansDeletedRows(plan: Plan): boolean {
+  const changed = new Set<string>()
+  for (const sql of listSql(plan).flatMap((text) => text.split('; '))) {
+    const [table = '', other] = sql.match(/\bt[123]\b/g) ?? []
+    const scans = /CREATE (?:UNIQUE )?INDEX|ADD PRIMARY KEY|SET NOT NULL|^ALTER .* TYPE /.test(sql)
+    if (scans && changed.has(table)) return true
+    if (/^DROP TABLE/.test(sql)) changed.delete(table)
+    else if (/\b(?:UPDATE|DELETE|TRUNCATE|MERGE|INSERT OR REPLACE)\b/.test(sql)) changed.add(table)
+    else if (other && /RENAME TO/.test(sql) && changed.has(table)) changed.add(other)
+  }
+  return false
+}
+
+test('each walk has hundreds of statements of every common kind, on three table names', () => {
+  for (const plan of WALKS.take(20)) {
+    const all = listSql(plan)
+    expect(all.length).toBeGreaterThanOrEqual(200)
+    expect([...new Set(all.join().match(/\bt\d+\b/g))].sort()).toEqual(['t1', 't2', 't3'])
+    expect(all.flatMap(listStatementKinds)).toEqual(
+      expect.arrayContaining(['INSERT', 'UPDATE', 'DELETE', 'ALTER TABLE', 'SELECT', 'BEGIN']),
+    )
+    expect(plan.sessions.length).toBeOneOf([2, 3])
+  }
+})
+
+test('a walk leaves every outcome to the reference', () => {
+  const statements = WALKS.take(10).flatMap(statementsOf)
+  const own = statements.filter(({ sql }) => !/^(?:ATTACH|USE) /.test(sql))
+  expect(own.filter((one) => one.expect !== undefined)).toEqual([])
+})
+
+test("in the server's own database, a walk scans deleted rows only if the database is disposable", () => {
+  expect(WALKS.filter(isInOwnDatabase).take(60).filter(scansDeletedRows)).toEqual([])
+  expect(WALKS.filter(scansDeletedRows).at(0).features).toContain(SCRATCH_DATABASE)
+  const plan = DISPOSABLE.filter(isInOwnDatabase).filter(scansDeletedRows).at(0)
+  expect(plan.features).toContain(DISPOSABLE_DATABASE)
+  expect(findExclusiveAccessReason(plan)).toContain('indexes')
+})
+
+test('a server without ATTACH gets no scratch database, and every table is read at the end', () => {
+  for (const plan of [...listSuiteWalks(POSTGRES), drawWalk(1, POSTGRES)]) {
+    expect(plan.features).not.toContain(SCRATCH_DATABASE)
+    expect(listSql(plan).at(-1)).toMatch(/^SELECT \* FROM t\d$/)
+  }
+})
+
+test('a case file keeps a walk', () => {
+  for (const plan of DISPOSABLE.take(4)) {
+    const read = parseCase(printCase({ header: {}, plan }), 'walk.sql').plan
+    expect(listSql(read)).toEqual(listSql(plan))
+    expect(read.features).toEqual(plan.features)
+  }
+})
