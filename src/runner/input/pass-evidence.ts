@@ -35,6 +35,7 @@ export interface ObservedStatement {
 }
 
 const DOUBTS_MAX = 200
+const ONLY_PING = 'the report has no SQL but this check of the connection'
 
 /**
  * Decides whether the agreement of both sides is evidence for what an input is about. Every command asks this class.
@@ -61,6 +62,11 @@ export class PassEvidence {
   /** The tables that have a storage of their own. */
   private readonly stored = new Set<string>()
   private readonly seenFiles = new Set<string | undefined>()
+  /** The CREATE TABLE statements of a report that succeeded. */
+  private readonly definitions = new Set<string>()
+  /** The first statement of a report that only checks the connection. */
+  private ping: Doubt | undefined
+  private hasMoreThanPings = false
   private sent = 0
 
   /** `files` has the files of an input's steps, if it consists of several. */
@@ -124,11 +130,22 @@ export class PassEvidence {
       const { line, file, original } = source
       return { line, file, sql: printInputSql(original?.sql ?? sql), reason: because }
     }
+    if (this.form === 'report' && status !== 'skipped') this.followReport(step, describe)
     const rank = rankQuery(sql)
     if (rank && status !== 'skipped') this.followResult(rank, result, describe)
     if (status === 'skipped') this.followSkipped(step, describe(), cause)
     if (status === 'failed' && !cause) this.followFailure(step, describe())
     return cause
+  }
+
+  private followReport(
+    { sql, source, result }: ObservedStatement,
+    describe: (reason: string) => LostStatement,
+  ): void {
+    if (result.status === 'compared' && statementKind(sql) === 'CREATE TABLE')
+      this.definitions.add(normalizeDefinition(source.written ?? sql))
+    if (isPing(sql)) this.ping ??= toDoubt('result', describe(ONLY_PING))
+    else this.hasMoreThanPings = true
   }
 
   private followResult(
@@ -180,7 +197,17 @@ export class PassEvidence {
     if (isInvalid && !controlsTransaction(kind)) this.addUntested('failed', shown)
     if (kind === 'INSERT') this.tables.addFailedInsert(sql, shown)
     if (kind === 'INSERT' && isInvalid) this.invalidInsert ??= shown
-    if (/already exists/.test(shown.reason) || kind.startsWith('DROP')) return
+    const isRepeated = /already exists/.test(shown.reason)
+    // The rest of a report would test the earlier table instead.
+    if (
+      isRepeated &&
+      kind === 'CREATE TABLE' &&
+      this.form === 'report' &&
+      !source.shownError &&
+      !this.definitions.has(normalizeDefinition(source.written ?? sql))
+    )
+      this.addUntested('invalid', shown)
+    if (isRepeated || kind.startsWith('DROP')) return
     if (this.form === 'report' && isInvalid && !isShownError(shown.reason, source))
       this.addUntested('invalid', shown)
     // A load that both sides reject leaves its table empty, and a definition leaves it missing.
@@ -263,6 +290,7 @@ export class PassEvidence {
     const rank = QUERY_RANKS.findLast((one) => this.lostQueries.has(one))
     if (rank && outranks(rank, this.bestQuery)) return this.lostQueries.get(rank)
     if (this.form !== 'report') return undefined
+    if (this.ping && !this.hasMoreThanPings) return this.ping
     const { lastLost } = this
     const isAside = this.bestQuery && lastLost && (lastLost.query || this.isHarmless(lastLost))
     const isPointLost = lastLost && !isAside && this.isLast(lastLost)
@@ -305,6 +333,14 @@ function nameDependency({ effect, reason, sql }: LostStatement): Doubt['kind'] {
 function isShownError(error: string, { shownError }: SourceStatement): boolean {
   const missing = /does not exist|not found/i
   return shownError !== undefined && (!missing.test(error) || missing.test(shownError))
+}
+
+function isPing(sql: string): boolean {
+  return /^\s*select\s+(?:1|version\s*\(\s*\))\s*;?\s*$/i.test(sql)
+}
+
+function normalizeDefinition(sql: string): string {
+  return sql.toLowerCase().replaceAll(/\s/g, '')
 }
 
 function isSetting(kind: string): boolean {

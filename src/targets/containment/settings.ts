@@ -64,7 +64,7 @@ const SAFE_LEXER_VALUES: Readonly<Record<string, RegExp>> = {
  * anything when a setting changes, so a session scope alone does not make one safe.
  */
 const EXTENSION_SETTINGS = new Set(
-  `duckdb.force_execution duckdb.convert_unsupported_numeric_to_double duckdb.log_pg_explain
+  `duckdb.force_execution duckdb.execution duckdb.convert_unsupported_numeric_to_double duckdb.log_pg_explain
   goldeneye_lab.reads hnsw.ef_search hnsw.iterative_scan ivfflat.probes ivfflat.iterative_scan
   pg_trgm.similarity_threshold pg_trgm.word_similarity_threshold
   pg_trgm.strict_word_similarity_threshold plpgsql.check_asserts plpgsql.variable_conflict`.split(

@@ -5,6 +5,7 @@ import { checkSettingStatement } from '../../../src/targets/containment/settings
 test.each([
   ['SET duckdb.force_execution = true', true],
   ['SET LOCAL "duckdb.force_execution" TO on', true],
+  ['SET duckdb.execution TO true', true],
   ['SET LOCAL "pg_lake.enable" TO on', false],
   ["SET duckdb.default_collation = 'nocase'", false],
   ['RESET cluster.read_only', false],

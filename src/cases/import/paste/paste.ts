@@ -4,8 +4,11 @@ import type { InputReading } from '../loaded-case.js'
 import { isMarkdown, type ScriptFile } from '../psql/script-source.js'
 import type { ScriptWriter } from '../psql/script-writer.js'
 import type { SkipCount } from '../skips.js'
+import { InlineCode } from './inline-code.js'
+import { splitAtLines } from './missing-semicolons.js'
 import { isUnmistakable } from './prompts.js'
 import { Prose } from './prose.js'
+import { Redefinitions } from './redefinitions.js'
 import { InferredSessions } from './sessions.js'
 import type { ShellCommand } from './shell-command.js'
 import { type Decoration, Transcript } from './transcript.js'
@@ -23,6 +26,8 @@ export class Paste {
   readonly transcript: Transcript
   readonly sessions: InferredSessions
   private readonly prose = new Prose()
+  private readonly inlineCode = new InlineCode((sql) => this.prose.isSent(sql))
+  private readonly redefinitions: Redefinitions
   private isReport: boolean
   private hasStatement = false
   /** The comment after the last statement, which has been followed before it. */
@@ -37,11 +42,20 @@ export class Paste {
     this.isReport = isMarkdown(path)
     this.transcript = new Transcript(head, this.isReport)
     this.sessions = new InferredSessions(head, script.plan)
+    this.redefinitions = new Redefinitions(head)
+  }
+
+  remarks(): readonly string[] {
+    return this.redefinitions.remarks()
   }
 
   describe(): InputReading {
     const { doubt, hasActed } = this.sessions
-    const doubts = [...(doubt ? [doubt] : []), ...this.prose.listDoubts()]
+    const doubts = [
+      ...(doubt ? [doubt] : []),
+      ...this.prose.listDoubts(),
+      ...this.inlineCode.listDoubts(),
+    ]
     return { form: this.isReport ? 'report' : 'script', doubts, infersSessions: hasActed }
   }
 
@@ -66,6 +80,12 @@ export class Paste {
       this.sessions.followLine(found.line, found.kind === 'prose')
       this.prose.addLine(found.line, place.line)
     }
+    const inline =
+      found.kind === 'prose' && this.isReport
+        ? this.inlineCode.read(found.line, found.following, place.line)
+        : []
+    for (const sql of inline) readSql(sql, place)
+    if (inline.length > 0) return
     if (
       found.kind === 'prompt'
         ? isUnmistakable(found.prompt)
@@ -82,12 +102,32 @@ export class Paste {
     if (!isFollowed) this.sessions.followComment(comment)
   }
 
+  /** Reads the statements of a report that lack semicolons. Returns false if the text is a single statement. */
+  readLines(sql: string, place: Place): boolean {
+    const parts = this.isReport && !this.transcript.hasPrompt ? splitAtLines(sql) : undefined
+    for (const { sql: part, lines } of parts ?? [])
+      this.script.readSql(part, {
+        ...place,
+        line: place.line + lines,
+        mainLine: place.mainLine + lines,
+      })
+    return parts !== undefined
+  }
+
+  /** Gives the objects that a later code block defines again their new names. */
+  rename(sql: string): string {
+    const { blocks: block } = this.transcript
+    if (block === 0) return sql
+    return this.redefinitions.rename(sql, { block, session: this.script.plan.sessionName })
+  }
+
   /** Call it before a statement is added to the plan. `comment` ends its line. */
   followStatement(sql: string, place: Place, comment?: string): void {
     if (comment !== undefined && comment !== this.trailing) this.sessions.followComment(comment)
     this.trailing = comment
     this.sessions.followStatement(sql, place, this.isReport)
     this.prose.addStatement(sql)
+    this.inlineCode.followStatement(sql)
     this.hasStatement = true
     this.mayEcho = this.transcript.hasPrompt
   }
@@ -107,7 +147,7 @@ export class Paste {
         else if (!isBatch) readSql(text, place)
         else {
           this.followStatement(text, place)
-          plan.push(text.trim(), place)
+          plan.push(this.rename(text.trim()), place)
         }
       }
     })

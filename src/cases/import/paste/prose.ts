@@ -63,6 +63,10 @@ export class Prose {
     if (!this.isFull(sql)) this.sent.push(squeeze(sql))
   }
 
+  isSent(sql: string): boolean {
+    return this.sent.join(' ').includes(squeeze(sql))
+  }
+
   /** Whether a line only repeats the last statement, as with `psql --echo-queries`. */
   isEcho(line: string): boolean {
     return line.endsWith(';') && this.length < LENGTH_MAX && this.sent.at(-1) === squeeze(line)
@@ -88,6 +92,15 @@ export class Prose {
   }
 }
 
+/** Whether a piece of code could be sent as it is. */
+export function isCompleteStatement(code: string): boolean {
+  return COMPLETE.test(code) && !isOnlyMention(code)
+}
+
+function isOnlyMention(sql: string): boolean {
+  return [PLACEHOLDER, MENTION, VERSION].some((pattern) => pattern.test(sql))
+}
+
 function listStatements(text: string): readonly { readonly sql: string; readonly index: number }[] {
   const found = []
   CANDIDATE.lastIndex = 0
@@ -99,7 +112,7 @@ function listStatements(text: string): readonly { readonly sql: string; readonly
       quoted !== undefined || sql.endsWith(';') || /^[A-Z]{3}/.test(sql) || /[*=(]/.test(sql)
     const isPlain = STARTS_PLAINLY.test(sql) || quoted !== undefined
     const isMention =
-      [PLACEHOLDER, MENTION, VERSION].some((pattern) => pattern.test(sql)) ||
+      isOnlyMention(sql) ||
       (ended?.startsWith('from ') &&
         MESSAGE_BEFORE_FROM.test(readLineUpTo(text, CANDIDATE.lastIndex)))
     const isComplete = COMPLETE.test(sql) || (quoted !== undefined && COMPLETE_IN_QUOTES.test(sql))
@@ -116,6 +129,6 @@ function readLineUpTo(text: string, end: number): string {
 }
 
 /** A debugger or a log in JSON prints the line breaks of a statement as `\n`. */
-function squeeze(sql: string): string {
+export function squeeze(sql: string): string {
   return sql.toLowerCase().replaceAll(/\\[nrt]|[\s;"'\\]/g, '')
 }

@@ -13,6 +13,8 @@ const BOX = /^[\u2500-\u257f]/
 const SHELL_LINE =
   /^(?:\(\S+\) )?(?:\S*[$%#❯➜]|\[[^\]]*\][$#]|(?:PS )?[A-Z]:\\[^>]*>) ?.*\b(?:psql|pgcli|duckdb)\b/
 const TABLE_ROW = /^\|.*\|$/
+/** What follows the header of one of psql's tables. */
+const TABLE_BODY = /^ *\r?\n-[-+]{2,}\r?\n(?: .*\r?\n)*\(\d+ rows?\)/
 const ERROR = /^(?:psql:\S* )?(?:ERROR|FATAL|(?:[A-Za-z]+ ){0,2}Error): /
 const QUOTES_STATEMENT = /\b(?:STATEMENT|QUERY|statement): +\w/
 /** An entry of a server's log, whose further lines are indented. */
@@ -82,7 +84,8 @@ export type Decoration = { readonly length: number } & (
   | { readonly kind: 'command'; readonly command: ShellCommand }
   | { readonly kind: 'code'; readonly sql: string }
   /** `output` is what a shell printed. `text` is any other line of a session or a program. */
-  | { readonly kind: 'output' | 'error' | 'text' | 'prose'; readonly line: string }
+  | { readonly kind: 'output' | 'error' | 'text'; readonly line: string }
+  | { readonly kind: 'prose'; readonly line: string; readonly following: string }
 )
 
 /**
@@ -94,6 +97,8 @@ export class Transcript {
   private expectsOutput: boolean
   private readonly prompts: Prompts
   private prompt: string | undefined
+  /** The number of code blocks that have begun. */
+  blocks = 0
   /** The language of the open Markdown fence. */
   private fence: string | undefined
   /** Set between the header of one of psql's tables and its row count. */
@@ -123,13 +128,15 @@ export class Transcript {
     const fence = FENCE.exec(line)
     if (fence && !(isInStatement && line.startsWith('~') && this.fence === undefined)) {
       this.fence = this.fence === undefined ? fence[1] : undefined
+      if (this.fence !== undefined) this.blocks += 1
       this.prompt = undefined
       this.isInTable = false
       this.isInQuote = false
       this.expectsOutput = !/sql|duckdb|postgres/i.test(this.fence ?? '')
       return { kind: 'fence', length }
     }
-    if (isInStatement && !BOX.test(line)) return this.matchContinuation(line, text[at - 1] === '\n')
+    if (isInStatement && !this.endsStatement(line, text, at + length))
+      return this.matchContinuation(line, text[at - 1] === '\n')
     const isProgram = PROGRAM_LANGUAGE.test(this.fence ?? '')
     const prompt = this.prompts.read(line)
     if (
@@ -151,7 +158,15 @@ export class Transcript {
     const embedded = isProgram || SQL_START.test(line) ? undefined : matchEmbedded(text, at, line)
     this.expectsOutput = embedded !== undefined || this.isText(line, following)
     if (embedded || !this.expectsOutput) return embedded
-    return { kind: this.fence === undefined && !this.hasPrompt ? 'prose' : 'text', length, line }
+    if (this.fence !== undefined || this.hasPrompt) return { kind: 'text', length, line }
+    return { kind: 'prose', length, line, following }
+  }
+
+  /** In a code block, a statement's output may follow it without a semicolon. */
+  private endsStatement(line: string, text: string, end: number): boolean {
+    if (BOX.test(line)) return true
+    if (this.fence === undefined) return false
+    return ERROR.test(line) || TABLE_BODY.test(text.slice(end, end + LOOKAHEAD_LENGTH))
   }
 
   private followPrompt(prompt: string): Decoration {
@@ -221,7 +236,7 @@ export class Transcript {
     const isTableRow = TABLE_ROW.test(line) && (this.fence !== undefined || this.hasPrompt)
     if (isTableRow || OUTPUT.some((pattern) => pattern.test(line))) return 'output'
     if (COMMAND_TAG.test(line) && this.isCommandTag(line, following)) return 'output'
-    this.isInTable = /^ *\r?\n-[-+]{2,}\r?\n(?: .*\r?\n)*\(\d+ rows?\)/.test(following)
+    this.isInTable = TABLE_BODY.test(following)
     return this.isInTable ? 'output' : undefined
   }
 

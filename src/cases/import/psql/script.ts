@@ -108,7 +108,7 @@ export class ScriptReader {
   remarks(): readonly string[] {
     return this.pgbench
       ? ['this pgbench script runs once, with one fixed value for each variable']
-      : []
+      : this.paste.remarks()
   }
 
   reading(): InputReading {
@@ -406,16 +406,19 @@ export class ScriptReader {
   private send(source: Source, how: StatementOptions = {}): void {
     const { bound, buffer } = this
     const { place = this.writer.placeAt(source, source.at), because, semicolons } = buffer
-    const sql = bound ? inlineBindValues(buffer.sql, bound) : buffer.sql
-    this.writer.sections.followStatement(sql)
-    const reason = this.writer.explainSkip() ?? this.paste.transcript.explainSkip(sql) ?? because
+    const written = bound ? inlineBindValues(buffer.sql, bound) : buffer.sql
+    this.writer.sections.followStatement(written)
+    const reason =
+      this.writer.explainSkip() ?? this.paste.transcript.explainSkip(written) ?? because
     const manner: StatementOptions = bound ? { ...how, ...describeBinding(buffer.sql, bound) } : how
     this.buffer = createQueryBuffer()
     this.bound = undefined
+    if (reason === undefined && !bound && this.paste.readLines(written, place)) return
+    const sql = reason === undefined && !bound ? this.paste.rename(written) : written
     const comment = /^(?:[^\n']|'[^\n']*')*?(--.*)/.exec(
       source.text.slice(source.at, source.at + COMMENT_LENGTH_MAX),
     )?.[1]
-    if (reason === undefined) this.paste.followStatement(sql, place, comment)
+    if (reason === undefined) this.paste.followStatement(written, place, comment)
     if (reason === undefined) this.last = buffer
     else this.writer.skip(reason, sql, place)
     const imported = reason === undefined ? listImportedScripts(sql, this.file) : []

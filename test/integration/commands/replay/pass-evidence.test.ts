@@ -39,6 +39,8 @@ const ROWS: readonly Row[] = [
   ['md', 'result', '\\d t'],
   ['md', 'result', "SELECT to_char(k, '9') FROM t", QUERY],
   ['md', 'invalid', 'SELECT k FROM nowhere', QUERY],
+  ['md', 'invalid', 'CREATE TABLE t (k bigint)', QUERY],
+  ['md', undefined, 'create table t(k integer)', QUERY],
   ['md', undefined, 'EXPLAIN ANALYZE UPDATE t SET k = 2'],
   ['md', undefined, `EXPLAIN ${QUERY}`, '\\d t', 'SELECT version()', QUERY],
   ['log', 'load', 'COPY other FROM STDIN', 'SELECT sum(k) FROM other'],
@@ -163,6 +165,27 @@ test('a later migration is no reason to doubt an earlier one', async () => {
   expect((await replayInput(writeFolder(files))).exitCode).toBe(0)
   const run = await replayInput(writeFolder({ ...files, 'V3__c.sql': QUERY }))
   expect(run.reason).toMatch(/may depend on it: .*V2__b\.sql:1/)
+})
+
+test('a report that only checks the connection has its point elsewhere', async () => {
+  const replay = (...all: string[]) => replayInput(writeFolder({ 'a.txt': FORMS.md(all) }))
+  expect((await replay('SELECT version()', 'SELECT 1')).input.gaps).toMatchObject([
+    { kind: 'result', line: 2 },
+  ])
+  expect((await replay('SELECT 1', 'SELECT 7 % 3')).exitCode).toBe(0)
+})
+
+test("a bug in a report's inline code, or in its second example, is found", async () => {
+  const reports = [
+    `${FORMS.md(SETUP)}Then \`${QUERY}\` has two rows.`,
+    FORMS.md(['CREATE TABLE t (v text)']) + FORMS.md([[...SETUP, QUERY].join('\n')]),
+  ]
+  for (const report of reports) {
+    const folder = writeFolder({ 'a.txt': report })
+    const subject = 'lab:nodes=1,mutant=distinct-keeps-duplicates'
+    expect((await replayInput(folder)).exitCode).toBe(0)
+    expect((await replayInput(folder, { subject })).exitCode).toBe(1)
+  }
 })
 
 test('a report may show the error that both sides return', async () => {

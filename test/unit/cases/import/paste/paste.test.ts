@@ -181,7 +181,7 @@ describe('prose', () => {
   const SETUP = fence('SELECT count(*) FROM pets WHERE id > 1;')
 
   test.each([
-    'Then `SELECT DISTINCT owner FROM pets` is wrong.',
+    'Then `DELETE FROM pets` is wrong.',
     'Then run this: select distinct owner from pets;',
     'After UPDATE pets SET id = 2; the count is wrong.',
     '| BEGIN; | DELETE FROM pets; |',
@@ -192,7 +192,7 @@ describe('prose', () => {
       -1,
     ),
     'STATEMENT:  select owner from pets;',
-    'The server rejects `SELECT FROM owners`.',
+    'The server rejects "SELECT FROM owners".',
     'It hangs in `SHOW search_path;` afterwards.',
     'Typing from owners; gives an ERROR.',
     '10:00 ERROR while running select owner from pets; closing',
@@ -239,5 +239,100 @@ describe('prose', () => {
     const log = logLine('statement: BEGIN;\n\tSELECT 1;')
     expect(chooseReader(`It hangs.\nSELECT 2;\n${log}`, 'bug.md').format).toBe('sql')
     expect(chooseReader(`It hangs.\n${log}`, 'bug.md').format).toBe('stderr-log')
+  })
+})
+
+describe('inline code', () => {
+  const SETUP = fence('CREATE TABLE p (a int);')
+
+  test('runs a query of a sentence once, at its last mention', () => {
+    const text = `# \`SELECT a FROM p\` hangs\n${SETUP}Now \`SELECT a FROM p\` hangs, unlike \`select 2\`.`
+    expect(read(text)).toMatchObject({
+      steps: ['a: CREATE TABLE p (a int)', 'a: SELECT a FROM p', 'a: select 2'],
+      doubts: [],
+    })
+  })
+
+  test('leaves a doubt if the query comes before a write', () => {
+    const text = `${SETUP}\`SELECT a FROM p\` is wrong after this:\n${fence('INSERT INTO p VALUES (1);')}`
+    expect(read(text).doubts).toEqual(['prose at 4'])
+  })
+
+  test('runs numbered steps, in their sessions', () => {
+    const steps = [
+      '1. `BEGIN`',
+      '2. Run `DELETE FROM p`',
+      '3. In session 2: `TABLE p;`',
+      `4. Run \`COMMIT\`:\n${fence('-- session 1\nCOMMIT;')}`,
+    ]
+    expect(read(SETUP + steps.join('\n'))).toMatchObject({
+      steps: [
+        'a: CREATE TABLE p (a int)',
+        'a: BEGIN',
+        'a: DELETE FROM p',
+        'b: TABLE p',
+        'a: COMMIT',
+      ],
+      doubts: [],
+    })
+  })
+
+  test.each(['`BEGIN`, but do not commit', '`BEGIN` and `CHECKPOINT`'])(
+    'leaves a doubt at the step %j',
+    (step) => {
+      expect(read(`${SETUP}1. ${step}\n2. \`DELETE FROM p\``).doubts[0]).toBe('prose at 4')
+    },
+  )
+})
+
+describe('a code block without semicolons', () => {
+  const LINES = ['CREATE TABLE p (a int)', 'INSERT INTO p\nSELECT 1', 'SELECT a FROM p', 'SELECT 2']
+
+  test('is split where each part is a statement', () => {
+    const text = fence(LINES.join('\n'))
+    expect(read(text).steps).toEqual(LINES.map((sql) => `a: ${sql}`))
+    expect(convertScript(text, 'input').lines).toEqual([2, 3, 5, 6])
+  })
+
+  test.each([
+    fence('FROM p\nSELECT a'),
+    fence('INSERT INTO p BY NAME\nSELECT 1 AS a'),
+    fence('SELECT 1\nUNION\nSELECT 2'),
+    'db=# SELECT a FROM p\ndb-# SELECT 2;',
+    'SELECT a FROM p\nSELECT 2;',
+  ])('stays whole in %j', (text) => {
+    expect(read(text).steps).toHaveLength(1)
+  })
+
+  test.each(['ERROR:  out of memory', ' a\n---\n 1\n(1 row)'])(
+    'ends at the output %j',
+    (output) => {
+      expect(read(fence(`SELECT a FROM p\n${output}`)).steps).toEqual(['a: SELECT a FROM p'])
+    },
+  )
+})
+
+describe('a table that a later code block defines again', () => {
+  const [FIRST, SECOND] = [fence('CREATE TABLE p (a int);'), fence('CREATE TABLE p (b int);')]
+
+  test('gets a new name', () => {
+    const text = FIRST + SECOND + fence('SELECT p.b FROM "p";')
+    expect(read(text).steps.slice(1)).toEqual([
+      'a: CREATE TABLE p_2 (b int)',
+      'a: SELECT p_2.b FROM "p_2"',
+    ])
+    expect(convertScript(text, 'input').remarks).toEqual([
+      'code block 2 defines p again, so it uses p_2',
+    ])
+  })
+
+  test.each([
+    fence('DROP TABLE p;'),
+    fence('USE other;'),
+    fence("SELECT * FROM query('TABLE p');"),
+    'Session 2:\n',
+    'It says that the table already exists.\n',
+  ])('keeps its name after %j', (between) => {
+    expect(read(FIRST + between + SECOND).steps.at(-1)).toContain('CREATE TABLE p (b int)')
   })
 })
