@@ -1,5 +1,6 @@
 import { isInternalError, type Outcome, type Reply } from '../core/outcome.js'
 import { type Statement, statement } from '../core/statement.js'
+import { IDLE_SETTINGS } from '../sql/setting.js'
 import { statementKind } from '../sql/statement-kind.js'
 
 /**
@@ -17,8 +18,8 @@ export async function sendExtensionSetting(
   return { ...reply, outcomes: reply.outcomes.map(toSkipped) }
 }
 
-const SET_NOTHING = statement('SET VARIABLE goldeneye_setting = NULL')
-const RESET_NOTHING = statement('RESET VARIABLE goldeneye_setting')
+const SET_NOTHING = statement(IDLE_SETTINGS.SET)
+const RESET_NOTHING = statement(IDLE_SETTINGS.RESET)
 
 function toSkipped(outcome: Outcome): Outcome {
   if (outcome.kind !== 'error' || outcome.errorClass === 'not-sent' || isInternalError(outcome))

@@ -11,6 +11,12 @@ export interface Setting {
   readonly isAssigned: boolean
 }
 
+/** What DuckDB gets in place of a setting that only the server has. They have no effect. */
+export const IDLE_SETTINGS = {
+  SET: 'SET VARIABLE goldeneye_setting = NULL',
+  RESET: 'RESET VARIABLE goldeneye_setting',
+} as const
+
 /** Reads the start of a SET, RESET or PRAGMA statement. */
 export function readSetting(tokens: readonly Token[]): Setting {
   const assigns = (at: number) => /^(?:=|to)$/i.test(tokens[at]?.text ?? '')

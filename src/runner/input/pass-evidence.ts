@@ -110,7 +110,10 @@ export class PassEvidence {
     const needed = this.listNeeded().filter(
       ({ file, line }) => file !== rejected?.file || line !== rejected?.line,
     )
-    const doubts = [...ofReader, ...needed, ...untested].slice(0, DOUBTS_MAX)
+    // What the reader suspects about the point says less than a statement that did not run.
+    const suspected = ofReader.filter(({ kind }) => kind === 'result')
+    const misread = ofReader.filter(({ kind }) => kind !== 'result')
+    const doubts = [...misread, ...needed, ...untested, ...suspected].slice(0, DOUBTS_MAX)
     // Any other doubt already says why the queries tested nothing.
     if (doubts.length > 0) return doubts
     const query = this.findLostQuery()
@@ -188,7 +191,13 @@ export class PassEvidence {
       lost.effect?.kind === 'call' &&
       lost.query === 'value' &&
       /side effects|change state/.test(reason)
-    this.addLost(isProcedure ? { ...lost, effect: describeCode(sql) } : lost)
+    // Neither dialect has this CREATE, so it may be a proxy's rule for the tables that it names.
+    const isRule =
+      this.form === 'report' &&
+      isUnparsed &&
+      lost.effect?.kind === 'definition' &&
+      !lost.effect.isRelation
+    this.addLost(isProcedure || isRule ? { ...lost, effect: describeCode(sql) } : lost)
   }
 
   private followFailure({ sql, source, result }: ObservedStatement, shown: LostStatement): void {

@@ -19,7 +19,7 @@ export interface LostStatement extends SourcePlace {
 
 /** A part of an input that its reader may have misunderstood. */
 export interface ReaderDoubt extends SourcePlace {
-  readonly kind: 'prose' | 'session'
+  readonly kind: 'prose' | 'session' | 'result'
   readonly sql: string
   readonly reason: string
 }

@@ -5,12 +5,14 @@ import { isMarkdown, type ScriptFile } from '../psql/script-source.js'
 import type { ScriptWriter } from '../psql/script-writer.js'
 import type { SkipCount } from '../skips.js'
 import { InlineCode } from './inline-code.js'
+import { MissingQuery } from './missing-query.js'
 import { splitAtLines } from './missing-semicolons.js'
 import { isUnmistakable } from './prompts.js'
 import { Prose } from './prose.js'
 import { Redefinitions } from './redefinitions.js'
 import { InferredSessions } from './sessions.js'
 import type { ShellCommand } from './shell-command.js'
+import { Simplifications } from './simplifications.js'
 import { type Decoration, Transcript } from './transcript.js'
 
 interface ScriptParts {
@@ -23,12 +25,14 @@ interface ScriptParts {
 
 /** Acts on the parts of a script that are not statements: prompts, labels, command lines, prose and output. */
 export class Paste {
+  isReport: boolean
   readonly transcript: Transcript
   readonly sessions: InferredSessions
-  private readonly prose = new Prose()
+  readonly prose = new Prose()
+  readonly simplifications = new Simplifications()
+  private readonly missingQuery = new MissingQuery()
   private readonly inlineCode = new InlineCode((sql) => this.prose.isSent(sql))
   private readonly redefinitions: Redefinitions
-  private isReport: boolean
   private hasStatement = false
   /** The comment after the last statement, which has been followed before it. */
   private trailing: string | undefined
@@ -55,6 +59,8 @@ export class Paste {
       ...(doubt ? [doubt] : []),
       ...this.prose.listDoubts(),
       ...this.inlineCode.listDoubts(),
+      ...this.simplifications.listDoubts((word) => this.prose.mentions(word)),
+      ...(this.isReport ? this.missingQuery.listDoubts(this.transcript.isInBlock) : []),
     ]
     return { form: this.isReport ? 'report' : 'script', doubts, infersSessions: hasActed }
   }
@@ -70,22 +76,18 @@ export class Paste {
   }
 
   follow(found: Decoration, place: Place): void {
-    const { plan, skips, writer, readSql } = this.script
+    const { skips, writer, readSql } = this.script
     if (found.kind !== 'continuation') this.mayEcho = false
     if (found.kind === 'prompt') this.sessions.followPrompt(found.prompt, found.identity)
     if (found.kind === 'code') readSql(found.sql, place)
     if (found.kind === 'command') this.runCommand(found.command, place)
-    if (found.kind === 'error') plan.showError(found.line)
+    if (found.kind === 'error') this.followError(found.line)
     if (found.kind === 'text' || found.kind === 'prose') {
       this.sessions.followLine(found.line, found.kind === 'prose')
       this.prose.addLine(found.line, place.line)
+      this.missingQuery.followLine(found.line)
     }
-    const inline =
-      found.kind === 'prose' && this.isReport
-        ? this.inlineCode.read(found.line, found.following, place.line)
-        : []
-    for (const sql of inline) readSql(sql, place)
-    if (inline.length > 0) return
+    if (found.kind === 'prose' && this.runInlineCode(found.line, found.following, place)) return
     if (
       found.kind === 'prompt'
         ? isUnmistakable(found.prompt)
@@ -94,6 +96,18 @@ export class Paste {
       this.isReport = true
     if ('line' in found || (found.kind === 'command' && found.command.texts.length === 0))
       skips.add('is output or prose, not SQL', '', { ...writer.locate(place), unit: 'line' })
+  }
+
+  private followError(line: string): void {
+    this.script.plan.showError(line)
+    this.missingQuery.followFailure()
+  }
+
+  /** Returns false if the line has no statement to run. */
+  private runInlineCode(line: string, following: string, place: Place): boolean {
+    const all = this.isReport ? this.inlineCode.read(line, following, place.line) : []
+    for (const sql of all) this.script.readSql(sql, place)
+    return all.length > 0
   }
 
   followComment(comment: string): void {
@@ -128,6 +142,7 @@ export class Paste {
     this.sessions.followStatement(sql, place, this.isReport)
     this.prose.addStatement(sql)
     this.inlineCode.followStatement(sql)
+    if (this.isReport) this.missingQuery.followStatement(sql, place.line)
     this.hasStatement = true
     this.mayEcho = this.transcript.hasPrompt
   }

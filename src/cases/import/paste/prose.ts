@@ -63,6 +63,10 @@ export class Prose {
     if (!this.isFull(sql)) this.sent.push(squeeze(sql))
   }
 
+  mentions(word: string): boolean {
+    return this.paragraphs.some(({ text }) => text.toLowerCase().includes(word))
+  }
+
   isSent(sql: string): boolean {
     return this.sent.join(' ').includes(squeeze(sql))
   }

@@ -16,6 +16,8 @@ const TABLE_ROW = /^\|.*\|$/
 /** What follows the header of one of psql's tables. */
 const TABLE_BODY = /^ *\r?\n-[-+]{2,}\r?\n(?: .*\r?\n)*\(\d+ rows?\)/
 const ERROR = /^(?:psql:\S* )?(?:ERROR|FATAL|(?:[A-Za-z]+ ){0,2}Error): /
+/** How psql, Go, PostgreSQL and gdb show that a server has crashed. */
+const CRASH = /^(?:server closed the connection unexpectedly|panic: |TRAP: |#0 +\w.* \()/
 const QUOTES_STATEMENT = /\b(?:STATEMENT|QUERY|statement): +\w/
 /** An entry of a server's log, whose further lines are indented. */
 const LOG_ENTRY = /^.{0,300}\b(?:LOG|STATEMENT|DETAIL): .*(?:\r?\n[ \t].*)*/gm
@@ -120,6 +122,10 @@ export class Transcript {
     return this.prompt !== undefined && isUnmistakable(this.prompt)
   }
 
+  get isInBlock(): boolean {
+    return this.fence !== undefined
+  }
+
   match(text: string, at: number, isInStatement: boolean): Decoration | undefined {
     if (!startsLine(text, at)) return undefined
     const end = text.indexOf('\n', at)
@@ -166,7 +172,11 @@ export class Transcript {
   private endsStatement(line: string, text: string, end: number): boolean {
     if (BOX.test(line)) return true
     if (this.fence === undefined) return false
-    return ERROR.test(line) || TABLE_BODY.test(text.slice(end, end + LOOKAHEAD_LENGTH))
+    return (
+      ERROR.test(line) ||
+      CRASH.test(line) ||
+      TABLE_BODY.test(text.slice(end, end + LOOKAHEAD_LENGTH))
+    )
   }
 
   private followPrompt(prompt: string): Decoration {
@@ -232,7 +242,7 @@ export class Transcript {
       return 'output'
     }
     if (line.endsWith(';') && SQL_START.test(line)) return undefined
-    if (ERROR.test(line)) return 'error'
+    if (ERROR.test(line) || CRASH.test(line)) return 'error'
     const isTableRow = TABLE_ROW.test(line) && (this.fence !== undefined || this.hasPrompt)
     if (isTableRow || OUTPUT.some((pattern) => pattern.test(line))) return 'output'
     if (COMMAND_TAG.test(line) && this.isCommandTag(line, following)) return 'output'

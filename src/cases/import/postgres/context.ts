@@ -3,6 +3,8 @@ import { SessionState } from './session-state.js'
 import { Tables } from './tables.js'
 import { Types } from './types.js'
 
+const SIMPLER_DEFINITION = /^(?:partitions|materialized views|collations|ON COMMIT) /
+
 /** What the translator has learned from the earlier statements of an input. */
 export class Context {
   /** The session of the current statement. */
@@ -28,6 +30,12 @@ export class Context {
     const uses = (this.nameUses.get(`${schema}.${name}`) ?? 0) + 1
     this.nameUses.set(`${schema}.${name}`, uses)
     return uses === 1 ? name : `v${uses}_${name}`
+  }
+
+  /** The types and the kinds of definitions that both sides get in a simpler form. */
+  listSimplified(): readonly string[] {
+    const definitions = [...this.notes.keys()].filter((note) => SIMPLER_DEFINITION.test(note))
+    return [...this.types.changed.keys(), ...definitions]
   }
 
   remarks(): readonly string[] {

@@ -150,6 +150,10 @@ export class Translator {
     return this.context.remarks()
   }
 
+  listSimplified(): readonly string[] {
+    return this.context.listSimplified()
+  }
+
   listOmittedForeignKeys(): readonly OmittedForeignKey[] {
     return this.context.tables.listOmittedForeignKeys()
   }

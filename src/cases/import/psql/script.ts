@@ -77,7 +77,7 @@ export class ScriptReader {
   private bound: readonly string[] | undefined
 
   private readonly mainFile: string
-  private readonly paste: Paste
+  readonly paste: Paste
   private readonly isColored: boolean
   private readonly pgbench: Pgbench | undefined
 

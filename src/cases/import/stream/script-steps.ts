@@ -7,6 +7,7 @@ import { type Place, PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
 import type { InputReading, OmittedForeignKey } from '../loaded-case.js'
 import { type BoundForm, findOriginalForm } from '../original-form.js'
+import { translateForPlanner } from '../paste/planner-statements.js'
 import { detectOrigin } from '../postgres/origin.js'
 import { Translator } from '../postgres/translator.js'
 import { ScriptReader } from '../psql/script.js'
@@ -97,8 +98,16 @@ export class ScriptSteps {
     if (!this.isCounted) this.choice.count(read.filter(({ isStatement }) => isStatement))
     const placed = this.choice
       .select(read, this.skips)
-      .flatMap(({ step, sql, bound, mainLine, line, file, shownError }) => {
-        const { steps, original } = this.translateStep(step, { line, file }, bound)
+      .flatMap(({ step, sql, bound, mainLine, line, file, shownError }, at, all) => {
+        const { isReport, simplifications } = this.script.paste
+        // A statement that fails, or ends the report, may itself be the point.
+        const isPreparation = isReport && !shownError && at < all.length - 1
+        const { steps, original } = this.translateStep(
+          step,
+          { line, file },
+          { bound, isPreparation },
+        )
+        if (isReport) simplifications.follow(this.translator.listSimplified(), sql, { line, file })
         const isChanged = steps.some((one) => one.kind === 'statement' && one.statement.sql !== sql)
         const source: SourceStatement = {
           line,
@@ -158,14 +167,18 @@ export class ScriptSteps {
   private translateStep(
     step: Step,
     place: SourcePlace,
-    bound: BoundForm | undefined,
+    { bound, isPreparation }: { readonly bound?: BoundForm; readonly isPreparation: boolean },
   ): { readonly steps: readonly Step[]; readonly original?: OriginalForm } {
     if (step.kind === 'close') this.translator.forget(step.session)
     if (step.kind !== 'statement' || step.statement.postgres !== undefined) return { steps: [step] }
     const { statement } = step
     const fails = (statement.expect ?? 'ok') !== 'ok'
     const sql = parseCopyToStdout(statement.sql)?.query ?? statement.sql
-    const parts = this.translator.translate(sql, step.session, { fails })
+    const translate = (one: string) => this.translator.translate(one, step.session, { fails })
+    const forPlanner = isPreparation
+      ? translateForPlanner(sql, translate, (word) => this.script.paste.prose.mentions(word))
+      : undefined
+    const parts = forPlanner ?? translate(sql)
     const texts = parts.filter((part) => typeof part !== 'string')
     const reasons = parts.filter((part) => typeof part === 'string')
     this.skips.addRemoved(reasons, statement.sql, {
@@ -175,7 +188,10 @@ export class ScriptSteps {
     })
     return {
       steps: texts.map((text) => ({ ...step, statement: { ...statement, ...text } })),
-      original: reasons.length === 0 ? findOriginalForm(statement.sql, texts, bound) : undefined,
+      original:
+        reasons.length === 0 && !forPlanner
+          ? findOriginalForm(statement.sql, texts, bound)
+          : undefined,
     }
   }
 }

@@ -41,6 +41,9 @@ const ROWS: readonly Row[] = [
   ['md', 'invalid', 'SELECT k FROM nowhere', QUERY],
   ['md', 'invalid', 'CREATE TABLE t (k bigint)', QUERY],
   ['md', undefined, 'create table t(k integer)', QUERY],
+  ['md', 'dependency', 'CREATE ROUTING RULE r FOR t', QUERY],
+  ['md', undefined, 'CREATE ROUTING RULE r FOR other', QUERY],
+  ['md', undefined, 'SET enable_hashagg = off', `EXPLAIN (COSTS OFF) ${QUERY}`, QUERY],
   ['md', undefined, 'EXPLAIN ANALYZE UPDATE t SET k = 2'],
   ['md', undefined, `EXPLAIN ${QUERY}`, '\\d t', 'SELECT version()', QUERY],
   ['log', 'load', 'COPY other FROM STDIN', 'SELECT sum(k) FROM other'],
@@ -175,8 +178,10 @@ test('a report that only checks the connection has its point elsewhere', async (
   expect((await replay('SELECT 1', 'SELECT 7 % 3')).exitCode).toBe(0)
 })
 
-test("a bug in a report's inline code, or in its second example, is found", async () => {
+test("a bug after a report's crash, in its inline code or in its second example is found", async () => {
   const reports = [
+    FORMS.md([...SETUP, 'SET jit = off', 'SELECT sum(true, 2)']) +
+      `panic: index out of range\n${FORMS.md([QUERY])}`,
     `${FORMS.md(SETUP)}Then \`${QUERY}\` has two rows.`,
     FORMS.md(['CREATE TABLE t (v text)']) + FORMS.md([[...SETUP, QUERY].join('\n')]),
   ]
@@ -186,6 +191,25 @@ test("a bug in a report's inline code, or in its second example, is found", asyn
     expect((await replayInput(folder)).exitCode).toBe(0)
     expect((await replayInput(folder, { subject })).exitCode).toBe(1)
   }
+})
+
+test.each([
+  ['numeric(70,2)', 'It is wrong.', 3],
+  ['inet', 'It is wrong.', 3],
+  ['jsonb', 'A JSONB column is wrong.', 3],
+  ['jsonb', 'It is wrong.', 0],
+])('a report with the replaced type %s and the words %j exits %i', async (type, words, code) => {
+  const sql = ['CREATE EXTENSION x', `CREATE TABLE w (v ${type})`, 'SELECT count(v) FROM w']
+  const run = await replayInput(writeFolder({ 'a.txt': `${words}\n${FORMS.md(sql)}` }))
+  expect(run.exitCode).toBe(code)
+})
+
+test.each([
+  ['SELECT sum(true, 2)', 0],
+  ['SELECT k FROM nowhere', 3],
+])('after a crash at %s, the same error on both sides exits %i', async (sql, code) => {
+  const paste = `db=# SELECT 2;\ndb=# SELECT 3;\ndb=# ${sql};\nserver closed the connection unexpectedly\n`
+  expect((await replayInput(writeFolder({ 'a.txt': paste }))).exitCode).toBe(code)
 })
 
 test('a report may show the error that both sides return', async () => {

@@ -336,3 +336,47 @@ describe('a table that a later code block defines again', () => {
     expect(read(FIRST + between + SECOND).steps.at(-1)).toContain('CREATE TABLE p (b int)')
   })
 })
+
+describe('a report without a query', () => {
+  const SETUP = fence('CREATE TABLE p (a int);\nINSERT INTO p VALUES (1);')
+
+  test.each(['![the result](shot.png)', 'The pooler has:\n```ini\npool_size ='])(
+    'may have lost it in %j',
+    (rest) => {
+      expect(read(SETUP + rest).doubts).toEqual(['result at 3'])
+    },
+  )
+
+  test.each(['', 'The INSERT hangs: ![stack](shot.png)', '```\npanic: nil map'])(
+    'is about its last write before %j',
+    (rest) => {
+      expect(read(SETUP + rest).doubts).toEqual([])
+    },
+  )
+})
+
+describe("PostgreSQL's planner", () => {
+  const listTexts = (text: string) =>
+    convertScript(text, 'input').plan.steps.flatMap((step) =>
+      step.kind === 'statement' ? [[step.statement.sql, step.statement.postgres]] : [],
+    )
+
+  test('gets the settings and EXPLAIN options of a report', () => {
+    const sql = 'SET LOCAL jit TO off;\nexplain (analyze, buffers) SELECT 2;\nSELECT 2;'
+    expect(listTexts(fence(sql))).toEqual([
+      ['SET VARIABLE goldeneye_setting = NULL', 'SET LOCAL jit TO off'],
+      ['EXPLAIN ANALYZE SELECT 2', 'explain (analyze, buffers) SELECT 2'],
+      ['SELECT 2', undefined],
+    ])
+  })
+
+  test.each([
+    'SET jit = off;\nSELECT 2;',
+    fence('SELECT 2;\nSET jit = off;'),
+    fence('SET jit = off;\nERROR:  not supported\nSELECT 2;'),
+    `The server rejects JIT settings.\n${fence('SET jit = off;\nSELECT 2;')}`,
+    fence('SET bytea_output = escape;\nSELECT 2;'),
+  ])('gets no setting in %j', (text) => {
+    expect(listTexts(text)).toEqual([['SELECT 2', undefined]])
+  })
+})
