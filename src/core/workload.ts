@@ -72,8 +72,8 @@ export interface CaseList {
   readonly listRest: (seed: number) => readonly (() => Plan)[]
   /** Builds the cases that every suite has besides the basics. A run gets their combinations from `listRest`. */
   readonly listInventory?: () => readonly Plan[]
-  /** Draws a walk: hundreds of statements from the same tables, on a few long-lived ones. */
-  readonly drawLonger?: (seed: number) => Plan
+  /** Draws a walk: hundreds of statements from the same tables, on a few long-lived ones. `number` counts the walks of a run. */
+  readonly drawLonger?: (seed: number, number?: number) => Plan
   readonly stored?: StoredCases
 }
 

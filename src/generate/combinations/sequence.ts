@@ -61,7 +61,7 @@ export function findListedPlan(
   if (turn === 'again') return repeatBasics(list, count)
   const derive = (purpose: string | number): number =>
     Number(BigInt.asIntN(32, deriveSeed(seed, workload.name, purpose)))
-  if (turn === 'longer') return list.drawLonger?.(derive(index))
+  if (turn === 'longer') return list.drawLonger?.(derive(index), count)
   const rest = restBySeed.get(seed) ?? list.listRest(derive('rest'))
   restBySeed.set(seed, rest)
   return rest[count]?.()

@@ -71,3 +71,10 @@ test('a case file keeps a walk', () => {
     expect(read.features).toEqual(plan.features)
   }
 })
+
+test('with any seed, the first walks of a run are of every kind', () => {
+  const kinds = [0, 1, 2, 3, 4]
+    .map((number) => drawWalk(7, EVERYTHING, number))
+    .map((plan) => `${isInOwnDatabase(plan)} ${plan.volatileColumns !== undefined}`)
+  expect(new Set(kinds).size).toBe(4)
+})

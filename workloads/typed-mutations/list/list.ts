@@ -59,7 +59,7 @@ export function defineList(
 export function listTypedMutations(subject: WorkloadContext): CaseList {
   return {
     ...defineList(...FAMILIES, listFurtherPostgresForms, ...INVENTORY)(subject),
-    drawLonger: (seed) => drawWalk(seed, subject),
+    drawLonger: (seed, number) => drawWalk(seed, subject, number),
     stored: listFileCases(subject),
   }
 }

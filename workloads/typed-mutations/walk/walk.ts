@@ -32,14 +32,16 @@ const SESSIONS: Readonly<Record<ListSession, NodeChoice>> = {
 
 type WalkKind = Omit<WalkRules, 'isPrivate'>
 
-/** Draws a case that keeps writing to three tables with a handful of keys, and keeps changing them. */
-export function drawWalk(seed: number, subject: WorkloadContext): Plan {
-  const dice = diceOf(seed)
-  const isScratch = dice.chance(1, 2) && subject.supports('attach-memory')
+/**
+ * Draws a case that keeps writing to three tables with a handful of keys, and keeps changing them.
+ * Consecutive numbers give each kind of walk in turn, so that a short run has all of them.
+ */
+export function drawWalk(seed: number, subject: WorkloadContext, number = seed >>> 0): Plan {
+  const isScratch = number % 2 === 1 && subject.supports('attach-memory')
   // PostgreSQL rejects a write that has one key twice.
   const mayBeUnpredictable = subject.supports('replicas') && subject.supports('duckdb-types')
-  const comparesOnlyNodes = dice.chance(1, 4) && mayBeUnpredictable
-  return buildWalk({ isScratch, comparesOnlyNodes }, subject, dice)
+  const comparesOnlyNodes = number % 3 === 1 && mayBeUnpredictable
+  return buildWalk({ isScratch, comparesOnlyNodes }, subject, diceOf(seed))
 }
 
 /** A suite has one walk in the server's own database, and one in a scratch database. No seed changes them. */

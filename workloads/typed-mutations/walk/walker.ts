@@ -38,6 +38,8 @@ const RECREATED: WalkedTable = { shape: { allowsDdl: true, create: () => [] } }
 const AUTOCOMMIT = CONTEXTS[0] as Named<Context>
 /** The percentage of moves that are sent in another context than autocommit. */
 const CONTEXT_PERCENT = 35
+/** With this many for each table, a walk starts with most of the changes that scan rows. */
+const FIRST_SCANS = 2
 
 /** Turns the entries of the lists into moves on a few tables. Each move ends its transaction. */
 export class Walker {
@@ -74,16 +76,17 @@ export class Walker {
     return this.tables.has(name)
   }
 
-  /** Creates and fills a table. If that is safe, a change then scans its rows, which later writes might make fail. */
+  /** Creates and fills a table. If that is safe, two changes then scan its rows, which later writes might make fail. */
   create(name: string, isFirst: boolean): readonly Line[] {
     const shape = this.shapes.deal() as Shape
     this.tables.set(name, { shape, hasIndex: hasRelatedObjects(shape) })
     const rows = printRows(shape, [1, 2, 3]).join(', ')
-    const scan = isFirst || this.rules.isPrivate ? this.change(name, true) : []
+    const scanCount = isFirst || this.rules.isPrivate ? FIRST_SCANS : 0
+    const scans = Array.from({ length: scanCount }, () => this.change(name, true))
     return [
       ...shape.create(name, 'o#'),
       `INSERT INTO ${name} (${listFilledColumns(shape)}) VALUES ${rows}`,
-      ...scan,
+      ...scans.flat(),
     ]
   }
 
