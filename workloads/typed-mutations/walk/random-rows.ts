@@ -1,4 +1,4 @@
-import type { Dice, Parameter } from '../../../src/building-blocks.js'
+import { type Dice, type Parameter, shuffle } from '../../../src/building-blocks.js'
 import { TEXTS } from '../list/owned-rows.js'
 import type { RowChooser } from '../list/row-writes.js'
 import type { Shape } from '../list/shapes.js'
@@ -6,15 +6,21 @@ import { integer, text, type Value } from '../list/writes.js'
 
 export const KEY_COUNT = 6
 
-/** The last text is long enough that a server may store or replicate it apart from its row. */
-const VALUES: readonly Value[] = [...[...TEXTS, '', null].map(text), "repeat('long ', 1000)"]
+/** This is long enough that a server may store or replicate it apart from its row. */
+const LONG_TEXT = "repeat('long ', 1000)"
 const NUMBER_COUNT = 3
 
 /** With a handful of keys, these match no row, one, some or all. */
 const COMPARISONS = ['=', '=', '=', '>=', '<>']
 
-/** What the keys of one write may be. */
-export interface KeyRules {
+/** Draws the few texts of one walk: two short ones, NULL and a long one. */
+export function drawTexts(dice: Dice): readonly Value[] {
+  return [...shuffle(dice, [...TEXTS, '']).slice(0, 2), null].map<Value>(text).concat(LONG_TEXT)
+}
+
+/** What the keys and values of one write may be. */
+export interface RowRules {
+  readonly texts: readonly Value[]
   readonly needsEquality: boolean
   /** The write may have one key twice, so that the reference cannot say which row wins. */
   readonly repeatsKeys: boolean
@@ -30,8 +36,9 @@ export class RandomRows implements RowChooser {
     readonly table: string,
     readonly shape: Shape,
     private readonly dice: Dice,
-    { needsEquality, repeatsKeys }: KeyRules,
+    private readonly rules: RowRules,
   ) {
+    const { needsEquality, repeatsKeys } = rules
     const toKey = (at: number): Parameter => (shape.toKey ?? integer)(1 + (at % KEY_COUNT))
     const first = dice.below(KEY_COUNT)
     const distance = repeatsKeys && dice.chance(1, 2) ? 0 : 1 + dice.below(KEY_COUNT - 1)
@@ -57,6 +64,6 @@ export class RandomRows implements RowChooser {
   }
 
   createText(): Value {
-    return this.dice.pick(VALUES)
+    return this.dice.pick(this.rules.texts)
   }
 }

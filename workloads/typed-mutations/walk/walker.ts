@@ -14,9 +14,9 @@ import { ALL_CONTEXTS } from '../list/row-combinations.js'
 import { ROW_WRITES, type RowWrite } from '../list/row-writes.js'
 import { COMMON_SHAPES, listFilledColumns, printRows, SHAPES, type Shape } from '../list/shapes.js'
 import { type OwnedTable, TABLE_CHANGES, type TableChange } from '../list/table-changes.js'
-import { inline, type Write } from '../list/writes.js'
+import { inline, type Value, type Write } from '../list/writes.js'
 import { Deck } from './deck.js'
-import { KEY_COUNT, RandomRows } from './random-rows.js'
+import { drawTexts, KEY_COUNT, RandomRows } from './random-rows.js'
 
 export const TABLE_NAMES: readonly string[] = ['t1', 't2', 't3']
 
@@ -48,6 +48,7 @@ export class Walker {
   private readonly writes: Deck<RowWrite>
   private readonly changes: Deck<TableChange>
   private readonly contexts: Deck<Context>
+  private readonly texts: readonly Value[]
 
   constructor(
     private readonly subject: WorkloadContext,
@@ -64,6 +65,7 @@ export class Walker {
       (one) => !one.hasSequence && !one.isUnqualified && (one.allowsDdl || !one.nameTable),
     ).filter((one) => rules.isScratch || !hasRelatedObjects(one))
     this.shapes = createDeck(shapes, shapes.length - COMMON_SHAPES.length)
+    this.texts = drawTexts(dice)
     this.writes = createDeck(ROW_WRITES, 3)
     this.changes = createDeck(TABLE_CHANGES, 3)
     this.contexts = createDeck(
@@ -173,7 +175,7 @@ export class Walker {
   private drawRows(name: string, needsEquality: boolean): RandomRows {
     const { shape } = this.tables.get(name) as WalkedTable
     const repeatsKeys = this.rules.comparesOnlyNodes
-    return new RandomRows(name, shape, this.dice, { needsEquality, repeatsKeys })
+    return new RandomRows(name, shape, this.dice, { needsEquality, repeatsKeys, texts: this.texts })
   }
 }
 
