@@ -66,7 +66,7 @@ const command = benchmark(
     '--fault-workloads <names>',
     'of the runs with faults, with commas (default: those of run)',
   )
-  .option('--check', 'measure a default suite instead of a run, on the mistakes without a fault')
+  .option('--check', 'measure a default suite instead of a run')
   .option(
     '--combine',
     'one run on a cluster with all named mistakes (default: seven independent ones)',
@@ -92,7 +92,7 @@ const names =
   options.combine && command.args.length === 0 ? Object.keys(INDEPENDENT_MISTAKES) : command.args
 const subjects = SUBJECTS.filter(
   ({ name, sets, hasFaults }) =>
-    !((options.check || options.combine) && hasFaults) &&
+    !(options.combine && hasFaults) &&
     (names.length === 0 || names.includes(name)) &&
     (options.set === undefined || sets.includes(options.set)),
 )

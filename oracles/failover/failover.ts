@@ -17,8 +17,10 @@ import {
 } from '../../src/building-blocks.js'
 import { findLostSnapshots } from '../lake-model/lost-snapshots.js'
 import {
+  addRound,
   collectWrites,
   describeFault,
+  describeRound,
   findEndOfFault,
   listFaultEvents,
   listNotes,
@@ -63,12 +65,15 @@ export const failover = defineOracle({
     const recovered = verdicts.flatMap(({ episode, verdict }) =>
       verdict.kind === 'agree' ? episode : [],
     )
+    const inRound = (verdict: Verdict, atNs = 0n) => addRound(verdict, describeRound(events, atNs))
     const all = [
-      ...judged.map((one) => judgeFailedCommand(one, events)),
-      ...listNotes(events, 'stall').flatMap(({ node, detail }) =>
-        node === undefined ? [] : buildFailoverMismatch('writes-not-resumed', 'repair', detail),
+      ...judged.map((one) => inRound(judgeFailedCommand(one, events), one.invokedNs)),
+      ...listNotes(events, 'stall').flatMap(({ node, detail, atNs }) =>
+        node === undefined
+          ? []
+          : inRound(buildFailoverMismatch('writes-not-resumed', 'repair', detail), atNs),
       ),
-      ...verdicts.map(({ verdict }) => verdict),
+      ...verdicts.map(({ verdict, episode }) => inRound(verdict, episode.at(-1)?.invokedNs)),
       findLateResumption(recovered, events, writes) ?? agree(),
     ]
     const found = distinctAnomalies(all.flatMap(mismatchesIn))
@@ -91,9 +96,12 @@ export const failover = defineOracle({
 function judgeFaultSteps(faults: readonly FaultRecord[], losses: readonly Mismatch[]): Verdict {
   const describe = ({ action, nodes }: FaultRecord): string =>
     [action, ...nodes.map(({ name }) => name)].join(' ')
-  const found = faults.flatMap((one) =>
-    one.failure ? buildFailoverMismatch(one.failure.code, describe(one), one.failure.detail) : [],
-  )
+  const found = faults.flatMap((one, at) => {
+    if (!one.failure) return []
+    const mismatch = buildFailoverMismatch(one.failure.code, describe(one), one.failure.detail)
+    const round = faults.length > 1 ? `round ${at + 1} (${describe(one)})` : undefined
+    return mismatchesIn(addRound(mismatch, round))
+  })
   found.unshift(...losses)
   const failed = faults.find(
     ({ unverified, stepIndex }, at) =>

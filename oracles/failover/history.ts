@@ -4,7 +4,10 @@ import {
   endOfWrite,
   type FaultEvent,
   findUndo,
+  mismatchesIn,
   type Note,
+  type Verdict,
+  verdictOf,
 } from '../../src/building-blocks.js'
 
 /** A statement that makes changes durable. */
@@ -53,6 +56,26 @@ export function formatSeconds(ns: bigint): string {
 
 export function describeFault({ action, node }: FaultEvent): string {
   return node === undefined ? action : `${action} ${node}`
+}
+
+/** Names the round of a series that had begun at this time, such as `round 3 (kill n1, wipe n1)`. */
+export function describeRound(events: readonly ClientEvent[], atNs: bigint): string | undefined {
+  const rounds = listNotes(events, 'round').filter((one) => one.atNs <= atNs)
+  const last = rounds.at(-1)
+  if (!last) return undefined
+  const faults = listFaultEvents(events)
+    .filter(({ invokedNs }) => last.atNs <= invokedNs && invokedNs <= atNs)
+    .filter(({ action }) => action !== 'repair' && action !== 'cut')
+  return `round ${rounds.length} (${faults.map(describeFault).join(', ')})`
+}
+
+/** Adds the round to the facts of each mismatch. */
+export function addRound(verdict: Verdict, round: string | undefined): Verdict {
+  if (verdict.kind !== 'mismatch' || round === undefined) return verdict
+  return verdictOf(
+    mismatchesIn(verdict).map((one) => ({ ...one, facts: { ...one.facts, round } })),
+    verdict.ignored,
+  )
 }
 
 export function listFaultEvents(events: readonly ClientEvent[]): readonly FaultEvent[] {

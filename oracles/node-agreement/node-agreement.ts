@@ -3,7 +3,6 @@ import {
   assertNodes,
   buildStateMismatch,
   buildUndecidedState,
-  type ClientEvent,
   compareNodes,
   defineOracle,
   type Evidence,
@@ -15,12 +14,11 @@ import {
   listReadings,
   listReplicas,
   type Mismatch,
-  mismatchesIn,
   NODE_ORACLE,
   type Verdict,
   verdictOf,
 } from '../../src/building-blocks.js'
-import { describeFault, listFaultEvents, listNotes } from '../failover/history.js'
+import { addRound, describeRound, listNotes } from '../failover/history.js'
 
 export const nodeAgreement = defineOracle({
   name: NODE_ORACLE,
@@ -55,28 +53,14 @@ function judgeRecoveries(evidence: Evidence): readonly Verdict[] {
   const events = evidence.concurrent?.clients.flat() ?? []
   return listNotes(events, 'states').map(({ states: state, atNs }) =>
     state.length > 0
-      ? addRound(judgeNodes({ ...evidence, subject: { ...evidence.subject, state } }), events, atNs)
+      ? addRound(
+          judgeNodes({ ...evidence, subject: { ...evidence.subject, state } }),
+          describeRound(events, atNs),
+        )
       : buildUndecidedState({
           reason: 'unobservable',
           because: 'a transaction stayed open after a recovery, so the nodes could not be compared',
         }),
-  )
-}
-
-/** Names the round that had begun at this time, with its faults. */
-function addRound(verdict: Verdict, events: readonly ClientEvent[], atNs: bigint): Verdict {
-  const rounds = listNotes(events, 'round').filter((one) => one.atNs <= atNs)
-  const last = rounds.at(-1)
-  if (verdict.kind !== 'mismatch' || !last) return verdict
-  const faults = listFaultEvents(events)
-    .filter(
-      ({ invokedNs, action }) => last.atNs <= invokedNs && invokedNs <= atNs && action !== 'repair',
-    )
-    .map(describeFault)
-  const round = `round ${rounds.length} (${[...new Set(faults)].join(', ')})`
-  return verdictOf(
-    mismatchesIn(verdict).map((one) => ({ ...one, facts: { ...one.facts, round } })),
-    verdict.ignored,
   )
 }
 

@@ -54,7 +54,7 @@ export type Request =
    * recover.
    */
   | { readonly kind: 'repair' }
-  /** Drops the connection of every client that is waiting for a response, without notifying the endpoint. With `node`, it spares those of the other nodes. */
+  /** Drops the connection of every client that is waiting for a response, without notifying the endpoint. With `node`, it spares those of the other nodes, and half of those of a paused one. */
   | { readonly kind: 'cut'; readonly node?: string }
   /** Waits until the other clients have written enough for the cluster to compact its log. */
   | { readonly kind: 'fill-log' }

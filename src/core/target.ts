@@ -48,6 +48,8 @@ export interface Limits {
   readonly isTimeoutFixed?: boolean
   /** Other clients of the case send their statements at the same time. */
   readonly isConcurrent?: boolean
+  /** While it returns true, the node is paused on purpose. The timeout starts again afterward. */
+  readonly isNodePaused?: () => boolean
   /** For a paged read: a response with more rows is endless, so no further page is requested. */
   readonly rowsMax?: number
   /** A session on a server awaits its response through this, so that the run can do other work meanwhile. */

@@ -5,12 +5,13 @@ import { isSuccess, type Outcome, type Reply, type Rows } from '../core/outcome.
 import type { ClientSpec } from '../core/plan.js'
 import { listReplicas } from '../core/replicas.js'
 import type { Statement } from '../core/statement.js'
-import type { ProcessUsage } from '../core/target.js'
+import type { Limits, ProcessUsage } from '../core/target.js'
 import { isInUnreportedTransaction } from '../sql/unreported-transaction.js'
 import { listDifferingObjects } from '../values/compare/states.js'
 import { ClientGate } from './cluster/client-gate.js'
 import { fillLog } from './cluster/fill-log.js'
 import type { NodeChecks } from './cluster/node-checks.js'
+import { isPatient } from './cluster/patient-clients.js'
 import { computeWrapUpMs } from './cluster/wrap-up.js'
 import type { ActionResult, NodeFaults } from './node-faults.js'
 import type { Silence } from './silence.js'
@@ -22,7 +23,11 @@ export interface ClientEnvironment {
   readonly programs: ClientPrograms
   readonly share: <T>(make: () => T) => T
   /** Returns the endpoint's errors as outcomes instead of throwing them. */
-  readonly send: (session: string, statement: Statement) => Promise<Reply>
+  readonly send: (
+    session: string,
+    statement: Statement,
+    isNodePaused?: Limits['isNodePaused'],
+  ) => Promise<Reply>
   readonly reopen: (session: string) => Promise<void>
   /**
    * Makes one attempt to open the session, at `address` if it is given. `onConnected` is called when
@@ -56,6 +61,7 @@ export async function runClients(
     client: startClientProgram(spec, place),
   }))
   const around = {
+    specs,
     place,
     events,
     gate: new ClientGate(),
@@ -91,6 +97,7 @@ const TIMER_MARGIN_MS = 100
 const LEADER_POLL_MS = 200
 
 interface ClientGroupContext {
+  readonly specs: readonly ClientSpec[]
   readonly place: ClientEnvironment
   readonly events: ClientEvent[]
   readonly progress: WriteProgress
@@ -192,11 +199,20 @@ class ClientRunner {
   /** Behind a load balancer, any session may be on the node. */
   private cut(node: string | undefined): ActionResult {
     const { place, progress } = this.around
-    const isSpared = (own = ''): boolean =>
-      node !== undefined && own !== node && place.faults.addressOf(own) !== undefined
-    const sessions = [...progress.asking].filter((one) => !isSpared(place.nodeOf?.(one)))
+    const isElsewhere = (own = ''): boolean =>
+      own !== node && place.faults.addressOf(own) !== undefined
+    const isSpared = (one: string): boolean =>
+      node !== undefined && (isElsewhere(place.nodeOf?.(one)) || this.waitsOutPause(one))
+    const sessions = [...progress.asking].filter((one) => !isSpared(one))
     for (const one of sessions) place.cut(one)
     return { outcome: { kind: 'done', affected: sessions.length } }
+  }
+
+  private waitsOutPause(session: string): boolean {
+    const { place, specs, gate } = this.around
+    return (
+      place.faults.mayBePaused(place.nodeOf?.(session)) && isPatient(specs, session, gate.holds)
+    )
   }
 
   private async awaitWrites(request: Parameters<WriteProgress['until']>[0]): Promise<Outcome> {
@@ -314,7 +330,7 @@ class ClientRunner {
     const node = place.nodeOf?.(session)
     const invokedNs = place.nowNs()
     progress.sends(session, statement)
-    const answer = await place.send(session, statement)
+    const answer = await place.send(session, statement, () => this.waitsOutPause(session))
     const isDeclared =
       answer.rejection === 'upgrade' && (wasInUpgrade || place.faults.isInRollingUpgrade)
     const reply: Reply = isDeclared ? { ...answer, rejection: 'declared' } : answer
@@ -328,14 +344,16 @@ class ClientRunner {
     return this.isUntold ? { ...reply, status: 'T' } : reply
   }
 
-  /** Faults drive the writers to the surviving nodes, so half of them move after each recovery. */
+  /** Faults drive the writers to the surviving nodes, so they move after each recovery. Half go to the leader, so that it fails in the middle of a commit. */
   private async passGate(): Promise<void> {
     const { gate, place } = this.around
     const wasIdle = !gate.busy.has(this.session)
     await gate.enter(this.session)
     if (!wasIdle || gate.holds === this.holdsSeen) return
     this.holdsSeen = gate.holds
-    if ((gate.holds + this.number) % 2 === 0) await place.nodes?.moveWriter(this.session)
+    await ((gate.holds + this.number) % 2 === 0
+      ? place.nodes?.moveWriter(this.session)
+      : place.nodes?.moveWriterToLeader(this.session, place.faults.lastLeader))
   }
 
   private async open(node: string | undefined): Promise<Reply> {

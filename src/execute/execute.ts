@@ -385,7 +385,6 @@ class ClientGroups {
     const { programs = new Map(), nowNs, limits, watch } = execution
     const connecting = listSelfConnectingSessions(this.plan, programs)
     const faults = new NodeFaults(sessions.target.control)
-    const ofClient = { ...limits, isConcurrent: true }
     const nodes = new NodeChecks(sessions, execution)
     const areSpread = await nodes.spreadWriters(specs)
     const environment: ClientEnvironment = {
@@ -395,8 +394,9 @@ class ClientGroups {
       nowNs,
       signal: limits.signal,
       share: this.share,
-      send: async (name, statement) => {
+      send: async (name, statement, isNodePaused) => {
         watch?.sends?.()
+        const ofClient = { ...limits, isConcurrent: true, isNodePaused }
         const invokedNs = nowNs()
         const reply = (await sessions.get(name)?.session.send(statement, ofClient)) ?? CLOSED
         sessions.recordWrites(name, statement, reply)

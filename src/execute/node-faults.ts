@@ -20,6 +20,11 @@ const HEALTHY_WITHIN_MS = 180_000
 /** How long an interrupted run waits for a repaired node before it warns about it. */
 const UP_WITHIN_MS = 5_000
 const POLL_INTERVAL_MS = 200
+/** A node is given up once `start` has failed this often. A port or a lock may stay taken for a moment. */
+const START_ATTEMPTS = 3
+const START_AGAIN_MS = 5_000
+/** A command that fails later than this may only have stopped waiting for a slow node. */
+const CLEAR_FAILURE_MS = 30_000
 
 const NODE_COLUMNS: Rows['columns'] = [
   { name: 'node', type: { kind: 'duckdb', name: 'VARCHAR' } },
@@ -48,6 +53,8 @@ export class NodeFaults {
   hasAny = false
   /** Whether a node was made to fail. Cutting connections does not count. */
   hasAnyOfNode = false
+  /** The leader at the latest call of `nodes`. */
+  lastLeader: string | undefined
   private readonly upgraded = new Set<string>()
   private isUpgrading = false
   private readonly toUndo = new Map<string, Set<NodeAction>>()
@@ -57,6 +64,7 @@ export class NodeFaults {
   async nodes(): Promise<{ readonly leader: string | undefined; readonly reply: Reply }> {
     const { nodes = [] } = this.control ?? {}
     const leader = await this.control?.leader()
+    this.lastLeader = leader
     const rows = nodes.map((name) => [name, name === leader ? 'leader' : 'follower'])
     const outcome: Outcome = { kind: 'rows', columns: NODE_COLUMNS, rows }
     return { leader, reply: { outcomes: [outcome], status: undefined } }
@@ -81,6 +89,14 @@ export class NodeFaults {
 
   addressOf(node: string): string | undefined {
     return this.control?.addressOf(node)
+  }
+
+  /** Behind a load balancer, the node of a session is unknown, and may be any paused one. */
+  mayBePaused(node: string | undefined): boolean {
+    const isKnown = this.control?.nodes.includes(node ?? '')
+    return [...this.toUndo].some(
+      ([name, actions]) => actions.has('continue') && (name === node || !isKnown),
+    )
   }
 
   async isReady(node: string): Promise<boolean> {
@@ -159,7 +175,7 @@ export class NodeFaults {
     this.isUpgrading ||= action === 'upgrade'
     const undone = this.toUndo.get(node) ?? new Set()
     this.toUndo.set(node, undone)
-    undone.delete(action)
+    const wasDue = undone.delete(action)
     // Record the undo first, because a failed action may still have had a partial effect.
     const undo = findUndo(action)
     if (undo) undone.add(undo)
@@ -172,6 +188,7 @@ export class NodeFaults {
       const unverified = await observer?.verify(signal)
       return unverified === undefined ? DONE : buildErrorOutcome(unverified)
     } catch (error) {
+      if (wasDue && action === 'start') undone.add(action)
       return buildErrorOutcome((error as Error).message)
     } finally {
       observer?.close()
@@ -183,11 +200,15 @@ export class NodeFaults {
     const { control, toUndo } = this
     if (!control || toUndo.size === 0) return DONE
     const failed: string[] = []
+    const dead: string[] = []
     const undo = async ([node, actions]: readonly [string, ReadonlySet<NodeAction>]) => {
-      for (const action of actions) {
-        if (!control.actions.has(action)) continue
-        const outcome = await this.act(action, node)
+      for (const action of [...actions].filter((one) => control.actions.has(one))) {
+        const { outcome, isDead } =
+          action === 'start'
+            ? await this.start(node, signal)
+            : { outcome: await this.act(action, node), isDead: false }
         if (outcome.kind === 'error') failed.push(`${action} ${node}: ${outcome.message}`)
+        if (isDead) dead.push(node)
       }
     }
     await Promise.all([...toUndo].map(undo))
@@ -205,9 +226,29 @@ export class NodeFaults {
         await Promise.all(nodes.map((node) => waitUntilUp(control, node)))
         return buildErrorOutcome(['the run was interrupted', ...failed].join('; '))
       }
-      const late = `the cluster is not healthy after ${withinMs / 1000} s: ${reason}`
-      if (performance.now() > untilMs) return buildErrorOutcome([late, ...failed].join('; '))
+      const summary =
+        dead.length > 0
+          ? `${dead.join(', ')} failed to start ${START_ATTEMPTS} times: ${reason}`
+          : `the cluster is not healthy after ${withinMs / 1000} s: ${reason}`
+      if (dead.length > 0 || performance.now() > untilMs)
+        return buildErrorOutcome([summary, ...failed].join('; '))
       await pause(POLL_INTERVAL_MS)
+    }
+  }
+
+  /** A node is dead if its command keeps failing at once, and nothing else has started it. */
+  private async start(
+    node: string,
+    signal?: AbortSignal,
+  ): Promise<{ readonly outcome: Outcome; readonly isDead: boolean }> {
+    for (let attempts = 1; ; attempts += 1) {
+      const startedMs = performance.now()
+      const outcome = await this.act('start', node)
+      if (outcome.kind !== 'error' || performance.now() - startedMs > CLEAR_FAILURE_MS)
+        return { outcome, isDead: false }
+      await pause(START_AGAIN_MS, undefined, { signal }).catch(() => undefined)
+      const isDown = !signal?.aborted && !(await this.control?.isUp?.(node))
+      if (!isDown || attempts === START_ATTEMPTS) return { outcome, isDead: isDown }
     }
   }
 }

@@ -1,7 +1,7 @@
-import { hasFaultSteps } from '../core/fault-step.js'
 import type { CaseId, Plan } from '../core/plan.js'
 import type { Workload } from '../core/workload.js'
 import { getCaseList } from '../generate/combinations/sequence.js'
+import { isRepeatable } from '../generate/faults/scenarios.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import {
   type Budget,
@@ -39,23 +39,26 @@ const SORTED_ROUNDS: Readonly<Record<WorkloadTrack, number>> = {
   other: 1,
   cluster: 1,
   walk: 0,
+  faults: 0,
 }
 
 type MeasureCase = (one: ScheduledCase) => number
 
 const FAULT_WORKLOAD = 'failover'
 
-/** The smallest case of each workload goes first, starting with the `leading` workloads. The other cases follow by size. */
-function sortSmallFirst(
-  cases: readonly ScheduledCase[],
-  measure: MeasureCase,
-  leading: readonly string[],
-): ScheduledCase[] {
+/** These cases have the most faults for their time. */
+const FAULT_OPENING: readonly WorkloadTrack[] = ['faults', 'walk']
+
+/** The workloads that go first in their track, even if others have smaller cases. */
+const LEADING_WORKLOADS: readonly string[] = [RACING_WORKLOAD, WRITE_COUNTING_WORKLOAD]
+
+/** The smallest case of each workload goes first, starting with the leading workloads. The other cases follow by size. */
+function sortSmallFirst(cases: readonly ScheduledCase[], measure: MeasureCase): ScheduledCase[] {
   const sorted = cases.toSorted((one, other) => measure(one) - measure(other))
   const smallest = sorted.filter(
     (one) => one === sorted.find(({ workload }) => workload === one.workload),
   )
-  const led = leading.flatMap((name) => smallest.filter(({ id }) => id.workload === name))
+  const led = LEADING_WORKLOADS.flatMap((name) => smallest.filter(({ id }) => id.workload === name))
   return [...new Set([...led, ...smallest, ...sorted])]
 }
 
@@ -63,14 +66,14 @@ function limitLargeToFirstCase(workload: Workload): Workload {
   return workload.isLarge ? { ...workload, isShownOnce: true } : workload
 }
 
-/** The fields of a case that decide its track. */
-export interface TrackedCase {
-  readonly id: Pick<CaseId, 'workload'>
-  readonly isWalk?: true
+function repeatFaultCases(workload: Workload): Workload {
+  return workload.name === FAULT_WORKLOAD ? { ...workload, isShownOnce: undefined } : workload
 }
 
-export function findTrack({ id, isWalk }: TrackedCase): Track {
-  return isWalk ? 'walk' : trackOf(id.workload)
+/** The fields of a case that decide its track. */
+interface TrackedCase {
+  readonly id: Pick<CaseId, 'workload'>
+  readonly isWalk?: true
 }
 
 function trackOf(workload: string): Track {
@@ -80,9 +83,9 @@ function trackOf(workload: string): Track {
 }
 
 /**
- * Decides which case runs next. With a time limit, the smoke checks run first, then on a cluster a case with racing writers,
- * then the first case of each main workload, then the case that counts writes, then, with `--faults`, some
- * basics and the series, then the remaining basics, and then the tracks take turns by their share of the time. Without a time limit, every case runs anyway,
+ * Decides which case runs next. With a time limit, the smoke checks run first, then with `--faults` a case of `failover` and a walk,
+ * then on a cluster a case with racing writers, then the first case of each main workload, then the case that counts writes,
+ * then the remaining basics, and then the tracks take turns by their share of the time. Without a time limit, every case runs anyway,
  * so the order is fixed: smoke checks, then the workloads in turn.
  */
 export class Agenda {
@@ -95,14 +98,13 @@ export class Agenda {
   private readonly countWorkloads: (track: WorkloadTrack) => number
   /** The tracks of the cases that follow the smoke checks, whatever the shares say. */
   private readonly opening: WorkloadTrack[]
-  /** The workloads that go first in their track, even if others have smaller cases. */
-  private readonly leading: readonly string[]
-  private readonly hasFaults: (basic: ScheduledCase) => boolean
+  private readonly hasFaults: boolean
   private readonly postponed: Readonly<Record<WorkloadTrack, ScheduledCase[]>> = {
     main: [],
     other: [],
     cluster: [],
     walk: [],
+    faults: [],
   }
 
   constructor(
@@ -110,8 +112,12 @@ export class Agenda {
     private readonly shares: TimeShares | undefined,
   ) {
     const { smokeChecks = [], seed, budget, shard, finished, context } = options
-    const isShort = shares?.isShort && budget.cases === undefined
-    const workloads = isShort ? options.workloads.map(limitLargeToFirstCase) : options.workloads
+    const byTime = budget.cases === undefined ? shares : undefined
+    const hasSeries = byTime && context?.faults?.some(isRepeatable)
+    const workloads = options.workloads
+      .map((one) => (byTime?.isShort ? limitLargeToFirstCase(one) : one))
+      .map((one) => (hasSeries ? repeatFaultCases(one) : one))
+    this.hasFaults = context?.faults !== undefined
     const isIn = (track: WorkloadTrack) => (one: Workload) =>
       track === 'walk'
         ? !!shares && !!context && getCaseList(one, context).drawLonger !== undefined
@@ -131,15 +137,14 @@ export class Agenda {
       other: schedule('other'),
       cluster: schedule('cluster'),
       walk: schedule('walk'),
+      faults: schedule('faults'),
     }
-    this.hasFaults = ({ workload, id }) =>
-      !!context && hasFaultSteps(getCaseList(workload, context).basics[id.index] as Plan)
     this.countWorkloads = (track) => workloads.filter(isIn(track)).length
-    const later = [WRITE_COUNTING_WORKLOAD, ...(options.context?.faults ? [FAULT_WORKLOAD] : [])]
-    this.leading = [RACING_WORKLOAD, ...later]
-    this.opening = [RACING_WORKLOAD, ...MAIN_WORKLOADS, ...later]
+    const usual = [RACING_WORKLOAD, ...MAIN_WORKLOADS, WRITE_COUNTING_WORKLOAD]
       .filter((name) => shares && workloads.some((one) => one.name === name))
       .map((workload) => this.findSchedule({ id: { workload } }))
+    const faulty = FAULT_OPENING.filter((track) => this.hasFaults && this.countWorkloads(track) > 0)
+    this.opening = [...faulty, ...usual]
   }
 
   /** Whether smoke checks, or the first case of one of the most important workloads, go before everything else. */
@@ -165,8 +170,7 @@ export class Agenda {
     if (this.isSmokeDue) return this.smokeChecks.shift()
     const basics = this.waitingBasics.map((one) => this.findSchedule(one))
     const ranked = this.shares?.rankTracks(this.hasUntried) ?? (['other'] as const)
-    const opening = this.delaysSeries ? [] : this.opening.splice(0, 1)
-    for (const track of [...opening, ...basics, ...ranked]) {
+    for (const track of [...this.opening.splice(0, 1), ...basics, ...ranked]) {
       const next =
         track === 'smoke'
           ? this.smokeChecks.shift()
@@ -176,10 +180,14 @@ export class Agenda {
     return undefined
   }
 
-  /** A series may take all the remaining time, so the cases that carry the basics through faults get theirs first. */
-  private get delaysSeries(): boolean {
-    const isNext = this.leading.includes(FAULT_WORKLOAD) && this.opening.length === 1
-    return isNext && this.shares?.isSeriesDue === false && this.waitingBasics.some(this.hasFaults)
+  /** Whether a series must end early, so that the basics still fit into the run. */
+  endsSeries(elapsedMs: number): boolean {
+    return this.shares?.areBasicsDue(elapsedMs) === true && this.waitingBasics.length > 0
+  }
+
+  findTrack({ id, isWalk }: TrackedCase): Track {
+    if (this.hasFaults && id.workload === FAULT_WORKLOAD) return 'faults'
+    return isWalk ? 'walk' : trackOf(id.workload)
   }
 
   private readonly hasUntried = (track: WorkloadTrack): boolean =>
@@ -202,7 +210,7 @@ export class Agenda {
     // The basics are in order of value.
     const isSorted = this.shares && this.schedules[track].waitingBasics.length === 0
     const count = isSorted ? this.countWorkloads(track) * SORTED_ROUNDS[track] : 0
-    this.first[track] ??= sortSmallFirst(this.schedules[track].take(count), measure, this.leading)
+    this.first[track] ??= sortSmallFirst(this.schedules[track].take(count), measure)
     return this.first[track].shift() ?? this.schedules[track].take(1)[0]
   }
 
@@ -212,7 +220,7 @@ export class Agenda {
   }
 
   private findSchedule(one: TrackedCase): WorkloadTrack {
-    const track = findTrack(one)
+    const track = this.findTrack(one)
     return this.shares && track !== 'smoke' ? track : 'other'
   }
 }

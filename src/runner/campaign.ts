@@ -187,7 +187,9 @@ class Campaign {
       const mismatch = outageIn(group.events, sides.subject.facts.nodes.length)
       if (oracle && mismatch) log.seen({ oracle, mismatch }, '', this.current)
     }
-    const alone = { ...this.findings.settings, onClients }
+    const isTimeUp = (withinMs?: number): boolean =>
+      settings.isTimeUp?.(withinMs) || this.agenda.endsSeries(options.nowMs() - this.startedMs)
+    const alone = { ...this.findings.settings, onClients, isTimeUp }
     this.createTrials = (own) =>
       new SupportedTrials({
         sides,

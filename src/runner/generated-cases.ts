@@ -3,7 +3,7 @@ import { planOfRunCase } from '../generate/sample.js'
 import { isSmokeCheck } from '../report/case-tables.js'
 import type { KnownDifferences } from '../triage/excuse/known/known-differences.js'
 import type { TriageClock } from '../triage/triage-clock.js'
-import { type Agenda, findTrack, type SmokeCheck } from './agenda.js'
+import type { Agenda, SmokeCheck } from './agenda.js'
 import type { CampaignSettings } from './campaign-settings.js'
 import type { RunVariations, VariedCase } from './run-variations.js'
 import type { ScheduledCase } from './schedule.js'
@@ -46,7 +46,7 @@ export class GeneratedCases implements Iterable<PlannedCase> {
       const next = this.agenda.take(this.measure)
       if (!next) return
       const planned = this.plan(next)
-      this.shares?.charge(findTrack(next), nowMs() - startedMs)
+      this.shares?.charge(this.agenda.findTrack(next), nowMs() - startedMs)
       yield planned
     }
   }
@@ -56,9 +56,13 @@ export class GeneratedCases implements Iterable<PlannedCase> {
     const [startedMs, triagedMs] = [nowMs(), clock.spentMs]
     const turnMsMax = workers?.isAutomatic === false ? FIXED_TURN_MS_MAX : TURN_MS_MAX
     this.turnEndMs =
-      startedMs + Math.min(turnMsMax, this.shares?.limitTurn(findTrack(first)) ?? Infinity)
+      startedMs +
+      Math.min(turnMsMax, this.shares?.limitTurn(this.agenda.findTrack(first)) ?? Infinity)
     await turn()
-    this.shares?.charge(findTrack(first), nowMs() - startedMs - (clock.spentMs - triagedMs))
+    this.shares?.charge(
+      this.agenda.findTrack(first),
+      nowMs() - startedMs - (clock.spentMs - triagedMs),
+    )
   }
 
   /**

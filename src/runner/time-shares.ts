@@ -15,22 +15,24 @@ export const RACING_WORKLOAD = 'replication-concurrent'
 export const CLUSTER_WORKLOADS: readonly string[] = ['replication', RACING_WORKLOAD]
 
 /** The parts of a run that share its testing time. */
-export type Track = 'main' | 'smoke' | 'other' | 'cluster' | 'walk'
+export type Track = 'main' | 'smoke' | 'other' | 'cluster' | 'walk' | 'faults'
 
 /** Smoke checks run first, for at most this fraction of the run's time. */
 const SMOKE_SHARE = 1 / 3
 
-/** The share of the walk in all testing time, including that of the smoke checks and the basics. */
-const WALK_SHARE = 1 / 4
+/** The shares in all testing time, including that of the smoke checks and the basics. `faults` has cases only with `--faults`. */
+const FIXED_SHARES = { walk: 1 / 4, faults: 1 / 3 } as const
+/** A series may take all the remaining time, so the walk goes first. */
+const FIXED_TRACKS = ['walk', 'faults'] as const
 
-/** The shares of the testing time after the smoke checks, and besides the walk. Without a cluster, `other` gets that share too. */
+/** The shares of the testing time after the smoke checks, and besides those two. Without a cluster, `other` gets that share too. */
 const MAIN_SHARE = 2 / 3
 const CLUSTER_SHARE = 0.2
 /** The main workloads stay this fraction of the run's time ahead of their share, so that they still have it after another case. */
 const MAIN_LEAD = 0.025
 
-/** Basics with faults go before a series until the main workloads have had this fraction of the run's time. */
-const BEFORE_SERIES_SHARE = 0.5
+/** A series that precedes the basics starts no round after this fraction of the run's time. */
+const BEFORE_BASICS_SHARE = 0.5
 
 const TRIAGE_SHARE = 0.25
 const DATA_TRIAGE_SHARE = 0.5
@@ -67,6 +69,7 @@ export class TimeShares {
     other: 0,
     cluster: 0,
     walk: 0,
+    faults: 0,
   }
 
   constructor(private readonly durationMs: number) {}
@@ -75,8 +78,8 @@ export class TimeShares {
     this.testedMs[track] += elapsedMs
   }
 
-  get isSeriesDue(): boolean {
-    return this.testedMs.main >= BEFORE_SERIES_SHARE * this.durationMs
+  areBasicsDue(elapsedMs: number): boolean {
+    return elapsedMs >= BEFORE_BASICS_SHARE * this.durationMs
   }
 
   get hasSmokeTime(): boolean {
@@ -97,16 +100,19 @@ export class TimeShares {
       : ['smoke', 'other', 'cluster']
     const isMainDue = main <= MAIN_SHARE * (total + MAIN_LEAD * this.durationMs)
     const ranked: readonly Track[] = isMainDue ? ['main', ...rest] : [...rest, 'main']
-    // A workload's first case is worth more than a second walk.
-    const mayWalk = this.testedMs.walk === 0 || !(hasUntried('other') || hasUntried('cluster'))
-    return mayWalk && this.owedToWalkMs >= 0 ? ['walk', ...ranked] : [...ranked, 'walk']
+    // A workload's first case is worth more than a second walk or series.
+    const areAllTried = !(hasUntried('other') || hasUntried('cluster'))
+    const due = FIXED_TRACKS.filter(
+      (track) => (areAllTried || this.testedMs[track] === 0) && this.computeOwedMs(track) >= 0,
+    )
+    return [...new Set([...due, ...ranked, ...FIXED_TRACKS])]
   }
 
   /** How long a turn of this track may go on taking cases. */
   limitTurn(track: Track): number {
     const { main } = this.testedMs
     const limitMs = TURN_SHARE * this.durationMs
-    if (track === 'walk') return Math.min(limitMs, this.owedToWalkMs)
+    if (track === 'walk' || track === 'faults') return Math.min(limitMs, this.computeOwedMs(track))
     if (track === 'main' || main === 0) return limitMs
     return Math.min(limitMs, main / MAIN_SHARE - this.sharedMs)
   }
@@ -116,9 +122,9 @@ export class TimeShares {
     return TURN_SHARE * this.durationMs < LARGE_CASE_MS
   }
 
-  private get owedToWalkMs(): number {
+  private computeOwedMs(track: keyof typeof FIXED_SHARES): number {
     const totalMs = Object.values(this.testedMs).reduce((sum, one) => sum + one)
-    return WALK_SHARE * totalMs - this.testedMs.walk
+    return FIXED_SHARES[track] * totalMs - this.testedMs[track]
   }
 
   /** The testing time that the tracks have shared so far. */

@@ -27,6 +27,8 @@ export interface AsyncClusterOptions {
    * log of an autocommit statement, if it has one. Only these logs then lag.
    */
   groupLeader?: (sql: string) => number | undefined
+  /** Delays a client's statement, as a paused node does. Resolves to the SQL to execute instead. */
+  hold?: (sql: string, origin: number) => Promise<string>
   /** May throw an EngineError before a statement is executed. That aborts an open transaction. */
   before?: (sql: string, origin: number) => void
   /** May throw an EngineError after a statement was executed. */
@@ -126,7 +128,8 @@ export async function startAsyncCluster(options: AsyncClusterOptions) {
       }
     }
     return {
-      execute: async (sql, parameters) => {
+      execute: async (sent, parameters) => {
+        const sql = options.hold ? await options.hold(sent, origin) : sent
         await admit(sql)
         const result = await execute(sql, parameters)
         options.after?.(sql)

@@ -54,14 +54,21 @@ export const LISTS = buildCase(
 /** The names that the case files of 0.2 have. */
 const SCRIPTS = { scripts: 'sequence alter-table bulk-writes merge view enum' }
 
-/** One writer continues until the faults are over. `faults` are the arguments of the client that injects them. */
-export function buildFaultCase(faults: { schedule: string } | { series: string }): string {
+/** The writers continue until the faults are over. `faults` are the arguments of the client that injects them. */
+export function buildFaultCase(
+  faults: { schedule: string } | { series: string },
+  writerCount = 1,
+): string {
   return buildCase(
     buildBurstTables({ hasKeys: false }),
     [
       ['f1', 'faults', { ...faults, before: 3, between: 2 }],
       ...('series' in faults ? [['ddl', 'schema-writer', SCRIPTS] as const] : []),
-      ['s1', 'burst-writer', { number: 2 }],
+      // Writers with these numbers send simple queries.
+      ...Array.from(
+        { length: writerCount },
+        (_, at): Client => [`s${at + 1}`, 'burst-writer', { number: 2 + 4 * at }],
+      ),
     ],
     BURST_READER,
   )

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { parseCase } from '../../src/cases/case-file.js'
 import type { Plan } from '../../src/core/plan.js'
@@ -41,6 +42,10 @@ async function openCluster(compactionAfter = 30) {
   const log = join(newPlace().folder, 'commands')
   const commands = {
     ...buildCommands(cluster.hosts, log),
+    pause: `echo pause {node} >> '${log}'`,
+    continue: `echo continue {node} >> '${log}'`,
+    verify: { kill: 'true', pause: `test -e '${log}.held'` },
+    verifyWithin: { pause: 600_000 },
     compactionAfter,
     takeoverWithin: 1_000,
     restartWithin: 600_000,
@@ -74,6 +79,7 @@ async function openCluster(compactionAfter = 30) {
     run,
     incidents,
     listCommands,
+    confirmPause: () => writeFileSync(`${log}.held`, ''),
     isAway: () => listCommands().at(-1) === 'kill n3',
   }
 }
@@ -143,6 +149,46 @@ test('a series passes on a healthy cluster, and stops at the first bug', async (
   expect(listCommands().length).toBeLessThan(3)
 })
 
+test('a short round can strike one node twice, and the nodes are compared in between', async () => {
+  const { run, options, listCommands } = await openCluster()
+  expect(await run(buildSeries('kill-follower+twice kill-leader+short'))).toEqual([])
+  expect(listCommands().join()).toBe('kill n3,start n3,kill n3,start n3,kill n1,start n1')
+
+  // The second recovery of n3 goes wrong.
+  options.rewrite = (sql, node) =>
+    node === 2 && listCommands().length > 3 && /^INSERT INTO \S*plain/.test(sql)
+      ? sql.replace('plain', 'keyed')
+      : sql
+  const found = await run(buildSeries('kill-follower+twice kill-follower+long kill-all'), {
+    isLagWaitShort: true,
+  })
+  expect(found.find(({ code }) => code === 'nodes-diverge')?.facts?.round).toMatch(
+    /^round (?:1 \(kill n3, kill n3\)|2 \(kill n3\))$/,
+  )
+  expect(listCommands()).not.toContain('kill n1')
+})
+
+test.each([
+  ['executes', []],
+  ['discards', ['lost-write']],
+])('a paused leader that %s the writes that it acknowledges late', async (behavior, codes) => {
+  const { run, options, listCommands, confirmPause } = await openCluster()
+  const isPaused = () => listCommands().at(-1) === 'pause n1'
+  let held = 0
+  options.hold = async (sql, origin) => {
+    if (origin !== 0 || !isPaused() || !/^INSERT INTO \S*plain(?!.*NULL)/.test(sql)) return sql
+    held += 1
+    // Two of the six writers are on the leader, and one of them keeps its connection.
+    if (held === 2) confirmPause()
+    while (isPaused()) await pause(10)
+    return behavior === 'executes' ? sql : sql.replace('plain', 'keyed')
+  }
+  const found = await run(parse(buildFaultCase({ schedule: 'pause-leader' }, 6)))
+  expect(found.map(({ code }) => code)).toEqual(
+    codes.length > 0 ? expect.arrayContaining(codes) : [],
+  )
+})
+
 test("fill-log adds only the writes that the case's own fall short of", async () => {
   const { run, options } = await openCluster()
   let fillers = 0
@@ -164,6 +210,7 @@ test('a node that keeps rejecting writes is a stall, although the others accept 
   }
   const [stall] = await run(buildSeries('kill-follower'))
   expect(stall?.code).toBe('writes-not-resumed')
+  expect(stall?.facts?.round).toBe('round 1 (kill n3)')
   expect(stall?.subject).toContain('a new connection to n2 could not write: 55000 still forwarding')
 })
 
@@ -186,7 +233,7 @@ test('check runs the cases with faults only if it is asked to', async () => {
     expect(await run(command, 0)).toContain('left out 1 case with faults')
   expect(project.read('commands')).toBe('')
   await run('check faults --faults kill-follower --reduce-budget 1s', 1)
-  // The case has two kills. No rerun starts once the budget is spent, and every node is started again.
+  // The case has three kills. No rerun starts once the budget is spent, and every node is started again.
   const commands = project.read('commands')
   expect(commands.match(/^kill/gm)?.length).toBeLessThanOrEqual(4)
   expect(commands).toMatch(/^(?:kill (n\d)\nstart \1\n)+$/)

@@ -19,7 +19,7 @@ import { faults } from './faults.js'
 import { pinnedWriter } from './pinned-writer.js'
 import type { FaultSchedule, WritesBetween } from './routines.js'
 import { findSchedule, SCHEDULES } from './schedules.js'
-import { drawSeries } from './series/rounds.js'
+import { drawLeaderSeries, drawSeries, isShortLeaderFault } from './series/rounds.js'
 import { schemaWriter } from './series/schema-writer.js'
 import { generateSeriesClients } from './series/series-clients.js'
 
@@ -28,6 +28,7 @@ type Writers = readonly [Workload, WritesBetween]
 const BURSTS: Writers = [writeBursts, { before: 200, between: 20 }]
 const BRIEF_BURSTS: Writers = [writeBursts, { before: 40, between: 10 }]
 const SERIES_WRITES: WritesBetween = { before: 40, between: 20 }
+const LEADER_SERIES_WRITES: WritesBetween = { before: 20, between: 12 }
 
 /** These restart at most one node, and wait for no timeout. */
 const BRIEF_SCHEDULES: readonly string[] = [
@@ -48,6 +49,8 @@ const WRITERS: readonly Writers[] = [
   [ducklakeWriters, { before: 6, between: 3 }],
 ]
 
+const GROWING = growWithIndex((context, scale) => generatePlans(context, scale <= 0.5))
+
 /** Runs the clients of other workloads while nodes or connections fail. */
 export const failover = defineWorkload({
   name: 'failover',
@@ -56,12 +59,50 @@ export const failover = defineWorkload({
   features: Object.keys(SCHEDULES),
   programs: [faults, pinnedWriter, schemaWriter],
   isShownOnce: true,
-  ...growWithIndex((context, scale) =>
-    generatePlans(context, scale <= 0.5 && context.faults === undefined),
-  ),
+  ...GROWING,
+  planAt: (context, turn) =>
+    context.faults
+      ? generateInTurn(listTurns(context), turn.index)
+      : (GROWING.planAt?.(context, turn) ?? GROWING.plan(context)),
 })
 
-function generatePlans(context: WorkloadContext, isBrief: boolean): fc.Arbitrary<Plan> {
+/** For a run whose sequential cases have every scenario. It starts with what they lack: many faults of the leader under load, and the other scenarios. */
+export const failoverFromLeaderSeries: Workload = {
+  ...failover,
+  planAt: (context, { index }) => generateInTurn(listTurns(context).toReversed(), index),
+}
+
+interface Turn {
+  readonly generate: () => fc.Arbitrary<Plan>
+  /** A user's upgrade command may work only once. */
+  readonly isOnce?: boolean
+}
+
+function generateInTurn(turns: readonly Turn[], index: number): fc.Arbitrary<Plan> {
+  const repeated = turns.filter(({ isOnce }) => !isOnce)
+  const later = repeated.length > 0 ? repeated : turns
+  const turn = turns[index] ?? (later[(index - turns.length) % later.length] as Turn)
+  return turn.generate()
+}
+
+/** Lists a series of all named scenarios, those that cannot be a part of it, and a series of leader faults. */
+function listTurns(context: WorkloadContext): readonly Turn[] {
+  const names = listScenarios(context)
+  const [repeatable, ofLeader] = [names.filter(isRepeatable), names.filter(isShortLeaderFault)]
+  return [
+    ...(repeatable.length > 0 ? [{ generate: () => generateSeries(repeatable, context) }] : []),
+    ...names
+      .filter((name) => !isRepeatable(name))
+      .map((name) => ({
+        generate: () => generateSingleFault([name], context),
+        isOnce: name === 'rolling-upgrade' && !context.ownsNodes,
+      })),
+    ...(ofLeader.length > 0 ? [{ generate: () => generateLeaderSeries(ofLeader, context) }] : []),
+  ]
+}
+
+/** Returns the scenarios that the user named, or else those that fit the target. Throws UsageError. */
+function listScenarios(context: WorkloadContext): readonly string[] {
   const { faults: asked, nodeActions, nodeCount, ownsNodes } = context
   const possible = Object.entries<FaultSchedule>(SCHEDULES).filter(([, { needs }]) =>
     needs.every((action) => nodeActions?.has(action)),
@@ -77,8 +118,15 @@ function generatePlans(context: WorkloadContext, isBrief: boolean): fc.Arbitrary
   const fitting = possible.flatMap(([name, { needsFollower, isOptIn }]) =>
     (needsFollower && nodeCount === 1) || (isOptIn && !ownsNodes) ? [] : name,
   )
-  const schedules = asked ?? fitting.filter((name) => !isBrief || BRIEF_SCHEDULES.includes(name))
-  const repeatable = asked?.filter(isRepeatable) ?? []
+  return asked ?? fitting
+}
+
+function generatePlans(context: WorkloadContext, isSmall: boolean): fc.Arbitrary<Plan> {
+  const isBrief = isSmall && context.faults === undefined
+  const schedules = listScenarios(context).filter(
+    (name) => !isBrief || BRIEF_SCHEDULES.includes(name),
+  )
+  const repeatable = context.faults?.filter(isRepeatable) ?? []
   if (repeatable.length === 0) return generateSingleFault(schedules, context, isBrief)
   return fc
     .constantFrom(...schedules)
@@ -90,9 +138,23 @@ function generatePlans(context: WorkloadContext, isBrief: boolean): fc.Arbitrary
 }
 
 function generateSeries(names: readonly string[], context: WorkloadContext): fc.Arbitrary<Plan> {
-  return fc.tuple(generateSeriesClients(context), fc.integer()).map(([plan, seed]) => {
-    const series = drawSeries(names, context, diceOf(seed))
-    return addFaultInjectionClient(plan, { series, ...SERIES_WRITES }, names)
+  return fc
+    .tuple(generateSeriesClients(context, { hasLake: true }), fc.integer())
+    .map(([plan, seed]) => {
+      const series = drawSeries(names, context, diceOf(seed))
+      return addFaultInjectionClient(plan, { series, ...SERIES_WRITES }, names)
+    })
+}
+
+/** A DuckLake commit takes longer than a short round. */
+function generateLeaderSeries(
+  names: readonly string[],
+  context: WorkloadContext,
+): fc.Arbitrary<Plan> {
+  const clients = generateSeriesClients(context, { hasLake: false })
+  return fc.tuple(clients, fc.integer()).map(([plan, seed]) => {
+    const series = drawLeaderSeries(names, diceOf(seed))
+    return addFaultInjectionClient(plan, { series, ...LEADER_SERIES_WRITES }, names)
   })
 }
 

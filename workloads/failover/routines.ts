@@ -23,6 +23,9 @@ export interface ScheduleCall extends WritesBetween {
   readonly pin: Pin
   /** Runs between a fault and its repair. Returns false if it fails. */
   readonly duringOutage?: (outage: Outage) => ClientRoutine<boolean>
+  readonly onRepaired?: () => void
+  /** The node to strike, whatever its role is now. */
+  readonly node?: string
 }
 
 export interface Outage {
@@ -63,7 +66,7 @@ export function* applyNodeAction(action: NodeAction, node: string): ClientRoutin
   return isDone(yield { kind: 'act', action, node })
 }
 
-/** An unresponsive node keeps its clients waiting, so their connections are cut once there is a new leader. Those of other nodes stay open. */
+/** An unresponsive node keeps its clients waiting, so their connections are cut once there is a new leader. Some wait out a pause. */
 export function* waitForTakeover(before: string, between: number): ClientRoutine<boolean> {
   yield* pollUntil('takeover', POLL_MS, function* () {
     const leader = findLeaderName(yield* listNodes())
@@ -74,9 +77,10 @@ export function* waitForTakeover(before: string, between: number): ClientRoutine
 }
 
 /** Undoes all faults. Returns false if the cluster does not recover. */
-export function* repairCluster(between: number): ClientRoutine<boolean> {
-  const isHealthy = isDone(yield { kind: 'repair' })
-  return (yield* waitForWrites(between)) && isHealthy
+export function* repairCluster(between: number, onRepaired?: () => void): ClientRoutine<boolean> {
+  if (!isDone(yield { kind: 'repair' })) return false
+  onRepaired?.()
+  return yield* waitForWrites(between)
 }
 
 export function* listNodes(): ClientRoutine<readonly NodeInCluster[]> {

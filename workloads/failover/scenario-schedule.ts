@@ -42,20 +42,23 @@ export function scheduleScenario(name: string): FaultSchedule {
 /** Returns false if a command fails or the cluster does not recover. */
 export function* injectAndRepair(
   fault: NodeFault,
-  { between, duringOutage }: ScheduleCall,
+  { between, duringOutage, onRepaired, node = fault.node }: ScheduleCall,
 ): ClientRoutine<boolean> {
   const nodes = yield* listNodes()
   const names = nodes.map(({ name }) => name)
+  const leader = findLeaderName(nodes)
   // If no node fits, the action fails and reports that.
-  const [first = fault.node, ...others] = chooseNodes(fault.node, names, findLeaderName(nodes))
+  const [first = node, ...others] = chooseNodes(node, names, leader)
   const chosen = [first, ...others]
   const isRestart = fault.action === 'drain' || fault.action === 'upgrade'
   yield { kind: 'until', writes: 'sent', count: 1 }
   let isServing: boolean | undefined
   for (const [at, action] of listNeededActions(fault).entries()) {
+    // If no other node has taken over, a wipe could destroy the only current copy.
+    if (isServing === false) break
     for (const name of chosen) if (!(yield* applyNodeAction(action, name))) return false
     if (at > 0 || isRestart) continue
-    if (fault.node === 'leader') isServing = yield* waitForTakeover(first, between)
+    if (node === 'leader' || node === leader) isServing = yield* waitForTakeover(first, between)
     // The config file may list only some of the nodes, so a follower always counts as a minority before a wipe.
     else if (chosen.length * 2 < names.length || fault.action === 'rebuild')
       isServing = yield* waitForWrites(between)
@@ -63,5 +66,5 @@ export function* injectAndRepair(
   const isIntact =
     isServing !== false &&
     (!duringOutage || (yield* duringOutage({ nodes: chosen, isServing: isServing === true })))
-  return (yield* repairCluster(between)) && isIntact
+  return (yield* repairCluster(between, onRepaired)) && isIntact
 }

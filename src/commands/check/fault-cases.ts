@@ -5,6 +5,7 @@ import { UsageError } from '../../core/errors.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { listFaultActions, type Target } from '../../core/target.js'
 import type { Workload, WorkloadContext } from '../../core/workload.js'
+import { findCarrier } from '../../generate/faults/fault-list.js'
 import { attachesLake } from '../../generate/faults/lake-faults.js'
 import { isRepeatable, resolveScenario, STEP_SCENARIOS } from '../../generate/faults/scenarios.js'
 import { acceptsFaultSteps, withFaults } from '../../generate/faults/with-faults.js'
@@ -53,6 +54,7 @@ export function generateFaultCases(
   const fits = ({ requires }: Workload): boolean => requires.every(context.supports)
   const sequential = workloads.filter((one) => acceptsFaultSteps(one) && fits(addFaults(one, [])))
   const recipes = [
+    ...(sequential.includes(typedMutations) ? carryBasics(names) : []),
     ...pairWithWorkloads(
       names.filter((name) => STEP_SCENARIOS.has(name)),
       sequential,
@@ -65,13 +67,13 @@ export function generateFaultCases(
       `none of the suite's workloads can use the fault "${unused}"`,
       'record it with failover and a sequential workload, such as typed-mutations',
     )
-  return recipes.map(({ workload, faults }, at) => {
+  return recipes.map(({ workload, faults, label, basicAt = 0 }, at) => {
     const id = { workload: workload.name, seed: seed.toString(), index: FIRST_INDEX + at }
     const own = { ...context, faults }
     const plan =
-      workload.list?.(own).basics[0] ??
+      workload.list?.(own).basics.at(basicAt) ??
       planOf(workload, own, caseSeed(seed, workload.name, id.index))
-    const name = `${FAULTS_FOLDER}/${workload.name}-${faults.length > 1 ? 'series' : faults[0]}`
+    const name = `${FAULTS_FOLDER}/${workload.name}-${label ?? (faults.length > 1 ? 'series' : faults[0])}`
     return { name, id, faults, plan: dropSessionsAtFaults(plan) }
   })
 }
@@ -79,13 +81,24 @@ export function generateFaultCases(
 interface Recipe {
   readonly workload: Workload
   readonly faults: readonly string[]
+  /** Ends the case's name. Default: its scenario. */
+  readonly label?: string
+  /** Which of the workload's basic cases it is. Default: the first. */
+  readonly basicAt?: number
+}
+
+function carryBasics(names: readonly string[]): readonly Recipe[] {
+  const carrier = findCarrier(names)
+  return carrier
+    ? [{ workload: addFaults(typedMutations, [carrier]), faults: [carrier], label: 'basics' }]
+    : []
 }
 
 function addFaults(workload: Workload, names: readonly string[]): Workload {
   return withFaults(workload, { names, listLasting: listLastingObjects })
 }
 
-/** Uses each scenario and each main workload at least once. The basics of `typed-mutations` go through every scenario. */
+/** Uses each scenario and each main workload at least once. The lasting objects of `typed-mutations`, which are its last basic case, go through every scenario. */
 function pairWithWorkloads(names: readonly string[], all: readonly Workload[]): readonly Recipe[] {
   const main = all.filter(({ name }) => MAIN_WORKLOADS.includes(name))
   const workloads = main.length > 0 ? main : all
@@ -97,8 +110,9 @@ function pairWithWorkloads(names: readonly string[], all: readonly Workload[]): 
     const own = names.filter(
       (_, index) => workload === typedMutations || index === at % names.length,
     )
+    const basicAt = workload === typedMutations ? -1 : 0
     return workload
-      ? own.map((name) => ({ workload: addFaults(workload, [name]), faults: [name] }))
+      ? own.map((name) => ({ workload: addFaults(workload, [name]), faults: [name], basicAt }))
       : []
   }).flat()
 }

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { attachStorm } from '../../../workloads/attach-storm/attach-storm.js'
 import { corpusWorkload } from '../../../workloads/corpus/corpus.js'
+import { failover, failoverFromLeaderSeries } from '../../../workloads/failover/failover.js'
 import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
 import { listLastingObjects } from '../../../workloads/typed-mutations/list/lasting-objects.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
@@ -170,7 +171,9 @@ function applyFaults(
   // Before 0.3, only `failover` got the faults of a default run, and resuming one must not add any.
   if (isDefaultRun(workloads) && /^0\.[12]\./.test(resumed?.started.tool ?? '')) return workloads
   if (isDefaultRun(workloads))
-    return workloads.map((one) => (one === typedMutations ? carryMainLists(faults) : one))
+    return workloads.map((one) =>
+      one === typedMutations ? carryMainLists(faults) : startWithLeaderSeries(one),
+    )
   const hasFailover = workloads.some(injectsOwnFaults)
   if (!hasFailover && !workloads.some(acceptsFaultSteps))
     throw new UsageError(
@@ -178,11 +181,16 @@ function applyFaults(
       'name failover or a workload such as typed-mutations, or omit --faults',
     )
   const names = hasFailover ? faults.filter((name) => STEP_SCENARIOS.has(name)) : faults
+  if (names.length === 0 || !workloads.some(acceptsFaultSteps)) return workloads
   return workloads.map((one) =>
-    names.length > 0 && acceptsFaultSteps(one)
+    acceptsFaultSteps(one)
       ? withFaults(one, { names, listLasting: listLastingObjects })
-      : one,
+      : startWithLeaderSeries(one),
   )
+}
+
+function startWithLeaderSeries(workload: Workload): Workload {
+  return workload === failover ? failoverFromLeaderSeries : workload
 }
 
 /** Faults are slow, so the same cases carry the combinations of two workloads. The usual basics follow them. */
@@ -199,6 +207,7 @@ function carryMainLists(faults: readonly string[]): Workload {
       return {
         ...usual,
         basics: [...faulty.basics, ...usual.basics],
+        drawLonger: faulty.drawLonger,
         listRest: (seed) => takeInTurn([faulty.listRest(seed), usual.listRest(seed)]),
       }
     },

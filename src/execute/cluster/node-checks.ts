@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Note } from '../../core/client.js'
+import { isSuccess } from '../../core/outcome.js'
 import type { ClientSpec } from '../../core/plan.js'
 import type { NodeState, StateOptions } from '../../core/state.js'
 import type { Limits } from '../../core/target.js'
@@ -35,6 +36,18 @@ export class NodeChecks {
   async moveWriter(name: string): Promise<void> {
     const { sessions, options } = this
     if (sessions.isWriter(name) && sessions.get(name)) await sessions.reopen(name, options.limits)
+  }
+
+  /** Does nothing unless the writers are spread, because they are on the leader otherwise. */
+  async moveWriterToLeader(name: string, leader: string | undefined): Promise<void> {
+    const { sessions } = this
+    const address = leader && sessions.target.control?.addressOf(leader)
+    const isWritable = listWriteAddresses(sessions.target).includes(address ?? '')
+    const isMovable = sessions.spreadsWriters && sessions.isWriter(name) && sessions.get(name)
+    if (!isWritable || !isMovable || sessions.nodeOf(name) === leader) return
+    await sessions.close(name)
+    if (!isSuccess(await sessions.attempt(name, () => undefined, address)))
+      await sessions.open(name)
   }
 
   get isReplicated(): boolean {

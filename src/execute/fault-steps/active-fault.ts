@@ -6,6 +6,7 @@ import type { Limits, Relocation, RelocationRequest } from '../../core/target.js
 import { describeFailure, describeNewConnections } from '../cluster/probe-connection.js'
 import { NodeFaults } from '../node-faults.js'
 import type { OpenSessions } from '../open-sessions.js'
+import { getClusterFacts } from './choose-nodes.js'
 
 /** How long a case waits for a node that accepts writes, unless `takeoverWithin` or `resumeWithin` allows more. */
 const WRITES_WITHIN_MS = 120_000
@@ -71,6 +72,8 @@ export class ActiveFault {
     await beforeRecovery?.()
     await this.repair()
     const away = this.record.failure?.code === 'no-recovery' ? this.addresses : []
+    const { nodes } = getClusterFacts(this.sessions.target)
+    if (away.length > 0 && nodes.every((address) => away.includes(address))) return undefined
     return this.awaitWrites({ away, preferred }, 'writes-not-resumed')
   }
 

@@ -4,28 +4,33 @@ import { type FamilyList, splitEvenly } from '../combinations/case-list.js'
 import { cross, type Family } from '../combinations/combination.js'
 import { diceOf } from '../dice.js'
 import { shuffle } from '../swarm.js'
+import type { Carried } from './cargo.js'
 import { filterBasics, listCarried, removeRepeats } from './choose-carried.js'
 import { insertFaults } from './insert-faults.js'
-import { buildListedFaultPlan, type ScenarioPair } from './listed-fault-plan.js'
+import { buildListedFaultPlan } from './listed-fault-plan.js'
 import { spreadPositions } from './positions.js'
-import { isRepeatable, resolveScenario } from './scenarios.js'
+import { isRepeatable, resolveScenario, SERIES_FAULTS } from './scenarios.js'
+import { insertWalkFaults } from './walk-faults.js'
+
+/** The first of these that the user has named carries the basics. A rebuild copies every kind of object. */
+const REBUILDS: readonly string[] = ['rebuild-follower', 'rebuild-leader']
 
 /**
- * Each of these is paired with the next. A rebuild follows an outage, because it copies whatever
- * came before it. Two faults of the leader in a row let a former leader return.
+ * Each case takes the next three. Its first outage is long, and a second fault of the leader lets a
+ * former leader return.
  */
-const PAIR_ORDER: readonly string[] = [
+const SERIES_ORDER: readonly string[] = [
   'kill-follower',
-  'rebuild-follower',
   'pause-leader',
   'kill-leader',
   'rebuild-leader',
   'kill-all',
   'isolate-leader',
-  'rolling-restart',
   'pause-follower',
+  'rolling-restart',
   'kill-majority',
   'isolate-follower',
+  'rebuild-follower',
 ]
 
 const REST_PER_CASE = 200
@@ -37,32 +42,55 @@ export interface FaultListOptions {
   readonly lasting: readonly Family[]
 }
 
-/** Sends the combinations of some lists through faults. Each basic case carries all of their basics. */
+/**
+ * Sends the combinations of some lists through faults. The first case carries all of their basics
+ * through one rebuild. The other repeatable scenarios get only the lasting objects, so that they are short.
+ */
 export function buildFaultList(lists: readonly CaseList[], options: FaultListOptions): CaseList {
   const { names, context } = options
   const chosen = lists.flatMap((list) => (hasFamilies(list) ? list.chosen : []))
   if (chosen.length === 0) return interruptCases(lists, options)
   const lasting = listCarried(options.lasting, context)
-  const basics = removeRepeats([...listCarried(filterBasics(chosen), context), ...lasting]).map(
-    (one) => ({ ...one, isBasic: true }),
-  )
+  const markBasic = (some: readonly Carried[]): readonly Carried[] =>
+    removeRepeats(some).map((one) => ({ ...one, isBasic: true }))
+  const basics = markBasic([...listCarried(filterBasics(chosen), context), ...lasting])
+  const carry = (carried: readonly Carried[], scenarios: readonly string[]): Plan =>
+    buildListedFaultPlan({ carried, open: basics }, scenarios, context)
   return {
-    basics: listBasicPairs(names).map((pair) => buildListedFaultPlan(basics, pair, context)),
+    basics: [
+      ...listCarrier(names).map((scenarios) => carry(basics, scenarios)),
+      ...listSeries(names).map((scenarios) => carry(markBasic(lasting), scenarios)),
+      ...listSingles(names).map((scenarios) => carry(basics, scenarios)),
+    ],
     unsupported: [],
+    drawLonger: interruptWalks(lists, options),
     listRest: (seed) => {
       const dice = diceOf(seed)
       const pairs = shuffle(dice, listAllPairs(names))
       const families = chosen.map(({ family }) => family)
       return splitEvenly(shuffle(dice, listCarried(families, context)), REST_PER_CASE).map(
-        (some, at) => () =>
-          buildListedFaultPlan(
-            removeRepeats([...lasting, ...some]),
-            pairs[at % pairs.length] as ScenarioPair,
+        (some, at) => () => {
+          const carried = removeRepeats([...lasting, ...some])
+          return buildListedFaultPlan(
+            { carried, open: carried },
+            pairs[at % pairs.length] ?? [],
             context,
-          ),
+          )
+        },
       )
     },
   }
+}
+
+/** A walk meets the scenario that carries the basics. Two rebuilds of a follower strike the same node. */
+function interruptWalks(
+  lists: readonly CaseList[],
+  { names, context }: FaultListOptions,
+): CaseList['drawLonger'] {
+  const draw = lists.find(({ drawLonger }) => drawLonger)?.drawLonger
+  const carrier = findCarrier(names)
+  if (!draw || !carrier) return undefined
+  return (seed) => insertWalkFaults(draw(seed), resolveScenario(carrier, context), diceOf(~seed))
 }
 
 function hasFamilies(list: CaseList): list is FamilyList {
@@ -74,35 +102,54 @@ function interruptCases(
   lists: readonly CaseList[],
   { names, context }: FaultListOptions,
 ): CaseList {
-  const interrupt = (plan: Plan, pair: ScenarioPair): Plan => {
-    const faults = pair.flatMap((name) => (name ? resolveScenario(name, context) : []))
+  const interrupt = (plan: Plan, scenarios: readonly string[]): Plan => {
+    const faults = scenarios.flatMap((name) => resolveScenario(name, context))
     return insertFaults(plan, faults, spreadPositions(plan, faults.length))
   }
   const plans = lists.flatMap(({ basics }) => basics).filter(({ clients }) => !clients)
   return {
-    basics: cross(listBasicPairs(names), plans).map(([pair, plan]) => interrupt(plan, pair)),
+    basics: cross([...listCarrier(names), ...listSingles(names)], plans).map(([scenarios, plan]) =>
+      interrupt(plan, scenarios),
+    ),
     unsupported: [],
-    listRest: () => [],
+    listRest: () =>
+      cross(plans, listSeries(names)).map(
+        ([plan, scenarios]) =>
+          () =>
+            interrupt(plan, scenarios),
+      ),
   }
 }
 
-/** Each repeatable scenario is the first of one pair, and the second of another. The earliest pairs share none. */
-function listBasicPairs(names: readonly string[]): readonly ScenarioPair[] {
-  const pairs = PAIR_ORDER.filter((name) => names.includes(name)).map(
-    (name, at, all): ScenarioPair => [name, all[(at + 1) % all.length]],
-  )
-  return [
-    ...pairs.filter((_, at) => at % 2 === 0),
-    ...listSingles(names),
-    ...pairs.filter((_, at) => at % 2 === 1),
-  ]
+/** The scenarios of each case. */
+type Cases = readonly (readonly string[])[]
+
+/** Returns the repeatable scenario that all basics go through. */
+export function findCarrier(names: readonly string[]): string | undefined {
+  return [...REBUILDS, ...SERIES_ORDER].find((name) => names.includes(name))
 }
 
-function listAllPairs(names: readonly string[]): readonly ScenarioPair[] {
+function listCarrier(names: readonly string[]): Cases {
+  const carrier = findCarrier(names)
+  return carrier ? [[carrier]] : []
+}
+
+/** Has each repeatable scenario, and starts again from the first to fill the last case. */
+function listSeries(names: readonly string[]): Cases {
+  const all = SERIES_ORDER.filter((name) => names.includes(name))
+  return Array.from({ length: Math.ceil(all.length / SERIES_FAULTS) }, (_, at) =>
+    Array.from(
+      { length: SERIES_FAULTS },
+      (_, place) => all[(at * SERIES_FAULTS + place) % all.length] as string,
+    ),
+  )
+}
+
+function listAllPairs(names: readonly string[]): Cases {
   const repeatable = names.filter(isRepeatable)
   return [...cross(repeatable, repeatable), ...listSingles(names)]
 }
 
-function listSingles(names: readonly string[]): readonly ScenarioPair[] {
+function listSingles(names: readonly string[]): Cases {
   return names.filter((name) => !isRepeatable(name)).map((name) => [name])
 }

@@ -14,11 +14,8 @@ import {
   openTemporaryObjects,
   openTransactions,
 } from './open-across.js'
-import { resolveScenario } from './scenarios.js'
+import { isRepeatable, resolveScenario } from './scenarios.js'
 import { readSql } from './split-script.js'
-
-/** Two repeatable scenarios, or one of the others. */
-export type ScenarioPair = readonly [first: string, second?: string]
 
 /** After each fault, every shared table gets this many of its combinations again. The first are the most common writes. */
 const SHARED_WRITES = 3
@@ -27,14 +24,21 @@ const RECOVER = buildFaultSteps({ action: 'recover' })
 const USE_RECOVERED = buildFaultSteps({ action: 'use-recovered' })
 const FILL_LOG = buildFaultSteps({ action: 'fill-log' })
 
-/** Builds a case that carries these combinations through the scenarios. */
+export interface Load {
+  readonly carried: readonly Carried[]
+  /** Supplies the transactions and temporary objects that are open at each fault. */
+  readonly open: readonly Carried[]
+}
+
+/** Builds a case that carries these combinations through some repeatable scenarios, or through one of the others. */
 export function buildListedFaultPlan(
-  all: readonly Carried[],
-  [first, second]: ScenarioPair,
+  load: Load,
+  scenarios: readonly string[],
   context: WorkloadContext,
 ): Plan {
-  const route = new Route(all, context)
-  const steps = second ? route.crossTwo(first, second) : route.crossOne(first)
+  const route = new Route(load, context)
+  const [first = ''] = scenarios
+  const steps = isRepeatable(first) ? route.crossSeries(scenarios) : route.crossOne(first)
   const { setup, reads } = route.cargo.shareTables()
   return toPlan([...setup, ...steps, ...reads])
 }
@@ -47,38 +51,48 @@ class Route {
   private turn = 0
 
   constructor(
-    private readonly all: readonly Carried[],
+    private readonly load: Load,
     private readonly context: WorkloadContext,
   ) {
-    const byTable = groupBy(all, ({ write }) => write(0)?.shared?.table.name)
+    const byTable = groupBy(load.carried, ({ write }) => write(0)?.shared?.table.name)
     this.sharedWrites = [...byTable].flatMap(([table, same]) =>
       table === undefined ? [] : same.slice(0, SHARED_WRITES),
     )
     // The locks of a schema change could block goldeneye's own reads.
     const mayAlter = context.supports('optimistic-writes')
-    this.transactions = all.filter(
+    this.transactions = load.open.filter(
       (one) => hasLongTransaction(one) && (mayAlter || one.write(0)?.shared),
     )
   }
 
-  /** The first fault splits the combinations, and outlasts the compaction of the log. The second strikes what has recovered. */
-  crossTwo(first: string, second: string): readonly Step[] {
-    const both = `${first} and ${second}`
-    const { before, during, after, writes, checks } = this.cargo.split(this.all, `across ${first}`)
+  /** The first fault splits the combinations, and outlasts the compaction of the log. The others are short, and strike what has recovered. */
+  crossSeries([first = '', ...later]: readonly string[]): readonly Step[] {
+    const name = later.length > 0 ? `${first} as fault 1` : first
+    const { before, during, after, writes, checks } = this.cargo.split(
+      this.load.carried,
+      `across ${name}`,
+    )
+    const strikeAgain = (scenario: string, at: number): readonly Step[] => {
+      const own = `${scenario} as fault ${at + 2}`
+      return [
+        // A rebuild would erase a difference.
+        ...RECOVER,
+        ...this.strike(scenario, own, this.writeShared(`during ${own}`)),
+        ...this.useNodes(own, { peer: writes, recovered: checks }),
+      ]
+    }
     return [
       ...before,
-      ...this.strike(first, first, [...during, ...FILL_LOG]),
-      ...this.useNodes(first, { peer: writes, recovered: after }),
-      // A rebuild would erase a difference.
-      ...RECOVER,
-      ...this.strike(second, both, this.writeShared(`during ${both}`)),
-      ...this.useNodes(both, { peer: writes, recovered: [...checks, ...writes] }),
+      ...this.strike(first, name, [...during, ...FILL_LOG]),
+      ...this.useNodes(name, { peer: writes, recovered: after }),
+      ...later.flatMap(strikeAgain),
+      ...writes,
     ]
   }
 
   /** Such a scenario keeps no node away, so all changes precede it. */
   crossOne(name: string): readonly Step[] {
-    const { before, during, after, writes } = this.cargo.split(this.all, `across ${name}`)
+    const { before, during, after, writes } = this.cargo.split(this.load.carried, `across ${name}`)
     return [
       ...before,
       ...during,
@@ -109,7 +123,7 @@ class Route {
 
   private openWork(place: string): OpenWork {
     return joinWork([
-      openTemporaryObjects(this.cargo, this.all, place),
+      openTemporaryObjects(this.cargo, this.load.open, place),
       openTransactions(this.cargo, this.transactions, { turn: this.turn++, place }),
     ])
   }

@@ -39,7 +39,7 @@ export function spreadPositions(plan: Plan, count: number): FaultPositions {
 }
 
 /** The positions at which no transaction is open. */
-function listIdlePositions({ steps }: Plan): readonly number[] {
+export function listIdlePositions({ steps }: Plan): readonly number[] {
   const tracker = new PlanTracker()
   const positions = [0]
   for (const [index, step] of steps.entries()) {

@@ -35,6 +35,9 @@ export const STEP_SCENARIOS: ReadonlyMap<string, Scenario> = new Map<string, Sce
   ['storage-outage', () => [{ action: 'storage-outage' }]],
 ])
 
+/** The faults of a sequential case. On three nodes, three faults of the leader bring a former leader back. */
+export const SERIES_FAULTS = 3
+
 const REPEATABLE_ACTIONS: readonly Fault['action'][] = [
   'kill',
   'drain',

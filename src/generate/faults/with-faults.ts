@@ -14,7 +14,7 @@ import { buildFaultList } from './fault-list.js'
 import { type AroundFault, insertFaults } from './insert-faults.js'
 import { attachesLake, insertLakeFaults } from './lake-faults.js'
 import { drawPositions } from './positions.js'
-import { isRepeatable, resolveScenario } from './scenarios.js'
+import { isRepeatable, resolveScenario, SERIES_FAULTS } from './scenarios.js'
 
 /** Whether a workload's plans run one step at a time, with one login. */
 export function acceptsFaultSteps({ programs = [], requires }: Workload): boolean {
@@ -25,9 +25,6 @@ export function acceptsFaultSteps({ programs = [], requires }: Workload): boolea
 function isAttach(capability: Capability): boolean {
   return capability === 'attach-memory' || capability === 'attach-file'
 }
-
-/** On three nodes, three faults of the leader bring a former leader back. */
-const SERIES_FAULTS = 3
 
 /** Continues a series. In one of three, the first outage outlasts the compaction of the log. */
 function drawSeries(
@@ -48,7 +45,7 @@ export interface FaultOptions {
   readonly sources?: readonly Workload[]
 }
 
-/** Returns the workload with faults in each plan. Its list becomes one of combinations and pairs of scenarios. */
+/** Returns the workload with faults in each plan. Its list becomes one of combinations that go through the scenarios. */
 export function withFaults(workload: Workload, options: FaultOptions): Workload {
   const { names, listLasting, sources = [workload] } = options
   const isClient = workload.requires.includes('ducklake-client')

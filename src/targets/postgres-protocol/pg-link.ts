@@ -77,6 +77,7 @@ export interface RunLimits {
   readonly timeoutMs: number
   /** How long a canceled statement may take to stop before the connection is closed. */
   readonly cancelGraceMs: number
+  readonly isNodePaused?: Limits['isNodePaused']
   /** Aborting it triggers the timeout immediately. */
   readonly signal?: AbortSignal
 }
@@ -159,6 +160,7 @@ export class PgLink {
     const wait = (tick: number, last: { readonly tick: number; readonly progress: number }) =>
       timers.after(limits.timeoutMs / TICKS_PER_TIMEOUT, () => {
         const { progress } = this.started.connection
+        if (limits.isNodePaused?.()) return wait(1, { tick: 0, progress })
         const moved = progress > last.progress ? { tick, progress } : last
         const spent = Math.floor(tick / TICKS_PER_TIMEOUT)
         const isBusy =

@@ -218,14 +218,14 @@ export class PgSession implements Session {
   }
 
   private async sendText(statement: Statement, limits: Limits): Promise<WireReply> {
-    const { timeoutMs, signal, rowsMax, awaitResponse } = limits
+    const { timeoutMs, signal, rowsMax, awaitResponse, isNodePaused } = limits
     const { link, cancelGraceMs, isServing } = this.host
     if (typeof link === 'string')
       return { outcomes: [buildNotOpenedOutcome(link)], status: undefined }
     const wire = this.bind(this.host.isPooled ? toUnnamedStatement(statement) : statement)
     this.host.onSend?.(wire.text)
     const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
-    const response = link.run({ ...wire, rowsMax }, within)
+    const response = link.run({ ...wire, rowsMax }, { ...within, isNodePaused })
     const reply = await (awaitResponse && isServing
       ? awaitResponse(response, { statement, isServing })
       : response)

@@ -82,6 +82,22 @@ test('a failed start is a refusal only after corruption', async () => {
   await faults.repair()
 })
 
+test('a node that keeps failing to start is reported without waiting for restartWithin', async () => {
+  const file = join(newPlace().folder, 'up')
+  const open = async (start: string) => {
+    writeFileSync(file, '')
+    const { faults } = await setUp({ start, healed: `test -e '${file}'`, restartWithin: 3_600_000 })
+    await faults.act('kill', 'n1')
+    rmSync(file)
+    return faults
+  }
+  expect(await (await open('echo bad log >&2; false')).repair()).toMatchObject({
+    message: expect.stringMatching(/^n1 failed to start 3 times: .*bad log/s),
+  })
+  const secondTime = `test -e '${file}.tried' && touch '${file}' || { touch '${file}.tried'; false; }`
+  expect(await (await open(secondTime)).repair()).toMatchObject({ kind: 'done' })
+})
+
 test('no further fault runs while a corrupted node has not been reseeded', async () => {
   const { control, faults, listCalls } = await setUp({ reseed: 'false' })
   await faults.perform('corrupt', 'n1', {})

@@ -134,6 +134,15 @@ describe('a statement', () => {
     expect((await send(session, 'SELECT 1')).outcomes.map(shape)).toEqual([[['1']]])
   })
 
+  test('does not time out until its node is no longer paused', async () => {
+    const { session } = await freshSession()
+    let pausedTicks = 50
+    const limits = { timeoutMs: 50, isNodePaused: () => pausedTicks-- > 0 }
+    const { outcomes } = await session.send(statement(ENDLESS), limits)
+    expect(outcomes.map(shape)).toEqual(['timeout'])
+    expect(pausedTicks).toBeLessThan(0)
+  })
+
   test("is canceled at the run's deadline without blaming the endpoint", async () => {
     const { session } = await freshSession()
     const signal = AbortSignal.timeout(50)

@@ -27,12 +27,16 @@ function fault(action: FaultEvent['action'], from: number, to: number, outcome =
   return { ...what, ...between(from, to), outcome }
 }
 
-function judge(...events: readonly ClientEvent[]) {
+function findVerdict(...events: readonly ClientEvent[]) {
   const target = { name: '', version: '', profile: '', address: '', nodes: [] }
   const plan = { sessions: [], steps: [], features: [] }
   const history: History = { target, records: [], state: [] }
   const concurrent = { plan, clients: [events], positions: [], leftOut: [] }
-  const verdict = failover.judge({ plan, reference: history, subject: history, concurrent }, duckdb)
+  return failover.judge({ plan, reference: history, subject: history, concurrent }, duckdb)
+}
+
+function judge(...events: readonly ClientEvent[]) {
+  const verdict = findVerdict(...events)
   if (verdict.kind === 'inconclusive') return verdict.because
   return (
     mismatchesIn(verdict)
@@ -68,6 +72,18 @@ test('a cluster that stays down is a mismatch, and a fault that could not be inj
     /^kill n1: .*no such/,
   )
   expect(judge(KILL, fault('repair', 3000, 9000, refused))).toMatch(/does not recover after repair/)
+})
+
+test('a cluster that stays down is reported with the round and its fault', () => {
+  const round = (ms: number): ClientEvent => {
+    return { kind: 'note', session: 'f', atNs: between(ms, ms).invokedNs, note: { kind: 'round' } }
+  }
+  const first = [round(1000), write(1900, 1950), write(2001, 2010), KILL, REPAIR, write(4000, 4001)]
+  const second = [round(5000), fault('kill', 5100, 5101), fault('wipe', 5200, 5201)]
+  const verdict = findVerdict(...first, ...second, fault('repair', 6000, 9000, LOST))
+  expect(mismatchesIn(verdict)).toMatchObject([
+    { code: 'no-recovery', facts: { round: 'round 2 (kill n1, wipe n1)' } },
+  ])
 })
 
 test('writes must resume within the declared time after a minority fails', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { WALK } from '../../../src/core/plan.js'
 import { dropUselessLists, getCaseList } from '../../../src/generate/combinations/sequence.js'
 import { planOfCase } from '../../../src/generate/sample.js'
-import { Agenda, findTrack } from '../../../src/runner/agenda.js'
+import { Agenda } from '../../../src/runner/agenda.js'
 import { WORKLOADS } from '../../../src/runner/registry.js'
 import {
   buildCaseKey,
@@ -29,7 +29,7 @@ function takeCases(length: number, faults?: readonly string[]) {
 }
 
 const listFirstWorkloads = (faults: readonly string[] | undefined) =>
-  takeCases(6, faults).map((id) => id?.workload)
+  takeCases(7, faults).map((id) => id?.workload)
 
 const SELECTED = dropUselessLists(WORKLOADS)
 const BASICS = SELECTED.flatMap((one) =>
@@ -53,12 +53,13 @@ test('shards divide the same cases, and --cases limits them', () => {
   expect([1, 2, 3].flatMap((part) => take({ part, of: 3 })).sort()).toEqual(take().sort())
 })
 
-test('the faults that the user named follow the first cases, although their case is large', () => {
+test('the faults that the user named go first, although their case is large', () => {
   expect(listFirstWorkloads(['kill-leader'])).toEqual([
+    'failover',
+    'typed-mutations',
     'replication-concurrent',
     ...MAIN_WORKLOADS.map(() => expect.toBeOneOf([...MAIN_WORKLOADS])),
     'write-bursts',
-    'failover',
   ])
   expect(listFirstWorkloads(undefined)).not.toContain('failover')
 })
@@ -87,10 +88,10 @@ test('the walk gets a quarter of a timed run, and no case is taken twice', () =>
   const agenda = new Agenda({ workloads: SELECTED, seed: 1n, budget, context: EVERYTHING }, shares)
   const taken = Array.from({ length: 240 }, () => {
     const one = agenda.take(() => 1) ?? expect.unreachable()
-    shares.charge(findTrack(one), 250)
+    shares.charge(agenda.findTrack(one), 250)
     return one
   })
-  const walks = taken.filter((one) => findTrack(one) === 'walk')
+  const walks = taken.filter((one) => agenda.findTrack(one) === 'walk')
   expect(walks.length / taken.length).toBeCloseTo(0.25, 1)
   for (const { id } of walks.slice(0, 3))
     expect(planOfCase(typedMutations, EVERYTHING, { ...id, seed: 1n }).features).toContain(WALK)

@@ -47,6 +47,26 @@ test('an unavailable fault names the commands that it needs', () => {
   )
 })
 
+test.each([
+  [true, ['kill', 'wipe']],
+  [false, ['kill']],
+])('a leader is wiped only if another node accepts writes: %s', (hasSuccessor, expected) => {
+  const actions: string[] = []
+  const respond = (request: Request): Outcome => {
+    if (request.kind === 'act') actions.push(request.action)
+    if (request.kind === 'nodes') return { kind: 'rows', columns: [], rows: [['n1', 'leader']] }
+    const isStalled = request.kind === 'until' && actions.length > 0 && !hasSuccessor
+    return isStalled || request.kind === 'retry'
+      ? { kind: 'error', errorClass: 'other', message: 'too late' }
+      : { kind: 'done', affected: undefined }
+  }
+  const call = { before: 1, between: 1, damage: 'corrupt-log', pin: newPin() } as const
+  const routine = SCHEDULES['rebuild-leader'].run(call)
+  for (let next = routine.next(); !next.done; )
+    next = routine.next({ outcomes: [respond(next.value)], status: undefined })
+  expect(actions).toEqual(expected)
+})
+
 test('leader-readiness waits for a former leader that restarts, and then reads from it', () => {
   const done = { kind: 'done', affected: undefined } as const
   const refused = { kind: 'error', errorClass: 'other', message: 'shutting down' } as const

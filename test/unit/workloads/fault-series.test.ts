@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import type { Plan } from '../../../src/core/plan.js'
-import { planOf } from '../../../src/generate/sample.js'
+import type { Workload } from '../../../src/core/workload.js'
+import { planOf, planOfCase } from '../../../src/generate/sample.js'
 import { LAB_ACTIONS } from '../../../src/lab/lab-control.js'
 import { buildTrialSettings } from '../../../src/runner/build-trial-settings.js'
 import { listRounds, reduceSeries } from '../../../src/triage/reduce/plans/fault-series.js'
-import { failover } from '../../../workloads/failover/failover.js'
+import { failover, failoverFromLeaderSeries } from '../../../workloads/failover/failover.js'
 import { listRunnable } from '../../../workloads/failover/series/combination-runs.js'
 import { translateReleasedNames } from '../../../workloads/failover/series/released-names.js'
 import { parseSeries } from '../../../workloads/failover/series/rounds.js'
@@ -29,17 +30,61 @@ test.each([true, false])(
       expect(new Set(names)).toEqual(new Set(faults))
       expect(names.filter((name) => name === 'kill-leader')).toHaveLength(3)
       const variants = parseSeries(rounds.join(' ')).flatMap(({ variant }) => variant ?? [])
-      expect(variants.sort()).toEqual(hasQuorum ? ['again', 'leader', 'long'] : ['long'])
+      expect(variants.sort()).toEqual(
+        hasQuorum ? ['again', 'leader', 'long', 'twice'] : ['long', 'twice'],
+      )
     }
   },
 )
 
-test.each(['rebuild-follower+leader', 'corrupt-follower', 'kill-leader+lnog', 'constructor'])(
-  'the round %s is rejected',
-  (round) => {
-    expect(() => parseSeries(round)).toThrow('cannot be a part of a series')
-  },
-)
+function generateTurn(workload: Workload, names: readonly string[], index: number): Plan {
+  const context = { supports: () => true, maxSteps: 80, nodeActions: LAB_ACTIONS, nodeCount: 3 }
+  return planOfCase(workload, { ...context, faults: names }, { seed: 1n, index })
+}
+
+test('the leader series has a dozen short rounds without a rebuild, and repeats each scenario on one node', () => {
+  const names = [...faults, 'pause-leader', 'rebuild-leader']
+  expect(listRounds(generateTurn(failoverFromLeaderSeries, names, 0)).toSorted()).toEqual(
+    ['kill-leader', 'pause-leader'].flatMap((name) => [
+      ...Array<string>(5).fill(`${name}+short`),
+      `${name}+twice`,
+    ]),
+  )
+})
+
+test('the leader series never isolates a former leader, because that has no visible effect', () => {
+  const rounds = listRounds(generateTurn(failoverFromLeaderSeries, ['isolate-leader'], 0))
+  expect(new Set(rounds)).toEqual(new Set(['isolate-leader+short']))
+})
+
+test.each([
+  [failover, 'kill-leader', 'long,split-brain,short,long'],
+  [failoverFromLeaderSeries, 'kill-leader', 'short,split-brain,long,short'],
+  [failoverFromLeaderSeries, 'kill-follower', 'split-brain,long,split-brain,long'],
+])('the series and the other scenarios take turns (%#)', (workload, name, expected) => {
+  const describeTurn = (index: number): string | undefined => {
+    const plan = generateTurn(workload, ['split-brain', name], index)
+    return /short|long/.exec(listRounds(plan).join())?.[0] ?? plan.features[0]
+  }
+  expect([0, 1, 2, 3].map(describeTurn).join()).toBe(expected)
+})
+
+test("a user's cluster is upgraded only once", () => {
+  const names = ['rolling-upgrade', 'cut-connections']
+  const turns = [0, 1, 2, 3].map((index) => generateTurn(failover, names, index).features[0])
+  expect(turns).toEqual([...names, 'cut-connections', 'cut-connections'])
+})
+
+test.each([
+  'rebuild-follower+leader',
+  'kill-all+twice',
+  'isolate-leader+twice',
+  'corrupt-follower',
+  'kill-leader+lnog',
+  'constructor',
+])('the round %s is rejected', (round) => {
+  expect(() => parseSeries(round)).toThrow('cannot be a part of a series')
+})
 
 test('reduction removes faults first, and then clients and their statements', async () => {
   const original = generate(1n, true)

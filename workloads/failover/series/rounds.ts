@@ -1,6 +1,7 @@
 import {
   type Dice,
   isRepeatable,
+  shuffle,
   UsageError,
   type WorkloadContext,
 } from '../../../src/building-blocks.js'
@@ -10,11 +11,16 @@ import { findSchedule } from '../schedules.js'
 /**
  * The variants of a round, with the scenarios that they fit.
  *
+ * - `short`: the node returns as soon as the others accept writes.
+ * - `twice`: the same, and then the same fault strikes the same node again. A former leader keeps
+ *   its role when it is isolated again, so that fault could not be verified.
  * - `long`: the outage outlasts the compaction of the log.
  * - `again`: the node is killed again while it recovers.
  * - `leader`: the leader is killed while the node recovers. After a wipe, that could lose writes by design.
  */
 const VARIANTS = {
+  short: /./,
+  twice: /^(?!isolate-leader).*-(?:leader|follower)$/,
   long: /-(?:leader|follower)$/,
   again: /^(?:kill|rebuild)-(?:leader|follower)$/,
   leader: /^kill-(?:leader|follower)$/,
@@ -43,14 +49,33 @@ export function drawSeries(
   for (let count = ofLeader.length; count > 0 && count < nodeCount; count += 1)
     deck.push(dice.pick(ofLeader))
   while (deck.length < ROUNDS_MIN) deck.push(dice.pick(names))
-  const rounds = [...deck].flatMap(() => deck.splice(dice.below(deck.length), 1))
+  const rounds = [...shuffle(dice, deck)]
   const killsLeader = names.includes('kill-leader')
   const second: Variant[] = killsLeader ? ['leader', 'again'] : ['again']
-  for (const variant of ['long' as const, ...(hasQuorum ? second : [])]) {
+  for (const variant of ['long', ...(hasQuorum ? second : []), 'twice'] as const) {
     const fitting = rounds.flatMap((name, at) => (VARIANTS[variant].test(name) ? at : []))
     if (fitting.length > 0) rounds[dice.pick(fitting)] += `+${variant}`
   }
   return rounds.join(' ')
+}
+
+/** A mistake in an election may need a write to be at one certain point, so one fault proves little. */
+const LEADER_ROUNDS = 12
+
+/** A rebuild is slow, and erases what a former leader has wrongly kept. */
+export function isShortLeaderFault(name: string): boolean {
+  return isRepeatable(name) && name.endsWith('-leader') && !name.startsWith('rebuild')
+}
+
+/** Draws short rounds of these faults of the leader. The last of each scenario strikes its node twice, if it can. */
+export function drawLeaderSeries(names: readonly string[], dice: Dice): string {
+  const deck = Array.from({ length: LEADER_ROUNDS }, (_, at) => names[at % names.length])
+  return shuffle(dice, deck)
+    .map((name = '', at, all) => {
+      const isTwice = all.lastIndexOf(name) === at && VARIANTS.twice.test(name)
+      return `${name}+${isTwice ? 'twice' : 'short'}`
+    })
+    .join(' ')
 }
 
 export function formatRound({ name, variant }: Round): string {

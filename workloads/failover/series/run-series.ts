@@ -33,22 +33,62 @@ export function* runSeries(
   yield* waitForWrites(1)
   changes.request()
   if (!(yield* checkCluster(changes))) return
-  for (const [at, { schedule, variant }] of rounds.entries()) {
+  for (const [at, round] of rounds.entries()) {
     yield { kind: 'note', note: { kind: 'round' } }
-    storm.throttled = []
-    // These changes are under way when the fault strikes.
-    changes.request()
-    const duringOutage = (outage: Outage) => useOutage(outage, variant, clients)
-    if (!(yield* schedule.run({ ...call, duringOutage }))) return
-    const rest = rounds.slice(at + 1).map(formatRound)
-    if (!(yield* checkCluster(changes)) || rest.length === 0) return
-    if (
-      !(yield* hasTime(
-        `the series ended after ${at + 1} of ${rounds.length} rounds, before ${rest.join(', ')}`,
-      ))
-    )
-      return
+    const run = isShort(round) ? runShortRound : runRound
+    if (!(yield* run(round, call, clients))) return
+    const rest = new Set(rounds.slice(at + 1).map(formatRound))
+    const detail = `the series ended after ${at + 1} of ${rounds.length} rounds, before ${[...rest].join(', ')}`
+    if (rest.size > 0 && (yield* hasTime(detail))) continue
+    if (isShort(round)) yield* changes.verify()
+    return
   }
+}
+
+function isShort({ variant }: Round): boolean {
+  return variant === 'short' || variant === 'twice'
+}
+
+function* runRound(
+  { schedule, variant }: Round,
+  call: ScheduleCall,
+  clients: Clients,
+): ClientRoutine<boolean> {
+  const { storm, changes } = clients
+  storm.throttled = []
+  // These changes are under way when the fault strikes.
+  changes.request()
+  const duringOutage = (outage: Outage) => useOutage(outage, variant, clients)
+  if (!(yield* schedule.run({ ...call, duringOutage }))) return false
+  return yield* checkCluster(changes)
+}
+
+/** Nothing waits for the schema changes, which go on meanwhile. */
+function* runShortRound(
+  { schedule, variant }: Round,
+  call: ScheduleCall,
+  { storm, changes }: Clients,
+): ClientRoutine<boolean> {
+  let node: string | undefined
+  const releaseWriters = (): void => {
+    storm.throttled = []
+  }
+  function* duringOutage({ nodes, isServing }: Outage): ClientRoutine<boolean> {
+    node = nodes[0]
+    storm.throttled = ALL_WRITERS
+    if (isServing) yield { kind: 'cut', node }
+    return true
+  }
+  for (let left = variant === 'twice' ? 2 : 1; left > 0; left -= 1) {
+    releaseWriters()
+    // With few writes in between, both recoveries usually start from the same snapshot.
+    changes.isContinuous = variant === 'short'
+    const own = { ...call, node, duringOutage, onRepaired: releaseWriters }
+    if (!(yield* schedule.run(own))) return false
+    storm.throttled = ALL_WRITERS
+    if (!(yield* checkCluster(changes, 'recent'))) return false
+  }
+  return true
 }
 
 /** If the time is up, records what is lost. */
@@ -58,9 +98,9 @@ function* hasTime(detail: string): ClientRoutine<boolean> {
   return false
 }
 
-function* checkCluster(changes: SchemaChanges): ClientRoutine<boolean> {
+function* checkCluster(changes: SchemaChanges, scope?: 'recent'): ClientRoutine<boolean> {
   yield* changes.finish()
-  return isDone(yield { kind: 'check-nodes' }) && (yield* changes.verify())
+  return isDone(yield { kind: 'check-nodes' }) && (yield* changes.verify(scope))
 }
 
 function* useOutage(

@@ -67,11 +67,14 @@ export class SchemaChanges {
     while (this.isRunning) yield* waitMilliseconds(POLL_MS)
   }
 
-  /** Queries the effect of each acknowledged execution, for the oracle. Call it once the nodes agree. Returns false if one is wrong. */
-  *verify(): ClientRoutine<boolean> {
+  /**
+   * Queries the effect of each acknowledged execution, for the oracle. Call it once the nodes agree.
+   * `recent` leaves out the lasting ones. Returns false if one is wrong.
+   */
+  *verify(scope?: 'recent'): ClientRoutine<boolean> {
     const { expected, lasting } = this
     const recent = this.acknowledged.splice(0)
-    const left = [...(lasting ?? []), ...recent]
+    const left = [...(scope === 'recent' ? [] : (lasting ?? [])), ...recent]
     let isRight = true
     yield* pollUntil('restart', POLL_MS, function* () {
       yield* withConnection(function* () {

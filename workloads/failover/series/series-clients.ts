@@ -20,7 +20,10 @@ const PACING: Readonly<Record<string, object>> = {
 }
 
 /** Generates a plan in which small writes, transactions, DuckLake commits and schema changes share one database. */
-export function generateSeriesClients(context: WorkloadContext): fc.Arbitrary<Plan> {
+export function generateSeriesClients(
+  context: WorkloadContext,
+  { hasLake }: { readonly hasLake: boolean },
+): fc.Arbitrary<Plan> {
   return fc
     .tuple(
       ducklakeWriters.plan({ ...context, clients: { writers: 2, commits: 2 } }),
@@ -35,7 +38,11 @@ export function generateSeriesClients(context: WorkloadContext): fc.Arbitrary<Pl
       transactions.plan({ ...context, clients: { writers: 3, commits: TRANSACTIONS } }),
     )
     .map(([lake, bursts, lists]) => {
-      const plan = mergePlans([bursts, prefixSessions(lists, 't'), prefixSessions(lake, 'l')])
+      const plan = mergePlans([
+        bursts,
+        prefixSessions(lists, 't'),
+        ...(hasLake ? [prefixSessions(lake, 'l')] : []),
+      ])
       const args = { scripts: listSupportedNames(context.supports).join(' ') }
       const ddl = { session: 'ddl', program: schemaWriter.name, args, at: findStart(plan) }
       return {
