@@ -51,7 +51,6 @@ export {
 } from './generate/combinations/case-list.js'
 export * from './generate/combinations/combination.js'
 export {
-  buildListedPlan,
   labelSteps,
   moveToScratch,
   nameCombination,

@@ -208,7 +208,8 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
   const plain = keys.filter((key) => !differsOnlyInDigest(key, left, right))
   const isQueryOnly = plain.length === 0
   const [first = ''] = dropRepeatedKeys(isQueryOnly ? keys : plain)
-  const [variant, name] = parseKey(first).key.split(/:(.*)/s)
+  const { key: unqualified, point } = parseKey(first)
+  const [variant, name] = unqualified.split(/:(.*)/s)
   const isUnreplicated = kind === 'nodes' && hasTables(left) !== hasTables(right)
   const detail = isUnreplicated ? (hasTables(left) ? right : left).node : undefined
   const [one, other] = [findRows(first, left), findRows(first, right)]
@@ -233,7 +234,7 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
     reference: formatSide(left.node, keys, (key) => describeObject(key, left, right)),
     subject: formatSide(right.node, keys, (key) => describeObject(key, right, left)),
     ignored: [],
-    ...(row && { [LOCATION]: { row } }),
+    ...((row || point !== undefined) && { [LOCATION]: { row, point } }),
   }
 }
 

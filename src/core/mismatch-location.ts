@@ -12,6 +12,8 @@ export interface MismatchLocation {
   readonly cell?: DifferingCell
   /** A row of the result or of the table's final state that only one side has. */
   readonly row?: readonly Cell[]
+  /** The number of steps after which a differing state was read, unless it is the final one. */
+  readonly point?: number
   /** Set for one of several differences in a final state. `owner` is the number of its combination. */
   readonly part?: { readonly owner: number | undefined }
 }

@@ -27,6 +27,7 @@ import { generateStateSlices } from '../plans/state-slice.js'
 import { guessStepsOfRow } from '../plans/steps.js'
 import { getStepSql } from '../plans/transactions.js'
 import { buildReduceOptions, type ShrinkTask } from '../shrink.js'
+import { generateLineageSlices } from './lineage.js'
 import { replaceParts, WRITES_MIN } from './replace-parts.js'
 import { buildRead } from './snapshots.js'
 
@@ -38,8 +39,8 @@ export interface ReplacedHistory extends Pick<Reduction, 'executions' | 'recalle
 type HistoryTask = Pick<ShrinkTask, 'oracles' | 'settings' | 'shouldStop'>
 
 /**
- * The first stage of reduction: replaces a long history of writes with the reference's rows. It precedes
- * the confirmation, whose reruns of a long case would take most of the budget.
+ * The first stage of reduction: cuts a long history to that of one table, and replaces writes with the
+ * reference's rows. It precedes the confirmation, whose reruns of a long case would take most of the budget.
  */
 export async function replaceHistory(
   found: FoundMismatch,
@@ -77,7 +78,8 @@ export async function replaceHistory(
     ...buildReduceOptions(task, sides, { maxExecutions, onProgress }),
     ...shrinking.journal?.(signature, 'history'),
   })
-  const listSlices = () => guessSlices(plan.steps, found.mismatch)
+  await search.first(listShortLineages(found))
+  const listSlices = () => guessSlices(search.plan.steps, found.mismatch)
   await replaceParts(search, { tailLength, listSlices, runOnReference, accepts, shouldStop })
   const { executions, recalled, runs } = search
   const counts = { executions, recalled, runs }
@@ -96,6 +98,16 @@ function mayReplace(plan: Plan): boolean {
   if (plan.steps.length < WRITES_MIN) return false
   const isPlain = !plan.clients && !hasFaultSteps(plan) && !usesSecondLogin(plan)
   return isPlain && !usesSecrets(plan) && listCombinations(plan).size === 0
+}
+
+/** A longer guess would take too much of the budget. */
+const LINEAGE_STEPS_MAX = 200
+
+function listShortLineages({ trial: { evidence }, mismatch }: FoundMismatch): readonly Plan[] {
+  const { plan } = evidence
+  return [...generateLineageSlices(evidence, mismatch)]
+    .filter(({ length }) => length <= Math.min(LINEAGE_STEPS_MAX, 0.8 * plan.steps.length))
+    .map((steps) => ({ ...plan, steps }))
 }
 
 function guessSlices(steps: Plan['steps'], mismatch: Mismatch): readonly Plan['steps'][] {
