@@ -1,4 +1,4 @@
-import { listCombinations, type Plan, statementsOf } from '../../../../core/plan.js'
+import { listCombinations, type Plan, statementsOf, WALK } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
 import type { Workload, WorkloadContext } from '../../../../core/workload.js'
 import { getCaseList } from '../../../../generate/combinations/sequence.js'
@@ -31,7 +31,7 @@ const SEQUENTIAL_CASES_MAX = 16
 const EXPENSIVE_CASES = 1
 const CANDIDATES_PER_CASE = 3
 /** How many cases with other combinations a suite gets for each case of basics. */
-const REST_PER_BASIC_CASE = 0.2
+const REST_PER_BASIC_CASE = 0.08
 
 export function nameSmokeCases(plans: readonly Plan[], seed: bigint): SuiteCase[] {
   return plans.map((plan, index) => ({
@@ -64,7 +64,10 @@ export function generateCases(
   const candidates = generate(from, wanted * CANDIDATES_PER_CASE)
   if (count !== undefined) return [...basics, ...selectByFeatures(candidates, wanted, NO_BUDGET)]
   const listed = candidates.filter(({ plan }) => listCombinations(plan).size > 0)
-  const random = candidates.filter((one) => !listed.includes(one))
+  // The suite's walks are among its fixed cases.
+  const random = candidates.filter(
+    (one) => !listed.includes(one) && !one.plan.features.includes(WALK),
+  )
   const budget = getBudget(workload)
   const fitting = random.filter((one) => countStatements(one) <= budget.max)
   return [
