@@ -72,10 +72,12 @@ export class InputLedger {
     const isMeantToRun = !source.mayFail && expect === 'ok'
     // A finding may be about a crash, whatever the query returns.
     const judged = source.mayFail ? { ...result, uncompared: undefined } : result
+    const translation = explainTranslation(source, observed)
+    const isTranslated = translation !== undefined
     const cause =
       result.reason === NOT_REACHED
         ? undefined
-        : this.evidence.addStep({ sql, source, result: judged, isMeantToRun })
+        : this.evidence.addStep({ sql, source, result: judged, isMeantToRun, isTranslated })
     if (result.status === 'failed' && !this.firstFailure) {
       const own = {
         ...source,
@@ -88,7 +90,7 @@ export class InputLedger {
     }
     if (this.open?.source !== source) this.closeStatement()
     this.open ??= { source, result, isControl: true }
-    this.open.translation ??= explainTranslation(source, observed)
+    this.open.translation ??= translation
     this.open.isControl &&=
       controlsTransaction(statementKind(sql)) && splitStatements(sql).length === 1
     const rank = ({ status }: StepResult) => INPUT_STATUSES.indexOf(status)

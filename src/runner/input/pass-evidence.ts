@@ -17,7 +17,9 @@ import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject } from '../../sql/written-object.js'
 import { UNPARSED } from '../../targets/containment/containment.js'
 import { Dependencies } from './dependencies.js'
+import { EngineChoice } from './engine-choice.js'
 import { InputTables } from './input-tables.js'
+import { ReportPoint } from './report-point.js'
 import type { StepResult } from './step-results.js'
 
 /** Why an input's pass lacks evidence. `statements` counts those that it affects, including this one. */
@@ -32,10 +34,11 @@ export interface ObservedStatement {
   readonly result: StepResult
   /** The input expects no error. */
   readonly isMeantToRun: boolean
+  /** The server got another text than the user wrote. */
+  readonly isTranslated: boolean
 }
 
 const DOUBTS_MAX = 200
-const ONLY_PING = 'the report has no SQL but this check of the connection'
 
 /**
  * Decides whether the agreement of both sides is evidence for what an input is about. Every command asks this class.
@@ -64,9 +67,8 @@ export class PassEvidence {
   private readonly seenFiles = new Set<string | undefined>()
   /** The CREATE TABLE statements of a report that succeeded. */
   private readonly definitions = new Set<string>()
-  /** The first statement of a report that only checks the connection. */
-  private ping: Doubt | undefined
-  private hasMoreThanPings = false
+  private readonly point = new ReportPoint()
+  private readonly engine = new EngineChoice()
   private sent = 0
 
   /** `files` has the files of an input's steps, if it consists of several. */
@@ -113,7 +115,12 @@ export class PassEvidence {
     // What the reader suspects about the point says less than a statement that did not run.
     const suspected = ofReader.filter(({ kind }) => kind === 'result')
     const misread = ofReader.filter(({ kind }) => kind !== 'result')
-    const doubts = [...misread, ...needed, ...untested, ...suspected].slice(0, DOUBTS_MAX)
+    const unmet = this.engine.findUnmet()
+    const engine = unmet ? [toDoubt('setting', unmet)] : []
+    const doubts = [...misread, ...engine, ...needed, ...untested, ...suspected].slice(
+      0,
+      DOUBTS_MAX,
+    )
     // Any other doubt already says why the queries tested nothing.
     if (doubts.length > 0) return doubts
     const query = this.findLostQuery()
@@ -142,13 +149,12 @@ export class PassEvidence {
   }
 
   private followReport(
-    { sql, source, result }: ObservedStatement,
+    { sql, source, result, isTranslated }: ObservedStatement,
     describe: (reason: string) => LostStatement,
   ): void {
     if (result.status === 'compared' && statementKind(sql) === 'CREATE TABLE')
       this.definitions.add(normalizeDefinition(source.written ?? sql))
-    if (isPing(sql)) this.ping ??= toDoubt('result', describe(ONLY_PING))
-    else this.hasMoreThanPings = true
+    this.point.follow({ sql, isTranslated, showsError: source.shownError !== undefined, describe })
   }
 
   private followResult(
@@ -167,6 +173,8 @@ export class PassEvidence {
     shown: LostStatement,
     cause: LostStatement | undefined,
   ): void {
+    if (this.form === 'report' && !source.shownError && this.engine.followSkipped(sql, shown))
+      return
     const { reason, gap } = result
     const isLimitation = result.isLimitation || reason.endsWith(LIMITATION)
     const kind = statementKind(sql)
@@ -299,7 +307,8 @@ export class PassEvidence {
     const rank = QUERY_RANKS.findLast((one) => this.lostQueries.has(one))
     if (rank && outranks(rank, this.bestQuery)) return this.lostQueries.get(rank)
     if (this.form !== 'report') return undefined
-    if (this.ping && !this.hasMoreThanPings) return this.ping
+    const untested = this.point.findUntested()
+    if (untested) return toDoubt('result', untested)
     const { lastLost } = this
     const isAside = this.bestQuery && lastLost && (lastLost.query || this.isHarmless(lastLost))
     const isPointLost = lastLost && !isAside && this.isLast(lastLost)
@@ -342,10 +351,6 @@ function nameDependency({ effect, reason, sql }: LostStatement): Doubt['kind'] {
 function isShownError(error: string, { shownError }: SourceStatement): boolean {
   const missing = /does not exist|not found/i
   return shownError !== undefined && (!missing.test(error) || missing.test(shownError))
-}
-
-function isPing(sql: string): boolean {
-  return /^\s*select\s+(?:1|version\s*\(\s*\))\s*;?\s*$/i.test(sql)
 }
 
 function normalizeDefinition(sql: string): string {

@@ -9,6 +9,7 @@ const SETUP = [
   'INSERT INTO t VALUES (1), (1)',
 ]
 const QUERY = 'SELECT DISTINCT k FROM t'
+const ARRAY_QUERY = "SELECT '{1,2}'::integer[] FROM t"
 
 const toScript = (all: readonly string[]): string =>
   all.map((sql) => (sql.includes('\\') ? `${sql}\n` : `${sql};\n`)).join('')
@@ -44,6 +45,13 @@ const ROWS: readonly Row[] = [
   ['md', 'dependency', 'CREATE ROUTING RULE r FOR t', QUERY],
   ['md', undefined, 'CREATE ROUTING RULE r FOR other', QUERY],
   ['md', undefined, 'SET enable_hashagg = off', `EXPLAIN (COSTS OFF) ${QUERY}`, QUERY],
+  ['md', 'result', ARRAY_QUERY],
+  ['md', undefined, ARRAY_QUERY, QUERY],
+  ['sql', undefined, ARRAY_QUERY],
+  ['md', undefined, 'SET duckdb.force_execution = true', QUERY],
+  ['md', undefined, 'SET duckdb.execution = false', QUERY, 'SET duckdb.execution TO on', QUERY],
+  ['md', 'setting', 'SET duckdb.force_execution = false', QUERY],
+  ['md', 'setting', 'SET duckdb.convert_unsupported_numeric_to_double = true', QUERY],
   ['md', undefined, 'EXPLAIN ANALYZE UPDATE t SET k = 2'],
   ['md', undefined, `EXPLAIN ${QUERY}`, '\\d t', 'SELECT version()', QUERY],
   ['log', 'load', 'COPY other FROM STDIN', 'SELECT sum(k) FROM other'],
@@ -151,6 +159,7 @@ test('a bug beside harmless skips, or beside a gap, is still found', async () =>
   const rows: readonly Row[] = [
     ['sql', undefined, 'GRANT ALL ON t TO me', QUERY],
     ['sql', 'dependency', SKIPPED_WRITE, QUERY],
+    ['md', undefined, 'SET duckdb.force_execution = true', QUERY],
   ]
   for (const row of rows) {
     const run = await replayInput(writeFolder(toFiles([row])), {
@@ -210,6 +219,16 @@ test.each([
 ])('after a crash at %s, the same error on both sides exits %i', async (sql, code) => {
   const paste = `db=# SELECT 2;\ndb=# SELECT 3;\ndb=# ${sql};\nserver closed the connection unexpectedly\n`
   expect((await replayInput(writeFolder({ 'a.txt': paste }))).exitCode).toBe(code)
+})
+
+test.each([
+  [ARRAY_QUERY, 'result'],
+  ['PREPARE q (int) AS SELECT $1', 'result'],
+  ['SET duckdb.force_execution = true', 'setting'],
+])('the server must get and accept %s if the report shows it failing', async (sql, kind) => {
+  const paste = `${FORMS.md([...SETUP, sql])}ERROR:  not supported\n${FORMS.md([QUERY])}`
+  const { input } = await replayInput(writeFolder({ 'a.txt': paste }))
+  expect(input.gaps).toMatchObject([{ kind, line: SETUP.length + 2 }])
 })
 
 test('a report may show the error that both sides return', async () => {
