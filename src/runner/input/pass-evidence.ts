@@ -225,7 +225,9 @@ export class PassEvidence {
     )
       this.addUntested('invalid', shown)
     if (isRepeated || kind.startsWith('DROP')) return
-    if (this.form === 'report' && isInvalid && !isShownError(shown.reason, source))
+    // If DuckDB lacks a feature, its error says nothing about the right result.
+    const isUntested = isInvalid || shown.reason.startsWith('Not implemented Error')
+    if (this.form === 'report' && isUntested && !isShownError(shown.reason, source))
       this.addUntested('invalid', shown)
     // A load that both sides reject leaves its table empty, and a definition leaves it missing.
     const { effect } = describeLoss(sql, shown.reason, source) ?? {}
@@ -307,12 +309,11 @@ export class PassEvidence {
     const rank = QUERY_RANKS.findLast((one) => this.lostQueries.has(one))
     if (rank && outranks(rank, this.bestQuery)) return this.lostQueries.get(rank)
     if (this.form !== 'report') return undefined
-    const untested = this.point.findUntested()
-    if (untested) return toDoubt('result', untested)
     const { lastLost } = this
     const isAside = this.bestQuery && lastLost && (lastLost.query || this.isHarmless(lastLost))
     const isPointLost = lastLost && !isAside && this.isLast(lastLost)
-    return isPointLost ? toDoubt('result', lastLost) : this.lastQuery
+    const untested = isPointLost ? lastLost : this.point.findUntested()
+    return untested ? toDoubt('result', untested) : this.lastQuery
   }
 
   private isLast(lost: SourcePlace): boolean {

@@ -15,7 +15,9 @@ const SHELL_LINE =
 const TABLE_ROW = /^\|.*\|$/
 /** What follows the header of one of psql's tables. */
 const TABLE_BODY = /^ *\r?\n-[-+]{2,}\r?\n(?: .*\r?\n)*\(\d+ rows?\)/
-const ERROR = /^(?:psql:\S* )?(?:ERROR|FATAL|(?:[A-Za-z]+ ){0,2}Error): /
+/** An error of a client, or in a line of the server's log. */
+const ERROR =
+  /^(?:psql:\S* |\d{4}-\d\d-\d\d[ T][^'"]{0,80}? (?=[EF][A-Z]))?(?:ERROR|FATAL|(?:[A-Za-z]+ ){0,2}Error): /
 /** How psql, Go, PostgreSQL and gdb show that a server has crashed. */
 const CRASH = /^(?:server closed the connection unexpectedly|panic: |TRAP: |#0 +\w.* \()/
 const QUOTES_STATEMENT = /\b(?:STATEMENT|QUERY|statement): +\w/
@@ -43,6 +45,9 @@ const CODE_LINE = new RegExp(`^(\`+) *(${PLAIN_KEYWORD}[^\`]*;) *\\1$`)
 /** "Create a table" and "Use this query" start with keywords. */
 const SENTENCE =
   /^[A-Z][a-z]+ (?:an?|the|this|these|that|some|it|your|my|two|following) [a-z]+\b[^;(]*$/
+const REMARK = /^\([A-Z][a-z]+ [a-z]+ /
+/** In a code block, this sign is a prompt even if it does not repeat. */
+const BARE_PROMPT = new RegExp(`^> (?=${PLAIN_KEYWORD}.*;$)`)
 
 /** Whether a text has SQL after a prompt, in a command line, in a Markdown fence, or among Alembic's messages. */
 export function isTranscript(text: string): boolean {
@@ -144,7 +149,8 @@ export class Transcript {
     if (isInStatement && !this.endsStatement(line, text, at + length))
       return this.matchContinuation(line, text[at - 1] === '\n')
     const isProgram = PROGRAM_LANGUAGE.test(this.fence ?? '')
-    const prompt = this.prompts.read(line)
+    const prompt =
+      this.prompts.read(line) ?? (this.isInBlock ? BARE_PROMPT.exec(line)?.[0] : undefined)
     if (
       prompt !== undefined &&
       !/^[|│]/.test(line.slice(prompt.length)) &&
@@ -254,6 +260,7 @@ export class Transcript {
     if (PROGRAM_LANGUAGE.test(this.fence ?? '')) return true
     if (line.endsWith(';') && SQL_START.test(line)) return false
     if (TABLE_ROW.test(line) || SHELL_LINE.test(line) || SENTENCE.test(line)) return true
+    if (this.fence === undefined && REMARK.test(line) && !SQL_START.test(line)) return true
     if (!this.expectsOutput) return false
     const isCode =
       !this.hasPrompt && (this.fence === undefined || /^$|sql|duckdb|postgres/i.test(this.fence))

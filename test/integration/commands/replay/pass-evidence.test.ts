@@ -45,6 +45,7 @@ const ROWS: readonly Row[] = [
   ['md', 'dependency', 'CREATE ROUTING RULE r FOR t', QUERY],
   ['md', undefined, 'CREATE ROUTING RULE r FOR other', QUERY],
   ['md', undefined, 'SET enable_hashagg = off', `EXPLAIN (COSTS OFF) ${QUERY}`, QUERY],
+  ['md', 'invalid', `EXPLAIN (memory) ${QUERY}`],
   ['md', 'result', ARRAY_QUERY],
   ['md', undefined, ARRAY_QUERY, QUERY],
   ['sql', undefined, ARRAY_QUERY],

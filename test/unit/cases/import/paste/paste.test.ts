@@ -380,3 +380,25 @@ describe("PostgreSQL's planner", () => {
     expect(listTexts(text)).toEqual([['SELECT 2', undefined]])
   })
 })
+
+describe('the text beside a statement', () => {
+  test("may be an error in the server's log, with an open quote", () => {
+    const error = "2024-11-19 00:15:50.950 UTC [35] ERROR:  it returned 'Binder Error: no column"
+    expect(read(`${fence('SELECT 2;')}\n\`\`\`sql\n${error}\n\`\`\`\n`).steps).toEqual([
+      'a: SELECT 2',
+    ])
+  })
+
+  test('may be a single short prompt in a code block', () => {
+    const text = fence('> select 2 AS a;\n a │ b\n───┼──\n 2 │ 3')
+    expect(read(text)).toMatchObject({ steps: ['a: select 2 AS a'], doubts: [] })
+  })
+
+  test('may be a remark in parentheses, whose statements leave a doubt', () => {
+    const text = `${fence('SELECT 2;')}SELECT 3;\n(Same result after DELETE FROM p; too.)`
+    expect(read(text)).toMatchObject({
+      steps: ['a: SELECT 2', 'a: SELECT 3'],
+      doubts: ['prose at 5'],
+    })
+  })
+})
