@@ -17,6 +17,8 @@ const COVERS = {
   known: isAny,
   /** The suite has recorded this failure. */
   recorded: isAny,
+  /** A fix has uncovered it, and the recording without the fixed statement had it. */
+  exposed: isAny,
   /** The suite's format could not record it. */
   unrecorded: isAny,
   /** The baseline has it too. */

@@ -77,7 +77,11 @@ export async function recordAndWrite(
     throw error
   })
   write(
-    recorded.map((one) => ({ ...one, expectations: maskNotes(one.expectations, mask) })),
+    recorded.map(({ masked, ...one }) => ({
+      ...one,
+      expectations: maskNotes(one.expectations, mask),
+      masked: masked && { ...masked, expectations: maskNotes(masked.expectations, mask) },
+    })),
     findUndeliveredWrites(context.sides.subject.facts, finished),
   )
   journal.remove()

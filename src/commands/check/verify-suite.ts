@@ -8,7 +8,7 @@ import { addUnrecordedFiles } from './current-cases.js'
 import { checkSuite } from './expectations/check-suite.js'
 import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
 import type { Manifest } from './expectations/suite/manifest.js'
-import { readCases, readExpectations, writeSuite } from './expectations/suite/suite-folder.js'
+import { readCases, readRecording, writeSuite } from './expectations/suite/suite-folder.js'
 import { describeSkippedFaultCases, requireFaultCommands, selectByFaults } from './fault-cases.js'
 import { recordAndWrite } from './record-and-write.js'
 import { applyRecordedSettings } from './recorded-settings.js'
@@ -28,9 +28,9 @@ export async function prepareVerification(
   const { expected: source, strict: isStrict, update, bail } = flags
   const stored = readCases(source, manifest).map((one) => ({
     ...one,
-    expectations: update
-      ? (readPrevious(source, one.name) ?? new Map())
-      : readExpectations(source, one.name, manifest.cases[one.name]?.checks),
+    ...(update
+      ? { expectations: readPrevious(source, one.name) ?? new Map() }
+      : readRecording(source, one.name, manifest)),
   }))
   const { all, skipped, inputs } = await addUnrecordedFiles(stored, manifest)
   const { part = 1, of = 1 } = search.shard ?? {}

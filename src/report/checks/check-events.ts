@@ -6,6 +6,7 @@ export const CHANGE_KINDS = [
   'regression',
   'fixed',
   'changed',
+  'exposed',
   'flaky',
   'version',
   'unrecorded',
@@ -26,6 +27,8 @@ export const countsSchema = z.object({
   regression: count,
   fixed: count,
   changed: count,
+  /** Old failures that a fix has uncovered. */
+  exposed: count.default(0),
   flaky: count,
   /** Results that are correct for the DuckDB version to which the server has moved. */
   version: count.default(0),

@@ -45,7 +45,10 @@ export function summarizeChecks(events: readonly RunEvent[]) {
 /** The number of checks that fail the job. */
 export function countFailing(counts: CheckCounts, { mode, isStrict }: CheckSummary): number {
   if (mode === 'update') return 0
-  return counts.regression + (isStrict ? counts.fixed + counts.changed + counts.flaky : 0)
+  return (
+    counts.regression +
+    (isStrict ? counts.fixed + counts.changed + counts.exposed + counts.flaky : 0)
+  )
 }
 
 export function hasFailed(checks: CheckSummary): boolean {

@@ -30,6 +30,7 @@ const CATEGORIES: readonly Category[] = [
   },
   { key: 'fixed', title: 'Fixed', meaning: 'failed before', tone: 'ok', isAlwaysShown: true },
   { key: 'changed', title: 'Changed', meaning: 'fail differently', tone: 'info' },
+  { key: 'exposed', title: 'Exposed', meaning: 'were masked before a fix', tone: 'info' },
   { key: 'flaky', title: 'Flaky', meaning: 'failed, but not in a rerun', tone: 'info' },
   {
     key: 'failedAsExpected',

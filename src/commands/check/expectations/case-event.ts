@@ -99,6 +99,7 @@ export function describeCheckedCase(
     regression: count('regression'),
     fixed: count('fixed'),
     changed: count('changed'),
+    exposed: count('exposed'),
     flaky: count('flaky'),
     version: count('version'),
     unrecorded: count('unrecorded'),

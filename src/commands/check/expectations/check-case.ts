@@ -1,4 +1,3 @@
-import { hasConsequences } from '../../../compare/consequences.js'
 import { isTimeout } from '../../../core/outcome.js'
 import { type Plan, statementAt } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
@@ -10,14 +9,18 @@ import {
   isConfirmed,
   rerunUntil,
 } from '../../../triage/confirm/confirmation-rule.js'
-import { formatCheckId, hasWrongData, isAnomaly, isFatal } from './check-result.js'
+import { formatCheckId, hasWrongData, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import { type CaseVerdict, compareEveryRun } from './compare-run.js'
+import { markDisturbedSteps } from './disturbed-steps.js'
 import { excuseChecked } from './excuse-checks.js'
 import type { Expectations } from './expectation.js'
 import { Instability } from './instability.js'
+import { keepLastingChanges } from './lasting-changes.js'
+import { type MaskedFailures, markExposed } from './masked-failures.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
+import { isTimingFault } from './timing.js'
 import { measureUnstableChecks } from './unstable-checks.js'
 import { dropSharedVariants } from './varying-reference.js'
 import { markAsVariants, markVaryingResults } from './varying-results.js'
@@ -27,6 +30,9 @@ export interface ExpectedCase {
   readonly repeat?: number
   readonly expectations: Expectations
   readonly instability: Instability
+  readonly masked?: MaskedFailures
+  /** For a case that depends on timing: how often it was recorded. */
+  readonly timedRuns?: number
 }
 
 /**
@@ -61,16 +67,29 @@ export function withFullTimeout(context: CheckContext): CheckContext {
   return { ...context, settings: { ...context.settings, isTimeoutFixed: true } }
 }
 
+/** Like `judgeCase`, but also confirms the changes for which the user is told to record again. */
+export async function judgeRecordedCase(
+  first: CheckedRun,
+  expected: ExpectedCase,
+  context: CheckContext,
+): Promise<CaseVerdict> {
+  return keepLastingChanges(await judgeCase(first, expected, context), expected, () =>
+    rerunCase(expected, context),
+  )
+}
+
 /** Decides which checks of a finished run have regressed. Nothing is reduced or grouped here. */
 export async function judgeCase(
   first: CheckedRun,
   expected: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const confirm = (run: CheckedRun) => confirmRegressions(run, expected, context)
-  return measureUnstableChecks(await confirm(first), expected.expectations, async () =>
-    confirm(await runOnSubject(expected, context)),
-  )
+  const verdict = await confirmRegressions(first, expected, context)
+  return measureUnstableChecks(verdict, expected, () => rerunCase(expected, context))
+}
+
+async function rerunCase(expected: ExpectedCase, context: CheckContext): Promise<CaseVerdict> {
+  return confirmRegressions(await runOnSubject(expected, context), expected, context)
 }
 
 async function confirmRegressions(
@@ -79,7 +98,11 @@ async function confirmRegressions(
   context: CheckContext,
 ): Promise<CaseVerdict> {
   const { expectations } = expected
-  const compare = (one: CheckedRun) => compareEveryRun(one, expectations, context)
+  const compare = async (one: CheckedRun) => {
+    const [verdict, ...others] = await compareEveryRun(one, expectations, context)
+    const expose = (each: CaseVerdict) => markExposed(each, expected.masked)
+    return [expose(verdict), ...others.map(expose)] as const
+  }
   const variants: CaseVerdict[] = []
   const rerun = async (): Promise<CaseVerdict> => {
     const all = await compare(await runOnSubject(expected, context))
@@ -87,19 +110,23 @@ async function confirmRegressions(
     return all[0]
   }
   const attempts: Attempt[] = []
+  let needsReruns = false
   const judge = async (run: CheckedRun): Promise<void> => {
     for (const compared of await compare(run)) {
       const own = await dropSharedVariants(compared, expectations, context)
       const asRecorded = await markVaryingResults(own, expected, rerun)
       if (asRecorded.run !== own.run) variants.push(own)
       const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
-      const verdict = moved ? await judgeOnNewVersion(asRecorded, expectations, moved) : asRecorded
+      const current = moved ? await judgeOnNewVersion(asRecorded, expectations, moved) : asRecorded
+      const timed = markTimingFaults(current, expected)
+      const verdict = await markDisturbedSteps(timed, expected, moved || context)
+      // The step that was left out may have a new bug too, which shows when its old one does not strike.
+      needsReruns ||= timed.changes.some(isRegression)
       attempts.push({ verdict, suspects: listSuspects(verdict, expected, context) })
     }
   }
   await judge(first)
   const [original] = attempts as [Attempt]
-  const hasSuspects = attempts.some(({ suspects }) => suspects.length > 0)
   const listOthers = (attempt: Attempt): Attempt[] => attempts.filter((one) => one !== attempt)
   const findConfirmed = (): Attempt | undefined =>
     attempts.find((attempt) =>
@@ -107,12 +134,27 @@ async function confirmRegressions(
     )
   await rerunUntil(async () => judge(await runOnSubject(expected, context)), {
     runsMax: CONFIRMATION_RUNS,
-    isDecided: () => !hasSuspects || findConfirmed() !== undefined,
+    isDecided: () => !needsReruns || findConfirmed() !== undefined,
   })
   for (const one of attempts) excuseChecked(markFlaky(one, listOthers(one)), expectations)
   for (const one of variants) excuseChecked(markAsVariants(one, expected), expectations)
   const decisive = findConfirmed() ?? original
   return markFlaky(decisive, listOthers(decisive))
+}
+
+/** Such a fault is flaky, like the checks that it keeps from executing, unless `measureUnstableChecks` finds it frequent. */
+function markTimingFaults(verdict: CaseVerdict, expected: ExpectedCase): CaseVerdict {
+  const faults = verdict.changes.filter(
+    (one) => isRegression(one) && one.result && isTimingFault(one.result, expected),
+  )
+  const steps = new Set(faults.flatMap((one) => parseStepIndex(one) ?? []))
+  const isCut = (one: Change) => !one.result && steps.has(parseStepIndex(one) ?? -1)
+  const evidence = `it is not clearly more frequent than in the ${expected.timedRuns} recorded runs`
+  const mark = (one: Change): Change =>
+    faults.includes(one) || (isRegression(one) && isCut(one))
+      ? { ...one, kind: 'flaky', evidence }
+      : one
+  return { ...verdict, changes: verdict.changes.map(mark) }
 }
 
 interface Attempt {
@@ -149,13 +191,11 @@ function markFlaky({ verdict, suspects }: Attempt, others: readonly Attempt[]): 
 }
 
 function listSuspects(
-  { run, changes }: CaseVerdict,
-  expected: ExpectedCase,
+  { changes }: CaseVerdict,
+  { plan, expectations, instability }: ExpectedCase,
   { oracles }: CheckContext,
 ): Suspect[] {
-  const { plan, expectations, instability } = expected
   const own = Instability.of(expectations)
-  const disturbedFrom = findDisturbance(run, expected)
   const cancelAt = plan.steps.findIndex(
     (_, at) => statementAt(plan, at)?.wire?.cancelAfterMs !== undefined,
   )
@@ -177,29 +217,11 @@ function listSuspects(
     // No recording has every anomaly that concurrent clients can meet.
     const mayBeOld =
       (plan.clients !== undefined && (!isData || hasDataAnomaly)) ||
-      (!isData && instability.includes(result)) ||
-      at > disturbedFrom
+      (!isData && instability.includes(result))
     const doubt = findDoubt(
       oracles.find(({ name }) => name === result.oracle),
       mayBeOld,
     )
     return { change, doubt, key: plan.clients || doubt === 'timing' ? id : WHOLE_CASE }
   })
-}
-
-/** Returns the first step at which an old, intermittent bug may have made the two sides diverge. */
-function findDisturbance(
-  { results, trial }: CheckedRun,
-  { expectations, instability }: ExpectedCase,
-): number {
-  for (const [id, result] of results) {
-    const isIntermittent = instability.includes(result) && expectations.get(id)?.status !== 'fail'
-    if (
-      isIntermittent &&
-      result.failure &&
-      hasConsequences(result.failure.mismatch, trial.evidence)
-    )
-      return result.stepIndex ?? Infinity
-  }
-  return Infinity
 }

@@ -4,7 +4,7 @@ import type { EventBody } from '../../../report/events.js'
 import { buildNote } from '../../../report/note.js'
 import { abandonFailedLogin, hasFailedLogin } from '../../../runner/cases/run-case.js'
 import { runPipeline } from '../../../runner/loop/run-loop.js'
-import { judgeCase, runOnSubject } from './check-case.js'
+import { judgeRecordedCase, runOnSubject } from './check-case.js'
 import { isRegression } from './compare.js'
 import { excuseRecorded } from './excuse-checks.js'
 import { listFaultClaims } from './fault-claims.js'
@@ -63,7 +63,7 @@ export async function checkSuite(
         await abandonFailedLogin(run.trial, on)
         return void queue.push(given)
       }
-      const verdict = await judgeCase(run, { ...recorded, instability }, on)
+      const verdict = await judgeRecordedCase(run, { ...recorded, instability }, on)
       const elapsedMs = context.nowMs() - startedMs
       logs.get(given.lake ?? context)?.add(recorded, verdict, { elapsedMs })
       for (const event of await listFileEvents(recorded, verdict.run.trial, on)) emit(event)

@@ -27,14 +27,19 @@ import { digestFailure, digestValue, type Expectation, type Expectations } from 
  * - `regression`: the check fails in a way that was not recorded, or no longer executes.
  * - `fixed`: the check failed, and now passes.
  * - `changed`: a detail of a failure changed, or a fix exposed a milder failure. Neither is wrong data.
+ * - `exposed`: an old failure that a fix has uncovered.
  * - `flaky`: a regression that needed confirmation and did not reproduce.
  * - `version`: the result is correct for the DuckDB version to which the server has moved.
  * - `unrecorded`: a failure that the suite's older format could not record.
  */
 export interface Change extends CheckLocation {
-  readonly kind: 'regression' | 'fixed' | 'changed' | 'flaky' | 'version' | 'unrecorded'
+  readonly kind: 'regression' | 'fixed' | 'changed' | 'exposed' | 'flaky' | 'version' | 'unrecorded'
   /** Undefined if the check did not execute. The mismatch of a regression shows what is new. */
   readonly result?: CheckResult
+  /** The check executes for the first time, because a more severe failure was fixed. */
+  readonly isBehindFix?: true
+  /** The experiment or recording that shows why it is no regression. */
+  readonly evidence?: string
 }
 
 /** The regression rule. It is a pure function of the expectations and the results. */
@@ -56,7 +61,9 @@ export function compareResults(expectations: Expectations, results: CheckResults
       expectations.has(`${result.section} no-crash`)
     if (isNewCheck || wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
       changes.push(toChange('unrecorded', result))
-    else changes.push(toChange(isExposedByFix(result, fixes) ? 'changed' : 'regression', result))
+    else if (isExposedByFix(result, fixes))
+      changes.push({ ...toChange('changed', result), isBehindFix: true })
+    else changes.push(toChange('regression', result))
   }
   // A check that is listed only if it fails may be absent because a regression kept it from executing.
   const regressed = new Set(changes.filter(isRegression).map(({ section }) => section))

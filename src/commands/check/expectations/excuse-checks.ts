@@ -36,19 +36,20 @@ export function excuseChecked(
     [...run.results.values()].filter(({ failure }) => failure),
     (one) => locate(one.oracle, one.stepIndex),
   )
-  const kinds = new Map(changes.map((one) => [formatCheckId(one), one.kind]))
+  const byId = new Map(changes.map((one) => [formatCheckId(one), one]))
   const own =
     execution?.ledger.listOpen(execution.from).filter((one) => (one.parent ?? one) === execution) ??
     []
   for (const one of own.flatMap(({ unexcused }) => unexcused)) {
     const ids =
       failed.get(locate(one.oracle.name, one.mismatch.stepIndex))?.map(formatCheckId) ?? []
-    if (ids.some((id) => kinds.get(id) === 'regression')) continue
+    if (ids.some((id) => byId.get(id)?.kind === 'regression')) continue
     const reasons = ids.flatMap((id): readonly Excuse[] => {
+      const { kind, evidence } = byId.get(id) ?? {}
       const reason = compared.shared?.has(id)
         ? 'reference-varies'
-        : chooseReason(kinds.get(id), expectations.get(id))
-      return reason ? [{ reason, evidence: id }] : []
+        : chooseReason(kind, expectations.get(id))
+      return reason ? [{ reason, evidence: evidence ? `${id}: ${evidence}` : id }] : []
     })
     const found =
       excuse ??
@@ -63,7 +64,8 @@ function chooseReason(
   kind: Change['kind'] | undefined,
   recorded: Expectation | undefined,
 ): ExcuseReason | undefined {
-  if (kind === 'flaky' || kind === 'version' || kind === 'unrecorded') return kind
+  if (kind === 'flaky' || kind === 'exposed' || kind === 'version' || kind === 'unrecorded')
+    return kind
   const isRecorded = recorded?.status === 'fail' || recorded?.status === 'unstable'
   return isRecorded || kind === 'changed' ? 'recorded' : undefined
 }

@@ -36,6 +36,11 @@ export class Instability {
     return hasSymptoms(this.symptoms, result)
   }
 
+  /** Whether some check was unstable with a symptom of this recorded failure. */
+  mayRecur(recorded: Expectation | undefined): boolean {
+    return recorded !== undefined && listSymptoms(recorded).some((one) => this.symptoms.has(one))
+  }
+
   /** Whether some check always failed with these symptoms, but with different wrong results. */
   varies(result: CheckResult): boolean {
     return hasSymptoms(this.varying, result)

@@ -4,6 +4,7 @@ import { hasNondeterministicResults } from '../../../triage/excuse/reference-sta
 import { type AcceptedMismatch, listAcceptedMismatches } from './accepted-failures.js'
 import type { CheckResults } from './check-result.js'
 import { combineRuns, type Expectations, summarizeResults } from './expectation.js'
+import { listMaskingSteps, recordMaskedFailures } from './masked-failures.js'
 import {
   type CheckContext,
   type CheckedRun,
@@ -11,8 +12,10 @@ import {
   runChecks,
 } from './run-checks.js'
 import { listSlowSteps } from './slow-steps.js'
+import type { RecordedCase } from './suite/suite-folder.js'
+import { isTimed } from './timing.js'
 
-/** A case with one unstable check probably has more, so it is run this many times as often. */
+/** A case with one unstable check probably has more, so it is run this many times as often. So is one that depends on timing. */
 const UNSTABLE_RUNS_FACTOR = 3
 
 /** What a recording keeps of one run. */
@@ -21,7 +24,11 @@ export interface RecordedRun {
   /** Its independent mismatches. */
   readonly accepted: readonly AcceptedMismatch[]
   readonly slowSteps: readonly number[]
+  /** The indexes of the steps whose failures mask later ones. */
+  readonly masking?: readonly number[]
 }
+
+type Recording = Pick<RecordedCase, 'expectations' | 'slowSteps' | 'timedRuns' | 'masked'>
 
 /** Collects repeated runs of one case, and combines them into expectations. */
 export class CaseRecorder {
@@ -47,6 +54,7 @@ export class CaseRecorder {
       checks: summarizeResults(run.results),
       accepted: listAcceptedMismatches(run, this.context.sides.profile),
       slowSteps: listSlowSteps(run.trial.evidence),
+      masking: listMaskingSteps(run),
     }
     this.runs.push(recorded)
     this.onRun?.(recorded)
@@ -65,5 +73,22 @@ export class CaseRecorder {
     if (![...expectations.values()].some(({ status }) => status === 'unstable')) return expectations
     await this.repeatUntil(runs * UNSTABLE_RUNS_FACTOR)
     return combine()
+  }
+
+  /** Completes the runs, and adds what a suite stores besides the expectations. */
+  async finishForSuite(runs: number): Promise<Recording> {
+    const { plan } = this
+    if (isTimed(plan)) await this.repeatUntil(runs * UNSTABLE_RUNS_FACTOR)
+    const expectations = await this.finish(runs)
+    const listCommon = (key: 'slowSteps' | 'masking') =>
+      this.runs[0]?.[key]?.filter((step) => this.runs.every((run) => run[key]?.includes(step))) ??
+      []
+    const masking = listCommon('masking')
+    return {
+      expectations,
+      slowSteps: listCommon('slowSteps'),
+      timedRuns: isTimed(plan) ? this.runs.length : undefined,
+      masked: await recordMaskedFailures({ plan, expectations, masking }, this.context),
+    }
   }
 }

@@ -81,7 +81,8 @@ export async function recordSuite(
     'repeating unstable checks',
     context,
     async ({ recorder, changes: all, runs: [first], ...source }) => {
-      const expectations = await recorder.finish(Math.max(runs, source.repeat ?? 1))
+      const recording = await recorder.finishForSuite(Math.max(runs, source.repeat ?? 1))
+      const { expectations } = recording
       const changes = all.filter(
         (change) =>
           change.kind !== 'unrecorded' &&
@@ -90,14 +91,11 @@ export async function recordSuite(
       const failed = new Map(
         [...(first?.checks ?? [])].map(([key, one]) => [key, one.status === 'fail']),
       )
-      const slowSteps = first?.slowSteps.filter((step) =>
-        recorder.runs.every((run) => run.slowSteps.includes(step)),
-      )
       accepted.add(
         source.name,
         recorder.runs.flatMap((run) => run.accepted),
       )
-      const one = { ...source, expectations, slowSteps }
+      const one = { ...source, ...recording }
       recorded.push(one)
       emit(describeCheckedCase(one, { failed, changes, unverified: 0, nondeterministic: 0 }))
     },

@@ -118,13 +118,13 @@ export class RecordingJournal {
   }
 
   private toStoredRun(
-    { checks, accepted, slowSteps }: RecordedRun,
+    { checks, accepted, ...steps }: RecordedRun,
     plan: SuiteCase['plan'],
   ): StoredRun {
     return {
       checks: printExpectations(maskNotes(checks, this.mask), { ...plan, steps: [] }),
       accepted: maskDeep(accepted, this.mask) as RecordedRun['accepted'],
-      slowSteps,
+      ...steps,
     }
   }
 

@@ -1,27 +1,34 @@
 import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
+import type { ExpectedCase } from './check-case.js'
+import { formatCheckId } from './check-result.js'
 import { addPrevious, type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
-import type { Expectations } from './expectation.js'
 import { type FailureRate, hasRisen, needsMoreRuns, RATE_RERUNS_MAX } from './failure-rate.js'
+import { isTimingFault } from './timing.js'
 
 /** Formats 1 to 3 have no rates. This is the lowest that a default recording can have seen. */
 const ASSUMED_RATE: FailureRate = { failed: 1, runs: 9 }
 
 /**
- * Reruns a case in which unstable checks have failed, and reports those that now fail clearly more
- * often. If a rerun has a regression of its own, its verdict is returned instead.
+ * Reruns a case in which unstable checks have failed or timing may have caused a fault, and reports the checks that
+ * now fail clearly more often. If a rerun has a regression of its own, its verdict is returned instead.
  */
 export async function measureUnstableChecks(
   verdict: CaseVerdict,
-  expectations: Expectations,
+  expected: ExpectedCase,
   rerun: () => Promise<CaseVerdict>,
 ): Promise<CaseVerdict> {
   if (verdict.changes.some(isRegression)) return verdict
+  const listFlaky = ({ changes }: CaseVerdict) =>
+    new Set(changes.filter(({ kind }) => kind === 'flaky').map(formatCheckId))
+  const flaky = listFlaky(verdict)
   const measured = [...verdict.run.results].flatMap(([id, result]) => {
-    const { status, rate } = expectations.get(id) ?? {}
+    const recorded = expected.expectations.get(id)
     const { failure } = result
-    return failure && status === 'unstable'
-      ? { id, result, failure, rate, now: { failed: 0, runs: 0 } }
+    const isNew = flaky.has(id) && isTimingFault(result, expected)
+    const rate = isNew ? { failed: 0, runs: expected.timedRuns ?? 0 } : recorded?.rate
+    return failure && (isNew || recorded?.status === 'unstable')
+      ? { id, result, failure, rate, isNew, now: { failed: 0, runs: 0 } }
       : []
   })
   let regressed: CaseVerdict | undefined
@@ -29,9 +36,10 @@ export async function measureUnstableChecks(
   const run = async (): Promise<void> => {
     const later = await rerun()
     if (later.changes.some(isRegression)) regressed = later
-    for (const { id, now } of listOpen()) {
+    const again = listFlaky(later)
+    for (const { id, isNew, now } of listOpen()) {
       now.runs += 1
-      if (later.run.results.get(id)?.failure) now.failed += 1
+      if (isNew ? again.has(id) : later.run.results.get(id)?.failure) now.failed += 1
     }
   }
   await rerunUntil(run, {
@@ -50,5 +58,7 @@ export async function measureUnstableChecks(
         result: previous ? { ...result, failure: addPrevious(failure, previous) } : result,
       }
     })
-  return regressed ?? { ...verdict, changes: [...verdict.changes, ...risen] }
+  const ids = new Set(risen.map(formatCheckId))
+  const others = verdict.changes.filter((one) => !ids.has(formatCheckId(one)))
+  return regressed ?? { ...verdict, changes: [...others, ...risen] }
 }

@@ -85,6 +85,10 @@ const manifestSchema = z.object({
       /** The number of recorded checks. */
       checks: z.number().int().default(0),
       slowSteps: z.array(z.number().int()).optional(),
+      /** For a case that depends on timing: how often it was recorded. */
+      timedRuns: z.number().int().min(3).optional(),
+      /** The numbers of the steps whose failures mask later ones. The case was also recorded without them. */
+      maskingSteps: z.array(z.number().int().positive()).optional(),
       /** For the copy of a corpus file: the hash of the file's own case, and its steps that the copy lacks. */
       source: z
         .object({

@@ -8,6 +8,7 @@ import type { CaseId, Plan } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
 import type { SkippedSteps } from '../../../../runner/cases/run-file.js'
 import type { Expectations } from '../expectation.js'
+import type { MaskedFailures } from '../masked-failures.js'
 import type { CheckContext } from '../run-checks.js'
 import { parseExpectations, printExpectations } from './expectation-file.js'
 import {
@@ -48,6 +49,9 @@ export interface SuiteCase {
 
 export interface RecordedCase extends SuiteCase {
   readonly expectations: Expectations
+  readonly masked?: MaskedFailures
+  /** For a case that depends on timing: how often it was recorded. */
+  readonly timedRuns?: number
 }
 
 /** The suite's copy of a profile file. */
@@ -55,6 +59,7 @@ export const PROFILE_COPY = 'profile.json'
 
 const CASE_SUFFIX = '.case.sql'
 const EXPECTED_SUFFIX = '.expected'
+const MASKED_SUFFIX = '.masked'
 const HASH_LENGTH = 12
 
 /** String literals contain carriage returns, so git must not convert line endings. */
@@ -108,6 +113,23 @@ export function readExpectations(folder: string, name: string, checksMin = 0): E
   )
 }
 
+/** Reads all that was recorded for a case. Throws UsageError. */
+export function readRecording(
+  folder: string,
+  name: string,
+  { cases }: Manifest,
+): Pick<RecordedCase, 'expectations' | 'masked' | 'timedRuns'> {
+  const { checks, timedRuns, maskingSteps: steps } = cases[name] ?? {}
+  const file = join(folder, name + MASKED_SUFFIX)
+  // Without the file, every failure behind a fix is a regression.
+  const expectations = existsSync(file) ? parseExpectations(readSuiteFile(file), file) : new Map()
+  return {
+    expectations: readExpectations(folder, name, checks),
+    masked: steps && { steps, expectations },
+    timedRuns,
+  }
+}
+
 const RESTORE =
   'restore the file from version control, or record a new suite with check --update --regenerate'
 
@@ -138,16 +160,21 @@ export function writeSuite(
 ): void {
   const files = new Map([['.gitattributes', GIT_ATTRIBUTES]])
   const entries: Manifest['cases'] = { ...kept }
-  for (const { name, id, plan, repeat, source, slowSteps, expectations } of cases) {
+  for (const one of cases) {
+    const { name, id, plan, repeat, source, slowSteps, expectations, masked, timedRuns } = one
     const text = printCase({ header: { repeat }, plan })
     files.set(name + CASE_SUFFIX, text)
     files.set(name + EXPECTED_SUFFIX, printExpectations(expectations, plan))
+    if (masked?.expectations.size)
+      files.set(name + MASKED_SUFFIX, printExpectations(masked.expectations, plan))
     entries[name] = {
       workload: id.workload,
       index: id.index,
       hash: shortHash(text, HASH_LENGTH),
       checks: expectations.size,
       source,
+      timedRuns,
+      maskingSteps: masked && [...masked.steps],
       ...(slowSteps?.length && { slowSteps: [...slowSteps] }),
     }
   }
@@ -161,8 +188,11 @@ export function writeSuite(
   replaceSuiteFiles(folder, files)
   writeToSuite(folder, () => {
     for (const name of Object.keys(previous?.cases ?? {}).filter((old) => !entries[old]))
-      for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX])
+      for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX, MASKED_SUFFIX])
         rmSync(join(folder, name + suffix), { force: true })
+    for (const { name } of cases)
+      if (previous?.cases[name]?.maskingSteps && !files.has(name + MASKED_SUFFIX))
+        rmSync(join(folder, name + MASKED_SUFFIX), { force: true })
   })
 }
 

@@ -1,0 +1,116 @@
+import { hasConsequences } from '../../../compare/consequences.js'
+import { hasFaultSteps } from '../../../core/fault-step.js'
+import type { Plan, Step } from '../../../core/plan.js'
+import { listPlacedMismatches } from '../../../execute/both-sides/ledger.js'
+import { splitIntoSimpleQueries } from '../../../triage/reduce/plans/delivery.js'
+import { formatCheckId, parseStepIndex } from './check-result.js'
+import { type Change, compareResults, isRegression } from './compare.js'
+import type { CaseVerdict } from './compare-run.js'
+import { replaceSteps, runEdited, startEditing } from './edited-plan.js'
+import { type Expectation, type Expectations, recordExpectations } from './expectation.js'
+import type { CheckContext, CheckedRun } from './run-checks.js'
+
+/** Each round removes the statements that the previous one had masked. */
+const ROUNDS_MAX = 3
+
+/** What a case does without the statements whose failures mask its later steps. */
+export interface MaskedFailures {
+  /** The numbers of those statements, counted from 1. */
+  readonly steps: readonly number[]
+  /** The failures that the case itself does not have. A check that no longer executes is `optional`. */
+  readonly expectations: Expectations
+}
+
+/** Lists the indexes of the steps whose failure can affect later ones, and of the steps that fail in the same way. */
+export function listMaskingSteps({ trial, results }: CheckedRun): readonly number[] {
+  const { evidence } = trial
+  if (evidence.concurrent || hasFaultSteps(evidence.plan)) return []
+  const independent = new Set(listPlacedMismatches(trial).map(({ mismatch }) => mismatch.stepIndex))
+  const masking = [...results.values()].flatMap(({ failure, stepIndex }) =>
+    failure && stepIndex !== undefined && hasConsequences(failure.mismatch, evidence)
+      ? { stepIndex, symptom: failure.symptoms.join() }
+      : [],
+  )
+  const symptoms = new Set(
+    masking.flatMap((one) => (independent.has(one.stepIndex) ? one.symptom : [])),
+  )
+  return [...new Set(masking.flatMap((one) => (symptoms.has(one.symptom) ? one.stepIndex : [])))]
+}
+
+interface MaskedCase {
+  readonly plan: Plan
+  readonly expectations: Expectations
+  /** The result of `listMaskingSteps`. */
+  readonly masking: readonly number[]
+}
+
+/** Records the rest of a case without its masking statements. Throws TargetLost and Interrupted. */
+export async function recordMaskedFailures(
+  { plan, expectations, masking: first }: MaskedCase,
+  context: CheckContext,
+): Promise<MaskedFailures | undefined> {
+  const [steps, found] = [new Set<number>(), new Map<string, Expectation>()]
+  let [edited, masking] = [startEditing(plan), first]
+  for (let round = 0; round < ROUNDS_MAX && masking.length > 0; round += 1) {
+    for (const at of masking) steps.add(Number.parseInt(edited.origins[at] ?? '', 10))
+    edited = replaceSteps(edited, (step, at) => (masking.includes(at) ? avoid(step) : [step]))
+    if (edited.plan.steps.length === 0) break
+    const run = await runEdited(edited, context)
+    const recorded = recordExpectations([run.asRecorded])
+    for (const { section, name, result } of compareResults(expectations, run.asRecorded).filter(
+      isNew,
+    )) {
+      const id = formatCheckId({ section, name })
+      const isAvoided = !result && steps.has((parseStepIndex({ section }) ?? -1) + 1)
+      if (!isAvoided && found.get(id)?.status !== 'fail')
+        found.set(id, recorded.get(id) ?? { section, name, status: 'optional' })
+    }
+    masking = listMaskingSteps(run)
+  }
+  const hasFailure = [...found.values()].some(({ status }) => status === 'fail')
+  return steps.size > 0
+    ? { steps: [...steps].sort((a, b) => a - b), expectations: hasFailure ? found : new Map() }
+    : undefined
+}
+
+function isNew(change: Change): boolean {
+  return isRegression(change) || change.isBehindFix === true
+}
+
+/** The statement's effect is kept if simple queries can have it, because a fix would have that effect too. */
+function avoid(step: Step): readonly Step[] {
+  const plain = splitIntoSimpleQueries(step)
+  return JSON.stringify(plain) === JSON.stringify([step]) ? [] : plain
+}
+
+/**
+ * After the fix of a masking statement, a later failure is exposed if the recording without that
+ * statement had it. Any other one is a regression. A suite without that recording keeps its verdict.
+ */
+export function markExposed(verdict: CaseVerdict, masked: MaskedFailures | undefined): CaseVerdict {
+  if (!masked) return verdict
+  const locate = (one: Change): number => one.result?.stepIndex ?? parseStepIndex(one) ?? Infinity
+  const fixed = new Set(verdict.changes.filter(({ kind }) => kind === 'fixed').map(locate))
+  const fixedAt = masked.steps.map((number) => number - 1).find((at) => fixed.has(at))
+  const wasRecorded = (change: Change): boolean => {
+    const id = formatCheckId(change)
+    const [recorded, { result }] = [masked.expectations.get(id), change]
+    if (fixedAt === undefined || locate(change) < fixedAt || !recorded) return false
+    if (!result) return recorded.status === 'optional'
+    return !compareResults(new Map([[id, recorded]]), new Map([[id, result]])).some(isRegression)
+  }
+  const old = new Set(verdict.changes.filter((one) => isNew(one) && wasRecorded(one)))
+  const firstFailure = Math.min(...[...old].filter(({ result }) => result).map(locate))
+  const mark = (one: Change): Change => {
+    // Only an exposed failure explains why a check no longer executes.
+    if (old.has(one) && (one.result || locate(one) >= firstFailure))
+      return {
+        ...one,
+        kind: 'exposed',
+        evidence: `it was recorded without step ${(fixedAt ?? 0) + 1}`,
+      }
+    // A statement that fails less severely than before is no worse.
+    return one.isBehindFix && !fixed.has(locate(one)) ? { ...one, kind: 'regression' } : one
+  }
+  return { ...verdict, changes: verdict.changes.map(mark) }
+}

@@ -1,0 +1,43 @@
+import { findFaultClient, hasFaultSteps } from '../../../core/fault-step.js'
+import type { Plan } from '../../../core/plan.js'
+import type { MismatchKind } from '../../../core/verdict.js'
+import { type CheckResult, isFatal } from './check-result.js'
+
+/** The index of the first step that depends on timing: 0 with concurrent clients, and Infinity if there is none. */
+export function findFirstTimedStep({ clients, steps }: Plan): number {
+  if (clients) return 0
+  const at = steps.findIndex((step) =>
+    step.kind === 'statement'
+      ? step.statement.wire?.cancelAfterMs !== undefined
+      : step.kind === 'cancel',
+  )
+  return at < 0 ? Infinity : at
+}
+
+/** Whether a case is recorded more often because it depends on timing. Faults take too long for that. */
+export function isTimed(plan: Plan): boolean {
+  const hasFaults = hasFaultSteps(plan) || findFaultClient(plan) !== undefined
+  return findFirstTimedStep(plan) < Infinity && !hasFaults
+}
+
+const FAULT_KINDS: readonly MismatchKind[] = ['error-class', 'status', 'protocol']
+
+interface TimedCase {
+  readonly plan: Plan
+  /** For a case that depends on timing: how often it was recorded. Older suites lack it. */
+  readonly timedRuns?: number
+}
+
+/** Whether a failure is an error or a protocol fault that timing may cause, so that only its frequency is evidence. */
+export function isTimingFault(
+  { failure, stepIndex = Infinity }: CheckResult,
+  { plan, timedRuns }: TimedCase,
+): boolean {
+  if (!failure || timedRuns === undefined || isFatal(failure)) return false
+  const isFault = failure.all.every(
+    ({ mismatch, code }) =>
+      FAULT_KINDS.includes(mismatch) ||
+      (mismatch === 'outcome' && (code === 'unexpected-error' || code === 'race-without-winner')),
+  )
+  return isFault && stepIndex >= findFirstTimedStep(plan)
+}

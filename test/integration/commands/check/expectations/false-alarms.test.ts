@@ -1,0 +1,158 @@
+import { describe, expect, test } from 'vitest'
+import { parseCase } from '../../../../../src/cases/case-file.js'
+import type { Outcome } from '../../../../../src/core/outcome.js'
+import type { Plan } from '../../../../../src/core/plan.js'
+import type { Target } from '../../../../../src/core/target.js'
+import { lyingTarget, mistakenTarget } from '../../../../unit/runner/lying-target.js'
+import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
+import { atCalls, recordAndCheck } from './record-and-check.js'
+
+const two = twoDuckDBs('alarms', 1)
+const LOST: Outcome = { kind: 'unknown', reason: 'connection-lost', detail: 'closed' }
+const REJECT = "SELECT error('no')"
+const always = (): boolean => true
+
+/** A server that executes `wrong` in place of the statement that has `part`. */
+function replacing(part: string, wrong: string, isDue = always, inner = two.honest): Target {
+  return mistakenTarget(inner, (sql) => (sql.includes(part) && isDue() ? wrong : sql))
+}
+
+describe('an unstable failure', () => {
+  const { plan } = parseCase(
+    `CREATE TABLE t (i INTEGER); INSERT INTO t VALUES (100); SELECT 200 AS n;
+    SELECT max(i) AS n FROM t; SELECT 300 AS n;`,
+    'case',
+  )
+  const recorded = () =>
+    replacing(
+      '(100)',
+      REJECT,
+      atCalls((count) => count % 2 === 0),
+    )
+  /** In its first execution, the old bug strikes and also costs the next statement. */
+  function disturbed(inner = two.honest): Target {
+    let [count, isDisturbed] = [0, false]
+    return mistakenTarget(inner, (sql) => {
+      const wasDisturbed = isDisturbed
+      isDisturbed = sql.includes('(100)') && ++count === 1
+      return isDisturbed || wasDisturbed ? REJECT : sql
+    })
+  }
+
+  test('excuses the later failures that are gone without its step', async () => {
+    const { fails, changes, excuses } = await recordAndCheck(two, plan, [recorded(), disturbed()])
+    expect(fails).toBe(false)
+    expect(changes).toContain('flaky step 3 succeeds')
+    expect(excuses.join()).toMatch(/flaky step 3 succeeds: it is gone without step 2/)
+  })
+
+  test('does not excuse a failure that remains', async () => {
+    const now = disturbed(replacing('300', 'SELECT 301 AS n'))
+    const { changes } = await recordAndCheck(two, plan, [recorded(), now])
+    expect(changes).toContain('regression step 5 value:1')
+  })
+
+  test('does not excuse a new bug of its own statement', async () => {
+    const now = disturbed(replacing('(100)', 'INSERT INTO t VALUES (900)'))
+    expect((await recordAndCheck(two, plan, [recorded(), now])).fails).toBe(true)
+  })
+
+  test('does not excuse a single crash behind it', async () => {
+    const isDue = atCalls((count) => count === 1)
+    const crashing = lyingTarget(two.honest, (sql) =>
+      sql.includes('300') && isDue() ? LOST : undefined,
+    )
+    const { changes } = await recordAndCheck(two, plan, [recorded(), disturbed(crashing)])
+    expect(changes).toContain('regression step 5 no-crash')
+  })
+})
+
+describe('a case that depends on timing', () => {
+  const { plan: untimed } = parseCase('SELECT 100 AS n; SELECT 200 AS n;', 'case')
+  const session = untimed.sessions[0]?.name ?? ''
+  const plan: Plan = {
+    ...untimed,
+    steps: untimed.steps.toSpliced(1, 0, { kind: 'cancel', session }),
+  }
+  const check = (now: Target, on = plan) => recordAndCheck(two, on, [two.honest, now])
+  const atFirst = () => atCalls((count) => count <= 3)
+  const once = () => atCalls((count) => count === 1)
+
+  test('may have a new error at times, unlike other cases and its earlier steps', async () => {
+    const { fails, excuses } = await check(replacing('200', REJECT, atFirst()))
+    expect(fails).toBe(false)
+    expect(excuses.join()).toContain('not clearly more frequent than in the 6 recorded runs')
+    expect((await check(replacing('200', REJECT, atFirst()), untimed)).fails).toBe(true)
+    expect((await check(replacing('100', REJECT, atFirst()))).fails).toBe(true)
+  })
+
+  test('fails if the error is frequent', async () => {
+    expect((await check(replacing('200', REJECT))).changes).toContain('regression step 3 succeeds')
+  })
+
+  test('fails for a single wrong result, crash or internal error', async () => {
+    expect((await check(replacing('200', 'SELECT 201 AS n', once()))).fails).toBe(true)
+    const internal: Outcome = {
+      kind: 'error',
+      errorClass: 'internal',
+      message: 'INTERNAL Error: x',
+    }
+    for (const outcome of [LOST, internal]) {
+      const isDue = once()
+      const now = lyingTarget(two.honest, (sql) =>
+        sql.includes('200') && isDue() ? outcome : undefined,
+      )
+      expect((await check(now)).fails).toBe(true)
+    }
+  })
+})
+
+describe('a fix', () => {
+  const { plan } = parseCase(
+    'CREATE TABLE t AS SELECT 100 AS n; SELECT 200 AS n; SELECT 300 AS n;',
+    'case',
+  )
+  /** The session is gone after the first statement. */
+  function crashing(inner: Target): Target {
+    const open: Target['open'] = (...where) => {
+      let isLost = false
+      return lyingTarget(inner, (sql) => {
+        if (isLost) return { ...LOST, isSent: false }
+        isLost = sql.includes('100')
+        return isLost ? LOST : undefined
+      }).open(...where)
+    }
+    return { ...lyingTarget(inner, () => undefined), open }
+  }
+  const old = (inner = two.honest) => replacing('200', 'SELECT 201 AS n', always, inner)
+
+  test('exposes the failure that it had masked', async () => {
+    const { fails, changes, excuses } = await recordAndCheck(two, plan, [crashing(old()), old()])
+    expect(fails).toBe(false)
+    expect(changes).toEqual(['fixed step 1 no-crash', 'exposed step 2 value:1'])
+    expect(excuses).toContain('exposed step 2 value:1: it was recorded without step 1')
+  })
+
+  test.each([
+    ['other wrong data', () => replacing('200', 'SELECT 202 AS n'), 'step 2 value:1'],
+    ['a new error', () => old(replacing('300', REJECT)), 'step 3 succeeds'],
+  ])('does not excuse %s behind it', async (_, create, check) => {
+    const { changes } = await recordAndCheck(two, plan, [crashing(old()), create()])
+    expect(changes).toContain(`regression ${check}`)
+  })
+
+  test('is not reported if the failure comes back in a rerun', async () => {
+    const now = replacing(
+      '200',
+      'SELECT 201 AS n',
+      atCalls((count) => count !== 1),
+    )
+    expect(await recordAndCheck(two, plan, [old(), now])).toMatchObject({
+      fails: false,
+      changes: [],
+    })
+    expect((await recordAndCheck(two, plan, [old(), two.honest])).changes).toEqual([
+      'fixed step 2 value:1',
+    ])
+  })
+})
