@@ -99,6 +99,6 @@ test('a wrong write before a DROP fails replay and check, but only warns in an o
   const folder = 'corpus/expected/corpus'
   const name = readdirSync(join(project.place.folder, folder)).find((one) => /expected$/.test(one))
   const file = `${folder}/${name}`
-  project.write(file, project.read(file).replace('expectations 4', 'expectations 2'))
+  project.write(file, project.read(file).replace('expectations 5', 'expectations 2'))
   expect(await project.run('check corpus/counter.sql', 0)).toContain('unrecorded')
 })

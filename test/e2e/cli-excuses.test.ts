@@ -34,7 +34,7 @@ function downgrade(place: Place): void {
   const names = readdirSync(join(place.folder, 'corpus'), { recursive: true, encoding: 'utf8' })
   for (const name of names.filter((one) => one.endsWith('.expected'))) {
     const text = read(place, `corpus/${name}`)
-      .replace('expectations 4', 'expectations 2')
+      .replace('expectations 5', 'expectations 2')
       .replaceAll(' stable:', ' other:')
       .replaceAll(/ in=\S+/g, '')
     writeFileSync(join(place.folder, 'corpus', name), text)

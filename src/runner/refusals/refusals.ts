@@ -38,6 +38,12 @@ const DELIVERY_FORM = /^delivery:([a-z]+)( with parameters| of several)?$/
 
 type RefusalReasons = readonly { readonly because: string; readonly count: number }[]
 
+/** A step that was sent as simple queries instead. */
+interface PlannedForm {
+  readonly step: Step
+  readonly because: string
+}
+
 export interface SupportedPlan {
   readonly plan: Plan
   readonly refused: RefusalReasons
@@ -57,6 +63,7 @@ export class Refusals {
   private readonly known = new Set<string>()
   private readonly refusals: Refusal[]
   private readonly lost = new Map<string, number>()
+  private readonly plannedForms = new WeakMap<Step, PlannedForm>()
 
   constructor(before: readonly Refused[] = []) {
     this.stored = new StoredTypes(before)
@@ -114,6 +121,9 @@ export class Refusals {
         const alone = { ...plan, steps: [one] }
         return !reasonFor(needsOfSteps(alone, sliceRecordAtOutcome(reference[index], at))[0])
       })
+      const form = { step, because }
+      const isCostly = reason.refusal.trust === 'sure' || reason.refusal.because === HUNG
+      for (const one of isCostly ? [] : simple) this.plannedForms.set(one, form)
       incrementCount(simple.length > 0 ? simplified : refused, because)
       return simple
     })
@@ -127,6 +137,11 @@ export class Refusals {
       refused: toRefusalReasons(refused),
       simplified: toRefusalReasons(simplified),
     }
+  }
+
+  /** The step that a simple query of `supportedPart` stands for, unless that form hangs or costs the connection. */
+  findPlannedForm(sent: Step | undefined): PlannedForm | undefined {
+    return sent && this.plannedForms.get(sent)
   }
 
   /** Whether a statement with these features is known to be unsupported. */

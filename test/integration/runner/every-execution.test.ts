@@ -36,7 +36,7 @@ function downgrade({ place, read, write }: Server, edit = (text: string) => text
   for (const name of readdirSync(join(place.folder, folder)).filter((one) =>
     one.endsWith('.expected'),
   )) {
-    const text = read(`${folder}/${name}`).replace('expectations 4', 'expectations 3')
+    const text = read(`${folder}/${name}`).replace('expectations 5', 'expectations 3')
     write(`${folder}/${name}`, edit(text.replaceAll(/ rate=\S+/g, '')))
   }
   const suite = 'corpus/expected/goldeneye-suite.json'

@@ -10,6 +10,7 @@ import { type CheckLocation, formatCheckId, getAspect, parseStepIndex } from './
 import type { Change } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { describeFailure, type Expectations } from './expectation.js'
+import { describeWorseAnswer } from './held-answers.js'
 import type { RecordedCase } from './suite/suite-folder.js'
 
 /** Maximum number of checks of each kind that a case's event lists. The counts are always complete. */
@@ -35,7 +36,9 @@ export function listChanges(
   const describe = (change: Change): string => {
     if (change.kind === 'fixed')
       return `previously ${expectations.get(formatCheckId(change))?.note ?? 'failed'}`
-    return change.result?.failure ? describeFailure(change.result.failure) : 'no longer executes'
+    if (change.result?.failure) return describeFailure(change.result.failure)
+    if (change.result) return 'the answer differs from its snapshot'
+    return describeWorseAnswer(change) ?? 'no longer executes'
   }
   return changes
     .toSorted((one, other) => Number(!one.result) - Number(!other.result))

@@ -23,6 +23,8 @@ export interface CheckResult extends CheckLocation {
   readonly oracle: string
   readonly stepIndex?: number
   readonly sqlstate?: string
+  /** A hash of an answer that only the server can give. */
+  readonly snapshot?: string
   /** Undefined if the check passed. */
   readonly failure?: CheckFailure
 }
@@ -42,6 +44,8 @@ export function formatCheckId({ section, name }: CheckLocation): string {
 
 /** The check that passes if an oracle reached a verdict. Its other checks are anomalies. */
 export const JUDGED = 'judged'
+
+export const SNAPSHOT = 'snapshot'
 
 /** Listed only if it fails: a table that had to be compared within the case was not. */
 export const UNCHECKED = { section: 'state', name: 'unchecked' } as const
@@ -64,7 +68,7 @@ export function getAspect({ name }: Pick<CheckLocation, 'name'>): string {
  * results. Its absence is not a regression by itself.
  */
 export function isDependent(check: CheckLocation): boolean {
-  return ['rows', 'order', 'other', 'stable', VARYING_ASPECT].includes(getAspect(check))
+  return ['rows', 'order', 'other', 'stable', SNAPSHOT, VARYING_ASPECT].includes(getAspect(check))
 }
 
 export function parseStepIndex({ section }: Pick<CheckLocation, 'section'>): number | undefined {

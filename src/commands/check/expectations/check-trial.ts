@@ -18,6 +18,7 @@ import {
   JUDGED,
   UNCHECKED,
 } from './check-result.js'
+import { listHeldAnswers } from './held-answers.js'
 import { listStartupChecks } from './startup-checks.js'
 
 type PlacedAssertion = Assertion<Mismatch> & { readonly section: string }
@@ -58,7 +59,9 @@ export function checkTrial(
     (gap) => blocksPass(gap) && gap.stepIndex === undefined && !gap.isWholeState,
   )
   if (unchecked) results.set(formatCheckId(UNCHECKED), toUncheckedResult(unchecked))
-  for (const check of listStartupChecks(evidence.plan, profile))
+  // Like any other check, these need a step that was compared.
+  const held = listHeldAnswers(evidence).filter(({ section }) => results.has(`${section} succeeds`))
+  for (const check of [...held, ...listStartupChecks(evidence.plan, profile)])
     results.set(formatCheckId(check), check)
   return results
 }

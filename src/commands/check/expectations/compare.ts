@@ -26,7 +26,7 @@ import { digestFailure, digestValue, type Expectation, type Expectations } from 
  *
  * - `regression`: the check fails in a way that was not recorded, or no longer executes.
  * - `fixed`: the check failed, and now passes.
- * - `changed`: a detail of a failure changed, or a fix exposed a milder failure. Neither is wrong data.
+ * - `changed`: a snapshot or a detail of a failure changed, or a fix exposed a milder failure. None is wrong data.
  * - `exposed`: an old failure that a fix has uncovered.
  * - `flaky`: a regression that needed confirmation and did not reproduce.
  * - `version`: the result is correct for the DuckDB version to which the server has moved.
@@ -113,6 +113,8 @@ function compareAbsent(expectation: Expectation, results: CheckResults): Change[
 function compareCheck(expectation: Expectation, result: CheckResult): Change[] {
   const { status, positions = [], sqlstate, note } = expectation
   const { failure } = result
+  if (expectation.snapshot && expectation.snapshot !== result.snapshot)
+    return [toChange('changed', result)]
   if (!failure) return status === 'fail' ? [toChange('fixed', result)] : []
   const regress = (shown: CheckFailure, previous?: string): Change[] => [
     toChange('regression', { ...result, failure: previous ? addPrevious(shown, previous) : shown }),

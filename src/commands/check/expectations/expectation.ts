@@ -37,6 +37,8 @@ export interface Expectation extends CheckLocation {
   readonly symptoms?: readonly string[]
   /** For an error that passed: the subject's SQLSTATE. It never affects a verdict. */
   readonly sqlstate?: string
+  /** A hash of an answer that only the server can give, if it was the same in every run. */
+  readonly snapshot?: string
   /** A description for reviewers. It never affects a verdict. */
   readonly note?: string
 }
@@ -54,7 +56,8 @@ export function summarizeResults(results: CheckResults): Expectations {
   return new Map([...results].map(([id, result]) => [id, summarizeResult(result)]))
 }
 
-function summarizeResult({ section, name, sqlstate, failure }: CheckResult): Expectation {
+function summarizeResult({ section, name, sqlstate, snapshot, failure }: CheckResult): Expectation {
+  if (snapshot) return { section, name, status: 'pass', snapshot }
   if (!failure) return { section, name, status: 'pass', sqlstate: sqlstate?.match(/^\w+$/)?.[0] }
   const { missing = [], parts, symptoms } = failure
   const values = [...new Set(missing.map(digestValue))].sort()
@@ -96,7 +99,15 @@ function combineChecks(
   if (!first) {
     const isStable = !results.includes(undefined) || isDependent({ section, name })
     const sqlstate = results[0]?.sqlstate
-    return { section, name, status: isStable ? 'pass' : 'optional', ...(sqlstate && { sqlstate }) }
+    const snapshot = results[0]?.snapshot
+    const isRepeated = results.length > 1 && results.every((one) => one?.snapshot === snapshot)
+    return {
+      section,
+      name,
+      status: isStable ? 'pass' : 'optional',
+      ...(sqlstate && { sqlstate }),
+      ...(snapshot && isRepeated && { snapshot }),
+    }
   }
   const positions = sortPositions(failures.flatMap((one) => one.positions ?? []))
   const isStable =
@@ -150,7 +161,11 @@ export function digestValue(value: MissingValue): string {
 }
 
 export function digestFailure({ observed }: CheckFailure): string {
-  return shortHash(hideScopeNames(observed), DIGEST_LENGTH)
+  return digestText(observed)
+}
+
+export function digestText(text: string): string {
+  return shortHash(hideScopeNames(text), DIGEST_LENGTH)
 }
 
 /** Every execution has its own schema name, which can appear in values and error messages. */

@@ -22,7 +22,8 @@ export async function keepLastingChanges(
   const all = verdict.changes.filter(({ kind }) => ['fixed', 'changed', 'exposed'].includes(kind))
   const isDoubtful = (one: Change): boolean =>
     isTimed(plan) || instability.mayRecur(expectations.get(formatCheckId(one)))
-  const identify = (one: Change): string => `${one.kind} ${formatCheckId(one)}`
+  const identify = (one: Change): string =>
+    `${one.kind} ${formatCheckId(one)} ${one.result?.snapshot}`
   let left = all
   let regressed: CaseVerdict | undefined
   const run = async (): Promise<void> => {

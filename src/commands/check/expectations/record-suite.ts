@@ -19,6 +19,8 @@ import type { Expectations } from './expectation.js'
 import { listFaultClaims } from './fault-claims.js'
 import { listFileEvents } from './file-evidence.js'
 import { runUnrecordedFile } from './first-run.js'
+import { findPassingParts } from './passing-parts.js'
+import { PlannedForms } from './planned-forms.js'
 import { CaseRecorder, type RecordedRun } from './record-case.js'
 import type { RecordingJournal, StartedCase, StartedPart } from './recording-journal.js'
 import { type CheckContext, type CheckedRun, runChecks, toCheckedRun } from './run-checks.js'
@@ -57,11 +59,13 @@ export async function recordSuite(
   const { runs, journal } = context
   const watch = ServerWatch.of(context.sides.subject)
   if (watch) watch.needsAllNodes = true
-  const supported = createSupportedTrials(context, context.refusals)
+  const { refusals = createRefusals(context) } = context
+  const supported = createSupportedTrials(context, refusals)
+  const forms = new PlannedForms(refusals)
   const started: (StartedPart & { readonly recorder: CaseRecorder })[] = []
   await runPass(cases, `run 1 of ${runs}`, context, async (source) => {
     const earlier = journal?.find(source)
-    const { parts, events } = earlier ?? (await startCase(source, { ...context, supported }))
+    const { parts, events } = earlier ?? (await startCase(source, { ...context, supported, forms }))
     if (!earlier) journal?.addCase(source, { parts, events })
     for (const event of events) emit(event)
     for (const part of parts) {
@@ -122,25 +126,40 @@ async function runPass<Case extends { readonly name: string }>(
   if (end.kind === 'interrupted') throw new Interrupted()
 }
 
-/** Runs a case and its continuations for the first time, which fixes their plans. */
+interface StartingContext extends CheckContext {
+  readonly supported: SupportedTrials
+  readonly forms: PlannedForms
+}
+
+/** Runs a case and its further parts for the first time, which fixes their plans. */
 async function startCase(
   { origin, ...source }: CaseToRecord,
-  context: CheckContext & { readonly supported: SupportedTrials },
+  context: StartingContext,
 ): Promise<StartedCase> {
   const parts: StartedPart[] = []
   const events: EventBody[] = []
   const on = source.lake ?? context
-  const continuationsMax = source.file ? FILE_PARTS_MAX : GENERATED_CONTINUATIONS_MAX
-  let next: Omit<CaseToRecord, 'origin'> | undefined = source
-  for (let part = 1; next; part += 1) {
+  const toPart = (plan: Plan): FirstRun['one'] => ({
+    plan,
+    repeat: source.repeat,
+    lake: source.lake,
+    name: `${source.name}-part${parts.length + 1}`,
+    id: { ...source.id, index: source.id.index + parts.length * CONTINUATION_INDEX_STEP },
+  })
+  const start = async (next: FirstRun['one'], supported?: SupportedTrials) => {
     const startedMs = context.nowMs()
-    const supported = origin === 'generated' ? context.supported : undefined
-    const { one, run, skipped }: FirstRun = await runFirstTime(next, on, supported)
+    const { one, run, ...changed } = await runFirstTime(next, on, supported)
     const { id, previous } = one
     const recorder = new CaseRecorder(one.plan, on)
     const results = await recorder.add(run)
     const changes = previous ? listChanges(compareResults(previous, results), previous) : []
-    parts.push({ ...one, changes, runs: recorder.runs })
+    const isPartial = parts.length > 0
+    parts.push({
+      ...one,
+      plan: context.forms.nameWorkarounds(one.plan),
+      changes,
+      runs: recorder.runs,
+    })
     const elapsedMs = context.nowMs() - startedMs
     events.push(
       buildCaseFinishedEvent(id, run.trial, {
@@ -148,30 +167,28 @@ async function startCase(
         newFeatures: [],
         mayFail: true,
         isRecorded: true,
-        skipped,
+        ...changed,
       }),
+      ...listSuiteBasics(next.plan, { trial: run.trial, profile: on.sides.profile, isPartial }),
+      ...listFaultClaims(one.name, run.trial),
+      ...(await listFileEvents(one, run.trial, on)),
     )
-    events.push(
-      ...listSuiteBasics(next.plan, {
-        trial: run.trial,
-        profile: on.sides.profile,
-        isPartial: part > 1,
-      }),
-    )
-    events.push(...listFaultClaims(one.name, run.trial))
-    events.push(...(await listFileEvents(one, run.trial, on)))
-    const isLast = origin === 'stored' || part > continuationsMax
-    const plan: Plan | undefined = isLast
-      ? undefined
-      : findContinuation(next.plan, run.trial.evidence)
-    next = plan && {
-      plan,
-      repeat: source.repeat,
-      lake: source.lake,
-      name: `${source.name}-part${part + 1}`,
-      id: { ...source.id, index: source.id.index + part * CONTINUATION_INDEX_STEP },
-    }
+    return { plan: one.plan, results, evidence: run.trial.evidence }
   }
+  const continuationsMax = source.file ? FILE_PARTS_MAX : GENERATED_CONTINUATIONS_MAX
+  const additions: (Plan | undefined)[] = []
+  for (let next: FirstRun['one'] | undefined = source; next; ) {
+    const { plan, results, evidence } = await start(
+      next,
+      origin === 'generated' ? context.supported : undefined,
+    )
+    if (origin === 'stored') break
+    additions.push(context.forms.restore(plan), await findPassingParts(plan, results, on))
+    const rest: Plan | undefined =
+      parts.length > continuationsMax ? undefined : findContinuation(next.plan, evidence)
+    next = rest && toPart(rest)
+  }
+  for (const plan of additions) if (plan) await start(toPart(plan))
   return { parts, events }
 }
 
@@ -179,6 +196,7 @@ interface FirstRun {
   readonly one: Omit<CaseToRecord, 'origin'>
   readonly run: CheckedRun
   readonly skipped?: readonly CountedReason[]
+  readonly simplified?: readonly CountedReason[]
 }
 
 async function runFirstTime(
@@ -188,9 +206,9 @@ async function runFirstTime(
 ): Promise<FirstRun> {
   if (one.isUnrecorded && one.file) return runUnrecordedFile(one, one.file, context)
   if (!supported) return { one, run: await runChecks(one.plan, context) }
-  const { trial, refused } = await supported.run(one.plan)
+  const { trial, refused: skipped, simplified } = await supported.run(one.plan)
   const plan = getExecutedPlan(trial.evidence)
-  return { one: { ...one, plan }, run: toCheckedRun(trial, context), skipped: refused }
+  return { one: { ...one, plan }, run: toCheckedRun(trial, context), skipped, simplified }
 }
 
 export function createSupportedTrials(

@@ -9,6 +9,7 @@ import { getDisplayGroup } from '../../../report/display-group.js'
 import { formatCheckId, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
+import { describeWorseAnswer } from './held-answers.js'
 
 export interface Regression {
   readonly oracle: string
@@ -101,7 +102,8 @@ function buildMissingCheck(change: Change): Mismatch {
     kind: 'mismatch',
     mismatch: 'outcome',
     stepIndex: parseStepIndex(change),
-    summary: `the check "${formatCheckId(change)}" no longer executes`,
+    summary:
+      describeWorseAnswer(change) ?? `the check "${formatCheckId(change)}" no longer executes`,
     reference: 'a result',
     subject: 'none',
     ignored: [],

@@ -3,10 +3,12 @@ import { UsageError } from '../../../../core/errors.js'
 import { groupBy } from '../../../../core/group-by.js'
 import { type Plan, statementAt } from '../../../../core/plan.js'
 import { escapeInvisible } from '../../../../report/visible.js'
-import { formatCheckId, parseStepIndex } from '../check-result.js'
+import { formatCheckId, parseStepIndex, SNAPSHOT } from '../check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
-const HEADER = 'goldeneye expectations 4'
+const HEADER = 'goldeneye expectations 5'
+/** Releases that read only this format would miss the checks of held-answers.ts, and call that a regression. */
+const PREVIOUS_HEADER = 'goldeneye expectations 4'
 /** Format 1 has no `as`, `values` or `sqlstate`. Format 2 has no `in`. Format 3 has no `rate`. */
 const OLDER_HEADER = /^goldeneye expectations ([123])$/
 /** The last line. Without it, a truncated file would silently drop checks. */
@@ -27,7 +29,9 @@ export function printExpectations(expectations: Expectations, plan: Plan): strin
       const printNames = (status: Expectation['status']): string[] => {
         const names = sorted
           .filter((check) => check.status === status)
-          .map(({ name, sqlstate }) => (sqlstate ? `${name}=${sqlstate}` : name))
+          .map(({ name, sqlstate, snapshot = sqlstate }) =>
+            snapshot ? `${name}=${snapshot}` : name,
+          )
         return names.length > 0 ? [`${status} ${collapseColumnRanges(names).join(' ')}`] : []
       }
       return [
@@ -81,7 +85,7 @@ function printFailure({
   return words.filter(Boolean).join(' ') + printComment(note)
 }
 
-const OF_COLUMNS = /^(name|type|format|value):([\d,-]+)$/
+const OF_COLUMNS = /^(name|type|typed|format|value):([\d,-]+)$/
 
 /** `type:1 type:2 type:3` becomes `type:1-3`. */
 function collapseColumnRanges(names: readonly string[]): string[] {
@@ -130,7 +134,8 @@ export function parseExpectations(text: string, file: string): Expectations {
   const format = older
     ? ({ isBeforeFormat4: true, ...(older !== '3' && { isOlderFormat: true as const }) } as const)
     : undefined
-  if (!format && header !== HEADER) reject(`expected "${HEADER}" as the first line`)
+  if (!format && header !== HEADER && header !== PREVIOUS_HEADER)
+    reject(`expected "${HEADER}" as the first line`)
   for (const line of lines.slice(1, -1)) {
     lineNumber += 1
     const [code = '', ...comment] = line.split('#')
@@ -169,8 +174,9 @@ function parseChecks(
       return ranges ? parseRanges(ranges).map((column) => `${aspect}:${column}`) : [word]
     })
     return names.map((word) => {
-      const [name = '', sqlstate] = word.split('=')
-      return { name, status: first, ...(sqlstate && { sqlstate }) }
+      const [name = '', value] = word.split('=')
+      const detail = name === SNAPSHOT ? { snapshot: value } : { sqlstate: value }
+      return { name, status: first, ...(value && detail) }
     })
   }
   const [, status, name, ranges, digest, values, parts, symptoms, failed, runs] =
