@@ -48,10 +48,22 @@ test('a killed recording keeps the old suite, locks it while it runs, and resume
   server.runs = { a: 0, b: 0 }
   server.replace = () => undefined
   const output = await expectExit(place, [...RECORD, '--resume', ...subject], 0)
-  expect(server.runs).toEqual({ a: 1, b: 2 })
+  expect(server.runs).toEqual({ a: 0, b: 1 })
   expect(output).toContain('expected 1001, got 7')
   expect(readSuite(place)).toEqual(whole)
   expect(readdirSync(join(place.folder, 'reports/recordings'))).toEqual([])
+})
+
+test('a case is repeated as often as its stability needs, or as --runs says', async () => {
+  const { place, server, subject } = await createProject()
+  const countRuns = async (flags: readonly string[]) => {
+    server.runs = { a: 0, b: 0 }
+    await expectExit(place, [...RECORD, ...flags, ...subject], 0)
+    return server.runs
+  }
+  server.replace = (file) => (file === 'b' && server.runs.b === 2 ? 'SELECT 8 AS n' : undefined)
+  expect(await countRuns([])).toEqual({ a: 2, b: 9 })
+  expect(await countRuns(['--runs', '4'])).toEqual({ a: 4, b: 12 })
 })
 
 test('a suite whose files were being moved into place is completed', async () => {

@@ -3,7 +3,6 @@ import { OUTPUT, REDUCE_BUDGET, TARGETS, TIMEOUT } from './shared.js'
 import { COMMA_LIST, countType, LIST, SEED } from './value-types.js'
 
 export const DEFAULT_SUITE_FOLDER = 'corpus/expected'
-export const DEFAULT_RUNS = 3
 
 export const CHECK = {
   check: {
@@ -98,8 +97,8 @@ export const CHECK = {
         },
       },
       '--runs <n>': {
-        description: 'run each case this many times to detect unstable checks',
-        default: String(DEFAULT_RUNS),
+        description:
+          'run each case this many times to detect unstable checks (default: 2, and up to 9 as its stability needs)',
         type: countType({ max: 100 }),
         api: {
           /** With `update`, how often each case runs, to detect unstable checks. */

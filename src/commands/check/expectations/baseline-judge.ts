@@ -1,4 +1,3 @@
-import { DEFAULT_RUNS } from '../../../config/options/check.js'
 import { TargetLost } from '../../../core/errors.js'
 import type { CaseId, Plan } from '../../../core/plan.js'
 import type { Target } from '../../../core/target.js'
@@ -25,6 +24,8 @@ import { RegressionLog } from './regression-log.js'
 import { type CheckContext, observeCase, toCheckedRun } from './run-checks.js'
 import { SharedFindings } from './shared-findings.js'
 
+/** How often a case that may have regressed is recorded on the baseline. */
+const BASELINE_RUNS = 3
 const KNOWN = { reason: 'known', evidence: 'a known difference of this case' } as const
 
 /**
@@ -70,7 +71,7 @@ export class BaselineJudge implements CaseJudge {
       if (isSuspect) {
         const recorder = new CaseRecorder(plan, this.onBaseline)
         await recorder.add(first)
-        expectations = await recorder.finish(DEFAULT_RUNS)
+        expectations = await recorder.finish(BASELINE_RUNS)
       }
       instability.add(expectations)
       const verdict = await judgeCase(run, { plan, expectations, instability }, context)

@@ -18,6 +18,11 @@ import { isTimed } from './timing.js'
 /** A case with one unstable check probably has more, so it is run this many times as often. So is one that depends on timing. */
 const UNSTABLE_RUNS_FACTOR = 3
 
+/** Without `--runs`, a case whose results agree in this many runs is stable. */
+export const STABLE_RUNS = 2
+/** Without `--runs`, an unstable case gets enough runs to show later that a failure has become constant. */
+const UNSTABLE_RUNS = 9
+
 /** What a recording keeps of one run. */
 export interface RecordedRun {
   readonly checks: Expectations
@@ -66,20 +71,23 @@ export class CaseRecorder {
   }
 
   /** Completes the runs, with extra ones if a check is unstable. */
-  async finish(runs: number): Promise<Expectations> {
+  async finish(runs: number, unstableRuns = runs * UNSTABLE_RUNS_FACTOR): Promise<Expectations> {
     await this.repeatUntil(runs)
     const combine = (): Expectations => combineRuns(this.runs.map(({ checks }) => checks))
     const expectations = combine()
     if (![...expectations.values()].some(({ status }) => status === 'unstable')) return expectations
-    await this.repeatUntil(runs * UNSTABLE_RUNS_FACTOR)
+    await this.repeatUntil(unstableRuns)
     return combine()
   }
 
-  /** Completes the runs, and adds what a suite stores besides the expectations. */
-  async finishForSuite(runs: number): Promise<Recording> {
+  /** Completes the runs, and adds what a suite stores besides the expectations. `given` is the value of `--runs`. */
+  async finishForSuite(given?: number, repeat = 1): Promise<Recording> {
     const { plan } = this
-    if (isTimed(plan)) await this.repeatUntil(runs * UNSTABLE_RUNS_FACTOR)
-    const expectations = await this.finish(runs)
+    const usual = given ?? STABLE_RUNS
+    if (isTimed(plan)) await this.repeatUntil(usual * UNSTABLE_RUNS_FACTOR)
+    const runs = Math.max(usual, repeat)
+    const unstableRuns = Math.max(runs * UNSTABLE_RUNS_FACTOR, given ? 0 : UNSTABLE_RUNS)
+    const expectations = await this.finish(runs, unstableRuns)
     const listCommon = (key: 'slowSteps' | 'masking') =>
       this.runs[0]?.[key]?.filter((step) => this.runs.every((run) => run[key]?.includes(step))) ??
       []

@@ -21,7 +21,7 @@ import { listFileEvents } from './file-evidence.js'
 import { runUnrecordedFile } from './first-run.js'
 import { findPassingParts } from './passing-parts.js'
 import { PlannedForms } from './planned-forms.js'
-import { CaseRecorder, type RecordedRun } from './record-case.js'
+import { CaseRecorder, type RecordedRun, STABLE_RUNS } from './record-case.js'
 import type { RecordingJournal, StartedCase, StartedPart } from './recording-journal.js'
 import { type CheckContext, type CheckedRun, runChecks, toCheckedRun } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
@@ -39,7 +39,8 @@ const GENERATED_CONTINUATIONS_MAX = 2
 const CONTINUATION_INDEX_STEP = 100_000
 
 interface RecordingContext extends CheckContext {
-  readonly runs: number
+  /** The value of `--runs`. */
+  readonly runs?: number
   readonly journal?: RecordingJournal
   /** Collects the features that the server does not support. */
   readonly refusals?: Refusals
@@ -56,7 +57,7 @@ export async function recordSuite(
   context: RecordingContext,
   emit: Emit,
 ): Promise<RecordedCase[]> {
-  const { runs, journal } = context
+  const { runs = STABLE_RUNS, journal } = context
   const watch = ServerWatch.of(context.sides.subject)
   if (watch) watch.needsAllNodes = true
   const { refusals = createRefusals(context) } = context
@@ -85,7 +86,7 @@ export async function recordSuite(
     'repeating unstable checks',
     context,
     async ({ recorder, changes: all, runs: [first], ...source }) => {
-      const recording = await recorder.finishForSuite(Math.max(runs, source.repeat ?? 1))
+      const recording = await recorder.finishForSuite(context.runs, source.repeat)
       const { expectations } = recording
       const changes = all.filter(
         (change) =>

@@ -8,7 +8,10 @@ import { formatCheckId } from '../../../../../src/commands/check/expectations/ch
 import { isRegression } from '../../../../../src/commands/check/expectations/compare.js'
 import { Instability } from '../../../../../src/commands/check/expectations/instability.js'
 import { CaseRecorder } from '../../../../../src/commands/check/expectations/record-case.js'
-import { type CheckContext, observeCase } from '../../../../../src/commands/check/expectations/run-checks.js'
+import {
+  type CheckContext,
+  observeCase,
+} from '../../../../../src/commands/check/expectations/run-checks.js'
 import type { Plan } from '../../../../../src/core/plan.js'
 import type { Target } from '../../../../../src/core/target.js'
 import { Ledger } from '../../../../../src/execute/both-sides/ledger.js'
@@ -37,7 +40,7 @@ export async function recordAndCheck(
   plan: Plan,
   [before, now]: readonly [Target, Target],
 ) {
-  const recording = await new CaseRecorder(plan, createContext(two, before)).finishForSuite(2)
+  const recording = await new CaseRecorder(plan, createContext(two, before)).finishForSuite()
   const expected = { plan, ...recording, instability: Instability.of(recording.expectations) }
   const events: EventBody[] = []
   const ledger = new Ledger((event) => events.push(event))
