@@ -1,16 +1,39 @@
 import { UsageError } from '../core/errors.js'
 import { FILLER } from '../generate/combinations/combination.js'
 
-// A case file writes a long value as `${repeat:COUNT:TEXT}`, so that a suite stays small.
+// A case file writes a long value as `${repeat:COUNT:TEXT}` or `${count:BLOCKS:WIDTH}`, so that a suite stays small.
 
 const REPEAT = /\$\{repeat:(\d+):([\w.]+)\}/g
+const COUNT = /\$\{count:(\d+):([1-9]\d{1,3})\}/g
+/** The first two of a series of numbers that are padded with dots. */
+const COUNT_START = /0(\.{9,999})1\1/g
 
 /** The most characters that the repeats of one file may add. */
 const EXPANDED_LENGTH_MAX = 64 << 20
 
-/** Replaces each run of the filler, also in hexadecimal, with a repeat. */
+/** Replaces each run of the filler, also in hexadecimal, and each series of numbered blocks. */
 export function abbreviateRepeats(text: string): string {
-  return [FILLER, Buffer.from(FILLER).toString('hex')].reduce(abbreviateRuns, text)
+  return [FILLER, Buffer.from(FILLER).toString('hex')].reduce(
+    abbreviateRuns,
+    abbreviateCounts(text),
+  )
+}
+
+function abbreviateCounts(text: string): string {
+  let [result, from] = ['', 0]
+  for (const { index, 0: start } of text.matchAll(COUNT_START)) {
+    if (index < from) continue
+    const width = start.length / 2
+    let count = 2
+    while (text.startsWith(printBlock(count, width), index + count * width)) count += 1
+    result += `${text.slice(from, index)}\${count:${count}:${width}}`
+    from = index + count * width
+  }
+  return result + text.slice(from)
+}
+
+function printBlock(number: number, width: number): string {
+  return String(number).padEnd(width, '.')
 }
 
 function abbreviateRuns(text: string, unit: string): string {
@@ -24,15 +47,24 @@ function abbreviateRuns(text: string, unit: string): string {
   return result + text.slice(from)
 }
 
+/** Writes each count out again. Earlier releases printed a case in this way, and suites store its hash. */
+export function expandCounts(text: string): string {
+  return text.replaceAll(COUNT, (_, count: string, width: string) =>
+    Array.from({ length: Number(count) }, (_, at) => printBlock(at, Number(width))).join(''),
+  )
+}
+
 /** Throws UsageError if the result would be too long. */
 export function expandRepeats(text: string, fileName: string): string {
   let length = 0
-  return text.replaceAll(REPEAT, (_, count: string, unit: string) => {
-    length += Number(count) * unit.length
-    if (length <= EXPANDED_LENGTH_MAX) return unit.repeat(Number(count))
+  for (const [, count, unit = ''] of text.matchAll(REPEAT)) length += Number(count) * unit.length
+  for (const [, count, width] of text.matchAll(COUNT)) length += Number(count) * Number(width)
+  if (length > EXPANDED_LENGTH_MAX)
     throw new UsageError(
-      `${fileName}: its \${repeat:...} values have more than ${EXPANDED_LENGTH_MAX >> 20} MiB.`,
+      `${fileName}: its \${repeat:...} and \${count:...} values have more than ${EXPANDED_LENGTH_MAX >> 20} MiB.`,
       'Lower their counts, or split the case.',
     )
-  })
+  return expandCounts(text).replaceAll(REPEAT, (_, count: string, unit: string) =>
+    unit.repeat(Number(count)),
+  )
 }

@@ -38,7 +38,7 @@ import {
 import { extractRules, type Manifest } from './expectations/suite/manifest.js'
 import { recordCluster } from './expectations/suite/recorded-cluster.js'
 import {
-  hashCase,
+  hashStoredCase,
   PROFILE_COPY,
   type RecordedCase,
   readCases,
@@ -270,7 +270,7 @@ async function selectGenerated(
 
 /** An update lists what has changed since the recording of an unchanged corpus file. */
 function addPrevious(one: CaseToRecord, { flags, kept }: CheckRequest): CaseToRecord {
-  const isUnchanged = one.isUnrecorded && kept?.cases[one.name]?.hash === hashCase(one)
+  const isUnchanged = one.isUnrecorded && kept?.cases[one.name]?.hash === hashStoredCase(one)
   return isUnchanged ? { ...one, previous: readPrevious(flags.expected, one.name) } : one
 }
 

@@ -34,13 +34,12 @@ export function printExpectations(expectations: Expectations, plan: Plan): strin
           )
         return names.length > 0 ? [`${status} ${collapseColumnRanges(names).join(' ')}`] : []
       }
+      const failures = sorted.filter(({ status }) => status === 'fail' || status === 'unstable')
       return [
-        `[${section}]${printComment(describeSection(section, plan))}`,
+        `[${section}]${printComment(failures[0] && describeSection(section, plan))}`,
         ...printNames('pass'),
         ...printNames('optional'),
-        ...sorted
-          .filter(({ status }) => status === 'fail' || status === 'unstable')
-          .map(printFailure),
+        ...failures.map(printFailure),
       ]
     })
   return `${[HEADER, ...lines, FOOTER].join('\n')}\n`

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { parseCase, printCase } from '../../../../cases/case-file.js'
 import type { LoadedCase } from '../../../../cases/import/loaded-case.js'
 import { SUITE_MANIFEST, SUITE_WORK_FOLDER } from '../../../../core/case.js'
+import { expandCounts } from '../../../../cases/repeated-text.js'
 import { UsageError } from '../../../../core/errors.js'
 import type { CaseId, Plan } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
@@ -204,7 +205,12 @@ function hasText(file: string, text: string): boolean {
   }
 }
 
-/** The hash that the manifest stores for a case. */
-export function hashCase({ plan, repeat }: Pick<SuiteCase, 'plan' | 'repeat'>): string {
+/** The hash that the manifest stores for a case's file. */
+export function hashStoredCase({ plan, repeat }: Pick<SuiteCase, 'plan' | 'repeat'>): string {
   return shortHash(printCase({ header: { repeat }, plan }), HASH_LENGTH)
+}
+
+/** Identifies a case. It is the same in every release, so that an older suite recognizes its corpus files. */
+export function hashCase({ plan, repeat }: Pick<SuiteCase, 'plan' | 'repeat'>): string {
+  return shortHash(expandCounts(printCase({ header: { repeat }, plan })), HASH_LENGTH)
 }
