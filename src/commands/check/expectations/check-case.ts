@@ -1,5 +1,5 @@
 import { isTimeout } from '../../../core/outcome.js'
-import { type Plan, statementAt } from '../../../core/plan.js'
+import { statementAt } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
 import { abandonAttempt } from '../../../runner/cases/abandoned-attempt.js'
 import {
@@ -14,26 +14,16 @@ import { type Change, compareResults, isRegression } from './compare.js'
 import { type CaseVerdict, compareEveryRun } from './compare-run.js'
 import { markDisturbedSteps } from './disturbed-steps.js'
 import { excuseChecked } from './excuse-checks.js'
-import type { Expectations } from './expectation.js'
+import type { ExpectedCase } from './expected-case.js'
 import { Instability } from './instability.js'
 import { keepLastingChanges } from './lasting-changes.js'
-import { type MaskedFailures, markExposed } from './masked-failures.js'
+import { markExposed } from './masked-failures.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { isTimingFault } from './timing.js'
 import { measureUnstableChecks } from './unstable-checks.js'
 import { dropSharedVariants } from './varying-reference.js'
 import { markAsVariants, markVaryingResults } from './varying-results.js'
-
-export interface ExpectedCase {
-  readonly plan: Plan
-  readonly repeat?: number
-  readonly expectations: Expectations
-  readonly instability: Instability
-  readonly masked?: MaskedFailures
-  /** For a case that depends on timing: how often it was recorded. */
-  readonly timedRuns?: number
-}
 
 /**
  * Runs a case on the subject. After the first hang, statements get shorter timeouts so that known

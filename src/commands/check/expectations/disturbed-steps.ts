@@ -1,6 +1,5 @@
 import { hasConsequences } from '../../../compare/consequences.js'
 import { hasFaultSteps } from '../../../core/fault-step.js'
-import type { ExpectedCase } from './check-case.js'
 import {
   type CheckResult,
   type CheckResults,
@@ -12,6 +11,7 @@ import {
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { replaceSteps, runEdited, startEditing } from './edited-plan.js'
+import type { ExpectedCase } from './expected-case.js'
 import type { CheckContext } from './run-checks.js'
 import { isTimingFault } from './timing.js'
 

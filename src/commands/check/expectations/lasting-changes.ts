@@ -1,8 +1,8 @@
 import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
-import type { ExpectedCase } from './check-case.js'
 import { formatCheckId } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
+import type { ExpectedCase } from './expected-case.js'
 import { isTimed } from './timing.js'
 
 const RERUNS = 2

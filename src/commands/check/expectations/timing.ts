@@ -4,7 +4,7 @@ import type { MismatchKind } from '../../../core/verdict.js'
 import { type CheckResult, isFatal } from './check-result.js'
 
 /** The index of the first step that depends on timing: 0 with concurrent clients, and Infinity if there is none. */
-export function findFirstTimedStep({ clients, steps }: Plan): number {
+function findFirstTimedStep({ clients, steps }: Plan): number {
   if (clients) return 0
   const at = steps.findIndex((step) =>
     step.kind === 'statement'

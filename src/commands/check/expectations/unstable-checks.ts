@@ -1,8 +1,8 @@
 import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
-import type { ExpectedCase } from './check-case.js'
 import { formatCheckId } from './check-result.js'
 import { addPrevious, type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
+import type { ExpectedCase } from './expected-case.js'
 import { type FailureRate, hasRisen, needsMoreRuns, RATE_RERUNS_MAX } from './failure-rate.js'
 import { isTimingFault } from './timing.js'
 
