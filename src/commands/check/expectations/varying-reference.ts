@@ -1,10 +1,10 @@
 import { volatileCall } from '../../../compare/determined/volatile.js'
 import { statementsOf } from '../../../core/plan.js'
 import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
-import { formatCheckId, isFatal } from './check-result.js'
+import { formatCheckId, getAspect, isFatal } from './check-result.js'
 import { compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
-import type { Expectations } from './expectation.js'
+import type { Expectation, Expectations } from './expectation.js'
 import { type CheckContext, rerunReference } from './run-checks.js'
 
 const RERUNS_MAX = 30
@@ -20,13 +20,13 @@ export async function dropSharedVariants(
   context: CheckContext,
 ): Promise<CaseVerdict> {
   const { plan, concurrent, unrepeated } = verdict.run.trial.evidence
-  const hasVaried =
-    (unrepeated?.objects.length ?? 0) > 0 ||
-    [...expectations.values()].some((one) => one.section === 'state' && one.status === 'optional')
-  if (concurrent || !hasVaried) return verdict
-  // A clock or random value varies in every run, so no rerun would ever repeat the server's.
+  // A clock or random value varies in every run, so it cannot explain a table that varied only in some.
   const { unstable } = context.sides.profile
-  if (statementsOf(plan).some(({ sql }) => volatileCall(sql, unstable))) return verdict
+  const hasVaried =
+    [...expectations.values()].some(hasVariedAtTimes) ||
+    ((unrepeated?.objects.length ?? 0) > 0 &&
+      !statementsOf(plan).some(({ sql }) => volatileCall(sql, unstable)))
+  if (concurrent || !hasVaried) return verdict
   const candidates = verdict.changes.filter(
     (one) => isRegression(one) && !isFatal(one.result?.failure),
   )
@@ -51,4 +51,10 @@ export async function dropSharedVariants(
     nondeterministic: verdict.nondeterministic + shared.size,
     shared: new Set([...shared].map(formatCheckId)),
   }
+}
+
+/** If a table varies on the reference, its check is left out, or replaced by one of its stable columns. */
+function hasVariedAtTimes(one: Expectation): boolean {
+  const isReplacement = one.status === 'unstable' && getAspect(one) === 'stable'
+  return one.section === 'state' && (one.status === 'optional' || isReplacement)
 }

@@ -13,7 +13,8 @@ import { mistakenTarget } from '../../../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../../../unit/runner/two-duckdbs.js'
 
 const two = twoDuckDBs('varying', 1)
-const { plan } = parseCase('CREATE TABLE t AS SELECT 700 AS i; SELECT i FROM t;', 'case')
+const CASE = 'CREATE TABLE t AS SELECT 700 AS i; SELECT i FROM t;'
+const WITH_CLOCK = `${CASE} SELECT now() IS NULL AS b;`
 
 /** The reference stores 800 in one of its runs. The server always stores `stored`. */
 function createContext(corruptRun: number, stored: string) {
@@ -34,9 +35,12 @@ function createContext(corruptRun: number, stored: string) {
 }
 
 test.each([
-  ['that the reference also produces at times is skipped', '800', []],
-  ['that the reference never produces is a regression', '900', ['regression', 'regression']],
-])('corrupt data %s', async (_, stored, kinds) => {
+  ['that the reference also produces at times is skipped', CASE, '800', []],
+  ['that the reference also produces is skipped beside a clock', WITH_CLOCK, '800', []],
+  ['that the reference never produces is a regression', CASE, '900', ['regression', 'regression']],
+  ['beside a clock is a regression too', WITH_CLOCK, '900', ['regression', 'regression']],
+])('corrupt data %s', async (_, text, stored, kinds) => {
+  const { plan } = parseCase(text, 'case')
   const expectations = await new CaseRecorder(plan, createContext(2, '700')).finish(3)
   const expected = { plan, expectations, instability: Instability.of(expectations) }
   const context = createContext(9, stored)
