@@ -16,13 +16,15 @@ const two = twoDuckDBs('varying', 1)
 const CASE = 'CREATE TABLE t AS SELECT 700 AS i; SELECT i FROM t;'
 const WITH_CLOCK = `${CASE} SELECT now() IS NULL AS b;`
 
-/** The reference stores 800 in one of its runs. The server always stores `stored`. */
-function createContext(corruptRun: number, stored: string) {
-  let runs = 0
+/** The reference stores 800 in one of its runs. The server stores `stored` in its first `wrongRuns`. */
+function createContext(corruptRun: number, stored: string, wrongRuns = Infinity) {
+  let [runs, own] = [0, 0]
   const reference = mistakenTarget(two.reference, (sql) =>
     sql.replace('700', () => (++runs === corruptRun ? '800' : '700')),
   )
-  const subject = mistakenTarget(two.honest, (sql) => sql.replace('700', stored))
+  const subject = mistakenTarget(two.honest, (sql) =>
+    sql.replace('700', () => (++own <= wrongRuns ? stored : '700')),
+  )
   return {
     sides: { reference, subject, profile: duckdb },
     settings: two.settings,
@@ -46,4 +48,16 @@ test.each([
   const context = createContext(9, stored)
   const { changes } = await judgeCase(await runOnSubject(expected, context), expected, context)
   expect(changes.map(({ kind }) => kind)).toEqual(kinds)
+})
+
+test.each([
+  ['is flaky if a table varied on the reference in the recording', 2, 'flaky'],
+  ['is a regression in any other case', 0, 'regression'],
+])('corrupt data that goes away %s', async (_, corruptRun, kind) => {
+  const { plan } = parseCase(WITH_CLOCK, 'case')
+  const expectations = await new CaseRecorder(plan, createContext(corruptRun, '700')).finish(3)
+  const expected = { plan, expectations, instability: Instability.of(expectations) }
+  const context = createContext(0, '900', 3)
+  const { changes } = await judgeCase(await runOnSubject(expected, context), expected, context)
+  expect(changes.map((one) => one.kind)).toEqual([kind, kind])
 })
