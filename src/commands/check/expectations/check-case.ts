@@ -17,7 +17,7 @@ import { excuseChecked } from './excuse-checks.js'
 import type { ExpectedCase } from './expected-case.js'
 import { Instability } from './instability.js'
 import { keepLastingChanges } from './lasting-changes.js'
-import { markExposed } from './masked-failures.js'
+import { markExposed, markRemainingBug } from './masked-failures.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { isTimingFault } from './timing.js'
@@ -103,7 +103,8 @@ async function confirmRegressions(
   let needsReruns = false
   const judge = async (run: CheckedRun): Promise<void> => {
     for (const compared of await compare(run)) {
-      const unshared = await dropSharedVariants(compared, expectations, context)
+      const exposed = await markRemainingBug(compared, expected, context)
+      const unshared = await dropSharedVariants(exposed, expectations, context)
       const own = await markRandomCorruption(unshared, expected, context)
       const asRecorded = await markVaryingResults(own, expected, rerun)
       if (asRecorded.run !== own.run) variants.push(own)

@@ -1,9 +1,10 @@
 import { hasConsequences } from '../../../compare/consequences.js'
 import { hasFaultSteps } from '../../../core/fault-step.js'
 import type { Plan, Step } from '../../../core/plan.js'
+import { parseKey } from '../../../core/state.js'
 import { listPlacedMismatches } from '../../../execute/both-sides/ledger.js'
 import { splitIntoSimpleQueries } from '../../../triage/reduce/plans/delivery.js'
-import { formatCheckId, parseStepIndex } from './check-result.js'
+import { formatCheckId, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { replaceSteps, runEdited, startEditing } from './edited-plan.js'
@@ -89,8 +90,7 @@ function avoid(step: Step): readonly Step[] {
  */
 export function markExposed(verdict: CaseVerdict, masked: MaskedFailures | undefined): CaseVerdict {
   if (!masked) return verdict
-  const locate = (one: Change): number => one.result?.stepIndex ?? parseStepIndex(one) ?? Infinity
-  const fixed = new Set(verdict.changes.filter(({ kind }) => kind === 'fixed').map(locate))
+  const fixed = listFixedSteps(verdict)
   const fixedAt = masked.steps.map((number) => number - 1).find((at) => fixed.has(at))
   const wasRecorded = (change: Change): boolean => {
     const id = formatCheckId(change)
@@ -113,4 +113,56 @@ export function markExposed(verdict: CaseVerdict, masked: MaskedFailures | undef
     return one.isBehindFix && !fixed.has(locate(one)) ? { ...one, kind: 'regression' } : one
   }
   return { ...verdict, changes: verdict.changes.map(mark) }
+}
+
+interface FixedCase {
+  readonly plan: Plan
+  readonly expectations: Expectations
+  readonly masked?: MaskedFailures
+}
+
+/**
+ * If two old bugs shape one wrong result, the fix of one leaves a result that no recording had. It is
+ * exposed if the check passes without the statements of the other. Throws TargetLost and Interrupted.
+ */
+export async function markRemainingBug(
+  verdict: CaseVerdict,
+  { plan, expectations, masked }: FixedCase,
+  context: CheckContext,
+): Promise<CaseVerdict> {
+  const fixed = listFixedSteps(verdict)
+  const masking = masked?.steps.map((number) => number - 1) ?? []
+  const remaining = masking.filter((at) => !fixed.has(at))
+  const from = Math.max(masking.find((at) => fixed.has(at)) ?? Infinity, remaining[0] ?? Infinity)
+  const candidates = verdict.changes.filter(
+    (one) =>
+      isRegression(one) &&
+      !isFatal(one.result?.failure) &&
+      expectations.get(formatCheckId(one))?.status === 'fail' &&
+      locate(one) > from,
+  )
+  if (candidates.length === 0) return verdict
+  const edited = replaceSteps(startEditing(plan), (step, at) =>
+    remaining.includes(at) ? avoid(step) : [step],
+  )
+  const { asRecorded } = await runEdited(edited, context)
+  const evidence = `it passes without step ${remaining.map((at) => at + 1).join(', ')}, whose old failure remains`
+  const passes = (one: Change): boolean => {
+    const result = asRecorded.get(formatCheckId(one))
+    if (result) return !result.failure
+    // The read of a table before a step is listed only if it differs.
+    return parseKey(one.name).point !== undefined && asRecorded.has('state no-extra-objects')
+  }
+  const mark = (one: Change): Change =>
+    candidates.includes(one) && passes(one) ? { ...one, kind: 'exposed', evidence } : one
+  return { ...verdict, changes: verdict.changes.map(mark) }
+}
+
+/** The index of a check's step, or Infinity for the final state. */
+function locate(one: Change): number {
+  return one.result?.stepIndex ?? parseStepIndex(one) ?? Infinity
+}
+
+function listFixedSteps({ changes }: CaseVerdict): ReadonlySet<number> {
+  return new Set(changes.filter(({ kind }) => kind === 'fixed').map(locate))
 }

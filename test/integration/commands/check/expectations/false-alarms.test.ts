@@ -156,3 +156,25 @@ describe('a fix', () => {
     ])
   })
 })
+
+describe('the fix of one of two bugs in a table', () => {
+  const { plan } = parseCase(
+    `CREATE TABLE t (i INTEGER); INSERT INTO t VALUES (100); INSERT INTO t VALUES (200);
+    SELECT sum(i) AS n FROM t; UPDATE t SET i = 0;`,
+    'case',
+  )
+  const first = (inner = two.honest) => replacing('(100)', REJECT, always, inner)
+  const both = () => first(replacing('(200)', REJECT))
+
+  test('exposes the wrong rows of the other', async () => {
+    const { fails, changes } = await recordAndCheck(two, plan, [both(), first()])
+    expect(fails).toBe(false)
+    expect(changes).toContain('exposed step 4 value:1')
+  })
+
+  test('does not excuse a wrong write of the fixed statement', async () => {
+    const now = first(replacing('(200)', 'INSERT INTO t VALUES (201)'))
+    const { changes } = await recordAndCheck(two, plan, [both(), now])
+    expect(changes).toContain('regression step 4 value:1')
+  })
+})
