@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
+import type { Outcome } from '../../../src/core/outcome.js'
 import type { Plan } from '../../../src/core/plan.js'
 import type { Workload } from '../../../src/core/workload.js'
 import { planOf, planOfCase } from '../../../src/generate/sample.js'
@@ -10,6 +11,7 @@ import { failover, failoverFromLeaderSeries } from '../../../workloads/failover/
 import { listRunnable } from '../../../workloads/failover/series/combination-runs.js'
 import { translateReleasedNames } from '../../../workloads/failover/series/released-names.js'
 import { parseSeries } from '../../../workloads/failover/series/rounds.js'
+import { SchemaChanges } from '../../../workloads/failover/series/schema-writer.js'
 
 const MERGE = 'merge/primary-key/committed-transaction'
 const faults = ['kill-leader', 'rebuild-follower', 'kill-all']
@@ -84,6 +86,24 @@ test.each([
   'constructor',
 ])('the round %s is rejected', (round) => {
   expect(() => parseSeries(round)).toThrow('cannot be a part of a series')
+})
+
+test("an effect is compared with the server's earlier one, and never with the text of the reference", () => {
+  const changes = new SchemaChanges()
+  const verify = (text: string): boolean => {
+    changes.acknowledged.push({ name: 'one', statements: [], query: 'SELECT 1', cleanup: [] })
+    const routine = changes.verify('recent')
+    for (let next = routine.next(); ; ) {
+      if (next.done) return next.value
+      let outcome: Outcome = { kind: 'done', affected: undefined }
+      if (next.value.kind === 'send') {
+        expect(next.value.statement.compare?.rows).toBe('count')
+        outcome = { kind: 'rows', columns: [], rows: [[text]] }
+      }
+      next = routine.next({ outcomes: [outcome], status: 'I' })
+    }
+  }
+  expect(['(0)', '(0)', '(1)'].map(verify)).toEqual([true, true, false])
 })
 
 test('reduction removes faults first, and then clients and their statements', async () => {

@@ -2,6 +2,7 @@ import {
   type Capability,
   type ClientCall,
   type Combination,
+  type Comparison,
   defineProgram,
   describeOutcome,
   EFFECT_OF,
@@ -35,6 +36,9 @@ const UNVERIFIED_MAX = 60
 const CONTINUOUS_PAUSE_MS = 100
 /** After the first fault, each request runs the next this many combinations. */
 const PER_REQUEST = 16
+
+/** An effect is compared with the server's own earlier one. Triage may also send its query to the reference. */
+const OWN_TEXT: Comparison = { rows: 'count', because: 'each dialect prints a row in its own way' }
 
 /** The state that a series shares with the schema writer. */
 export class SchemaChanges {
@@ -104,7 +108,7 @@ function* queryEffect(
 ): ClientRoutine<Outcome | undefined> {
   const about = `${EFFECT_OF}${name}:\n${statements.join(';\n')}`
   if (expected !== undefined) yield { kind: 'note', note: { kind: 'asks', about, row: [expected] } }
-  const { outcomes } = yield { kind: 'send', statement: statement(query) }
+  const { outcomes } = yield { kind: 'send', statement: statement(query, { compare: OWN_TEXT }) }
   return outcomes.at(-1)
 }
 
