@@ -11,7 +11,8 @@ import { dropEmptyTransactions, getStepSql, groupByTransaction } from '../plans/
 /**
  * Yields guesses at the steps that a mismatch needs in a case that reuses its table names, smallest first.
  * Each ends where the mismatch was seen. The first follows its table back through renames to its CREATE.
- * The later ones add the tables that have taken its earlier names, and then all others.
+ * The later ones add the tables that have taken its earlier names, and then all others. If no name is
+ * reused, there is no guess, because the later slices by name do as well.
  */
 export function* generateLineageSlices(
   { plan, reference }: Pick<Evidence, 'plan' | 'reference'>,
@@ -21,7 +22,9 @@ export function* generateLineageSlices(
   const end = stepIndex ?? location?.point ?? plan.steps.length
   const history = plan.steps.slice(0, end)
   const tail = stepIndex === undefined ? [] : plan.steps.slice(end)
-  const tables = new Set(history.flatMap(listTexts).flatMap(listNewNames))
+  const given = plan.steps.flatMap(listTexts).flatMap(listNewNames)
+  const tables = new Set(given)
+  if (tables.size === given.length) return
   const sought = listIdentifiers(tail.map(getStepSql)[0] ?? facts?.name ?? '')
   const own = sought.filter((name) => tables.has(name))
   const isUndone = (at: number): boolean =>
