@@ -83,9 +83,15 @@ export async function startAsyncCluster(options: AsyncClusterOptions) {
     const on = (node: number) => all[node] as EngineSession
     const status = () => on(options.leader).status()
     let inTransactionUntil: Promise<unknown> | undefined
+    let isReading = false
     const read = async <T>(work: (node: number) => Promise<T>) => {
       await inTransactionUntil
-      return (gates[origin] as ReadGate).read(() => work(origin))
+      return (gates[origin] as ReadGate).read(() => {
+        isReading = true
+        return work(origin).finally(() => {
+          isReading = false
+        })
+      })
     }
     const evaluate = async (calls: readonly string[]) => {
       const literals = calls.map(
@@ -143,7 +149,8 @@ export async function startAsyncCluster(options: AsyncClusterOptions) {
           ? read(work)
           : (onEveryNode(work)[options.leader] as ReturnType<typeof work>)
       },
-      cancel: () => void (status() === 'I' && on(origin).cancel()),
+      // A disconnect cancels too. Interrupting a replicated write on one node would make the nodes differ.
+      cancel: () => void (isReading && on(origin).cancel()),
       close: async () => {
         await onEveryNode(async (node) => {
           if (on(node).status() !== 'I') await on(node).execute('ROLLBACK', [])
