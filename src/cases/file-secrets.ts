@@ -40,6 +40,11 @@ export function redactFileSecrets(
   )
 }
 
+/** Whether a non-SQL text repeats a secret of a file that was read. */
+export function hasFileSecret(text: string): boolean {
+  return redactSecretValues(text) !== text
+}
+
 /** Replaces the secrets of all files in a non-SQL text, except those that look like ordinary words. */
 function redactSecretValues(text: string): string {
   return [...fileSecrets]

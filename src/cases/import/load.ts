@@ -4,7 +4,7 @@ import { UsageError } from '../../core/errors.js'
 import { isFolder, listFiles } from '../../core/files/file-tree.js'
 import { statementsOf } from '../../core/plan.js'
 import { abbreviateBlob, decodeBlob, isBlob } from '../blob.js'
-import { redactFileSecrets } from '../file-secrets.js'
+import { hasFileSecret, redactFileSecrets } from '../file-secrets.js'
 import { DatabaseChoice } from './databases.js'
 import { adaptDuckDBInput } from './duckdb/adapt.js'
 import {
@@ -138,7 +138,14 @@ function validateLoadedCase(loaded: LoadedCase, name: string, log?: LogFormatRea
 function redactCaseSecrets(loaded: LoadedCase, { environment }: LoadOptions): LoadedCase {
   const { plan } = loaded.case
   const steps = redactFileSecrets(plan.steps, environment)
-  return { ...loaded, case: { ...loaded.case, plan: { ...plan, steps } } }
+  // The rows that a test file expects may repeat a secret, so they are not kept.
+  const sources = loaded.sources?.map((one) =>
+    typeof one?.expected === 'object' && 'rows' in one.expected && hasFileSecret(one.expected.rows)
+      ? { ...one, expected: undefined }
+      : one,
+  )
+  const redacted = { ...loaded, case: { ...loaded.case, plan: { ...plan, steps } } }
+  return sources ? { ...redacted, sources } : redacted
 }
 
 async function loadText(
