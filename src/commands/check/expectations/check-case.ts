@@ -22,7 +22,7 @@ import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { isTimingFault } from './timing.js'
 import { measureUnstableChecks } from './unstable-checks.js'
-import { dropSharedVariants, markRandomCorruption } from './varying-reference.js'
+import { dropSharedVariants } from './varying-reference.js'
 import { markAsVariants, markVaryingResults } from './varying-results.js'
 
 /**
@@ -104,8 +104,7 @@ async function confirmRegressions(
   const judge = async (run: CheckedRun): Promise<void> => {
     for (const compared of await compare(run)) {
       const exposed = await markRemainingBug(compared, expected, context)
-      const unshared = await dropSharedVariants(exposed, expectations, context)
-      const own = await markRandomCorruption(unshared, expected, context)
+      const own = await dropSharedVariants(exposed, expectations, context)
       const asRecorded = await markVaryingResults(own, expected, rerun)
       if (asRecorded.run !== own.run) variants.push(own)
       const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())

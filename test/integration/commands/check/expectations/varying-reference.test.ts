@@ -51,7 +51,7 @@ test.each([
 })
 
 test.each([
-  ['is flaky if a table varied on the reference in the recording', 2, 'flaky'],
+  ['is a regression even if a table varied in the recording', 2, 'regression'],
   ['is a regression in any other case', 0, 'regression'],
 ])('corrupt data that goes away %s', async (_, corruptRun, kind) => {
   const { plan } = parseCase(WITH_CLOCK, 'case')
