@@ -117,7 +117,9 @@ describe('a minor fault is reported, and hides no wrong value', () => {
     const { run } = await openRelay(async (request, connection) =>
       (await pass(request, connection)).flatMap((one) => {
         if (one.type === '2') return [one, buildParameterDescription([])]
-        return isRow(one) && one.body.includes('007') ? [buildDataRow([Buffer.from('7')])] : [one]
+        // The whole row must match, because the names of the probe's objects contain a process id.
+        const isPadded = isRow(one) && one.body.equals(buildDataRow([Buffer.from('007')]).body)
+        return isPadded ? [buildDataRow([Buffer.from('7')])] : [one]
       }),
     )
     const extended = (sql: string) => `-- @delivery extended\n${sql};\n`
