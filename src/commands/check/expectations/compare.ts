@@ -6,6 +6,7 @@ import { LOCATION } from '../../../core/mismatch-location.js'
 import { isDataMismatch, severityRank } from '../../../core/severity.js'
 import type { MismatchKind } from '../../../core/verdict.js'
 import { rankUnusual } from '../../../values/ordinary.js'
+import { renameFailures, repeatsRecordedOutcome } from './broken-responses.js'
 import {
   type CheckFailure,
   type CheckLocation,
@@ -43,7 +44,8 @@ export interface Change extends CheckLocation {
 }
 
 /** The regression rule. It is a pure function of the expectations and the results. */
-export function compareResults(expectations: Expectations, results: CheckResults): Change[] {
+export function compareResults(recorded: Expectations, results: CheckResults): Change[] {
+  const expectations = renameFailures(recorded, results)
   const changes = [...expectations].flatMap(([id, expectation]) => {
     const result = results.get(id)
     return result ? compareCheck(expectation, result) : compareAbsent(expectation, results)
@@ -61,7 +63,7 @@ export function compareResults(expectations: Expectations, results: CheckResults
       expectations.has(`${result.section} no-crash`)
     if (isNewCheck || wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
       changes.push(toChange('unrecorded', result))
-    else if (isExposedByFix(result, fixes))
+    else if (isExposedByFix(result, fixes) || repeatsRecordedOutcome(result, expectations, results))
       changes.push({ ...toChange('changed', result), isBehindFix: true })
     else changes.push(toChange('regression', result))
   }

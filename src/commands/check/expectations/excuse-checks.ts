@@ -5,6 +5,7 @@ import { isDataMismatch } from '../../../core/severity.js'
 import { STATE_ORACLE } from '../../../core/verdict.js'
 import { listPlacedMismatches, type Observation } from '../../../execute/both-sides/ledger.js'
 import { excuseObservation } from '../../../triage/excuse/excuses.js'
+import { renameFailures } from './broken-responses.js'
 import { formatCheckId } from './check-result.js'
 import type { Change } from './compare.js'
 import { compareResults } from './compare.js'
@@ -25,10 +26,11 @@ interface ComparedRun {
  */
 export function excuseChecked(
   compared: ComparedRun,
-  expectations: Expectations,
+  recorded: Expectations,
   excuse?: Excuse,
 ): void {
   const { run, changes } = compared
+  const expectations = renameFailures(recorded, run.results)
   const { execution, evidence } = run.trial
   const locate = (oracle: string, stepIndex?: number): string =>
     evidence.concurrent ? oracle : `${oracle} ${stepIndex}`

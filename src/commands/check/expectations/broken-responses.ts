@@ -1,0 +1,59 @@
+import {
+  type CheckResult,
+  type CheckResults,
+  formatCheckId,
+  isAnomaly,
+  isFatal,
+} from './check-result.js'
+import type { Expectation, Expectations } from './expectation.js'
+
+/** The checks of a step's outcome. If a protocol violation breaks the response off, their failures are named `other:CODE`. */
+const OUTCOME_CHECKS: readonly string[] = ['succeeds', 'outcome']
+
+/**
+ * Returns the recorded failure of a step's outcome, if it has another name than this result because
+ * only one of the two responses broke off.
+ */
+function findRenamedFailure(
+  result: CheckResult,
+  expectations: Expectations,
+): Expectation | undefined {
+  const { section, name, failure } = result
+  if (!failure || expectations.has(formatCheckId(result))) return undefined
+  const other = `other:${failure.mismatch.code}`
+  const names = name === other ? OUTCOME_CHECKS : OUTCOME_CHECKS.includes(name) ? [other] : []
+  return names
+    .map((one) => expectations.get(formatCheckId({ section, name: one })))
+    .find((one) => one?.symptoms !== undefined)
+}
+
+/** Gives such failures the names that they have now, so that they are compared like any other. */
+export function renameFailures(expectations: Expectations, results: CheckResults): Expectations {
+  let renamed: Map<string, Expectation> | undefined
+  for (const [id, result] of results) {
+    const recorded = findRenamedFailure(result, expectations)
+    if (!recorded) continue
+    renamed ??= new Map(expectations)
+    renamed.delete(formatCheckId(recorded))
+    // The two checks hash different parts of the response, so only the symptoms are comparable.
+    renamed.set(id, { ...recorded, name: result.name, digest: undefined })
+  }
+  return renamed ?? expectations
+}
+
+/** Whether an oracle only repeats a recorded failure of the step's outcome, which it could not see beside a protocol violation. */
+export function repeatsRecordedOutcome(
+  anomaly: CheckResult,
+  expectations: Expectations,
+  results: CheckResults,
+): boolean {
+  const { failure, stepIndex = -1 } = anomaly
+  if (!isAnomaly(anomaly) || failure?.mismatch.mismatch !== 'outcome' || isFatal(failure))
+    return false
+  const toId = (name: string) => formatCheckId({ section: `step ${stepIndex + 1}`, name })
+  const hasFailed = (name: string) => expectations.get(toId(name))?.status === 'fail'
+  return (
+    hasFailed('protocol') &&
+    OUTCOME_CHECKS.some((name) => hasFailed(name) && results.get(toId(name))?.failure)
+  )
+}
