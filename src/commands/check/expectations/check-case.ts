@@ -104,7 +104,7 @@ async function confirmRegressions(
   const judge = async (run: CheckedRun): Promise<void> => {
     for (const compared of await compare(run)) {
       const exposed = await markRemainingBug(compared, expected, context)
-      const own = await dropSharedVariants(exposed, expectations, context)
+      const own = await dropSharedVariants(exposed, expected, context)
       const asRecorded = await markVaryingResults(own, expected, rerun)
       if (asRecorded.run !== own.run) variants.push(own)
       const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())

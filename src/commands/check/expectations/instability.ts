@@ -10,6 +10,7 @@ export class Instability {
   private readonly symptoms = new Set<string>()
   private readonly random = new Set<string>()
   private readonly varying = new Set<string>()
+  private readonly randomTables = new Set<string>()
 
   static of(...cases: readonly Expectations[]): Instability {
     const instability = new Instability()
@@ -21,6 +22,9 @@ export class Instability {
     for (const one of expectations.values())
       if (one.status === 'fail' && one.digest === undefined)
         for (const symptom of listSymptoms(one)) this.varying.add(symptom)
+    for (const one of expectations.values())
+      if (hasVariedAtTimes(one) && getObjectKey(one).startsWith('rows:'))
+        this.randomTables.add(getObjectKey(one))
     const unstable = [...expectations.values()].filter(({ status }) => status === 'unstable')
     const occurrences = unstable.flatMap((one) =>
       listSymptoms(one).map((symptom) => ({ symptom, step: parseStepIndex(one) })),
@@ -46,9 +50,27 @@ export class Instability {
     return hasSymptoms(this.varying, result)
   }
 
+  /** Whether one of this case's tables varied on the reference in only some runs, here or in a case with the same table. */
+  hasRandomTable(expectations: Expectations): boolean {
+    return [...expectations.values()].some(
+      (one) => hasVariedAtTimes(one) || this.randomTables.has(getObjectKey(one)),
+    )
+  }
+
   strikesAtRandom(result: CheckResult): boolean {
     return hasSymptoms(this.random, result)
   }
+}
+
+/** If a table varies on the reference, its check is left out, or replaced by one of its stable columns. */
+function hasVariedAtTimes(one: Expectation): boolean {
+  const isReplacement = one.status === 'unstable' && getAspect(one) === 'stable'
+  return one.section === 'state' && (one.status === 'optional' || isReplacement)
+}
+
+/** `rows:t` for both `object:rows:t` and `stable:rows:t`. */
+function getObjectKey({ name }: Expectation): string {
+  return name.slice(name.indexOf(':') + 1)
 }
 
 /** Format 1 has no symptoms, so the type of the check stands in for them. */

@@ -1,29 +1,29 @@
 import { volatileCall } from '../../../compare/determined/volatile.js'
 import { statementsOf } from '../../../core/plan.js'
 import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
-import { formatCheckId, getAspect, isFatal } from './check-result.js'
+import { formatCheckId, isFatal } from './check-result.js'
 import { compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
-import type { Expectation, Expectations } from './expectation.js'
+import type { ExpectedCase } from './expected-case.js'
 import { type CheckContext, rerunReference } from './run-checks.js'
 
 const RERUNS_MAX = 30
 
 /**
  * A DuckDB release can corrupt tables at random, in the server and in the reference alike, and a few
- * reference runs often agree by chance. In a case whose tables have varied on the reference for no visible reason, a
- * regression is therefore dropped if some further run of the reference agrees with the server.
+ * reference runs often agree by chance. If one of a case's tables has varied on the reference for no visible reason,
+ * also in another case, a regression is therefore dropped if some further run of the reference agrees with the server.
  */
 export async function dropSharedVariants(
   verdict: CaseVerdict,
-  expectations: Expectations,
+  { expectations, instability }: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
   const { plan, concurrent, unrepeated } = verdict.run.trial.evidence
   // A clock or random value varies in every run, so it cannot explain a table that varied only in some.
   const { unstable } = context.sides.profile
   const hasVaried =
-    [...expectations.values()].some(hasVariedAtTimes) ||
+    instability.hasRandomTable(expectations) ||
     ((unrepeated?.objects.length ?? 0) > 0 &&
       !statementsOf(plan).some(({ sql }) => volatileCall(sql, unstable)))
   if (concurrent || !hasVaried) return verdict
@@ -51,10 +51,4 @@ export async function dropSharedVariants(
     nondeterministic: verdict.nondeterministic + shared.size,
     shared: new Set([...shared].map(formatCheckId)),
   }
-}
-
-/** If a table varies on the reference, its check is left out, or replaced by one of its stable columns. */
-function hasVariedAtTimes(one: Expectation): boolean {
-  const isReplacement = one.status === 'unstable' && getAspect(one) === 'stable'
-  return one.section === 'state' && (one.status === 'optional' || isReplacement)
 }

@@ -61,3 +61,17 @@ test.each([
   const { changes } = await judgeCase(await runOnSubject(expected, context), expected, context)
   expect(changes.map((one) => one.kind)).toEqual([kind, kind])
 })
+
+test.each([
+  ['that the reference also produces is skipped', '800', []],
+  ['that the reference never produces is a regression', '900', ['regression', 'regression']],
+])('if its table varied only in another case, corrupt data %s', async (_, stored, kinds) => {
+  const { plan } = parseCase(WITH_CLOCK, 'case')
+  const record = (corruptRun: number) =>
+    new CaseRecorder(plan, createContext(corruptRun, '700')).finish(3)
+  const [expectations, other] = [await record(0), await record(2)]
+  const expected = { plan, expectations, instability: Instability.of(expectations, other) }
+  const context = createContext(9, stored)
+  const { changes } = await judgeCase(await runOnSubject(expected, context), expected, context)
+  expect(changes.map(({ kind }) => kind)).toEqual(kinds)
+})
