@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { printCase } from '../../src/cases/case-file.js'
+import { parseCase, printCase } from '../../src/cases/case-file.js'
 import { getCaseList } from '../../src/generate/combinations/sequence.js'
 import { typedMutations } from '../../workloads/typed-mutations/typed-mutations.js'
 import { keepCombinations } from '../harness/combinations.js'
@@ -37,4 +37,23 @@ test('waiting for a peer does not hide a write that never arrives', async () => 
     '--reduce-budget 0',
   )
   expect(output).toContain('combination: delete / primary key / another node')
+})
+
+test('a change of node waits for the other nodes only after a write', async () => {
+  const countStateReads = async (changeCount: number) => {
+    const { hosts, received } = await useAsyncCluster({ isSynchronous: true })
+    const reads = '-- @session a\nSELECT i FROM t;\n-- @session p\nSELECT i FROM t;\n'
+    const text = `CREATE TABLE t (i INTEGER);\n-- @session p\nINSERT INTO t VALUES (2);\n`
+    const { plan } = parseCase(text + reads.repeat(changeCount), 'case')
+    const sessions = [
+      { name: 'a', node: 'leader' },
+      { name: 'p', node: 'peer' },
+    ] as const
+    const script = printCase({ header: {}, plan: { ...plan, sessions, via: 0 } })
+    await createProject(toUrl(hosts), { cluster: GENEROUS }).replay(script, 0)
+    expect(received.findLast(({ sql }) => sql.startsWith('SELECT i FROM'))?.node).toBe(1)
+    return received.filter(({ sql }) => sql.includes('duckdb_constraints')).length
+  }
+  // Without the rule, each further change would read all three nodes.
+  expect(await countStateReads(11)).toBeLessThan((await countStateReads(1)) + 20)
 })

@@ -79,6 +79,8 @@ export interface PgSessionHost {
   readonly catchUp?: CatchUp
   /** Awaited before each statement, in case the previous one went through another node. */
   readonly enterNode?: () => Promise<void> | undefined
+  /** Called after each statement that may have written. */
+  readonly onWrite?: () => void
   /** Set if the node may not show the writes that it has acknowledged. */
   readonly barrier?: SessionBarrier
   /** Set on a cluster. */
@@ -156,14 +158,16 @@ export class PgSession implements Session {
     if (because !== undefined)
       return { ...this.guard.refusal({ kind: 'refuse', because }), rejection: 'withheld' }
     const send = () => this.sendContained(statement, contained, limits)
+    const mayWrite = contained.changes || !isRead(contained.sql)
     const reply = await (barrier?.around(
       {
         sql: binder.bind(contained.sql),
-        mayWrite: contained.changes || !isRead(contained.sql),
+        mayWrite,
         isConcurrent: limits.isConcurrent === true,
       },
       send,
     ) ?? send())
+    if (mayWrite || /nextval|setval/i.test(contained.sql)) this.host.onWrite?.()
     room.full = reply.outcomes.find(isDiskFull)
     this.guard.answered(contained, reply)
     if (typeof link !== 'string')

@@ -326,6 +326,7 @@ export class PgTarget implements Target {
       checkCopy:
         copies && ((form, own) => copies.check(form, { node, link: isAlone ? own : undefined })),
       enterNode: () => this.replication.enter(scope, node),
+      onWrite: () => this.replication.recordWrite(scope),
       barrier: this.replication.createSessionBarrier(scope, node),
       retries:
         topology &&

@@ -18,6 +18,9 @@ interface NodePair {
   /** The one that got the latest statement. */
   current: PgNode
   readonly mayHaveMacros: () => boolean
+  /** How many of the case's statements may have written, and how many of those the nodes have agreed on. */
+  writeCount: number
+  agreedCount: number
 }
 
 /** Creates a target's write barriers and object hooks. Each needs the other: hooks wait for a barrier, whose table gets the hooks. */
@@ -75,11 +78,18 @@ export class ReplicationSupport {
     if (!(await limit.poll(hasSchema, peer.settings.over))) return undefined
     if (this.needsBarrier && this.isOrdered && !this.markers.has(peer))
       this.markers.set(peer, this.createMarker(peer))
-    this.pairs.set(schema, { home, peer, current: home, mayHaveMacros })
+    this.pairs.set(schema, {
+      home,
+      peer,
+      current: home,
+      mayHaveMacros,
+      writeCount: 1,
+      agreedCount: 0,
+    })
     return peer
   }
 
-  /** Waits until the nodes agree, if a case changes between its home and its peer. */
+  /** Waits until the nodes agree, if a case changes between its home and its peer and has written since they last agreed. */
   async enter({ schema, stoppedNodes }: Scope, node: PgNode): Promise<void> {
     const pair = this.pairs.get(schema)
     if (!pair || node === pair.current || (node !== pair.home && node !== pair.peer)) return
@@ -87,11 +97,21 @@ export class ReplicationSupport {
     await (this.markers.get(pair.current) ?? barrier)?.wait()
     pair.current = node
     const options = this.describeBarrier(schema, node, stoppedNodes)
-    // Lag between two nodes does not mean that either is behind its own writes.
-    const agreement = new ObjectBarrier({ ...options, lagging: new Set() })
-    agreement.recordWrite(pair.mayHaveMacros() ? [EVERYTHING, ALL_MACROS] : [EVERYTHING])
-    await agreement.wait()
+    const { writeCount } = pair
+    if (writeCount > pair.agreedCount) {
+      // Lag between two nodes does not mean that either is behind its own writes.
+      const agreement = new ObjectBarrier({ ...options, lagging: new Set() })
+      agreement.recordWrite(pair.mayHaveMacros() ? [EVERYTHING, ALL_MACROS] : [EVERYTHING])
+      await agreement.wait()
+      pair.agreedCount = Math.max(pair.agreedCount, writeCount)
+    }
     if (barrier instanceof ObjectBarrier) barrier.reconfigure(options)
+  }
+
+  /** Call it after each statement of a case that may have written, on any node. */
+  recordWrite({ schema }: Scope): void {
+    const pair = this.pairs.get(schema)
+    if (pair) pair.writeCount += 1
   }
 
   /** Moves the barrier after a fault. The new home may not have applied the writes that went through the previous one. */
