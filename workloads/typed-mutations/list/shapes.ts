@@ -122,11 +122,11 @@ export function listFilledColumns({ hasTwins }: Shape): string {
   return hasTwins ? 'k, v, n, p' : 'k, v, n'
 }
 
-/** Prints the first rows for these keys. Every second one has no text. */
-export function printRows(shape: Shape, keys: readonly number[]): readonly string[] {
+/** Prints the first rows for these keys. Every second one has no text, and the others have the SQL `value`. */
+export function printRows(shape: Shape, keys: readonly number[], value = "'a'"): readonly string[] {
   const { toKey = integer, hasTwins, hasDuplicates } = shape
   return keys.flatMap((key, at) => {
-    const row = `${printLiteral(toKey(key))}, ${at % 2 === 0 ? "'a'" : 'NULL'}, ${at + 1}`
+    const row = `${printLiteral(toKey(key))}, ${at % 2 === 0 ? value : 'NULL'}, ${at + 1}`
     if (hasTwins) return [`(${row}, 1)`, `(${row}, 2)`]
     return Array<string>(hasDuplicates ? 2 : 1).fill(`(${row})`)
   })

@@ -7,11 +7,20 @@ import { integer, text, type Value } from '../list/writes.js'
 export const KEY_COUNT = 6
 
 /** This is long enough that a server may store or replicate it apart from its row. */
-const LONG_TEXT = "repeat('long ', 1000)"
+export const LONG_TEXT = "repeat('long ', 1000)"
 const NUMBER_COUNT = 3
 
-/** With a handful of keys, these match no row, one, some or all. */
-const COMPARISONS = ['=', '=', '=', '>=', '<>']
+/**
+ * With a handful of keys, these match no row, one, some or all. A wide UPDATE keeps its rows, but
+ * a wide DELETE leaves nothing for the next writes, so that is rarer.
+ */
+const COMPARISONS = {
+  equality: ['='],
+  narrow: ['=', '=', '=', '=', '=', '=', '>=', '<>'],
+  wide: ['=', '=', '>=', '<>', 'IS NOT NULL OR k ='],
+} as const
+
+export type Reach = keyof typeof COMPARISONS
 
 /** Draws the few texts of one walk: two short ones, NULL and a long one. */
 export function drawTexts(dice: Dice): readonly Value[] {
@@ -21,7 +30,7 @@ export function drawTexts(dice: Dice): readonly Value[] {
 /** What the keys and values of one write may be. */
 export interface RowRules {
   readonly texts: readonly Value[]
-  readonly needsEquality: boolean
+  readonly reach: Reach
   /** The write may have one key twice, so that the reference cannot say which row wins. */
   readonly repeatsKeys: boolean
 }
@@ -38,13 +47,13 @@ export class RandomRows implements RowChooser {
     private readonly dice: Dice,
     private readonly rules: RowRules,
   ) {
-    const { needsEquality, repeatsKeys } = rules
+    const { reach, repeatsKeys } = rules
     const toKey = (at: number): Parameter => (shape.toKey ?? integer)(1 + (at % KEY_COUNT))
     const first = dice.below(KEY_COUNT)
-    const distance = repeatsKeys && dice.chance(1, 2) ? 0 : 1 + dice.below(KEY_COUNT - 1)
+    const distance = repeatsKeys && dice.chance(2, 3) ? 0 : 1 + dice.below(KEY_COUNT - 1)
     this.current = toKey(first)
     this.neighbor = toKey(first + distance)
-    this.keyIs = `${shape.hasTwins ? 'p = 1 AND ' : ''}k ${needsEquality ? '=' : dice.pick(COMPARISONS)}`
+    this.keyIs = `${shape.hasTwins ? 'p = 1 AND ' : ''}k ${dice.pick(COMPARISONS[reach])}`
   }
 
   add(): Parameter {

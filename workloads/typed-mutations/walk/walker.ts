@@ -16,7 +16,7 @@ import { COMMON_SHAPES, listFilledColumns, printRows, SHAPES, type Shape } from 
 import { type OwnedTable, TABLE_CHANGES, type TableChange } from '../list/table-changes.js'
 import { inline, type Value, type Write } from '../list/writes.js'
 import { Deck } from './deck.js'
-import { drawTexts, KEY_COUNT, RandomRows } from './random-rows.js'
+import { drawTexts, KEY_COUNT, LONG_TEXT, RandomRows, type Reach } from './random-rows.js'
 
 export const TABLE_NAMES: readonly string[] = ['t1', 't2', 't3']
 
@@ -45,7 +45,7 @@ const FIRST_SCANS = 2
 export class Walker {
   private tables = new Map<string, WalkedTable>()
   private readonly shapes: Deck<Shape>
-  private readonly writes: Deck<RowWrite>
+  private readonly writes: Deck<Named<RowWrite>>
   private readonly changes: Deck<TableChange>
   private readonly contexts: Deck<Context>
   private readonly texts: readonly Value[]
@@ -82,7 +82,7 @@ export class Walker {
   create(name: string, isFirst: boolean): readonly Line[] {
     const shape = this.shapes.deal() as Shape
     this.tables.set(name, { shape, hasIndex: hasRelatedObjects(shape) })
-    const rows = printRows(shape, [1, 2, 3]).join(', ')
+    const rows = printRows(shape, [1, 2, 3], LONG_TEXT).join(', ')
     const scanCount = isFirst || this.rules.isPrivate ? FIRST_SCANS : 0
     const scans = Array.from({ length: scanCount }, () => this.change(name, true))
     return [
@@ -101,7 +101,7 @@ export class Walker {
   }
 
   read(name: string): readonly Line[] {
-    const { keyIs, current } = this.drawRows(name, false)
+    const { keyIs, current } = this.drawRows(name, 'wide')
     const sql = this.dice.pick([
       `SELECT * FROM ${name}`,
       `SELECT k, v, n FROM ${name} WHERE ${keyIs} $1`,
@@ -166,17 +166,22 @@ export class Walker {
     // Which of several rows has the highest `rowid` depends on how the server stores them.
     const fits = ({ only }: RowWrite): boolean =>
       !only || (only !== 'hasDuplicates' && !!shape[only])
-    const write = this.writes.deal(fits) as RowWrite
-    const one = write.print(this.drawRows(name, write.joinsOnKey === true)) as Statement
-    const sql = this.dice.chance(1, 3) ? replaceValuesWithQuery(one.sql) : one.sql
+    const write = this.writes.deal(fits) as Named<RowWrite>
+    const one = write.print(this.drawRows(name, chooseReach(write))) as Statement
+    const sql = this.dice.chance(1, 2) ? replaceValuesWithQuery(one.sql) : one.sql
     return { ...one, sql, expect: 'ok' }
   }
 
-  private drawRows(name: string, needsEquality: boolean): RandomRows {
+  private drawRows(name: string, reach: Reach): RandomRows {
     const { shape } = this.tables.get(name) as WalkedTable
     const repeatsKeys = this.rules.comparesOnlyNodes
-    return new RandomRows(name, shape, this.dice, { needsEquality, repeatsKeys, texts: this.texts })
+    return new RandomRows(name, shape, this.dice, { reach, repeatsKeys, texts: this.texts })
   }
+}
+
+function chooseReach({ name, joinsOnKey }: Named<RowWrite>): Reach {
+  if (joinsOnKey) return 'equality'
+  return name.startsWith('update') ? 'wide' : 'narrow'
 }
 
 /** If a reduction removed its CREATE TABLE, its index would be built on an older table with deleted rows. */
