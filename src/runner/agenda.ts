@@ -28,6 +28,8 @@ interface AgendaOptions extends CaseSelection {
   readonly smokeChecks?: readonly Plan[]
   readonly seed: bigint
   readonly budget: Budget
+  /** Set if the run may outlast its duration. */
+  readonly allowOvertime?: () => void
 }
 
 /** Workers run ahead of their track by at most this many postponed cases. */
@@ -85,7 +87,7 @@ function trackOf(workload: string): Track {
 /**
  * Decides which case runs next. With a time limit, the smoke checks run first, then with `--faults` a case of `failover` and a walk,
  * then on a cluster a case with racing writers, then the first case of each main workload, then the case that counts writes,
- * then the remaining basics, and then the tracks take turns by their share of the time. Without a time limit, every case runs anyway,
+ * then the remaining basics, and then the tracks take turns by their share of the time. The walk gets the last quarter, as far as it has not had it. Without a time limit, every case runs anyway,
  * so the order is fixed: smoke checks, then the workloads in turn.
  */
 export class Agenda {
@@ -99,6 +101,9 @@ export class Agenda {
   /** The tracks of the cases that follow the smoke checks, whatever the shares say. */
   private readonly opening: WorkloadTrack[]
   private readonly hasFaults: boolean
+  private readonly allowOvertime: (() => void) | undefined
+  /** Whether a walk has gone before some of the basics, which may then finish after the duration. */
+  hasDelayedBasics = false
   private readonly postponed: Readonly<Record<WorkloadTrack, ScheduledCase[]>> = {
     main: [],
     other: [],
@@ -118,6 +123,7 @@ export class Agenda {
       .map((one) => (byTime?.isShort ? limitLargeToFirstCase(one) : one))
       .map((one) => (hasSeries ? repeatFaultCases(one) : one))
     this.hasFaults = context?.faults !== undefined
+    this.allowOvertime = options.allowOvertime
     const isIn = (track: WorkloadTrack) => (one: Workload) =>
       track === 'walk'
         ? !!shares && !!context && getCaseList(one, context).drawLonger !== undefined
@@ -170,14 +176,26 @@ export class Agenda {
     if (this.isSmokeDue) return this.smokeChecks.shift()
     const basics = this.waitingBasics.map((one) => this.findSchedule(one))
     const ranked = this.shares?.rankTracks(this.hasUntried) ?? (['other'] as const)
-    for (const track of [...this.opening.splice(0, 1), ...basics, ...ranked]) {
+    const overdue = this.isWalkOverdue ? (['walk'] as const) : []
+    for (const track of [...this.opening.splice(0, 1), ...overdue, ...basics, ...ranked]) {
       const next =
         track === 'smoke'
           ? this.smokeChecks.shift()
           : (this.postponed[track].shift() ?? this.takeFrom(track, measure))
-      if (next) return next
+      if (!next) continue
+      if (overdue.length > 0 && track === 'walk' && basics.length > 0) {
+        this.hasDelayedBasics = true
+        this.allowOvertime?.()
+      }
+      return next
     }
     return undefined
+  }
+
+  /** On a slow server, the walk goes before the last basics, but only if those can finish afterward. */
+  private get isWalkOverdue(): boolean {
+    const mayDelayBasics = this.allowOvertime !== undefined && !this.hasFaults
+    return !!this.shares?.isWalkOverdue && (mayDelayBasics || this.waitingBasics.length === 0)
   }
 
   /** Whether a series must end early, so that the basics still fit into the run. */
@@ -201,8 +219,9 @@ export class Agenda {
     const postponedMax = this.first[track]?.length ? 1 : POSTPONED_MAX
     if (this.isOpening || this.postponed[track].length >= postponedMax) return undefined
     // Nor may another case overtake the last basics.
-    if (this.waitingBasics.length > 0 && this.schedules[track].waitingBasics.length === 0)
-      return undefined
+    const overtakes =
+      this.waitingBasics.length > 0 && this.schedules[track].waitingBasics.length === 0
+    if (overtakes && !(track === 'walk' && this.isWalkOverdue)) return undefined
     return this.takeFrom(track, measure)
   }
 

@@ -482,12 +482,18 @@ class Campaign {
       : { kind: 'budget', reason: TIME_IS_UP }
   }
 
+  /** How long the remaining basics may go on after the duration. */
+  private get basicsOvertimeMs(): number {
+    const { agenda, shares } = this
+    if (this.options.context.faults || agenda.waitingBasics.length === 0) return 0
+    // Nodes that differ make every case wait, and another wrong write may be among the remaining basics.
+    if (this.hasWrongData) return this.durationMs
+    return agenda.hasDelayedBasics ? (shares?.walkMs ?? 0) : 0
+  }
+
   private findLimit(): string | undefined {
     const { budget, nowMs } = this.options
-    // Nodes that differ make every case wait, and another wrong write may be among the remaining basics.
-    const finishesBasics =
-      this.hasWrongData && !this.options.context.faults && this.agenda.waitingBasics.length > 0
-    if (nowMs() - this.startedMs >= this.durationMs * (finishesBasics ? 2 : 1)) return TIME_IS_UP
+    if (nowMs() - this.startedMs >= this.durationMs + this.basicsOvertimeMs) return TIME_IS_UP
     const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
     if (budget.maxFindings === undefined || count < budget.maxFindings) return undefined
     return `the findings limit was reached (${count} found)`

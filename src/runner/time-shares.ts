@@ -108,6 +108,17 @@ export class TimeShares {
     return [...new Set([...due, ...ranked, ...FIXED_TRACKS])]
   }
 
+  /** Whether the other tracks have used up their time, so that the rest belongs to the walk. */
+  get isWalkOverdue(): boolean {
+    const { walk } = this.testedMs
+    return walk < this.walkMs && this.totalMs - walk >= this.durationMs - this.walkMs
+  }
+
+  /** The walk's share of the whole run. */
+  get walkMs(): number {
+    return FIXED_SHARES.walk * this.durationMs
+  }
+
   /** How long a turn of this track may go on taking cases. */
   limitTurn(track: Track): number {
     const { main } = this.testedMs
@@ -123,8 +134,11 @@ export class TimeShares {
   }
 
   private computeOwedMs(track: keyof typeof FIXED_SHARES): number {
-    const totalMs = Object.values(this.testedMs).reduce((sum, one) => sum + one)
-    return FIXED_SHARES[track] * totalMs - this.testedMs[track]
+    return FIXED_SHARES[track] * this.totalMs - this.testedMs[track]
+  }
+
+  private get totalMs(): number {
+    return Object.values(this.testedMs).reduce((sum, one) => sum + one)
   }
 
   /** The testing time that the tracks have shared so far. */

@@ -97,3 +97,25 @@ test('the walk gets a quarter of a timed run, and no case is taken twice', () =>
     expect(planOfCase(typedMutations, EVERYTHING, { ...id, seed: 1n }).features).toContain(WALK)
   expect(new Set(taken.map(({ id }) => buildCaseKey(id))).size).toBe(taken.length)
 })
+
+test.each([
+  ['goes before the last basics if the run may take longer', true, 15],
+  ['waits for the basics if the duration is fixed', false, 0],
+])('on a slow server, the walk %s', (_, hasOvertime, walkCount) => {
+  const budget = { durationMs: 60_000 }
+  const shares = new TimeShares(budget.durationMs)
+  const extensions: true[] = []
+  const allowOvertime = hasOvertime ? () => extensions.push(true) : undefined
+  const options = { workloads: SELECTED, seed: 1n, budget, context: EVERYTHING, allowOvertime }
+  const agenda = new Agenda(options, shares)
+  const tracks = []
+  shares.charge('smoke', 30_000)
+  while (agenda.waitingBasics.length > 0) {
+    const track = agenda.findTrack(agenda.take(() => 1) ?? expect.unreachable())
+    tracks.push(track)
+    shares.charge(track, 1_000)
+  }
+  expect(tracks.indexOf('walk')).toBe(hasOvertime ? 15 : -1)
+  expect(tracks.filter((one) => one === 'walk')).toHaveLength(walkCount)
+  expect([extensions.length > 0, agenda.hasDelayedBasics]).toEqual([hasOvertime, hasOvertime])
+})
