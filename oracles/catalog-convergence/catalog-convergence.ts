@@ -1,4 +1,5 @@
 import {
+  ALL_SUCCEED,
   type AskedStatement,
   askedIn,
   type ClientEvent,
@@ -79,7 +80,7 @@ function findPoolRace(events: readonly ClientEvent[]): Mismatch | undefined {
     const isIdempotent = /\bEXISTS\b/.test(sql)
     if (isIdempotent && complaint && successes > 0)
       return buildMismatch('outcome', described, {
-        reference: 'all succeed',
+        reference: ALL_SUCCEED,
         subject: complaint.message,
       })
     if (!isIdempotent && successes > 1)

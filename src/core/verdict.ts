@@ -191,6 +191,9 @@ export function verdictOf(
   return { ...first, ignored, ...(others.length > 0 && { others }) }
 }
 
+/** The `reference` of a race in which a statement failed that succeeds in any order. */
+export const ALL_SUCCEED = 'all succeed'
+
 /** The oracle whose mismatches are about the whole server. */
 export const OUTAGE_ORACLE = 'no-outage'
 

@@ -1,6 +1,6 @@
 import { findFaultClient, hasFaultSteps } from '../../../core/fault-step.js'
 import type { Plan } from '../../../core/plan.js'
-import type { MismatchKind } from '../../../core/verdict.js'
+import { ALL_SUCCEED, type Mismatch, type MismatchKind } from '../../../core/verdict.js'
 import { type CheckResult, isFatal } from './check-result.js'
 
 /** The index of the first step that depends on timing: 0 with concurrent clients, and Infinity if there is none. */
@@ -34,10 +34,13 @@ export function isTimingFault(
   { plan, timedRuns }: TimedCase,
 ): boolean {
   if (!failure || timedRuns === undefined || isFatal(failure)) return false
-  const isFault = failure.all.every(
-    ({ mismatch, code }) =>
-      FAULT_KINDS.includes(mismatch) ||
-      (mismatch === 'outcome' && (code === 'unexpected-error' || code === 'race-without-winner')),
-  )
+  const isFault = failure.all.every((one) => FAULT_KINDS.includes(one.mismatch) || isNewError(one))
   return isFault && stepIndex >= findFirstTimedStep(plan)
+}
+
+/** Whether a statement failed that should have succeeded. A missing error is a wrong result. */
+function isNewError({ mismatch, code, reference }: Mismatch): boolean {
+  if (mismatch !== 'outcome') return false
+  if (code === 'pooled-statements-race') return reference === ALL_SUCCEED
+  return code === 'unexpected-error' || code === 'race-without-winner'
 }
