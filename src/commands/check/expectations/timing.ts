@@ -14,13 +14,21 @@ function findFirstTimedStep({ clients, steps }: Plan): number {
   return at < 0 ? Infinity : at
 }
 
-/** Whether a case is recorded more often because it depends on timing. Faults take too long for that. */
+/** Whether a case is recorded more often because it depends on timing. Faults of nodes take too long for that. */
 export function isTimed(plan: Plan): boolean {
-  const hasFaults = hasFaultSteps(plan) || findFaultClient(plan) !== undefined
+  const client = findFaultClient(plan)
+  const { schedule } = (client?.args ?? {}) as { readonly schedule?: string }
+  const hasFaults = hasFaultSteps(plan) || (client !== undefined && schedule !== 'cut-connections')
   return findFirstTimedStep(plan) < Infinity && !hasFaults
 }
 
 const FAULT_KINDS: readonly MismatchKind[] = ['error-class', 'status', 'protocol']
+/** A batch with too few responses breaks the protocol, although its mismatch is about the outcome. */
+const ERROR_CODES: readonly Mismatch['code'][] = [
+  'unexpected-error',
+  'race-without-winner',
+  'missing-results',
+]
 
 interface TimedCase {
   readonly plan: Plan
@@ -42,5 +50,5 @@ export function isTimingFault(
 function isNewError({ mismatch, code, reference }: Mismatch): boolean {
   if (mismatch !== 'outcome') return false
   if (code === 'pooled-statements-race') return reference === ALL_SUCCEED
-  return code === 'unexpected-error' || code === 'race-without-winner'
+  return ERROR_CODES.includes(code)
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { CheckResult } from '../../../../../src/commands/check/expectations/check-result.js'
-import { isTimingFault } from '../../../../../src/commands/check/expectations/timing.js'
+import { isTimed, isTimingFault } from '../../../../../src/commands/check/expectations/timing.js'
 import type { Plan } from '../../../../../src/core/plan.js'
 
 const CONCURRENT: Plan = { sessions: [], steps: [], features: [], clients: [] }
@@ -12,4 +12,21 @@ test.each([
   const mismatch = { mismatch: 'outcome', code: 'pooled-statements-race', reference, subject: '' }
   const result = { failure: { mismatch, all: [mismatch] } } as unknown as CheckResult
   expect(isTimingFault(result, { plan: CONCURRENT, timedRuns: 6 })).toBe(isFault)
+})
+
+test.each([
+  ['missing-results', true],
+  ['missing-error', false],
+])('in a race, %s needs such evidence: %s', (code, isFault) => {
+  const mismatch = { mismatch: 'outcome', code, reference: '', subject: '' }
+  const result = { failure: { mismatch, all: [mismatch] } } as unknown as CheckResult
+  expect(isTimingFault(result, { plan: CONCURRENT, timedRuns: 6 })).toBe(isFault)
+})
+
+test.each([
+  ['cut-connections', true],
+  ['kill-leader', false],
+])('a case with the fault %s is recorded more often: %s', (schedule, isRepeated) => {
+  const clients = [{ session: 'f1', program: 'faults', args: { schedule }, at: 0 }]
+  expect(isTimed({ ...CONCURRENT, clients })).toBe(isRepeated)
 })
