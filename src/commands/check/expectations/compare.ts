@@ -103,10 +103,13 @@ function compareAbsent(expectation: Expectation, results: CheckResults): Change[
   const { section, name, status } = expectation
   // These checks are listed only if they fail. Another check shows whether they executed.
   const witness = isAnomaly(expectation) ? JUDGED : name.startsWith('other:') && 'outcome'
-  if (witness)
-    return status === 'fail' && results.has(formatCheckId({ section, name: witness }))
-      ? [{ kind: 'fixed', section, name }]
-      : []
+  if (witness) {
+    // The outcomes of a batch belong to its statements.
+    const hasExecuted = [section, `${section}.1`].some((one) =>
+      results.has(formatCheckId({ section: one, name: witness })),
+    )
+    return status === 'fail' && hasExecuted ? [{ kind: 'fixed', section, name }] : []
+  }
   return status === 'pass' && !isDependent(expectation)
     ? [{ kind: 'regression', section, name }]
     : []

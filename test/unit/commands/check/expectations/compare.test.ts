@@ -10,6 +10,7 @@ import {
 import type { CheckedRun } from '../../../../../src/commands/check/expectations/run-checks.js'
 import { OldBugs } from '../../../../../src/commands/check/expectations/still-regresses.js'
 import type { Outcome } from '../../../../../src/core/outcome.js'
+import { statement } from '../../../../../src/core/statement.js'
 import { type Mismatch, type MismatchKind, verdictOf } from '../../../../../src/core/verdict.js'
 import { generic } from '../../../../../src/targets/profile/generic.js'
 import { DONE, evidenceOf, failed, integers, stateOf } from '../../../oracles/evidence.js'
@@ -270,4 +271,15 @@ test('an ATTACH may have any tag but that of another command, also behind a surp
   expect(listChanges([plain('ATTACH')], plain('OK'))).toEqual([])
   expect(listChanges([plain('ATTACH')], plain('SELECT'))).toEqual(['regression other:tag'])
   expect(listChanges([surplus('OK')], surplus('UPDATE'))).toEqual(['regression other:tag'])
+})
+
+test('a batch that gets all of its responses again is fixed', () => {
+  const batch = (...outcomes: Outcome[]) =>
+    checkEvidence(
+      evidenceOf({ answers: [{ outcomes: [DONE, DONE] }] }, { answers: [{ outcomes }] }, [
+        statement('CREATE TABLE t (i INTEGER); DROP TABLE t'),
+      ]),
+    )
+  expect(listChanges([batch(DONE)], batch(DONE, DONE))).toContain('fixed other:missing-results')
+  expect(listChanges([batch(DONE)], batch(DONE))).toEqual([])
 })
