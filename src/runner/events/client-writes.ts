@@ -148,7 +148,7 @@ function findLostChanges(
   })
 }
 
-/** An increment is lost if a later one returned the same result, or if the counter ends below its result. */
+/** An increment is lost if a later acknowledged one returned the same result, or if the counter ends below its result. */
 function findLostIncrements(
   writes: readonly ClientWrite[],
   asked: readonly AskedStatement[],
@@ -157,8 +157,10 @@ function findLostIncrements(
     const last = outcomes.at(-1)
     return about === 'all counters' && last?.kind === 'rows' ? last.rows : []
   })
-  const latest = new Map(writes.map((write) => [JSON.stringify(write.increment), write]))
-  return writes.filter((write) => {
+  // A former leader may return a result for a write that it never commits.
+  const acknowledged = writes.filter(({ end }) => end === 'acknowledged')
+  const latest = new Map(acknowledged.map((write) => [JSON.stringify(write.increment), write]))
+  return acknowledged.filter((write) => {
     const { increment } = write
     if (!increment) return false
     if (latest.get(JSON.stringify(increment)) !== write) return true

@@ -162,3 +162,19 @@ test('keeps the full error message of a failed fault action', () => {
     faults: [{ because: message }],
   })
 })
+
+test.each([
+  ['was acknowledged too', [], 1],
+  [
+    'came with the warning of a leader that shuts down',
+    [{ severity: 'WARNING', sqlstate: '57P01' }],
+    0,
+  ],
+])('counts the losses if a repeated result of a counter %s', (_, notices, count) => {
+  const increment = (session: string, at: number, more = {}) => [
+    note(session, at - 1, { kind: 'writes', writes: [{ kind: 'counts', counter: '3' }] }),
+    { ...answered(session, at, 'n1', { kind: 'rows', columns: [], rows: [['5']] }), ...more },
+  ]
+  const clients = [fault('kill', 2, 3), ...increment('a', 10), ...increment('b', 20, { notices })]
+  expect(countLostWrites([clients, read([])])?.count).toBe(count)
+})
