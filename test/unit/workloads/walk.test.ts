@@ -78,3 +78,9 @@ test('with any seed, the first walks of a run are of every kind', () => {
     .map((plan) => `${isInOwnDatabase(plan)} ${plan.volatileColumns !== undefined}`)
   expect(new Set(kinds).size).toBe(4)
 })
+
+test('only DuckDB gets a DECIMAL that a later write may copy and turn into text', () => {
+  const converts = (plan: Plan) => listSql(plan).some((sql) => /TYPE DECIMAL/.test(sql))
+  expect(WALKS.filter(converts).at(0)).toBeDefined()
+  expect(new Sample((seed) => drawWalk(seed, POSTGRES)).take(40).filter(converts)).toEqual([])
+})

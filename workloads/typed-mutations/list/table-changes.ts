@@ -31,6 +31,8 @@ export interface TableChange extends Entry {
   readonly namesTable?: true
   /** DuckDB cannot alter a table that has an index. */
   readonly leavesIndex?: true
+  /** In PostgreSQL, a later copy of the column has no scale, so its numbers print differently. */
+  readonly leavesDecimal?: true
 }
 
 export const TABLE_CHANGES = listEntries<TableChange>({
@@ -67,6 +69,7 @@ export const TABLE_CHANGES = listEntries<TableChange>({
   },
   'convert-column': {
     scansRows: true,
+    leavesDecimal: true,
     apply: (t) => [alter(t, `ALTER COLUMN ${t.n} TYPE DECIMAL(9,2) USING ${t.n} + 0.25`)],
     probe: (t) => [insertRow(t, '0.75')],
   },

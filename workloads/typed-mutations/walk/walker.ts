@@ -144,6 +144,7 @@ export class Walker {
   }
 
   private suits(change: TableChange, table: WalkedTable): boolean {
+    if (change.leavesDecimal && !this.subject.supports('duckdb-types')) return false
     const { shape, hasIndex } = table
     const name = TABLE_NAMES[0] as string
     const trial = { ...describeTable(name, table), next: () => 1, takeName: () => name }
