@@ -10,7 +10,13 @@ import {
 import { CONTEXTS, type Context, sendInContext } from './contexts.js'
 import { PAIR_CONTEXTS } from './row-combinations.js'
 import { COMMON_SHAPES, printRows, SHAPES, type Shape } from './shapes.js'
-import { createOwnedTable, insertRow, TABLE_CHANGES, type TableChange } from './table-changes.js'
+import {
+  createOwnedTable,
+  insertRow,
+  type OwnedTable,
+  TABLE_CHANGES,
+  type TableChange,
+} from './table-changes.js'
 
 const DDL_SHAPES = SHAPES.filter(({ allowsDdl }) => allowsDdl)
 
@@ -85,7 +91,16 @@ function writeChanges(
 ): CombinationScript | undefined {
   const name = shape.nameTable?.('t#') ?? 't#'
   const before = createOwnedTable(name, !!shape.key)
-  const changed = { ...before }
+  /** The tables that were renamed to make room for a new one. */
+  const setAside: string[] = []
+  const changed: OwnedTable = {
+    ...before,
+    takeName: (purpose) => {
+      const taken = before.takeName(purpose)
+      if (purpose === 'old' && !context.undoes) setAside.push(taken)
+      return taken
+    },
+  }
   const writes = changes.map(({ apply }) => apply(changed))
   const body = writes.every((one) => one !== undefined) && sendInContext(context, writes.flat())
   if (!body) return undefined
@@ -97,7 +112,9 @@ function writeChanges(
       `INSERT INTO ${name} (k, v, n) VALUES ${printRows(shape, [1, 2, 3]).join(', ')}`,
       ...body,
       ...(last?.probe?.(after) ?? (last?.changesRows ? [] : [insertRow(after)])),
-      ...readUnlessStateIsRead(`SELECT * FROM ${after.name}`, subject),
+      ...[after.name, ...setAside].flatMap((one) =>
+        readUnlessStateIsRead(`SELECT * FROM ${one}`, subject),
+      ),
     ],
   }
 }
