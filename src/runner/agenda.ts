@@ -219,9 +219,10 @@ export class Agenda {
     const postponedMax = this.first[track]?.length ? 1 : POSTPONED_MAX
     if (this.isOpening || this.postponed[track].length >= postponedMax) return undefined
     // Nor may another case overtake the last basics.
-    const overtakes =
-      this.waitingBasics.length > 0 && this.schedules[track].waitingBasics.length === 0
-    if (overtakes && !(track === 'walk' && this.isWalkOverdue)) return undefined
+    if (this.waitingBasics.length > 0 && this.schedules[track].waitingBasics.length === 0)
+      return undefined
+    // A short run has time for a few walks, and those that may share the server would displace the other kinds.
+    if (track === 'walk' && this.shares?.isShort) return undefined
     return this.takeFrom(track, measure)
   }
 

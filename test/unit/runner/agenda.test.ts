@@ -119,3 +119,15 @@ test.each([
   expect(tracks.filter((one) => one === 'walk')).toHaveLength(walkCount)
   expect([extensions.length > 0, agenda.hasDelayedBasics]).toEqual([hasOvertime, hasOvertime])
 })
+
+test.each([
+  [60_000, false],
+  [600_000, true],
+])('in a run of %i ms, a walk may take another along: %s', (durationMs, isTaken) => {
+  const shares = new TimeShares(durationMs)
+  const options = { workloads: SELECTED, seed: 1n, budget: { durationMs }, context: EVERYTHING }
+  const agenda = new Agenda(options, shares)
+  while (agenda.isOpening || agenda.waitingBasics.length > 0) agenda.take(() => 1)
+  const walk = { id: { workload: typedMutations.name }, isWalk: true } as const
+  expect(agenda.takeAlong(walk, () => 1) !== undefined).toBe(isTaken)
+})
