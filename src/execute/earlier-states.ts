@@ -37,6 +37,8 @@ export class EarlierStates {
   private readonly due: ReadonlyMap<number, readonly RequiredRead[]>
   private readonly diverged = new Set<string>()
   private divergedReads = 0
+  /** The first read of tables in which the nodes still differed after their whole lag. */
+  firstDivergence: readonly NodeState[] | undefined
   /** See `StateOptions.differedEarlier`. */
   readonly differedEarlier = new Set<string>()
   private expectedByPoint: ReadonlyMap<number | undefined, readonly [string, string][]> | undefined
@@ -121,6 +123,7 @@ export class EarlierStates {
     if (isComplete) this.byPoint.set(read.point, states)
     const differing = listDifferingObjects(replicas)
     if (differing.length > 0 || (!isComplete && replicas.length > 0)) this.divergedReads += 1
+    if (isComplete && differing.length > 0) this.firstDivergence ??= states
     for (const key of differing) this.diverged.add(getObjectName(key))
   }
 

@@ -73,6 +73,8 @@ export interface Execution extends PostgresEmulation, AllowedRowsOptions {
 export interface PlanProgress {
   readonly plan: Plan
   readonly records: readonly StepRecord[]
+  /** Set once a read within the plan has found the nodes different. */
+  readonly divergence?: History['state']
 }
 
 /** A connection that was lost while a plan used it. The last record belongs to the statement that lost it. */
@@ -163,7 +165,7 @@ export async function executeIn(
 ) {
   const faults = new FaultSteps(plan, { ...execution, sessions, earlier })
   try {
-    const done = await executeEachStep(sessions, plan, execution, faults)
+    const done = await executeEachStep(sessions, plan, execution, { faults, earlier })
     await faults.finish()
     return { ...done, ...(faults.records.length > 0 && { faults: faults.records }) }
   } finally {
@@ -175,7 +177,7 @@ async function executeEachStep(
   sessions: OpenSessions,
   plan: Plan,
   execution: Execution,
-  faults: FaultSteps,
+  { faults, earlier }: { readonly faults: FaultSteps; readonly earlier?: EarlierStates },
 ) {
   const { target } = sessions
   const checks = new Checks(execution.checks ?? [], execution)
@@ -224,7 +226,7 @@ async function executeEachStep(
     const seen = { ...(allowed && { allowed }), ...(reports && { reports }) }
     const record = { stepIndex, session: step.session, ...reply, ...seen }
     records.push(record)
-    execution.onStep?.({ plan, records })
+    execution.onStep?.({ plan, records, divergence: earlier?.firstDivergence })
     losses.look({ plan, records })
     if (isCut(reply, execution.limits)) execution.onCut?.({ plan, records })
     if (isLostRead(step, reply) && (await sessions.replace(step.session, execution.limits))) {

@@ -3,7 +3,7 @@ import { Interrupted } from '../../core/errors.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { hasUnknownCommit } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
-import type { Oracle } from '../../core/verdict.js'
+import { NODE_ORACLE, type Oracle } from '../../core/verdict.js'
 import { wrapWithOverrides } from '../../core/wrap.js'
 import { findLostOutcome, isLostCommit } from '../ends-connection.js'
 import type { ExecutionObserver } from '../execute.js'
@@ -24,7 +24,7 @@ interface ObservedRun {
 
 /**
  * Executes a plan, and logs the mismatches of each of its executions before anyone else sees them.
- * If it is cut off, the steps that both sides have answered are judged.
+ * If it is cut off, the steps that both sides have answered are judged, and so are nodes that were read as different.
  */
 export async function observeExecutions(
   run: ObservedRun,
@@ -56,6 +56,9 @@ export async function observeExecutions(
         at === 0 && error instanceof Interrupted ? left : undefined,
       )
     }
+    const ofNodes = run.both.asSubject.oracles.filter(({ name }) => name === NODE_ORACLE)
+    if (progress.diverged && ofNodes.length > 0)
+      ledger.add(run.judge(progress.diverged, ofNodes), from)
     const cut = { plan: run.plan, clients: progress.clients }
     const failed = judgeCutClients(cut, run.sides, run.both.asSubject.oracles)
     if (failed) ledger.add(failed, from)
@@ -87,6 +90,8 @@ class Progress {
   private readonly subject = new Map<readonly StepRecord[], number>()
   /** For each group of concurrent clients on the subject: the requests that were completed before the run's end. */
   readonly clients: (readonly ClientEvent[])[] = []
+  /** The steps up to the first read that found the nodes different, with that read as the final state. */
+  diverged: Evidence | undefined
   private cutNs: bigint | undefined
 
   constructor(private readonly run: ObservedRun) {
@@ -103,6 +108,10 @@ class Progress {
     const onStep: typeof settings.onStep = (step) => {
       const isCut = settings.signal?.aborted && isUnknown(step.records.at(-1))
       if (!isCut) this.subject.set(step.records, step.records.length)
+      if (step.divergence && !this.diverged) {
+        const evidence = this.toEvidence(step.records, step.records.length - 1)
+        this.diverged = { ...evidence, subject: { ...evidence.subject, state: step.divergence } }
+      }
       settings.onStep?.(step)
     }
     const onClients: typeof settings.onClients = (group) => {

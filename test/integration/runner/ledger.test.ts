@@ -1,6 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { noOutage } from '../../../oracles/no-outage/no-outage.js'
+import { nodeAgreement } from '../../../oracles/node-agreement/node-agreement.js'
 import { state } from '../../../oracles/state/state.js'
 import { defineProgram, statement } from '../../../src/building-blocks.js'
 import { parseCase } from '../../../src/cases/case-file.js'
@@ -146,6 +147,27 @@ describe('a case that is cut off', () => {
   test('passes if its answers are right, and the rest is a gap', async () => {
     const { exitCode, events } = await runUntil(WRONG, () => undefined)
     expect([exitCode, balanceLedger(events).cutSteps]).toEqual([0, 2])
+  })
+
+  test.each([
+    ['differed', 'another digest', 1],
+    ['agreed', undefined, 0],
+  ])('is judged by an earlier read in which the nodes %s', async (_, digest, exitCode) => {
+    const { lie, cut } = stopAt((sql) => sql.includes('last'))
+    const server = asServer(lyingTarget(two.honest, lie))
+    const readNodes: Target['state'] = async (...request) => {
+      const [first = expect.unreachable()] = await two.honest.state(...request)
+      if (first.kind !== 'state') return [first]
+      const objects = new Map(
+        [...first.objects].map(([key, own]) => [key, (key.startsWith('rows') && digest) || own]),
+      )
+      return [first, { ...first, node: 'second', objects }]
+    }
+    const text = `CREATE TABLE t AS SELECT 1 AS i; DELETE FROM t; SELECT 'last'; SELECT 2;`
+    const options = { cut, oracles: [differential, state, nodeAgreement] }
+    const ended = await run([PASSING, text], { ...server, state: readNodes }, options)
+    expect([cut.aborted, ended.exitCode]).toEqual([true, exitCode])
+    expect(ended.kinds).toEqual(digest ? ['nodes'] : [])
   })
 
   test('fails for an internal error, and for a wrong row count', async () => {
