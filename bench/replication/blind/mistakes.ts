@@ -22,7 +22,7 @@ const REBUILD: readonly ExampleFault[] = [
 
 /**
  * These were chosen by a fixed rule, without knowledge of the generators, workloads and oracles. The
- * generators have since been tuned on them, so only the figure in docs/benchmarks.md is blind.
+ * generators have since been tuned on them, so a new measurement is not blind.
  */
 export const BLIND_MISTAKES: readonly Mistake[] = [
   {
