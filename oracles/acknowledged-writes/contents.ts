@@ -78,8 +78,11 @@ export function checkFinalRows(
   for (const row of last.rows) {
     const [key, value] = [row[0] ?? '', row[1] ?? null]
     const own = right.get(key)
-    if (!own) wrong.push({ mismatch: describeStrayRow(session, row) })
-    else if (found.has(key)) {
+    if (!own || !isInOwnTable(row, own)) {
+      wrong.push({ mismatch: describeStrayRow(session, own ? row : row.slice(0, 2)) })
+      continue
+    }
+    if (found.has(key)) {
       repeated.add(key)
       wrong.push({
         mismatch: describeRepeatedRow({ key, value, session }, own),
@@ -97,6 +100,12 @@ export function checkFinalRows(
     })
   }
   return wrong
+}
+
+/** A row's third cell, if it was read, names its table. A COMMIT does not say which table it wrote. */
+function isInOwnTable([, , table]: Row, { by }: ExpectedRow): boolean {
+  const written = /\.(keyed|plain)\b/.exec(by.request.statement.sql)?.[1]
+  return !table || !written || table === written
 }
 
 function describeRepeatedRow({ key, session }: FoundValue, { by }: ExpectedRow): Mismatch {

@@ -31,6 +31,8 @@ const ALL = `(SELECT k, v FROM ${KEYED} UNION ALL SELECT k, v FROM ${PLAIN}) AS 
 export const TOTALS = `SELECT count(*) AS rows, sum(k) AS keys, sum(v) AS total, (SELECT sum(n) FROM ${COUNTERS}) AS counted FROM ${ALL}`
 
 export const ALL_ROWS = `SELECT k, v FROM ${ALL}`
+/** Also says which table has each row, because a row in the other table is a lost write. */
+export const ALL_ROWS_WITH_TABLE = `SELECT k, v, 'keyed' AS t FROM ${KEYED} UNION ALL SELECT k, v, 'plain' AS t FROM ${PLAIN}`
 export const ALL_COUNTERS = `SELECT k, n FROM ${COUNTERS}`
 
 export const SUMS_BY_SESSION = `SELECT min(k) AS first, count(*) AS rows, sum(v) AS total FROM ${ALL} GROUP BY k - k % ${KEYS_PER_SESSION}`

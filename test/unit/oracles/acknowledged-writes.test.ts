@@ -30,7 +30,11 @@ function asks(
   [from, to]: readonly [number, number],
 ) {
   const times = { invokedNs: BigInt(from), completedNs: BigInt(to) }
-  const result = { statement: statement('...'), outcomes: [outcome], status: 'I' as const }
+  const result = {
+    statement: statement('UPDATE ${schema}.plain ...'),
+    outcomes: [outcome],
+    status: 'I' as const,
+  }
   return [
     { kind: 'note', session, atNs: BigInt(from), note },
     { kind: 'statement', session, ...times, ...result },
@@ -76,6 +80,8 @@ test('each acknowledged write must be stored exactly once', () => {
   expect(end(['1', '9'])).toMatch(/^double-commit/)
   expect(end(['1', '7'], ['1', '7'])).toMatch(/^double-commit/)
   expect(end(['1', '7'], ['2', '1'])).toMatch(/^stray-commit/)
+  expect(end(['1', '7', 'plain'])).toBe('agree')
+  expect(end(['1', '7', 'keyed'])).toMatch(/^stray-commit.*\nlost-commit/)
 })
 
 test('a read with fewer rows than the server counts does not prove a lost write', () => {
@@ -118,7 +124,7 @@ test('a wrong row count is formatted like the row counts of other statements', (
   const two: Outcome = { kind: 'done', affected: 2 }
   const [write] = writesIn(writes('a', change('1', null, '5'), two, [1, 2]))
   const { reference, subject } = (write && checkWriteResponse(write)) ?? {}
-  expect([reference, subject]).toEqual(['1 row changed\na sent ...', '2 rows changed'])
+  expect([reference, subject]).toEqual(['1 row changed\na sent UPDATE ${schema}.plain ...', '2 rows changed'])
 })
 
 test('increments of a counter must return numbers that are consistent with real time', () => {
