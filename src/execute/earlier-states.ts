@@ -24,6 +24,13 @@ export interface EarlierReads {
   readonly reference?: History
 }
 
+/** One read within a case, after `point` steps. Without `tables`, it has the whole state. */
+export interface Reading {
+  readonly point: number
+  readonly tables?: readonly string[]
+  readonly states: readonly NodeState[]
+}
+
 /**
  * Reads the state within a case, where the final state would say too little: all of it after a recovery and
  * before the final DROPs, and single tables before they are erased. The objects join the final state under
@@ -37,8 +44,8 @@ export class EarlierStates {
   private readonly due: ReadonlyMap<number, readonly RequiredRead[]>
   private readonly diverged = new Set<string>()
   private divergedReads = 0
-  /** The first read of tables in which the nodes still differed after their whole lag. */
-  firstDivergence: readonly NodeState[] | undefined
+  /** Every read so far, so that a case which is cut off can still be judged by them. */
+  readonly readings: Reading[] = []
   /** See `StateOptions.differedEarlier`. */
   readonly differedEarlier = new Set<string>()
   private expectedByPoint: ReadonlyMap<number | undefined, readonly [string, string][]> | undefined
@@ -98,6 +105,7 @@ export class EarlierStates {
       expected: this.getExpected(point),
       ...(away.length > 0 && { servers: { addresses, mayLag: true } }),
     })
+    if (states.length > 0) this.readings.push({ point, states })
     if (listReplicas(states).length < states.length)
       this.tableReads.push({ point, tables: [], failed: states })
     else if (states.length > 0) {
@@ -117,13 +125,13 @@ export class EarlierStates {
   }
 
   private addTableRead(read: TableRead, states: readonly NodeState[]): void {
+    this.readings.push({ ...read, states })
     const replicas = listReplicas(states)
     const isComplete = replicas.length === states.length
     this.tableReads.push(isComplete ? read : { ...read, failed: states })
     if (isComplete) this.byPoint.set(read.point, states)
     const differing = listDifferingObjects(replicas)
     if (differing.length > 0 || (!isComplete && replicas.length > 0)) this.divergedReads += 1
-    if (isComplete && differing.length > 0) this.firstDivergence ??= states
     for (const key of differing) this.diverged.add(getObjectName(key))
   }
 

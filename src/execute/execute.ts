@@ -19,7 +19,7 @@ import { Checks } from './checks.js'
 import { type ClientEnvironment, type ClientPrograms, runClients } from './clients.js'
 import { NodeChecks } from './cluster/node-checks.js'
 import type { PostgresEmulation } from './dialect-session.js'
-import { type EarlierReads, EarlierStates } from './earlier-states.js'
+import { type EarlierReads, EarlierStates, type Reading } from './earlier-states.js'
 import { endsConnection, isLostCommit, isLostRead } from './ends-connection.js'
 import { withholdAfterFailedSetup } from './failed-setup.js'
 import { FaultSteps } from './fault-steps/fault-steps.js'
@@ -73,8 +73,8 @@ export interface Execution extends PostgresEmulation, AllowedRowsOptions {
 export interface PlanProgress {
   readonly plan: Plan
   readonly records: readonly StepRecord[]
-  /** Set once a read within the plan has found the nodes different. */
-  readonly divergence?: History['state']
+  /** The reads within the plan. Later ones are added to this array. */
+  readonly readings?: readonly Reading[]
 }
 
 /** A connection that was lost while a plan used it. The last record belongs to the statement that lost it. */
@@ -99,6 +99,7 @@ export interface ExecutionState {
   readonly scope: Scope
   /** The records so far. Their count is the index of the next step. */
   readonly records: readonly StepRecord[]
+  readonly readings?: PlanProgress['readings']
   readonly sessions: ReadonlyMap<string, Session>
 }
 
@@ -187,6 +188,7 @@ async function executeEachStep(
     execution.opensInOrder,
   )
   const records: StepRecord[] = []
+  const progress = { plan, records, readings: earlier?.readings }
   const groups = new ClientGroups(plan, { sessions, losses }, execution)
   const { withheldSteps = [], expectedSetup } = execution
   const isStop = (at: number): boolean => faults.isReadDue(at) || withheldSteps.includes(at)
@@ -211,7 +213,7 @@ async function executeEachStep(
   const ahead = new BlockedWriters(send, execution.nowNs)
   for (const [stepIndex, step] of plan.steps.entries()) {
     await groups.run(stepIndex)
-    await notifyBetweenSteps(records, sessions, execution)
+    await notifyBetweenSteps(progress, sessions, execution)
     await stayIdle(step, target, execution)
     if (faults.isReadDue(stepIndex)) await faults.readDue(stepIndex)
     if (mayBatch) lookahead.announceAfter(records)
@@ -226,7 +228,7 @@ async function executeEachStep(
     const seen = { ...(allowed && { allowed }), ...(reports && { reports }) }
     const record = { stepIndex, session: step.session, ...reply, ...seen }
     records.push(record)
-    execution.onStep?.({ plan, records, divergence: earlier?.firstDivergence })
+    execution.onStep?.(progress)
     losses.look({ plan, records })
     if (isCut(reply, execution.limits)) execution.onCut?.({ plan, records })
     if (isLostRead(step, reply) && (await sessions.replace(step.session, execution.limits))) {
@@ -239,7 +241,7 @@ async function executeEachStep(
   }
   await groups.run(plan.steps.length)
   await checks.ask(plan.steps.length, sessions)
-  await notifyBetweenSteps(records, sessions, execution)
+  await notifyBetweenSteps(progress, sessions, execution)
   await readLastReports(records, target)
   return {
     records,
@@ -266,11 +268,12 @@ async function readLastReports(records: StepRecord[], { log }: Target): Promise<
 
 /** Runs between steps: notifies the observer, and throws if the run was interrupted. */
 async function notifyBetweenSteps(
-  records: readonly StepRecord[],
+  { records, readings }: PlanProgress,
   open: OpenSessions,
   { watch, scope, limits }: Execution,
 ): Promise<void> {
-  if (watch) await watch.before({ target: open.target, scope, records, sessions: open.plain() })
+  if (watch)
+    await watch.before({ target: open.target, scope, records, readings, sessions: open.plain() })
   if (limits.signal?.aborted) throw new Interrupted()
 }
 

@@ -3,11 +3,13 @@ import { Interrupted } from '../../core/errors.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { hasUnknownCommit } from '../../core/outcome.js'
 import type { Plan } from '../../core/plan.js'
-import { NODE_ORACLE, type Oracle } from '../../core/verdict.js'
+import type { Oracle } from '../../core/verdict.js'
 import { wrapWithOverrides } from '../../core/wrap.js'
+import type { Reading } from '../earlier-states.js'
 import { findLostOutcome, isLostCommit } from '../ends-connection.js'
 import type { ExecutionObserver } from '../execute.js'
 import { judgeCutClients } from './cut-clients.js'
+import { type CutReadings, judgeCutReadings } from './cut-readings.js'
 import { isCutShort } from './cut-short.js'
 import type { BothSides } from './one-side.js'
 import { listPermittedRejections } from './permitted-rejections.js'
@@ -24,7 +26,7 @@ interface ObservedRun {
 
 /**
  * Executes a plan, and logs the mismatches of each of its executions before anyone else sees them.
- * If it is cut off, the steps that both sides have answered are judged, and so are nodes that were read as different.
+ * If it is cut off, the steps that both sides have answered are judged, and so are the states that were read.
  */
 export async function observeExecutions(
   run: ObservedRun,
@@ -48,17 +50,16 @@ export async function observeExecutions(
     const oracles = run.both.asSubject.oracles.filter(
       ({ readsState, checks, predict }) => !readsState && !checks && !predict,
     )
-    for (const [at, evidence] of progress.listAnswered().entries()) {
-      const left = run.plan.steps.length - evidence.plan.steps.length
+    for (const [at, one] of progress.listExecutions().entries()) {
+      const left = run.plan.steps.length - one.answered.plan.steps.length
       log(
-        run.judge(evidence, oracles),
+        run.judge(one.answered, oracles),
         at,
         at === 0 && error instanceof Interrupted ? left : undefined,
       )
+      for (const trial of judgeCutReadings(one, run.both.asSubject.oracles, run.judge))
+        ledger.add(trial, from)
     }
-    const ofNodes = run.both.asSubject.oracles.filter(({ name }) => name === NODE_ORACLE)
-    if (progress.diverged && ofNodes.length > 0)
-      ledger.add(run.judge(progress.diverged, ofNodes), from)
     const cut = { plan: run.plan, clients: progress.clients }
     const failed = judgeCutClients(cut, run.sides, run.both.asSubject.oracles)
     if (failed) ledger.add(failed, from)
@@ -90,8 +91,8 @@ class Progress {
   private readonly subject = new Map<readonly StepRecord[], number>()
   /** For each group of concurrent clients on the subject: the requests that were completed before the run's end. */
   readonly clients: (readonly ClientEvent[])[] = []
-  /** The steps up to the first read that found the nodes different, with that read as the final state. */
-  diverged: Evidence | undefined
+  /** The states that each execution has read, by its records. */
+  private readonly readings = new WeakMap<readonly StepRecord[], readonly Reading[] | undefined>()
   private cutNs: bigint | undefined
 
   constructor(private readonly run: ObservedRun) {
@@ -99,6 +100,7 @@ class Progress {
     const { settings } = asSubject
     const before: ExecutionObserver['before'] = (moment) => {
       this.reference = moment.records
+      this.readings.set(moment.records, moment.readings)
       return asReference.watch?.before(moment)
     }
     const watch = wrapWithOverrides<ExecutionObserver>(
@@ -108,10 +110,7 @@ class Progress {
     const onStep: typeof settings.onStep = (step) => {
       const isCut = settings.signal?.aborted && isUnknown(step.records.at(-1))
       if (!isCut) this.subject.set(step.records, step.records.length)
-      if (step.divergence && !this.diverged) {
-        const evidence = this.toEvidence(step.records, step.records.length - 1)
-        this.diverged = { ...evidence, subject: { ...evidence.subject, state: step.divergence } }
-      }
+      this.readings.set(step.records, step.readings)
       settings.onStep?.(step)
     }
     const onClients: typeof settings.onClients = (group) => {
@@ -140,8 +139,8 @@ class Progress {
     this.run.both.asSubject.settings.signal?.removeEventListener('abort', this.noteCut)
   }
 
-  /** The evidence of each execution, up to the first step at which the reference would have had to follow the subject. */
-  listAnswered(): readonly Evidence[] {
+  /** The readings and the evidence of each execution. The evidence goes up to the first step at which the reference would have had to follow the subject. */
+  listExecutions(): readonly CutReadings[] {
     const all = this.subject.size > 0 ? [...this.subject] : [[[], 0] as const]
     return all.map(([records, answered]) => {
       const whole = this.toEvidence(records, Math.min(answered, this.reference.length))
@@ -155,7 +154,12 @@ class Progress {
           whole.plan.steps[at]?.kind === 'fault' ||
           isLostCommit(whole.plan.steps[at - 1], records[at - 1] ?? record),
       )
-      return end < 0 ? whole : this.toEvidence(records, end)
+      return {
+        answered: end < 0 ? whole : this.toEvidence(records, end),
+        subject: this.readings.get(records) ?? [],
+        reference: this.readings.get(this.reference) ?? [],
+        toEvidence: (length) => this.toEvidence(records, length),
+      }
     })
   }
 

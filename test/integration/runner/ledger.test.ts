@@ -149,25 +149,45 @@ describe('a case that is cut off', () => {
     expect([exitCode, balanceLedger(events).cutSteps]).toEqual([0, 2])
   })
 
-  test.each([
-    ['differed', 'another digest', 1],
-    ['agreed', undefined, 0],
-  ])('is judged by an earlier read in which the nodes %s', async (_, digest, exitCode) => {
+  // DELETE makes the case read the table, and a final DROP makes it read the whole state.
+  test.each(
+    ['DELETE FROM t', 'DROP TABLE t'].flatMap((erase) => [
+      { erase, wrong: ['second'], kinds: ['nodes'] },
+      { erase, wrong: ['first', 'second'], kinds: ['state'] },
+      { erase, wrong: ['none'], kinds: [] },
+    ]),
+  )('is judged by the read before $erase, with $wrong wrong', async ({ erase, wrong, kinds }) => {
     const { lie, cut } = stopAt((sql) => sql.includes('last'))
     const server = asServer(lyingTarget(two.honest, lie))
     const readNodes: Target['state'] = async (...request) => {
       const [first = expect.unreachable()] = await two.honest.state(...request)
       if (first.kind !== 'state') return [first]
       const objects = new Map(
-        [...first.objects].map(([key, own]) => [key, (key.startsWith('rows') && digest) || own]),
+        [...first.objects].map(([key, own]) => [key, key.startsWith('rows') ? '7 rows x' : own]),
       )
-      return [first, { ...first, node: 'second', objects }]
+      return ['first', 'second'].map((node) => ({
+        ...first,
+        node,
+        ...(wrong.includes(node) && { objects }),
+      }))
     }
-    const text = `CREATE TABLE t AS SELECT 1 AS i; DELETE FROM t; SELECT 'last'; SELECT 2;`
+    const text = `CREATE TABLE t AS SELECT 1 AS i; ${erase}; SELECT 'last'; SELECT 2;`
     const options = { cut, oracles: [differential, state, nodeAgreement] }
     const ended = await run([PASSING, text], { ...server, state: readNodes }, options)
-    expect([cut.aborted, ended.exitCode]).toEqual([true, exitCode])
-    expect(ended.kinds).toEqual(digest ? ['nodes'] : [])
+    expect([cut.aborted, ended.exitCode]).toEqual([true, kinds.length])
+    expect(ended.kinds).toEqual(kinds)
+  })
+
+  test('has an excuse for a table that varies on the reference, but not for a wrong one beside it', async () => {
+    const text = `CREATE TABLE r AS SELECT random() AS f; DELETE FROM r;
+      CREATE TABLE t AS SELECT 77 AS i; DELETE FROM t; SELECT 'last'; SELECT 2;`
+    const runWith = (value: string) => {
+      const { lie, cut } = stopAt((sql) => sql.includes('last'))
+      const storing = mistakenTarget(two.honest, (sql) => sql.replace('77', value))
+      return run([PASSING, text], asServer(lyingTarget(storing, lie)), { cut })
+    }
+    expect((await runWith('77')).exitCode).toBe(0)
+    expect((await runWith('78')).kinds).toEqual(['state'])
   })
 
   test('fails for an internal error, and for a wrong row count', async () => {
