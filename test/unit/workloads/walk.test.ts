@@ -43,6 +43,26 @@ test('each walk has hundreds of statements of every common kind, on three table 
   }
 })
 
+test('each walk starts with a table that has a key and one that gets one', () => {
+  for (const plan of WALKS.take(20)) {
+    const first = listSql(plan).slice(0, 25).join('\n')
+    expect(first).toMatch(/TABLE t2 .*(?:PRIMARY KEY|UNIQUE)|UNIQUE INDEX \w+ ON t2/)
+    expect(first).toMatch(/ADD PRIMARY KEY/)
+  }
+})
+
+test('every row of an altered table is updated before the table is dropped', () => {
+  for (const plan of WALKS.take(20)) {
+    const all = listSql(plan)
+    const at = all.findIndex((sql) => /ADD PRIMARY KEY/.test(sql))
+    const table = all[at]?.match(/t\d/)?.[0]
+    const next = new RegExp(
+      `^UPDATE ${table} SET n = n \\+ 1$|DROP TABLE ${table}|REPLACE TABLE ${table}`,
+    )
+    expect(all.slice(at).find((sql) => next.test(sql))).toMatch(/^UPDATE/)
+  }
+})
+
 test('a walk leaves every outcome to the reference', () => {
   const statements = WALKS.take(10).flatMap(statementsOf)
   const own = statements.filter(({ sql }) => !/^(?:ATTACH|USE) /.test(sql))

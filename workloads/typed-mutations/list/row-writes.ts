@@ -155,6 +155,7 @@ function change(print: (rows: RowChooser, key: Parameter) => Statement): RowWrit
 function insertTwo(verb: string, onConflict: (key: string) => string = () => ''): RowWrite {
   return {
     only: 'key',
+    joinsOnKey: true,
     print: (r) =>
       write`${verb} INTO ${r.table} AS u (k, v, n) VALUES (${r.createRow(r.current ?? r.add())}), (${r.createRow()})${onConflict(r.shape.key ?? '')}`,
   }

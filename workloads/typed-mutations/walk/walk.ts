@@ -65,11 +65,12 @@ function buildWalk(kind: WalkKind, subject: WorkloadContext, dice: Dice): Plan {
     const number = steps.length + 1
     steps.push(...lines.map((one) => dropExpectation(nameOwnObjects(toStep(one, session), number))))
   }
-  for (const name of TABLE_NAMES) send(walker.create(name, true))
+  for (const move of walker.start()) send(move)
   while (steps.length < STEP_COUNT) {
     if (dice.chance(1, MOVES_PER_TURN)) session = dice.pick(sessions)
     send(drawMove(walker, dice))
   }
+  send(TABLE_NAMES.flatMap((name) => walker.useChange(name)))
   // Without DuckDB's catalog functions, only these compare the tables with the reference.
   send(TABLE_NAMES.filter((name) => walker.has(name)).map((name) => `SELECT * FROM ${name}`))
   return {
@@ -86,7 +87,7 @@ function buildWalk(kind: WalkKind, subject: WorkloadContext, dice: Dice): Plan {
 
 function drawMove(walker: Walker, dice: Dice): readonly Line[] {
   const name = dice.pick(TABLE_NAMES)
-  if (!walker.has(name)) return walker.create(name, false)
+  if (!walker.has(name)) return walker.create(name)
   const percentile = dice.below(100)
   if (percentile < CHANGE_PERCENT) return walker.change(name)
   return percentile < CHANGE_PERCENT + READ_PERCENT ? walker.read(name) : walker.write(name)

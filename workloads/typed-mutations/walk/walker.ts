@@ -5,6 +5,7 @@ import {
   type Line,
   type Named,
   type Statement,
+  shuffle,
   statement,
   toStatement,
   type WorkloadContext,
@@ -32,14 +33,16 @@ export interface WalkRules {
 interface WalkedTable {
   readonly shape: Shape
   readonly hasIndex?: boolean
+  /** Its definition has changed since its rows were last updated. */
+  readonly isChanged?: boolean
 }
+
+type AppliedChange = Readonly<Record<'body' | 'probe', readonly Line[]>>
 
 const RECREATED: WalkedTable = { shape: { allowsDdl: true, create: () => [] } }
 const AUTOCOMMIT = CONTEXTS[0] as Named<Context>
 /** The percentage of moves that are sent in another context than autocommit. */
 const CONTEXT_PERCENT = 35
-/** With this many for each table, a walk starts with most of the changes that scan rows. */
-const FIRST_SCANS = 2
 
 /** Turns the entries of the lists into moves on a few tables. Each move ends its transaction. */
 export class Walker {
@@ -47,6 +50,7 @@ export class Walker {
   private readonly shapes: Deck<Shape>
   private readonly writes: Deck<Named<RowWrite>>
   private readonly changes: Deck<TableChange>
+  private readonly firstScans: readonly TableChange[]
   private readonly contexts: Deck<Context>
   private readonly texts: readonly Value[]
 
@@ -55,8 +59,9 @@ export class Walker {
     private readonly rules: WalkRules,
     private readonly dice: Dice,
   ) {
+    const isSupported = ({ needs = [] }: Entry): boolean => needs.every(subject.supports)
     const createDeck = <T extends Entry>(entries: readonly T[], commonCount: number): Deck<T> => {
-      const supported = entries.filter(({ needs = [] }) => needs.every(subject.supports))
+      const supported = entries.filter(isSupported)
       const repeat = (one: T): T[] => Array<T>(one.isCommon ? commonCount : 1).fill(one)
       return new Deck(supported.flatMap(repeat), dice)
     }
@@ -66,7 +71,16 @@ export class Walker {
     ).filter((one) => rules.isScratch || !hasRelatedObjects(one))
     this.shapes = createDeck(shapes, shapes.length - COMMON_SHAPES.length)
     this.texts = drawTexts(dice)
-    this.writes = createDeck(ROW_WRITES, 3)
+    // Only the walks that compare nodes can give these writes one key twice, so they send more of them.
+    const weigh = (one: Named<RowWrite>): Named<RowWrite> =>
+      rules.comparesOnlyNodes && one.joinsOnKey ? { ...one, isCommon: true } : one
+    this.writes = createDeck(ROW_WRITES.map(weigh), 3)
+    // An index would prevent the other scans. A private walk can create one later.
+    const scans = shuffle(dice, TABLE_CHANGES).filter((one) => one.scansRows && isSupported(one))
+    this.firstScans = [
+      ...scans.filter((one) => !one.leavesIndex),
+      ...scans.filter((one) => one.leavesIndex && !rules.isPrivate),
+    ]
     this.changes = createDeck(TABLE_CHANGES, 3)
     this.contexts = createDeck(
       ALL_CONTEXTS.filter((one) => one !== AUTOCOMMIT && !one.needsOwnRows),
@@ -78,17 +92,34 @@ export class Walker {
     return this.tables.has(name)
   }
 
-  /** Creates and fills a table. If that is safe, two changes then scan its rows, which later writes might make fail. */
-  create(name: string, isFirst: boolean): readonly Line[] {
-    const shape = this.shapes.deal() as Shape
+  /**
+   * Creates the tables, and makes each change that scans rows, which later writes might make fail or unsafe.
+   * Every walk has a table with a key and one without.
+   */
+  start(): readonly (readonly Line[])[] {
+    const kinds = [(one: Shape) => !one.key && !!one.allowsDdl, (one: Shape) => !!one.key]
+    const moves = TABLE_NAMES.map((name, at) => this.create(name, kinds[at]))
+    const probes: (readonly Line[])[] = []
+    for (const change of this.firstScans) {
+      const suited = shuffle(this.dice, TABLE_NAMES).filter((one) => this.suits(change, one))
+      // DuckDB cannot alter a table that has an index, so one table gets all of them.
+      const name = suited.find((one) => this.getTable(one).hasIndex) ?? suited[0]
+      if (!name) continue
+      const { body, probe } = this.apply(name, change, AUTOCOMMIT)
+      moves.push(body)
+      probes.push(probe)
+    }
+    // A probe may delete rows or repeat a key, so it follows the last scan.
+    return [...moves, ...probes]
+  }
+
+  create(name: string, fits?: (shape: Shape) => boolean): readonly Line[] {
+    const shape = (this.shapes.deal(fits) ?? this.shapes.deal()) as Shape
     this.tables.set(name, { shape, hasIndex: hasRelatedObjects(shape) })
     const rows = printRows(shape, [1, 2, 3], LONG_TEXT).join(', ')
-    const scanCount = isFirst || this.rules.isPrivate ? FIRST_SCANS : 0
-    const scans = Array.from({ length: scanCount }, () => this.change(name, true))
     return [
       ...shape.create(name, 'o#'),
       `INSERT INTO ${name} (${listFilledColumns(shape)}) VALUES ${rows}`,
-      ...scans.flat(),
     ]
   }
 
@@ -111,15 +142,27 @@ export class Walker {
     return [this.dice.chance(1, 2) ? inline(read) : { ...read, delivery: 'extended' }]
   }
 
-  /** Changes a table, uses the change, and restores the columns that the writes need. */
-  change(name: string, scansNewRows = false): readonly Line[] {
-    const before = this.tables.get(name) as WalkedTable
-    const change = this.changes.deal((one) =>
-      scansNewRows
-        ? !!one.scansRows && this.suits(one, before)
-        : (!one.scansRows || this.rules.isPrivate) && this.suits(one, before),
+  change(name: string): readonly Line[] {
+    const change = this.changes.deal(
+      (one) => (!one.scansRows || this.rules.isPrivate) && this.suits(one, name),
     )
     if (!change) return []
+    const last = this.useChange(name)
+    const { body, probe } = this.apply(name, change, this.drawContext(CONTEXTS))
+    return [...last, ...body, ...probe]
+  }
+
+  /** Makes a replica find and change every row of a changed table, before the next change can hide the last one. */
+  useChange(name: string): readonly Line[] {
+    const table = this.tables.get(name)
+    if (!table?.isChanged) return []
+    this.tables.set(name, { ...table, isChanged: false })
+    return [`UPDATE ${name} SET n = n + 1`]
+  }
+
+  /** `probe` uses the change, and restores the columns that the writes need. */
+  private apply(name: string, change: TableChange, context: Context): AppliedChange {
+    const before = this.getTable(name)
     const other = this.dice.pick(TABLE_NAMES.filter((one) => one !== name))
     let taken: string | undefined
     const table: OwnedTable = {
@@ -131,22 +174,26 @@ export class Walker {
       },
     }
     const writes: readonly Write[] = change.apply(table) ?? []
-    const room = taken && this.tables.delete(other) ? [`DROP TABLE ${other}`] : []
-    const wanted = scansNewRows ? AUTOCOMMIT : this.drawContext(CONTEXTS)
-    const body = sendInContext(wanted, writes)
-    if (body && wanted.undoes) return [...room, ...body]
+    const room = taken && this.has(other) ? [...this.useChange(other), `DROP TABLE ${other}`] : []
+    if (taken) this.tables.delete(other)
+    const sent = sendInContext(context, writes)
+    const body = [...room, ...(sent ?? writes)]
+    if (sent && context.undoes) return { body, probe: [] }
     if (taken && taken !== 'copy') this.tables.delete(name)
     if (taken === 'old') this.tables.set(other, before)
-    this.tables.set(table.name, describeChanged(before, table, change))
-    // A probe may delete rows, after which no further table could be scanned safely.
-    const probe = scansNewRows && !this.rules.isPrivate ? [] : (change.probe?.(table) ?? [])
-    return [...room, ...(body ?? writes), ...probe, ...listRestoringChanges(table)]
+    const after = describeChanged(before, table, change)
+    this.tables.set(table.name, { ...after, isChanged: !change.changesRows })
+    return { body, probe: [...(change.probe?.(table) ?? []), ...listRestoringChanges(table)] }
   }
 
-  private suits(change: TableChange, table: WalkedTable): boolean {
+  private getTable(name: string): WalkedTable {
+    return this.tables.get(name) as WalkedTable
+  }
+
+  private suits(change: TableChange, name: string): boolean {
     if (change.leavesDecimal && !this.subject.supports('duckdb-types')) return false
+    const table = this.getTable(name)
     const { shape, hasIndex } = table
-    const name = TABLE_NAMES[0] as string
     const trial = { ...describeTable(name, table), next: () => 1, takeName: () => name }
     const all = change.apply(trial)?.map((one) => toStatement(one).sql)
     // The changes compare the key with integers, and a copy would keep its type.
@@ -163,7 +210,7 @@ export class Walker {
   }
 
   private drawWrite(name: string): Statement {
-    const { shape } = this.tables.get(name) as WalkedTable
+    const { shape } = this.getTable(name)
     // Which of several rows has the highest `rowid` depends on how the server stores them.
     const fits = ({ only }: RowWrite): boolean =>
       !only || (only !== 'hasDuplicates' && !!shape[only])
@@ -174,7 +221,7 @@ export class Walker {
   }
 
   private drawRows(name: string, reach: Reach): RandomRows {
-    const { shape } = this.tables.get(name) as WalkedTable
+    const { shape } = this.getTable(name)
     const repeatsKeys = this.rules.comparesOnlyNodes
     return new RandomRows(name, shape, this.dice, { reach, repeatsKeys, texts: this.texts })
   }
