@@ -60,6 +60,10 @@ export class EarlierStates {
     )
   }
 
+  get hasDiverged(): boolean {
+    return this.diverged.size > 0
+  }
+
   isDue(point: number): boolean {
     return point === this.reads.finalDrops || this.due.has(point)
   }
@@ -132,7 +136,10 @@ export class EarlierStates {
     if (isComplete) this.byPoint.set(read.point, states)
     const differing = listDifferingObjects(replicas)
     if (differing.length > 0 || (!isComplete && replicas.length > 0)) this.divergedReads += 1
-    for (const key of differing) this.diverged.add(getObjectName(key))
+    for (const key of differing) {
+      this.diverged.add(getObjectName(key))
+      this.differedEarlier.add(key)
+    }
   }
 
   /** The reference's digests at a point, so that a server sends only the rows of the tables that differ. */

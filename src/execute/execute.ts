@@ -42,6 +42,8 @@ export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   readonly stateOptions?: StateOptions
   /** What is read within the plan, if `readState` is set. */
   readonly earlierReads?: EarlierReads
+  /** Sends no further step once a read has found the nodes different. The history then has fewer records than the plan has steps. */
+  readonly endsAtDifference?: boolean
   /** The steps that are not sent, because the reference could not finish them. */
   readonly withheldSteps?: readonly number[]
   /** The reference's records, which limit how many pages a read requests. */
@@ -216,6 +218,7 @@ async function executeEachStep(
     await notifyBetweenSteps(progress, sessions, execution)
     await stayIdle(step, target, execution)
     if (faults.isReadDue(stepIndex)) await faults.readDue(stepIndex)
+    if (execution.endsAtDifference && earlier?.hasDiverged) break
     if (mayBatch) lookahead.announceAfter(records)
     if (target.writersWait) await ahead.start(listWaitersAfter(plan, stepIndex))
     const reply = await ahead.answer(stepIndex)
@@ -240,7 +243,7 @@ async function executeEachStep(
     await checks.ask(stepIndex, sessions)
   }
   await groups.run(plan.steps.length)
-  await checks.ask(plan.steps.length, sessions)
+  if (records.length === plan.steps.length) await checks.ask(plan.steps.length, sessions)
   await notifyBetweenSteps(progress, sessions, execution)
   await readLastReports(records, target)
   return {

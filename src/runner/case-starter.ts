@@ -93,6 +93,7 @@ export class CaseStarter {
     const startedMs = nowMs()
     const part = await execute({
       timeoutMs: Math.min(settings.timeoutMs, limitMs),
+      endsWalkAtDifference: !this.context.options.baseline,
       observer: { ledger: this.context.ledger, from: id },
     })
     return part && { part, elapsedMs: nowMs() - startedMs }

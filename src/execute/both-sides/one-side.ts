@@ -4,7 +4,7 @@ import type { Check } from '../../core/check.js'
 import { findFaultClient, hasFaultSteps } from '../../core/fault-step.js'
 import type { History } from '../../core/history.js'
 import { isTimeout } from '../../core/outcome.js'
-import { type Plan, statementsOf } from '../../core/plan.js'
+import { type Plan, statementsOf, WALK } from '../../core/plan.js'
 import type { Prediction } from '../../core/prediction.js'
 import type { Profile } from '../../core/profile.js'
 import { comparesOnlyNodes } from '../../core/replicas.js'
@@ -145,11 +145,17 @@ export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): P
     return executeOnTarget(plan, target, { ...side, settings, scope: undefined })
   }
   if (plan.clients || isAbsent(target.facts)) return history
-  const predict = (run: History) => addPredictions(run, { plan, target, side })
+  const predict = (run: History) =>
+    addPredictions(run, { plan: keepExecutedSteps(plan, run), target, side })
   if (!history.rejectedRuns) return predict(history)
   const rejectedRuns: History[] = []
   for (const run of history.rejectedRuns) rejectedRuns.push(await predict(run))
   return predict({ ...history, rejectedRuns })
+}
+
+/** Returns the plan itself, unless the execution ended at a difference. */
+export function keepExecutedSteps(plan: Plan, { records: { length } }: History): Plan {
+  return length < plan.steps.length ? { ...plan, steps: plan.steps.slice(0, length) } : plan
 }
 
 async function addPredictions(
@@ -224,6 +230,11 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     ...(profile === undefined && {
       runsProtocolTests: true,
       injectsFaults: true,
+      endsAtDifference:
+        settings.endsWalkAtDifference &&
+        plan.features.includes(WALK) &&
+        !hasFaultSteps(plan) &&
+        oracles.some(({ name }) => name === NODE_ORACLE),
       onLost: settings.onLost,
       onStep: settings.onStep,
       onCut: settings.onCut,

@@ -73,6 +73,8 @@ export interface TrialSettings extends SubjectListeners, Pick<Execution, 'opensI
   readonly isTimeoutFixed?: boolean
   /** Does not send the subject the steps that need a table which it failed to create. A recorded suite needs every step. */
   readonly stopsAfterFailedSetup?: boolean
+  /** Ends a walk at the first read in which the nodes differ. The trial then has only the steps before that read. */
+  readonly endsWalkAtDifference?: boolean
   /** Set during triage, where waiting for the full replication lag in every rerun would take minutes. */
   readonly isLagWaitShort?: boolean
   readonly waitAside?: StateOptions['waitAside']

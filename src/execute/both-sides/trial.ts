@@ -26,6 +26,7 @@ import {
   collectOracleChecks,
   describeBothSides,
   executeOnTarget,
+  keepExecutedSteps,
   runOnCrashScreen,
   selectOraclesForPlan,
 } from './one-side.js'
@@ -105,9 +106,12 @@ async function executeAndJudge(
   }
   const [reference, subject] = await executeOnBoth(plan, sides, { asReference, asSubject })
   if (hasCrashed(reference)) return [judgeWithOracles({ plan, reference, subject }, sides, oracles)]
-  return judgeEveryRun(subject, (run) =>
-    judgeRun({ plan, reference, subject: run }, sides, asReference),
-  )
+  return judgeEveryRun(subject, async (run) => {
+    const sent = keepExecutedSteps(plan, run)
+    const again = { ...asReference, scope: undefined, watch: undefined }
+    const expected = sent === plan ? reference : await executeOnTarget(sent, sides.reference, again)
+    return judgeRun({ plan: sent, reference: expected, subject: run }, sides, asReference)
+  })
 }
 
 async function judgeRun(

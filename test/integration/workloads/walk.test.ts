@@ -49,6 +49,30 @@ test('a walk finds a write that is wrong only after a change', async () => {
   expect(findFirstMismatch(await execute(WALKS[0] as Plan, ignoreLaterDeletes()))).toBeDefined()
 })
 
+test.for([true, false])(
+  'with endsWalkAtDifference=%s, nodes that differ are found',
+  async (ends) => {
+    const readNodes: Target['state'] = async (...request) => {
+      const [first = expect.unreachable()] = await two.honest.state(...request)
+      if (first.kind !== 'state') return [first]
+      const objects = new Map([...first.objects].filter(([key]) => !key.startsWith('rows')))
+      return [first, { ...first, node: 'second', objects }]
+    }
+    const plan = WALKS[0] as Plan
+    const subject = wrapWithOverrides(two.honest, { state: readNodes })
+    const { evidence, verdicts, uncovered } = await tryPlan(
+      plan,
+      { reference: two.reference, subject, profile: duckdb },
+      selectOracles(['differential', 'node-agreement', 'state']),
+      { ...two.settings, timeoutMs: 600_000, endsWalkAtDifference: ends },
+    )
+    expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(['agree', 'mismatch', 'agree'])
+    expect(evidence.plan.steps.length < plan.steps.length / 2).toBe(ends)
+    expect(evidence.subject.records).toHaveLength(evidence.plan.steps.length)
+    expect(uncovered?.filter(({ reason }) => reason === 'unchecked')).toEqual([])
+  },
+)
+
 test.for([
   [undefined, 'not-sent'],
   [true, 'done'],
