@@ -21,6 +21,11 @@ function isInSlice(position: number): boolean {
   return position % SLICE_COUNT === Number(slice)
 }
 
+/** Returns this slice's share of a list that one test goes through. */
+export function keepSlice<T>(all: readonly T[]): readonly T[] {
+  return all.filter((_, at) => isInSlice(at))
+}
+
 /** The files take the slices in turn, because they are too few and too large for a hash to balance. */
 export function listOmittedFiles(): readonly string[] {
   return readdirSync(new URL('..', import.meta.url), { recursive: true, encoding: 'utf8' })
