@@ -28,6 +28,7 @@ import { guessStepsOfRow } from '../plans/steps.js'
 import { getStepSql } from '../plans/transactions.js'
 import { buildReduceOptions, type ShrinkTask } from '../shrink.js'
 import { generateLineageSlices } from './lineage.js'
+import { removeKinds } from './remove-kinds.js'
 import { replaceParts, WRITES_MIN } from './replace-parts.js'
 import { buildRead } from './snapshots.js'
 
@@ -78,7 +79,8 @@ export async function replaceHistory(
     ...buildReduceOptions(task, sides, { maxExecutions, onProgress }),
     ...shrinking.journal?.(signature, 'history'),
   })
-  await search.first(listShortLineages(found))
+  if ((await search.first(listShortLineages(found))) !== undefined)
+    await removeKinds(search, tailLength)
   const listSlices = () => guessSlices(search.plan.steps, found.mismatch)
   await replaceParts(search, { tailLength, listSlices, runOnReference, accepts, shouldStop })
   const { executions, recalled, runs } = search

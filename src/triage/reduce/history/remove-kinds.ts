@@ -1,0 +1,31 @@
+import { groupBy } from '../../../core/group-by.js'
+import type { Step } from '../../../core/plan.js'
+import { splitStatements } from '../../../sql/split.js'
+import { controlsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
+import { findWrittenObject } from '../../../sql/written-object.js'
+import type { Search } from '../plans/search.js'
+import { getStepSql } from '../plans/transactions.js'
+
+/**
+ * Tries a history without all steps of one kind, the most frequent kind first. A bug needs few kinds, but their
+ * steps are spread so widely that most stretches have one. The last `tailLength` steps stay.
+ */
+export async function removeKinds(search: Search, tailLength: number): Promise<void> {
+  const { steps } = search.plan
+  const groups = [...groupBy(steps.slice(0, steps.length - tailLength), nameKind).values()]
+  for (const group of groups.sort((one, other) => other.length - one.length)) {
+    const { plan } = search
+    if (group.length > 1)
+      await search.first([{ ...plan, steps: plan.steps.filter((one) => !group.includes(one)) }])
+  }
+}
+
+/** Statements that are only valid together have the same name. */
+function nameKind(step: Step): string {
+  const texts = splitStatements(getStepSql(step)).map(({ text }) => text)
+  const sql = texts.find((text) => !isRead(text)) ?? ''
+  const kind = statementKind(sql)
+  if (controlsTransaction(kind)) return 'BEGIN'
+  if (kind === 'EXECUTE' || kind === 'DEALLOCATE') return 'PREPARE'
+  return findWrittenObject(sql)?.renamed ? 'RENAME' : kind
+}
