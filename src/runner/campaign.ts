@@ -51,16 +51,16 @@ import {
   type SupportedTrial,
   SupportedTrials,
 } from './refusals/supported-trials.js'
+import { RunLimits, TIME_IS_UP } from './run-limits.js'
 import { RunVariations } from './run-variations.js'
 import { reportStartupFaults } from './startup-faults.js'
-import { REDUCING_OVERTIME_MS, TimeShares, TURN_SHARE } from './time-shares.js'
+import { TimeShares, TURN_SHARE } from './time-shares.js'
 import { TriageTurns } from './triage-turns.js'
 import { WAITING } from './waiting-cases.js'
 import { WorkerCases } from './worker-cases.js'
 
 const RESTRICTED_WALK =
   "the walk skips new keys, indexes and type changes after a delete in the server's own database: --scratch <database> adds them"
-const TIME_IS_UP = 'the time limit was reached'
 
 /** Runs a campaign and passes its events to `emit`, in order. It prints nothing and writes no files. */
 export async function runCampaign(
@@ -115,7 +115,7 @@ class Campaign {
   private readonly caseLog: CaseLog
   private readonly triage: TriageTurns
   private readonly startedMs: number
-  private hasWrongData = false
+  private readonly limits: RunLimits
   private hasRestrictedWalk = false
   private readonly known: KnownDifferences
   private readonly findings: Findings
@@ -217,6 +217,16 @@ class Campaign {
     const { findings, masked, agenda, shares, startedMs } = this
     this.triage = new TriageTurns({ findings, masked, agenda, shares, startedMs, options })
     this.caseJudge = options.createJudge?.(sides, { ...options, signal: stop })
+    const { starter, caseJudge } = this
+    this.limits = new RunLimits({
+      findings,
+      agenda,
+      shares,
+      starter,
+      caseJudge,
+      options,
+      startedMs,
+    })
     if (!this.caseJudge) own?.listen((lost) => this.findings.lost(lost))
   }
 
@@ -238,23 +248,24 @@ class Campaign {
         isDue: () => {
           const isSettled = findings.waitingCount === 0 && !findings.hasLeftover
           if (isSettled && !this.caseLog.hasEarlierMismatches) this.log.settled()
-          this.hasWrongData ||= options.allowOvertime !== undefined && findings.hasDataToTrace
-          if (this.needsOvertime) options.allowOvertime?.()
+          this.limits.update()
           return this.triage.isDue()
         },
         next: async (isLastTask) => {
           // Triage may repeat a fault. If no case is left, those that wait may still give it work.
-          if (isLastTask ? !this.triage.hasWork || this.hasWrongData : findings.mayInjectFault)
+          if (
+            isLastTask ? !this.triage.hasWork || this.limits.hasWrongData : findings.mayInjectFault
+          )
             await this.starter.waiting?.resumeAll()
           return this.triage.runNext(isLastTask)
         },
         // While the run has no finding, the verdict depends on whether a waiting mismatch is known.
         mayOverrun: (limit) =>
           limit === TIME_IS_UP &&
-          ((findings.count === 0 && this.triage.hasWork) || this.needsOvertime) &&
+          ((findings.count === 0 && this.triage.hasWork) || this.limits.needsOvertime) &&
           !options.stop.aborted,
       },
-      findLimit: () => this.findLimit(),
+      findLimit: () => this.limits.find(),
       aroundTurn: async (first, turn) => {
         await cases.chargeTurn(first, turn)
         await this.starter.waiting?.resumeAnswered()
@@ -291,18 +302,6 @@ class Campaign {
           })
       }
     }
-  }
-
-  /** A run with the default duration goes on to confirm its findings, and for a short while to reduce them. */
-  private get needsOvertime(): boolean {
-    const { findings, options } = this
-    if (!options.allowOvertime) return false
-    // A case that waits for its nodes to agree may be about to show more.
-    if (this.hasWrongData && this.starter.waiting?.isEmpty === false) return true
-    const overtimeMs = options.nowMs() - this.startedMs - this.durationMs
-    return (
-      findings.hasEssentialWork || (findings.hasUnreducedGroup && overtimeMs < REDUCING_OVERTIME_MS)
-    )
   }
 
   /**
@@ -387,7 +386,7 @@ class Campaign {
     planned: PlannedCase,
     varied: SupportedTrial,
   ): Promise<SupportedTrial | undefined> {
-    if (this.findLimit() !== undefined) return undefined
+    if (this.limits.find() !== undefined) return undefined
     const plain = await this.createReruns(planned.id).run(planned.plan)
     this.variations.compare(planned.plan, { varied, plain })
     const { parts } = await this.judge(planned, plain)
@@ -399,7 +398,7 @@ class Campaign {
   /** Runs another form of a case of basics. Unlike other reruns, it does not wait for triage to have time. */
   private async runVariant(id: CaseId, plan: Plan): Promise<void> {
     this.caseLog.announceVariant(id, plan)
-    if (this.findLimit() !== undefined) return
+    if (this.limits.find() !== undefined) return
     const { trial, postponed } = await this.createReruns(id).run(plan)
     const judged = await this.findings.consider(trial, id, true)
     this.caseLog.reportRerun(id, trial)
@@ -435,7 +434,7 @@ class Campaign {
       parts.length < PARTS_MAX &&
       this.options.nowMs() - startedMs <= TURN_SHARE * this.durationMs &&
       !this.options.signal.aborted &&
-      this.findLimit() === undefined
+      this.limits.find() === undefined
     const whole = await runCaseInParts(seen, async (rest) => {
       const { trial, postponed } = parts.at(-1) ?? first
       // `runVariant` tests the rest of such a case.
@@ -480,22 +479,5 @@ class Campaign {
     return error instanceof TargetLost
       ? { kind: 'lost', target: error.target, reason: error.reason }
       : { kind: 'budget', reason: TIME_IS_UP }
-  }
-
-  /** How long the remaining basics may go on after the duration. */
-  private get basicsOvertimeMs(): number {
-    const { agenda, shares } = this
-    if (this.options.context.faults || agenda.waitingBasics.length === 0) return 0
-    // Nodes that differ make every case wait, and another wrong write may be among the remaining basics.
-    if (this.hasWrongData) return this.durationMs
-    return agenda.hasDelayedBasics ? (shares?.walkMs ?? 0) : 0
-  }
-
-  private findLimit(): string | undefined {
-    const { budget, nowMs } = this.options
-    if (nowMs() - this.startedMs >= this.durationMs + this.basicsOvertimeMs) return TIME_IS_UP
-    const count = this.findings.count + (this.caseJudge?.findingCount ?? 0)
-    if (budget.maxFindings === undefined || count < budget.maxFindings) return undefined
-    return `the findings limit was reached (${count} found)`
   }
 }
