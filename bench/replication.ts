@@ -13,6 +13,7 @@ import { readNullVectors } from '../src/targets/duckdb/node-api-fixes.js'
 import { benchmark, read } from './parts/arguments.js'
 import { exitOnSignals, startCommand } from './parts/command.js'
 import { BLIND_MISTAKES } from './replication/blind/mistakes.js'
+import { BLIND_0_4_MISTAKES } from './replication/blind-0.4/mistakes.js'
 import { withCluster } from './replication/cluster.js'
 import { INDEPENDENT_MISTAKES, measureCombined } from './replication/combined.js'
 import { SCENARIOS, withFaultConfig } from './replication/control.js'
@@ -35,10 +36,14 @@ interface Run {
   readonly exitCode: number | null
 }
 
-const SETS = { tuned: [...TUNED_MISTAKES, ...EDGE_CASE_MISTAKES], blind: BLIND_MISTAKES }
+const SETS = {
+  tuned: [...TUNED_MISTAKES, ...EDGE_CASE_MISTAKES],
+  blind: BLIND_MISTAKES,
+  'blind-0.4': BLIND_0_4_MISTAKES,
+}
 const SUBJECTS: readonly Subject[] = [
-  { name: 'healthy', sets: ['tuned', 'blind'], mistake: undefined, hasFaults: false },
-  { name: 'healthy-with-faults', sets: ['tuned', 'blind'], mistake: undefined, hasFaults: true },
+  { name: 'healthy', sets: Object.keys(SETS), mistake: undefined, hasFaults: false },
+  { name: 'healthy-with-faults', sets: Object.keys(SETS), mistake: undefined, hasFaults: true },
   ...Object.entries(SETS).flatMap(([set, mistakes]) =>
     mistakes.map((mistake) => {
       return { name: mistake.name, sets: [set], mistake, hasFaults: needsFault(mistake) }
@@ -118,8 +123,8 @@ function listCombinedWords(): readonly string[] {
 
 async function measureAll(): Promise<void> {
   mkdirSync(out, { recursive: true })
-  console.log('| cluster | result | seconds | workload | oracle | cases | faults | load |')
-  console.log('|---|---|---|---|---|---|---|---|')
+  console.log('| cluster | result | seconds | workload | oracle | cases | faults | acts | load |')
+  console.log('|---|---|---|---|---|---|---|---|---|')
   const caught: Subject[] = []
   for (const subject of subjects) if (await measure(subject)) caught.push(subject)
   console.log()
@@ -138,6 +143,7 @@ async function measureAll(): Promise<void> {
 function measure(subject: Subject): Promise<boolean> {
   const { name, mistake, hasFaults } = subject
   const folder = mkdtempSync(resolve(out, `${name}-seed-${seed}-`))
+  const earlierActCount = mistake?.countActs?.() ?? 0
   return withCluster(subject, async (cluster) => {
     const run = (words: readonly string[]) => runGoldeneye(subject, words, folder)
     const { events, exitCode } = hasFaults
@@ -145,7 +151,9 @@ function measure(subject: Subject): Promise<boolean> {
       : await run(['--subject', cluster.url])
     const isFound = findFirstFinding(events) !== undefined
     const result = describeResult(subject, { isFound, exitCode, faultCount: cluster.faultCount })
-    printRow([mistake ? `[${name}](${mistake.source})` : name, result], events, cluster.faultCount)
+    const actCount = mistake?.countActs && mistake.countActs() - earlierActCount
+    const head = [mistake ? `[${name}](${mistake.source})` : name, result]
+    printRow(head, events, [cluster.faultCount, actCount])
     if (!EXPECTED_RESULTS.includes(result)) process.exitCode = 1
     return isFound
   })
@@ -193,12 +201,16 @@ function findFirstFinding(
   return divergence ?? eventsOfType(events, 'finding-opened')[0]
 }
 
-function printRow(head: readonly string[], events: readonly RunEvent[], faultCount: number): void {
+function printRow(
+  head: readonly string[],
+  events: readonly RunEvent[],
+  counts: readonly (number | undefined)[],
+): void {
   const found = findFirstFinding(events)
   const seconds = (((found ?? events.at(-1))?.t ?? 0) / 1000).toFixed(1)
   const caseCount = eventsOfType(events, 'case-finished').length
   const load = loadavg()[0]?.toFixed(1)
   console.log(
-    `| ${[...head, seconds, found?.workload, found?.oracle, caseCount, faultCount, load].join(' | ')} |`,
+    `| ${[...head, seconds, found?.workload, found?.oracle, caseCount, ...counts, load].join(' | ')} |`,
   )
 }

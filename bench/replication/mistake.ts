@@ -22,10 +22,14 @@ export interface Mistake {
   readonly onChange?: (change: Change, node: ChangedNode) => Promise<void>
   /** Called once for each cluster. A mistake with this hook shows only after a fault. */
   readonly createProtocol?: (cluster: ClusterState) => Protocol
+  /** Whether the mistake shows without a fault although it has `createProtocol`. */
+  readonly needsOnlyLoad?: boolean
+  /** How often the mistake has acted, on any node of any cluster so far. */
+  readonly countActs?: () => number
 }
 
-export function needsFault({ onChange, createProtocol }: Mistake): boolean {
-  return onChange !== undefined || createProtocol !== undefined
+export function needsFault({ onChange, createProtocol, needsOnlyLoad }: Mistake): boolean {
+  return !needsOnlyLoad && (onChange !== undefined || createProtocol !== undefined)
 }
 
 export type Applied = Promise<EngineResult | undefined>
@@ -41,11 +45,15 @@ type ExampleQuery = string | { readonly text: string; readonly values: string[] 
 export interface ExampleBackground {
   readonly background: string
   readonly node: string
+  /** Whether the example waits for the answer however long it takes. */
+  readonly isAwaited?: boolean
 }
 
 export interface ExampleFault {
   readonly fault: Fault
   readonly node: string
+  /** For the start of a wiped node: whether the example continues while the node catches up. */
+  readonly overlaps?: boolean
 }
 
 /**

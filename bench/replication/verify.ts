@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises'
+import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises'
 import pg from 'pg'
 import { type Cluster, withCluster } from './cluster.js'
 import {
@@ -11,6 +11,7 @@ import {
 import { HOST } from './node.js'
 
 const FEATURE_NOT_SUPPORTED = '0A000'
+const CANNOT_CONNECT_NOW = '57P03'
 /** How long an example waits for a background statement before it continues. */
 const BACKGROUND_MS = 500
 
@@ -32,21 +33,25 @@ export async function verifyMistake(mistake: Mistake): Promise<void> {
     throw new Error(`the example of ${name} makes the nodes diverge without its faults`)
 }
 
-/** Whether the nodes disagree on table `t`, or it has another number of rows than expected. */
+/** Whether the nodes disagree on table `t`, it has another number of rows than expected, or a node is offline. */
 async function diverges(cluster: Cluster, { example, rowCount }: Example): Promise<boolean> {
   const ports = cluster.nodes.map(({ port }) => port)
   for (const steps of example)
     await withClient(ports[0] ?? 0, (client) => runSteps(cluster, client, steps))
   const contents = new Set<string>()
   let isMiscounted = false
+  let isOffline = false
   for (const port of ports)
     await withClient(port, async (client) => {
       await client.query("SET TimeZone = 'UTC'")
       const { rows } = await client.query('SELECT t::VARCHAR FROM t ORDER BY ALL')
       contents.add(JSON.stringify(rows))
       isMiscounted ||= rowCount !== undefined && rows.length !== rowCount
+    }).catch((error: unknown) => {
+      if (!(error instanceof pg.DatabaseError && error.code === CANNOT_CONNECT_NOW)) throw error
+      isOffline = true
     })
-  return contents.size > 1 || isMiscounted
+  return contents.size > 1 || isMiscounted || isOffline
 }
 
 async function runSteps(
@@ -60,12 +65,16 @@ async function runSteps(
     others.set(step, await connect(cluster.getNode(step.node).port))
   const answers: Promise<unknown>[] = []
   for (const step of steps)
-    if (isFault(step)) await cluster.inject(step.fault, step.node)
-    else if (isBackground(step)) {
+    if (isFault(step)) {
+      const done = cluster.inject(step.fault, step.node)
+      answers.push(done)
+      if (!step.overlaps) await done
+      else while (!cluster.getNode(step.node).store) await Promise.race([done, nextTurn()])
+    } else if (isBackground(step)) {
       // A fault may drop the connection.
       const answer = Promise.allSettled([others.get(step)?.query(step.background)])
       answers.push(answer)
-      await Promise.race([answer, pause(BACKGROUND_MS)])
+      await (step.isAwaited ? answer : Promise.race([answer, pause(BACKGROUND_MS)]))
     } else await client.query(step).catch(ignoreRefusal)
   await Promise.all(answers)
   for (const other of others.values()) await other.end()

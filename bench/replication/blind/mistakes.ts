@@ -13,8 +13,8 @@ import { sendSnapshotOnce, stopAtDeletedRow } from './wrong-snapshots.js'
 
 const CREATE = 'CREATE TABLE t (a INTEGER, b INTEGER)'
 const INSERT = 'INSERT INTO t VALUES (1, 1), (2, 2), (3, 3)'
-const FORCE_SNAPSHOT = 'SET VARIABLE v = 1;'.repeat(COMPACTION_AFTER)
-const REBUILD: readonly ExampleFault[] = [
+export const FORCE_SNAPSHOT = 'SET VARIABLE v = 1;'.repeat(COMPACTION_AFTER)
+export const REBUILD: readonly ExampleFault[] = [
   { fault: 'kill', node: 'n2' },
   { fault: 'wipe', node: 'n2' },
   { fault: 'start', node: 'n2' },

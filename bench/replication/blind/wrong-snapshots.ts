@@ -49,7 +49,7 @@ export function stopAtDeletedRow(cluster: ClusterState): Protocol {
 }
 
 /** The leader takes a snapshot after every `COMPACTION_AFTER` records. */
-function findSnapshotPosition({ log }: ClusterState): number {
+export function findSnapshotPosition({ log }: ClusterState): number {
   return log.length - (log.length % COMPACTION_AFTER)
 }
 
