@@ -9,6 +9,10 @@ export interface Note {
   readonly isSkip: boolean
 }
 
+/** The summary shows this skip as a hint, because the user can lift it. */
+export const RESTRICTED_WALK =
+  "the walk skips new keys, indexes and type changes after a delete in the server's own database: --scratch <database> adds them"
+
 export function buildNote(target: string, detail: string): Note {
   return { type: 'incident', kind: 'other', target, detail, isSkip: false }
 }

@@ -49,7 +49,7 @@ import {
   formatUnseenDifferences,
   listSeenKnownDifferences,
 } from './known.js'
-import { isSkipNote } from './note.js'
+import { isSkipNote, RESTRICTED_WALK } from './note.js'
 import { formatCount, formatDuration, pluralize } from './numbers.js'
 import { formatOnBothSuffix } from './on-both.js'
 import type { Remarks } from './remark-list.js'
@@ -82,7 +82,9 @@ export function listRemarks(
   // A run of all workloads always skips something. The summary counts that, and it is not a warning.
   const isRoutine = place === 'terminal' && isConclusiveSurvey(summary)
   const unlessRoutine = (mark: string) => (isRoutine ? undefined : mark)
-  const { notRun, incidents } = isShort ? omitUnconfigured(summary) : summary
+  const { notRun, incidents: notes } = isShort ? omitUnconfigured(summary) : summary
+  const incidents = notes.filter(({ detail }) => detail !== RESTRICTED_WALK)
+  const hasRequestedFaults = summary.started.config.faults !== undefined
   const placesMax = isShort ? PLACES_ON_TERMINAL : PLACES_ON_PAGE
   const hasInput = input.statements > 0
   const bothSides = formatOnBothSuffix(summary, ' on both sides')
@@ -138,6 +140,7 @@ export function listRemarks(
       [
         ...listClusterHints(summary.findings, summary.subject),
         ...(summary.checks || !summary.subject?.server ? [] : listLocalityHints(summary.findings)),
+        incidents.length < notes.length ? RESTRICTED_WALK : undefined,
       ],
       'hint: ',
       'info',
@@ -148,7 +151,7 @@ export function listRemarks(
     [
       'Faults',
       isShort ? summary.faults.map(formatCaseFaults) : [],
-      summary.verdict === 'agree' ? unlessRoutine('') : '',
+      summary.verdict === 'agree' && !hasRequestedFaults ? unlessRoutine('') : '',
     ],
     ['Upgrades and damage', formatFaultSteps(summary.faultSteps), ''],
     ['Untriaged mismatches', formatUntriaged(summary), summary.checks ? undefined : '! ', 'info'],

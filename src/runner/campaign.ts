@@ -17,7 +17,7 @@ import { ReconnectingTarget } from '../execute/both-sides/reconnecting-target.js
 import type { Sides, TrialSettings } from '../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../execute/execute.js'
 import type { EventBody } from '../report/events.js'
-import { buildNote, buildSkipNote } from '../report/note.js'
+import { buildNote, buildSkipNote, RESTRICTED_WALK } from '../report/note.js'
 import {
   buildNextPart,
   dropLostCombination,
@@ -58,9 +58,6 @@ import { TimeShares, TURN_SHARE } from './time-shares.js'
 import { TriageTurns } from './triage-turns.js'
 import { WAITING } from './waiting-cases.js'
 import { WorkerCases } from './worker-cases.js'
-
-const RESTRICTED_WALK =
-  "the walk skips new keys, indexes and type changes after a delete in the server's own database: --scratch <database> adds them"
 
 /** Runs a campaign and passes its events to `emit`, in order. It prints nothing and writes no files. */
 export async function runCampaign(

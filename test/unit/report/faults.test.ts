@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest'
+import { SMOKE_CHECK_WORKLOAD } from '../../../src/report/case-tables.js'
 import { findMissingEvidence } from '../../../src/report/claims.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
 import type { EventBody } from '../../../src/report/events.js'
 import { formatLostWrites } from '../../../src/report/faults.js'
 import { renderReportPage } from '../../../src/report/html/page.js'
+import { buildSkipNote, RESTRICTED_WALK } from '../../../src/report/note.js'
 import { summarizeRun } from '../../../src/report/summary.js'
 import { renderSummaryMarkdown } from '../../../src/report/writers/markdown.js'
 import { finishedCase, HOSTILE, numbered, started } from './synthetic-run.js'
@@ -72,6 +74,25 @@ test('a terminal gets one line for each case with faults', () => {
   expect(describeFaults({}, { count: 12, first: lost, last: lost })).toMatch(
     /acknowledged, 12 lost$/,
   )
+})
+
+test('a passing run of all workloads shows the faults that were asked for, and what --scratch adds', () => {
+  const print = (config: object) => {
+    const summary = summarizeRun(
+      numbered([
+        { ...started, config: { ...started.config, ...config } },
+        finishedCase(0, { workload: SMOKE_CHECK_WORKLOAD }),
+        CAUSED,
+        finishedCase(0, { workload: 'failover', lostWrites: { count: 0 } }),
+        buildSkipNote('subject', RESTRICTED_WALK),
+      ]),
+    )
+    const passed = { ...summary, verdict: 'agree' } as const
+    return formatFinalSummary(passed, { color: false, folder: 'a', columns: 1000 }).join('\n')
+  }
+  expect(print({ faults: ['kill-leader'] })).toContain('failover #0: n1 (leader) killed')
+  expect(print({})).not.toContain('killed')
+  expect(print({})).toMatch(/^hint: the walk skips .*--scratch/m)
 })
 
 test('draws no conclusion about faults if no write was ever acknowledged', () => {
