@@ -88,12 +88,13 @@ export class CaseStarter {
   }
 
   async runToEnd({ id }: PlannedCase, execute: Execute): Promise<CaseRun | undefined> {
-    const { nowMs, settings } = this.context.options
+    const { nowMs, settings, baseline, known } = this.context.options
     const limitMs = isSmokeCheck(id.workload) ? SMOKE_CHECK_TIMEOUT_MS : Number.POSITIVE_INFINITY
     const startedMs = nowMs()
     const part = await execute({
       timeoutMs: Math.min(settings.timeoutMs, limitMs),
-      endsWalkAtDifference: !this.context.options.baseline,
+      // A difference that is accepted must not hide the rest of its walk.
+      endsWalkAtDifference: !baseline && known?.isEmpty !== false,
       observer: { ledger: this.context.ledger, from: id },
     })
     return part && { part, elapsedMs: nowMs() - startedMs }

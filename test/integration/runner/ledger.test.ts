@@ -7,6 +7,7 @@ import { defineProgram, statement } from '../../../src/building-blocks.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { TargetLost } from '../../../src/core/errors.js'
 import type { Outcome } from '../../../src/core/outcome.js'
+import { WALK } from '../../../src/core/plan.js'
 import type { Target } from '../../../src/core/target.js'
 import { balanceLedger, decideExitCode } from '../../../src/report/decide.js'
 import { type EventBody, eventSchema } from '../../../src/report/events.js'
@@ -210,6 +211,26 @@ describe('a case that is cut off', () => {
     const wrong = together(rejectsMd5(), wrongOnce())
     expect((await runUntil(text, wrong, { refusals: new Refusals() })).kinds).toEqual(['value'])
   })
+})
+
+test.each([
+  [[], ['nodes']],
+  [[accepted('kind=tag skeleton="DROP VIEW i1"')], ['nodes', 'value']],
+])('a walk ends where nodes differ, unless a difference may be known: %#', async (all, kinds) => {
+  const server = asServer(lyingTarget(two.honest, wrongAlways()))
+  const readNodes: Target['state'] = async (...request) => {
+    const [first = expect.unreachable()] = await two.honest.state(...request)
+    if (first.kind !== 'state') return [first]
+    const objects = new Map([...first.objects].filter(([key]) => !key.startsWith('rows')))
+    return [first, { ...first, node: 'second', objects }]
+  }
+  const walk = `-- goldeneye case 1\n-- features: ${WALK}\nCREATE TABLE t AS SELECT 1 AS i;\nDELETE FROM t;\n${WRONG}`
+  const options = {
+    oracles: [differential, state, nodeAgreement],
+    known: new KnownDifferences(all),
+  }
+  const ended = await run([walk], { ...server, state: readNodes }, options)
+  expect([...new Set(ended.kinds)].sort()).toEqual(kinds)
 })
 
 describe('concurrent clients that are cut off', () => {
