@@ -79,7 +79,7 @@ export function checkFinalRows(
     const [key, value] = [row[0] ?? '', row[1] ?? null]
     const own = right.get(key)
     if (!own || !isInOwnTable(row, own)) {
-      wrong.push({ mismatch: describeStrayRow(session, own ? row : row.slice(0, 2)) })
+      wrong.push({ mismatch: describeStrayRow(session, row, own) })
       continue
     }
     if (found.has(key)) {
@@ -114,12 +114,14 @@ function describeRepeatedRow({ key, session }: FoundValue, { by }: ExpectedRow):
   return buildWriteMismatch('double-commit', { code: 'duplicate-write', summary }, sides)
 }
 
-function describeStrayRow(session: string, row: Row): Mismatch {
-  const summary = `a row exists that no client wrote: ${row[0]}, read by ${session}`
+/** `elsewhere` is set if a client wrote the row to the other table. */
+function describeStrayRow(session: string, row: Row, elsewhere?: ExpectedRow): Mismatch {
+  const what = elsewhere ? 'a row is in the wrong table' : 'a row exists that no client wrote'
+  const summary = `${what}: ${row[0]}, read by ${session}`
   return buildWriteMismatch(
     'stray-commit',
     { code: 'unwritten-value', summary },
-    { right: 'no such row', found: describeRow(row) },
+    { right: 'no such row', found: describeRow(elsewhere ? row : row.slice(0, 2)) },
   )
 }
 

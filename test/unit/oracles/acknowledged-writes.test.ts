@@ -81,7 +81,7 @@ test('each acknowledged write must be stored exactly once', () => {
   expect(end(['1', '7'], ['1', '7'])).toMatch(/^double-commit/)
   expect(end(['1', '7'], ['2', '1'])).toMatch(/^stray-commit/)
   expect(end(['1', '7', 'plain'])).toBe('agree')
-  expect(end(['1', '7', 'keyed'])).toMatch(/^stray-commit.*\nlost-commit/)
+  expect(end(['1', '7', 'keyed'])).toMatch(/^stray-commit.*wrong table.*\nlost-commit/)
 })
 
 test('a read with fewer rows than the server counts does not prove a lost write', () => {
