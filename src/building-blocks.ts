@@ -166,6 +166,7 @@ export {
   type AskedStatement,
   askedIn,
   endOfWrite,
+  isInWrittenTable,
   wholeReads,
   writesIn,
 } from './compare/answered-writes.js'

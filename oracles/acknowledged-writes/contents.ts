@@ -2,6 +2,7 @@ import {
   type AnsweredWrite,
   type AskedStatement,
   describeRow,
+  isInWrittenTable,
   type Mismatch,
   type Row,
 } from '../../src/building-blocks.js'
@@ -78,7 +79,7 @@ export function checkFinalRows(
   for (const row of last.rows) {
     const [key, value] = [row[0] ?? '', row[1] ?? null]
     const own = right.get(key)
-    if (!own || !isInOwnTable(row, own)) {
+    if (!own || !isInWrittenTable(row, own.by)) {
       wrong.push({ mismatch: describeStrayRow(session, row, own) })
       continue
     }
@@ -100,12 +101,6 @@ export function checkFinalRows(
     })
   }
   return wrong
-}
-
-/** A row's third cell, if it was read, names its table. A COMMIT does not say which table it wrote. */
-function isInOwnTable([, , table]: Row, { by }: ExpectedRow): boolean {
-  const written = /\.(keyed|plain)\b/.exec(by.request.statement.sql)?.[1]
-  return !table || !written || table === written
 }
 
 function describeRepeatedRow({ key, session }: FoundValue, { by }: ExpectedRow): Mismatch {

@@ -1,5 +1,5 @@
 import type { ClientEvent, ClientStatement, ExpectedWrite } from '../core/client.js'
-import { isSuccess, type Outcome, type Reply, warningOfLoss } from '../core/outcome.js'
+import { isSuccess, type Outcome, type Reply, type Row, warningOfLoss } from '../core/outcome.js'
 
 export interface AnsweredWrite {
   readonly session: string
@@ -52,6 +52,12 @@ function mayBeUnreplicated(reply: Reply): boolean {
     ({ severity, sqlstate }) => severity === 'WARNING' && sqlstate === '57P01',
   )
   return isShutDown === true || warningOfLoss(reply) !== undefined
+}
+
+/** A row's third cell names its table. Custom programs may name none, in their reads or their writes. */
+export function isInWrittenTable([, , table]: Row, { expected }: AnsweredWrite): boolean {
+  const written = expected.kind === 'changes' ? expected.table : undefined
+  return !table || written === undefined || table === written
 }
 
 export interface AskedStatement extends ClientStatement {

@@ -173,7 +173,7 @@ export const EFFECT_OF = 'effect of '
  * The required effect of one client statement, regardless of concurrent writes.
  *
  * - `changes`: changes rows that no other client writes. With `returns`, it also returns each
- * row's key and value.
+ * row's key and value. `table` names their table as the third column of a read does.
  * - `violates`: changes nothing, because one of its rows violates a constraint. `keys` lists
  * the keys of all its rows.
  * - `counts`: increments a counter that all clients share, and returns the new value.
@@ -182,6 +182,7 @@ export type ExpectedWrite =
   | {
       readonly kind: 'changes'
       readonly rows: readonly RowChange[]
+      readonly table?: string
       readonly returns?: true
     }
   | { readonly kind: 'violates'; readonly keys: readonly string[] }

@@ -11,7 +11,7 @@ import {
   waitMilliseconds,
 } from '../attach-storm/at-once/client-routines.js'
 import { newStorm } from '../attach-storm/at-once/storm.js'
-import { PLAIN } from '../write-bursts/texts.js'
+import { PLAIN, removeSchema } from '../write-bursts/texts.js'
 
 /** The state that a fault schedule shares with the pinned writer. */
 export interface Pin {
@@ -49,7 +49,8 @@ function* insertRow(pin: Pin): ClientRoutine<boolean> {
   const key = String(pin.sent)
   pin.sent += 1
   const rows = [{ key, before: null, after: '1' }]
-  yield { kind: 'note', note: { kind: 'writes', writes: [{ kind: 'changes', rows }] } }
+  const write = { kind: 'changes', rows, table: removeSchema(PLAIN) } as const
+  yield { kind: 'note', note: { kind: 'writes', writes: [write] } }
   return isDone(
     yield { kind: 'send', statement: statement(`INSERT INTO ${PLAIN} VALUES (${key}, 1)`) },
   )

@@ -22,7 +22,7 @@ import { newStorm } from '../attach-storm/at-once/storm.js'
 import { planOfBurst, READERS } from './burst.js'
 import { KEYS_PER_SESSION } from './own-rows.js'
 import { burstReader, burstWatcher } from './readers.js'
-import { buildTableSetupSql, COUNTERS, PLAIN } from './texts.js'
+import { buildTableSetupSql, COUNTERS, PLAIN, removeSchema } from './texts.js'
 
 const WRITERS = 6
 const WRITES_PER_WRITER = 12
@@ -48,7 +48,7 @@ function drawWrite(
   ]
   const insert = (source: string): [string, ExpectedWrite] => [
     `INSERT INTO ${log} ${source}`,
-    { kind: 'changes', rows: [{ key, before: null, after: '1' }] },
+    { kind: 'changes', rows: [{ key, before: null, after: '1' }], table: removeSchema(log) },
   ]
   return dice.pick([
     update(n),

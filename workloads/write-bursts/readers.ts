@@ -7,7 +7,7 @@ import {
   withConnection,
 } from '../attach-storm/at-once/client-routines.js'
 import { newStorm, runWithReconnects } from '../attach-storm/at-once/storm.js'
-import { ALL_COUNTERS, ALL_ROWS_WITH_TABLE, SUMS_BY_SESSION, TOTALS } from './texts.js'
+import { ALL_COUNTERS, ALL_ROWS, SUMS_BY_SESSION, TOTALS } from './texts.js'
 
 const WATCH = {
   /** The watcher stops once this many writers have finished. */
@@ -51,7 +51,7 @@ export const burstReader = defineProgram({
     for (let left = args.tries; left > 0; left -= 1) {
       const isRead = yield* withConnection(function* () {
         yield* waitForNodesToAgree(args, call)
-        yield* sendCheckedQuery('all rows', ALL_ROWS_WITH_TABLE)
+        yield* sendCheckedQuery('all rows', ALL_ROWS)
         yield* sendCheckedQuery('all counters', ALL_COUNTERS)
       })
       if (isRead) return

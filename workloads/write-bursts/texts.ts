@@ -30,9 +30,15 @@ const ALL = `(SELECT k, v FROM ${KEYED} UNION ALL SELECT k, v FROM ${PLAIN}) AS 
 /** A checksum query whose result differs between two nodes if one is missing a write. */
 export const TOTALS = `SELECT count(*) AS rows, sum(k) AS keys, sum(v) AS total, (SELECT sum(n) FROM ${COUNTERS}) AS counted FROM ${ALL}`
 
-export const ALL_ROWS = `SELECT k, v FROM ${ALL}`
+/** Returns the name by which `ALL_ROWS` and the expected writes know a table. */
+export function removeSchema(table: string): string {
+  return table.slice(table.indexOf('.') + 1)
+}
+
 /** Also says which table has each row, because a row in the other table is a lost write. */
-export const ALL_ROWS_WITH_TABLE = `SELECT k, v, 'keyed' AS t FROM ${KEYED} UNION ALL SELECT k, v, 'plain' AS t FROM ${PLAIN}`
+export const ALL_ROWS = [KEYED, PLAIN]
+  .map((table) => `SELECT k, v, '${removeSchema(table)}' AS t FROM ${table}`)
+  .join(' UNION ALL ')
 export const ALL_COUNTERS = `SELECT k, n FROM ${COUNTERS}`
 
 export const SUMS_BY_SESSION = `SELECT min(k) AS first, count(*) AS rows, sum(v) AS total FROM ${ALL} GROUP BY k - k % ${KEYS_PER_SESSION}`

@@ -27,7 +27,7 @@ import {
 } from '../attach-storm/at-once/storm.js'
 import { parseNameList } from './name-list.js'
 import { OwnRows } from './own-rows.js'
-import { buildSessionSumsSql, COUNTERS, COUNTERS_MAX, KEYED, PLAIN } from './texts.js'
+import { buildSessionSumsSql, COUNTERS, COUNTERS_MAX, KEYED, PLAIN, removeSchema } from './texts.js'
 
 interface WritePlace {
   readonly table: string
@@ -111,14 +111,14 @@ interface Change {
 }
 
 function buildRowChangeWrite(
-  { dice, canReturn }: WritePlace,
+  { table, dice, canReturn }: WritePlace,
   writer: StatementWriter,
   { sql, changed }: Change,
 ): DrawnWrite {
   const returns = canReturn && dice.chance(1, 2)
   return {
     statement: writer.done(returns ? `${sql} RETURNING k, v` : sql),
-    expected: { kind: 'changes', rows: changed, ...(returns && { returns }) },
+    expected: { kind: 'changes', rows: changed, table: removeSchema(table), ...(returns && { returns }) },
   }
 }
 

@@ -1,4 +1,4 @@
-import type { AnsweredWrite, Row } from '../../../src/building-blocks.js'
+import { type AnsweredWrite, isInWrittenTable, type Row } from '../../../src/building-blocks.js'
 
 /** How the rows of a read contradict the writes. */
 export interface WrongRows {
@@ -32,9 +32,12 @@ export function findShownWrites(
   const versions = listVersions(writes)
   const found = new Map<string, string | null>()
   let unwritten: string | undefined
-  for (const [key = null, value = null] of rows) {
-    const isWritten = value !== null && versions.get(key ?? '')?.some((one) => one.value === value)
-    if (!isWritten) unwritten ??= `the row ${key} | ${value}`
+  for (const row of rows) {
+    const [key = null, value = null, table] = row
+    const version = versions.get(key ?? '')?.find((one) => value !== null && one.value === value)
+    if (!version) unwritten ??= `the row ${key} | ${value}`
+    else if (!isInWrittenTable(row, version.write))
+      unwritten ??= `the row ${key} in the wrong table, ${table}`
     else if (found.has(key ?? '')) unwritten ??= `the row ${key} twice`
     found.set(key ?? '', value)
   }

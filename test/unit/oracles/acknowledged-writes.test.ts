@@ -31,7 +31,7 @@ function asks(
 ) {
   const times = { invokedNs: BigInt(from), completedNs: BigInt(to) }
   const result = {
-    statement: statement('UPDATE ${schema}.plain ...'),
+    statement: statement('COMMIT'),
     outcomes: [outcome],
     status: 'I' as const,
   }
@@ -52,6 +52,7 @@ const reads = (about: string, outcome: Outcome, times: Times = [90, 91]) =>
 const change = (key: string, before: string | null, after: string | null): ExpectedWrite => ({
   kind: 'changes',
   rows: [{ key, before, after }],
+  table: 'plain',
 })
 
 const INSERTED = writes('a', change('1', null, '5'), ONE, [1, 2])
@@ -125,7 +126,7 @@ test('a wrong row count is formatted like the row counts of other statements', (
   const [write] = writesIn(writes('a', change('1', null, '5'), two, [1, 2]))
   const { reference, subject } = (write && checkWriteResponse(write)) ?? {}
   expect([reference, subject]).toEqual([
-    '1 row changed\na sent UPDATE ${schema}.plain ...',
+    '1 row changed\na sent COMMIT',
     '2 rows changed',
   ])
 })

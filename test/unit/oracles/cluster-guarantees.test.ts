@@ -54,16 +54,16 @@ function send(
 function insert(ms: number, outcome: Outcome = DONE): Events {
   const rows = [{ key: String(ms), before: null, after: '1' }]
   return [
-    ...note(ms, { kind: 'writes', writes: [{ kind: 'changes', rows }] }, 'w'),
+    ...note(ms, { kind: 'writes', writes: [{ kind: 'changes', rows, table: 'plain' }] }, 'w'),
     ...send(ms, 'w', { sql: 'INSERT INTO t VALUES (1)', node: 'n1', outcome }),
   ]
 }
 
-function read(ms: number, node: string, keys: readonly number[]): Events {
+function read(ms: number, node: string, keys: readonly number[], table = 'plain'): Events {
   const outcome: Outcome = {
     kind: 'rows',
     columns: [],
-    rows: keys.map((key) => [String(key), '1']),
+    rows: keys.map((key) => [String(key), '1', table]),
   }
   return [
     ...note(ms, { kind: 'asks', about: ROWS_OF_NODE }),
@@ -250,6 +250,10 @@ describe('backup', () => {
         )
       }),
     )
+  })
+
+  test('a row in another table than its write does not pass', () => {
+    expect(judge(...start, read(30, RESTORED_NODE, early, 'keyed'))).toBe('wrong-backup unwritten')
   })
 
   test('a server that is unreachable or follows the cluster proves nothing', () => {
