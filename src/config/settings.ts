@@ -118,7 +118,9 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     return target?.kind === 'pg' ? target.hooks : undefined
   }
   const crashes = readReferenceCrashes(flags)
-  const allowsCorruption = flags.faults?.split(',').some((one) => one.trim() === 'corrupt-follower')
+  const named = flags.faults?.split(',').map((one) => one.trim())
+  const allowsCorruption = named?.includes('corrupt-follower')
+  const allowsRebuild = named?.some((one) => one.startsWith('rebuild-'))
   return {
     ...sides,
     ...crashes,
@@ -127,7 +129,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     waitMs,
     restart,
     serverLog,
-    faults: faults && { ...faults, allowsCorruption },
+    faults: faults && { ...faults, allowsCorruption, allowsRebuild },
     lakeStorage: config.lakeStorage,
     hooks: { subject: hooksOf(subjectText), baseline: hooksOf(baselineText) },
     config,

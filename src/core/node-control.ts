@@ -85,6 +85,8 @@ export interface NodeControl {
   readonly ownsNodes?: true
   /** Whether the user has passed `--faults corrupt-follower`. */
   readonly allowsCorruption?: boolean
+  /** Whether `--faults` names a rebuild, and so shows that the user can spare a node's data. */
+  readonly allowsRebuild?: boolean
   /** Returns the client address of a node, or of `RESTORED_NODE`. */
   readonly addressOf: (node: string) => string | undefined
   /** Returns the name of the node that clients reach at this address. */

@@ -31,6 +31,8 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   readonly damages?: readonly Damage[]
   /** Set by `--faults corrupt-follower`, never by the config file. */
   readonly allowsCorruption?: boolean
+  /** Set if `--faults` names a rebuild, never by the config file. */
+  readonly allowsRebuild?: boolean
   /** The address of the separate server that `restore` creates. */
   readonly restoreAddress?: string
   readonly quorum?: boolean
@@ -171,6 +173,7 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
     compactionAfter: commands.compactionAfter,
     damages: commands.damages ?? DAMAGES,
     allowsCorruption: commands.allowsCorruption,
+    allowsRebuild: commands.allowsRebuild,
     nameAt,
     addressOf: (node) => addresses.get(node),
     leader: findLeader,

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../core/errors.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
-import { type NodeAction, WAIT_LIMITS_MS } from '../../core/node-control.js'
+import { type NodeAction, type NodeControl, WAIT_LIMITS_MS } from '../../core/node-control.js'
 import type { CaseId, Plan } from '../../core/plan.js'
 import type { Limits, Target } from '../../core/target.js'
 import { type NodeStop, ServerWatch } from '../../execute/both-sides/controls/server-watch.js'
@@ -84,11 +84,26 @@ async function narrowDown(
   return narrowed ?? { sent: whole, reduction: undefined }
 }
 
-/** The fault commands that may bring a node back, the least destructive first. */
-const REPAIRS: readonly (readonly NodeAction[])[] = [
-  ['kill', 'start'],
-  ['kill', 'wipe', 'start'],
-]
+const RESTART: readonly NodeAction[] = ['kill', 'start']
+const REBUILD: readonly NodeAction[] = ['kill', 'wipe', 'start']
+
+/**
+ * Lists the fault commands that may bring nodes back, the least destructive first. A rebuild deletes
+ * data, so a user's node needs an opt-in. If several nodes have stopped, their data may be the majority's.
+ */
+export function listRepairs(
+  {
+    actions,
+    ownsNodes,
+    allowsRebuild,
+  }: Pick<NodeControl, 'actions' | 'ownsNodes' | 'allowsRebuild'>,
+  stoppedCount: number,
+): readonly (readonly NodeAction[])[] {
+  const mayRebuild = stoppedCount === 1 && (ownsNodes || allowsRebuild)
+  return [RESTART, ...(mayRebuild ? [REBUILD] : [])].filter((all) =>
+    all.every((one) => actions.has(one)),
+  )
+}
 
 const PAUSE_MS = 200
 
@@ -114,11 +129,9 @@ class StopExperiment {
     const { control } = on.subject
     const isNamed = stop.nodes.every((address) => control?.nameAt(address) !== undefined)
     const { restart } = on.watch.options
+    const commands = control && isNamed ? listRepairs(control, stop.nodes.length) : []
     this.repairs = [
-      ...REPAIRS.filter((all) => isNamed && all.every((one) => control?.actions.has(one)))
-        // If several nodes have stopped, their data may be the majority's.
-        .filter((all) => stop.nodes.length === 1 || !all.includes('wipe'))
-        .map((actions) => () => this.act(actions)),
+      ...commands.map((actions) => () => this.act(actions)),
       ...(restart ? [restart] : []),
     ]
   }
