@@ -5,6 +5,7 @@ import {
   buildObjectKey,
   buildUnavailableState,
   filterInScope,
+  listUnexpectedObjects,
   mapObjects,
   type StateReading,
   selectTables,
@@ -23,7 +24,10 @@ import {
 } from './state/table-contents.js'
 
 export interface StateScope
-  extends Pick<StateOptions, 'volatileColumns' | 'isAfterFault' | 'missingCatalog' | 'tables'> {
+  extends Pick<
+    StateOptions,
+    'expected' | 'volatileColumns' | 'isAfterFault' | 'missingCatalog' | 'tables'
+  > {
   readonly schema: string
   /** Whether the plan may have created a macro. Reference and subject get the same value. */
   readonly mayHaveMacros: boolean
@@ -41,13 +45,15 @@ const NEWER_CATALOG = /parent_schema_oid|duckdb_triggers/
 /** Limits the cost of the checksums of a table's columns. */
 const SUMMED_CELLS_MAX = 2_000_000
 
-/** Reads a scope's state on a single node, with the rows of its small tables. */
+/** Reads a scope's state on a single node, with the rows of those small tables that are not as expected. */
 export async function readState(
   node: string,
   scope: StateScope,
   run: RunQuery,
 ): Promise<NodeState> {
-  return (await readDigests(node, scope, run)).withRows({ rowsMax: SMALL_TABLE_ROWS_MAX })
+  const { state, withRows } = await readDigests(node, scope, run)
+  const wrong = listUnexpectedObjects(state, scope.expected ?? 'unknown')
+  return withRows({ keys: wrong && new Set(wrong), rowsMax: SMALL_TABLE_ROWS_MAX })
 }
 
 /**

@@ -17,19 +17,25 @@ const MAY_LEAVE_THINGS = /^(?:attach|create\b.*\b(?:schema|main|secret|memory)\b
 /** After this error the instance answers every statement with the same error. */
 const INVALIDATED = /^FATAL Error|database has been invalidated/
 
-/** One DuckDB instance, with a connection for goldeneye's own statements and one for casts. */
+/** One DuckDB instance, with connections for goldeneye's own statements, its reads of the state, and casts. */
 export class ChildInstance {
   /** Set when a plan may have changed state that all cases share. */
   private isChanged = false
   private mayHaveLeft = false
   readonly binder: ParameterBinder
+  readonly admin: DuckDBConnection
+  /** Its optimizer is off. The queries of a state scan whole tables, and mostly take longer to optimize than to run. */
+  readonly reader: DuckDBConnection
+  private readonly casts: DuckDBConnection
 
   private constructor(
     private readonly database: CreatedDatabase,
-    readonly admin: DuckDBConnection,
-    private readonly casts: DuckDBConnection,
+    { admin, reader, casts }: Readonly<Record<'admin' | 'reader' | 'casts', DuckDBConnection>>,
     readonly settings: InstanceSettings,
   ) {
+    this.admin = admin
+    this.reader = reader
+    this.casts = casts
     this.binder = new ParameterBinder(casts)
   }
 
@@ -42,7 +48,9 @@ export class ChildInstance {
     for (const file of settings.extensions ?? []) await admin.run(`LOAD ${quoteString(file)}`)
     await setGlobal(admin, settings)
     if (settings.folders) await restrictFileAccess(admin, settings.folders)
-    return new ChildInstance({ instance, folder }, admin, await instance.connect(), settings)
+    const [reader, casts] = [await instance.connect(), await instance.connect()]
+    await reader.run('PRAGMA disable_optimizer')
+    return new ChildInstance({ instance, folder }, { admin, reader, casts }, settings)
   }
 
   async open(schema: string): Promise<ChildSession> {
@@ -90,13 +98,14 @@ export class ChildInstance {
 
   close(): void {
     this.casts.closeSync()
+    this.reader.closeSync()
     this.admin.closeSync()
     this.database.instance.closeSync()
     if (this.database.folder !== undefined) rmSync(this.database.folder, { recursive: true })
   }
 
   private async hasLeftovers(): Promise<boolean> {
-    const result = await this.admin.run(`
+    const result = await this.reader.run(`
       SELECT (SELECT count(*) FROM duckdb_databases() WHERE NOT internal AND database_name <> 'memory')
            + (SELECT count(*) FROM duckdb_schemas() WHERE NOT internal AND schema_name <> 'main')
            + (SELECT count(*) FROM duckdb_tables() WHERE NOT internal)

@@ -144,8 +144,8 @@ export class DuckDBChild {
   }
 
   /** Runs one of goldeneye's own statements. Throws ChildDied. */
-  async run(sql: string): Promise<Outcome> {
-    const response = await this.exchange({ op: 'admin', sql })
+  async run(sql: string, op: 'admin' | 'read' = 'admin'): Promise<Outcome> {
+    const response = await this.exchange({ op, sql })
     if ('failed' in response)
       return { kind: 'error', errorClass: 'other', message: response.failed }
     return response.reply.outcomes[0] as Outcome

@@ -65,10 +65,10 @@ async function executeRequest(request: DuckDBProcessRequest): Promise<Reply> {
       sessions.delete(request.session)
       return DONE
     case 'admin':
-      return {
-        outcomes: [readResult(await requireInstance().admin.run(request.sql))],
-        status: undefined,
-      }
+    case 'read': {
+      const connection = requireInstance()[request.op === 'read' ? 'reader' : 'admin']
+      return { outcomes: [readResult(await connection.run(request.sql))], status: undefined }
+    }
     case 'renew':
       assert(sessions.size === 0, 'an instance is renewed while sessions are open')
       idle.wait()

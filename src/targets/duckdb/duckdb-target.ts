@@ -266,7 +266,7 @@ export class DuckDBTarget implements Target {
         await readState(
           node,
           { ...options, schema, mayHaveMacros, duckdb: this.facts.duckdb },
-          (sql) => this.child.run(sql),
+          (sql) => this.child.run(sql, 'read'),
         ),
       ]
     } catch (error) {

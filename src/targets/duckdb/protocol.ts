@@ -11,6 +11,8 @@ export type DuckDBProcessRequest =
   | { readonly op: 'close'; readonly session: number }
   /** Runs one of goldeneye's own statements on the admin connection. */
   | { readonly op: 'admin'; readonly sql: string }
+  /** Like `admin`, for a query of the state. See `ChildInstance.reader`. */
+  | { readonly op: 'read'; readonly sql: string }
   /** Recreates the instance if a plan may have changed it. No session may be open. */
   | { readonly op: 'renew'; readonly isForced: boolean }
 

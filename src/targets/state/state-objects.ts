@@ -1,5 +1,6 @@
 import type { Outcome } from '../../core/outcome.js'
-import type { NodeState, StateUnavailable } from '../../core/state.js'
+import type { NodeState, StateOptions, StateUnavailable } from '../../core/state.js'
+import { listDifferingObjects } from '../../values/compare/states.js'
 import { type CatalogEntry, splitSchemaPath } from '../catalog-query.js'
 import { isInScope } from '../own-names.js'
 
@@ -14,6 +15,15 @@ export interface WantedRows {
   readonly keys?: ReadonlySet<string>
   /** Larger tables are not read. */
   readonly rowsMax: number
+}
+
+/** Lists the keys whose rows a finding would show. Undefined means all, because nothing is expected yet. */
+export function listUnexpectedObjects(
+  state: NodeState | undefined,
+  expected: NonNullable<StateOptions['expected']>,
+): readonly string[] | undefined {
+  if (expected === 'unknown') return undefined
+  return listDifferingObjects([expected[0], state].filter((one) => one?.kind === 'state'))
 }
 
 export function withoutRows(state: NodeState): StateReading {

@@ -10,7 +10,7 @@ import {
   REPLICA_ROWS_MAX,
   readPortableState,
 } from '../../state/portable-state.js'
-import { type StateReading, withoutRows } from '../../state/state-objects.js'
+import { listUnexpectedObjects, type StateReading, withoutRows } from '../../state/state-objects.js'
 import { readDigests, SMALL_TABLE_ROWS_MAX, type StateScope } from '../../state-queries.js'
 import type { PgNode } from '../pg-node.js'
 import { pollUntil, spreadWaits } from '../poll.js'
@@ -45,11 +45,7 @@ export class StateReader {
     const readings = await this.readUntilAgreed(nodes, { ...request, isReplica: nodes.length > 1 })
     const states = readings.map(({ state }) => state)
     const diverged = listDifferingObjects(listReplicas(states))
-    const { expected = [] } = request
-    const wrong =
-      expected === 'unknown'
-        ? undefined
-        : listDifferingObjects([expected[0], states[0]].filter((one) => one?.kind === 'state'))
+    const wrong = listUnexpectedObjects(states[0], request.expected ?? [])
     const rowsMax = diverged.length > 0 ? REPLICA_ROWS_MAX : SMALL_TABLE_ROWS_MAX
     return Promise.all(
       readings.map((reading, at) => {
