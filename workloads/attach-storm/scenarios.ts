@@ -46,7 +46,7 @@ function addAttachWithOptions(world: AttachPlanState, session: string, dice: Dic
   addStatement(world, session, buildSucceedingStatement('DETACH ${db:options}'))
 }
 
-/** Names that need quoting. They are still case-insensitive. */
+/** Names that need quoting. A server gets them only with `--unprotected`, because the guard encodes them as plain names. */
 const UNUSUAL = ['"${db:odd} ö"', '"${db:odd}.main"', '"${db:odd}""q"""', '"${db:odd}_SELECT"']
 
 function addAttachWithUnusualName(world: AttachPlanState, session: string, dice: Dice): void {

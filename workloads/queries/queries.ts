@@ -32,7 +32,7 @@ import { createViewOrMacro } from './data/definitions.js'
 import { copyToParquet } from './data/parquet.js'
 import { addRandomRowChange, addSharedWrite } from './data/row-changes.js'
 import { createTables } from './data/tables.js'
-import { buildOverloadPlans } from './overloads.js'
+import { buildInventoryPlans } from './inventory/inventory.js'
 import { sendFailingQuery } from './statements/failures.js'
 import { sendPreparedQuery } from './statements/prepared.js'
 import { chooseOperators } from './statements/settings.js'
@@ -117,7 +117,7 @@ export const queries = defineWorkload({
   requires: ['duckdb-types'],
   features: listWorkloadFeatures('queries'),
   functions: listFunctionNames,
-  suitePlans: buildOverloadPlans,
+  suitePlans: buildInventoryPlans,
   // Generate the whole plan from one seed, because drawing each part from fast-check is many times slower.
   plan: (context) =>
     fc.integer({ min: 0, max: 0x7fff_ffff }).map((salt) => drawPlan(context, salt)),

@@ -1,10 +1,4 @@
-import {
-  type Plan,
-  planOfStatements,
-  splitEvenly,
-  statement,
-  type WorkloadContext,
-} from '../../src/building-blocks.js'
+import { type Statement, statement } from '../../../src/building-blocks.js'
 
 // A server that translates PostgreSQL's SQL rewrites calls by their names, and may know only
 // PostgreSQL's overloads. test/postgres/overloads.ts compares this table with both catalogs.
@@ -165,27 +159,37 @@ const QUERIES: readonly Calls[] = [
   ),
 ]
 
-/** A cluster may reject these, because they are queries that change something. */
-const STATEFUL = ["nextval('q')", "currval('q')", 'setseed(0.5) IS NULL'].map((one) =>
-  statement(`SELECT ${one} AS v`, { mayReject: true }),
+/** A series goes up or down, with a step toward its end or away from it. */
+function listSeries(low: string, high: string, step: string): readonly string[] {
+  const ends = [`${low}, ${high}`, `${high}, ${low}`]
+  return [...append(ends, step), ...append(ends, `-${step}`)]
+}
+
+const SERIES = [
+  ...['3', '2, 4', '4, 2', ...listSeries('1::BIGINT', '6::BIGINT', '2::BIGINT')],
+  ...[TIMESTAMP, TIMESTAMPTZ].flatMap((end) =>
+    listSeries(end.replace('03-03', '03-01'), end, "INTERVAL '1 day'"),
+  ),
+]
+
+/** The calls in FROM. */
+const SOURCES = [
+  ...SERIES.map((list) => `generate_series(${list})`),
+  ...[LIST, 'NULL::INTEGER[]'].map((list) => `unnest(${list})`),
+  ...[...DOCUMENTS, ...append(DOCUMENTS, "'$.a'")].map((list) => `json_each(${list})`),
+]
+
+/** A cluster may reject these, because they are queries that change something. They need the sequence `q`. */
+export const STATEFUL_QUERIES = ["nextval('q')", "currval('q')", 'setseed(0.5) IS NULL'].map(
+  (one) => statement(`SELECT ${one} AS v`, { mayReject: true }),
 )
 
-const QUERIES_PER_PLAN_MAX = 60
-
-/** Builds the plans that call each overload of the scalar functions that PostgreSQL has too. */
-export function buildOverloadPlans({ sql, supports }: WorkloadContext): readonly Plan[] {
-  const isShared = (one: string): boolean =>
-    (one.match(/\b[a-z]\w+(?=\()/g) ?? []).every((name) => sql?.functions?.has(name) ?? true)
-  const queries = QUERIES.map((calls) => calls.filter(isShared))
-    .filter(({ length }) => length > 0)
-    .map((calls) => statement(`SELECT ${calls.map((one, at) => `${one} AS v${at}`).join(', ')}`))
-  const plans = splitEvenly(queries, QUERIES_PER_PLAN_MAX).map(planOfStatements)
-  const stateful: Plan = {
-    ...planOfStatements([statement('CREATE SEQUENCE q'), ...STATEFUL]),
-    sessions: [{ name: 'a', node: 'leader' }],
-  }
-  return [...plans, ...(supports('schemas') ? [stateful] : [])].map((plan) => ({
-    ...plan,
-    features: ['overloads'],
-  }))
+/** Calls each overload of the scalar and table functions that PostgreSQL has too, if both sides know its functions. */
+export function listOverloadQueries(isKnown: (call: string) => boolean): readonly Statement[] {
+  return [
+    ...QUERIES.map((calls) => calls.filter(isKnown))
+      .filter(({ length }) => length > 0)
+      .map((calls) => `SELECT ${calls.map((one, at) => `${one} AS v${at}`).join(', ')}`),
+    ...SOURCES.filter(isKnown).map((one) => `SELECT v FROM ${one} AS source(v)`),
+  ].map((sql) => statement(sql))
 }
