@@ -26,20 +26,19 @@ import { buildTableSetupSql, COUNTERS, PLAIN, removeSchema } from './texts.js'
 
 const WRITERS = 6
 const WRITES_PER_WRITER = 12
+/** Every second writer sends this many writes at once, so that writes of several nodes wait in a replica's queue together. */
+const PIPELINED = 4
 
 /** Cases that older versions stored have no `number`, and their tables have no columns for the accounting. */
-const DEFAULTS = { number: 0, seed: 0, writes: 1, sequence: false }
+const DEFAULTS = { number: 0, seed: 0, writes: 1, sequence: false, pipelined: 1 }
 const OLDER_TABLES = { cells: '${schema}.cells', log: '${schema}.log', v: 'v', count: '', one: '' }
 const TABLES = { cells: COUNTERS, log: PLAIN, v: 'mixed', count: ', n = n + 1', one: ', 1' }
 
 type WriterArgs = typeof DEFAULTS
+type DrawnWrite = readonly [sql: string, ExpectedWrite]
 
 /** Each value depends on all earlier ones, so nodes that apply two writes in a different order never converge. */
-function drawWrite(
-  dice: Dice,
-  key: string,
-  { number, sequence }: WriterArgs,
-): readonly [sql: string, ExpectedWrite] {
+function drawWrite(dice: Dice, key: string, { number, sequence }: WriterArgs): DrawnWrite {
   const { cells, log, v, count, one } = number > 0 ? TABLES : OLDER_TABLES
   const [k, n] = [dice.below(2), 1 + dice.below(999)]
   const update = (added: number | string): [string, ExpectedWrite] => [
@@ -73,13 +72,28 @@ function* sendInTransaction(sql: string, write: ExpectedWrite | undefined): Clie
   return reply?.status === 'I' ? reply : yield* send('ROLLBACK')
 }
 
+function* sendPipeline(all: readonly DrawnWrite[]): ClientRoutine<Reply> {
+  yield { kind: 'note', note: { kind: 'writes', writes: all.map(([, write]) => write) } }
+  const sql = all.map(([text]) => text).join(';\n')
+  return yield {
+    kind: 'send',
+    statement: statement(sql, { delivery: 'pipeline', wire: { sync: 'each' } }),
+  }
+}
+
 function* runWriter(args: WriterArgs, { share }: ClientCall): Client {
   const dice = diceOf(args.seed)
+  let nextKey = args.number * KEYS_PER_SESSION
+  const draw = (): DrawnWrite => drawWrite(dice, String(nextKey++), args)
+  const sendNext = (): ClientRoutine<Reply> => {
+    if (args.pipelined > 1) return sendPipeline(Array.from({ length: args.pipelined }, draw))
+    const sendWrite = dice.chance(1, 3) ? sendInTransaction : send
+    const [sql, write] = draw()
+    return sendWrite(sql, args.number > 0 ? write : undefined)
+  }
   yield* withConnection(function* () {
-    for (let done = 0; done < args.writes; done += 1) {
-      const sendWrite = dice.chance(1, 3) ? sendInTransaction : send
-      const [sql, write] = drawWrite(dice, String(args.number * KEYS_PER_SESSION + done), args)
-      const { status } = yield* sendWrite(sql, args.number > 0 ? write : undefined)
+    for (let done = 0; done < args.writes; done += Math.max(1, args.pipelined)) {
+      const { status } = yield* sendNext()
       if (status !== 'I') return
     }
   })
@@ -116,7 +130,13 @@ function buildPlan(seed: number, { supports }: WorkloadContext): Plan {
     ],
     writer: (number, writes) => ({
       program: racingWriter.name,
-      args: { number, seed: seed + number, writes, sequence },
+      args: {
+        number,
+        seed: seed + number,
+        writes,
+        sequence,
+        pipelined: number % 2 === 0 ? PIPELINED : 1,
+      },
     }),
     watcher: () => ({ program: burstWatcher.name, args: { writers: WRITERS } }),
     reader: () => ({ program: burstReader.name, args: { readers: READERS } }),

@@ -118,7 +118,12 @@ function buildRowChangeWrite(
   const returns = canReturn && dice.chance(1, 2)
   return {
     statement: writer.done(returns ? `${sql} RETURNING k, v` : sql),
-    expected: { kind: 'changes', rows: changed, table: removeSchema(table), ...(returns && { returns }) },
+    expected: {
+      kind: 'changes',
+      rows: changed,
+      table: removeSchema(table),
+      ...(returns && { returns }),
+    },
   }
 }
 
