@@ -42,6 +42,10 @@ export const TABLE_CHANGES = listEntries<TableChange>({
     changesRows: true,
     apply: (t) => [`UPDATE ${t.name} SET ${t.n} = ${t.n} * 3`],
   },
+  'update-none': {
+    changesRows: true,
+    apply: (t) => [`UPDATE ${t.name} SET ${t.n} = 1 WHERE ${t.k} < 0`],
+  },
   'delete-last': {
     changesRows: true,
     apply: (t) => [`DELETE FROM ${t.name} WHERE ${t.k} = (SELECT max(${t.k}) FROM ${t.name})`],
@@ -54,6 +58,7 @@ export const TABLE_CHANGES = listEntries<TableChange>({
     probe: (t) => [`UPDATE ${t.name} SET added = added + 0.125 WHERE ${t.k} = 1`],
   },
   'drop-column': { apply: (t) => [dropText(t)] },
+  'rejected-alter': { apply: (t) => [expectError('binder', alter(t, 'DROP COLUMN missing'))] },
   'drop-and-add-column': {
     apply: (t) => [alter(t, `DROP COLUMN ${t.n}`), alter(t, `ADD COLUMN ${t.n} INTEGER DEFAULT 8`)],
   },

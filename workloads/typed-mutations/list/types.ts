@@ -39,11 +39,13 @@ const READ = 'SELECT k, x FROM t#'
 const HARD_TO_MATCH = ['DOUBLE', 'VARCHAR', 'BLOB', 'TIMESTAMP']
 
 const ROLES = listEntries<Role>({
-  'CREATE TABLE AS': {
+  // A replica may get a new table's rows in another way than later ones.
+  'CREATE TABLE AS and INSERT': {
     isBasicFor: (type) => !hasOwnParameterType(type),
     readsValues: true,
     write: ({ rows }) => [
       `CREATE TABLE t# AS SELECT * FROM (VALUES ${rows}, (-1, NULL)) AS s(k, x)`,
+      'INSERT INTO t# SELECT k + 100, x FROM t#',
     ],
   },
   parameters: {
