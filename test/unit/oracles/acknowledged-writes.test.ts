@@ -125,10 +125,7 @@ test('a wrong row count is formatted like the row counts of other statements', (
   const two: Outcome = { kind: 'done', affected: 2 }
   const [write] = writesIn(writes('a', change('1', null, '5'), two, [1, 2]))
   const { reference, subject } = (write && checkWriteResponse(write)) ?? {}
-  expect([reference, subject]).toEqual([
-    '1 row changed\na sent COMMIT',
-    '2 rows changed',
-  ])
+  expect([reference, subject]).toEqual(['1 row changed\na sent COMMIT', '2 rows changed'])
 })
 
 test('increments of a counter must return numbers that are consistent with real time', () => {
