@@ -45,6 +45,23 @@ test('reduce names the previous finding id, and counts the statements of a batch
   expect(stderr).toContain('the input file has the id GE-00c0ffee')
 })
 
+test("another oracle's query in a case does not hide its finding from reduce", async () => {
+  const place = newPlace()
+  const text = `-- goldeneye case 1
+-- finding: GE-00c0ffee   oracle: differential   kind: value
+-- @batch
+-- asked by the oracle pruned-reads: scan
+SELECT 1 AS n, 1 AS n_by_scan
+-- @end
+;
+${SHOWS};
+`
+  writeFileSync(join(place.folder, 'a.case.sql'), text)
+  const { code, stdout } = await goldeneye(place, ['reduce', 'a.case.sql', ...ON_VECTORS])
+  expect(stdout).toContain(SHOWS)
+  expect(code).toBe(1)
+})
+
 const REJECTED_WRITE = `-- goldeneye case 1
 -- finding: GE-00c0ffee   oracle: differential   kind: crash
 CREATE MACRO depth() AS if(current_setting('debug_verify_vector') ILIKE 'none', 1, 100000);

@@ -10,7 +10,7 @@ import type { Case } from '../../core/case.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { refuseToOverwrite, writeNewFile } from '../../core/files/new-files.js'
-import { type Plan, statementsOf } from '../../core/plan.js'
+import { statementsOf } from '../../core/plan.js'
 import { findFirstMismatch, type JudgedMismatch } from '../../execute/both-sides/trial.js'
 import { explainUnparsableCase } from '../../execute/both-sides/unreadable.js'
 import { type CommandResult, maskResult } from '../../report/command-result.js'
@@ -92,7 +92,7 @@ export async function reduceInput(
 ): Promise<ReduceOutcome> {
   const request = await resolveReduceRequest(word, flags)
   const { specs, timeoutMs, loaded } = request
-  const oracles = selectOracles(flags.oracle ?? listQueryingOracles(loaded.case.plan))
+  const oracles = selectOracles(flags.oracle ?? listQueryingOracles(loaded.case))
   const isQuiet = flags.quiet || flags.isSilent
   const options = { ...specs, timeoutMs, oracles, isQuiet, stopsItself: true }
   const reduce = async (both: BothSides): Promise<ReduceOutcome> => {
@@ -130,10 +130,13 @@ async function resolveReduceRequest(word: string, flags: CommandOptions<'reduce'
   return { ...one, ...request }
 }
 
-/** The oracles whose check queries appear in the plan. The case reproduces a finding of one of them. */
-function listQueryingOracles(plan: Plan): readonly string[] {
+/**
+ * The oracles whose check queries appear in the plan, if the case reproduces a finding of one of them.
+ * Generated cases have such queries too, so the header may name another oracle. Empty means all.
+ */
+function listQueryingOracles({ header, plan }: Case): readonly string[] {
   const asked = statementsOf(plan).flatMap(({ sql }) => questionIn(sql)?.oracle ?? [])
-  return [...new Set(asked)]
+  return header.oracle === undefined || asked.includes(header.oracle) ? [...new Set(asked)] : []
 }
 
 async function reduceOn(both: BothSides, request: ReduceRequest): Promise<ReduceOutcome> {
