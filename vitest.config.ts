@@ -43,8 +43,8 @@ const WITH_BUILD = {
 export default defineConfig({
   test: {
     reporters: ['default', new CostReport(), new ClosingLine()],
-    // The long tests often wait for servers, so a third worker keeps two cores busy.
-    maxWorkers: process.env.ALL_TESTS ? 3 : 2,
+    // The long tests often wait for servers, so it takes four workers to keep two cores busy.
+    maxWorkers: process.env.ALL_TESTS ? 4 : 2,
     sequence: { sequencer: LongestFirst },
     projects: [
       {

@@ -149,7 +149,9 @@ test('a series passes on a healthy cluster, and stops at the first bug', async (
   expect(listCommands().length).toBeLessThan(3)
 })
 
-test('a short round can strike one node twice, and the nodes are compared in between', async () => {
+test('a short round can strike one node twice, and the nodes are compared in between', {
+  tags: 'rotating',
+}, async () => {
   const { run, options, listCommands } = await openCluster()
   expect(await run(buildSeries('kill-follower+twice kill-leader+short'))).toEqual([])
   expect(listCommands().join()).toBe('kill n3,start n3,kill n3,start n3,kill n1,start n1')

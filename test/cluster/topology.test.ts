@@ -183,7 +183,7 @@ test('a permitted rejection passes only if it has no effect', async () => {
   await project.replay(script, 1, UNREDUCED)
 })
 
-test('init writes the topology, and a suite keeps it', async () => {
+test('init writes the topology, and a suite keeps it', { tags: 'rotating' }, async () => {
   const { hosts, options } = await useAsyncCluster()
   const project = createProject(toUrl(hosts))
   rmSync(join(project.place.folder, 'goldeneye.config.json'))

@@ -106,7 +106,9 @@ test.each([
   expect(await run()).toMatch(/run ignores the suite.* to check/)
 })
 
-test('the GitLab template merges the code quality reports of several runs', async () => {
+test('the GitLab template merges the code quality reports of several runs', {
+  tags: 'rotating',
+}, async () => {
   const place = newPlace()
   for (const run of ['2026-a', '2026-b']) {
     mkdirSync(join(place.folder, 'reports', run), { recursive: true })
@@ -117,7 +119,9 @@ test('the GitLab template merges the code quality reports of several runs', asyn
   expect((await job(place, [...merge, `cat ${file}`], {})).stdout).toBe('["2026-a","2026-b"]\n')
 })
 
-test('the GitLab template runs and writes its declared artifacts', async () => {
+test('the GitLab template runs and writes its declared artifacts', {
+  tags: 'rotating',
+}, async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a $(session).sql'), 'SELECT 1 AS one;\n')
   mkdirSync(join(place.folder, 'node_modules/.bin'), { recursive: true })

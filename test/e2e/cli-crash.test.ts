@@ -110,7 +110,7 @@ test('a case that crashes the reference is reported as upstream and not sent', a
   expect(ofType(place, 'target-lost')).toEqual([])
 })
 
-test('confirms and reduces a crash if the server comes back', async () => {
+test('confirms and reduces a crash if the server comes back', { tags: 'rotating' }, async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at: INSERT, backAfterMs: 100 })
   // The reduction must finish, or the case would depend on the speed of the machine.
@@ -270,7 +270,9 @@ test('confirms a crash during the probe with --restart', async () => {
   expect(closed?.case).toContain('RETURNING')
 })
 
-test('restarts a server that is listening but unresponsive after a probe statement', async () => {
+test('restarts a server that is listening but unresponsive after a probe statement', {
+  tags: 'rotating',
+}, async () => {
   const place = newPlace()
   const backWithFile = join(place.folder, 'start')
   const at = /VALUES \(1\) RETURNING/
@@ -332,7 +334,7 @@ test('after SIGINT during a restart, replay does not crash the server again', as
   expect(ofType(place, 'finding-closed').filter(isCrash)).toHaveLength(1)
 })
 
-test('reduce minimizes a crash with --restart', async () => {
+test('reduce minimizes a crash with --restart', { tags: 'rotating' }, async () => {
   const place = newPlace()
   const { args } = await restartedAt42(place)
   const { code, stdout } = await goldeneye(place, [
@@ -347,7 +349,7 @@ test('reduce minimizes a crash with --restart', async () => {
   expect(stdout).not.toContain('CREATE TABLE')
 })
 
-test('points to the --restart command if it fails', async () => {
+test('points to the --restart command if it fails', { tags: 'rotating' }, async () => {
   const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/ })
   const args = [...SEARCH, '--restart', 'exit 7', '--subject', server.url]
   const { stdout } = await runFixedCase(newPlace(), args)

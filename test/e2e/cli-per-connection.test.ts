@@ -125,7 +125,9 @@ test("a custom workload's second session accuses nobody, and a bug beside it is 
   expect(await print(place, run('3'), 1)).toMatch(/(\d) of \1 findings? reproduced/)
 })
 
-test('the first basics of the main workloads pass on a correct server', async () => {
+test('the first basics of the main workloads pass on a correct server', {
+  tags: 'rotating',
+}, async () => {
   const [place, { subject }] = [newPlace(), await startPrivateServer()]
   const workloads = ['typed-mutations', 'attach-storm', 'ducklake-metadata']
   await print(place, ['run', ...workloads, '--cases', '6', ...subject, ...DECLARED], 0)

@@ -60,7 +60,9 @@ SELECT count(*), '1'::BIT FROM range(3);`
   expect(cases).toHaveLength(2)
 })
 
-test('rows that are lost for a different reason are a separate cause', async () => {
+test('rows that are lost for a different reason are a separate cause', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 SELECT '1'::UHUGEINT;
 SELECT i FROM range(3) AS r(i) GROUP BY i HAVING i > 0;`
@@ -71,14 +73,18 @@ SELECT i FROM range(3) AS r(i) GROUP BY i HAVING i > 0;`
   expect(cases.filter((sql) => sql.includes('HAVING'))).toHaveLength(1)
 })
 
-test('a value that is wrong by itself is also found inside a list', async () => {
+test('a value that is wrong by itself is also found inside a list', {
+  tags: 'rotating',
+}, async () => {
   const late = (cell: string) => cell.replace('2024', '2025')
   const lie = together(wrongCells('DATE', late), wrongCells('DATE[]', late))
   const { cases } = await triageText("SELECT DATE '2024-01-02'; SELECT [DATE '2024-01-02'];", lie)
   expect(cases).toHaveLength(2)
 })
 
-test('a wrong tag on every CREATE TABLE does not prevent reducing the table of another finding', async () => {
+test('a wrong tag on every CREATE TABLE does not prevent reducing the table of another finding', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 CREATE TABLE t (a INTEGER PRIMARY KEY, b VARCHAR, c DATE);
 INSERT INTO t (a) VALUES (1), (2);`
@@ -91,7 +97,9 @@ INSERT INTO t (a) VALUES (1), (2);`
   expect(cases.join()).not.toMatch(/PRIMARY|VARCHAR|DATE/)
 })
 
-test('types whose values lose the same part are one cause, and another loss is a second', async () => {
+test('types whose values lose the same part are one cause, and another loss is a second', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 SELECT TIME '01:02:03.5';
 SELECT TIMESTAMP '2024-01-02 01:02:03.5';
@@ -106,7 +114,9 @@ SELECT DATE '2024-01-02';`
   expect([cases.length, causes]).toEqual([2, 2])
 })
 
-test('a minimal case lists only its own objects, because any two servers differ in the rest', async () => {
+test('a minimal case lists only its own objects, because any two servers differ in the rest', {
+  tags: 'rotating',
+}, async () => {
   const text = `
 CREATE TABLE t (i INTEGER);
 SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema}';`
@@ -118,7 +128,9 @@ SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema
 
 const NO_LIE: Lie = () => undefined
 
-test('a minimal case does not deallocate a statement that it has not prepared', async () => {
+test('a minimal case does not deallocate a statement that it has not prepared', {
+  tags: 'rotating',
+}, async () => {
   const refuses: Lie = (sql) =>
     sql.startsWith('DEALLOCATE')
       ? { kind: 'error', errorClass: 'catalog', message: 'there is no such statement' }
@@ -150,7 +162,7 @@ test('a known diagnosis does not explain a different wrong result after the same
   expect(diagnoses).toEqual(['an earlier SET has no effect', undefined])
 })
 
-test('an inherited temporary table is diagnosed', async () => {
+test('an inherited temporary table is diagnosed', { tags: 'rotating' }, async () => {
   const message = 'Catalog Error: Table with name "t" already exists!'
   const pooled: Lie = (sql) =>
     sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
@@ -158,7 +170,9 @@ test('an inherited temporary table is diagnosed', async () => {
   expect(diagnoses).toEqual(['a new session inherits the temporary tables of a closed one'])
 })
 
-test('an inherited temporary table is also diagnosed after other steps', async () => {
+test('an inherited temporary table is also diagnosed after other steps', {
+  tags: 'rotating',
+}, async () => {
   const message = 'Catalog Error: Table with name "u" already exists!'
   const pooled: Lie = (sql) =>
     sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
@@ -183,7 +197,9 @@ async function diagnosed(text: string, lie: Lie) {
   return found && diagnoseMismatch({ trial, ...found }, sides, two.settings, () => true)
 }
 
-test('a BEGIN that is ignored only within a transaction is diagnosed as a second BEGIN', async () => {
+test('a BEGIN that is ignored only within a transaction is diagnosed as a second BEGIN', {
+  tags: 'rotating',
+}, async () => {
   let begun = 0
   const subject = mistakenTarget(two.honest, (sql) =>
     sql === 'BEGIN' && ++begun > 1 ? 'RESET VARIABLE other' : sql,
@@ -244,7 +260,9 @@ test('a wrong result after a setting that took effect is not blamed on the setti
   expect(diagnoses).toEqual([undefined])
 })
 
-test('results that can be sent only as text are diagnosed, whatever the error messages', async () => {
+test('results that can be sent only as text are diagnosed, whatever the error messages', {
+  tags: 'rotating',
+}, async () => {
   const text = "SELECT struct_pack(a := 1); SELECT union_value(b := 2); SELECT reverse('x');"
   const lie: Lie = (sql, outcome) => {
     const [{ type } = { type: undefined }] = outcome.kind === 'rows' ? outcome.columns : []
@@ -283,7 +301,9 @@ const SNAPSHOTS = `
 CREATE SCHEMA "\${schema:lake}";
 CREATE TABLE "\${schema:lake}".ducklake_snapshot (snapshot_id BIGINT PRIMARY KEY);`
 
-test('a minimal case stays valid on the reference, even for an oracle that needs no reference', async () => {
+test('a minimal case stays valid on the reference, even for an oracle that needs no reference', {
+  tags: 'rotating',
+}, async () => {
   const commit = 'BEGIN; INSERT INTO "${schema:lake}".ducklake_snapshot VALUES (1); COMMIT;'
   const keyless = mistakenTarget(two.honest, (sql) => sql.replace('PRIMARY KEY', ''))
   const text = [SNAPSHOTS, commit, commit].join('\n')
@@ -696,21 +716,26 @@ test.each([
   ],
   ['the declared type of a parameter is ignored', "INTEGER '1'", ['$1 + 1', 'typeof($1)']],
   ['the text of a parameter is changed', "VARCHAR '{a=1}'", ['$1', '$1::MAP(TEXT, INT)']],
-])('%s: wrong values and errors are diagnosed', async (diagnosis, param, values) => {
-  const open = openMisreading
-  const text = values
-    .map((value) => `-- @delivery extended\n-- @params ${param}\nSELECT ${value};`)
-    .join('\n')
-  const subject = { ...lyingTarget(two.honest, () => undefined), open }
-  const { diagnoses } = await triageText(text, () => undefined, subject)
-  expect(diagnoses).toEqual([diagnosis, diagnosis])
-})
+])(
+  '%s: wrong values and errors are diagnosed',
+  { tags: 'rotating' },
+  async (diagnosis, param, values) => {
+    const open = openMisreading
+    const text = values
+      .map((value) => `-- @delivery extended\n-- @params ${param}\nSELECT ${value};`)
+      .join('\n')
+    const subject = { ...lyingTarget(two.honest, () => undefined), open }
+    const { diagnoses } = await triageText(text, () => undefined, subject)
+    expect(diagnoses).toEqual([diagnosis, diagnosis])
+  },
+)
 
 test.each([
   ["BEGIN; SELECT error('x');", 0],
   ['BEGIN;', 1],
 ])(
   '"aborted" instead of the error of a statement after %s is %i findings',
+  { tags: 'rotating' },
   async (before, count) => {
     const message = 'TransactionContext Error: Current transaction is aborted (please ROLLBACK)'
     const lie: Lie = (_sql, outcome) =>
@@ -738,7 +763,9 @@ BEGIN; ${insert} ${insert} COMMIT;`
   expect(commitProtocol.judge({ ...evidence, subject }, duckdb).kind).toBe('agree')
 })
 
-test('a server that finds BEGIN and COMMIT inside of names is diagnosed for both', async () => {
+test('a server that finds BEGIN and COMMIT inside of names is diagnosed for both', {
+  tags: 'rotating',
+}, async () => {
   const text = 'CREATE TABLE t (begin_snapshot INTEGER); CREATE TABLE u (commit_message VARCHAR);'
   const { diagnoses } = await triageText(text, (sql, outcome) => {
     const [tag] = /BEGIN|COMMIT/.exec(sql.toUpperCase()) ?? []
@@ -770,7 +797,7 @@ test.each([
   ['one wrong count', 'UPDATE t SET i = 1'],
   ['the same wrong count twice', 'UPDATE t SET i = 1; UPDATE t SET i = i * 1'],
   ['two wrong counts', 'UPDATE t SET i = 1; UPDATE t SET i = 1 WHERE k > 0'],
-])('wrong rows after a batch with %s are reduced', async (_, updates) => {
+])('wrong rows after a batch with %s are reduced', { tags: 'rotating' }, async (_, updates) => {
   const text = `CREATE TABLE t AS SELECT range AS k, 0 AS i FROM range(3);
 -- @batch
 INSERT INTO t VALUES (3, 0); ${updates}

@@ -29,7 +29,9 @@ const CASES = [
 const SUBJECT =
   'lab:nodes=1,mutant=batch-answered-once+error-ends-transaction+settings-ignored+nan-as-null'
 
-test('each of four bugs is one finding, and all are confirmed alone before any is reduced', async () => {
+test('each of four bugs is one finding, and all are confirmed alone before any is reduced', {
+  tags: 'rotating',
+}, async () => {
   const place = newPlace()
   writeFixedWorkloads(place, { fixed: CASES })
   const limits = ['--cases', `${CASES.length}`, '--duration', '10h', '--reduce-budget', '10m']

@@ -79,7 +79,9 @@ describe('nodes that differ in three tables', () => {
   })
 })
 
-test('two files with the same symptom and different writes give two findings', async () => {
+test('two files with the same symptom and different writes give two findings', {
+  tags: 'rotating',
+}, async () => {
   const server = await useMisbehavingServer({
     text: `${fill('t')}UPDATE t SET k = 5;\n`,
     nodes: 2,
@@ -102,7 +104,9 @@ test('a write that only copies wrong rows is not blamed, but a wrong write besid
   expect([...new Set(listWrites(server))]).toEqual(['DELETE: extra', 'UPDATE: changed'])
 })
 
-test('a long script that loses one write gives one finding, which names it', async () => {
+test('a long script that loses one write gives one finding, which names it', {
+  tags: 'rotating',
+}, async () => {
   const writes = Array.from({ length: 400 }, (_, k) => `INSERT INTO t VALUES (${k}, 'v${k}');\n`)
   const server = await useMisbehavingServer({
     text: `CREATE TABLE t (k INTEGER, v VARCHAR);\n${writes.join('')}`,
@@ -123,6 +127,7 @@ test.each([
   ['SELECT * FROM t', 'INSERT'],
 ])(
   'if %s shows a lost %s of a long script, the first guess of the reducer keeps that write',
+  { tags: 'rotating' },
   async (query, verb) => {
     const keys = Array.from({ length: 100 }, (_, k) => k)
     let lastWrites = 0
@@ -152,7 +157,9 @@ test.each([
   },
 )
 
-test('a row of concurrent clients is shown with the statements that name it', async () => {
+test('a row of concurrent clients is shown with the statements that name it', {
+  tags: 'rotating',
+}, async () => {
   const server = await useMisbehavingServer({
     extension: 'case.sql',
     nodes: 2,

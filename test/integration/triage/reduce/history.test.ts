@@ -93,7 +93,9 @@ const needsManyRows: Misreading = (sql) =>
   sql.replace('t WHERE n > 0', '(FROM t WHERE n > 0 LIMIT 20)')
 const includesEqual: Misreading = (sql) => sql.replace('n > 0', 'n >= 0')
 
-test('reduces a feed whose bug needs rows from before an ALTER, without sending the history again', async () => {
+test('reduces a feed whose bug needs rows from before an ALTER, without sending the history again', {
+  tags: 'rotating',
+}, async () => {
   const alter = 'ALTER TABLE t ADD d INTEGER DEFAULT 7'
   const query = 'SELECT d FROM t WHERE id = 3'
   const texts = [
@@ -158,7 +160,7 @@ test.each([
       ...repeat(1, 40, batch),
     ],
   ],
-])('replaces a history with %s at once', async (_, history) => {
+])('replaces a history with %s at once', { tags: 'rotating' }, async (_, history) => {
   const { texts, executions } = await replace([TABLE, ...history, QUERY], needsManyRows)
   // One of them may be the guess at the wrong row's writes.
   expect(executions).toBeLessThanOrEqual(2)
@@ -191,7 +193,9 @@ test('the new statements leave the same values, across an ALTER and with duplica
   expect(readRows(result?.found)).toEqual(readRows(found))
 })
 
-test('replaces the history of one session while another keeps its snapshot', async () => {
+test('replaces the history of one session while another keeps its snapshot', {
+  tags: 'rotating',
+}, async () => {
   const before = [TABLE, 'INSERT INTO t VALUES (0, 0)']
   const plan = planOf([...before, 'BEGIN', 'FROM t', ...repeat(1, 60, counter), QUERY])
   const steps = plan.steps.map((step, at) =>
@@ -238,7 +242,7 @@ test('tries the writes of a wrong row before it reads the history', async () => 
   expect(texts).toContain('INSERT INTO t VALUES (20, 0)')
 })
 
-test('resumes from its journal', async () => {
+test('resumes from its journal', { tags: 'rotating' }, async () => {
   const known = new Map<string, CandidateResult>()
   const journal = () => ({
     known,
@@ -270,7 +274,9 @@ test.each([
   expect(duckdbs.scopes).toBe(scopes)
 })
 
-test('reduce never sends most of a long file that fails early, unless the file names its finding', async () => {
+test('reduce never sends most of a long file that fails early, unless the file names its finding', {
+  tags: 'rotating',
+}, async () => {
   const sent: string[] = []
   const sides = sidesWith(includesEqual, sent)
   const both = {
