@@ -95,6 +95,7 @@ async function confirmRegressions(
   }
   const variants: CaseVerdict[] = []
   const rerun = async (): Promise<CaseVerdict> => {
+    context.tell?.('rerunning a case to see whether its wrong result is random')
     const all = await compare(await runOnSubject(expected, context))
     variants.push(...all)
     return all[0]

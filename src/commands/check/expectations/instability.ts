@@ -50,6 +50,13 @@ export class Instability {
     return hasSymptoms(this.varying, result)
   }
 
+  /** Whether a wrong result of this case was the same in every run, although others with its symptoms varied. */
+  mayHaveLuckyResult(expectations: Expectations): boolean {
+    return [...expectations.values()].some(
+      (one) => one.digest !== undefined && listSymptoms(one).every((it) => this.varying.has(it)),
+    )
+  }
+
   /** Whether one of this case's tables varied on the reference in only some runs, here or in a case with the same table. */
   hasRandomTable(expectations: Expectations): boolean {
     return [...expectations.values()].some(

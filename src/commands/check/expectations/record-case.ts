@@ -4,6 +4,7 @@ import { hasNondeterministicResults } from '../../../triage/excuse/reference-sta
 import { type AcceptedMismatch, listAcceptedMismatches } from './accepted-failures.js'
 import type { CheckResults } from './check-result.js'
 import { combineRuns, type Expectations, summarizeResults } from './expectation.js'
+import type { Instability } from './instability.js'
 import { listMaskingSteps, recordMaskedFailures } from './masked-failures.js'
 import {
   type CheckContext,
@@ -20,6 +21,11 @@ const UNSTABLE_RUNS_FACTOR = 3
 
 /** Without `--runs`, a case whose results agree in this many runs is stable. */
 export const STABLE_RUNS = 2
+/**
+ * Without `--runs`, this many runs must agree on a wrong result that may be random. If a rare variant
+ * were recorded as the only one, `check` would seldom see it again, and report the usual one as a regression.
+ */
+const LUCKY_RESULT_RUNS = 4
 /** Without `--runs`, an unstable case gets enough runs to show later that a failure has become constant. */
 const UNSTABLE_RUNS = 9
 
@@ -70,14 +76,23 @@ export class CaseRecorder {
     while (this.runs.length < runs) await this.add(await runChecks(this.plan, this.context))
   }
 
+  /** The expectations from the runs so far. */
+  combine(): Expectations {
+    return combineRuns(this.runs.map(({ checks }) => checks))
+  }
+
+  /** Adds runs if the suite shows that one of this case's wrong results may be random. */
+  async repeatLuckyResults(instability: Instability): Promise<void> {
+    if (instability.mayHaveLuckyResult(this.combine())) await this.repeatUntil(LUCKY_RESULT_RUNS)
+  }
+
   /** Completes the runs, with extra ones if a check is unstable. */
   async finish(runs: number, unstableRuns = runs * UNSTABLE_RUNS_FACTOR): Promise<Expectations> {
     await this.repeatUntil(runs)
-    const combine = (): Expectations => combineRuns(this.runs.map(({ checks }) => checks))
-    const expectations = combine()
+    const expectations = this.combine()
     if (![...expectations.values()].some(({ status }) => status === 'unstable')) return expectations
     await this.repeatUntil(unstableRuns)
-    return combine()
+    return this.combine()
   }
 
   /** Completes the runs, and adds what a suite stores besides the expectations. `given` is the value of `--runs`. */

@@ -19,6 +19,7 @@ import type { Expectations } from './expectation.js'
 import { listFaultClaims } from './fault-claims.js'
 import { listFileEvents } from './file-evidence.js'
 import { runUnrecordedFile } from './first-run.js'
+import { Instability } from './instability.js'
 import { findPassingParts } from './passing-parts.js'
 import { PlannedForms } from './planned-forms.js'
 import { CaseRecorder, type RecordedRun, STABLE_RUNS } from './record-case.js'
@@ -79,6 +80,8 @@ export async function recordSuite(
     await runPass(started, `run ${run} of ${runs}`, context, ({ recorder }) =>
       recorder.repeatUntil(run),
     )
+  const instability = new Instability()
+  for (const { recorder } of started) instability.add(recorder.combine())
   const accepted = new AcceptedFailures()
   const recorded: RecordedCase[] = []
   await runPass(
@@ -86,6 +89,7 @@ export async function recordSuite(
     'repeating unstable checks',
     context,
     async ({ recorder, changes: all, runs: [first], ...source }) => {
+      if (context.runs === undefined) await recorder.repeatLuckyResults(instability)
       const recording = await recorder.finishForSuite(context.runs, source.repeat)
       const { expectations } = recording
       const changes = all.filter(

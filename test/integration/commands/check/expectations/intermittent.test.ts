@@ -7,6 +7,7 @@ import {
 } from '../../../../../src/commands/check/expectations/check-case.js'
 import { Instability } from '../../../../../src/commands/check/expectations/instability.js'
 import { CaseRecorder } from '../../../../../src/commands/check/expectations/record-case.js'
+import { recordSuite } from '../../../../../src/commands/check/expectations/record-suite.js'
 import type { Outcome } from '../../../../../src/core/outcome.js'
 import { duckdb } from '../../../../../src/targets/profile/duckdb.js'
 import { type Lie, lyingTarget, wrongCells } from '../../../../unit/runner/lying-target.js'
@@ -86,4 +87,30 @@ test('a bug that strikes at random may move, but does not excuse a statement tha
       atTimes((count) => count % 20 === 5, negate),
     ),
   ).toEqual(['regression'])
+})
+
+/** Records a query whose wrong result differs in every run, and returns the hash that is recorded for another query. */
+async function recordBesideRandomResult(getWrongCell: (run: number) => string) {
+  let [noise, run] = [0, 0]
+  const lie = wrongCells('INTEGER', (cell) =>
+    cell === '1000' ? getWrongCell(++run) : `${--noise}`,
+  )
+  const cases = [parseCase('SELECT 7 AS n;', 'random').plan, ONE].map((plan, index) => ({
+    plan,
+    name: `case/${index}`,
+    id: { workload: 'case', seed: '1', index },
+    origin: 'stored' as const,
+  }))
+  const [, other] = await recordSuite(cases, createContext(lie), () => undefined)
+  const failures = [...(other?.expectations.values() ?? [])].filter((one) => one.status === 'fail')
+  expect(failures).toHaveLength(1)
+  return failures[0]?.digest
+}
+
+test('a rare variant that the first two runs share is not recorded as the only wrong result', async () => {
+  expect(await recordBesideRandomResult((run) => (run <= 2 ? '-50' : '-60'))).toBeUndefined()
+})
+
+test('a constant wrong result beside a random one keeps its hash, so that another one is a regression', async () => {
+  expect(await recordBesideRandomResult(() => '-50')).toBeDefined()
 })
