@@ -50,6 +50,7 @@ const UNSEEN: readonly (readonly [name: RegExp, sql: RegExp, reason: string])[] 
     /^COMMIT/,
     'the writes undo each other',
   ],
+  [/^update-none/, /^UPDATE .* < 0$/, 'it must match no row'],
   [/^replace /, /^CREATE VIEW/, 'the main statement replaces it'],
   [
     /^(?:drop-and-create|create-or-replace)/,

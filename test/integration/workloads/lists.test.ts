@@ -17,7 +17,7 @@ function execute(plan: Plan) {
   return executeOnTarget(plan, duckdbs.reference, { settings, oracles: [], profile: undefined })
 }
 
-/** Lists the statements that did not end as their combination expects, and its writes that matched no row. */
+/** Lists the statements that did not end as their combination expects, and the writes that match no row, unless that is their purpose. */
 function listSurprises(plan: Plan, { records }: History) {
   return records.flatMap(({ stepIndex, outcomes }) => {
     const [sent, last] = [statementAt(plan, stepIndex), outcomes.at(-1)]
@@ -29,7 +29,11 @@ function listSurprises(plan: Plan, { records }: History) {
       last.kind === 'done' &&
       last.affected === 0 &&
       /^(?:INSERT|UPDATE|DELETE|MERGE) (?!.*ducklake_)/s.test(sent.sql)
-    return isIdle || ending !== (sent.expect ?? 'ok')
+    const mustBeIdle =
+      /\bupdate-none\b/.test(sent.combination?.name ?? '') &&
+      /^UPDATE .* < 0$/.test(sent.sql) &&
+      last.kind === 'done'
+    return isIdle !== mustBeIdle || ending !== (sent.expect ?? 'ok')
       ? `${sent.combination?.name}: ${JSON.stringify(last).slice(0, 200)}`
       : []
   })
