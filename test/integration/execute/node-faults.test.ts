@@ -3,6 +3,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { resolveSides } from '../../../src/config/settings.js'
 import type { Client, ClientEvent } from '../../../src/core/client.js'
 import { RESTORED_NODE } from '../../../src/core/node-control.js'
 import { runClients } from '../../../src/execute/clients.js'
@@ -17,6 +18,7 @@ import { PgNode } from '../../../src/targets/postgres-protocol/pg-node.js'
 import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/connection-settings.js'
 import { findFreePorts } from '../../../src/targets/processes/free-ports.js'
 import { postgres } from '../../../src/targets/profile/postgres.js'
+import { listRepairs } from '../../../src/triage/confirm/stopped-node.js'
 import { pollUntil } from '../../../workloads/failover/routines.js'
 import { newPlace } from '../../e2e/cli.js'
 
@@ -71,6 +73,25 @@ test('the corrupt command never runs without its opt-in, whoever asks for it', a
   })
   await faults.repair()
   expect(listCalls()).toEqual([])
+})
+
+test.each([
+  [undefined, false],
+  ['kill-leader,corrupt-follower', false],
+  ['rebuild-follower', true],
+  ['kill-leader, rebuild-follower', true],
+])('with --faults %s, a stopped node may be wiped: %s', async (named, isAllowed) => {
+  const config = join(newPlace().folder, 'config.json')
+  const verify = { kill: 'true', wipe: 'true' }
+  const commands = { ...verify, start: 'true', verify }
+  const faults = { nodes: { n1: '127.0.0.1:1' }, healed: 'true', ...commands }
+  const targets = { mine: { kind: 'pg', url: 'postgres://me@127.0.0.1:1/db', faults } }
+  writeFileSync(config, JSON.stringify({ targets, subject: 'mine' }))
+  const { allowsRebuild } = resolveSides({ config, faults: named }).faults ?? {}
+  const { control } = await setUp({ ...commands, allowsRebuild })
+  const actions = listRepairs(control, 1).flat()
+  expect(actions).toContain('start')
+  expect(actions.includes('wipe')).toBe(isAllowed)
 })
 
 test('a failed start is a refusal only after corruption', async () => {
