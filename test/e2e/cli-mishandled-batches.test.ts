@@ -45,7 +45,9 @@ function listResults({ folder }: Place, isSingle: boolean): readonly string[] {
     .map(({ result }) => result)
 }
 
-test('run reports the batch, and tests the DuckLake basics as single statements', async () => {
+test('run reports the batch, and tests the DuckLake basics as single statements', {
+  tags: 'rotating',
+}, async () => {
   const [place, { subject }] = [newPlace(), await startServer()]
   const run = ['run', 'ducklake-metadata', '--cases', '2', '--reduce-budget', '0', ...subject]
   expect(await expectExit(place, run, 1)).toContain('Some statements of a batch get no response')

@@ -29,6 +29,7 @@ test('records the default suite on the lab by URL, and then passes check', async
   expect(smoke.filter(hasFailure)).toEqual([])
 
   const count = Object.keys(cases).length
-  expect(await project.run('check', 0)).toContain(`${count} of ${count} cases`)
+  const noun = count === 1 ? 'case' : 'cases'
+  expect(await project.run('check', 0)).toContain(`${count} of ${count} ${noun} checked`)
   expect(await listLeftovers(hosts)).toEqual([])
 }, 3_000_000)

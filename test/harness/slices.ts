@@ -11,7 +11,7 @@ export const ROTATING = 'rotating'
 export const OTHER_SLICE = 'it belongs to another slice'
 
 /** As in .ci/run. */
-const SLICE_COUNT = 6
+const SLICE_COUNT = 12
 
 function isInSlice(position: number): boolean {
   const slice = process.env.TEST_SLICE || 'all'

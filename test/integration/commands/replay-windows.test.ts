@@ -126,7 +126,9 @@ test.each([
   300_000,
 )
 
-test('reports an unreproduced mismatch with its line, the reason and a runnable case', async () => {
+test('reports an unreproduced mismatch with its line, the reason and a runnable case', {
+  tags: 'rotating',
+}, async () => {
   const lines = [
     'CREATE TABLE t (k INTEGER PRIMARY KEY);',
     'INSERT INTO t VALUES (1), (2), (1);',
@@ -151,7 +153,7 @@ test('reports an unreproduced mismatch with its line, the reason and a runnable 
     /seen at line 2014 of .*half\.sql, not reduced, because it did not reproduce after the 1 statement .* earlier ones are no longer available/,
   )
   expect(shown).toMatch(/CREATE TABLE t [^;]*;\nSELECT k FROM t;/)
-}, 300_000)
+})
 
 test('upgrade groups the changed lines by cause', async () => {
   const version = 'SELECT library_version FROM pragma_version();'

@@ -137,6 +137,7 @@ test.each([
   ],
 ])(
   'the rows that %s leaves are the first finding, and damaged data',
+  { tags: 'rotating' },
   async (mutant, steps, title) => {
     const place = newPlace()
     writeFileSync(join(place.folder, 'a.sql'), `-- goldeneye case 1\n${TABLE}${steps}`)

@@ -24,7 +24,9 @@ function caseWith(name: string, header: string): string {
   return file
 }
 
-test('@repeat exposes a flaky mismatch, and the case of its finding reproduces it', async () => {
+test('@repeat exposes a flaky mismatch, and the case of its finding reproduces it', {
+  tags: 'rotating',
+}, async () => {
   const replayed = (file: string, subject = FAULTY) =>
     printedBy(() => runReplayCommand([file], { ...flags, subject, known: false }))
   expect((await replayed(caseWith('once', ''))).stdout).toContain('the mutant never acted')
@@ -51,7 +53,9 @@ test('corpus check repeats a case while other cases run in parallel', async () =
   expect(code).toBe(1)
 })
 
-test('a flaky known difference is not reported as stale while the bug remains', async () => {
+test('a flaky known difference is not reported as stale while the bug remains', {
+  tags: 'rotating',
+}, async () => {
   const known = { ...flags, known: join(folder, 'known'), issue: 'URL', reason: '...' }
   const added = await printedBy(() =>
     addKnownDifference(caseWith('accepted', '-- @repeat 500'), known),

@@ -227,13 +227,17 @@ test.each([
 test.each([
   ['a query', ['SELECT sum(n) FROM t']],
   ['the final state', []],
-])('does not slip to a bug of its own INSERT that %s shows too', async (_, last) => {
-  const damagesLongInserts: Misreading = (sql) =>
-    /^INSERT.*\), \(/.test(sql) ? sql.replace('(1, 1)', '(1, 9)') : addsTwice(sql)
-  const { texts = COUNTERS } = await replace([...COUNTERS, ...last], damagesLongInserts)
-  expect(texts).toContain(WRONG_WRITE)
-  expect(texts.filter((sql) => damagesLongInserts(sql) !== sql)).toEqual([WRONG_WRITE])
-})
+])(
+  'does not slip to a bug of its own INSERT that %s shows too',
+  { tags: 'rotating' },
+  async (_, last) => {
+    const damagesLongInserts: Misreading = (sql) =>
+      /^INSERT.*\), \(/.test(sql) ? sql.replace('(1, 1)', '(1, 9)') : addsTwice(sql)
+    const { texts = COUNTERS } = await replace([...COUNTERS, ...last], damagesLongInserts)
+    expect(texts).toContain(WRONG_WRITE)
+    expect(texts.filter((sql) => damagesLongInserts(sql) !== sql)).toEqual([WRONG_WRITE])
+  },
+)
 
 test('tries the writes of a wrong row before it reads the history', async () => {
   const misread: Misreading = (sql) => sql.replace('+ 1 WHERE id = 20', '+ 2 WHERE id = 20')
