@@ -19,7 +19,7 @@ const COMMON = {
   // Files share the modules that a worker has loaded: loading them takes longer than most tests.
   isolate: false,
   // Caches transformed modules in node_modules, so that rerunning one file starts quickly.
-  experimental: { fsModuleCache: true },
+  fsModuleCache: true,
   // A slow machine is no failure: these end only what hangs.
   testTimeout: 900_000,
   hookTimeout: 900_000,

@@ -17,10 +17,9 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      # The oldest supported Node runs all tests. .ci/run installs the current LTS itself.
       - uses: actions/setup-node@v7
         with:
-          node-version: "20.19"
+          node-version: 26
           cache: npm
       - uses: mamba-org/setup-micromamba@v3
         with:

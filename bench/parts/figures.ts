@@ -18,7 +18,7 @@ export function cpuSeconds(): number {
   const processes = processesOf('/proc')
   if (processes.length === 0) return Number.NaN
   const mine = new Set([process.pid])
-  for (let size = 0; size < mine.size; ) {
+  for (let size = 0; size < mine.size;) {
     size = mine.size
     for (const { pid, parent } of processes) if (mine.has(parent)) mine.add(pid)
   }

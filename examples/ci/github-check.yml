@@ -9,7 +9,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --allow-git=root
       # Your server, built from this commit and listening on port 5432.
       - run: ./start-server.sh

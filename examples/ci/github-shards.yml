@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --allow-git=root
       # The next job reports the findings of all shards.
       - run: npx --no-install goldeneye run --shard ${{ matrix.shard }}/8
@@ -37,7 +37,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --allow-git=root
       - uses: actions/download-artifact@v8
         with:

@@ -6,7 +6,7 @@ variables:
   GOLDENEYE_WAIT: 60s
 
 goldeneye:
-  image: node:22
+  image: node:26
   script:
     - test ! -e package-lock.json || npm ci --allow-git=root
     - test -e node_modules/.bin/goldeneye || npm install --no-save --allow-git=root "${GOLDENEYE_PACKAGE:?}"

@@ -70,7 +70,7 @@ export class Graph {
         }
         if (readInBounds(low, vertex) < readInBounds(found, vertex)) continue
         count += 1
-        for (let last = -1; last !== vertex; ) {
+        for (let last = -1; last !== vertex;) {
           opened -= 1
           last = readInBounds(open, opened)
           of[last] = count

@@ -15,8 +15,7 @@ export const VISIBLE_COLUMNS = `* EXCLUDE (${ROW_ID}, ${WRITE_ID})`
 
 /** `modify` is a write that can update or delete rows. `action` is the text after `ALTER TABLE name`. */
 export type TableChange =
-  | { readonly kind: 'insert' | 'modify' }
-  | { readonly kind: 'alter'; readonly action: string }
+  { readonly kind: 'insert' | 'modify' } | { readonly kind: 'alter'; readonly action: string }
 
 /** One immutable version of a lake table. */
 export interface TableVersion {

@@ -421,8 +421,7 @@ interface Answer {
 
 /** The expected outcome of a statement, or the reason why the model cannot predict it. */
 type StatementPrediction =
-  | { readonly outcome: Outcome; readonly compare?: Comparison }
-  | { readonly because: string }
+  { readonly outcome: Outcome; readonly compare?: Comparison } | { readonly because: string }
 
 const NO_ORDER: Comparison = { rows: 'bag', because: 'the table model has no row order' }
 

@@ -51,7 +51,7 @@ export function unterminatedCopyError(place: string): UsageError {
 }
 
 function isBlank(rest: string): boolean {
-  for (let at = 0; at < rest.length; ) {
+  for (let at = 0; at < rest.length;) {
     const token = scanTokenAt(rest, at)
     if (isSignificant(token)) return false
     at += token.text.length

@@ -18,7 +18,7 @@ export class LineCounter {
       this.at = 0
       this.line = this.first
     }
-    for (let next = this.text.indexOf('\n', this.at); next >= 0 && next < offset; ) {
+    for (let next = this.text.indexOf('\n', this.at); next >= 0 && next < offset;) {
       this.line += 1
       this.at = next + 1
       next = this.text.indexOf('\n', this.at)

@@ -3,9 +3,6 @@
 process.title = 'goldeneye'
 process.env.TZ = 'UTC'
 
-const { delayOptimizingCompiler } = await import('../targets/processes/compile-less.js')
-delayOptimizingCompiler()
-
 const { runCommandLine: command } = await import('./command.js')
 await command(process.argv.slice(2))
 

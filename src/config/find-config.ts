@@ -121,8 +121,8 @@ export function getCustomWorkloadsAndOracles(): CustomWorkloadsAndOracles {
 }
 
 /**
- * Uses jiti, because Node.js 20 cannot load TypeScript and gives no location for a JavaScript
- * syntax error.
+ * Uses jiti, because Node.js only strips types: it rejects enums, and does not resolve an import of
+ * `./money.js` to `money.ts`.
  */
 async function importDefaultExport(path: string): Promise<unknown> {
   const { createJiti } = await import('jiti')

@@ -17,11 +17,7 @@ export const UNDONE_BY = {
 export type FaultAction = keyof typeof UNDONE_BY
 /** `upgrade` starts a node with a different version. `ready` succeeds if the node reports that it is ready. */
 export type NodeAction =
-  | FaultAction
-  | (typeof UNDONE_BY)[FaultAction]
-  | 'upgrade'
-  | 'backup'
-  | 'ready'
+  FaultAction | (typeof UNDONE_BY)[FaultAction] | 'upgrade' | 'backup' | 'ready'
 
 /** The name of the separate server that `restore` creates. It is not one of the cluster's nodes. */
 export const RESTORED_NODE = 'restored-copy'

@@ -54,9 +54,7 @@ export type EndpointCapability = (typeof CAPABILITIES)[number]
 /** Capabilities that follow from the URL and the config file. Only the subject needs them. */
 type DeclaredCapability = 'second-login' | 'replicas'
 export type Capability =
-  | EndpointCapability
-  | (typeof CLIENT_CAPABILITIES)[number]
-  | DeclaredCapability
+  EndpointCapability | (typeof CLIENT_CAPABILITIES)[number] | DeclaredCapability
 
 /**
  * Ways to simplify the values of both sides before comparing them, for types that an endpoint

@@ -168,9 +168,7 @@ export interface InvalidTestResult {
 }
 
 export type ProtocolTestResult =
-  | ValidTestResult
-  | InvalidTestResult
-  | { readonly kind: 'skipped'; readonly because: string }
+  ValidTestResult | InvalidTestResult | { readonly kind: 'skipped'; readonly because: string }
 
 /** The anomalies that protocol tests find. They concern the test, not the statement that follows it. */
 export const PROTOCOL_TEST_CODES = [

@@ -122,7 +122,7 @@ class ClientRunner {
   async run(client: Client): Promise<void> {
     const { place, failed } = this.around
     try {
-      for (let next = client.next(EMPTY_REPLY); !next.done; ) {
+      for (let next = client.next(EMPTY_REPLY); !next.done;) {
         if (place.signal?.aborted) throw new Interrupted()
         if (failed.signal.aborted || place.silence?.isTooLong) return
         next = client.next(await this.handleRequest(next.value))

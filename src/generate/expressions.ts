@@ -1,14 +1,7 @@
 import type { Dice } from './dice.js'
 
 export type ValueKind =
-  | 'integer'
-  | 'decimal'
-  | 'double'
-  | 'text'
-  | 'boolean'
-  | 'date'
-  | 'timestamp'
-  | 'list'
+  'integer' | 'decimal' | 'double' | 'text' | 'boolean' | 'date' | 'timestamp' | 'list'
 
 export interface ExpressionColumn {
   readonly sql: string

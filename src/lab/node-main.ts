@@ -3,12 +3,10 @@
 import { setDuckDBLibrary } from '../targets/duckdb/library-functions.js'
 import { readNullVectors } from '../targets/duckdb/node-api-fixes.js'
 import { Channel } from '../targets/processes/channel.js'
-import { delayOptimizingCompiler } from '../targets/processes/compile-less.js'
 import type { LabCalls, NodeDuties, NodeStart } from './calls.js'
 import type { Entry } from './entry.js'
 import { type CurrentDuties, type LabLink, type StartingNode, startNode } from './node.js'
 
-delayOptimizingCompiler()
 const createDuties = (): CurrentDuties => ({ leads: false, readsEarly: false, mutants: new Set() })
 let duties = createDuties()
 let node: Promise<StartingNode>

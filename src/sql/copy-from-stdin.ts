@@ -135,7 +135,7 @@ function readLowercaseName(token: Token | undefined): string {
 function parseLegacyOptions(tokens: readonly Token[]): readonly Option[] {
   const words = tokens.map(({ kind, text }) => (kind === 'word' ? text.toLowerCase() : ''))
   const options: Option[] = []
-  for (let at = 0; at < tokens.length; ) {
+  for (let at = 0; at < tokens.length;) {
     const word = words[at] ?? ''
     if (word === 'csv' || word === 'binary') {
       options.push(['format', tokens.slice(at, at + 1)])

@@ -86,7 +86,7 @@ export const significantTokens = memoizeByText((text): readonly Token[] =>
 
 /** Yields the significant tokens without keeping them, for callers that read a text only once. */
 export function* scanSignificantTokens(text: string): Generator<Token, undefined> {
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const token = scanTokenAt(text, at)
     at += token.text.length
     if (isSignificant(token)) yield token

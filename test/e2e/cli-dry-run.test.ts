@@ -26,7 +26,7 @@ async function listener(port: number): Promise<{ port: number; heard: () => stri
   const heard: Buffer[] = []
   const server = createServer((client) => {
     const endpoint = connect(port, '127.0.0.1')
-    client.on('data', (bytes) => heard.push(bytes))
+    client.on('data', (bytes: Buffer) => heard.push(bytes))
     client.pipe(endpoint).pipe(client)
     for (const socket of [client, endpoint]) socket.on('error', () => client.destroy())
   })

@@ -22,12 +22,12 @@ async function serverWithout(lost: RegExp, after = /^/): Promise<string> {
     let before = ''
     let isMeant = false
     // Answer the TLS request here, because the reply is a bare byte and not a framed message.
-    client.on('data', (bytes) => {
+    client.on('data', (bytes: Buffer) => {
       isMeant = after.test(bytes.toString('latin1'))
       if (bytes.length === 8 && bytes[0] === 0) client.write('N')
       else server.write(bytes)
     })
-    server.on('data', (bytes) => {
+    server.on('data', (bytes: Buffer) => {
       frames.push(bytes)
       for (let frame = next(); frame; frame = next()) {
         if (!isMeant || !lost.test(`${before}\n${frame.type}`))

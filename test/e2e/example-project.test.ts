@@ -11,7 +11,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { API } from 'typescript/unstable/sync'
+import { API } from 'typescript/sync'
 import { beforeAll, expect, onTestFinished, test } from 'vitest'
 import { checkSuite } from '../../src/index.js'
 import { newPlace } from './cli.js'
@@ -117,7 +117,7 @@ export const use = (plan: Plan, token: Token) => [agree(), clip('', 1), plan, to
   )
   const api = new API({ cwd: folder })
   onTestFinished(() => api.close())
-  const [project] = api.updateSnapshot({ openProject: config }).getProjects()
+  const [project] = api.createSnapshot({ openProjects: [config] }).getProjects()
   const hints = project?.program.getSuggestionDiagnostics(file).map(({ text }) => text)
   expect(new Set(hints)).toEqual(new Set(["'clip' is deprecated.", "'Token' is deprecated."]))
 })

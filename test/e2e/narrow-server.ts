@@ -21,7 +21,7 @@ export async function narrowServer(busy: 'while one logs in' | 'while one is the
     }
     const behind = connect(upstream, '127.0.0.1').on('error', () => undefined)
     client.on('close', leave)
-    behind.on('data', (bytes) => {
+    behind.on('data', (bytes: Buffer) => {
       if (busy === 'while one logs in' && bytes.includes(READY)) leave()
     })
     client.pipe(behind).pipe(client)

@@ -65,7 +65,7 @@ export async function startRewritingServer(
         },
       }),
     )
-    server.on('data', (bytes) => {
+    server.on('data', (bytes: Buffer) => {
       const at = bytes.indexOf(KEY_DATA)
       if (at >= 0) bytes[at + KEY_DATA.length] = 1
       client.write(bytes)
@@ -85,7 +85,7 @@ function forwardRequests(
   let pending = Buffer.alloc(0)
   // The startup message has no type byte.
   let lengthAt = 0
-  client.on('data', (bytes) => {
+  client.on('data', (bytes: Buffer) => {
     pending = Buffer.concat([pending, bytes])
     while (pending.length >= lengthAt + 4) {
       const end = lengthAt + pending.readInt32BE(lengthAt)

@@ -139,7 +139,7 @@ export class UnrulyServer {
     }
     let isMisbehaving = false
     let answer: Buffer = Buffer.alloc(0)
-    server.on('data', (bytes) => {
+    server.on('data', (bytes: Buffer) => {
       if (this.isSilent) return
       const before = answer
       answer = bytes
@@ -160,7 +160,7 @@ export class UnrulyServer {
         isMisbehaving = false
       }
     })
-    client.on('data', (bytes) => {
+    client.on('data', (bytes: Buffer) => {
       this.heardMs = Date.now()
       if (isMisbehaving && GOES_ON.has(this.options.does)) return void server.write(bytes)
       if (this.isSilent || isMisbehaving) return
@@ -214,7 +214,7 @@ export class UnrulyServer {
         server.write(asked)
         return
       case 'drips':
-        server.on('data', (bytes) => this.drip(client, bytes))
+        server.on('data', (bytes: Buffer) => this.drip(client, bytes))
         server.write(asked)
         return
       case 'drips notices':

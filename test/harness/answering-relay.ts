@@ -40,7 +40,7 @@ function serve(client: Socket, port: number, react: React): void {
   let [skipsToSync, closesAtResponse] = [false, false]
   client.on('error', () => undefined).on('close', () => server.destroy())
   server.on('error', () => undefined).on('close', () => client.end())
-  server.on('data', (bytes) => {
+  server.on('data', (bytes: Buffer) => {
     const isReady = bytes.subarray(-6, -1).equals(Buffer.from('Z\0\0\0\x05'))
     if (isReady) status = bytes.toString('latin1', bytes.length - 1) as TransactionStatus
     if (closesAtResponse) client.destroy()
@@ -77,7 +77,7 @@ function readMessages(client: Socket, handle: (message: Buffer) => Promise<unkno
   let queue: Promise<unknown> = Promise.resolve()
   // The startup message has no type byte.
   let lengthAt = 0
-  client.on('data', (bytes) => {
+  client.on('data', (bytes: Buffer) => {
     pending = Buffer.concat([pending, bytes])
     while (pending.length >= lengthAt + 4) {
       const end = lengthAt + pending.readInt32BE(lengthAt)

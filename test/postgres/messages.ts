@@ -29,7 +29,7 @@ function nameMessage({ type, body }: WireMessage): string {
 async function ask({ settings }: Postgres, ...messages: readonly Buffer[]): Promise<string> {
   const socket = connect(settings.port, settings.host).end(Buffer.concat(messages))
   let answer = ''
-  socket.on('data', (bytes) => {
+  socket.on('data', (bytes: Buffer) => {
     answer += bytes.toString('latin1')
   })
   await new Promise((resolve) => socket.on('error', () => undefined).on('close', resolve))
@@ -68,7 +68,7 @@ async function startRelay({ settings }: Postgres, intercept: Intercept): Promise
     const next = () => (hasStarted ? reader.nextMessage(1 << 24) : reader.nextStartup())
     server.on('error', () => undefined).pipe(client)
     client.on('error', () => undefined).on('close', () => server.end())
-    client.on('data', (bytes) => {
+    client.on('data', (bytes: Buffer) => {
       reader.push(bytes)
       for (let message = next(); message; message = next()) {
         const name = nameMessage(message)

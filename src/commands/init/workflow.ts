@@ -36,7 +36,7 @@ ${folder && defaults}    steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # goldeneye must be a dependency in package.json, from a packed file or from git.
       - run: ${INSTALL_COMMANDS[manager]}
       # Start your server here, unless the runner can already reach it:

@@ -79,7 +79,7 @@ export class Conversation implements ProxiedConnection {
     private readonly options: ConversationOptions,
   ) {
     client.setNoDelay(true)
-    client.on('data', (bytes) => this.receiveFromClient(bytes))
+    client.on('data', (bytes: Buffer) => this.receiveFromClient(bytes))
     client.on('close', () => this.end())
     client.on('error', () => this.end())
   }
@@ -166,7 +166,7 @@ export class Conversation implements ProxiedConnection {
     })
     if (this.client.destroyed) server.destroy()
     server.setNoDelay(true)
-    server.on('data', (bytes) => this.receiveFromServer(bytes))
+    server.on('data', (bytes: Buffer) => this.receiveFromServer(bytes))
     server.on('close', () => this.end())
     server.on('error', () => this.end())
     return server
@@ -201,7 +201,7 @@ export class Conversation implements ProxiedConnection {
   private receiveFromServer(bytes: Buffer): void {
     this.fromServer.push(bytes)
     const unasked: WireMessage[] = []
-    for (let frame = this.fromServer.nextMessage(MESSAGE_BYTES_MAX); frame; ) {
+    for (let frame = this.fromServer.nextMessage(MESSAGE_BYTES_MAX); frame;) {
       if (frame.type === 'Z') this.status = readTransactionStatus(frame)
       if (frame.type === 'Z' || frame.type === 'E') this.isSkipped = frame.type === 'E'
       if (frame.type === 'K') this.expectCancel(frame.body.toString('hex'))

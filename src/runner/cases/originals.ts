@@ -27,7 +27,7 @@ export class Originals {
   /** `isAllowed` is asked about the first step of each translation. */
   listSentSteps(kept: readonly number[], isAllowed: (step: Step) => boolean): readonly SentStep[] {
     const sent: SentStep[] = []
-    for (let at = 0; at < kept.length; ) {
+    for (let at = 0; at < kept.length;) {
       const index = kept[at] as number
       const step = this.steps[index] as Step
       const count = this.sources[index]?.original?.translation.length ?? 1

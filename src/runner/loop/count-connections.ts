@@ -13,7 +13,7 @@ export async function countConnections(target: Target, wanted: number): Promise<
   const scope = nextScope()
   const sessions: Session[] = []
   try {
-    for (let isFull = false; !isFull && sessions.length < wanted; ) {
+    for (let isFull = false; !isFull && sessions.length < wanted;) {
       const length = Math.min(LOGINS_AT_ONCE, wanted - sessions.length)
       const made = await Promise.all(
         Array.from({ length }, () => attempt.call(target, 'leader', scope, () => undefined)),

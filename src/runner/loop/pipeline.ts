@@ -58,10 +58,8 @@ export interface Concurrency<Case, Run> {
 
 /** Why the loop ended. A case that is cut short throws TargetLost or Interrupted instead. */
 export type LoopEnd =
-  | { readonly kind: 'budget'; readonly reason: string }
-  | { readonly kind: 'interrupted' }
+  { readonly kind: 'budget'; readonly reason: string } | { readonly kind: 'interrupted' }
 
 /** Why a run ended. */
 export type RunEnd =
-  | LoopEnd
-  | { readonly kind: 'lost'; readonly target: string; readonly reason: string }
+  LoopEnd | { readonly kind: 'lost'; readonly target: string; readonly reason: string }

@@ -94,7 +94,7 @@ class RuleReader {
 
   private suffixed(): GrammarPart | undefined {
     let item = this.atom()
-    for (; item; ) {
+    for (; item;) {
       if (this.takes('?')) item = createGrammarPart('optional', [item])
       else if (this.takes('*')) item = createGrammarPart('repeat', [item])
       else if (this.takes('+')) item = createGrammarPart('repeat', [item], { number: 1 })

@@ -3,7 +3,6 @@
 import { assert } from '../../core/errors.js'
 import type { Reply } from '../../core/outcome.js'
 import { Channel } from '../processes/channel.js'
-import { delayOptimizingCompiler } from '../processes/compile-less.js'
 import { NativeMemory } from '../processes/native-memory.js'
 import { ChildBatch } from './child-batch.js'
 import { ChildInstance } from './child-instance.js'
@@ -20,7 +19,6 @@ import type {
 } from './protocol.js'
 import { readResult } from './read-result.js'
 
-delayOptimizingCompiler()
 readNullVectors()
 const idle = new IdleThreads()
 idle.wait()

@@ -53,7 +53,7 @@ export class ProbeRetries {
     rules: QuestionRules<T>,
   ): Promise<{ readonly result: T; readonly persists: boolean }> {
     let first: FailedStatement | undefined
-    for (let rejections = 0, retries = 0; ; ) {
+    for (let rejections = 0, retries = 0; ;) {
       const result = await ask()
       const failed = rules.findFailure(result)
       const kind = failed && (await classify(failed.outcome, rules))

@@ -28,7 +28,7 @@ export async function locateDelayedCrash(
     return check && findLostOutcome(check) && trial
   }
   let trial = await endingAfter(stepIndex)
-  for (let [alive, ended] = [0, stepIndex]; trial && ended - alive > 1; ) {
+  for (let [alive, ended] = [0, stepIndex]; trial && ended - alive > 1;) {
     const middle = Math.floor((alive + ended) / 2)
     const shorter = await endingAfter(middle)
     ;[alive, ended, trial] = shorter ? [alive, middle, shorter] : [middle, ended, trial]

@@ -8,7 +8,7 @@ const MESSAGE_BYTES_MAX = 64 << 10
 export function copyMessages(data: Uint8Array, isAbandoned = false): Buffer {
   const messages: Buffer[] = []
   let size = MESSAGE_BYTES_MIN
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     messages.push(serialize.copyData(Buffer.from(data.subarray(at, at + size))))
     at += size
     size = Math.min(size * 2, MESSAGE_BYTES_MAX)

@@ -63,7 +63,7 @@ function splitBinaryCopyData(data: Buffer): CopyPieces | undefined {
   const rows: string[][] = []
   try {
     const start = HEADER_BYTES + data.readInt32BE(HEADER_BYTES - 4)
-    for (let at = start; at < data.length; ) {
+    for (let at = start; at < data.length;) {
       const count = data.readInt16BE(at)
       at += 2
       if (count < 0) break

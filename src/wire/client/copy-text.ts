@@ -10,7 +10,7 @@ const NEWLINE = 0x0a
 /** The rows of `COPY ... TO STDOUT` in text format. Throws WireViolation. */
 export function parseTextCopy(bytes: Buffer, columns: number, layout?: CopyLayout): Cell[][] {
   const rows: Cell[][] = []
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(NEWLINE, start)
     if (end < 0) throw new WireViolation('a row of COPY has no end', bytes.subarray(start))
     rows.push(parseCopyRow(bytes.subarray(start, end), columns, layout))

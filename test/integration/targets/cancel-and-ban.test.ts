@@ -39,7 +39,7 @@ async function startFront() {
     socket.pipe(server).pipe(socket)
   }
   const front = createServer({ noDelay: true, allowHalfOpen: true }, (socket) =>
-    socket.on('error', () => undefined).once('data', (first) => serve(socket, first)),
+    socket.on('error', () => undefined).once('data', (first: Buffer) => serve(socket, first)),
   )
   await once(front.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void front.close())

@@ -62,7 +62,7 @@ test.each([
   }
   const call = { before: 1, between: 1, damage: 'corrupt-log', pin: newPin() } as const
   const routine = SCHEDULES['rebuild-leader'].run(call)
-  for (let next = routine.next(); !next.done; )
+  for (let next = routine.next(); !next.done;)
     next = routine.next({ outcomes: [respond(next.value)], status: undefined })
   expect(actions).toEqual(expected)
 })
@@ -84,7 +84,7 @@ test('leader-readiness waits for a former leader that restarts, and then reads f
     damage: 'corrupt-log',
     pin: newPin(),
   })
-  for (let next = routine.next(); !next.done; )
+  for (let next = routine.next(); !next.done;)
     next = routine.next({ outcomes: [respond(next.value)], status: undefined })
   expect(leadersAtReads).toEqual(['n1', 'n2'])
 })

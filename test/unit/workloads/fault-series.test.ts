@@ -93,7 +93,7 @@ test("an effect is compared with the server's earlier one, and never with the te
   const verify = (text: string): boolean => {
     changes.acknowledged.push({ name: 'one', statements: [], query: 'SELECT 1', cleanup: [] })
     const routine = changes.verify('recent')
-    for (let next = routine.next(); ; ) {
+    for (let next = routine.next(); ;) {
       if (next.done) return next.value
       let outcome: Outcome = { kind: 'done', affected: undefined }
       if (next.value.kind === 'send') {

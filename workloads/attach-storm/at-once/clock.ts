@@ -29,7 +29,7 @@ function* runStormClock({ sessions, timeMs }: typeof DEFAULTS, { share }: Client
   const storm = share(newStorm)
   if (storm.isAway) return
   Object.assign(storm, { isOver: false, ended: 0, arrived: 0, connected: 0 })
-  for (let waitedMs = 0; waitedMs < timeMs && storm.ended < sessions; ) {
+  for (let waitedMs = 0; waitedMs < timeMs && storm.ended < sessions;) {
     const pollMs = Math.min(POLL_MS_MIN + Math.floor(POLL_GROWTH * waitedMs), POLL_MS_MAX)
     yield* waitMilliseconds(pollMs)
     waitedMs += pollMs

@@ -137,7 +137,7 @@ export const schemaWriter = defineProgram({
     const [storm, changes] = [share(newStorm), share(newSchemaChanges)]
     const writer = new CombinationRunner(changes)
     changes.names = names
-    for (let turn = 0; storm.isHeld; ) {
+    for (let turn = 0; storm.isHeld;) {
       const combination = listRunnable().get(changes.names[turn % changes.names.length] ?? '')
       const isWanted =
         changes.due > 0 || (changes.isContinuous && changes.acknowledged.length < UNVERIFIED_MAX)

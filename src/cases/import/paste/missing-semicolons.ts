@@ -19,7 +19,7 @@ export function splitAtLines(sql: string): readonly Part[] | undefined {
   const ends = [...listStarts(sql), sql.length]
   if (ends.length === 1 || ends.length > STARTS_MAX) return undefined
   const parts: Part[] = []
-  for (let start = 0; start < sql.length; ) {
+  for (let start = 0; start < sql.length;) {
     const end = ends.findLast((one) => one > start && Source.read(sql.slice(start, one)))
     if (end === undefined) return undefined
     parts.push({ sql: sql.slice(start, end), lines: sql.slice(0, start).split('\n').length - 1 })

@@ -19,7 +19,7 @@ export const LOOKAHEAD_LENGTH = 64 * 1024
 
 /** Whether the first word after any comments starts a statement or a shell command. */
 export function startsWithSql(text: string): boolean {
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const token = scanTokenAt(text, at)
     if (isSignificant(token)) return SQL_START.test(text.slice(at, at + 100))
     at += token.text.length

@@ -6,8 +6,7 @@ import { readBytes } from '../../../core/files/read-bytes.js'
 import { formatLimit, INCLUDED_FILES_MAX, TEXT_LENGTH_MAX } from '../../../core/limits.js'
 
 export type IncludedFile =
-  | { readonly path: string; readonly bytes: Buffer }
-  | { readonly because: string }
+  { readonly path: string; readonly bytes: Buffer } | { readonly because: string }
 
 export const FILE_MISSING = 'names a file that does not exist'
 

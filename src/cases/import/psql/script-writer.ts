@@ -99,7 +99,7 @@ export class ScriptWriter {
     const lines = new LineCounter(sql, place.line)
     const placeAt = (offset: number) => ({ ...place, line: lines.lineAt(offset) })
     let start = 0
-    for (let at = 0; at < sql.length; ) {
+    for (let at = 0; at < sql.length;) {
       const token = scanTokenAt(sql, at)
       if (isSignificant(token) && token.text !== ';') {
         const statement = this.plan.statement(sql, at, placeAt)

@@ -85,7 +85,7 @@ export class Variables {
   /** Expands variables nested in a value. As in psql, a variable is not expanded inside itself. */
   private expand(text: string, isInside: readonly string[]): Substitute {
     let expanded = ''
-    for (let at = 0; at < text.length; ) {
+    for (let at = 0; at < text.length;) {
       const token = scanTokenAt(text, at)
       const found = token.text === ':' ? this.at(text, at, isInside) : undefined
       if (found && 'because' in found) return { because: found.because }

@@ -22,6 +22,6 @@ process.once('message', async (task) => {
   } catch (error) {
     process.exitCode = explain(error, (text) => process.stderr.write(text), 'goldeneye shadow')
   }
-  if (process.connected) process.disconnect()
+  if (process.connected) process.disconnect?.()
   await endProcess()
 })

@@ -182,7 +182,7 @@ async function startCase(
   }
   const continuationsMax = source.file ? FILE_PARTS_MAX : GENERATED_CONTINUATIONS_MAX
   const additions: (Plan | undefined)[] = []
-  for (let next: FirstRun['one'] | undefined = source; next; ) {
+  for (let next: FirstRun['one'] | undefined = source; next;) {
     const { plan, results, evidence } = await start(
       next,
       origin === 'generated' ? context.supported : undefined,

@@ -30,8 +30,7 @@ type StoredCase = { readonly parts: readonly StoredPart[]; readonly events: read
 
 /** A line of the file: the first run of a case, or a further run of one of its parts. */
 type Line =
-  | (StoredCase & { readonly key: string })
-  | { readonly part: string; readonly run: StoredRun }
+  (StoredCase & { readonly key: string }) | { readonly part: string; readonly run: StoredRun }
 
 /** Stores each finished run of a recording, so that `--resume` can continue after an interruption. */
 export class RecordingJournal {

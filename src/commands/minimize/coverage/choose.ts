@@ -116,7 +116,7 @@ const SMALL_CORPUS_MAX = 150
  */
 function findCheapCover(free: readonly IndexedCandidate[], pinned: FeatureCover): FeatureCover {
   let best = completeCover(free, pinned) ?? pinned
-  for (let before: FeatureCover | undefined; before !== best; ) {
+  for (let before: FeatureCover | undefined; before !== best;) {
     before = best
     for (const other of listNeighbors(free, best, pinned))
       if (other && sumCoverWeight(other) < sumCoverWeight(best)) best = other

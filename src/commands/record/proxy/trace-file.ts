@@ -29,7 +29,7 @@ export class TraceFile {
     if (this.isBroken) return
     const bytes = Buffer.from(`${JSON.stringify(line)}\n`)
     try {
-      for (let at = 0; at < bytes.length; ) at += writeSync(this.file, bytes, at)
+      for (let at = 0; at < bytes.length;) at += writeSync(this.file, bytes, at)
       this.size += bytes.length
     } catch (error) {
       this.isBroken = true

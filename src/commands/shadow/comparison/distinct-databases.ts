@@ -10,8 +10,7 @@ import {
 } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 
 export type Proof =
-  | { readonly kind: 'distinct' | 'same' }
-  | { readonly kind: 'unproven'; readonly because: string }
+  { readonly kind: 'distinct' | 'same' } | { readonly kind: 'unproven'; readonly because: string }
 
 export interface ProofOptions {
   /** Only reads are sent to the candidate, so it may be a replica of production. */

@@ -38,7 +38,7 @@ export const KEPT_BYTES_MAX = 64 << 20
 
 export function splitWireMessages(bytes: Buffer): readonly Message[] {
   const messages: Message[] = []
-  for (let at = 0; at + 5 <= bytes.length; ) {
+  for (let at = 0; at + 5 <= bytes.length;) {
     const end = at + 1 + bytes.readUInt32BE(at + 1)
     const [body, whole] = [bytes.subarray(at + 5, end), bytes.subarray(at, end)]
     messages.push({ type: String.fromCharCode(bytes[at] ?? 0), body, whole })

@@ -91,7 +91,7 @@ function isSameMessage(left: Buffer, right: Buffer): boolean {
 /** Copies a RowDescription with the OIDs of tables and user-defined types normalized. */
 function normalizeOids(message: Buffer): Buffer {
   const copy = Buffer.from(message)
-  for (let at = 7; at < copy.length; ) {
+  for (let at = 7; at < copy.length;) {
     const table = copy.indexOf(0, at) + 1
     copy.writeUInt32BE(0, table)
     if (copy.readUInt32BE(table + 6) >= FIRST_USER_OID)
@@ -102,7 +102,7 @@ function normalizeOids(message: Buffer): Buffer {
 }
 
 function readSqlstateField(message: Buffer): string {
-  for (let at = 5; at < message.length && message[at] !== 0; ) {
+  for (let at = 5; at < message.length && message[at] !== 0;) {
     const end = message.indexOf(0, at)
     if (message[at] === 'C'.charCodeAt(0)) return message.toString('latin1', at + 1, end)
     at = end + 1

@@ -61,8 +61,7 @@ interface Group {
 export type Requirement = PatternRow | Filter | Comparison | Choice | Group
 
 export type Condition =
-  | Requirement
-  | { readonly kind: 'all' | 'any'; readonly parts: readonly Condition[] }
+  Requirement | { readonly kind: 'all' | 'any'; readonly parts: readonly Condition[] }
 
 /**
  * The rows and parameters with which a statement has an effect. It is a guess: both sides get the

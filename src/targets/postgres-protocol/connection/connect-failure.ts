@@ -2,12 +2,7 @@ import { UsageError } from '../../../core/errors.js'
 
 /** Connection failures for which a retry may help, either later or with different encryption. */
 export type ConnectFailureReason =
-  | 'absent'
-  | 'starting'
-  | 'crowded'
-  | 'encryption'
-  | 'no-tls'
-  | 'banned'
+  'absent' | 'starting' | 'crowded' | 'encryption' | 'no-tls' | 'banned'
 
 /** A failed connection attempt. `message` and `hint` are shown to the user and never contain a password. */
 export class ConnectFailure extends Error {

@@ -7,8 +7,7 @@ import { parseStringLiteral } from '../../../sql/string-value.js'
 export const HOOK_OBJECTS = ['Database', 'Schema', 'Table'] as const
 
 export type HookName =
-  | 'afterConnect'
-  | `${'afterCreate' | 'beforeDrop'}${(typeof HOOK_OBJECTS)[number]}`
+  'afterConnect' | `${'afterCreate' | 'beforeDrop'}${(typeof HOOK_OBJECTS)[number]}`
 
 /** The `hooks` of a target in the config file: the statements to send at each event. */
 export type SqlHooks = Readonly<Partial<Record<HookName, readonly string[]>>>

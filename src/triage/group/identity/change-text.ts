@@ -55,7 +55,7 @@ export function normalizeErrorSentence(message: string): string {
   let text = NAMES_BUILTIN.test(sentence)
     ? sentence.replaceAll(/'([\w.]+)\([^']*\)'/g, '$1')
     : sentence.replaceAll(/"[^"]*"|'[^']*'/g, '...').replaceAll(/(?<=\bwith name )[^\s!]+/g, '...')
-  for (let before = ''; before !== text; ) {
+  for (let before = ''; before !== text;) {
     before = text
     text = text.replaceAll(/ \((?!->\))[^()]*\)|\([^()]*[^()\s][^()]*\)(?=[^()]*\))/g, '')
   }

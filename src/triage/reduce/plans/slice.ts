@@ -186,7 +186,7 @@ function addDependencies(
 ): ReadonlySet<string> {
   const names = new Set(seed)
   const created = collectCreatedNames(readings)
-  for (let size = -1; size !== names.size; ) {
+  for (let size = -1; size !== names.size;) {
     size = names.size
     for (const one of readings) {
       if (!names.has(targetOf(one) ?? '')) continue

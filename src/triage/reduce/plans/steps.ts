@@ -32,7 +32,7 @@ export async function reduceSessions(search: Search): Promise<void> {
     const names = new Set(kept.map(({ name }) => name))
     return { ...plan, steps: plan.steps.filter((step) => names.has(step.session)) }
   })
-  for (let again = true; again; ) {
+  for (let again = true; again;) {
     again = (await search.first(extractPlans(listSessionMerges(search.plan)))) !== undefined
   }
 }
@@ -137,7 +137,7 @@ function* mapIterable<A, B>(items: Iterable<A>, change: (item: A) => B): Generat
 
 /** Removes steps from the end, starting with half of them, until the last step is needed for the failure. */
 async function trimTrailingSteps(search: Search): Promise<void> {
-  for (let size = Math.ceil(search.plan.steps.length / 2); size >= 1; ) {
+  for (let size = Math.ceil(search.plan.steps.length / 2); size >= 1;) {
     const { plan } = search
     const sizes = listHalvedSizes(size)
     const shorter = mapIterable(sizes, (cut) => ({ ...plan, steps: plan.steps.slice(0, -cut) }))
@@ -191,7 +191,7 @@ function getStepStatementKind(step: Step): string {
  * next to others of their session.
  */
 export async function simplifySchedule(search: Search): Promise<void> {
-  for (let again = true; again && !search.isStopped; ) {
+  for (let again = true; again && !search.isStopped;) {
     const { plan } = search
     const before = countSessionSwitches(plan.steps)
     if (before < plan.sessions.length) return

@@ -14,7 +14,7 @@ export async function minimizeByChunks<T>(
   for (let size = Math.ceil(kept.length / 2); size > 1; size = Math.ceil(size / 2)) {
     kept = await runChunkRemovalPass(search, kept, { size, planWith })
   }
-  for (let before: number | undefined; before !== kept.length; ) {
+  for (let before: number | undefined; before !== kept.length;) {
     before = kept.length
     kept = await runChunkRemovalPass(search, kept, { size: 1, planWith })
   }
@@ -28,7 +28,7 @@ interface Pass<T> {
 
 async function runChunkRemovalPass<T>(search: Search, items: readonly T[], pass: Pass<T>) {
   let kept = items
-  for (let end = kept.length; end > 0; ) {
+  for (let end = kept.length; end > 0;) {
     const tried: Shorter<T>[] = []
     const found = await search.first(generateChunkRemovals(kept, end, pass, tried))
     const taken = found === undefined ? undefined : tried[found]

@@ -19,7 +19,7 @@ function recorded(names: readonly string[], sizes: readonly number[]): readonly 
   const recorder = new SessionRecorder(log, log.open({}))
   let turn = 0
   const inPackets = (bytes: Buffer, push: (packet: Buffer) => void) => {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const size = sizes[turn++ % sizes.length] ?? 1
       push(bytes.subarray(at, at + size))
       at += size

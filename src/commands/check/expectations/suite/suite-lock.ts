@@ -35,7 +35,7 @@ export function lockSuite(folder: string): () => void {
   return () => {
     rmSync(hasStagedSuite(folder) ? lock : dirname(lock), { recursive: true, force: true })
     // A job that recorded nothing leaves no empty folders.
-    for (let path = resolve(folder); created && path.startsWith(resolve(created)); ) {
+    for (let path = resolve(folder); created && path.startsWith(resolve(created));) {
       if (readdirSync(path).length > 0) break
       rmdirSync(path)
       path = dirname(path)

@@ -22,7 +22,7 @@ import {
 } from './shapes.js'
 
 export async function inlineQueries(search: Search, grammar: Grammar): Promise<void> {
-  for (let wasInlined = true; wasInlined; ) {
+  for (let wasInlined = true; wasInlined;) {
     wasInlined = (await search.first(listInlinedPlans(search.plan, grammar))) !== undefined
   }
 }
@@ -209,7 +209,7 @@ function formatAliasedSubquery(tree: SyntaxTree, use: SyntaxNode, query: string)
 
 /** Replaces EXECUTE with the prepared statement and its arguments, and removes PREPARE and DEALLOCATE. */
 export async function inlinePrepared(search: Search, grammar: Grammar): Promise<void> {
-  for (let wasInlined = true; wasInlined; ) {
+  for (let wasInlined = true; wasInlined;) {
     wasInlined = (await search.first(listInlinedPrepared(search.plan, grammar))) !== undefined
   }
 }
