@@ -3,6 +3,9 @@
 process.title = 'goldeneye'
 process.env.TZ = 'UTC'
 
+const { exitIfNodeIsTooOld } = await import('./node-check.js')
+exitIfNodeIsTooOld()
+
 const { runCommandLine: command } = await import('./command.js')
 await command(process.argv.slice(2))
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { eventsOf, expectUsageError, goldeneye, newPlace, runFolder } from './cli.js'
+import { eventsOf, expectUsageError, goldeneye, newPlace, runFolder, start } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
 
 test.each([
@@ -189,4 +189,19 @@ test('report regenerates reports from the event log, and rejects a damaged log',
   expect(empty.code).toBe(2)
   expect(empty.stderr).toMatch(/^goldeneye: [^\n]+\n {2}next: [^\n]+\n$/)
   expect(eventsOf(place)).toEqual([])
+})
+
+test('a Node.js that is too old is a usage error, but those of released CI files still work', async () => {
+  const place = newPlace()
+  const runOn = (version: string) => {
+    const code = `Object.defineProperty(process.versions,'node',{value:'${version}'})`
+    return start(place, ['--version'], { NODE_OPTIONS: `--import=data:text/javascript,${code}` })
+      .ended
+  }
+  expectUsageError(place, await runOn('20.19.0'), {
+    says: 'Node.js 20.19.0 is too old',
+    next: 'install Node.js 26',
+  })
+  for (const version of ['22.12.0', '24.0.0'])
+    expect(await runOn(version)).toMatchObject({ code: 0, stderr: '' })
 })
