@@ -126,6 +126,9 @@ function formatSocketError({ code = '', reason, message }: SocketError): string 
   return code.startsWith('ERR_SSL_') ? (reason ?? message) : message
 }
 
+/** Node.js suggests one of its own flags, which goldeneye's command does not take. */
+const NODE_ADVICE = /; if the root CA is installed locally.*/
+
 export function buildTlsHandshakeFailure(
   settings: ConnectionSettings,
   error: SocketError,
@@ -136,7 +139,7 @@ export function buildTlsHandshakeFailure(
     return buildClientCertFailure(settings, message)
   if (/certificate|self-signed|altnames/i.test(`${message} ${error.code}`))
     return new ConnectFailure(
-      `The certificate of ${address} is not trusted: ${message}.`,
+      `The certificate of ${address} is not trusted: ${message.replace(NODE_ADVICE, '')}.`,
       'Pass the CA certificate as sslrootcert=, or use sslmode=no-verify to skip verification.',
       'encryption',
     )
