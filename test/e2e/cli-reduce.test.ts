@@ -83,7 +83,9 @@ test.each([
   expect(stderr).toContain(note)
 })
 
-test('reduce replaces the history of a change feed before it removes statements', async () => {
+test('reduce replaces the history of a change feed before it removes statements', {
+  tags: 'rotating',
+}, async () => {
   const place = newPlace()
   const batch = (op: string, id: number): string => `BEGIN; DELETE FROM changes;
     INSERT INTO changes VALUES ('${op}', ${id});

@@ -62,19 +62,23 @@ const COMMIT = buildPlan({ action: 'kill-in-commit' })
 test.each([
   ['a rebuild', REBUILD],
   ['the loss of a coordinator', COMMIT],
-])('a healthy cluster keeps every kind of object through %s', async (_, plan) => {
-  const { verdicts, evidence } = await run(plan)
-  expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(Array(4).fill('agree'))
-  const errors = evidence.subject.records
-    .flatMap(({ outcomes }) => outcomes)
-    .flatMap((one) => (one.kind === 'error' ? one.errorClass : []))
-  expect(errors).toContain('constraint')
-  expect(errors).toEqual(
-    statementsOf(plan).flatMap((one) => (one.expect === 'ok' ? [] : (one.expect ?? []))),
-  )
-  // The first state is that of the node on which the case ended.
-  expect(evidence.subject.state[0]?.node).toBe(evidence.subject.faults?.at(-1)?.nodes[0]?.address)
-})
+])(
+  'a healthy cluster keeps every kind of object through %s',
+  { tags: 'rotating' },
+  async (_, plan) => {
+    const { verdicts, evidence } = await run(plan)
+    expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(Array(4).fill('agree'))
+    const errors = evidence.subject.records
+      .flatMap(({ outcomes }) => outcomes)
+      .flatMap((one) => (one.kind === 'error' ? one.errorClass : []))
+    expect(errors).toContain('constraint')
+    expect(errors).toEqual(
+      statementsOf(plan).flatMap((one) => (one.expect === 'ok' ? [] : (one.expect ?? []))),
+    )
+    // The first state is that of the node on which the case ended.
+    expect(evidence.subject.state[0]?.node).toBe(evidence.subject.faults?.at(-1)?.nodes[0]?.address)
+  },
+)
 
 test('only the sessions of a killed node lose their transactions, and a wrong value is still found', async () => {
   const { plan } = parseCase(

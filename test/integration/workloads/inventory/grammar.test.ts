@@ -73,9 +73,9 @@ test('a statement takes one clause at each decision of a rule', () => {
   ])
 })
 
-test('the default suite commits each statement kind, and each clause of writes and DDL, that has no excuse', async ({
-  skip,
-}) => {
+test('the default suite commits each statement kind, and each clause of writes and DDL, that has no excuse', {
+  tags: 'rotating',
+}, async ({ skip }) => {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-grammar-'))
   const newer = await openDuckDBTarget({
     name: 'newer',
