@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { addDuckDB2Syntax } from '../../sql/dialect-grammar.js'
 
 /** The version of `@duckdb/node-api` on which the extraction is tested. A later one may lack the grammar. */
-export const VERSION_WITH_GRAMMAR = '1.5.6-r.1'
+export const VERSION_WITH_GRAMMAR = '1.5.6-r.2'
 
 const RULE_IN_IT = Buffer.from('SelectStatementInternal <- ')
 const CHUNK_BYTES = 1 << 22
