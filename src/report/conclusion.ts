@@ -81,17 +81,23 @@ function chooseNextStep(evidence: ConclusionFacts, verdict: RunVerdict): string 
 
 /**
  * Suggests the command that marks findings as known until they are fixed. Unconfirmed findings
- * cannot be marked.
+ * cannot be marked. The command also names the duplicates, which the summary does not show, so the
+ * text counts them: nobody should accept a difference without knowing of it.
  */
 function suggestKnownAddCommand(findings: readonly FindingSummary[]): string | undefined {
   const all = listFailingWithDuplicates(findings).filter(({ status }) => status !== 'unconfirmed')
+  if (all.length === 0) return undefined
   const ids = all.map(({ id }) => id)
-  if (ids.length === 0) return undefined
-  const what = ids.length === 1 ? 'it' : 'them'
   const command = `${LAUNCHER} known add ${ids.join(' ')} --issue URL --reason "..."`
-  const isPartial = findings.some((one) => isCounted(one) && one.status === 'unconfirmed')
-  if (isPartial) return `fix them, or mark the reproduced ones as known: ${command}`
-  return `fix ${what}, or mark ${what} as known: ${command}`
+  const counted = findings.filter(isCounted)
+  const what = counted.length === 1 ? 'it' : 'them'
+  const isPartial = counted.some(({ status }) => status === 'unconfirmed')
+  const duplicates = all.filter(({ cause }) => cause !== undefined).length
+  const marked = [
+    isPartial ? 'the reproduced ones' : what,
+    ...(duplicates > 0 ? [`${pluralize(duplicates, 'similar case')} (see the report)`] : []),
+  ]
+  return `fix ${isPartial ? 'them' : what}, or mark ${marked.join(' and ')} as known: ${command}`
 }
 
 function concludeUnfinished(evidence: ConclusionFacts) {

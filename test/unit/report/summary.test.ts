@@ -137,7 +137,7 @@ test('a run with only smoke checks and probes is inconclusive', () => {
   expect(exitOf(...smokeChecks)).toEqual({ exitCode: 3, reason: 'no case was finished' })
 })
 
-test('the command that accepts a finding names every member of its group', () => {
+test('the command that accepts a finding names every member of its group, and says so', () => {
   const formOf = (id: string, index: number, kind: 'tag' | 'value' | 'state') =>
     finding({ id, index, kind }).map((event) =>
       event.type === 'finding-closed' ? { ...event, cause: 'GE-7f3a9c21' } : event,
@@ -149,6 +149,7 @@ test('the command that accepts a finding names every member of its group', () =>
   ]
   const { next } = summarizeRun(numbered([started, ...finding(), ...forms]))
   expect(next).toContain('known add GE-7f3a9c21 GE-00000004 GE-00000003 GE-00000002 --issue')
+  expect(next).toMatch(/^fix it, or mark it and 3 similar cases \(see the report\) as known: /)
 })
 
 test('a run that was killed during triage lists its pending mismatches', () => {
