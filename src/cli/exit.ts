@@ -76,7 +76,9 @@ function toUsageError({ message, code }: CommanderError, command: string): Usage
   const known = /Allowed choices are (.+?)\.?$/.exec(sentence)?.[1]
   if (known !== undefined)
     return new UsageError(sentence.replace(/ Allowed choices.*$/, ''), `use one of ${known}`)
-  if (close !== undefined) return new UsageError(sentence, `did you mean ${close}?`)
+  // `--bail` is spelled almost like `--no-bail`, but it is the opposite of what that user wants.
+  if (close !== undefined && !sentence.endsWith(`'${close.replace('--', '--no-')}'`))
+    return new UsageError(sentence, `did you mean ${close}?`)
   const listed = code === 'commander.unknownCommand' ? 'commands' : 'flags'
   return new UsageError(
     sentence,

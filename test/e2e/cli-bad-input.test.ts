@@ -17,6 +17,7 @@ test.each([
     'npx --no-install goldeneye run --subject URL',
   ],
   [['run', '--sed', '5'], "unknown option '--sed'", 'did you mean --seed?'],
+  [['check', '--no-bail'], "unknown option '--no-bail'", 'check --help lists the flags'],
   [
     ['run', '--seed'],
     "option '--seed <number>' argument missing",
