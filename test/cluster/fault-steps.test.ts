@@ -7,9 +7,7 @@ import { createProject, GENEROUS, listLeftovers, toUrl, useLab } from './project
 const MIGRATION = `CREATE TABLE t (a INT); CREATE VIEW v AS FROM t; BEGIN; INSERT INTO t VALUES (1); COMMIT;
 ALTER TABLE t RENAME a TO b; INSERT INTO t VALUES (2); FROM t;`
 
-test('a workload and a migration pass through faults by plain URL, and leave nothing behind', {
-  tags: 'rotating',
-}, async () => {
+test('a workload and a migration pass through faults by plain URL, and leave nothing behind', async () => {
   const { lab, hosts, directory } = await useLab()
   const command = await useLabCommands(lab)
   const faults = {

@@ -85,9 +85,7 @@ test.each([
   },
 )
 
-test('a connection limit that overlapping smoke checks reach is no crash, and hides no bug', {
-  tags: 'rotating',
-}, async () => {
+test('a connection limit that overlapping smoke checks reach is no crash, and hides no bug', async () => {
   const place = newPlace()
   const rewrite = (sql: string) => sql.replace('SELECT abs(-3) AS v', 'SELECT -3 AS v')
   const url = await startRewritingServer((await startServer()).port, rewrite, 4)

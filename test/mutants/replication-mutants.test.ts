@@ -15,7 +15,6 @@ const SHORT_LAG = { cluster: { maxLag: '200ms' } }
 
 test.each(MUTANTS.filter(({ area }) => area === 'replication'))(
   '$name is found by plain URL',
-  { tags: 'rotating' },
   async ({ name }) => {
     const { hosts } = await useLab(name)
     const project = createProject(toUrl(hosts), SETTINGS[name] ?? SHORT_LAG)

@@ -126,9 +126,7 @@ test.each([
   300_000,
 )
 
-test('reports an unreproduced mismatch with its line, the reason and a runnable case', {
-  tags: 'rotating',
-}, async () => {
+test('reports an unreproduced mismatch with its line, the reason and a runnable case', async () => {
   const lines = [
     'CREATE TABLE t (k INTEGER PRIMARY KEY);',
     'INSERT INTO t VALUES (1), (2), (1);',

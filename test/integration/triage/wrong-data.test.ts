@@ -93,9 +93,7 @@ test('two files with the same symptom and different writes give two findings', {
   expect(listWrites(server)).toEqual(['DELETE: extra', 'UPDATE: extra'])
 })
 
-test('a write that only copies wrong rows is not blamed, but a wrong write beside it is', {
-  tags: 'rotating',
-}, async () => {
+test('a write that only copies wrong rows is not blamed, but a wrong write beside it is', async () => {
   const copy = 'CREATE VIEW v AS FROM a;\nINSERT INTO b FROM v;\n'
   const server = await useMisbehavingServer({
     text: `${fill('a')}${fill('b')}${fill('c')}UPDATE a SET v = 5;\n${copy}DELETE FROM c WHERE k = 1;\n`,

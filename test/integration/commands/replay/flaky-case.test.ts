@@ -24,9 +24,7 @@ function caseWith(name: string, header: string): string {
   return file
 }
 
-test('@repeat exposes a flaky mismatch, and the case of its finding reproduces it', {
-  tags: 'rotating',
-}, async () => {
+test('@repeat exposes a flaky mismatch, and the case of its finding reproduces it', async () => {
   const replayed = (file: string, subject = FAULTY) =>
     printedBy(() => runReplayCommand([file], { ...flags, subject, known: false }))
   expect((await replayed(caseWith('once', ''))).stdout).toContain('the mutant never acted')
