@@ -1,7 +1,6 @@
 import {
   type DuckDBArrayType,
   DuckDBListVector,
-  type DuckDBStructType,
   DuckDBStructVector,
   DuckDBTypeId,
   type DuckDBUnionType,
@@ -48,13 +47,13 @@ function hasNameCollision(names: readonly string[]): boolean {
 function readDeep(vector: DuckDBVector, row: number): unknown {
   switch (vector.type.typeId) {
     case DuckDBTypeId.STRUCT:
-      return readStruct(vector as DuckDBStructVector, row)
+      return readStruct(vector, row)
     case DuckDBTypeId.LIST:
       return readList(vector as DuckDBListVector, row)
     case DuckDBTypeId.ARRAY:
       return readArray(vector, row)
     case DuckDBTypeId.MAP:
-      return readMap(getInnerVector(vector, 'listVector', DuckDBListVector), row)
+      return readMap(getPrivateField(vector, 'listVector', DuckDBListVector), row)
     case DuckDBTypeId.UNION:
       return readUnion(vector, row)
     default:
@@ -62,10 +61,11 @@ function readDeep(vector: DuckDBVector, row: number): unknown {
   }
 }
 
-function readStruct(vector: DuckDBStructVector, row: number): unknown {
-  if (!vector.isItemValid(row)) return null
-  const { entryTypes } = vector.type as DuckDBStructType
-  return { fields: entryTypes.map((_, entry) => readDeep(vector.entryVectorAt(entry), row)) }
+/** A struct without field names has its own vector class, which lacks `isItemValid` and `entryVectorAt`. */
+function readStruct(vector: DuckDBVector, row: number): unknown {
+  if (vector.getItem(row) === null) return null
+  const entries = getPrivateField<DuckDBVector[]>(vector, 'entryVectors', Array)
+  return { fields: entries.map((entry) => readDeep(entry, row)) }
 }
 
 function readList(vector: DuckDBListVector, row: number): unknown {
@@ -76,7 +76,7 @@ function readList(vector: DuckDBListVector, row: number): unknown {
 function readArray(vector: DuckDBVector, row: number): unknown {
   if (vector.getItem(row) === null) return null
   const { length } = vector.type as DuckDBArrayType
-  const children = getInnerVector(vector, 'childData', DuckDBVector)
+  const children = getPrivateField(vector, 'childData', DuckDBVector)
   return { items: readAll(children.slice(row * length, length)) }
 }
 
@@ -97,7 +97,7 @@ function readMap(list: DuckDBListVector, row: number): unknown {
 
 /** DuckDB stores a union as a struct of its tag and all of its members. */
 function readUnion(vector: DuckDBVector, row: number): unknown {
-  const struct = getInnerVector(vector, 'structVector', DuckDBStructVector)
+  const struct = getPrivateField(vector, 'structVector', DuckDBStructVector)
   const member = struct.getItemValue(row, 0)
   if (member === null) return null
   const index = Number(member)
@@ -105,8 +105,8 @@ function readUnion(vector: DuckDBVector, row: number): unknown {
   return { tag, value: readDeep(struct.entryVectorAt(index + 1), row) }
 }
 
-/** Node-api has no public access to the vector inside a MAP, a UNION or an ARRAY. */
-function getInnerVector<T extends DuckDBVector>(
+/** Node-api has no public access to the vectors inside a MAP, a UNION, an ARRAY or an unnamed STRUCT. */
+function getPrivateField<T>(
   vector: DuckDBVector,
   field: string,
   kind: abstract new (...parts: never[]) => T,

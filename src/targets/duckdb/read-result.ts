@@ -72,12 +72,15 @@ function createChunkReader<C>(
   const readers = types.map(createItemReader)
   return (chunk) => {
     const rows = Array.from({ length: chunk.rowCount }, () => new Array<C>(types.length))
-    types.forEach((type, column) => {
-      const vector = readByLibrary(() => chunk.getColumnVector(column))
-      const read = readers[column] as ItemReader
-      for (let i = 0; i < rows.length; i += 1)
-        (rows[i] as C[])[column] = cellOf(read(vector, i), type)
-    })
+    // An exception here must not be taken for an error of DuckDB, which the server would have to match.
+    readByLibrary(() =>
+      types.forEach((type, column) => {
+        const vector = chunk.getColumnVector(column)
+        const read = readers[column] as ItemReader
+        for (let i = 0; i < rows.length; i += 1)
+          (rows[i] as C[])[column] = cellOf(read(vector, i), type)
+      }),
+    )
     return rows
   }
 }
