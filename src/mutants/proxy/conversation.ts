@@ -62,6 +62,8 @@ export class Conversation implements ProxiedConnection {
   private readonly requests = new RequestReader()
   private intercept: Interceptor | undefined
   private held: WireMessage[] = []
+  /** The client's current request. */
+  private serving: readonly WireMessage[] = []
   /** The requests and responses that went to and from the server for the client's current request. */
   private readonly exchanged: (readonly WireMessage[])[] = []
   private waiting: PendingRequest | undefined
@@ -167,9 +169,20 @@ export class Conversation implements ProxiedConnection {
     if (this.client.destroyed) server.destroy()
     server.setNoDelay(true)
     server.on('data', (bytes: Buffer) => this.receiveFromServer(bytes))
-    server.on('close', () => this.end())
-    server.on('error', () => this.end())
+    server.on('close', () => this.endAfterServer())
+    server.on('error', () => this.endAfterServer())
     return server
+  }
+
+  /**
+   * Passes on the unfinished response of a server that has closed the connection, so that the proxy
+   * hides no bug. If the fault has sent something else than the client did, only errors make sense.
+   */
+  private endAfterServer(): void {
+    const received = this.waiting?.frames ?? []
+    const isForClient = isDeepStrictEqual(this.exchanged, [this.serving, received])
+    this.sendToClient(received.filter(({ type }) => isForClient || type === 'E'))
+    this.end()
   }
 
   private async take(frame: WireMessage): Promise<void> {
@@ -184,6 +197,7 @@ export class Conversation implements ProxiedConnection {
 
   private async request(frames: readonly WireMessage[]): Promise<void> {
     const asked = this.requests.read(frames, this.copying ?? [])
+    this.serving = frames
     this.copying = undefined
     const before = this.status
     const answer = (await this.intercept?.(asked, this)) ?? []
