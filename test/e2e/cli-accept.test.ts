@@ -91,3 +91,20 @@ test('a known wrong write is also accepted in other files, but a different write
     expect.stringContaining('the skeleton in `after`'),
   ])
 })
+
+test('known add says if an entry covers every statement', async () => {
+  const add = async (sql: string, mutant: string) => {
+    const place = newPlace()
+    writeFileSync(join(place.folder, 'a.sql'), sql)
+    const subject = ['--subject', `lab:mutant=${mutant},nodes=1`]
+    const ids = suggestedIds((await goldeneye(place, ['replay', 'a.sql', ...subject])).stdout)
+    const why = ['--issue', 'https://example.org/7', '--reason', 'waits for 2.0']
+    const { code, stderr } = await goldeneye(place, ['known', 'add', ...ids, ...why])
+    expect(code).toBe(0)
+    return stderr
+  }
+  expect(
+    await add("SELECT 1;\nSELECT 2;\nFROM no_such_table;\nSELECT 'x'::INTEGER;", 'one-sqlstate'),
+  ).toMatch(/accepts ".+" in every statement/)
+  expect(await add("SELECT 'inf'::DOUBLE;", 'plus-inf')).not.toContain('every statement')
+})

@@ -111,6 +111,8 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     printStderrLine(
       `this known difference accepts "${shows ?? 'wrong rows'}" at every ${skeleton}, even if a different bug causes it`,
     )
+  if (skeleton === ANY_STATEMENT && !found.cause && found.sighting.oracle !== OUTAGE_ORACLE)
+    printStderrLine(`this known difference accepts "${change ?? shows}" in every statement`)
   if (found.sighting.oracle === OUTAGE_ORACLE)
     printStderrLine(
       `regardless of which statements are running, this known difference accepts that ${shows}`,

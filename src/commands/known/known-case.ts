@@ -13,7 +13,10 @@ import { skeleton } from '../../sql/skeleton.js'
 import { buildCauseMatch } from '../../triage/excuse/known/cause-match.js'
 import type { KnownCase } from '../../triage/excuse/known/known-case.js'
 import { buildSystematicMatch } from '../../triage/excuse/known/systematic-match.js'
-import type { DifferenceKey } from '../../triage/group/identity/difference-key.js'
+import {
+  type DifferenceKey,
+  formatExactSymptom,
+} from '../../triage/group/identity/difference-key.js'
 import { WriteKind } from '../../triage/group/identity/write-kind.js'
 
 interface RecordedFinding {
@@ -74,8 +77,10 @@ export function buildKnownCase(
 ) {
   const { case: whole, sighting, profile, isUpgrade, answers } = found
   const { oracle, kind, types, shows, format, limit, edge, effect } = sighting
-  // For mismatches of the kinds `type` and `value`, `shows` contains the names of types.
-  const hasShows = !flags.anyTypes || (kind !== 'type' && kind !== 'value')
+  // For mismatches of the kinds `type` and `value`, `shows` contains the names of types. A match
+  // without a statement has nothing else to recognize its mismatch by.
+  const hasShows =
+    !flags.anyTypes || sighting.skeleton === '' || (kind !== 'type' && kind !== 'value')
   const habit = buildSystematicMatch(sighting, found.hasRightRows)
   // Accepting "UUID is described as text" must not accept that for INTEGER.
   const isExact = kind === 'tag' || (kind === 'type' && !flags.anyTypes)
@@ -86,7 +91,7 @@ export function buildKnownCase(
     kinds: [kind],
     skeleton: sighting.skeleton,
     ...(!flags.anyTypes && { types }),
-    ...(hasShows && { shows }),
+    ...(hasShows && { shows: formatExactSymptom(sighting) }),
     ...(edge !== undefined && { edge }),
     ...(kind === 'value' && found.isMinimal && format && { format }),
     ...(limit !== undefined && { limit }),

@@ -112,6 +112,7 @@ export const findingClosed = z.object({
       skeleton: z.string(),
       types: listOf(z.string()),
       shows: z.string(),
+      code: z.string().optional(),
       format: z.enum(VALUE_FORMATS).optional(),
       limit: z.string().optional(),
       fault: z.string().optional(),

@@ -101,8 +101,9 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
-  const { skeleton, types, shows, format, limit, fault, change, uses, edge, effect } = sighting
-  return { skeleton, types, shows, format, limit, fault, change, uses, edge, effect }
+  const { skeleton, types, shows, code, format, limit, fault, change, uses, edge, effect } =
+    sighting
+  return { skeleton, types, shows, code, format, limit, fault, change, uses, edge, effect }
 }
 
 /**

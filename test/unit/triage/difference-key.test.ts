@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { buildKnownCase } from '../../../src/commands/known/known-case.js'
 import type { Evidence, History } from '../../../src/core/history.js'
+import type { MismatchCode } from '../../../src/core/mismatch-code.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
 import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
@@ -77,4 +79,54 @@ test('all oracles report a wrong SQLSTATE as one bug, separate from a wrong clas
     faultOf('the lost race for snapshot 7 has SQLSTATE XX000: drivers give up', 'XX000'),
     faultOf('catalog became parser', '0'),
   ]).toEqual(['SQLSTATE 0', 'SQLSTATE 0', 'SQLSTATE XX000', undefined])
+})
+
+/** Returns the key of a mismatch of concurrent clients, whose finding has no step. */
+function buildKeyWithoutStep(kind: 'value' | 'outcome', code: MismatchCode) {
+  const none = { ...historyOf('side', ROWS), records: [] }
+  const evidence = {
+    plan: { sessions: [], steps: [], features: [] },
+    reference: none,
+    subject: none,
+  }
+  const texts = { summary: 'session s1', reference: '1', subject: '2', ignored: [] }
+  const mismatch = {
+    kind: 'mismatch',
+    mismatch: kind,
+    code,
+    stepIndex: undefined,
+    ...texts,
+  } as const
+  return buildDifferenceKey('acknowledged-writes', mismatch, { evidence, types: new Map() })
+}
+
+test.each([
+  ['value', 'missing-result-set', 'wrong-value'],
+  ['value', 'missing-result-set', 'duplicate-counter-value'],
+  ['value', 'wrong-value', 'duplicate-counter-value'],
+  ['outcome', 'unexpected-error', 'missing-error'],
+] as const)(
+  'among concurrent clients, a known %s "%s" does not cover "%s"',
+  (kind, code, other) => {
+    const sighting = buildKeyWithoutStep(kind, code)
+    const found = {
+      case: accepted('kind=value skeleton="SELECT INTEGER"').case,
+      sighting,
+      stepIndex: undefined,
+    }
+    for (const anyTypes of [false, true]) {
+      const { match } = buildKnownCase(
+        { ...found, answers: [], profile: 'generic', isUpgrade: false },
+        { issue: '#7', reason: 'a test', applies: [] },
+        { anyTypes },
+      ).header.known
+      expect(coversDifference(match, sighting)).toBe(true)
+      expect(coversDifference(match, buildKeyWithoutStep(kind, other))).toBe(false)
+    }
+  },
+)
+
+test('an entry that an earlier version wrote for concurrent clients still matches', () => {
+  const { known } = accepted('kind=value skeleton="" types="" shows="another value"')
+  expect(coversDifference(known.match, buildKeyWithoutStep('value', 'wrong-value'))).toBe(true)
 })

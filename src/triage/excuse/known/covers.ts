@@ -2,7 +2,7 @@ import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
 import { toStoredOracleName } from '../../../core/compat/oracles.js'
 import { generalizeSymptom } from '../../../core/compat/symptoms.js'
 import type { KnownMatch } from '../../../core/known.js'
-import type { DifferenceKey } from '../../group/identity/difference-key.js'
+import { type DifferenceKey, formatExactSymptom } from '../../group/identity/difference-key.js'
 
 /** Also accepts the long texts that earlier versions truncated in the middle of a word. */
 function isSameChange(accepted: string, seen = ''): boolean {
@@ -25,7 +25,7 @@ function isSameSkeleton(accepted: string, seen: string): boolean {
 
 function isSameSymptom(accepted: string, key: DifferenceKey): boolean {
   const { shows, formerShows } = key
-  return accepted === shows || accepted === formerShows || accepted === generalizeSymptom(key)
+  return [shows, formerShows, formatExactSymptom(key), generalizeSymptom(key)].includes(accepted)
 }
 
 export function coversDifference(match: KnownMatch, key: DifferenceKey): boolean {

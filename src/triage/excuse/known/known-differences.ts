@@ -222,6 +222,6 @@ function coversEveryResult({ known: { match } }: KnownCase): boolean {
 
 function serializeKey(key: DifferenceKey): string {
   const { oracle, kind, skeleton: shape, types, shows, format, limit, missing } = key
-  const rest = [key.edge, key.effect, key.suspects]
+  const rest = [key.edge, key.effect, key.suspects, key.code]
   return JSON.stringify([oracle, kind, shape, types, shows, format, limit, missing, ...rest])
 }

@@ -42,6 +42,11 @@ export interface DifferenceKey {
    * equals `shows`.
    */
   readonly formerShows?: string
+  /**
+   * The code of a wrong value or outcome that has no step, as among concurrent clients. Without a
+   * step, `shows` is the same for all of an oracle's checks.
+   */
+  readonly code?: string
   /** The size at which rows or text were truncated, if they were (see size-limit.ts). */
   readonly limit?: string
   /** The underlying bug, if several symptoms share one. */
@@ -95,6 +100,7 @@ export function buildDifferenceKey(
       mismatch.stepIndex === undefined ? [] : listInvolvedTypes({ mismatch: blamed, evidence }),
     shows,
     ...(formerShows !== shows && { formerShows }),
+    ...(isOnlyKnownByCode(mismatch) && { code: mismatch.code }),
     ...(limit !== undefined && { limit }),
     ...(fault !== undefined && { fault }),
     ...(format !== undefined && { format }),
@@ -106,6 +112,15 @@ export function buildDifferenceKey(
       ? { uses: usesOf(formatStoredSides(mismatch, evidence).join('\n')) }
       : { change: describeVersionChange(mismatch, evidence), uses: usesOf(text) }),
   }
+}
+
+function isOnlyKnownByCode({ mismatch: kind, stepIndex, code }: Mismatch): boolean {
+  return stepIndex === undefined && code !== undefined && (kind === 'value' || kind === 'outcome')
+}
+
+/** Returns the most specific `shows` that matches a key, such as `another value (missing-result-set)`. */
+export function formatExactSymptom({ shows, code }: DifferenceKey): string {
+  return code === undefined ? shows : `${shows} (${code})`
 }
 
 const MISSING =
