@@ -11,7 +11,13 @@ interface StoredCommand {
   readonly flags: readonly string[]
 }
 
-const COMMANDS: readonly StoredCommand[] = ['ba236bae', '2a03b633', '92daff5d', 'f1677c2d']
+const COMMANDS: readonly StoredCommand[] = [
+  'ba236bae',
+  '2a03b633',
+  '92daff5d',
+  'f1677c2d',
+  '5caffb6f',
+]
   .flatMap((commit) => storedText(`${commit}/commands.ndjson`).trimEnd().split('\n'))
   .filter((line, at, lines) => lines.indexOf(line) === at)
   .map((line) => JSON.parse(line))

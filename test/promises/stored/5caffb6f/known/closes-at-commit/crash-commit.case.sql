@@ -1,0 +1,18 @@
+-- goldeneye case 1
+-- finding: GE-4179b5e6   oracle: differential   kind: crash
+-- @repeat 149
+-- known: https://example.org/closes-at-commit
+-- reason: the mutant closes-at-commit
+-- applies: profile=lab
+-- match: oracle=differential kind=crash skeleton="COMMIT" types="" shows="unknown connection-lost where done was right"
+-- answers: c106bc0558b3
+-- @session a
+SET VARIABLE x = 7;
+CREATE TEMP TABLE kept (n INTEGER);
+CREATE TABLE "${schema}".ducklake_snapshot (snapshot_id BIGINT PRIMARY KEY, snapshot_time TIMESTAMPTZ, schema_version BIGINT, next_catalog_id BIGINT, next_file_id BIGINT);
+BEGIN;
+INSERT INTO "${schema}".ducklake_snapshot VALUES (0, TIMESTAMPTZ '2026-01-01 00:00:00+00', 0, 1, 0);
+COMMIT;
+BEGIN;
+INSERT INTO "${schema}".ducklake_snapshot VALUES (1, TIMESTAMPTZ '2026-01-01 00:00:01+00', 0, 1, 0);
+COMMIT;

@@ -1,0 +1,44 @@
+-- goldeneye case 1
+-- finding: GE-68e789b4   oracle: no-stall   kind: stall
+-- @repeat 3
+-- known: https://example.org/handshake-waits
+-- reason: the mutant handshake-waits
+-- applies: profile=lab
+-- match: oracle=no-stall kind=stall skeleton="" types="" shows="connect stalls"
+-- @session home
+-- @session clock_calm
+-- @session calm1
+-- @session clock
+-- @session w1
+-- @session w2
+-- @session w3
+-- @session w4
+-- @session w5
+-- @session w6
+-- @session w7
+-- @session w8
+-- @session w9
+-- @session w10
+-- @session w11
+-- @session w12
+-- @session s
+-- @session home
+CREATE TABLE ${schema}.home (i INTEGER);
+-- @close home
+-- @client clock_calm storm-clock {"sessions":1,"timeMs":60000}
+-- @client calm1 storm-session {"number":501,"cycles":4,"patient":true}
+-- @close home
+-- @client clock storm-clock {"sessions":1,"timeMs":2500}
+-- @client w1 storm-writer {"number":1,"commits":100000,"pauseMs":0}
+-- @client w2 storm-writer {"number":2,"commits":100000,"pauseMs":0}
+-- @client w3 storm-writer {"number":3,"commits":100000,"pauseMs":0}
+-- @client w4 storm-writer {"number":4,"commits":100000,"pauseMs":0}
+-- @client w5 storm-writer {"number":5,"commits":100000,"pauseMs":0}
+-- @client w6 storm-writer {"number":6,"commits":100000,"pauseMs":0}
+-- @client w7 storm-writer {"number":7,"commits":100000,"pauseMs":0}
+-- @client w8 storm-writer {"number":8,"commits":100000,"pauseMs":0}
+-- @client w9 storm-writer {"number":9,"commits":100000,"pauseMs":0}
+-- @client w10 storm-writer {"number":10,"commits":100000,"pauseMs":0}
+-- @client w11 storm-writer {"number":11,"commits":100000,"pauseMs":0}
+-- @client w12 storm-writer {"number":12,"commits":100000,"pauseMs":0}
+-- @client s storm-session {"number":1,"cycles":1,"startMs":500}

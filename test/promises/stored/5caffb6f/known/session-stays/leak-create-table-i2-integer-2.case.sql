@@ -1,0 +1,79 @@
+-- goldeneye case 1
+-- finding: GE-91fd1f11   oracle: leaks   kind: leak
+-- @repeat 3
+-- known: https://example.org/session-stays
+-- reason: the mutant session-stays
+-- applies: profile=lab
+-- match: oracle=leaks kind=leak skeleton="" types="" shows="open files and connections of its processes grow each time that sessions come and leave"
+-- @session home
+-- @session clock_g0
+-- @session g0
+-- @session clock_r1_
+-- @session r1_1
+-- @session r1_2
+-- @session r1_3
+-- @session r1_4
+-- @session clock_g1
+-- @session g1
+-- @session clock_r2_
+-- @session r2_1
+-- @session r2_2
+-- @session r2_3
+-- @session r2_4
+-- @session clock_g2
+-- @session g2
+-- @session clock_r3_
+-- @session r3_1
+-- @session r3_2
+-- @session r3_3
+-- @session r3_4
+-- @session clock_g3
+-- @session g3
+-- @session clock_r4_
+-- @session r4_1
+-- @session r4_2
+-- @session r4_3
+-- @session r4_4
+-- @session clock_g4
+-- @session g4
+-- @session home
+CREATE TABLE ${schema}.home (i INTEGER);
+-- @close home
+-- @client clock_g0 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g0 storm-gauge {}
+-- @close home
+-- @client clock_r1_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r1_1 storm-session {"number":1500}
+-- @client r1_2 storm-session {"number":1501}
+-- @client r1_3 storm-session {"number":1502}
+-- @client r1_4 storm-session {"number":1503}
+-- @close home
+-- @client clock_g1 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g1 storm-gauge {}
+-- @close home
+-- @client clock_r2_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r2_1 storm-session {"number":2000}
+-- @client r2_2 storm-session {"number":2001}
+-- @client r2_3 storm-session {"number":2002}
+-- @client r2_4 storm-session {"number":2003}
+-- @close home
+-- @client clock_g2 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g2 storm-gauge {}
+-- @close home
+-- @client clock_r3_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r3_1 storm-session {"number":2500}
+-- @client r3_2 storm-session {"number":2501}
+-- @client r3_3 storm-session {"number":2502}
+-- @client r3_4 storm-session {"number":2503}
+-- @close home
+-- @client clock_g3 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g3 storm-gauge {}
+-- @close home
+-- @client clock_r4_ storm-clock {"sessions":4,"timeMs":60000}
+-- @client r4_1 storm-session {"number":3000}
+-- @client r4_2 storm-session {"number":3001}
+-- @client r4_3 storm-session {"number":3002}
+-- @client r4_4 storm-session {"number":3003}
+-- @close home
+-- @client clock_g4 storm-clock {"sessions":1,"timeMs":60000}
+-- @client g4 storm-gauge {}

@@ -1,0 +1,5 @@
+-- goldeneye case 1
+-- @session a
+CREATE TABLE t (k INTEGER, made TIMESTAMPTZ);
+INSERT INTO t VALUES (1, now());
+SELECT * FROM t ORDER BY 1 DESC NULLS LAST LIMIT 1000;
