@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import { groupBy } from '../src/core/group-by.js'
 import { EVENTS_FILE } from '../src/report/event-log.js'
 import { readEvents } from '../src/report/read-events.js'
 import { createManagedFolder } from '../src/targets/processes/managed-folder.js'
@@ -33,7 +32,7 @@ try {
   const cases = events.filter((event) => event.type === 'case-finished')
   console.log('| Workload | Cases | Statements |\n|---|---|---|')
   for (const [workload, own] of new Map([
-    ...groupBy(cases, (one) => one.workload),
+    ...Map.groupBy(cases, (one) => one.workload),
     ['all', cases],
   ])) {
     const statements = own.reduce((total, one) => total + one.statements, 0)

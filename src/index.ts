@@ -223,9 +223,6 @@ export {
   /** @deprecated Internal to goldeneye. */ unreachable,
 } from './core/errors.js'
 export {
-  /** @deprecated Internal to goldeneye. */ groupBy,
-} from './core/group-by.js'
-export {
   /** @deprecated Internal to goldeneye. */ type Concurrent,
   /** @deprecated Internal to goldeneye. */ hasAnswer,
   /** @deprecated Internal to goldeneye. */ statusBefore,

@@ -39,6 +39,7 @@ const RESTRICTED_PACKAGES: Readonly<Record<string, readonly string[]>> = {
   pg: ['src/targets/postgres-protocol', 'src/values/postgres', 'bench', 'test'],
   '@duckdb/node-api': ['src/targets/duckdb', 'src/lab', 'bench', 'test'],
   'fast-check': ['src/generate', 'src/core', 'workloads', 'test'],
+  'pure-rand': ['src/generate'],
   kysely: ['src/generate', 'workloads', 'test'],
   pino: ['src/runner', 'test'],
   commander: ['src/cli', 'bench', 'test'],
@@ -274,6 +275,11 @@ test('only triage/excuse/ writes excuses, and the other stages cannot reach the 
       /\/(?:both-sides\/ledger|excuse\/(?:excuses|conclusions|open-mismatches))\.js$/.test(to),
   )
   expect(reaching.map(({ file, to }) => `${file} imports ${to}`)).toEqual([])
+})
+
+test('every property is awaited or returned, or its test would pass without it', () => {
+  const floating = /(?<!(?:await|return|=>|expect\()\s*)\bfc\.assert\(/
+  expect(sources('test').filter((file) => floating.test(textOf(file)))).toEqual([])
 })
 
 test('only buildNote builds a note', () => {

@@ -1,5 +1,4 @@
 import { join } from 'node:path'
-import { groupBy } from '../../src/core/group-by.js'
 import { type Dice, diceOf } from '../../src/generate/dice.js'
 import { caseSeed } from '../../src/generate/seed.js'
 import {
@@ -273,7 +272,7 @@ async function drawAttack(
   const able = statements.filter((at) =>
     canSabotage(kind, target.statements[at]?.sql ?? '', honest.results[at]),
   )
-  const steps = [...groupBy(able, (at) => target.statements[at]?.stepIndex).values()]
+  const steps = [...Map.groupBy(able, (at) => target.statements[at]?.stepIndex).values()]
   for (let draw = 0; draw < DRAWS_MAX && steps.length > 0; draw += 1) {
     const at = dice.pick(dice.pick(steps))
     const sabotage = { kind, at, salt: dice.below(2 ** 31), honest: honest.results[at] }

@@ -1,5 +1,4 @@
 import { clipLine } from '../../src/core/clip.js'
-import { groupBy } from '../../src/core/group-by.js'
 import { percent } from '../parts/figures.js'
 import type { Outcome } from './attacks.js'
 import { isMiss, RESULTS } from './classify.js'
@@ -42,7 +41,7 @@ export function formatMeasurement(measurement: Measurement): string {
     ),
   )
   const rows = groupings.flatMap((name) =>
-    [...groupBy(outcomes, name)].toSorted(([a], [b]) => a.localeCompare(b)).map(formatRow),
+    [...Map.groupBy(outcomes, name)].toSorted(([a], [b]) => a.localeCompare(b)).map(formatRow),
   )
   return [
     ...outcomes
@@ -75,7 +74,7 @@ function formatRow([name, group]: readonly [string, readonly Outcome[]]): string
 
 export function formatScripted(outcomes: readonly ScriptedOutcome[]): string {
   const missed = outcomes.filter(({ exitCode }) => exitCode !== 1)
-  const rows = [['All', outcomes] as const, ...groupBy(outcomes, ({ group }) => group)].map(
+  const rows = [['All', outcomes] as const, ...Map.groupBy(outcomes, ({ group }) => group)].map(
     ([group, some]) =>
       `| ${group} | ${some.length} | ${some.filter((one) => !missed.includes(one)).length} |`,
   )

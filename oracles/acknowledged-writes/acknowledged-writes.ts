@@ -120,7 +120,7 @@ function buildConsistencyRules(
   for (const { session, request } of concurrent && hasLaggingWriters(concurrent, profile)
     ? writes
     : [])
-    nodes.set(session, (nodes.get(session) ?? new Set<string | undefined>()).add(request.node))
+    nodes.getOrInsert(session, new Set()).add(request.node)
   const elsewhere = concurrent?.plan.sessions.filter(({ node }) => node === 'reader') ?? []
   const lagging = new Set(reads === 'local' ? elsewhere.map(({ name }) => name) : [])
   return {

@@ -63,8 +63,7 @@ export function buildSessionStates(writes: readonly AnsweredWrite[]): {
   const owners = new Map<string, string>()
   for (const write of writes) {
     const { session, expected } = write
-    const builder = builders.get(session) ?? new StatesBuilder()
-    builders.set(session, builder)
+    const builder = builders.getOrInsertComputed(session, () => new StatesBuilder())
     if (expected.kind !== 'changes') continue
     for (const { key } of expected.rows) owners.set(key, session)
     builder.add(write, expected.rows)

@@ -6,7 +6,6 @@ import {
   type Described,
   defineOracle,
   distinctAnomalies,
-  groupBy,
   isSuccess,
   type Mismatch,
   SENT_BY_POOL,
@@ -67,7 +66,7 @@ function listOf({ session, outcomes }: AskedStatement): readonly [string, Set<st
  */
 function findPoolRace(events: readonly ClientEvent[]): Mismatch | undefined {
   const pooled = askedIn(events).filter(({ about }) => about === SENT_BY_POOL)
-  for (const [sql, same] of groupBy(pooled, ({ statement }) => statement.sql)) {
+  for (const [sql, same] of Map.groupBy(pooled, ({ statement }) => statement.sql)) {
     const outcomes = same.flatMap((one) => one.outcomes)
     const described = {
       code: 'pooled-statements-race',

@@ -102,8 +102,10 @@ function parseSnapshotVersions({ check, outcome }: CheckRecord): ReadonlyMap<str
   const versions = new Map<string, Version>()
   if (check.label !== 'versions' || outcome?.kind !== 'rows') return versions
   for (const [kind, snapshot, detail] of outcome.rows) {
-    const version = versions.get(snapshot ?? '') ?? { counters: undefined, tables: new Map() }
-    versions.set(snapshot ?? '', version)
+    const version = versions.getOrInsertComputed(snapshot ?? '', () => ({
+      counters: undefined,
+      tables: new Map(),
+    }))
     if (kind === 'counters') version.counters = detail ?? ''
     else {
       const [, id = '', rows = '', name = ''] = /^(\S+) (\S+) (.*)$/s.exec(detail ?? '') ?? []

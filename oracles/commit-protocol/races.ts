@@ -20,7 +20,7 @@ function groupBySnapshot(
   const groups = new Map<string, CommitAttempt[]>()
   for (const attempt of attempts) {
     const key = `${attempt.catalog} ${attempt.id}`
-    groups.set(key, [...(groups.get(key) ?? []), attempt])
+    groups.getOrInsert(key, []).push(attempt)
   }
   return [...groups.values()]
 }

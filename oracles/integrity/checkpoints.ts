@@ -2,7 +2,6 @@ import {
   changesSchema,
   type Ddl,
   endsTransaction,
-  groupBy,
   listDdl,
   listStatementKinds,
   type Plan,
@@ -45,7 +44,7 @@ export function listCheckpoints(plan: Plan): readonly Checkpoint[] {
       return point ? [{ ...point, tables: listChangedTables(ddl) }] : []
     })
   })
-  const inner = [...groupBy(wanted, ({ after }) => after).values()]
+  const inner = [...Map.groupBy(wanted, ({ after }) => after).values()]
     .flatMap(mergeCheckpoints)
     .filter(({ after }) => after !== last?.after)
   return [...sampleEvenly(inner, INNER_CHECKPOINTS_MAX), ...(last ? [last] : [])]

@@ -1,10 +1,4 @@
-import {
-  distinctBy,
-  groupBy,
-  type Plan,
-  questionText,
-  volatileCall,
-} from '../../src/building-blocks.js'
+import { distinctBy, type Plan, questionText, volatileCall } from '../../src/building-blocks.js'
 import { type Constraint, hasCollations } from './catalog.js'
 
 export const ORACLE = 'constraints'
@@ -24,7 +18,7 @@ export function isVolatile({ kind, terms }: Constraint): boolean {
 export function buildTableQueries(plan: Plan, all: readonly Constraint[]): readonly TableQuery[] {
   const isCollated = hasCollations(plan)
   const stable = all.filter((one) => !isVolatile(one))
-  return [...groupBy(stable, ({ table }) => table)].map(([table, listed]) => {
+  return [...Map.groupBy(stable, ({ table }) => table)].map(([table, listed]) => {
     const merged = mergeNotNull(isCollated ? listed.map(compareBytes) : listed)
     const constraints = distinctBy(merged, countViolations)
     const parts = constraints.map((one, at) => `SELECT ${at} AS id, ${countViolations(one)}`)

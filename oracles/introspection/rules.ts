@@ -1,7 +1,6 @@
 import {
   CONNECTION_QUERIES,
   CONNECTION_SETTINGS,
-  groupBy,
   INFORMATION_SCHEMA_FILTERS,
   type Index,
   PG_CATALOG_FILTERS,
@@ -138,7 +137,7 @@ function pluck(rows: readonly Row[], position: number): readonly string[] {
 }
 
 function groupRows(rows: readonly Row[], position: number): readonly (readonly Row[])[] {
-  return [...groupBy(rows, (row) => readText(row[position])).values()]
+  return [...Map.groupBy(rows, (row) => readText(row[position])).values()]
 }
 
 function compareList(kind: Relation['kind'], relations: Relations, listed: readonly string[]) {

@@ -201,7 +201,7 @@ export class Contents {
     this.views[key] = value
     if (this.isList[key]) {
       const end = this.ends[key] ?? 2 * key
-      if (!this.isSeen[value]) this.unseen.set(end, [...(this.unseen.get(end) ?? []), value])
+      if (!this.isSeen[value]) this.unseen.getOrInsert(end, []).push(value)
     } else if (before !== undefined) {
       const other = this.next[before]
       if (other === undefined) this.next[before] = value

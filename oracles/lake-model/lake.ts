@@ -83,9 +83,10 @@ export class Lake {
   }
 
   session(name: string): Session {
-    const session = this.sessions.get(name) ?? { status: 'idle', variables: new Map() }
-    this.sessions.set(name, session)
-    return session
+    return this.sessions.getOrInsertComputed(name, () => ({
+      status: 'idle',
+      variables: new Map(),
+    }))
   }
 
   closeSession(name: string): void {

@@ -37,7 +37,7 @@ function collectResourceLevels(
   for (const event of events) {
     if (event.kind !== 'note' || event.note.kind !== 'level') continue
     const { what, ...level } = event.note
-    levels.set(what, [...(levels.get(what) ?? []), level])
+    levels.getOrInsert(what, []).push(level)
   }
   return levels
 }

@@ -72,8 +72,7 @@ async function computeGeneratedColumns(
   const places = [...rows].map(([number, row]) => {
     const cells = used.map((at) => row[at] ?? null)
     const key = JSON.stringify(cells)
-    const known = distinct.get(key) ?? { cells, at: distinct.size }
-    distinct.set(key, known)
+    const known = distinct.getOrInsert(key, { cells, at: distinct.size })
     return [number, known.at] as const
   })
   const given = buildValuesCte(

@@ -30,7 +30,7 @@ export function groupEquivalentStatements(evidence: Evidence): readonly Delivery
     const name = step.kind === 'statement' ? step.statement.same : undefined
     const sent =
       name === undefined ? undefined : getDeliveredStatement(evidence, evidence.subject, stepIndex)
-    if (name !== undefined && sent) names.set(name, [...(names.get(name) ?? []), sent])
+    if (name !== undefined && sent) names.getOrInsert(name, []).push(sent)
   }
   return [...names.values()].flatMap((all) => {
     const first = all.find(returnsFullResult) ?? all[0]

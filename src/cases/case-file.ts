@@ -95,7 +95,7 @@ function printClientLines({ clients = [] }: Plan): ReadonlyMap<number, readonly 
   const lines = new Map<number, string[]>()
   for (const { session, program, args, at } of clients) {
     const line = `-- @client ${printClient({ session, program, args })}`
-    lines.set(at, [...(lines.get(at) ?? []), line])
+    lines.getOrInsert(at, []).push(line)
   }
   return lines
 }

@@ -111,9 +111,7 @@ const RELATED = new WeakMap<Plan['steps'], ReadonlyMap<string, ReadonlySet<strin
 const NAMES = new WeakMap<Step, readonly string[]>()
 
 function getCachedRelatedObjects(plan: Plan): ReadonlyMap<string, ReadonlySet<string>> {
-  const related = RELATED.get(plan.steps) ?? mapRelatedObjects(plan)
-  RELATED.set(plan.steps, related)
-  return related
+  return RELATED.getOrInsertComputed(plan.steps, () => mapRelatedObjects(plan))
 }
 
 /** A column or keyword that shares an object's name only makes the oracle more cautious. */

@@ -1,6 +1,5 @@
 import { clipLine } from '../core/clip.js'
 import { buildGap, type Gap } from '../core/gap.js'
-import { groupBy } from '../core/group-by.js'
 import {
   type Evidence,
   type History,
@@ -62,7 +61,7 @@ function keepReadBy(
   { statePoints = [], tableReads = [] }: History,
   state: StateReport,
 ): StateReport {
-  const reads = groupBy(
+  const reads = Map.groupBy(
     tableReads.filter((one) => !one.skipped && !one.failed),
     ({ point }) => point,
   )
@@ -286,7 +285,9 @@ function listAlikeNodes(
 /** Keeps one key for each object. Those of the final state come first. */
 export function dropRepeatedKeys(keys: readonly string[]): readonly string[] {
   const all = new Set([...keys.filter((key) => parseKey(key).point === undefined), ...keys])
-  return [...groupBy([...all], (key) => parseKey(key).key).values()].flatMap(([key]) => key ?? [])
+  return [...Map.groupBy([...all], (key) => parseKey(key).key).values()].flatMap(
+    ([key]) => key ?? [],
+  )
 }
 
 /** Removes the excused columns from the rows, so that a finding shows only the rows that are wrong. */

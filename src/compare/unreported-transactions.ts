@@ -19,8 +19,7 @@ const unreported = new WeakMap<Evidence, ReadonlyMap<number, number>>()
  * the first step with this bug, if it explains the subject's status at the given step.
  */
 export function findUnreportedBegin(evidence: Evidence, stepIndex: number): number | undefined {
-  const steps = unreported.get(evidence) ?? mapUnreportedSteps(evidence)
-  unreported.set(evidence, steps)
+  const steps = unreported.getOrInsertComputed(evidence, () => mapUnreportedSteps(evidence))
   return steps.get(stepIndex)
 }
 

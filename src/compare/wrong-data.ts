@@ -1,5 +1,4 @@
 import type { CombinationLabel } from '../core/combination.js'
-import { groupBy } from '../core/group-by.js'
 import type { Evidence } from '../core/history.js'
 import { LOCATION } from '../core/mismatch-location.js'
 import { listCombinations } from '../core/plan.js'
@@ -36,7 +35,7 @@ export function listWrongData(evidence: Evidence, kind: StateDifference['kind'])
   const differences =
     kind === 'nodes' ? compareNodes(evidence) : [compareWithReference(evidence) ?? []].flat()
   const pieces = differences.flatMap((difference) => splitDifference(difference, labels))
-  const parts = groupBy(pieces, ({ owner, key }) => owner ?? getObjectName(key))
+  const parts = Map.groupBy(pieces, ({ owner, key }) => owner ?? getObjectName(key))
   return [...parts.values()].slice(0, PARTS_MAX).map((same) => {
     const { owner, key, difference } = same[0] as Piece
     const keys = same.filter((one) => one.difference.right.node === difference.right.node)

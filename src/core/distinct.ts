@@ -1,9 +1,8 @@
-import { groupBy } from './group-by.js'
 import type { Mismatch } from './verdict.js'
 
 /** Keeps the first item with each key, in the given order. */
 export function distinctBy<T>(all: readonly T[], keyOf: (one: T) => string): readonly T[] {
-  return [...groupBy(all, keyOf).values()].flatMap((group) => group.slice(0, 1))
+  return [...Map.groupBy(all, keyOf).values()].flatMap((group) => group.slice(0, 1))
 }
 
 /**

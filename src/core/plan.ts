@@ -174,8 +174,7 @@ export function listCombinations(plan: Plan): ReadonlyMap<CombinationLabel, read
   for (const at of plan.steps.keys()) {
     const label = statementAt(plan, at)?.combination
     if (!label) continue
-    const entry = byNumber.get(label.number) ?? [label, []]
-    byNumber.set(label.number, entry)
+    const entry = byNumber.getOrInsertComputed(label.number, () => [label, []])
     entry[1].push(at)
   }
   return new Map(byNumber.values())

@@ -11,11 +11,7 @@ export function isOrdinaryWord(secret: string): boolean {
 
 /** A regular expression for a literal text that is not part of a longer word. */
 export function wholeWordPattern(text: string): string {
-  return `(?<![\\p{L}\\p{N}_])${escapeForRegExp(text)}(?![\\p{L}\\p{N}_])`
-}
-
-export function escapeForRegExp(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')
+  return `(?<![\\p{L}\\p{N}_])${RegExp.escape(text)}(?![\\p{L}\\p{N}_])`
 }
 
 /**

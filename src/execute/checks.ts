@@ -1,5 +1,4 @@
 import type { Check, CheckRecord } from '../core/check.js'
-import { groupBy } from '../core/group-by.js'
 import type { Limits } from '../core/target.js'
 import type { DialectSession, PostgresEmulation } from './dialect-session.js'
 
@@ -20,7 +19,7 @@ export class Checks {
     checks: readonly Check[],
     private readonly how: PostgresEmulation & { readonly limits: Limits },
   ) {
-    this.byStep = groupBy(checks, ({ after }) => after)
+    this.byStep = Map.groupBy(checks, ({ after }) => after)
   }
 
   /** Announces the checks after a step. Returns whether more statements may be announced. */
@@ -45,7 +44,7 @@ export class Checks {
   }
 
   private groupBySession(stepIndex: number): ReadonlyMap<string, readonly Check[]> {
-    return groupBy(this.byStep.get(stepIndex) ?? [], ({ session }) => session)
+    return Map.groupBy(this.byStep.get(stepIndex) ?? [], ({ session }) => session)
   }
 
   private async askIn(

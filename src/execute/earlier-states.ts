@@ -1,5 +1,4 @@
 import type { GapReason } from '../core/gap.js'
-import { groupBy } from '../core/group-by.js'
 import type { History, RequiredRead, TableRead } from '../core/history.js'
 import { CASE_SCHEMA, listReplicas } from '../core/replicas.js'
 import {
@@ -54,7 +53,7 @@ export class EarlierStates {
     private readonly options: StateOptions,
     private readonly reads: EarlierReads,
   ) {
-    this.due = groupBy(
+    this.due = Map.groupBy(
       reads.tables.filter(({ isImpossible }) => !isImpossible),
       ({ point }) => point,
     )
@@ -147,7 +146,7 @@ export class EarlierStates {
     const { expected } = this.options
     const first = expected === 'unknown' ? undefined : expected?.[0]
     if (first?.kind !== 'state') return expected
-    this.expectedByPoint ??= groupBy([...first.objects], ([key]) => parseKey(key).point)
+    this.expectedByPoint ??= Map.groupBy([...first.objects], ([key]) => parseKey(key).point)
     const own = this.expectedByPoint.get(point) ?? []
     return [{ ...first, objects: new Map(own.map(([key, value]) => [parseKey(key).key, value])) }]
   }

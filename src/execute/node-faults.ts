@@ -173,8 +173,7 @@ export class NodeFaults {
     this.hasAnyOfNode = true
     if (action === 'upgrade') this.upgraded.add(node)
     this.isUpgrading ||= action === 'upgrade'
-    const undone = this.toUndo.get(node) ?? new Set()
-    this.toUndo.set(node, undone)
+    const undone = this.toUndo.getOrInsertComputed(node, () => new Set())
     const wasDue = undone.delete(action)
     // Record the undo first, because a failed action may still have had a partial effect.
     const undo = findUndo(action)

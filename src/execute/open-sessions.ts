@@ -93,8 +93,7 @@ export class OpenSessions {
 
   /** Records a reply, to track the state that a session would lose with its connection. */
   answered(name: string, statement: Statement, reply: Reply): void {
-    const state = this.states.get(name) ?? new SessionState()
-    this.states.set(name, state)
+    const state = this.states.getOrInsertComputed(name, () => new SessionState())
     state.answered(statement, reply)
     this.recordWrites(name, statement, reply)
   }

@@ -28,9 +28,7 @@ export function maskOtherNames(reply: Reply, plan: Plan): Reply {
     const lower = word.toLowerCase()
     // PostgreSQL appends a number to a generated name that is already taken.
     if (CODE.test(lower) || known.has(lower) || /^[pf]key\d+$/.test(lower)) return word
-    const mask = masks.get(word) ?? `other${masks.size + 1}`
-    masks.set(word, mask)
-    return mask
+    return masks.getOrInsertComputed(word, () => `other${masks.size + 1}`)
   }
   const mask = (outcome: Outcome): Outcome => {
     // DuckDB suggests similar table names after the first line.

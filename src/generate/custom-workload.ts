@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { UsageError } from '../core/errors.js'
 import type { Plan, Step } from '../core/plan.js'
 import { CAPABILITIES, CLIENT_CAPABILITIES } from '../core/profile.js'
@@ -55,7 +55,7 @@ class GuardedArbitrary extends fc.Arbitrary<Plan> {
     return this.plans.canShrinkWithoutContext(value)
   }
 
-  override shrink(value: Plan, context: unknown): fc.Stream<fc.Value<Plan>> {
+  override shrink(value: Plan, context: unknown): IteratorObject<fc.Value<Plan>> {
     return this.plans.shrink(value, context)
   }
 }

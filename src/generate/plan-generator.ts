@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Plan } from '../core/plan.js'
 import { type Dice, diceOf } from './dice.js'
 

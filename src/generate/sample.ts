@@ -1,4 +1,5 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
 import { hasFaultSteps } from '../core/fault-step.js'
 import type { Plan } from '../core/plan.js'
 import type { CaseTurn, Workload, WorkloadContext } from '../core/workload.js'
@@ -77,14 +78,11 @@ function vary(plan: Plan, { caseSeed, ...how }: CaseToVary): Plan {
   return varyPlan(plan, { ...how, chooser: chooseAtRandom(dice) })
 }
 
+/** Draws the first value of `fc.sample`, which is asynchronous. */
 function drawPlan(plans: fc.Arbitrary<Plan>, caseSeed: bigint): Plan {
-  const [plan] = fc.sample(plans, {
-    seed: foldSeed(caseSeed),
-    numRuns: 1,
-    randomType: 'xoroshiro128plus',
-    unbiased: true,
-  })
-  return plan as Plan
+  const random = xoroshiro128plus(foldSeed(caseSeed))
+  random.jump()
+  return plans.generate(new fc.Random(random), undefined).value
 }
 
 function foldSeed(caseSeed: bigint): number {
@@ -93,9 +91,7 @@ function foldSeed(caseSeed: bigint): number {
 
 /** Keeps one arbitrary for each workload and context, because building it takes longer than drawing a plan from it. */
 function getCachedArbitrary(workload: Workload, context: WorkloadContext): fc.Arbitrary<Plan> {
-  const known = arbitraries.get(context) ?? new Map<Workload, fc.Arbitrary<Plan>>()
-  arbitraries.set(context, known)
-  const arbitrary = known.get(workload) ?? workload.plan(context)
-  known.set(workload, arbitrary)
-  return arbitrary
+  return arbitraries
+    .getOrInsertComputed(context, () => new Map())
+    .getOrInsertComputed(workload, () => workload.plan(context))
 }

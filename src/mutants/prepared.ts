@@ -93,11 +93,12 @@ export const PREPARED = {
         const { portal, tag = '' } = result
         // An unnamed statement is parsed again each time, so it cannot cache a result.
         if (!portal?.statement.name || !/^(?:SELECT|$)/.test(tag)) return result
-        const known = answers.get(portal.statement) ?? new Map<string, StatementResult>()
-        answers.set(portal.statement, known)
+        const known = answers.getOrInsertComputed(
+          portal.statement,
+          () => new Map<string, StatementResult>(),
+        )
         const asked = JSON.stringify([portal.pages, portal.formats, portal.parameters])
-        const first = known.get(asked) ?? result
-        known.set(asked, first)
+        const first = known.getOrInsert(asked, result)
         return { ...result, rows: first.rows, tag: first.tag }
       }
     },

@@ -40,8 +40,7 @@ function defineSharedCacheMutant(summary: string, cached: RegExp): ProxyMutant {
     return () => (result) => {
       if (!isRead(result.sql)) cache.clear()
       if (!isRead(result.sql) || !cached.test(result.sql)) return result
-      const rows = cache.get(result.sql) ?? result.rows
-      cache.set(result.sql, rows)
+      const rows = cache.getOrInsert(result.sql, result.rows)
       return replaceResultRows(result, rows)
     }
   })

@@ -1,4 +1,3 @@
-import { groupBy } from '../core/group-by.js'
 import type { CountedReason, EventOf } from './events.js'
 import { countWaits, type WaitedGroup } from './waited.js'
 
@@ -54,7 +53,7 @@ export function buildCaseTables(
   const cut = waited.filter((group) => !cases.some(isOf(group)))
   return {
     totals: { ...countStatements(cases), features: collectNewFeatures(cases).length },
-    workloads: [...groupBy(cases, (event) => event.workload)].map(([workload, group]) => ({
+    workloads: [...Map.groupBy(cases, (event) => event.workload)].map(([workload, group]) => ({
       workload,
       ...countStatements(group),
       features: collectNewFeatures(group),
@@ -81,7 +80,7 @@ export function mergeReasons(
   alike = (because: string) => because,
 ): readonly CountedReason[] {
   return [
-    ...groupBy(reasons, ({ what, because, reason }) =>
+    ...Map.groupBy(reasons, ({ what, because, reason }) =>
       JSON.stringify([what, alike(because), reason]),
     ).values(),
   ]

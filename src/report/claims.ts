@@ -1,5 +1,4 @@
 import type { GapExtent, GapReason } from '../core/gap.js'
-import { groupBy } from '../core/group-by.js'
 import { sumBy } from './case-tables.js'
 import type { Claim, CountedReason } from './events.js'
 import { formatCount, pluralize } from './numbers.js'
@@ -35,7 +34,7 @@ function isTested({ asked, verified, shareMin = 0 }: Claim): boolean {
 
 /** Adds up claims with the same `what`, and keeps the last explanation. */
 export function mergeClaims(claims: readonly Claim[]): readonly Claim[] {
-  return [...groupBy(claims, ({ what }) => what).values()].map((same) => ({
+  return [...Map.groupBy(claims, ({ what }) => what).values()].map((same) => ({
     ...(same.findLast(({ because }) => because !== undefined) ?? (same[0] as Claim)),
     asked: sumBy(same, ({ asked }) => asked),
     verified: sumBy(same, ({ verified }) => verified),

@@ -1,4 +1,3 @@
-import { groupBy } from '../core/group-by.js'
 import { UNDONE_BY } from '../core/node-control.js'
 import { createLookupTable } from '../core/word-table.js'
 import { sumBy } from './case-tables.js'
@@ -67,7 +66,7 @@ export function formatFaultSteps(
   steps: NonNullable<EventOf<'case-finished'>['faultSteps']>,
 ): readonly string[] {
   const shown = steps.filter(({ versions, damage, because }) => (versions ?? damage) && !because)
-  const groups = groupBy(shown, (step) => {
+  const groups = Map.groupBy(shown, (step) => {
     const reaction = step.isRefused ? ' and refused to serve' : ' and served clients'
     return formatFault({ ...step, isRefused: false }) + (step.damage ? reaction : '')
   })
@@ -137,7 +136,7 @@ function formatDisruptions(one: CaseFaults): string {
   const nodes = faults.filter((fault) => disruptsNode({ ...fault, because: undefined }))
   const harm = nodes.length > 0 ? nodes : faults.filter(({ action }) => action !== 'repair')
   return [
-    ...groupBy(harm, (fault) =>
+    ...Map.groupBy(harm, (fault) =>
       disruptsNode(fault) ? fault.action + formatVersions(fault.versions) : formatFault(fault),
     ).values(),
   ]

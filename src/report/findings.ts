@@ -2,7 +2,6 @@ import { isServerLost } from '../core/compat/findings.js'
 import { translateNotSent } from '../core/compat/outcomes.js'
 import { upgradeSymptom } from '../core/compat/upgrade.js'
 import { translateExpected } from '../core/compat/wording.js'
-import { groupBy } from '../core/group-by.js'
 import { isUnspecificChange } from '../core/symptom.js'
 import { formatValueSymptom, type ValueSymptom } from '../core/value-format.js'
 import { isSingleValueSelect, type StatementForm } from '../sql/one-value.js'
@@ -168,7 +167,7 @@ export function groupFindings(events: readonly RunEvent[]) {
 
 /** Among findings of equal harm, the confirmed ones come first, then short cases, then the groups that occur most often. */
 function sortByHarm(findings: readonly FindingSummary[]): readonly FindingSummary[] {
-  const groups = groupBy(findings, ({ id, cause }) => cause ?? id)
+  const groups = Map.groupBy(findings, ({ id, cause }) => cause ?? id)
   const countCases = ({ id, cause }: FindingSummary) =>
     (groups.get(cause ?? id) ?? []).reduce((sum, { seen }) => sum + seen.length, 0)
   // The startup probe has met its findings once already.
@@ -211,7 +210,7 @@ function assignGroups(
   const own = findings.filter(({ cause }) => cause === undefined)
   const examples = new Map<string, string | undefined>()
   const scopes = new Map<string | undefined, FindingSummary['scope']>()
-  for (const members of groupBy(own, (one) => getGroupKey(one, options)).values()) {
+  for (const members of Map.groupBy(own, (one) => getGroupKey(one, options)).values()) {
     const [example] = members.toSorted(compareAsExamples)
     for (const { id } of members) examples.set(id, example?.id)
     if (members.length > 1)
@@ -304,8 +303,7 @@ function groupEventsByFinding(events: readonly RunEvent[]): readonly FindingEven
   const eventGroups = new Map<string, FindingEvents>()
   for (const event of events) {
     if (!('finding' in event)) continue
-    const group = eventGroups.get(event.finding) ?? {}
-    eventGroups.set(event.finding, group)
+    const group = eventGroups.getOrInsert(event.finding, {})
     if (event.type === 'finding-opened') group.opened = event
     if (event.type === 'finding-confirmed') group.confirmed = event
     if (event.type === 'finding-reduced') group.reduced = event

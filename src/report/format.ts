@@ -7,7 +7,6 @@ import {
   translateReason,
   translateVersionChange,
 } from '../core/compat/wording.js'
-import { groupBy } from '../core/group-by.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { quoteShellWord } from '../core/shell-word.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
@@ -125,7 +124,9 @@ function listOtherAffectedFiles(
     )
     .toSorted((one, other) => one.index - other.index)
   const others = seen.filter(({ workload }) => workload !== first.workload)
-  return [...groupBy(others, ({ workload }) => workload).values()].flatMap((all) => all.slice(0, 1))
+  return [...Map.groupBy(others, ({ workload }) => workload).values()].flatMap((all) =>
+    all.slice(0, 1),
+  )
 }
 
 /** Repeats each finding for every file with the same bug, so that none of these files looks clean in CI. */

@@ -1,5 +1,4 @@
 import type { GapExtent } from '../core/gap.js'
-import { groupBy } from '../core/group-by.js'
 import { sumBy } from './case-tables.js'
 import type { RunGap } from './claims.js'
 import type { ConclusionFacts } from './conclusion-facts.js'
@@ -100,7 +99,7 @@ function listUnconfirmedHangs({ findings }: ConclusionFacts): readonly RunGap[] 
 
 /** Generated cases skip what a server rejects. If that is every UPDATE, their agreement says little. */
 function listRejectedKinds({ statementKinds }: ConclusionFacts): readonly RunGap[] {
-  return [...groupBy(statementKinds, ({ kind }) => kind)].flatMap(([kind, all]): RunGap[] => {
+  return [...Map.groupBy(statementKinds, ({ kind }) => kind)].flatMap(([kind, all]): RunGap[] => {
     const count = sumBy(all, ({ planned }) => planned)
     if (
       !all.some(({ hasRejections }) => hasRejections) ||

@@ -1,11 +1,5 @@
 import { listFileSecrets } from '../cases/file-secrets.js'
-import {
-  escapeForRegExp,
-  isOrdinaryWord,
-  MASK,
-  replacePasswords,
-  wholeWordPattern,
-} from '../core/secret.js'
+import { isOrdinaryWord, MASK, replacePasswords, wholeWordPattern } from '../core/secret.js'
 
 export type Masker = (text: string) => string
 
@@ -22,7 +16,7 @@ export function createMasker(secrets: readonly string[]): Masker {
   const words = given
     .filter(isOrdinaryWord)
     .map((word) => PASSWORD_CONTEXT + wholeWordPattern(word))
-  const byValue = anyOf(forms.sort((a, b) => b.length - a.length).map(escapeForRegExp), 'g')
+  const byValue = anyOf(forms.sort((a, b) => b.length - a.length).map(RegExp.escape), 'g')
   const inPlace = anyOf(words, 'giu')
   return (text) =>
     replacePasswords(

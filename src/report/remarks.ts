@@ -1,7 +1,6 @@
 import { formatBuild } from '../core/build.js'
 import { clip } from '../core/clip.js'
 import { translateReason } from '../core/compat/wording.js'
-import { groupBy } from '../core/group-by.js'
 import { endsWithMissingCapability } from '../core/missing-capabilities.js'
 import { formatValueSymptom } from '../core/value-format.js'
 import { WITHOUT_PROFILE } from '../core/without-profile.js'
@@ -237,7 +236,7 @@ function formatBriefIncidents(
   const shown = all.filter(
     (one) => !(isSkipNote(one) && (omitsSkips || (isJoined && findLacking(one.detail)))),
   )
-  const lines = [...groupBy(shown, getIncidentKey).values()].flatMap(([first, ...others]) => {
+  const lines = [...Map.groupBy(shown, getIncidentKey).values()].flatMap(([first, ...others]) => {
     const more = others.length > 0 ? ` (and ${formatCount(others.length)} similar)` : ''
     return first ? formatIncident(first) + more : []
   })

@@ -1,5 +1,4 @@
 import { UsageError } from '../core/errors.js'
-import { groupBy } from '../core/group-by.js'
 import { summarizeBasics } from './basics/basics-summary.js'
 import { buildCaseTables, mergeReasons } from './case-tables.js'
 import { listCheckClaims, summarizeChecks } from './checks/check-summary.js'
@@ -108,7 +107,7 @@ function countIncidents(all: readonly EventOf<'incident'>[]) {
 }
 
 function groupIdentical<T extends RunEvent>(events: readonly T[]): readonly (readonly T[])[] {
-  return [...groupBy(events, (event) => JSON.stringify(stripEventEnvelope(event))).values()]
+  return [...Map.groupBy(events, (event) => JSON.stringify(stripEventEnvelope(event))).values()]
 }
 
 function wereAllCanariesCaught(all: readonly EventOf<'canary'>[]): boolean | undefined {

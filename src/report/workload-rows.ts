@@ -1,4 +1,3 @@
-import { groupBy } from '../core/group-by.js'
 import { isSmokeCheck, sumBy } from './case-tables.js'
 import { listFailingWithDuplicates } from './findings.js'
 import { formatCount, pluralize } from './numbers.js'
@@ -38,7 +37,9 @@ export function listWorkloadRows(summary: RunSummary, listsAll = false): readonl
     if (isSmokeCheck(name)) return SMOKE_CHECKS
     return isShared && others.includes(name) ? pluralize(others.length, noun) : name
   }
-  return [...groupBy(names, labelOf)].map(([label, members]) => buildRow(summary, label, members))
+  return [...Map.groupBy(names, labelOf)].map(([label, members]) =>
+    buildRow(summary, label, members),
+  )
 }
 
 function buildRow(summary: RunSummary, label: string, names: readonly string[]): WorkloadRow {

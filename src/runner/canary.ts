@@ -60,7 +60,7 @@ function findMultiModeSteps({ steps }: Plan): ReadonlySet<number> {
   const byName = new Map<string, number[]>()
   for (const [index, step] of steps.entries()) {
     const name = step.kind === 'statement' ? step.statement.same : undefined
-    if (name) byName.set(name, [...(byName.get(name) ?? []), index])
+    if (name) byName.getOrInsert(name, []).push(index)
   }
   return new Set([...byName.values()].filter(({ length }) => length > 1).flat())
 }

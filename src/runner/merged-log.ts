@@ -45,8 +45,7 @@ export function mergeShardLogs(logs: readonly Log[]) {
     .flatMap(({ event, at }): RunEvent[] => {
       if ('finding' in event) {
         const name = `${at} ${event.finding}`
-        const finding = names.get(name) ?? `F${names.size + 1}`
-        names.set(name, finding)
+        const finding = names.getOrInsertComputed(name, () => `F${names.size + 1}`)
         return [{ ...event, finding }]
       }
       if (isLedgerEvent(event)) return [prefixLedgerIds(event, `${at + 1}/`)]

@@ -1,4 +1,3 @@
-import { groupBy } from '../core/group-by.js'
 import type { Mismatch, Oracle } from '../core/verdict.js'
 import type { Trial } from '../execute/both-sides/trial.js'
 import { isUnanswered } from '../execute/both-sides/unanswered.js'
@@ -63,7 +62,7 @@ export function readRunProgress(whole: readonly RunEvent[]) {
      * Untriaged wrong results, by `buildCaseKey`. Lost connections are excluded, because killing the run
      * may have caused them.
      */
-    left: groupBy(
+    left: Map.groupBy(
       open.filter((seen) => isUntriagedMismatch(seen, log)),
       buildCaseKey,
     ),

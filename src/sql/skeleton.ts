@@ -68,9 +68,7 @@ function isType(before: Token | undefined): boolean {
 
 function assignNumberedName(token: Token, names: Map<string, string>): string {
   const key = normalizeIdentifier(token.text)
-  const known = names.get(key) ?? `${NAME}${names.size + 1}`
-  names.set(key, known)
-  return known
+  return names.getOrInsertComputed(key, () => `${NAME}${names.size + 1}`)
 }
 
 function inferNumberType(text: string): string {

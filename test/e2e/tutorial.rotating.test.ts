@@ -51,7 +51,7 @@ function parseSteps(page: string): readonly Step[] {
 /** Converts a documented line to a pattern in which `...` matches any text. */
 function toPattern(line: string): RegExp {
   const parts = line.trim().split('...')
-  const escaped = parts.map((part) => part.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
+  const escaped = parts.map(RegExp.escape)
   return new RegExp(`^ *${escaped.join('.*')}$`, 'm')
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parseCase } from '../../src/cases/case-file.js'
 import type { Workload } from '../../src/core/workload.js'
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /**
  * Fixes the seed of property-based tests, so that a build fails only because of its own change.

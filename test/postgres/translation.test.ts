@@ -1,5 +1,5 @@
 import { DuckDBInstance } from '@duckdb/node-api'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, expect, test } from 'vitest'
 import { Translator } from '../../src/cases/import/postgres/translator.js'
@@ -98,7 +98,7 @@ if ('reason' in postgres) {
 
   test('translation keeps the meaning of random migrations', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(migration, { minLength: 1, maxLength: 4 }),
         fc.boolean(),
         async (migrations, isPostgres) => {

@@ -59,7 +59,6 @@ export type {
   Grammar,
   Guarantees,
   getAmountRange,
-  groupBy,
   hasAnswer,
   hasAttempts,
   hasCopyForm,

@@ -38,9 +38,9 @@ export const DRIVERS: readonly string[] = Object.keys(TEXTS)
 const read = new Map<string, Recording>()
 
 export function loadRecording(name: string): Recording {
-  const known = read.get(name) ?? readRecording(TEXTS[name as keyof typeof TEXTS], name)
-  read.set(name, known)
-  return known
+  return read.getOrInsertComputed(name, () =>
+    readRecording(TEXTS[name as keyof typeof TEXTS], name),
+  )
 }
 
 function readRecording(text: string, name: string): Recording {

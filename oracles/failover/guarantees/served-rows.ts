@@ -58,7 +58,7 @@ function listVersions(writes: readonly AnsweredWrite[]): ReadonlyMap<string, rea
   for (const write of writes) {
     if (write.expected.kind !== 'changes' || write.end === 'refused') continue
     for (const { key, after } of write.expected.rows)
-      versions.set(key, [...(versions.get(key) ?? []), { write, value: after }])
+      versions.getOrInsert(key, []).push({ write, value: after })
   }
   return versions
 }

@@ -51,8 +51,9 @@ function anonymizeLetter(swap: NumberReplacer, before: string, letter: string): 
   if (!kind) return letter
   const block = (letter.codePointAt(0) ?? 0) & ~0xff
   const id = `${block} ${Buffer.byteLength(letter)} ${kind}`
-  const alphabet = alphabets.get(id) ?? listSimilarCharacters(letter, block, kind)
-  alphabets.set(id, alphabet)
+  const alphabet = alphabets.getOrInsertComputed(id, () =>
+    listSimilarCharacters(letter, block, kind),
+  )
   // Upper- and lower-case ASCII letters map to the same letter, because their alphabets have the same length.
   const at = swap(before, BigInt(alphabet.indexOf(letter)), BigInt(alphabet.length))
   return alphabet[Number(at)] ?? letter

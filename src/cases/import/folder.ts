@@ -1,7 +1,6 @@
 import { basename, dirname, join, sep } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import { isZip, listFiles } from '../../core/files/file-tree.js'
-import { groupBy } from '../../core/group-by.js'
 import { findReaderByContent, findReaderByName } from './format.js'
 import { findMigrations } from './migrations/layout.js'
 import { readHead } from './read-input.js'
@@ -25,7 +24,7 @@ export async function scanFolder(
     migrations && [...migrations.up, ...migrations.down].map((file) => join(folder, file))
   const entries: FolderEntry[] = scripts ? [{ path: folder, files: scripts }] : []
   const names = new Set(files)
-  for (const [name, below] of groupBy(rest, (file) => file.split(sep)[0] ?? '')) {
+  for (const [name, below] of Map.groupBy(rest, (file) => file.split(sep)[0] ?? '')) {
     const path = join(folder, name)
     if (!names.has(name))
       entries.push(

@@ -1,6 +1,5 @@
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
 import { blocksPass } from '../../core/gap.js'
-import { groupBy } from '../../core/group-by.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { EventBody } from '../../report/events.js'
@@ -95,7 +94,7 @@ async function queueCases(
   const named = files.flatMap(({ file, loaded }) =>
     loaded ? { name: file, path: file, loaded } : [],
   )
-  const prepared = groupBy(
+  const prepared = Map.groupBy(
     await prepareReplay(named, run, { lake: run.lake, reading: { environment: process.env } }),
     ({ file }) => file.name,
   )

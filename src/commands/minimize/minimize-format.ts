@@ -1,7 +1,6 @@
 import { dirname } from 'node:path'
 import { EXIT } from '../../core/exit-codes.js'
 import { isFolder } from '../../core/files/file-tree.js'
-import { groupBy } from '../../core/group-by.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import type { CommandResult } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
@@ -104,7 +103,7 @@ function describeLoss(minimized: MinimizedCorpus): readonly string[] {
 /** Returns the lines if they are few, and otherwise the number of these cases in each folder. */
 function summarizeIfLong(lines: readonly string[], cases: readonly string[]): readonly string[] {
   if (lines.length <= LISTED_MAX) return lines
-  const folders = [...groupBy(cases, (file) => (isFolder(file) ? file : dirname(file)))].sort(
+  const folders = [...Map.groupBy(cases, (file) => (isFolder(file) ? file : dirname(file)))].sort(
     ([, a], [, b]) => b.length - a.length,
   )
   const others = folders.slice(FOLDERS_MAX).flatMap(([, files]) => files)

@@ -1,7 +1,6 @@
 import { FEATURE_VERSION } from '../../cases/features/case-features.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import { assert, UsageError } from '../../core/errors.js'
-import { groupBy } from '../../core/group-by.js'
 import type { Target } from '../../core/target.js'
 import { roundToTenths } from '../../report/numbers.js'
 import { runInWorkerPool } from '../../runner/loop/worker-pool.js'
@@ -54,7 +53,7 @@ export async function withObservedCorpus<T>(
     const broken = cases.flatMap((one) => findUnrunnable(one, options) ?? [])
     const runnable = cases.filter((one) => !findUnrunnable(one, options))
     let observed = 0
-    for (const [{ open }, group] of groupBy(runnable, ({ loaded }) =>
+    for (const [{ open }, group] of Map.groupBy(runnable, ({ loaded }) =>
       loaded && needsLake(loaded) ? pools.lake : pools.plain,
     )) {
       const collected = await collectFeatures(group, { ...options, index, open, isRerun })

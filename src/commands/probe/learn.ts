@@ -129,7 +129,7 @@ function listMethodsInState(cells: readonly MatrixCell[], state: 'refused' | 'wr
   const groups = new Map<string, string[]>()
   for (const { of, format, name } of asked) {
     const group = `${of} ${format}`
-    groups.set(group, [...(groups.get(group) ?? []), name])
+    groups.getOrInsert(group, []).push(name)
   }
   return [...groups].flatMap(([group, names]) => (names.every(isSo) ? [group] : names.filter(isSo)))
 }

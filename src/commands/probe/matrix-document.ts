@@ -205,7 +205,7 @@ function listRejections({ type, cells }: MatrixRow): readonly (readonly string[]
     const all = cell.same + cell.lossy + cell.wrong + cell.refused
     const count = classifyMatrixCell(cell) === 'refused' ? '' : `${cell.refused} of ${all} values: `
     const text = count + (cell.message ?? '')
-    waysOf.set(text, [...(waysOf.get(text) ?? []), cell.way])
+    waysOf.getOrInsert(text, []).push(cell.way)
   }
   return [...waysOf].map(([text, ways]) => [type, formatMethods(ways), text])
 }
@@ -213,8 +213,7 @@ function listRejections({ type, cells }: MatrixRow): readonly (readonly string[]
 function listTypesByLoss(rows: readonly MatrixRow[]): readonly (readonly string[])[] {
   const typesOf = new Map<string, Set<string>>()
   for (const { type, cells } of rows) {
-    for (const { loss } of cells)
-      if (loss) typesOf.set(loss.because, (typesOf.get(loss.because) ?? new Set()).add(type))
+    for (const { loss } of cells) if (loss) typesOf.getOrInsert(loss.because, new Set()).add(type)
   }
   return [...typesOf].map(([because, types]) => [`${because}: ${[...types].join(', ')}`])
 }
@@ -225,7 +224,7 @@ function formatMethods(ways: readonly string[]): string {
   for (const way of ways) {
     const at = way.lastIndexOf(' ')
     const kind = way.slice(0, at)
-    byKind.set(kind, [...(byKind.get(kind) ?? []), way.slice(at + 1)])
+    byKind.getOrInsert(kind, []).push(way.slice(at + 1))
   }
   return [...byKind].map(([kind, deliveries]) => `${kind} ${deliveries.join(', ')}`).join('; ')
 }

@@ -99,9 +99,7 @@ const NONE_REPORTED: UnstableFunctions = { volatile: new Set(), withinQuery: new
 
 /** Merges the functions that the two sides report as unstable with the built-in lists. */
 export function getUnstableFunctionNames(functions = NONE_REPORTED): UnstableFunctionNames {
-  const known = namesOf.get(functions) ?? mergeWithBuiltInLists(functions)
-  namesOf.set(functions, known)
-  return known
+  return namesOf.getOrInsertComputed(functions, () => mergeWithBuiltInLists(functions))
 }
 
 function mergeWithBuiltInLists(functions: UnstableFunctions): UnstableFunctionNames {

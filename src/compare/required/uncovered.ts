@@ -1,7 +1,6 @@
 import type { AllowedRows } from '../../core/allowed-rows.js'
 import { type Assertion, listPrimaryFailures } from '../../core/assertion.js'
 import { buildGap, buildStateGap, buildStepGap, type Gap } from '../../core/gap.js'
-import { groupBy } from '../../core/group-by.js'
 import type { Evidence, History, RequiredRead } from '../../core/history.js'
 import { isNotSent } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
@@ -59,11 +58,11 @@ function listUncoveredResults(
   { oracle, verdict }: Judged,
   profile: Profile,
 ): Gap[] {
-  const assertions = groupBy(
+  const assertions = Map.groupBy(
     oracle.listAssertions?.(evidence, profile) ?? [],
     (one) => one.stepIndex,
   )
-  const gaps = groupBy(listGaps(verdict), ({ stepIndex }) => stepIndex)
+  const gaps = Map.groupBy(listGaps(verdict), ({ stepIndex }) => stepIndex)
   const reported = new Set(mismatchesIn(verdict).map(({ stepIndex }) => stepIndex))
   return [...evidence.plan.steps.keys()].flatMap((at) => {
     const own = gaps.get(at) ?? []
@@ -134,7 +133,7 @@ function listMissedReads(
   evidence: Evidence,
   sides: readonly History[],
 ): Gap[] {
-  const byPoint = sides.map(({ tableReads = [] }) => groupBy(tableReads, ({ point }) => point))
+  const byPoint = sides.map(({ tableReads = [] }) => Map.groupBy(tableReads, ({ point }) => point))
   const explain = ({ table, point, isImpossible }: RequiredRead, side: History, at: number) => {
     if (isImpossible) return ERASED_AT_ONCE
     if (side.statePoints?.includes(point)) return undefined

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { Row } from '../../core/outcome.js'
 import { isNear, type RuledRows } from './cell-rule.js'
 import { diffRows, type RowDiff, serializeRow } from './row-diff.js'
@@ -56,7 +55,7 @@ function serializeExactCells(row: Row, tolerant: Tolerant): string {
 /** Pairs rows within the tolerance, and returns those without a partner. */
 function findUnpairedRows(reference: readonly Row[], subject: readonly Row[], tolerant: Tolerant) {
   const keyOf = (row: Row) => serializeExactCells(row, tolerant)
-  const [left, right] = [groupBy(reference, keyOf), groupBy(subject, keyOf)]
+  const [left, right] = [Map.groupBy(reference, keyOf), Map.groupBy(subject, keyOf)]
   const onlyReference: Row[] = []
   const onlySubject: Row[] = []
   for (const key of new Set([...left.keys(), ...right.keys()])) {

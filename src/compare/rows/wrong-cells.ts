@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { Row } from '../../core/outcome.js'
 import { classifyValueDifference } from '../../values/compare/value-difference.js'
 import { rankUnusual } from '../../values/ordinary.js'
@@ -38,7 +37,9 @@ export function listWrongCells(
     serializeRow(row.filter((_, at) => !wrongColumns.includes(at) && !results.tolerant.has(at)))
   const others = diff.onlySubject.filter((row) => row !== firstPair[1])
   // Each group is reversed, so that its next row is cheap to remove.
-  const byKey = new Map([...groupBy(others, getKey)].map(([key, rows]) => [key, rows.toReversed()]))
+  const byKey = new Map(
+    [...Map.groupBy(others, getKey)].map(([key, rows]) => [key, rows.toReversed()]),
+  )
   for (const row of diff.onlyReference) {
     const group = row === firstPair[0] ? [] : (byKey.get(getKey(row)) ?? [])
     const candidates = group.slice(-PARTNERS_MAX).reverse()

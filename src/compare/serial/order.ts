@@ -1,5 +1,4 @@
 import type { Committed } from '../../core/client.js'
-import { groupBy } from '../../core/group-by.js'
 import type { Attempt, TellsOrder } from './attempts.js'
 
 /** A problem with the commit order, or with the acknowledgments that clients received. */
@@ -76,7 +75,7 @@ function findDoubleAcknowledged(writers: readonly Attempt[]): readonly OrderFaul
 }
 
 function findSharedPositions(commits: readonly Committed[]): readonly OrderFault[] {
-  return [...groupBy(commits, ({ position }) => position)].flatMap(([position, same]) => {
+  return [...Map.groupBy(commits, ({ position }) => position)].flatMap(([position, same]) => {
     const keys = same.map(({ key }) => key ?? 'none')
     const different = [...new Set(keys)]
     if (same.length === 1) return []
@@ -86,7 +85,7 @@ function findSharedPositions(commits: readonly Committed[]): readonly OrderFault
 
 function findDuplicateCommits(commits: readonly Committed[]): readonly OrderFault[] {
   const keyed = commits.filter(({ key }) => key !== null)
-  const keys = groupBy(keyed, ({ key }) => key)
+  const keys = Map.groupBy(keyed, ({ key }) => key)
   return [
     ...findSharedPositions(commits),
     ...[...keys].flatMap(([key, same]): readonly OrderFault[] => {
@@ -120,7 +119,7 @@ function findUnexpectedCommits(
   const ends = new Map<string | null, Set<string>>()
   for (const { write, end = 'unknown' } of writers) {
     const key = write?.key ?? null
-    ends.set(key, (ends.get(key) ?? new Set()).add(end))
+    ends.getOrInsert(key, new Set()).add(end)
   }
   return commits.flatMap(({ key, position }): readonly OrderFault[] => {
     if (position === FIRST_POSITION) return []

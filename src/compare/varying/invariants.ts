@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { Evidence, History } from '../../core/history.js'
 import type { Cell, Row } from '../../core/outcome.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
@@ -58,13 +57,15 @@ export function findViolations(sides: RowSides, rules: VaryingRules): readonly V
       ),
     )
     // A NULL is no clock either.
-    return [...groupBy(found, ({ actual }) => actual).values()].flatMap(([first]) => first ?? [])
+    return [...Map.groupBy(found, ({ actual }) => actual).values()].flatMap(
+      ([first]) => first ?? [],
+    )
   })
 }
 
 function pairGroups(sides: RowSides, stable: readonly number[]): readonly RowSides[] {
   const [left, right] = sides.map((rows) =>
-    groupBy(rows, (row) => JSON.stringify(stable.map((at) => row[at]))),
+    Map.groupBy(rows, (row) => JSON.stringify(stable.map((at) => row[at]))),
   )
   return [...(left ?? [])].flatMap(([key, expected]): RowSides[] => {
     const actual = right?.get(key)
@@ -153,7 +154,7 @@ function findRepeatedValues(
   // The pairs within a group are arbitrary, so only the totals prove a repetition.
   const candidates = byGroup.filter((own) => own.some(isUnique)).flat()
   if (countValues(candidates, 1) >= countValues(unique, 0)) return []
-  return [...groupBy(unique, ([, actual]) => actual[index]).values()]
+  return [...Map.groupBy(unique, ([, actual]) => actual[index]).values()]
     .filter((same) => countValues(same, 0) > 1)
     .flat()
 }

@@ -35,8 +35,7 @@ export function listOracleChecks(
 }
 
 function getBuiltChecks(plan: Plan): BuiltChecks {
-  const built = recent.get(plan) ?? new Map()
-  recent.set(plan, built)
+  const built = recent.getOrInsertComputed(plan, () => new Map())
   const [oldest] = recent.keys()
   if (oldest && recent.size > PLANS_KEPT) recent.delete(oldest)
   return built

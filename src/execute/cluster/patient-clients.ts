@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { ClientSpec } from '../../core/plan.js'
 
 /**
@@ -7,7 +6,7 @@ import type { ClientSpec } from '../../core/plan.js'
  * so a program's only client never does.
  */
 export function isPatient(specs: readonly ClientSpec[], session: string, turn: number): boolean {
-  return [...groupBy(specs, ({ program }) => program).values()].some((same) => {
+  return [...Map.groupBy(specs, ({ program }) => program).values()].some((same) => {
     const at = same.findIndex((one) => one.session === session)
     return at >= 0 && (at + turn) % same.length < Math.floor(same.length / 2)
   })

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { CaseList, WorkloadContext } from '../../core/workload.js'
 import { diceOf } from '../dice.js'
 import { shuffle } from '../swarm.js'
@@ -91,7 +90,7 @@ function packCases(
   { name, perCaseMax = PER_CASE_MAX }: Family,
   combinations: readonly Combination[],
 ): ReturnType<CaseList['listRest']> {
-  return [...groupBy(combinations, ({ needsScratch }) => needsScratch === true).values()]
+  return [...Map.groupBy(combinations, ({ needsScratch }) => needsScratch === true).values()]
     .flatMap((group) => splitEvenly(group, perCaseMax))
     .map((some) => () => buildListedPlan(name, some))
 }

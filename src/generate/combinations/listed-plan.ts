@@ -1,5 +1,4 @@
 import { type CombinationLabel, formatOwnerSuffix, PART_SEPARATOR } from '../../core/combination.js'
-import { groupBy } from '../../core/group-by.js'
 import {
   listCombinations,
   mapStatements,
@@ -108,7 +107,7 @@ export function shareTables(
   all: readonly SharedRows[],
 ): Record<'setup' | 'reads', readonly Step[]> {
   const [setup, reads]: [string[], Line[]] = [[], []]
-  for (const same of groupBy(all, ({ table }) => table.name).values()) {
+  for (const same of Map.groupBy(all, ({ table }) => table.name).values()) {
     const { name, create, columns, read, readVolatile } = (same[0] as SharedRows).table
     const rows = same.flatMap((one) => one.rows).join(', ')
     setup.push(...create, `INSERT INTO ${name} (${columns}) VALUES ${rows}`)

@@ -62,8 +62,7 @@ export function findListedPlan(
   const derive = (purpose: string | number): number =>
     Number(BigInt.asIntN(32, deriveSeed(seed, workload.name, purpose)))
   if (turn === 'longer') return list.drawLonger?.(derive(index), count)
-  const rest = restBySeed.get(seed) ?? list.listRest(derive('rest'))
-  restBySeed.set(seed, rest)
+  const rest = restBySeed.getOrInsertComputed(seed, () => list.listRest(derive('rest')))
   return rest[count]?.()
 }
 

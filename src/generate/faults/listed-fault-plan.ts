@@ -1,6 +1,5 @@
 import type { Fault } from '../../core/fault-kinds.js'
 import { FAULT_SESSION } from '../../core/fault-step.js'
-import { groupBy } from '../../core/group-by.js'
 import type { Plan, Step } from '../../core/plan.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import { VOLATILE_COLUMN } from '../combinations/combination.js'
@@ -54,7 +53,7 @@ class Route {
     private readonly load: Load,
     private readonly context: WorkloadContext,
   ) {
-    const byTable = groupBy(load.carried, ({ write }) => write(0)?.shared?.table.name)
+    const byTable = Map.groupBy(load.carried, ({ write }) => write(0)?.shared?.table.name)
     this.sharedWrites = [...byTable].flatMap(([table, same]) =>
       table === undefined ? [] : same.slice(0, SHARED_WRITES),
     )

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { Step } from '../../core/plan.js'
 import { reconnect, toStep } from '../combinations/combination.js'
 import type { Cargo, Carried } from './cargo.js'
@@ -22,7 +21,7 @@ export function openTransactions(
   candidates: readonly Carried[],
   { turn, place }: { readonly turn: number; readonly place: string },
 ): OpenWork {
-  const families = [...groupBy(candidates, ({ family }) => family).values()]
+  const families = [...Map.groupBy(candidates, ({ family }) => family).values()]
   const parts = families.slice(0, TRANSACTIONS_MAX).map((all, at) => {
     const steps = moveTo(`open${at + 1}`, cargo.write(all[turn % all.length] as Carried, place))
     const cut = steps.findIndex((step) => readSql(step) === 'COMMIT') - 1

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Fault } from '../../core/fault-kinds.js'
 import { DAMAGES } from '../../core/node-control.js'
 import type { Plan, Step } from '../../core/plan.js'

@@ -32,8 +32,8 @@ export function buildScope(
   all: readonly Operand[],
   available: Vocabulary = getSharedVocabulary(),
 ): Scope {
-  const byType = new Map<string, readonly Operand[]>()
-  for (const one of all) byType.set(one.type, [...(byType.get(one.type) ?? []), one])
+  const byType = new Map<string, Operand[]>()
+  for (const one of all) byType.getOrInsert(one.type, []).push(one)
   return { byType, vocabulary: available, rejectsTry: all.some((one) => one.rejectsTry) }
 }
 

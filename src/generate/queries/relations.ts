@@ -107,8 +107,7 @@ const known = new WeakMap<readonly Operand[], Map<string, readonly Operand[]>>()
  * mostly under the same alias.
  */
 function qualifyColumns(columns: readonly Operand[], alias: string): readonly Operand[] {
-  const byAlias = known.get(columns) ?? new Map<string, readonly Operand[]>()
-  known.set(columns, byAlias)
+  const byAlias = known.getOrInsertComputed(columns, () => new Map<string, readonly Operand[]>())
   const named =
     byAlias.get(alias) ?? columns.map((column) => ({ ...column, sql: `${alias}.${column.sql}` }))
   byAlias.set(alias, named)

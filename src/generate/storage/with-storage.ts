@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Plan, SCRATCH_DATABASE, type Step, statementsOf } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
 import type { WorkloadContext } from '../../core/workload.js'

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import { mapStatements, type Plan, statementsOf } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
 import { identifierName } from '../../sql/identifiers.js'
@@ -68,7 +67,7 @@ export function renameTables(wellKnown: string): Rule {
   return {
     depth: 'effect',
     applyToPlan: (plan) => {
-      const groups = groupBy(statementsOf(plan), ({ combination }) => combination?.number)
+      const groups = Map.groupBy(statementsOf(plan), ({ combination }) => combination?.number)
       if (groups.size > 1 && groups.get(undefined)?.some(({ sql }) => sql.match(ATTACHED_TABLE)))
         return plan
       const chosen = new Map([...groups].map(([number, all]) => [number, findAttachedTable(all)]))

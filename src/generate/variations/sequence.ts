@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import { type Plan, type Step, statementAt, statementsOf } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
 import { splitStatements } from '../../sql/split.js'
@@ -51,7 +50,7 @@ function isChange({ sql }: Statement, { supports }: Surroundings): boolean {
  */
 export function listSequences(plan: Plan, { supports }: Surroundings): (readonly number[])[] {
   const indexes = [...plan.steps.keys()].filter((at) => statementAt(plan, at))
-  const groups = new Map(groupBy(indexes, (at) => statementAt(plan, at)?.combination?.number))
+  const groups = new Map(Map.groupBy(indexes, (at) => statementAt(plan, at)?.combination?.number))
   if (groups.size > 1 || !supports('duckdb-types')) groups.delete(undefined)
   const drawing = statementsOf(plan)
     .filter(({ sql }) => DRAWS_FROM_SEQUENCE.test(sql))

@@ -19,8 +19,7 @@ export function withMaskedLiterals(change: SqlRewrite): SqlRewrite {
     const hidden = tokenize(sql).map(({ kind, text }) => {
       const [begin, end = begin] = HIDDEN[kind] ?? []
       if (begin === undefined) return text
-      const number = numbers.get(text) ?? texts.push(text) - 1
-      numbers.set(text, number)
+      const number = numbers.getOrInsertComputed(text, () => texts.push(text) - 1)
       return `${begin}${number}${end}`
     })
     const shown = hidden.join('')

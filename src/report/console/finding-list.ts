@@ -1,5 +1,4 @@
 import { clip } from '../../core/clip.js'
-import { groupBy } from '../../core/group-by.js'
 import { describeCombinations } from '../basics/basics-summary.js'
 import { isReproduced } from '../evidence/reproduction.js'
 import { FULL_RESULTS, formatResults } from '../evidence/results.js'
@@ -87,7 +86,7 @@ export function formatFindingList(
     ...all.flatMap((_, at) => sections.flatMap(({ findings }) => findings[at] ?? [])),
   ]
   // A headline that an earlier finding has too says nothing new, so it comes last.
-  const distinct = new Set([...groupBy(all, buildTitle).values()].map(([first]) => first))
+  const distinct = new Set([...Map.groupBy(all, buildTitle).values()].map(([first]) => first))
   for (const one of titles) if (distinct.has(one)) show(one)
   if (all.every((one) => show(one)))
     for (const one of all.slice(WITH_SQL_FIRST)) show(one, getLimits(one))

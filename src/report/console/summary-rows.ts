@@ -1,5 +1,4 @@
 import type { GapExtent } from '../../core/gap.js'
-import { groupBy } from '../../core/group-by.js'
 import { formatBasics } from '../basics/basics-summary.js'
 import { isSmokeCheck, sumBy } from '../case-tables.js'
 import { formatClaim } from '../claims.js'
@@ -120,7 +119,7 @@ function countUntested(summary: RunSummary): readonly Count[] {
     ...summary.otherSkips,
   ]
   const skippedByUnit = [
-    ...groupBy<{ what: string; count: number }, string>(skipped, ({ what }) => what),
+    ...Map.groupBy<string, { what: string; count: number }>(skipped, ({ what }) => what),
   ]
   const workloads = skippedRuns.filter(
     ({ workload }) =>

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import { sumBy } from '../case-tables.js'
 import type { RunGap } from '../claims.js'
 import type { Claim, RunEvent } from '../events.js'
@@ -22,7 +21,7 @@ export interface FileEvidence {
 /** Empty unless the run had `--mutate`. */
 export function summarizeCorpus(events: readonly RunEvent[]): readonly FileEvidence[] {
   const { files = [] } = events.findLast((event) => event.type === 'corpus-listed') ?? {}
-  const byFile = groupBy(
+  const byFile = Map.groupBy(
     events.filter((event) => event.type === 'corpus-exercised'),
     ({ file }) => file,
   )

@@ -1,6 +1,5 @@
 import { parseCase } from '../../cases/case-file.js'
 import { clip, clipLine } from '../../core/clip.js'
-import { groupBy } from '../../core/group-by.js'
 import type { MismatchFacts } from '../../core/mismatch-code.js'
 import type { Plan } from '../../core/plan.js'
 import { VARYING_KEY } from '../../core/state.js'
@@ -195,7 +194,7 @@ function describeOmitted(count: number, isMinimal: boolean | undefined): string 
 }
 
 function endsInTransaction(steps: readonly TypedStep[]): boolean {
-  return [...groupBy(steps, ({ session }) => session).values()].some(
+  return [...Map.groupBy(steps, ({ session }) => session).values()].some(
     (own) =>
       own.flatMap(({ text }) => listStatementKinds(text)).findLast(controlsTransaction) === 'BEGIN',
   )

@@ -38,9 +38,10 @@ const typedFindings = new WeakMap<HeadlineInput, TypedFinding>()
 
 /** Upgrades a logged finding once. The result is kept apart, so that report.json keeps its stored fields. */
 export function readFinding(logged: HeadlineInput): TypedFinding {
-  const typed = typedFindings.get(logged) ?? { ...logged, ...upgradeFinding(logged) }
-  typedFindings.set(logged, typed)
-  return typed
+  return typedFindings.getOrInsertComputed(logged, () => ({
+    ...logged,
+    ...upgradeFinding(logged),
+  }))
 }
 
 /** Whether the reference rejected a step's first statement. */

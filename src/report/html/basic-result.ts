@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { Basic } from '../basics/basics-summary.js'
 import { getDisplayGroup } from '../display-group.js'
 import { formatResults } from '../evidence/results.js'
@@ -13,7 +12,7 @@ const LINKS_MAX = 3
 
 /** Returns a function that renders what went wrong in a basic, with links to its findings. */
 export function createResultRenderer(findings: readonly FindingSummary[]): ResultRenderer {
-  const bySymptom = groupBy(findings, ({ mismatch, steps }) =>
+  const bySymptom = Map.groupBy(findings, ({ mismatch, steps }) =>
     getDisplayGroup(mismatch, steps[mismatch.stepIndex ?? -1]?.text ?? ''),
   )
   const renderLinks = (label: string, members: readonly FindingSummary[]): readonly Html[] =>

@@ -3,7 +3,6 @@ import {
   type CombinationResult,
   PART_SEPARATOR,
 } from '../../core/combination.js'
-import { groupBy } from '../../core/group-by.js'
 import { type Basic, type BasicsSummary, formatBasics } from '../basics/basics-summary.js'
 import type { FindingSummary } from '../findings.js'
 import { createResultRenderer, type ResultRenderer } from './basic-result.js'
@@ -33,7 +32,7 @@ export function renderBasics(
   if (!basics) return false
   const describe = createResultRenderer(findings)
   const legend = COMBINATION_RESULTS.toReversed().map((result) => `${MARKS[result][0]} ${result}`)
-  const matrices = [...groupBy(basics.all, ({ family }) => family)].map(([family, all], at) =>
+  const matrices = [...Map.groupBy(basics.all, ({ family }) => family)].map(([family, all], at) =>
     renderCollapsible(
       renderEscapedLine(`${family}: ${formatBasics({ all })}`),
       renderMatrix(all, `basic-${at}`, describe),

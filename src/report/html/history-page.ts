@@ -1,5 +1,4 @@
 import { clip } from '../../core/clip.js'
-import { groupBy } from '../../core/group-by.js'
 import { createLookupTable } from '../../core/word-table.js'
 import { VERDICT_STYLES } from '../conclusion.js'
 import type { TextColour } from '../console/paint.js'
@@ -22,7 +21,7 @@ const RUNS_DRAWN_MAX = 30
 
 /** Renders the history page for a folder's runs, which must be sorted oldest first. */
 export function renderHistoryPage(runs: readonly PastRun[]): string {
-  const series = [...groupBy(runs, ({ subject }) => subject)]
+  const series = [...Map.groupBy(runs, ({ subject }) => subject)]
   const last = runs.at(-1)
   const conclusion = `Findings in ${pluralize(runs.length, 'run')}: ${formatTrendCounts(runs) || 'none'}`
   return renderPage({
@@ -47,7 +46,7 @@ export function formatHistorySummary(runs: readonly PastRun[]): string {
 
 /** Example: `1 new, 2 gone`. Empty if no run has findings. */
 function formatTrendCounts(runs: readonly PastRun[]): string {
-  const trends = [...groupBy(runs, ({ subject }) => subject).values()].flatMap(computeTrends)
+  const trends = [...Map.groupBy(runs, ({ subject }) => subject).values()].flatMap(computeTrends)
   const counts = TRENDS.map((name) => [name, trends.filter(({ trend }) => trend === name).length])
   return counts.flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`)).join(', ')
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by.js'
 import type { InputStatus } from '../../core/input.js'
 import { sumBy } from '../case-tables.js'
 import { formatCount, pluralize } from '../numbers.js'
@@ -31,7 +30,7 @@ export function summarizeInput(accounts: readonly InputAccount[]) {
 }
 
 function mergeGroups(all: readonly InputGroup[]): InputGroup[] {
-  const alike = groupBy(all, ({ status, unit, reason }) => `${status} ${unit} ${reason}`)
+  const alike = Map.groupBy(all, ({ status, unit, reason }) => `${status} ${unit} ${reason}`)
   return [...alike.values()].map((same) => ({
     ...(same[0] as InputGroup),
     count: sumBy(same, ({ count }) => count),

@@ -15,7 +15,6 @@ import {
 } from '../../compare/serial/attempts.js'
 import { type Transaction, transactionsIn } from '../../compare/transactions.js'
 import type { ClientEvent, ClientStatement, RowChange } from '../../core/client.js'
-import { groupBy } from '../../core/group-by.js'
 import type { FactsOf } from '../../report/events.js'
 import { findEarliestInvokedNs } from './client-load.js'
 
@@ -141,7 +140,7 @@ function findLostChanges(
   const changes = writes
     .filter(({ end }) => end !== 'refused')
     .flatMap((write) => write.rows.map((row) => ({ write, row })))
-  return [...groupBy(changes, ({ row }) => row.key)].flatMap(([key, own]) => {
+  return [...Map.groupBy(changes, ({ row }) => row.key)].flatMap(([key, own]) => {
     const states = [own[0]?.row.before, ...own.map(({ row }) => row.after)]
     const at = states.lastIndexOf(found.get(key) ?? null)
     return at < 0 ? [] : own.slice(at).map(({ write }) => write)

@@ -2,7 +2,6 @@ import { findMismatchOwners, findObjectOwners } from '../../compare/combination-
 import { compareNodes, compareWithReference } from '../../compare/state-mismatch.js'
 import type { CombinationLabel, CombinationResult } from '../../core/combination.js'
 import { MINOR_MISMATCHES } from '../../core/combination.js'
-import { groupBy } from '../../core/group-by.js'
 import type { Evidence } from '../../core/history.js'
 import { isNotSent, isSuccess, readLeniently } from '../../core/outcome.js'
 import { listCombinations, statementAt } from '../../core/plan.js'
@@ -118,7 +117,7 @@ function hasFinalEvidence(evidence: Evidence, { capabilities }: Profile): boolea
 
 function judgeClients({ evidence, verdicts }: Trial): CombinationResult {
   const sent = evidence.concurrent?.clients.flat().filter((one) => one.kind === 'statement') ?? []
-  const texts = [...groupBy(sent, ({ statement }) => statement.sql).values()]
+  const texts = [...Map.groupBy(sent, ({ statement }) => statement.sql).values()]
   if (texts.some((same) => !same.some(({ outcomes }) => outcomes.every(isSuccess))))
     return 'unsupported'
   const isJudged = verdicts.some(

@@ -1,7 +1,6 @@
 import { askedIn } from '../../compare/answered-writes.js'
 import { latestOf } from '../../compare/waits.js'
 import { type ClientEvent, type ClientGroup, ROWS_OF_NODE } from '../../core/client.js'
-import { groupBy } from '../../core/group-by.js'
 import { isSuccess } from '../../core/outcome.js'
 import type { CaseId } from '../../core/plan.js'
 import type { EventBody, FactsOf } from '../../report/events.js'
@@ -61,7 +60,7 @@ export function buildFaultsCausedEvent(
         silence: findLongestWriteGap(acknowledged, atMs, next ? sinceMs(next.invokedNs) : endMs),
       }
     }),
-    sessions: [...groupBy(writes, ({ request }) => request.session)].map(([session, own]) => ({
+    sessions: [...Map.groupBy(writes, ({ request }) => request.session)].map(([session, own]) => ({
       session,
       writes: mergeIntoSpans(own, sinceMs, elapsedMs * PAUSE_SHARE),
     })),
@@ -97,7 +96,7 @@ function describeChecks(events: readonly ClientEvent[], sinceMs: Clock) {
   )
   const checks = [readiness, [...reads, ...logins]]
     .flatMap((all) => [
-      ...groupBy(
+      ...Map.groupBy(
         all.toSorted((a, b) => Number(a.ns - b.ns)),
         ({ node }) => node,
       ).values(),

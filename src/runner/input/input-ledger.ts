@@ -165,8 +165,7 @@ export class InputLedger {
       groups.size >= GROUPS_MAX &&
       !groups.has(keyOf(entry.reason))
     const reason = isFull ? 'other errors' : entry.reason
-    const group = groups.get(keyOf(reason)) ?? { status, unit, reason, count: 0, places: [] }
-    groups.set(keyOf(reason), group)
+    const group = groups.getOrInsert(keyOf(reason), { status, unit, reason, count: 0, places: [] })
     for (const { line, file = this.name } of places.slice(
       0,
       Math.max(0, PLACES_MAX - group.count),

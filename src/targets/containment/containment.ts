@@ -246,7 +246,7 @@ export class Containment {
       name.kind,
       findNewName(name, tokens) ?? getUnqualifiedName(name, tokens),
     )
-    places.set(key, (places.get(key) ?? new Set<string>()).add(getQualifier(sent)))
+    places.getOrInsert(key, new Set()).add(getQualifier(sent))
   }
 }
 

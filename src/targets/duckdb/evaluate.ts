@@ -22,9 +22,7 @@ const evaluators = new Map<string | undefined, Evaluate>()
  * query that crashes the process has the outcome `unknown`.
  */
 export function getEvaluator(library: string | undefined): Evaluate {
-  const evaluate = evaluators.get(library) ?? createEvaluator(library)
-  evaluators.set(library, evaluate)
-  return evaluate
+  return evaluators.getOrInsertComputed(library, () => createEvaluator(library))
 }
 
 /** Evaluates with the bundled DuckDB. */

@@ -78,8 +78,10 @@ export class CopyGuard {
   ): Promise<Rehearsal | undefined> {
     if (!copy.buildRehearsals) return undefined
     const key = JSON.stringify([copy.buildRehearsals(''), mode])
-    const byNode = this.results.get(key) ?? new Map<string, Promise<Rehearsal | undefined>>()
-    this.results.set(key, byNode)
+    const byNode = this.results.getOrInsertComputed(
+      key,
+      () => new Map<string, Promise<Rehearsal | undefined>>(),
+    )
     const { address, mayFail } = route.node
     // A rehearsal of COPY FROM writes, so one node stands for all. So it does while a fault may hit this node.
     const other = copy.direction === 'FROM' || mayFail ? [...byNode.values()][0] : undefined

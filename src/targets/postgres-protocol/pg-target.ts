@@ -522,8 +522,9 @@ export class PgTarget implements Target {
 
   private async findCheckpointer(scope: Scope): Promise<Checkpointer> {
     const node = await this.nodes.homeOf(scope)
-    const checkpointer = this.checkpointers.get(node) ?? new Checkpointer((sql) => node.query(sql))
-    this.checkpointers.set(node, checkpointer)
-    return checkpointer
+    return this.checkpointers.getOrInsertComputed(
+      node,
+      () => new Checkpointer((sql) => node.query(sql)),
+    )
   }
 }

@@ -43,7 +43,7 @@ function groupPidsByParent(): ReadonlyMap<number, readonly number[]> {
   const children = new Map<number, number[]>()
   for (const pid of listProcessIds()) {
     const parent = readParentPid(pid)
-    if (parent !== undefined) children.set(parent, [...(children.get(parent) ?? []), pid])
+    if (parent !== undefined) children.getOrInsert(parent, []).push(pid)
   }
   return children
 }

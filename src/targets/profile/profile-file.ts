@@ -159,7 +159,7 @@ function buildTypeSpellings(types: ProfileFile['types']): ReadonlyMap<string, Ty
   for (const [name, entry] of Object.entries(types)) {
     if ('missing' in entry || entry.oid === 0) continue
     const key = getBaseTypeName(parseDuckType(name))
-    byKey.set(key, [...(byKey.get(key) ?? []), entry])
+    byKey.getOrInsert(key, []).push(entry)
   }
   return new Map([...byKey].map(([key, entries]) => [key, mergeTypeEntries(entries)]))
 }

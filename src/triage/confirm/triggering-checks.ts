@@ -1,6 +1,5 @@
 import { stripOracleHeader } from '../../compare/oracle-query-header.js'
 import type { Check } from '../../core/check.js'
-import { groupBy } from '../../core/group-by.js'
 import type { Plan, Step } from '../../core/plan.js'
 import type { Oracle } from '../../core/verdict.js'
 import { ignoreLossOrInterrupt } from '../../execute/both-sides/cut-short.js'
@@ -28,7 +27,7 @@ export async function embedTriggeringChecks(
     ({ oracle }) => !oracles.some(({ name }) => name === oracle),
   )
   if (missing.length === 0) return undefined
-  const byStep = groupBy(missing, ({ after }) => Math.min(after, plan.steps.length - 1))
+  const byStep = Map.groupBy(missing, ({ after }) => Math.min(after, plan.steps.length - 1))
   const steps = plan.steps.flatMap((step, at) => [step, ...(byStep.get(at) ?? []).map(toStep)])
   return reproduce(found, { ...plan, steps }, sides, { oracles, settings })
 }

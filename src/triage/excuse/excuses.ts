@@ -1,5 +1,4 @@
 import type { Excuse } from '../../core/excuse.js'
-import { groupBy } from '../../core/group-by.js'
 import type { Mismatch } from '../../core/verdict.js'
 import {
   attachObservations,
@@ -57,7 +56,7 @@ export function excuseVanished(before: Trial, after: Trial, excuse: Excuse): Tri
   if (!execution || after === before) return after
   const listLogged = (trial: Trial): Observation[] =>
     listPlacedMismatches(trial).flatMap(({ mismatch }) => getObservation(mismatch) ?? [])
-  const earlier = groupBy(listPlacedMismatches(before), ({ mismatch }) => mismatch.stepIndex)
+  const earlier = Map.groupBy(listPlacedMismatches(before), ({ mismatch }) => mismatch.stepIndex)
   const trial = attachObservations({ ...after, execution }, (one) => {
     const atStep = (earlier.get(one.mismatch.stepIndex) ?? []) as PlacedMismatch[]
     const at = atStep.findIndex((other) => isSamePlace(one, other))

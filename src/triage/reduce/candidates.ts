@@ -1,5 +1,4 @@
 import type { Case } from '../../core/case.js'
-import { groupBy } from '../../core/group-by.js'
 import { type History, hasAnswer } from '../../core/history.js'
 import { type Plan, type Step, statementsOf } from '../../core/plan.js'
 import { isDataMismatch, severityRank } from '../../core/severity.js'
@@ -159,7 +158,7 @@ function haveVariantsDiverged(plan: Plan, original: Plan, { records }: History):
   const textOf = ({ sql, params }: Statement) => JSON.stringify([sql, params])
   const before = new Set(statementsOf(original).map(textOf))
   const named = statementsOf(plan).filter(({ same }) => same)
-  return [...groupBy(named, ({ same }) => same).values()]
+  return [...Map.groupBy(named, ({ same }) => same).values()]
     .map((all) => [...new Set(all.map(textOf))])
     .some((texts) => texts.length > 1 && texts.some((text) => !before.has(text)))
 }

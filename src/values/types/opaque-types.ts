@@ -12,9 +12,7 @@ const known = new WeakMap<DuckType, boolean>()
  * cannot be parsed unambiguously.
  */
 export function isTextual(type: DuckType): boolean {
-  const answer = known.get(type) ?? computeIsTextual(type)
-  known.set(type, answer)
-  return answer
+  return known.getOrInsertComputed(type, () => computeIsTextual(type))
 }
 
 function computeIsTextual(type: DuckType): boolean {

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { createAllowedRowsFinder } from '../../../src/compare/determined/allowed/allowed-rows.js'
@@ -69,7 +69,7 @@ test('a plan has the same history in batches as one statement at a time', async 
     })),
   })
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { minLength: 12 }),
       fc.array(check),
       fc.boolean(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { noOutage } from '../../../oracles/no-outage/no-outage.js'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { type NodeChoice, type Plan, statementAt } from '../../../src/core/plan.js'

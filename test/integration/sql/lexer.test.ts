@@ -1,5 +1,5 @@
 import { DuckDBInstance } from '@duckdb/node-api'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { tokenize } from '../../../src/sql/lexer.js'
 import { splitStatements } from '../../../src/sql/split.js'

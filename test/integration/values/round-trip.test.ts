@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { quoteString } from '../../../src/sql/identifiers.js'
 import { applyProjection } from '../../../src/values/compare/projection.js'
@@ -44,7 +44,7 @@ test.each(Object.entries(EXPRESSIONS))(
   '%s: decoding the text of a DuckDB value gives the same canonical value',
   async (_, expression) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(expression, { minLength: 1, maxLength: 40 }), async (values) => {
+      fc.property(fc.array(expression, { minLength: 1, maxLength: 40 }), async (values) => {
         const list = values.map((value) => `(${value})`).join(', ')
         const { columns, rows } = await reference.select(
           `SELECT v, v::VARCHAR FROM (VALUES ${list}) AS t(v)`,
@@ -65,7 +65,10 @@ test.each(Object.entries(EXPRESSIONS))(
 test.each(['VARCHAR[]', 'BLOB[]', 'STRUCT', 'MAP'])(
   "%s: DuckDB's to_json output decodes to the original value in a json column",
   async (name) => {
-    const values = fc.sample(EXPRESSIONS[name] as fc.Arbitrary<string>, { numRuns: 100, seed: 1 })
+    const values = await fc.sample(EXPRESSIONS[name] as fc.Arbitrary<string>, {
+      numRuns: 100,
+      seed: 1,
+    })
     const list = values.map((value) => `(${value})`).join(', ')
     const { columns, rows } = await reference.select(
       `SELECT v, to_json(v), json_pretty(to_json(v)) FROM (VALUES ${list}) AS t(v)`,

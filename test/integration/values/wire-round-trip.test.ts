@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Cell } from '../../../src/core/outcome.js'
 import { applyProjection } from '../../../src/values/compare/projection.js'
@@ -26,7 +26,7 @@ test.each(Object.entries(SCALARS))(
   '%s: decodes the same in process, in text and in binary',
   async (_, value) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 60 }), async (values) => {
+      fc.property(fc.array(value, { minLength: 1, maxLength: 60 }), async (values) => {
         const list = [...values, 'NULL'].map((sql) => `(${sql})`).join(', ')
         const [column] = await wire.columns(`SELECT v FROM (VALUES ${list}) AS t(v)`)
         expectOneValue(column as WireColumn)
@@ -38,7 +38,7 @@ test.each(Object.entries(SCALARS))(
 
 test('nested values of any type', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(anyExpression, { minLength: 1, maxLength: 12 }), async (all) => {
+    fc.property(fc.array(anyExpression, { minLength: 1, maxLength: 12 }), async (all) => {
       const columns = await wire.columns(`SELECT ${all.map((sql, at) => `${sql} AS c${at}`)}`)
       for (const column of columns) expectOneValue(column)
     }),
@@ -77,7 +77,7 @@ test.each(Object.entries(SCALARS))(
   '%s: a binary parameter has the same bytes as the value that its text casts to',
   async (type, value) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 30 }), async (values) => {
+      fc.property(fc.array(value, { minLength: 1, maxLength: 30 }), async (values) => {
         const list = values.map((sql) => `(${sql})`).join(', ')
         for (const suffix of ['', '[]']) {
           const shown = suffix === '' ? 'v' : '[v, NULL]'

@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   abbreviateBlob,
@@ -21,8 +21,8 @@ INSERT INTO t0 VALUES (1.50), (9.00);
 SELECT sum(c0) FROM t0;
 `
 
-test('a case survives encoding and decoding', () => {
-  fc.assert(
+test('a case survives encoding and decoding', async () => {
+  await fc.assert(
     fc.property(anyCase(), (original) => {
       expect(decodeBlob(encodeBlob(original))).toEqual(original)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeBlob, encodeBlob } from '../../../src/cases/blob.js'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'

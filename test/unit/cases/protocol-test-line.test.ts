@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import { exportScript } from '../../../src/cases/export/script.js'
@@ -8,8 +8,8 @@ import { anyProtocolTest, planOfTests } from '../../protocol-tests.js'
 
 const parseLine = (value: string) => parseCase(`-- @protocol ${value}\nSELECT 1;\n`, 'a.case.sql')
 
-test('protocol tests survive printing and parsing', () => {
-  fc.assert(
+test('protocol tests survive printing and parsing', async () => {
+  await fc.assert(
     fc.property(fc.array(anyProtocolTest, { minLength: 1 }), (tests) => {
       const plan = planOfTests(tests)
       expect(parseCase(printCase({ header: {}, plan }), 'a.case.sql').plan).toEqual(plan)

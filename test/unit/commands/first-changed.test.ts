@@ -4,7 +4,7 @@ import { findFirstChanged } from '../../../src/commands/bisect/bisect.js'
 
 test('finds the first differing item in a logarithmic number of checks', () =>
   fc.assert(
-    fc.asyncProperty(fc.integer({ min: 2, max: 60 }), fc.nat(), async (count, random) => {
+    fc.property(fc.integer({ min: 2, max: 60 }), fc.nat(), async (count, random) => {
       const first = 1 + (random % (count - 1))
       const items = Array.from({ length: count }, (_, index) => index)
       let asked = 0

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import type { Outcome, Row, Rows } from '../../../src/core/outcome.js'
@@ -78,7 +78,7 @@ test('a COPY has no column names, so only its values differ', () => {
   ])
 })
 
-test('run and check both fail exactly if the rows differ', () => {
+test('run and check both fail exactly if the rows differ', async () => {
   const rows = fc.array(fc.tuple(fc.nat(2), fc.nat(2)), { maxLength: 3 })
   const property = fc.property(rows, rows, fc.boolean(), (expected, actual, isOrdered) => {
     const sql = `SELECT c0, c1 FROM t${isOrdered ? ' ORDER BY c0, c1' : ''}`
@@ -88,7 +88,7 @@ test('run and check both fail exactly if the rows differ', () => {
     expect([...results.values()].some(({ failure }) => failure)).toBe(differs)
     expect(mismatchesIn(differential.judge(trial.evidence, generic)).length > 0).toBe(differs)
   })
-  fc.assert(property, { numRuns: 2_000 })
+  await fc.assert(property, { numRuns: 2_000 })
 })
 
 test.each(['INSERT OR IGNORE INTO t VALUES (1)', 'WITH u AS (SELECT 1) INSERT INTO t FROM u'])(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compareOutcomes } from '../../../src/compare/compare-outcomes.js'
 import { determinedBy } from '../../../src/compare/determined/determine.js'
@@ -575,7 +575,7 @@ const TRAPS: readonly Trap[] = [
   },
 ]
 
-test('arbitrary text can be analyzed', () => {
+test('arbitrary text can be analyzed', async () => {
   const pieces = [
     ...['SELECT', 'FROM t', 'a', ',', '(', ')', 'list(x)', 'OVER', 'ORDER BY', 'LIMIT', '1'],
     ...[
@@ -594,7 +594,7 @@ test('arbitrary text can be analyzed', () => {
   ]
   const text = fc.array(fc.constantFrom(...pieces), { maxLength: 14 }).map((all) => all.join(' '))
   const reference = rowsOf('a, d DOUBLE', '1 0.5; 2 0.25')
-  fc.assert(
+  await fc.assert(
     fc.property(text, (sql) => {
       const { columns = [] } = determinedBy({ sql }, reference)
       expect(columns.every(({ index }) => index === 0 || index === 1)).toBe(true)

@@ -66,7 +66,7 @@ test.each([
 ])('a mistake in the custom workload %s, with %s, is a usage error', async (name, plan, reason) => {
   const file = written(
     'own.config.ts',
-    `import fc from 'fast-check'
+    `import * as fc from 'fast-check'
 export default { workloads: [{ name: '${name}', summary: '', requires: [], features: [], ${plan} }] }`,
   )
   symlinkSync(join(process.cwd(), 'node_modules'), join(dirname(file), 'node_modules'))
@@ -92,7 +92,7 @@ test('an unknown setting is rejected, as in JSON', async () => {
 test('plain objects work as workloads and oracles', async () => {
   const file = written(
     'plain.config.ts',
-    `import fc from 'fast-check'
+    `import * as fc from 'fast-check'
 const steps = [{ kind: 'statement', session: 'a', statement: { sql: 'SELECT 1' } }]
 const plan = () => fc.constant({ sessions: [{ name: 'a', node: 'any' }], steps })
 const judge = () => { throw new Error('no rows') }

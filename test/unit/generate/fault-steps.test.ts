@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import { FAULT_SESSION } from '../../../src/core/fault-step.js'
@@ -14,10 +14,10 @@ import { typedMutations } from '../../../workloads/typed-mutations/typed-mutatio
 
 const toPlan = (sql: string) => parseCase(sql, 'case').plan
 
-test('a scenario keeps the steps of its case, and survives a case file', () => {
+test('a scenario keeps the steps of its case, and survives a case file', async () => {
   const scripts = fc.array(fc.constantFrom('BEGIN;', 'COMMIT;', 'SELECT 1;'))
   const names = fc.constantFrom('kill-all', 'rebuild-leader', 'rolling-restart', 'coordinator-loss')
-  fc.assert(
+  await fc.assert(
     fc.property(scripts, names, fc.integer(), (script, name, seed) => {
       const given = toPlan(script.join(''))
       const faults = resolveScenario(name, { nodeActions: LAB_ACTIONS, nodeCount: 3 })
@@ -49,10 +49,10 @@ test.each(['', 'kill', 'kill n1 n2', 'recover n1', 'constructor n1'])(
 
 test.each([true, false])(
   'cases attach databases only if replication restores them: %s',
-  (isReplicated) => {
+  async (isReplicated) => {
     const supports = (name: string) => isReplicated || name !== 'replicas'
     const context = { supports, maxSteps: 80, nodeActions: LAB_ACTIONS }
-    const plans = fc.sample(
+    const plans = await fc.sample(
       withFaults(typedMutations, { names: ['kill-all'], listLasting: listLastingObjects }).plan(
         context,
       ),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { clusterGuarantees } from '../../../oracles/failover/guarantees/cluster-guarantees.js'
 import { judgeCopiedStates } from '../../../oracles/failover/guarantees/copied-state.js'
@@ -238,9 +238,9 @@ describe('backup', () => {
     insert(22),
   ]
 
-  test('exactly the prefixes with every earlier write pass', () => {
+  test('exactly the prefixes with every earlier write pass', async () => {
     const all = [...early, ...late]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(all), (keys) => {
         const isPrefix = keys.every((key, index) => key === all[index])
         const isComplete = early.every((key) => keys.includes(key))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { introspection } from '../../../oracles/introspection/introspection.js'
@@ -141,10 +141,10 @@ test('plans survive a case file', () => {
   }
 })
 
-test('damaged DDL is followed or unknown, and never throws', () => {
+test('damaged DDL is followed or unknown, and never throws', async () => {
   const texts = plans.flatMap(statementsOf).flatMap(({ sql, postgres }) => (postgres ? [] : sql))
   const before = applyDdl(new Map(), 'CREATE TABLE t1 (c2 INTEGER)') ?? new Map()
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...texts), fc.nat(80), fc.nat(9), (sql, at, length) => {
       const after = applyDdl(before, sql.slice(0, at) + sql.slice(at + length))
       expect(after === undefined || after.size <= 2).toBe(true)

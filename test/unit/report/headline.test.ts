@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { describeOutcome } from '../../../src/compare/describe.js'
 import { DIAGNOSES } from '../../../src/core/compat/diagnoses.js'
@@ -558,7 +558,7 @@ describe('a headline is never clipped', () => {
     },
   )
 
-  test('whatever the server and the case contain', () => {
+  test('whatever the server and the case contain', async () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary' }),
       fc.lorem({ maxCount: 30 }),
@@ -586,9 +586,9 @@ describe('a headline is never clipped', () => {
       },
       { requiredKeys: [] },
     )
-    fc.assert(
-      fc.property(given, fc.array(sql, { maxLength: 3 }), more, (...input) => {
-        const title = buildTitle(build(...input))
+    await fc.assert(
+      fc.property(given, fc.array(sql, { maxLength: 3 }), more, (one, texts, rest) => {
+        const title = buildTitle(build(one, texts, rest))
         expect(title.length).toBeLessThanOrEqual(HEADLINE_LENGTH_MAX)
         expect(title).toMatch(/^[^…\p{Cc}]+$/u)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   formatCount,
@@ -22,8 +22,8 @@ test.each([
   expect(escapeInvisible(text)).toBe(expected)
 })
 
-test('no control or format character survives', () => {
-  fc.assert(
+test('no control or format character survives', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       expect(escapeInvisible(text)).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}]/u)
     }),

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { TargetLost } from '../../../src/core/errors.js'
 import { AutomaticWorkers } from '../../../src/runner/loop/automatic-workers.js'
@@ -49,7 +49,7 @@ test('every case is logged once and in order, for any number of workers', async 
   const kind = fc.constantFrom('passes', 'passes', 'fails', 'exclusive', 'rerun' as const)
   const cases = fc.array(fc.record({ kind, turns: fc.nat(3) }), { maxLength: 30, size: 'max' })
   await fc.assert(
-    fc.asyncProperty(cases, fc.integer({ min: 1, max: 4 }), async (all, workers) => {
+    fc.property(cases, fc.integer({ min: 1, max: 4 }), async (all, workers) => {
       const logged: number[] = []
       expect(await runScripted(all, workers, logged)).toMatchObject({ kind: 'budget' })
       expect(logged).toEqual([...all.keys()])

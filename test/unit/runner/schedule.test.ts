@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Workload } from '../../../src/core/workload.js'
 import { buildCaseKey, Schedule } from '../../../src/runner/schedule.js'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { tokenize } from '../../../src/sql/lexer.js'
 import { type Grammar, readGrammar } from '../../../src/sql/peg/grammar.js'
@@ -124,7 +124,7 @@ describe('DuckDB’s own grammar', () => {
     expect(found?.map(placeOf)).toEqual(whole?.map(placeOf))
   })
 
-  test('rows with the same shape reuse the tree of the previous row', () => {
+  test('rows with the same shape reuse the tree of the previous row', async () => {
     const values = [
       '1',
       "'a'",
@@ -139,7 +139,7 @@ describe('DuckDB’s own grammar', () => {
     ]
     const row = fc.array(fc.constantFrom(...values), { minLength: 1, maxLength: 3 })
     const rows = fc.array(fc.tuple(row, fc.integer({ min: 1, max: 4 })), { minLength: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(rows, (drawn) => {
         const all = drawn.flatMap(([one, times]) => Array.from({ length: times }, () => one))
         const into = (texts: readonly string[]) => `INSERT INTO t VALUES ${texts.join(', ')}`
@@ -164,7 +164,7 @@ describe('DuckDB’s own grammar', () => {
     expect(attempts(1_000)).toBe(attempts(10))
   })
 
-  test('survives deeply nested, long and random input', () => {
+  test('survives deeply nested, long and random input', async () => {
     const deep = (open: string, close: string) =>
       `SELECT ${open.repeat(3_000)}1${close.repeat(3_000)}`
     expect(parseText(deep('(', ')'), duckdb)).toBeUndefined()
@@ -186,7 +186,7 @@ describe('DuckDB’s own grammar', () => {
       ';',
       '+',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(words, { maxLength: 30 }), (texts) => {
         parseText(texts.join(' '), duckdb)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Ddl, readDdl } from '../../../src/sql/ddl/read-ddl.js'
 
@@ -58,8 +58,8 @@ test.each(['SELECT 1', 'CREATE TABLE t (a INT CHECK (a; DROP TABLE u))'])(
   },
 )
 
-test('never throws on damaged DDL', () => {
-  fc.assert(
+test('never throws on damaged DDL', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...EXAMPLES), fc.nat(90), fc.nat(30), ([sql], at, length) => {
       expect(() => readDdl(sql.slice(0, at) + sql.slice(at + length))).not.toThrow()
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { identifierName } from '../../../src/sql/identifiers.js'
 import { significantTokens } from '../../../src/sql/lexer.js'
@@ -7,12 +7,12 @@ import { expandHook } from '../../../src/targets/postgres-protocol/hooks/sql-hoo
 
 const NAMES = { database: 'd', schema: 's', table: 't', name: '"s"."t"' }
 
-test('any name stays one token with the same value', () => {
+test('any name stays one token with the same value', async () => {
   const name = fc.string({
     unit: fc.constantFrom("'", '"', ';', '--', '\n', '\\', '$&', '{schema}', 'é'),
     minLength: 1,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(name, (table) => {
       const tokens = significantTokens(
         expandHook(`{table} "x_{table}" '{table}' -- {table}`, { ...NAMES, table }),

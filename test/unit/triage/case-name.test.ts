@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { buildCaseSlug, slugify } from '../../../src/triage/group/identity/case-name.js'
@@ -24,8 +24,8 @@ test.each([
   expect(buildCaseSlug(parseCase(sql, 'x.sql'), { kind, stepIndex })).toBe(slug)
 })
 
-test('a slug is short and plain, and slugify is idempotent', () => {
-  fc.assert(
+test('a slug is short and plain, and slugify is idempotent', async () => {
+  await fc.assert(
     fc.property(fc.string({ maxLength: 200, unit: 'binary' }), (text) => {
       const slug = slugify(text)
       expect(slug).toMatch(/^(?:[a-z0-9]+(?:-[a-z0-9]+)*)?$/)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { wire } from '../../../oracles/wire/wire.js'
@@ -256,7 +256,7 @@ test('a read is skipped only if known differences cover all of its possible mism
   }
 })
 
-test('the oracle reports the sought mismatch first if the earlier ones are masked', () => {
+test('the oracle reports the sought mismatch first if the earlier ones are masked', async () => {
   const cell = fc.constantFrom('1', '-1', '7', '9')
   const oneAnswer = fc.record({
     cells: fc.tuple(cell, cell),
@@ -283,7 +283,7 @@ test('the oracle reports the sought mismatch first if the earlier ones are maske
       expect(key?.shows).toBe(one.key.shows)
     }
   })
-  fc.assert(property)
+  await fc.assert(property)
 })
 
 test('each wrong value in a row can be investigated separately', () => {

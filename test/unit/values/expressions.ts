@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { quoteIdentifier, quoteString } from '../../../src/sql/identifiers.js'
 import { formatDecimal } from '../../../src/values/text/number-text.js'
 

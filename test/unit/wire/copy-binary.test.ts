@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseBinaryCopy } from '../../../src/wire/client/copy-binary.js'
 
@@ -24,8 +24,8 @@ function rowBytes(cells: Cells): Buffer {
 const bytes = fc.uint8Array({ maxLength: 9 }).map((all) => Buffer.from(all).toString('latin1'))
 const rows = fc.array(fc.array(fc.option(bytes), { minLength: 2, maxLength: 2 }), { maxLength: 5 })
 
-test('parses rows', () => {
-  fc.assert(
+test('parses rows', async () => {
+  await fc.assert(
     fc.property(rows, (all) => {
       const sent = Buffer.concat([HEADER, ...all.map(rowBytes), TRAILER])
       expect(parseBinaryCopy(sent, 2)).toEqual(all)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseCsvCopy } from '../../../src/wire/client/copy-text.js'
 import { WireViolation } from '../../../src/wire/client/wire-violation.js'
@@ -12,9 +12,9 @@ test.each(['1\t2\n', '1,"2\n', '1,2"\n'])('%j is not a CSV row of two columns', 
   expect(() => parseCsvCopy(Buffer.from(text), 2)).toThrow(WireViolation)
 })
 
-test('any bytes give rows of the announced width, or a violation', () => {
+test('any bytes give rows of the announced width, or a violation', async () => {
   const bytes = fc.array(fc.constantFrom(...Buffer.from('a,"\r\n\0'), 0xff))
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (some) => {
       try {
         return parseCsvCopy(Buffer.from(some), 2).every(({ length }) => length === 2)

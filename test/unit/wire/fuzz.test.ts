@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Outcome } from '../../../src/core/outcome.js'
 import type { ExpectedResponse } from '../../../src/targets/postgres-protocol/connection/message-batch.js'
@@ -43,9 +43,9 @@ function read(
 
 const sizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 })
 
-test.each(ANSWERS)('parses a response identically however it is chunked', (owed, bytes) => {
+test.each(ANSWERS)('parses a response identically however it is chunked', async (owed, bytes) => {
   const whole = read(owed, bytes, [])
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, (cut) => {
       expect(read(owed, bytes, cut)).toEqual(whole)
     }),
@@ -54,12 +54,12 @@ test.each(ANSWERS)('parses a response identically however it is chunked', (owed,
 
 test.each(ANSWERS)(
   'corrupted bytes cause a violation or a different result, but never a crash',
-  (owed, bytes) => {
+  async (owed, bytes) => {
     const changes = fc.array(fc.tuple(fc.nat(bytes.length - 1), fc.nat(255)), {
       minLength: 1,
       maxLength: 3,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(changes, sizes, (changed, cut) => {
         const wrong = Buffer.from(bytes)
         for (const [at, byte] of changed) wrong[at] = byte

@@ -78,7 +78,7 @@ function groupMergeableFiles(
   const groups = new Map<string, MetadataRow[]>()
   for (const file of ordered) {
     const key = groupKey(catalog, file)
-    groups.set(key, [...(groups.get(key) ?? []), file])
+    groups.getOrInsert(key, []).push(file)
   }
   return [...groups.values()].filter((group) => group.length > 1)
 }

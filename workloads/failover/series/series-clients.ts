@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ClientSpec, Plan, WorkloadContext } from '../../../src/building-blocks.js'
 import { ducklakeWriters } from '../../ducklake-writers/ducklake-writers.js'
 import { transactions } from '../../transactions/transactions.js'

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import { readLabel } from './labels.js'
 import { KEYWORDS, LOOKAHEAD_LENGTH, PLAIN_KEYWORD, SQL_START } from './sql-start.js'
 
@@ -35,12 +34,12 @@ export class Prompts {
     const found = lines.flatMap(
       (line, at) => findPrefix(line.trim(), lines.slice(at + 1, at + 40)) ?? [],
     )
-    this.shapes = [...groupBy(found, toPattern)]
+    this.shapes = [...Map.groupBy(found, (prefix) => toPattern(prefix))]
       .filter(([, [first = '', second]]) => second || isUnmistakable(first) || readLabel(first))
       .slice(0, SHAPES_MAX)
       .map(([pattern, all]) => ({
         pattern: new RegExp(`^${pattern}(?: +|$|(?<=[#>]))`),
-        isCounted: new Set(all).size === all.length && !/pid/i.test(pattern),
+        isCounted: new Set(all).size === all.length && !/pid/i.test(all[0] ?? ''),
       }))
   }
 
@@ -67,7 +66,7 @@ export class Prompts {
   /** Returns the prompt for a further line of the statement that began at `prompt`. */
   readContinuation(line: string, prompt: string): string | undefined {
     if (!STANDARD.test(prompt)) {
-      const own = toPattern(prompt).replace(/=?\[\*!\?\]\?[#>]$/, '[-(*]?[*!?]?[#>]')
+      const own = toPattern(prompt.replace(/=(?=[*!?]?[#>]\s*$)/, ''), '[-(*]?[*!?]?[#>]')
       return new RegExp(`^(?:${own}|[-.]*>|\\.\\.\\.)(?: |$)`).exec(line)?.[0]
     }
     const found = STANDARD_CONTINUATION.exec(line)?.[0]
@@ -108,10 +107,10 @@ function findPrefix(line: string, following: readonly string[]): string | undefi
 }
 
 /** Numbers, single capitals and psql's mark for a transaction vary between the lines of one prompt. */
-function toPattern(prefix: string): string {
+function toPattern(prefix: string, ending?: string): string {
   const [, body = '', end] = /^(.*?)(?:[*!?]?([#>]))?$/.exec(prefix.trim()) ?? []
-  const escaped = body
-    .replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-    .replaceAll(/\d+|\b[A-Z]\b/g, (part) => (/\d/.test(part) ? '\\d+' : '[A-Z]'))
-  return end ? `${escaped}[*!?]?${end}` : escaped
+  const escaped = body.replaceAll(/(\d+)|\b([A-Z])\b|./gsu, (part, digits, capital) =>
+    digits ? '\\d+' : capital ? '[A-Z]' : RegExp.escape(part),
+  )
+  return end ? `${escaped}${ending ?? `[*!?]?${end}`}` : escaped
 }

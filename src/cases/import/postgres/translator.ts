@@ -74,8 +74,10 @@ export class Translator {
   translate(sql: string, session = '', { fails = false } = {}): Translation {
     if (this.origin.isDuckDB)
       return (rewriteSetConfig(sql) ?? [sql]).flatMap((one) => this.keepAsWritten(one))
-    const state = this.sessions.get(session) ?? new SessionState((one) => this.translateCached(one))
-    this.sessions.set(session, state)
+    const state = this.sessions.getOrInsertComputed(
+      session,
+      () => new SessionState((one) => this.translateCached(one)),
+    )
     this.context.session = state
     this.followCursors(sql, state)
     const translate = () =>

@@ -88,7 +88,7 @@ function buildLinePrefixPattern(prefix: string): string {
   const named = new Set<string>()
   let isOptional = false
   const parts = [...prefix.matchAll(/%(-?\d*)(.)|%$|[^%]+/gs)].map(([whole, width, sign]) => {
-    if (sign === undefined) return whole === '%' ? '' : escapeRegExp(whole)
+    if (sign === undefined) return whole === '%' ? '' : RegExp.escape(whole)
     if (sign === '%') return '%'
     if (sign === 'q') {
       if (isOptional) return ''
@@ -110,10 +110,6 @@ function buildLinePrefixPattern(prefix: string): string {
   })
   // Only client sessions write the part after %q; background processes omit it.
   return `${parts.join('')}${isOptional ? ')??' : ''}`
-}
-
-function escapeRegExp(text: string): string {
-  return text.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&')
 }
 
 /**

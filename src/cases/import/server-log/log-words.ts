@@ -99,6 +99,6 @@ export function anyOf(...meanings: readonly Meaning[]): string {
   return meanings
     .flatMap(listKeywordTranslations)
     .toSorted((a, b) => b.length - a.length)
-    .map((word) => word.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+    .map(RegExp.escape)
     .join('|')
 }

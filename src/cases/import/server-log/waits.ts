@@ -23,7 +23,7 @@ export function markWaits<T extends TimedText>(
   const waiters = new Map<number, T[]>()
   for (const [index, end] of released) {
     const text = texts[index]
-    if (text) waiters.set(end, [...(waiters.get(end) ?? []), text])
+    if (text) waiters.getOrInsert(end, []).push(text)
   }
   return texts.flatMap((text, index) => [
     ...(released.has(index) ? [] : [text]),

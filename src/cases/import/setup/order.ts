@@ -1,5 +1,4 @@
 import { resolve } from 'node:path'
-import { groupBy } from '../../../core/group-by.js'
 import { isKeyword } from '../../../sql/keywords.js'
 import { ADDITIONS, areRivals, type ScriptObjects } from './script-objects.js'
 
@@ -84,7 +83,7 @@ export class SetupOrder {
 
   /** The nearest scripts that add to a table. If `user` is one of them, only those before it. */
   private listAdders(name: string, creator: Script, user: Script): readonly Script[] {
-    const byAddition = groupBy(this.adders.get(name) ?? [], (one) => one.additions.get(name))
+    const byAddition = Map.groupBy(this.adders.get(name) ?? [], (one) => one.additions.get(name))
     const adders = ADDITIONS.flatMap((addition) => {
       const nearest = keepBest(byAddition.get(addition) ?? [], (one) =>
         countSharedFolders(one, user),
@@ -134,7 +133,7 @@ function countSharedFolders(one: Script, other: Script): number {
 }
 
 function keepBest(scripts: readonly Script[], score: (one: Script) => number): readonly Script[] {
-  const byScore = groupBy(scripts, score)
+  const byScore = Map.groupBy(scripts, score)
   return byScore.get(Math.max(...byScore.keys())) ?? []
 }
 
@@ -143,6 +142,6 @@ function indexByName(
   listNames: (one: Script) => readonly string[],
 ): ReadonlyMap<string, readonly Script[]> {
   const pairs = scripts.flatMap((script) => listNames(script).map((name) => ({ name, script })))
-  const groups = [...groupBy(pairs, ({ name }) => name)]
+  const groups = [...Map.groupBy(pairs, ({ name }) => name)]
   return new Map(groups.map(([name, group]) => [name, group.map(({ script }) => script)]))
 }

@@ -27,7 +27,7 @@ export function readIncludes(
 
 function expandWildcard(name: string, { folders }: IncludeSearchPath): readonly string[] {
   const parts = basename(name).split('*')
-  const pattern = new RegExp(`^${parts.map((part) => part.replaceAll(/\W/g, '\\$&')).join('.*')}$`)
+  const pattern = new RegExp(`^${parts.map(RegExp.escape).join('.*')}$`)
   for (const folder of folders) {
     try {
       const names = readdirSync(resolve(folder, dirname(name))).filter((one) => pattern.test(one))

@@ -55,8 +55,6 @@ export class OnCommitActions {
   }
 
   private of(connection: string): OnCommit[] {
-    const known = this.byConnection.get(connection) ?? []
-    this.byConnection.set(connection, known)
-    return known
+    return this.byConnection.getOrInsert(connection, [])
   }
 }

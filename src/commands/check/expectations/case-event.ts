@@ -1,7 +1,6 @@
 import { isShapePart } from '../../../compare/table-columns.js'
 import { clipLine } from '../../../core/clip.js'
 import { buildGap, type Gap, type GapExtent } from '../../../core/gap.js'
-import { groupBy } from '../../../core/group-by.js'
 import { statementAt } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
 import { CHANGE_KINDS, type CheckChange } from '../../../report/checks/check-events.js'
@@ -81,7 +80,7 @@ export function describeCheckedCase(
     const sql = statementAt(plan, parseStepIndex(check))?.sql
     return { check: formatCheckId(check), sql: sql && clipLine(sql, SQL_LENGTH_MAX) }
   }
-  const byKind = groupBy(changes, ({ kind }) => kind as string)
+  const byKind = Map.groupBy(changes, ({ kind }) => kind as string)
   const unstable = [...expectations.values()].filter(({ status }) => status === 'unstable')
   const listed: CheckChange[] = [
     ...CHANGE_KINDS.flatMap((kind) =>

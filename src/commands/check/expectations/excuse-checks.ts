@@ -1,5 +1,4 @@
 import { type Excuse, type ExcuseReason, mayExcuse } from '../../../core/excuse.js'
-import { groupBy } from '../../../core/group-by.js'
 import { endsSession } from '../../../core/history.js'
 import { isDataMismatch } from '../../../core/severity.js'
 import { STATE_ORACLE } from '../../../core/verdict.js'
@@ -34,7 +33,7 @@ export function excuseChecked(
   const { execution, evidence } = run.trial
   const locate = (oracle: string, stepIndex?: number): string =>
     evidence.concurrent ? oracle : `${oracle} ${stepIndex}`
-  const failed = groupBy(
+  const failed = Map.groupBy(
     [...run.results.values()].filter(({ failure }) => failure),
     (one) => locate(one.oracle, one.stepIndex),
   )

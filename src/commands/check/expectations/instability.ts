@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import { type CheckResult, getAspect, parseStepIndex } from './check-result.js'
 import type { Expectation, Expectations } from './expectation.js'
 
@@ -29,7 +28,7 @@ export class Instability {
     const occurrences = unstable.flatMap((one) =>
       listSymptoms(one).map((symptom) => ({ symptom, step: parseStepIndex(one) })),
     )
-    for (const [symptom, same] of groupBy(occurrences, (one) => one.symptom)) {
+    for (const [symptom, same] of Map.groupBy(occurrences, (one) => one.symptom)) {
       this.symptoms.add(symptom)
       if (new Set(same.map(({ step }) => step)).size >= RANDOM_STEPS_MIN) this.random.add(symptom)
     }

@@ -1,5 +1,4 @@
 import { hasFaultSteps } from '../../../core/fault-step.js'
-import { groupBy } from '../../../core/group-by.js'
 import { type Plan, type Step, unlabelCombinations } from '../../../core/plan.js'
 import { removeVariations } from '../../../generate/variations/remove.js'
 import { type CheckResult, type CheckResults, parseStepIndex } from './check-result.js'
@@ -96,6 +95,6 @@ function hasOtherSql(one: Step, other: Step | undefined): boolean {
 }
 
 function groupByStep(results: CheckResults): (stepIndex: number) => readonly CheckResult[] {
-  const steps = groupBy([...results.values()], parseStepIndex)
+  const steps = Map.groupBy([...results.values()], parseStepIndex)
   return (stepIndex) => steps.get(stepIndex) ?? []
 }

@@ -32,9 +32,7 @@ export interface IndexedCandidates {
 export function indexCandidates(candidates: readonly Candidate[]): IndexedCandidates {
   const numbers = new Map<string, number>()
   const numberOf = (feature: string): number => {
-    const known = numbers.get(feature) ?? numbers.size
-    numbers.set(feature, known)
-    return known
+    return numbers.getOrInsert(feature, numbers.size)
   }
   const items = candidates.toSorted(compareByPrecedence).map((candidate) => ({
     candidate,

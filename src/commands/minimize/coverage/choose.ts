@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import {
   type Candidate,
   type IndexedCandidate,
@@ -71,7 +70,7 @@ function listLostFeatures(
       (one) => ({ one, name }),
     ),
   )
-  return [...groupBy(uses, ({ one }) => names[one] ?? '')]
+  return [...Map.groupBy(uses, ({ one }) => names[one] ?? '')]
     .map(([feature, all]) => ({ feature, cases: all.map(({ name }) => name).sort() }))
     .sort((a, b) => b.cases.length - a.cases.length || (a.feature < b.feature ? -1 : 1))
 }

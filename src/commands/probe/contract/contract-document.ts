@@ -1,7 +1,6 @@
 import { FEATURE_KINDS } from '../../../../workloads/smoke/examples/feature.js'
 import { omitColumnName } from '../../../core/compat/findings.js'
 import { parseMisformattedType } from '../../../core/compat/outcomes.js'
-import { groupBy } from '../../../core/group-by.js'
 import type { Paint, TextColour } from '../../../report/console/paint.js'
 import {
   renderCard,
@@ -101,7 +100,7 @@ function formatCountsRow([kind = '', ...cells]: readonly string[]): string {
 }
 
 function groupIntoFindings(features: readonly FeatureResult[]): readonly ProbeFinding[] {
-  const groups = groupBy(features, (one) =>
+  const groups = Map.groupBy(features, (one) =>
     [generalizeReason(one), one.error && generalizeErrorMessage(one.error, one.name)]
       .filter((text) => text !== undefined)
       .join(': '),

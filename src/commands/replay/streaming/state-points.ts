@@ -46,8 +46,6 @@ export class StatePoints {
   }
 
   private at(step: Step): StatePoint {
-    const point = this.points.get(step) ?? { tables: [], missed: [] }
-    this.points.set(step, point)
-    return point
+    return this.points.getOrInsert(step, { tables: [], missed: [] })
   }
 }

@@ -1,7 +1,6 @@
 import { Excuse, type ExcuseOrigin } from '../../../compare/excuse.js'
 import { findNondeterministicResults, mergeNondeterministic } from '../../../compare/unrepeated.js'
 import { buildStepGap } from '../../../core/gap.js'
-import { groupBy } from '../../../core/group-by.js'
 import type { Evidence, Unrepeated, UnrepeatedAnswer } from '../../../core/history.js'
 import { type Plan, type Step, statementAt } from '../../../core/plan.js'
 import { isDataMismatch, isFatalMismatch } from '../../../core/severity.js'
@@ -87,7 +86,7 @@ export class WindowJudge {
       profile,
     )
     this.objects = mergeNondeterministic([this.objects, { ...found, answers: [] }])
-    const varying = groupBy(found.answers, ({ stepIndex }) => stepIndex)
+    const varying = Map.groupBy(found.answers, ({ stepIndex }) => stepIndex)
     for (const { stepIndex } of wrong) {
       if (stepIndex === undefined || this.answers.size >= SHAPES_MAX) continue
       const shape = getShape(plan, stepIndex)

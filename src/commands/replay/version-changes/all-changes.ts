@@ -1,7 +1,6 @@
 import { AffectedObjects } from '../../../compare/affected-objects.js'
 import { hasConsequences } from '../../../compare/consequences.js'
 import { findDifferingSteps } from '../../../compare/differing-steps.js'
-import { groupBy } from '../../../core/group-by.js'
 import type { Evidence } from '../../../core/history.js'
 import type { KnownMatch } from '../../../core/known.js'
 import type { Outcome, Rows } from '../../../core/outcome.js'
@@ -109,7 +108,7 @@ function listStepMismatches(
   { evidence, verdicts }: Trial,
   profile: Profile,
 ): readonly StepMismatch[] {
-  const byStep = groupBy(
+  const byStep = Map.groupBy(
     verdicts.flatMap(({ oracle, verdict }) =>
       mismatchesIn(verdict).map((mismatch) => ({ oracle: oracle.name, mismatch })),
     ),

@@ -26,8 +26,7 @@ class Changes {
 
   add(what: string, place: number): void {
     const key = this.groups.has(what) || this.groups.size < GROUPS_MAX ? what : 'other changes'
-    const group = this.groups.get(key) ?? { places: new Set(), count: 0 }
-    this.groups.set(key, group)
+    const group = this.groups.getOrInsertComputed(key, () => ({ places: new Set(), count: 0 }))
     if (group.places.has(place)) return
     group.count += 1
     if (group.places.size < PLACES_KEPT_MAX) group.places.add(place)

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import { FILTERED, type Filter } from '../../../generate/corpus/patterns/pattern.js'
 import { listCandidates } from '../../../generate/corpus/rows/candidates.js'
 import { classifyValues, getElementType, isList } from '../../../generate/corpus/rows/values.js'
@@ -61,7 +60,10 @@ export class FilterEvaluator {
 
   /** The filters of one column share their candidates, so that a value can pass several of them. */
   async evaluate(filters: readonly Filter[]): Promise<void> {
-    for (const same of groupBy([...new Set(filters)], ({ slot }) => slot.column ?? slot).values())
+    for (const same of Map.groupBy(
+      [...new Set(filters)],
+      ({ slot }) => slot.column ?? slot,
+    ).values())
       if (!(await this.evaluateTogether(same)) && same.length > 1)
         for (const one of same) await this.evaluateTogether([one])
   }

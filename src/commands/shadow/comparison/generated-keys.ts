@@ -56,9 +56,7 @@ export class GeneratedKeys {
   }
 
   private sequencesOf(table: string): Promise<ReadonlyMap<string, string>> {
-    const known = this.sequences.get(table) ?? this.find(table)
-    this.sequences.set(table, known)
-    return known
+    return this.sequences.getOrInsertComputed(table, () => this.find(table))
   }
 
   private async find(table: string): Promise<ReadonlyMap<string, string>> {

@@ -70,7 +70,7 @@ export class GeneratedValues {
         const same =
           returned && all.length === 1 ? await this.copyToCandidate(sql, table, returned) : []
         for (const { name } of made.filter((one) => !same.includes(one)))
-          this.stored.set(table, (this.stored.get(table) ?? new Set()).add(name.toLowerCase()))
+          this.stored.getOrInsert(table, new Set()).add(name.toLowerCase())
       }
     }
   }
@@ -78,8 +78,7 @@ export class GeneratedValues {
   /** Call for a table that a function or trigger writes: any of its generated defaults may have been used. */
   async noteDefaults(table: string): Promise<void> {
     for (const { name, made } of await this.columnsOf(table))
-      if (made)
-        this.stored.set(table, (this.stored.get(table) ?? new Set()).add(name.toLowerCase()))
+      if (made) this.stored.getOrInsert(table, new Set()).add(name.toLowerCase())
   }
 
   /**

@@ -67,8 +67,10 @@ export async function buildCaseWithTables(
  * own schema.
  */
 function buildSchemaQualifierRegex({ schema, name }: UserTable): RegExp {
-  const literally = (text: string) => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')
-  return new RegExp(`"?\\b${literally(schema)}\\b"?\\s*\\.\\s*(?="?${literally(name)}\\b)`, 'gi')
+  return new RegExp(
+    `"?\\b${RegExp.escape(schema)}\\b"?\\s*\\.\\s*(?="?${RegExp.escape(name)}\\b)`,
+    'gi',
+  )
 }
 
 async function copyOf(

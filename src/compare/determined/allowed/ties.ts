@@ -1,5 +1,4 @@
 import type { AllowedPart } from '../../../core/allowed-rows.js'
-import { groupBy } from '../../../core/group-by.js'
 import type { Row, Rows } from '../../../core/outcome.js'
 import type { QueryShape } from '../../../sql/query-shape.js'
 import { orderKeys } from '../order-keys.js'
@@ -140,7 +139,7 @@ function groupResultTies({ shape, reference }: Cut, offset: number): readonly Al
 
 /** Groups rows by their rank, which is the one-based position of the first row of their tie group. */
 function groupRowsByRank(ranked: readonly Row[], { reference }: Cut): RankedRows {
-  return [...groupBy(ranked, (row) => Number(row.at(-1)) - 1)].flatMap(([start, group]) => {
+  return [...Map.groupBy(ranked, (row) => Number(row.at(-1)) - 1)].flatMap(([start, group]) => {
     const tie = { start, rows: group.map((row) => row.slice(0, reference.columns.length)) }
     return group.map(() => tie)
   })

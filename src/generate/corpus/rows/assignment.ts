@@ -122,9 +122,7 @@ export class Assignment {
   }
 
   private find(slot: Slot): Variable {
-    const variable = this.variables.get(slot) ?? { slots: [slot], filters: [] }
-    this.variables.set(slot, variable)
-    return variable
+    return this.variables.getOrInsert(slot, { slots: [slot], filters: [] })
   }
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import { type Statement, statement } from '../../../core/statement.js'
 import { type CatalogTable, type ForeignKey, findParent, type TableRow } from '../schema.js'
 import { printValue } from './values.js'
@@ -51,8 +50,7 @@ export class RowStore {
       .map((key) => this.pending.get(this.findReferenced(row, key) ?? row)?.depth ?? -1)
     this.pending.set(row, { table, depth: Math.max(-1, ...depths) + 1 })
     this.remember(table, row)
-    const rows = this.rows.get(table) ?? []
-    this.rows.set(table, rows)
+    const rows = this.rows.getOrInsert(table, [])
     rows.push(row)
   }
 
@@ -67,7 +65,7 @@ export class RowStore {
     this.pending.clear()
     return this.tables.flatMap((table) => {
       const own = pending.filter((one) => one.table === table)
-      return [...groupBy(own, ({ depth }) => depth).values()].map((level) =>
+      return [...Map.groupBy(own, ({ depth }) => depth).values()].map((level) =>
         buildInsert(
           table,
           level.map(({ row }) => row),

@@ -118,9 +118,7 @@ const cache = new WeakMap<SharedSql, Vocabulary>()
 
 /** Returns the functions, syntax and types that both sides support. */
 export function getSharedVocabulary(shared: SharedSql = BUNDLED): Vocabulary {
-  const known = cache.get(shared) ?? buildVocabulary(shared)
-  cache.set(shared, known)
-  return known
+  return cache.getOrInsertComputed(shared, () => buildVocabulary(shared))
 }
 
 export function listFunctionNames(): readonly string[] {

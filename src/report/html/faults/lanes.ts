@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import { RESTORED_NODE } from '../../../core/node-control.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { sumBy } from '../../case-tables.js'
@@ -80,7 +79,10 @@ export function buildSessionLanes({ sessions }: CaseFaults): readonly Lane[] {
   return sorted.map(({ session: name, writes }) => ({
     name,
     title: `${name}: ${[
-      ...groupBy(writes, ({ end, node }) => `${WRITE_OUTCOMES[end]}${node ? ` (${node})` : ''}`),
+      ...Map.groupBy(
+        writes,
+        ({ end, node }) => `${WRITE_OUTCOMES[end]}${node ? ` (${node})` : ''}`,
+      ),
     ]
       .map(([end, same]) => `${formatCount(sumBy(same, ({ count }) => count))} ${end}`)
       .join(', ')}`,

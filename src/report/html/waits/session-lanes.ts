@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import { formatDuration, pluralize, roundToTenths } from '../../numbers.js'
 import { escapeInvisible } from '../../visible.js'
 import type { Wait } from '../../waited.js'
@@ -46,7 +45,7 @@ ${[...sessions].map(([name, waits], at) => {
 
 function groupWaitsBySession(waits: readonly Wait[]): ReadonlyMap<string, readonly Wait[]> {
   const sorted = waits.toSorted((a, b) => a.atMs - b.atMs)
-  return groupBy(sorted, ({ session }) => session)
+  return Map.groupBy(sorted, ({ session }) => session)
 }
 
 interface Drawn {

@@ -201,8 +201,7 @@ export class ReplicationSupport {
   }
 
   private async useMarker(schema: string, home: PgNode): Promise<void> {
-    const barrier = this.markers.get(home) ?? this.createMarker(home)
-    this.markers.set(home, barrier)
+    const barrier = this.markers.getOrInsertComputed(home, () => this.createMarker(home))
     this.barriers.set(schema, { home, barrier })
     barrier.recordWrite()
     await barrier.wait()

@@ -78,7 +78,5 @@ const throttles = new WeakMap<ConnectionSettings, ConnectionThrottle>()
  * their own node objects.
  */
 export function getConnectionThrottle(settings: ConnectionSettings): ConnectionThrottle {
-  const known = throttles.get(settings) ?? new ConnectionThrottle()
-  throttles.set(settings, known)
-  return known
+  return throttles.getOrInsertComputed(settings, () => new ConnectionThrottle())
 }

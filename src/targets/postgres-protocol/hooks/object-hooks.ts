@@ -38,8 +38,7 @@ export class ObjectHooks {
   /** `sql` has qualified names and no placeholders. */
   async beforeStatement(session: object, sql: string): Promise<void> {
     if (!MAY_CHANGE_OBJECTS.test(sql)) return
-    const dropping = this.changing.get(session) ?? new Set()
-    this.changing.set(session, dropping)
+    const dropping = this.changing.getOrInsertComputed(session, () => new Set())
     await this.release(findRemovedObjects(sql, this.options.reader), dropping)
   }
 

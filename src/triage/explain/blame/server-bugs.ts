@@ -103,8 +103,7 @@ export async function detectServerBugs(
   { subject, profile }: Sides,
   settings: TrialSettings,
 ): Promise<readonly ServerBug[]> {
-  const has = PROBE_RESULTS.get(subject) ?? new Map<ServerBug, boolean>()
-  PROBE_RESULTS.set(subject, has)
+  const has = PROBE_RESULTS.getOrInsertComputed(subject, () => new Map<ServerBug, boolean>())
   const all = SERVER_BUGS.filter(
     (one) => profile.capabilities.has(one.needs) && one.mayShowIn(plan),
   )

@@ -11,8 +11,7 @@ const identifiers = new WeakMap<Plan, ReadonlySet<string>>()
  * share a template.
  */
 export function buildMessageTemplate(message: string, plan: Plan): string {
-  const names = identifiers.get(plan) ?? collectPlanIdentifiers(plan)
-  identifiers.set(plan, names)
+  const names = identifiers.getOrInsertComputed(plan, () => collectPlanIdentifiers(plan))
   const [line = ''] = message.trimStart().split('\n', 1)
   return (
     line

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import type { Cell, Column, Row } from '../../../core/outcome.js'
 import type { Step } from '../../../core/plan.js'
 import { statement } from '../../../core/statement.js'
@@ -21,7 +20,7 @@ export function buildNetChange(
   before: Snapshot,
   after: Snapshot,
 ): readonly Step[] {
-  const tables = [...groupBy(writes, ({ key }) => key)].map(([key, own]) =>
+  const tables = [...Map.groupBy(writes, ({ key }) => key)].map(([key, own]) =>
     changeTable(own, before.get(key), after.get(key)),
   )
   // A foreign key's parent is usually written first, so it is filled first and emptied last.
@@ -80,7 +79,7 @@ function compareRows(before: TableRows, after: TableRows): RowChange {
 }
 
 function subtractRows(rows: readonly Row[], others: readonly Row[]): readonly Row[] {
-  const left = groupBy(others, (row) => JSON.stringify(row))
+  const left = Map.groupBy(others, (row) => JSON.stringify(row))
   const counts = new Map([...left].map(([text, { length }]) => [text, length]))
   return rows.filter((row) => {
     const text = JSON.stringify(row)

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import type { Step } from '../../../core/plan.js'
 import { splitStatements } from '../../../sql/split.js'
 import { controlsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
@@ -12,7 +11,7 @@ import { getStepSql } from '../plans/transactions.js'
  */
 export async function removeKinds(search: Search, tailLength: number): Promise<void> {
   const { steps } = search.plan
-  const groups = [...groupBy(steps.slice(0, steps.length - tailLength), nameKind).values()]
+  const groups = [...Map.groupBy(steps.slice(0, steps.length - tailLength), nameKind).values()]
   for (const group of groups.sort((one, other) => other.length - one.length)) {
     const { plan } = search
     if (group.length > 1)

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import type { History } from '../../../core/history.js'
 import type { Outcome } from '../../../core/outcome.js'
 import type { Plan, Step } from '../../../core/plan.js'
@@ -29,7 +28,9 @@ export async function readSnapshots(
   let copied = 0
   for (const parts of stretches) {
     const writes = parts.flatMap((part) => part.writes)
-    const tables = [...groupBy(writes, ({ key }) => key).values()].flatMap(([first]) => first ?? [])
+    const tables = [...Map.groupBy(writes, ({ key }) => key).values()].flatMap(
+      ([first]) => first ?? [],
+    )
     for (const point of [parts[0]?.start ?? 0, ...parts.map(({ end }) => end)]) {
       for (; copied < point; copied += 1) steps.push(plan.steps[copied] as Step)
       for (const table of tables)

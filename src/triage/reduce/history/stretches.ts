@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/group-by.js'
 import type { Step } from '../../../core/plan.js'
 import { isCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
@@ -117,7 +116,7 @@ function findStagingTables(steps: readonly Step[]): ReadonlySet<string> {
     .filter((text) => statementKind(text) === 'CREATE TABLE')
     .flatMap((text) => readTarget(text) ?? [])
     .filter(({ head }) => !head.endsWith('IF NOT EXISTS'))
-  const byKey = groupBy(created, ({ text }) => toTableKey(text))
+  const byKey = Map.groupBy(created, ({ text }) => toTableKey(text))
   return new Set([...byKey].flatMap(([key, { length }]) => (length > 1 ? key : [])))
 }
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findReaderByContent, READERS } from '../../../../src/cases/import/format.js'
 import type { InputStatus } from '../../../../src/core/input.js'
@@ -106,7 +106,7 @@ test('the property covers every reader', () => {
 })
 
 test('every statement gets exactly one result at its line, whole and in pieces', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(fc.nat(11), { minLength: 10, maxLength: 14 }),
     async (choices) => {
       const files: Record<string, string> = {}

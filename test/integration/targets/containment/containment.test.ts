@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import type { StatementReader } from '../../../../src/sql/names/statement-facts.js'
 import { Containment } from '../../../../src/targets/containment/containment.js'
@@ -432,8 +432,8 @@ const anyWrite = fc.tuple(
   anyName,
 )
 
-test("every write that is sent targets one of the case's schemas or databases", () => {
-  fc.assert(
+test("every write that is sent targets one of the case's schemas or databases", async () => {
+  await fc.assert(
     fc.property(fc.array(anyWrite, { minLength: 1, maxLength: 5 }), (writes) => {
       for (const text of sent(writes.map(([write, name]) => write(name)))) {
         const { tokens, facts } = reader.read(text)
@@ -445,7 +445,7 @@ test("every write that is sent targets one of the case's schemas or databases", 
   )
 })
 
-test('any text is either sent or rejected, without an exception', () => {
+test('any text is either sent or rejected, without an exception', async () => {
   const piece = fc.constantFrom(
     'SELECT',
     'FROM',
@@ -464,7 +464,7 @@ test('any text is either sent or rejected, without an exception', () => {
     'DROP TABLE',
     '${schema}',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
       expect(sent([pieces.join(' ')])).toHaveLength(1)
     }),

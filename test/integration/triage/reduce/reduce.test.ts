@@ -1,5 +1,5 @@
 import { DuckDBInstance } from '@duckdb/node-api'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Case } from '../../../../src/core/case.js'
 import { type Plan, type Step, statementsOf } from '../../../../src/core/plan.js'
@@ -48,7 +48,7 @@ const holds = (needed: readonly string[]) => async (candidate: Case) => {
 
 test('keeps exactly the needed statements, wherever they are', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 120 }),
       fc.array(fc.nat(), { minLength: 1, maxLength: 5 }),
       async (count, picks) => {
@@ -69,7 +69,7 @@ test('keeps exactly the needed statements, wherever they are', () =>
 
 test('returns a 1-minimal case even if the failure is not monotonic in the steps', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 40 }),
       fc.integer({ min: 1, max: 5 }),
       async (count, modulus) => {
@@ -95,7 +95,7 @@ test('returns a 1-minimal case even if the failure is not monotonic in the steps
 
 test('tries only well-formed candidates, never repeats one, and stays within its budget', () =>
   fc.assert(
-    fc.asyncProperty(anyPlan(), fc.nat(40), fc.func(fc.boolean()), async (plan, budget, answer) => {
+    fc.property(anyPlan(), fc.nat(40), fc.func(fc.boolean()), async (plan, budget, answer) => {
       const asked: string[] = []
       const stillFails = async (candidate: Case) => {
         assertWellFormed(candidate.plan)

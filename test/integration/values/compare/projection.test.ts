@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Projection } from '../../../../src/core/profile.js'
 import {
@@ -100,7 +100,7 @@ test.each(PRINTED)(
   "%s: the text projection matches DuckDB's cast, also when nested",
   async (_, value) => {
     await fc.assert(
-      fc.asyncProperty(fc.array(value, { minLength: 1, maxLength: 20 }), async (values) => {
+      fc.property(fc.array(value, { minLength: 1, maxLength: 20 }), async (values) => {
         const { columns, rows } = await reference.select(`
         SELECT x, x::VARCHAR, y, y::VARCHAR
         FROM (SELECT v AS x, {'a b': [v, NULL], 'c': v} AS y

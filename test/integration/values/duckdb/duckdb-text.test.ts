@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { EngineSession } from '../../../../src/lab/engine.js'
 import { type LocalEngine, openLocalEngine } from '../../../../src/lab/local-engine.js'
@@ -50,7 +50,7 @@ const NASTY = fc.string({
 
 test('strings and names inside nested values', async () => {
   await fc.assert(
-    fc.asyncProperty(NASTY, NASTY, async (text, other) => {
+    fc.property(NASTY, NASTY, async (text, other) => {
       const [a, b] = [quote(text), quote(other)]
       const name = other === '' ? 'x' : `"${other.replaceAll('"', '""')}"`
       await expectSameText(
@@ -68,7 +68,7 @@ const NUMBERS = fc.array(fc.double(), { minLength: 20, maxLength: 20 })
 
 test('random doubles and floats', async () => {
   await fc.assert(
-    fc.asyncProperty(NUMBERS, async (doubles) => {
+    fc.property(NUMBERS, async (doubles) => {
       const list = doubles.map((value) => `('${Object.is(value, -0) ? '-0' : value}'::double)`)
       await expectSameText(
         `select x, case when abs(x) < 1e8 or abs(x) = 'inf' then x::float end y

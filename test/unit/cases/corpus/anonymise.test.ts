@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { anonymizeCase } from '../../../../src/cases/anonymize/case.js'
 import { createNumberReplacer } from '../../../../src/cases/anonymize/swap.js'
@@ -44,8 +44,8 @@ describe('values', () => {
     fc.uuid(),
   )
 
-  test('preserves equality, inequality, byte length and character kinds', () => {
-    fc.assert(
+  test('preserves equality, inequality, byte length and character kinds', async () => {
+    await fc.assert(
       fc.property(anyValue, anyValue, (one, two) => {
         const [other, another] = [anonymizeValue(swap, one), anonymizeValue(swap, two)]
         expect(anonymizeValue(swap, one)).toBe(other)
@@ -112,8 +112,8 @@ describe('values', () => {
 })
 
 describe('a case', () => {
-  test('keeps its token kinds and survives a print and parse round trip', () => {
-    fc.assert(
+  test('keeps its token kinds and survives a print and parse round trip', async () => {
+    await fc.assert(
       fc.property(anyCase(), (original) => {
         const { case: other } = anonymizeCase(original, swap)
         const read = parseCase(printCase(other), 'x')
@@ -190,8 +190,8 @@ ALTER TABLE patients RENAME COLUMN id TO key2;`
     })
   })
 
-  test('escapes quotes in replaced strings', () => {
-    fc.assert(
+  test('escapes quotes in replaced strings', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 12 }), (value) => {
         const sql = `SELECT ${quoteString(value)}`
         expect(tokenize(without(`${sql};`)).map(({ kind }) => kind)).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Case } from '../../../../src/core/case.js'
 import { ERROR_CLASSES } from '../../../../src/core/error-class.js'
 import type { Known } from '../../../../src/core/known.js'

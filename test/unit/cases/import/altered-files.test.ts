@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { LOG_FORMATS, writeServerLog } from '../../../../bench/parts/server-log.js'
 import { encodeText } from '../../../../src/cases/blob.js'
@@ -146,7 +146,7 @@ function altered(text: string, changes: readonly { from: number; length: number;
 test.each(READERS)('corrupted %s are read or rejected with a message', async (_, samples, read) => {
   const runs = Number(process.env.ALTERED_RUNS ?? 60)
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(...samples),
       fc.array(change, { minLength: 1, maxLength: 4 }),
       async (sample, changes) => {
@@ -168,7 +168,7 @@ test.each(READERS)('corrupted %s are read or rejected with a message', async (_,
 test('a blob with corrupted text is read or rejected with a message', async () => {
   const text = readFileSync(at('promises/stored/cases/everything.case.sql'), 'utf8')
   await fc.assert(
-    fc.asyncProperty(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {
+    fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), async (changes) => {
       await asCase(encodeText(altered(text, changes))).catch((error) =>
         expect(error).toBeInstanceOf(UsageError),
       )

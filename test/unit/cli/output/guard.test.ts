@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { renderLiveBlock } from '../../../../src/report/console/block.js'
 import { formatFinalSummary } from '../../../../src/report/console/final.js'
@@ -33,8 +33,8 @@ const hostile = fc
   )
   .map((parts) => parts.join(''))
 
-test('escapes every control character except line feed', () => {
-  fc.assert(
+test('escapes every control character except line feed', async () => {
+  await fc.assert(
     fc.property(hostile, (text) => {
       expect(escapeForTerminal(text)).not.toMatch(CONTROL)
     }),
@@ -48,10 +48,10 @@ test('keeps only the color and cursor sequences that goldeneye uses', () => {
   expect(escapeForTerminal('\u001b[31m\u001b[3A\r', 'colours')).toBe('\\u001b[31m\\u001b[3A\\u000d')
 })
 
-test('neutralizes workflow commands in untrusted text in GitHub Actions', () => {
+test('neutralizes workflow commands in untrusted text in GitHub Actions', async () => {
   expect(escapeForTerminal('::error::x')).toBe('::error::x')
   vi.stubEnv('GITHUB_ACTIONS', 'true')
-  fc.assert(
+  await fc.assert(
     fc.property(hostile, (text) => {
       expect(escapeForTerminal(text)).not.toMatch(/^\s*::|##\[/m)
     }),
@@ -75,8 +75,8 @@ const FREE = new Set(
   ),
 )
 
-test('console lines contain no control characters, whatever the events contain', () => {
-  fc.assert(
+test('console lines contain no control characters, whatever the events contain', async () => {
+  await fc.assert(
     fc.property(hostile, fc.integer({ min: 1, max: 60 }), (text, length) => {
       const whole = syntheticRun().map(({ v: _v, seq: _seq, t: _t, ...body }) => body as EventBody)
       const events = numbered(

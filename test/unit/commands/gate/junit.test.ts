@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseJunit } from '../../../../src/commands/gate/shell/junit.js'
 import { createMasker } from '../../../../src/report/mask.js'
@@ -69,12 +69,12 @@ test('no truncated file yields results', () => {
     expect(parse(REPORT.slice(0, length))).toHaveProperty('problem')
 })
 
-test('a damaged file never throws', () => {
+test('a damaged file never throws', async () => {
   const damage = fc.oneof(
     fc.string({ unit: 'binary-ascii' }),
     fc.constantFrom('&#xFFFFFFFF;', '<!--', ']]>', '<a __proto__="1"/>'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(REPORT.length), fc.nat(20), damage, (at, removed, text) => {
       const result = parse(REPORT.slice(0, at) + text + REPORT.slice(at + removed))
       expect(Object.keys(result)).toEqual([expect.stringMatching(/^(?:tests|problem)$/)])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { OutputCapture } from '../../../../src/commands/gate/shell/output.js'
 import { createShellMasker } from '../../../../src/commands/gate/shell/secrets.js'
@@ -36,9 +36,9 @@ test.each([
   ['API_TOKEN="$OTHER" bpe-2', 'API_TOKEN="$OTHER" bpe-2'],
 ])('masks %j', (text, masked) => expect(mask(text)).toBe(masked))
 
-test('the output is the same wherever the chunks are split', () => {
+test('the output is the same wherever the chunks are split', async () => {
   const text = `a ${TOKEN} b\r\n\n${TOKEN}\rlast ${TOKEN}`
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.integer({ min: 1, max: text.length - 1 })), (cuts) => {
       const starts = [0, ...cuts.toSorted((a, b) => a - b)]
       const expected = 'a *** b\n\n***\nlast ***\n'

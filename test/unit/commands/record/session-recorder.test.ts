@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { TraceLine } from '../../../../src/cases/import/trace/trace-lines.js'
 import { SessionRecorder } from '../../../../src/commands/record/proxy/session-recorder.js'
@@ -36,10 +36,10 @@ function recorded(names: readonly string[], sizes: readonly number[]): readonly 
 const replayed = (lines: readonly TraceLine[]) =>
   convertTrace(lines.map((line) => JSON.stringify(line)).join('\n'), 'recorded.jsonl')
 
-test('the trace does not depend on packet boundaries', () => {
+test('the trace does not depend on packet boundaries', async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 20 })
   const names = fc.array(fc.constantFrom(...Object.keys(ALL)), { maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(names, sizes, (chosen, cuts) => {
       expect(recorded(chosen, cuts)).toEqual(recorded(chosen, [1 << 20]))
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Footprints } from '../../../../src/commands/shadow/comparison/footprints.js'
 import { Overlaps } from '../../../../src/commands/shadow/comparison/overlaps.js'
@@ -64,11 +64,11 @@ test.each([
   expect(tablesChanged(sql)).toEqual(tables)
 })
 
-test('malformed statements never race without an overlap', () => {
+test('malformed statements never race without an overlap', async () => {
   const word = fc.constantFrom(
     ...`SELECT UPDATE DELETE FROM SET WHERE a . = 1 $1 ( ) , ; ' "`.split(' '),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(word),
       (words) => !race(words.join(' '), UPDATE, 'serial').explainsResult(),

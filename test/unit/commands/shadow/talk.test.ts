@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ProtocolTracker } from '../../../../src/commands/shadow/comparison/protocol-tracker.js'
 import { exchanges, pack } from '../record/exchanges.js'
 
 const all = Object.values(exchanges)
 
-test('a connection is idle after each complete response, and not before', () => {
-  fc.assert(
+test('a connection is idle after each complete response, and not before', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...all)), (chosen) => {
       const talk = new ProtocolTracker()
       for (const exchange of chosen) {

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { diffRows } from '../../../../src/compare/rows/row-diff.js'
 
 const rows = fc.array(fc.tuple(fc.constantFrom('1', '2', null), fc.constantFrom('a', null)))
 
-test('reordered rows are equal as a bag, but differ in order', () => {
-  fc.assert(
+test('reordered rows are equal as a bag, but differ in order', async () => {
+  await fc.assert(
     fc.property(rows, (original) => {
       const shuffled = [...original].reverse()
       expect(diffRows(original, shuffled, false)).toEqual({ kind: 'same' })
@@ -15,8 +15,8 @@ test('reordered rows are equal as a bag, but differ in order', () => {
   )
 })
 
-test('a removed row is found even if an equal row remains', () => {
-  fc.assert(
+test('a removed row is found even if an equal row remains', async () => {
+  await fc.assert(
     fc.property(rows, fc.nat(), (original, at) => {
       fc.pre(original.length > 0)
       const index = at % original.length

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { compareOutcomes } from '../../../../src/compare/compare-outcomes.js'
 import type { Rows } from '../../../../src/core/outcome.js'
@@ -32,9 +32,9 @@ const READS = [
   ['changes', readSnapshots],
 ] as const
 
-test.each(READS)('%s may list created objects in any order', (_, read) => {
+test.each(READS)('%s may list created objects in any order', async (_, read) => {
   const name = fc.string({ unit: fc.constantFrom(...'ab",.\\] ') })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(name), (names) => {
       expect(differs(read(names), read(names.toReversed()))).toBe(false)
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { DIAGNOSES } from '../../../../src/core/compat/diagnoses.js'
 import {
@@ -94,7 +94,7 @@ test('a custom oracle may have its own properties named code and facts', () => {
   expect(getAnomalyName(logged)).toBe('value')
 })
 
-test('any summary without a known code can be decoded, and identifies its mismatch', () => {
+test('any summary without a known code can be decoded, and identifies its mismatch', async () => {
   const part = fc.oneof(
     fc.string(),
     fc.constantFrom(...Object.values(EXAMPLES).map(({ mismatch }) => mismatch.summary)),
@@ -107,7 +107,7 @@ test('any summary without a known code can be decoded, and identifies its mismat
     subject: text,
     code: fc.constantFrom(undefined, 'newer'),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(any, (mismatch) => {
       expect([undefined, ...MISMATCH_CODES]).toContain(decodeMismatch(mismatch).code)
       expect(formatStoredSummary(mismatch)).toBe(mismatch.summary)

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { UsageError } from '../../../../src/core/errors.js'
 import { decodeText } from '../../../../src/core/files/decode-text.js'
@@ -38,8 +38,8 @@ test('uses another encoding only if the file or the user names it', () => {
   expect(() => decodeText(Buffer.from('PK\u0003\u0004'), 'a.csv')).toThrow('ZIP archive')
 })
 
-test('arbitrary bytes either decode or throw UsageError', () => {
-  fc.assert(
+test('arbitrary bytes either decode or throw UsageError', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       try {
         expect(typeof decodeText(bytes, 'a')).toBe('string')

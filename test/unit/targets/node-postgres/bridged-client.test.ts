@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { readDelivery } from '../../../../src/cases/wire-form.js'
 import type { Outcome } from '../../../../src/core/outcome.js'
@@ -78,12 +78,12 @@ test.each([
   expect(observeCell(oid, text)).toMatchObject({ what: expect.stringContaining('endless loop') })
 })
 
-test('every type parser returns or throws for any text', () => {
+test('every type parser returns or throws for any text', async () => {
   const oids = Object.values(OID).concat(ARRAY_OIDS)
   const parts = fc.constantFrom(...'\\\\\\{{}}[]=",x01-: ', '001', 'NULL', '2020-01-01', ' mons')
   const texts = fc.string({ unit: parts })
   const oid = fc.oneof(fc.constantFrom(...oids), fc.constantFrom(17, 1001))
-  fc.assert(
+  await fc.assert(
     fc.property(oid, texts, (one, text) => {
       expect(['rows', 'violation']).toContain(observeCell(one, text)?.kind)
     }),
@@ -110,11 +110,11 @@ function isWellFormed(buffer: Buffer): boolean {
   }
 }
 
-test('no sequence of messages that the connection accepts makes the client throw', () => {
+test('no sequence of messages that the connection accepts makes the client throw', async () => {
   const message = fc
     .tuple(fc.constantFrom(...'TDCEZ12nsINSAHdc'), fc.uint8Array({ maxLength: 8, max: 2 }))
     .map(([type, body]) => buildMessage(type, Buffer.from(body)))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message, { minLength: 20 }), (messages) => {
       const client = new BridgedClient()
       client.query(QUERY)

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Case } from '../../../../src/core/case.js'
 import type { Plan, Step } from '../../../../src/core/plan.js'
@@ -79,11 +79,11 @@ async function reduceWith(
 
 test('gives the same result and execution count for any number and timing of workers', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       anyPlan,
       fc.string(),
       fc.constantFrom(3, 20, 100_000),
-      fc.infiniteStream(fc.nat(3)),
+      fc.iterator(fc.nat(3), { minLength: Infinity }),
       async (plan, salt, budget, stream) => {
         const delays = () => stream.next().value ?? 0
         const [alone, ...others] = await Promise.all(
@@ -132,7 +132,7 @@ test('rethrows an error from a needed candidate, but not from a speculative one'
 
 test('resumes a stopped reduction without repeating candidates, and reaches the same result', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       anyPlan,
       fc.string(),
       fc.nat(30),

@@ -1,6 +1,5 @@
 import { clip, clipLine } from '../../../../core/clip.js'
 import { UsageError } from '../../../../core/errors.js'
-import { groupBy } from '../../../../core/group-by.js'
 import { type Plan, statementAt } from '../../../../core/plan.js'
 import { escapeInvisible } from '../../../../report/visible.js'
 import { formatCheckId, parseStepIndex, SNAPSHOT } from '../check-result.js'
@@ -21,7 +20,7 @@ const { compare: compareNames } = new Intl.Collator('en', { numeric: true })
 
 /** Prints a sorted section for each step: one line for the passing checks, and one for each other check. */
 export function printExpectations(expectations: Expectations, plan: Plan): string {
-  const sections = [...groupBy([...expectations.values()], ({ section }) => section)]
+  const sections = [...Map.groupBy([...expectations.values()], ({ section }) => section)]
   const lines = sections
     .sort(([left], [right]) => compareNames(left, right))
     .flatMap(([section, checks]) => {
@@ -88,7 +87,7 @@ const OF_COLUMNS = /^(name|type|typed|format|value):([\d,-]+)$/
 
 /** `type:1 type:2 type:3` becomes `type:1-3`. */
 function collapseColumnRanges(names: readonly string[]): string[] {
-  return [...groupBy(names, (name) => OF_COLUMNS.exec(name)?.[1] ?? ` ${name}`)].flatMap(
+  return [...Map.groupBy(names, (name) => OF_COLUMNS.exec(name)?.[1] ?? ` ${name}`)].flatMap(
     ([aspect, all]) =>
       aspect.startsWith(' ')
         ? all

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isSuccess, type Outcome } from '../../../../../src/core/outcome.js'
 import { type Plan, planOfSessions } from '../../../../../src/core/plan.js'
@@ -41,7 +41,7 @@ const anyScript = fc
 
 test('a script gives the same results as written and after all rewriting', async () => {
   await fc.assert(
-    fc.asyncProperty(anyScript, async (script) => {
+    fc.property(anyScript, async (script) => {
       const texts = splitStatements(script).map(({ text }) => text)
       const label = (all: readonly (Outcome | undefined)[]) =>
         all.map((outcome, at) => ({ sql: texts[at], outcome }))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { toArrayConstructor } from '../../../../../src/cases/import/postgres/expressions.js'
 import { Translator } from '../../../../../src/cases/import/postgres/translator.js'

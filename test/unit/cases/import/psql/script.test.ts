@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, describe, expect, test } from 'vitest'
 import { parseCaseWithLines } from '../../../../../src/cases/case-file.js'
 import { convertScript } from '../../../../../src/cases/import/stream/script-steps.js'

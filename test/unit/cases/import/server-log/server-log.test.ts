@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readCsv } from '../../../../../src/cases/import/server-log/csv.js'
 import { readCsvLog, readJsonLog } from '../../../../../src/cases/import/server-log/entries.js'
@@ -12,10 +12,10 @@ import { statementsOfLog } from './statements-of-log.js'
 
 const quote = (field: string) => `"${field.replaceAll('"', '""')}"`
 
-test('CSV: arbitrary fields round-trip, with the line of each record', () => {
+test('CSV: arbitrary fields round-trip, with the line of each record', async () => {
   const field = fc.string({ unit: fc.constantFrom('a', '"', ',', '\n', '\r\n', ' ') })
   const record = fc.array(field, { minLength: 2, maxLength: 4 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(record), (records) => {
       const texts = records.map((fields) => `${fields.map(quote).join(',')}\n`)
       const lines = texts.map((_, at) => texts.slice(0, at).join('').split('\n').length)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readStderrLog } from '../../../../../src/cases/import/server-log/stderr-log.js'
 import { SkipCount } from '../../../../../src/cases/import/skips.js'
@@ -59,7 +59,7 @@ test('an unusual prefix must be given explicitly', () => {
   expect(() => read(line, '%z ')).toThrow('%z is not a PostgreSQL log_line_prefix escape')
 })
 
-test('any text is read or rejected with a message', () => {
+test('any text is read or rejected with a message', async () => {
   const piece = fc.constantFrom(
     'LOG:  ',
     'statement: ',
@@ -71,7 +71,7 @@ test('any text is read or rejected with a message', () => {
     ' UTC ',
     'x',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
       try {
         expect(read(pieces.join('')).texts.length).toBeGreaterThanOrEqual(0)

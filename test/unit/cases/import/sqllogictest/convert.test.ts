@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { convertSqlLogicTest } from '../../../../../src/cases/import/sqllogictest/convert.js'
 import { type Plan, statementsOf } from '../../../../../src/core/plan.js'
@@ -156,13 +156,13 @@ test('skips oversized loops without unrolling them first', () => {
   ])
 })
 
-test('any file is converted or rejected with a line number', () => {
+test('any file is converted or rejected with a line number', async () => {
   const line = fc.constantFrom(
     ...['statement ok', 'statement error', 'query II rowsort', 'SELECT {i}', '----', '1\t2', ''],
     ...['loop i 0 3', 'concurrentloop i 0 2', 'endloop', 'continue', 'restart', 'halt', '# x'],
     ...['skipif i>1', 'onlyif mysql', 'mode skip', 'mode unskip', 'load', 'load __TEST_DIR__/a.db'],
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(line, { maxLength: 30 }), (lines) => {
       try {
         const { case: made, lines: placed } = convert(lines.join('\n'))

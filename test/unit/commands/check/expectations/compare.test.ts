@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isolation } from '../../../../../oracles/isolation/isolation.js'
 import { checkTrial } from '../../../../../src/commands/check/expectations/check-trial.js'
@@ -174,14 +174,14 @@ test('concurrent cases are compared by oracle and anomaly type', () => {
   ])
 })
 
-test('a result regresses exactly if a cell that was right is now wrong', () => {
+test('a result regresses exactly if a cell that was right is now wrong', async () => {
   const cells = fc.subarray([0, 1, 2, 3, 4, 5, 6, 7])
   const order = fc.shuffledSubarray([0, 2, 4, 6], { minLength: 4 })
   const build = (wrong: number[], rows: number[]) =>
     table(
       rows.map((row) => [row, row + 1].map((cell) => (wrong.includes(cell) ? cell + 100 : cell))),
     )
-  fc.assert(
+  await fc.assert(
     fc.property(cells, cells, order, order, (before, now, one, other) => {
       const changes = listChanges(
         [checkStatement(build([], one), build(before, other))],

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type Expectations,
@@ -28,8 +28,8 @@ test('the format is stable', () => {
   `)
 })
 
-test('parsing a printed file gives the same expectations', () => {
-  fc.assert(
+test('parsing a printed file gives the same expectations', async () => {
+  await fc.assert(
     fc.property(anyExpectations, anyText, (expectations, sql) => {
       const text = printExpectations(expectations, planOfStatements([statement(sql)]))
       expect(parseExpectations(text, 'f')).toEqual(expectations)
@@ -38,9 +38,9 @@ test('parsing a printed file gives the same expectations', () => {
   )
 })
 
-test('a note with any text can be read, and is printed the same again', () => {
+test('a note with any text can be read, and is printed the same again', async () => {
   const print = (all: Expectations): string => printExpectations(all, planOfStatements([]))
-  fc.assert(
+  await fc.assert(
     fc.property(anyText, (note) => {
       const text = print(
         new Map([['state t', { section: 'state', name: 't', status: 'fail', note }]]),
@@ -60,8 +60,8 @@ test.each([
   expect(() => parseExpectations(text, 'f')).toThrow(message)
 })
 
-test('an edited file is parsed or rejected with a usage error', () => {
-  fc.assert(
+test('an edited file is parsed or rejected with a usage error', async () => {
+  await fc.assert(
     fc.property(fc.nat(TEXT.length), fc.nat(9), fc.string(), (at, length, inserted) => {
       try {
         parseExpectations(TEXT.slice(0, at) + inserted + TEXT.slice(at + length), 'f')

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import type { RecordedRun } from '../../../../../src/commands/check/expectations/record-case.js'
 import { RecordingJournal } from '../../../../../src/commands/check/expectations/recording-journal.js'
@@ -44,8 +44,8 @@ const anyRun = fc.record({
   slowSteps: fc.array(fc.nat()),
 })
 
-test('a resumed journal has every plan and run that was written', () => {
-  fc.assert(
+test('a resumed journal has every plan and run that was written', async () => {
+  await fc.assert(
     fc.property(anyPlan(), fc.array(anyRun, { minLength: 1, maxLength: 3 }), (plan, runs) => {
       record(plan, runs)
       const source = toCase(plan)
@@ -60,10 +60,10 @@ test('a resumed journal has every plan and run that was written', () => {
 const PLAN = planOfStatements([statement('SELECT 1')])
 const RUNS = [0, 1, 2].map((step) => ({ checks: new Map(), accepted: [], slowSteps: [step] }))
 
-test('a journal that is cut anywhere keeps its complete lines', () => {
+test('a journal that is cut anywhere keeps its complete lines', async () => {
   record(PLAN, RUNS)
   const text = readFileSync(FILE, 'utf8')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(text.length), (length) => {
       const cut = text.slice(0, length)
       writeFileSync(FILE, cut)
