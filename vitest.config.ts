@@ -1,12 +1,12 @@
-import { defineConfig } from 'vitest/config'
+import { defineConfig, type Plugin } from 'vitest/config'
 import { ClosingLine } from './test/harness/closing-line.js'
 import { CostReport } from './test/harness/cost-report.js'
+import { isFastLevel, SLOW_FILES, SLOW_TAG } from './test/harness/levels.js'
 import { LongestFirst } from './test/harness/longest-first.js'
-import { listOmittedFiles, ROTATING } from './test/harness/slices.js'
 
 const UNIT = 'test/unit/**/*.test.ts'
 const MUTANTS = 'test/mutants/**/*.test.ts'
-const OMITTED = listOmittedFiles()
+const OMITTED = isFastLevel() ? SLOW_FILES : []
 
 /** The options that all projects share. */
 const COMMON = {
@@ -15,6 +15,7 @@ const COMMON = {
     'test/harness/property-seed.ts',
     'test/harness/reset-line-count.ts',
   ],
+  tags: [{ name: SLOW_TAG }],
   pool: 'forks',
   // Files share the modules that a worker has loaded: loading them takes longer than most tests.
   isolate: false,
@@ -31,20 +32,24 @@ const COMMON = {
 /** Child processes run the compiled code, so the projects that start them need a current build. */
 const WITH_BUILD = {
   ...COMMON,
-  setupFiles: [
-    ...COMMON.setupFiles,
-    'test/harness/reuse-processes.ts',
-    'test/harness/rotate-tests.ts',
-  ],
-  tags: [{ name: ROTATING }],
+  setupFiles: [...COMMON.setupFiles, 'test/harness/reuse-processes.ts'],
   globalSetup: 'test/harness/compile-first.ts',
 }
 
+/** The config has no option for `--tags-filter`, and `skipIf(false)` would override a tag's own `skip`. */
+const OMIT_SLOW_TESTS: Plugin = {
+  name: 'omit-slow-tests',
+  configureVitest({ project }) {
+    project.config.tagsFilter = [...(project.config.tagsFilter ?? []), `!${SLOW_TAG}`]
+  },
+}
+
 export default defineConfig({
+  plugins: isFastLevel() ? [OMIT_SLOW_TESTS] : [],
   test: {
     reporters: ['default', new CostReport(), new ClosingLine()],
     // The long tests often wait for servers, so it takes four workers to keep two cores busy.
-    maxWorkers: process.env.ALL_TESTS ? 4 : 2,
+    maxWorkers: process.env.TEST_LEVEL ? 4 : 2,
     sequence: { sequencer: LongestFirst },
     projects: [
       {
@@ -52,6 +57,7 @@ export default defineConfig({
           ...COMMON,
           name: 'unit',
           include: [UNIT],
+          exclude: [...OMITTED],
           setupFiles: [...COMMON.setupFiles, 'test/harness/unit-guard.ts'],
         },
       },

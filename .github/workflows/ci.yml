@@ -3,7 +3,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  # The nightly run executes every slice of the rotating tests.
+  # The nightly run includes the slow tests.
   schedule:
     - cron: "17 3 * * *"
 permissions:

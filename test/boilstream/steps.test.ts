@@ -34,7 +34,7 @@ const listObjects = ({ nodes }: BoilStream) => Promise.all(nodes.map((node) => n
 describe.skipIf(!shared)("a server that behaves as BoilStream's documentation describes", () => {
   test('the steps in docs/guides/boilstream.md work and report no findings', {
     ...LONG_TIMEOUT,
-    tags: 'rotating',
+    tags: 'slow',
   }, async () => {
     const boilstream = await cluster()
     const before = await listObjects(boilstream)

@@ -51,7 +51,7 @@ test('a declared total order is awaited with a marker row', async () => {
 })
 
 test('an entry URL before a lagging follower gets a hint, and passes once its nodes are listed', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const { hosts, options } = await useAsyncCluster()
   const project = createProject(toUrl(hosts.slice(0, 1)))

@@ -150,7 +150,7 @@ test('a series passes on a healthy cluster, and stops at the first bug', async (
 })
 
 test('a short round can strike one node twice, and the nodes are compared in between', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const { run, options, listCommands } = await openCluster()
   expect(await run(buildSeries('kill-follower+twice kill-leader+short'))).toEqual([])

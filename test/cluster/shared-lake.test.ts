@@ -57,7 +57,7 @@ CREATE TABLE side.u AS SELECT 7 AS i;
 
 test.skipIf(programs.kind === 'none' || 'missing' in extensions)(
   'two nodes that share a DuckLake pass with their declaration, unless one serves a stale snapshot',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async () => {
     const { turnStale, url } = await useSharedLake()
     const cluster = { databases: 'local', conflicts: 'commit', maxLag: '200ms' }

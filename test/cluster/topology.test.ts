@@ -67,7 +67,7 @@ test('a lagging follower passes by default, and a wrong row on it is still found
 })
 
 test('a follower that loses forwarded writes is found, and the reduced case stays on it', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const { hosts } = await useAsyncCluster({
     rewrite: (sql, _, origin) =>
@@ -183,7 +183,7 @@ test('a permitted rejection passes only if it has no effect', async () => {
   await project.replay(script, 1, UNREDUCED)
 })
 
-test('init writes the topology, and a suite keeps it', { tags: 'rotating' }, async () => {
+test('init writes the topology, and a suite keeps it', { tags: 'slow' }, async () => {
   const { hosts, options } = await useAsyncCluster()
   const project = createProject(toUrl(hosts))
   rmSync(join(project.place.folder, 'goldeneye.config.json'))

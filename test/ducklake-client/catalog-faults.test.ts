@@ -21,7 +21,7 @@ async function runOn(catalog: string, reference: string, text: string): Promise<
 
 describe.skipIf('missing' in extensions)("faults of a lake's catalog", () => {
   test('the client loses its open transaction, and commits through another node', {
-    tags: 'rotating',
+    tags: 'slow',
   }, async () => {
     const trial = await runOn(
       'lab',

@@ -229,7 +229,7 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
     expect(await replay({ endpoint: `http://127.0.0.1:${port}` })).toMatch(expected)
   })
 
-  test('a private CA must reach the client too', { tags: 'rotating' }, async ({ skip }) => {
+  test('a private CA must reach the client too', { tags: 'slow' }, async ({ skip }) => {
     const { certificatePath: caFile, keyPath } = makeCertificate(directory) ?? skip('no openssl')
     const port = await server.useGateway({
       tls: { cert: readFileSync(caFile), key: readFileSync(keyPath) },

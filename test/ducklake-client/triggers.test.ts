@@ -13,7 +13,7 @@ function printSteps({ steps }: Plan): string {
     .join('\n')
 }
 
-// These are the triggers of the mutants in lab.rotating.test.ts.
+// These are the triggers of the mutants in lab.test.ts.
 test.each([
   ['writes a data file', /INSERT .* FROM generate_series/],
   ['reads the catalog', /INSERT .*c1.* FROM generate_series[\s\S]*ducklake_snapshot_changes/],

@@ -89,7 +89,7 @@ test('a recording that fails leaves no folder behind', async () => {
   expect(existsSync(join(place.folder, 'x'))).toBe(false)
 })
 
-test('--workload smoke keeps the smoke checks', { tags: 'rotating' }, async () => {
+test('--workload smoke keeps the smoke checks', { tags: 'slow' }, async () => {
   const place = newProject()
   await expectExit(
     place,

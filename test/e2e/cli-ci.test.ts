@@ -107,7 +107,7 @@ test.each([
 })
 
 test('the GitLab template merges the code quality reports of several runs', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = newPlace()
   for (const run of ['2026-a', '2026-b']) {
@@ -120,7 +120,7 @@ test('the GitLab template merges the code quality reports of several runs', {
 })
 
 test('the GitLab template runs and writes its declared artifacts', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = newPlace()
   writeFileSync(join(place.folder, 'a $(session).sql'), 'SELECT 1 AS one;\n')

@@ -47,7 +47,7 @@ test('a node that stops is one finding, and a bug that does not need that node i
 })
 
 test('the statements that stop a node are narrowed down if it can be restarted', {
-  tags: 'rotating',
+  tags: 'slow',
   timeout: 300_000,
 }, async () => {
   const flags = `--subject ${STOPPING_LAB} --reduce-budget 4m`

@@ -73,7 +73,7 @@ test.each([
   ['on workers', ['--workers', '4']],
 ])(
   'a crash among smoke checks that run %s is reported with its statement',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (_, workers) => {
     const place = newPlace()
     // The probes of the server's capabilities have no cast to a struct.

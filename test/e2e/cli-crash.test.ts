@@ -110,7 +110,7 @@ test('a case that crashes the reference is reported as upstream and not sent', a
   expect(ofType(place, 'target-lost')).toEqual([])
 })
 
-test('confirms and reduces a crash if the server comes back', { tags: 'rotating' }, async () => {
+test('confirms and reduces a crash if the server comes back', { tags: 'slow' }, async () => {
   const place = newPlace()
   const server = await unrulyServer({ does: 'ends', at: INSERT, backAfterMs: 100 })
   // The reduction must finish, or the case would depend on the speed of the machine.
@@ -271,7 +271,7 @@ test('confirms a crash during the probe with --restart', async () => {
 })
 
 test('restarts a server that is listening but unresponsive after a probe statement', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = newPlace()
   const backWithFile = join(place.folder, 'start')
@@ -334,7 +334,7 @@ test('after SIGINT during a restart, replay does not crash the server again', as
   expect(ofType(place, 'finding-closed').filter(isCrash)).toHaveLength(1)
 })
 
-test('reduce minimizes a crash with --restart', { tags: 'rotating' }, async () => {
+test('reduce minimizes a crash with --restart', { tags: 'slow' }, async () => {
   const place = newPlace()
   const { args } = await restartedAt42(place)
   const { code, stdout } = await goldeneye(place, [
@@ -349,7 +349,7 @@ test('reduce minimizes a crash with --restart', { tags: 'rotating' }, async () =
   expect(stdout).not.toContain('CREATE TABLE')
 })
 
-test('points to the --restart command if it fails', { tags: 'rotating' }, async () => {
+test('points to the --restart command if it fails', { tags: 'slow' }, async () => {
   const server = await unrulyServer({ does: 'ends', at: /VALUES \(1\) RETURNING/ })
   const args = [...SEARCH, '--restart', 'exit 7', '--subject', server.url]
   const { stdout } = await runFixedCase(newPlace(), args)

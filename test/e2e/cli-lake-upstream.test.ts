@@ -12,7 +12,7 @@ test.skipIf('missing' in extensions).each([
   ['private', 0o700],
 ])(
   'a bug of the DuckLake client is upstream, with a %s temporary folder',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (_, mode) => {
     const place = newProject(`ATTACH 'ducklake:postgres:dbname=lake' AS lake (DATA_PATH 'files/');
 CREATE TABLE lake.visits (detail STRUCT(seen TIMESTAMP, door VARCHAR));

@@ -46,7 +46,7 @@ function listResults({ folder }: Place, isSingle: boolean): readonly string[] {
 }
 
 test('run reports the batch, and tests the DuckLake basics as single statements', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const [place, { subject }] = [newPlace(), await startServer()]
   const run = ['run', 'ducklake-metadata', '--cases', '2', '--reduce-budget', '0', ...subject]

@@ -126,7 +126,7 @@ test("a custom workload's second session accuses nobody, and a bug beside it is 
 })
 
 test('the first basics of the main workloads pass on a correct server', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const [place, { subject }] = [newPlace(), await startPrivateServer()]
   const workloads = ['typed-mutations', 'attach-storm', 'ducklake-metadata']

@@ -84,7 +84,7 @@ test.each([
 })
 
 test('reduce replaces the history of a change feed before it removes statements', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = newPlace()
   const batch = (op: string, id: number): string => `BEGIN; DELETE FROM changes;

@@ -41,7 +41,7 @@ async function expectExit(place: Place, command: string, code: number): Promise<
 const expectHealthy = (place: Place, command: string) => expectHealthyRun(place, command.split(' '))
 
 test('mutations roll back a write, which the file never does, so replay cannot find such a bug', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = createProject({ 'a.sql': SCRIPT })
   await expectExit(place, 'replay sql --subject lab:nodes=1,mutant=rollback-ignored', 3)
@@ -71,7 +71,7 @@ test('a finding names its source, and can be replayed', async () => {
 })
 
 test('a resumed run and shards have the same cases, even if they save into the corpus', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = createProject({ 'a.sql': SCRIPT, 'notes.bin': 'x' })
   const listCases = (log: string): readonly string[] =>
@@ -171,7 +171,7 @@ test.each([
   expect((await expectExit(createProject({ 'a.sql': SCRIPT }), command, 2)).stderr).toContain(says)
 })
 
-test('a file of queries borrows a realistic schema', { tags: 'rotating' }, async () => {
+test('a file of queries borrows a realistic schema', { tags: 'slow' }, async () => {
   const corpus = await loadRunCorpus({ mutate: [join(import.meta.dirname, 'shop-corpus')] }, 1n)
   const [borrowed, own] = corpus?.sources.map((source) => source.schema) ?? []
   expect(borrowed).toBe(own)

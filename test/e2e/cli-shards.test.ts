@@ -57,7 +57,7 @@ function shown({ totals, findings, exitCode, finished }: RunSummary) {
 }
 
 test('the sharded jobs in examples/kubernetes match a single run, even if one is killed', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = newProject()
   const lost = start(place, argumentsIn('search.yaml', place), ENVIRONMENT)

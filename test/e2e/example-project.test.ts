@@ -77,7 +77,7 @@ test('a custom workload and oracle work in a separate project', () => {
 })
 
 test("the API page's example passes in a user's Vitest suite, and fails on a regression", {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const project = installed()
   const page = readFileSync(join(ROOT, 'docs/reference/api.md'), 'utf8')

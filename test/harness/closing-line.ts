@@ -1,13 +1,13 @@
 import type { SerializedError } from 'vitest'
 import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node'
-import { OTHER_SLICE } from './slices.js'
+import { isFastLevel, SLOW_TAG } from './levels.js'
 
 /**
  * Ends a test run with the names of the failures and one summary line, such as
  * `412 passed, 0 failed, 3 skipped`. CI logs are often cut to their last lines.
  *
  * A test skips itself if a program or extension that it needs is missing. If `CI` or `NO_SKIPS` is
- * set, every skipped test is a failure. The rotating tests of other slices are not counted.
+ * set, every skipped test is a failure. The tests that the fast level leaves out are not counted.
  */
 export class ClosingLine implements Reporter {
   private forbidsSkips = false
@@ -20,7 +20,7 @@ export class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
     const tests = modules.flatMap((module) => [...module.children.allTests()])
     const withState = (state: string) => tests.filter((test) => test.result().state === state)
-    const skipped = withState('skipped').filter((test) => !isInOtherSlice(test))
+    const skipped = withState('skipped').filter((test) => !isLeftOut(test))
     const forbidden = this.forbidsSkips ? skipped.splice(0) : []
     const failures = [
       ...forbidden.map(describeSkip),
@@ -46,9 +46,8 @@ function describeFailure(test: TestCase): string {
   return `${test.module.relativeModuleId}:${frame?.line ?? ''} ${text}`
 }
 
-function isInOtherSlice(test: TestCase): boolean {
-  const result = test.result()
-  return result.state === 'skipped' && result.note === OTHER_SLICE
+function isLeftOut(test: TestCase): boolean {
+  return isFastLevel() && test.tags.includes(SLOW_TAG)
 }
 
 function formatName({ module, fullName }: Pick<TestCase, 'module' | 'fullName'>): string {

@@ -1,7 +1,9 @@
 import { afterAll, beforeEach } from 'vitest'
 import { measureCpuSeconds } from './cpu-time.js'
+import { SLOW_TAG } from './levels.js'
 
-// A setup file. It records the CPU time of each test file for `CostReport`, and with TEST_COSTS=1 also that of each test.
+// A setup file. It records the CPU time of each test file and each slow test for `CostReport`, and
+// with TEST_COSTS=1 that of every test.
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -16,10 +18,10 @@ afterAll(({}, file) => {
   file.meta.cpuSeconds = measureCpuSeconds() - before
 })
 
-if (process.env.TEST_COSTS)
-  beforeEach(({ task, onTestFinished }) => {
-    const started = measureCpuSeconds()
-    onTestFinished(() => {
-      task.meta.cpuSeconds = measureCpuSeconds() - started
-    })
+beforeEach(({ task, onTestFinished }) => {
+  if (!process.env.TEST_COSTS && !task.tags?.includes(SLOW_TAG)) return
+  const started = measureCpuSeconds()
+  onTestFinished(() => {
+    task.meta.cpuSeconds = measureCpuSeconds() - started
   })
+})

@@ -46,7 +46,7 @@ async function countSerialReplaySteps(mutant: MutantName, burst: Plan, lie: Lie 
 }
 
 test('a short serial replay reproduces a single-client bug, but not a concurrency bug', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = readStoredCase('group-half-committed').text.replaceAll('"writes":25', '"writes":135')
   const long = parseCase(text, 'long.sql').plan

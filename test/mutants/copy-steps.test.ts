@@ -43,7 +43,7 @@ test.each([
     'damaged-snapshot-served',
     /^n3 serves clients with a truncated snapshot, and lacks/,
   ],
-] as const)('the step "%s" detects %s', { tags: 'rotating' }, async (fault, mutant, problem) => {
+] as const)('the step "%s" detects %s', { tags: 'slow' }, async (fault, mutant, problem) => {
   expect((await run(fault, await openLab(mutant))).problems).toMatch(problem)
 })
 

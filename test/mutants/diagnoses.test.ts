@@ -50,7 +50,7 @@ async function runAndTriage(mutant: MutantName, text: string) {
 const TABLE = "CREATE TABLE t (k INTEGER PRIMARY KEY, v VARCHAR);\nINSERT INTO t VALUES (1, '');"
 
 test('a duplicate key and a doubled text are both diagnosed if Describe executes', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `${TABLE}
 -- @delivery extended
@@ -64,7 +64,7 @@ UPDATE t SET v = v || 'a' RETURNING v;`
   })
 })
 
-test('rows and tables that survive a ROLLBACK are found', { tags: 'rotating' }, async () => {
+test('rows and tables that survive a ROLLBACK are found', { tags: 'slow' }, async () => {
   const rows = 'CREATE TABLE t (c INTEGER);\nBEGIN;\nINSERT INTO t VALUES (1);\nROLLBACK;'
   const tables = 'BEGIN;\nCREATE TABLE t (c INTEGER);\nROLLBACK;\nSELECT 0 FROM t;'
   for (const text of [rows, tables])
@@ -72,7 +72,7 @@ test('rows and tables that survive a ROLLBACK are found', { tags: 'rotating' }, 
 })
 
 test('detects results sent after an error, whichever message comes first', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `${TABLE}
 -- @delivery extended
@@ -113,7 +113,7 @@ test('finds mismatches in several complete results without a rerun', async () =>
   expect(new Set(all.map(({ mismatch }) => mismatch.stepIndex)).size).toBe(3)
 })
 
-test('a lost DuckLake write is found', { tags: 'rotating' }, async () => {
+test('a lost DuckLake write is found', { tags: 'slow' }, async () => {
   const mutant = 'statistics-update-lost'
   const { causes } = await runAndTriage(mutant, readStoredCase(mutant).text)
   expect(causes).toBe(1)
@@ -132,7 +132,7 @@ ROLLBACK;`
 const PREPARED = '-- @delivery prepared'
 
 test('stale rows and stale columns share a cause if a prepared statement caches its result', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'DELETE FROM t;', read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
@@ -143,7 +143,7 @@ test('stale rows and stale columns share a cause if a prepared statement caches 
 })
 
 test('a wrong name and a wrong value share a cause if sessions share statement names', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const inSession = (name: string) =>
     `-- @session ${name}\n${PREPARED}\nSELECT '${name}' AS ${name};`
@@ -156,7 +156,7 @@ test('a wrong name and a wrong value share a cause if sessions share statement n
 })
 
 test('a different prepared statement bug gets neither diagnosis', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const read = `${PREPARED}\nSELECT * FROM t;`
   const text = [TABLE, read, 'ALTER TABLE t ADD d DATE;', read].join('\n')
@@ -183,7 +183,7 @@ test("does not record a second result from the subject as the reference's", asyn
   ])
 })
 
-test('diagnoses a USE that leaks into another session', { tags: 'rotating' }, async () => {
+test('diagnoses a USE that leaks into another session', { tags: 'slow' }, async () => {
   const text = `CREATE SCHEMA o;\nUSE o;\n-- @session b\n${'SELECT current_schema();\n'.repeat(2)}`
   expect(await runAndTriage('alias-leaks', text)).toMatchObject({
     causes: 1,
@@ -192,14 +192,14 @@ test('diagnoses a USE that leaks into another session', { tags: 'rotating' }, as
 })
 
 test('a wrongly computed value, its type and an error around it are found', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = 'SELECT 1 // 2;\nSELECT [7][1 // 1];'
   expect((await runAndTriage('integer-division-keeps-fraction', text)).causes).toBe(3)
 })
 
 test('detects binary lists that are described as text, for any element type', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const binary = (type: string) => `-- @delivery extended results=binary\nSELECT '[1]'::${type}[];`
   const text = ['INTEGER', 'JSON'].map(binary).join('\n')
@@ -229,7 +229,7 @@ test('reports the wrong transaction status, not the COMMIT mismatch that follows
 })
 
 test('detects lost precision by comparing two protocol modes, also in a list', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const inBothWays = (type: string, at: number) =>
     ['simple', 'extended'].map(
@@ -241,7 +241,7 @@ test('detects lost precision by comparing two protocol modes, also in a list', {
 })
 
 test('diagnoses a misread binary parameter from a wrong value, an error and an undeleted row', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const binary = (type: string, sql: string) =>
     `-- @delivery extended params=binary\n-- @params ${type} '1'\n${sql};`
@@ -257,7 +257,7 @@ test('diagnoses a misread binary parameter from a wrong value, an error and an u
   expect(steps.map(formatSendComment)).toContain(" /* extended params=binary; BIGINT '1' */")
 })
 
-test("attributes a missing table to another session's USE", { tags: 'rotating' }, async () => {
+test("attributes a missing table to another session's USE", { tags: 'slow' }, async () => {
   const text = `${TABLE}
 ATTACH ':memory:' AS m;
 SELECT 1;

@@ -62,23 +62,19 @@ const COMMIT = buildPlan({ action: 'kill-in-commit' })
 test.each([
   ['a rebuild', REBUILD],
   ['the loss of a coordinator', COMMIT],
-])(
-  'a healthy cluster keeps every kind of object through %s',
-  { tags: 'rotating' },
-  async (_, plan) => {
-    const { verdicts, evidence } = await run(plan)
-    expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(Array(4).fill('agree'))
-    const errors = evidence.subject.records
-      .flatMap(({ outcomes }) => outcomes)
-      .flatMap((one) => (one.kind === 'error' ? one.errorClass : []))
-    expect(errors).toContain('constraint')
-    expect(errors).toEqual(
-      statementsOf(plan).flatMap((one) => (one.expect === 'ok' ? [] : (one.expect ?? []))),
-    )
-    // The first state is that of the node on which the case ended.
-    expect(evidence.subject.state[0]?.node).toBe(evidence.subject.faults?.at(-1)?.nodes[0]?.address)
-  },
-)
+])('a healthy cluster keeps every kind of object through %s', { tags: 'slow' }, async (_, plan) => {
+  const { verdicts, evidence } = await run(plan)
+  expect(verdicts.map(({ verdict }) => verdict.kind)).toEqual(Array(4).fill('agree'))
+  const errors = evidence.subject.records
+    .flatMap(({ outcomes }) => outcomes)
+    .flatMap((one) => (one.kind === 'error' ? one.errorClass : []))
+  expect(errors).toContain('constraint')
+  expect(errors).toEqual(
+    statementsOf(plan).flatMap((one) => (one.expect === 'ok' ? [] : (one.expect ?? []))),
+  )
+  // The first state is that of the node on which the case ended.
+  expect(evidence.subject.state[0]?.node).toBe(evidence.subject.faults?.at(-1)?.nodes[0]?.address)
+})
 
 test('only the sessions of a killed node lose their transactions, and a wrong value is still found', async () => {
   const { plan } = parseCase(
@@ -111,7 +107,7 @@ test('half of a transaction matches neither run of the reference', async () => {
   )
 })
 
-test('a lost object is reduced to its CREATE and the fault', { tags: 'rotating' }, async () => {
+test('a lost object is reduced to its CREATE and the fault', { tags: 'slow' }, async () => {
   const find = async (plan: Plan) =>
     findFirstMismatch(await run(plan, 'rebuild-loses-macros', ['node-agreement']))?.mismatch
   const reduction = await reduceCase(
@@ -135,7 +131,7 @@ test.each([
   ['comments', 'view:'],
   ['alters', 't_c'],
   ['databases', 'database:'],
-])('one rebuild shows that a node loses %s', { tags: 'rotating' }, async (what, key) => {
+])('one rebuild shows that a node loses %s', { tags: 'slow' }, async (what, key) => {
   expect(LOST_OBJECTS).toHaveProperty(`rebuild-loses-${what}`)
   const trial = await run(REBUILD, `rebuild-loses-${what}`, ['node-agreement'])
   expect(findFirstMismatch(trial)?.mismatch.subject).toContain(key)

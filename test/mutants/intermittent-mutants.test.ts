@@ -27,7 +27,7 @@ test.each([
   expect(kinds).toContain(found?.mismatch.mismatch)
 })
 
-test('the smoke checks detect one stale result in fifty', { tags: 'rotating' }, async () => {
+test('the smoke checks detect one stale result in fifty', { tags: 'slow' }, async () => {
   const opened = await openBoth('lab:nodes=1,mutant=stale-at-times')
   onTestFinished(() => opened.close())
   const { events } = await runBenchCampaign(opened, {

@@ -70,7 +70,7 @@ async function triageTrial(
 }
 
 test('a lost commit of concurrent clients is reported with a short script with two sessions', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const { causes, findings } = await triageTrial(lost, MUTANT)
   expect(findings.map(({ mismatch }) => mismatch.mismatch)).toEqual(['lost-commit', 'outcome'])

@@ -29,7 +29,7 @@ async function verdictsOn(plans: readonly Plan[], mutant?: MutantName) {
 }
 
 test('every smoke check passes on a healthy lab, and none is inconclusive', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   expect(await verdictsOn(SMOKE_CHECKS)).toEqual(['agree'])
 })

@@ -52,7 +52,7 @@ test.each(Object.keys(TENANTS) as (keyof typeof TENANTS)[])(
   },
 )
 
-test('a leak is confirmed, reduced and replayed', { tags: 'rotating' }, async () => {
+test('a leak is confirmed, reduced and replayed', { tags: 'slow' }, async () => {
   const subject = 'lab:nodes=1,mutant=tenant-databases-leak'
   const place = newPlace()
   const patient = ['--timeout', '5m', '--reduce-budget', '10m']

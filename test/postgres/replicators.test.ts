@@ -45,7 +45,7 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
   })
 
   test('statement replication agrees on an inserted now(), and other volatile writes are found and reduced', {
-    tags: 'rotating',
+    tags: 'slow',
   }, async () => {
     // The profile skips the capability probe, in which Pgpool-II hangs on a row limit.
     const project = await usePgpoolProject({ profile: 'postgres' })
@@ -68,7 +68,7 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
   })
 
   test('a random value and a lost write in two files give two findings, each with its write', {
-    tags: 'rotating',
+    tags: 'slow',
   }, async () => {
     const project = await usePgpoolProject({ profile: 'postgres' })
     const create = 'CREATE TABLE t (v DOUBLE PRECISION);'
@@ -82,7 +82,7 @@ describe.skipIf(programs.kind === 'none' || !PGPOOL)('with PostgreSQL and Pgpool
   })
 
   test('the basics find its three replication bugs and both hangs, with any seed and no profile', {
-    tags: 'rotating',
+    tags: 'slow',
   }, async () => {
     const project = await usePgpoolProject()
     await project.run(

@@ -63,7 +63,7 @@ else {
   const balanceIn = (database: string) => psql(url(database), 'SELECT bal FROM acct')
   afterAll(() => postgres.stop())
 
-  describe('shadow with eight pgbench clients', { tags: 'rotating' }, () => {
+  describe('shadow with eight pgbench clients', { tags: 'slow' }, () => {
     beforeAll(async () => {
       await createDatabase('bench')
       await run('pgbench', ['-iq', url('bench')])

@@ -125,7 +125,7 @@ test('skips checks in an open transaction, and repeated checks on a single node'
 })
 
 test('a failed check becomes the last statement of the reduced case', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const sides = sidesWith(loseChanges)
   const oracles = [differential, catalogInvariants]

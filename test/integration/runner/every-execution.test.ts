@@ -310,7 +310,7 @@ test('a named oracle judges the case, is reported as skipped, or makes the run i
   expect(await replay('isolation', 3)).toContain('nothing to judge for isolation')
 })
 
-test('a table with 5,000 columns gets a verdict', { tags: 'rotating' }, async () => {
+test('a table with 5,000 columns gets a verdict', { tags: 'slow' }, async () => {
   const numbers = [...Array(5_000).keys()]
   const text = `CREATE TABLE w (${numbers.map((at) => `c${at} INT`)}, made TIMESTAMP);
 INSERT INTO w VALUES (${numbers}, now());\nUPDATE w SET c4999 = 0;\nSELECT c0 FROM w;`

@@ -164,7 +164,7 @@ const BUGS: Readonly<Record<string, Bug>> = {
 
 describe('a bug that needs one variation fails a case of the default suite, and the finding names it', () => {
   for (const { name, phrase } of VARIATIONS)
-    test(name, name === 'final-semicolon' ? {} : { tags: 'rotating' }, async () => {
+    test(name, name === 'final-semicolon' ? {} : { tags: 'slow' }, async () => {
       const [isHit, isWanted] = BUGS[name] ?? [({ wire }) => `messages-${wire?.messages}` === name]
       const { findings } = await run(repeat(findInSuite(name, isWanted)), isHit)
       const named = findings.filter(({ variations }) => variations?.at(-1)?.name === name)

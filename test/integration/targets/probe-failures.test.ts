@@ -6,7 +6,6 @@ import { parsePgUrl } from '../../../src/targets/postgres-protocol/settings/conn
 import { createProject, listLeftovers, useLab } from '../../cluster/project.js'
 import { startRewritingServer } from '../../e2e/rewriting-server.js'
 import { type Reaction, useAnsweringRelay } from '../../harness/answering-relay.js'
-import { keepSlice } from '../../harness/slices.js'
 
 const NO_LEADER = { sqlstate: '57P03', message: 'no leader yet' }
 const NOT_SUPPORTED = { sqlstate: '0A000', message: 'this is not supported' }
@@ -39,6 +38,7 @@ async function probe(url: string, onEnd = () => {}) {
 
 test.each<Reaction>([NO_LEADER, 'close', 'close after executing'])(
   'nothing that the probe learns depends on one statement that meets %j',
+  { tags: 'slow' },
   async (failure) => {
     const sent: string[] = []
     let failing = -1
@@ -52,7 +52,7 @@ test.each<Reaction>([NO_LEADER, 'close', 'close after executing'])(
     expect(healthy.notes).toEqual([])
     expect(healthy.learned.findings).toEqual([])
     expect(statements.length).toBeGreaterThan(60)
-    for (const [at, sql] of keepSlice([...statements.entries()])) {
+    for (const [at, sql] of statements.entries()) {
       sent.length = 0
       failing = at
       const { learned } = await probe(url)

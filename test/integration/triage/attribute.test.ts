@@ -118,7 +118,7 @@ test.each<[MutantName, string]>([
 })
 
 test('a log entry that one follower skipped is attributed to the node, or is unstable', {
-  tags: 'rotating',
+  tags: 'slow',
   timeout: 60_000,
 }, async () => {
   const lab = await startLab({

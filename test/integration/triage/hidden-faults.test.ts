@@ -51,7 +51,7 @@ test.each([
 })
 
 test('a wrong count that results from wrong rows is found with them', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = 'CREATE TABLE t AS SELECT 1 AS i; DELETE FROM t WHERE i > 1; SELECT * FROM t;'
   const subject = mistakenTarget(two.honest, (sql) => sql.replace(/^(DELETE .*)>/, '$1>='))
@@ -72,7 +72,7 @@ const ANY_TAG: Lie = (_sql, outcome) =>
   outcome.kind === 'done' ? { ...outcome, tag: undefined } : undefined
 
 test('a transaction that does not begin is diagnosed by the row that its ROLLBACK keeps', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const { diagnoses } = await triageText(ROLLED_BACK, ANY_TAG, withoutStart(), ORACLES)
   expect(diagnoses[0]).toBe('an earlier START TRANSACTION has no effect')
@@ -94,7 +94,7 @@ function reporting(target: Target, right: string, reported: 'I' | 'T'): Target {
 const FAILED = "BEGIN; SELECT CAST('x' AS INTEGER);"
 
 test('a wrong status of a failed transaction is a different cause than an ignored START TRANSACTION', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const subject = reporting(withoutStart(), 'E', 'T')
   const { cases } = await triageText(`${ROLLED_BACK} ${FAILED}`, ANY_TAG, subject)
@@ -115,7 +115,7 @@ test('a server that supports transactions but always reports idle has one bug', 
 })
 
 test('a ROLLBACK that commits is not blamed on a BEGIN that only reports the wrong status', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const subject = reporting(commits, 'T', 'I')
@@ -208,7 +208,7 @@ test('many occurrences of a known wrong count do not hide a different wrong coun
 })
 
 test('a write with a wrong count and wrong rows is reported with its rows', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR); INSERT INTO t VALUES (1, 'a');

@@ -49,7 +49,7 @@ const losesRowsOf =
       : undefined
 
 test('values that a server cannot send are reduced once for each type', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 SELECT '1'::UHUGEINT;
@@ -61,7 +61,7 @@ SELECT count(*), '1'::BIT FROM range(3);`
 })
 
 test('rows that are lost for a different reason are a separate cause', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 SELECT '1'::UHUGEINT;
@@ -74,7 +74,7 @@ SELECT i FROM range(3) AS r(i) GROUP BY i HAVING i > 0;`
 })
 
 test('a value that is wrong by itself is also found inside a list', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const late = (cell: string) => cell.replace('2024', '2025')
   const lie = together(wrongCells('DATE', late), wrongCells('DATE[]', late))
@@ -83,7 +83,7 @@ test('a value that is wrong by itself is also found inside a list', {
 })
 
 test('a wrong tag on every CREATE TABLE does not prevent reducing the table of another finding', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 CREATE TABLE t (a INTEGER PRIMARY KEY, b VARCHAR, c DATE);
@@ -98,7 +98,7 @@ INSERT INTO t (a) VALUES (1), (2);`
 })
 
 test('types whose values lose the same part are one cause, and another loss is a second', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 SELECT TIME '01:02:03.5';
@@ -115,7 +115,7 @@ SELECT DATE '2024-01-02';`
 })
 
 test('a minimal case lists only its own objects, because any two servers differ in the rest', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 CREATE TABLE t (i INTEGER);
@@ -129,7 +129,7 @@ SELECT table_name FROM information_schema.tables WHERE table_schema = '\${schema
 const NO_LIE: Lie = () => undefined
 
 test('a minimal case does not deallocate a statement that it has not prepared', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const refuses: Lie = (sql) =>
     sql.startsWith('DEALLOCATE')
@@ -139,7 +139,7 @@ test('a minimal case does not deallocate a statement that it has not prepared', 
   expect(cases).toEqual([expect.stringMatching(/^PREPARE .*; DEALLOCATE/)])
 })
 
-test('settings that have no effect are diagnosed', { tags: 'rotating' }, async () => {
+test('settings that have no effect are diagnosed', { tags: 'slow' }, async () => {
   const text = `
 SET VARIABLE answer = 42;
 SELECT getvariable('answer');
@@ -162,7 +162,7 @@ test('a known diagnosis does not explain a different wrong result after the same
   expect(diagnoses).toEqual(['an earlier SET has no effect', undefined])
 })
 
-test('an inherited temporary table is diagnosed', { tags: 'rotating' }, async () => {
+test('an inherited temporary table is diagnosed', { tags: 'slow' }, async () => {
   const message = 'Catalog Error: Table with name "t" already exists!'
   const pooled: Lie = (sql) =>
     sql.includes('TEMP') ? { kind: 'error', errorClass: 'catalog', message } : undefined
@@ -171,7 +171,7 @@ test('an inherited temporary table is diagnosed', { tags: 'rotating' }, async ()
 })
 
 test('an inherited temporary table is also diagnosed after other steps', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const message = 'Catalog Error: Table with name "u" already exists!'
   const pooled: Lie = (sql) =>
@@ -198,7 +198,7 @@ async function diagnosed(text: string, lie: Lie) {
 }
 
 test('a BEGIN that is ignored only within a transaction is diagnosed as a second BEGIN', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   let begun = 0
   const subject = mistakenTarget(two.honest, (sql) =>
@@ -261,7 +261,7 @@ test('a wrong result after a setting that took effect is not blamed on the setti
 })
 
 test('results that can be sent only as text are diagnosed, whatever the error messages', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = "SELECT struct_pack(a := 1); SELECT union_value(b := 2); SELECT reverse('x');"
   const lie: Lie = (sql, outcome) => {
@@ -277,7 +277,7 @@ test('results that can be sent only as text are diagnosed, whatever the error me
   ])
 })
 
-test('a wrong infinity is found in each type', { tags: 'rotating' }, async () => {
+test('a wrong infinity is found in each type', { tags: 'slow' }, async () => {
   const text = "SELECT 'infinity'::DATE; SELECT 'infinity'::TIMESTAMP; SELECT 'inf'::DOUBLE;"
   const instead = (text: string | null) => (cell: string) => (/^inf/i.test(cell) ? text : cell)
   const lie = together(
@@ -289,7 +289,7 @@ test('a wrong infinity is found in each type', { tags: 'rotating' }, async () =>
   expect([cases.length, causes]).toEqual([3, 3])
 })
 
-test('a bug in one function is found with each of its symptoms', { tags: 'rotating' }, async () => {
+test('a bug in one function is found with each of its symptoms', { tags: 'slow' }, async () => {
   const text = `
 SELECT reverse('ab');
 SELECT i FROM range(3) AS r(i) WHERE reverse(i || 'x') = 'x1';`
@@ -302,7 +302,7 @@ CREATE SCHEMA "\${schema:lake}";
 CREATE TABLE "\${schema:lake}".ducklake_snapshot (snapshot_id BIGINT PRIMARY KEY);`
 
 test('a minimal case stays valid on the reference, even for an oracle that needs no reference', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const commit = 'BEGIN; INSERT INTO "${schema:lake}".ducklake_snapshot VALUES (1); COMMIT;'
   const keyless = mistakenTarget(two.honest, (sql) => sql.replace('PRIMARY KEY', ''))
@@ -353,7 +353,7 @@ const countsTwice = (target: Target) =>
   mistakenTarget(target, (sql) => sql.replace(/(UPDATE .*? = \w+ \+ )(\d+)/s, '$1 2 * $2'))
 
 test('a write that leaves wrong data is in the reduced case of every statement that reads the data', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
@@ -381,7 +381,7 @@ UPDATE t SET c = c + 1 WHERE c > 2; SELECT max(c) FROM t;`
   expect(seen.filter((text) => text.includes('max('))).toEqual([])
 })
 
-test('wrong data from a different write is a separate cause', { tags: 'rotating' }, async () => {
+test('wrong data from a different write is a separate cause', { tags: 'slow' }, async () => {
   const text = `${COUNTER}
 UPDATE t SET c = c + 1; SELECT c FROM t;
 UPDATE t SET c = c + 1 WHERE c > 2;
@@ -415,7 +415,7 @@ UPDATE "a b" SET c = c + 1; ${query}`
   expect(writes).toEqual([expect.stringMatching(/^\$\{schema\}\..+: \(1\) became \(2\)$/)])
 })
 
-test('a table that a ROLLBACK leaves is named', { tags: 'rotating' }, async () => {
+test('a table that a ROLLBACK leaves is named', { tags: 'slow' }, async () => {
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const text = 'BEGIN; CREATE TABLE t (c INTEGER); ROLLBACK;'
   const { writes } = await triageText(text, NO_LIE, subject, [state])
@@ -607,7 +607,7 @@ test.each([
 })
 
 test('an invariant violation remains the finding if its query is wrong only when tables exist', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const lake = '"${schema:lake}"'
   const made = buildCatalogCreationSql({ spec: '1.0', encrypted: false }).replaceAll('{M}', lake)
@@ -646,7 +646,7 @@ test('duplicates of a queued mismatch are logged, so that known add covers them'
 })
 
 test('each unreadable value of a row is reduced to itself, and not to its neighbour', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text =
     "SELECT * FROM (VALUES (DATE '2024-01-02', '01234567-89ab-cdef-0123-456789abcdef'::UUID));"
@@ -718,7 +718,7 @@ test.each([
   ['the text of a parameter is changed', "VARCHAR '{a=1}'", ['$1', '$1::MAP(TEXT, INT)']],
 ])(
   '%s: wrong values and errors are diagnosed',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (diagnosis, param, values) => {
     const open = openMisreading
     const text = values
@@ -735,7 +735,7 @@ test.each([
   ['BEGIN;', 1],
 ])(
   '"aborted" instead of the error of a statement after %s is %i findings',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (before, count) => {
     const message = 'TransactionContext Error: Current transaction is aborted (please ROLLBACK)'
     const lie: Lie = (_sql, outcome) =>
@@ -764,7 +764,7 @@ BEGIN; ${insert} ${insert} COMMIT;`
 })
 
 test('a server that finds BEGIN and COMMIT inside of names is diagnosed for both', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = 'CREATE TABLE t (begin_snapshot INTEGER); CREATE TABLE u (commit_message VARCHAR);'
   const { diagnoses } = await triageText(text, (sql, outcome) => {
@@ -797,7 +797,7 @@ test.each([
   ['one wrong count', 'UPDATE t SET i = 1'],
   ['the same wrong count twice', 'UPDATE t SET i = 1; UPDATE t SET i = i * 1'],
   ['two wrong counts', 'UPDATE t SET i = 1; UPDATE t SET i = 1 WHERE k > 0'],
-])('wrong rows after a batch with %s are reduced', { tags: 'rotating' }, async (_, updates) => {
+])('wrong rows after a batch with %s are reduced', { tags: 'slow' }, async (_, updates) => {
   const text = `CREATE TABLE t AS SELECT range AS k, 0 AS i FROM range(3);
 -- @batch
 INSERT INTO t VALUES (3, 0); ${updates}

@@ -61,7 +61,7 @@ SELECT b FROM t;
 `
 
 test('workers do not change the result, the reference filters invalid candidates, and required steps are reported', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const ofTable: Lie = (sql, outcome) => (sql.includes('FROM t') ? BLOB(sql, outcome) : undefined)
   const sides = sidesWith(ofTable)
@@ -103,7 +103,7 @@ SELECT 2;
 })
 
 test('candidates are rerun sequentially if a result reproduces only when they run concurrently', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const onlyWhole: Lie = (sql, outcome) => (sql.includes('1, ') ? BLOB(sql, outcome) : undefined)
   const disturbed = sidesWith(BLOB)
@@ -125,7 +125,7 @@ function nowAndThen(lie: Lie, ofTen: number): Lie {
 }
 
 test('a flaky mismatch reduces to the same case, and its reproduction rate is reported', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `SELECT 1; SELECT ${A_BLOB};`
   const result = await shrunk(text, sidesWith(nowAndThen(BLOB, 5)), { confirm: 4 })
@@ -148,7 +148,7 @@ test('a case that cannot be reduced is rerun, and is minimal even if it is flaky
   expect(result?.reduction.minimal).toBe(true)
 })
 
-test('a case that stops reproducing is not reported as minimal', { tags: 'rotating' }, async () => {
+test('a case that stops reproducing is not reported as minimal', { tags: 'slow' }, async () => {
   let answers = 0
   // Two runs find it, one of three confirms it, and one of the next twenty.
   const atFirst: Lie = (sql, outcome) => {

@@ -47,7 +47,7 @@ ${READS}
 SELECT 1.5::DOUBLE;`
 
 test('missing rows and an old value on a follower are one finding, which blames no write', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   expect(await triageText(CASE, honest, withFollower(behind))).toMatchObject({
     causes: 1,
@@ -68,7 +68,7 @@ test('a value that was never correct is not stale', async () => {
 })
 
 test('stale results that the leader also returns are not blamed on a node', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const cluster = withFollower(() => honest)
   const open: Target['open'] = (...where) => lyingTarget(cluster, behind()).open(...where)

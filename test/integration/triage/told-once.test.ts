@@ -35,7 +35,7 @@ test('a NULL parameter that loses the rows is one cause, whatever its type', asy
 })
 
 test('an error that needs a table is reduced for each clause that causes it', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 CREATE TABLE t (i INTEGER, v VARCHAR);
@@ -108,7 +108,7 @@ test('the text of a list keeps only the elements that matter', async () => {
 })
 
 test('a cast that succeeds because a wrong write has changed its row is traced to that write', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 CREATE TABLE t (v VARCHAR); INSERT INTO t VALUES ('1'), ('lost');
@@ -145,7 +145,7 @@ SELECT k FROM t ORDER BY k;`
 })
 
 test('elements that are lost, split or NULL because of missing quotes are each found', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const read = getTextReader(parseDuckType('VARCHAR[]'))
   const joined = wrongCells('VARCHAR[]', (cell) => {
@@ -157,7 +157,7 @@ test('elements that are lost, split or NULL because of missing quotes are each f
 })
 
 test("unquoted ARRAY elements in DuckDB's text format are one group, and empty ones are valid", {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const read = getTextReader(parseDuckType('VARCHAR[2]'))
   const cast = wrongCells('VARCHAR[2]', (cell) => {
@@ -206,7 +206,7 @@ test('raw bytes are found, whatever their first byte', async () => {
 })
 
 test('a reduction keeps the ROLLBACK without which only the clock differs', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const commits = mistakenTarget(two.honest, (sql) => sql.replace('ROLLBACK', 'COMMIT'))
   const text = 'CREATE TABLE t (c TIMESTAMPTZ);\nBEGIN;\nINSERT INTO t VALUES (now());\nROLLBACK;'
@@ -215,7 +215,7 @@ test('a reduction keeps the ROLLBACK without which only the clock differs', {
 })
 
 test('a SET without effect shows as a wrong type and a wrong value', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const ignores = mistakenTarget(two.honest, (sql) => sql.replace(/true/, 'false'))
   const text = 'SET integer_division = true;\nSELECT 7 / 2;'
@@ -309,7 +309,7 @@ SELECT '0044-03-15 (BC)'::DATE;`
 })
 
 test('a server that cannot split a batch is found, whatever the statements', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const batch = (text: string) => `-- @batch\n${text}\n-- @end\n;\n`
   const text = `CREATE TABLE t (i INTEGER);
@@ -339,7 +339,7 @@ test('an error is not blamed on the protocol mode in which the server also conti
   expect(deliveries[0]).toBe('simple')
 })
 
-test('dates and times in ISO 8601 format are found', { tags: 'rotating' }, async () => {
+test('dates and times in ISO 8601 format are found', { tags: 'slow' }, async () => {
   const text = `SELECT DATE '2000-01-01';\nSELECT TIME '12:00:00';\nSELECT TIMESTAMP '2000-01-01';\nSELECT true;`
   const lie = together(
     wrongCells('DATE', () => 'not DATE: -0043-03-15'),
@@ -361,7 +361,7 @@ test('infinity that becomes a year is not explained by the spelling of all years
 })
 
 test('a write that is repeated because the server continues after an error is found', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const text = `
 -- @delivery extended

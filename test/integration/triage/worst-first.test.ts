@@ -30,7 +30,7 @@ const SUBJECT =
   'lab:nodes=1,mutant=batch-answered-once+error-ends-transaction+settings-ignored+nan-as-null'
 
 test('each of four bugs is one finding, and all are confirmed alone before any is reduced', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const place = newPlace()
   writeFixedWorkloads(place, { fixed: CASES })
@@ -137,7 +137,7 @@ test.each([
   ],
 ])(
   'the rows that %s leaves are the first finding, and damaged data',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (mutant, steps, title) => {
     const place = newPlace()
     writeFileSync(join(place.folder, 'a.sql'), `-- goldeneye case 1\n${TABLE}${steps}`)

@@ -80,7 +80,7 @@ describe('nodes that differ in three tables', () => {
 })
 
 test('two files with the same symptom and different writes give two findings', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const server = await useMisbehavingServer({
     text: `${fill('t')}UPDATE t SET k = 5;\n`,
@@ -105,7 +105,7 @@ test('a write that only copies wrong rows is not blamed, but a wrong write besid
 })
 
 test('a long script that loses one write gives one finding, which names it', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const writes = Array.from({ length: 400 }, (_, k) => `INSERT INTO t VALUES (${k}, 'v${k}');\n`)
   const server = await useMisbehavingServer({
@@ -127,7 +127,7 @@ test.each([
   ['SELECT * FROM t', 'INSERT'],
 ])(
   'if %s shows a lost %s of a long script, the first guess of the reducer keeps that write',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (query, verb) => {
     const keys = Array.from({ length: 100 }, (_, k) => k)
     let lastWrites = 0
@@ -158,7 +158,7 @@ test.each([
 )
 
 test('a row of concurrent clients is shown with the statements that name it', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const server = await useMisbehavingServer({
     extension: 'case.sql',

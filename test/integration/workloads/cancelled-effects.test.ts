@@ -257,7 +257,7 @@ describe.for([
   ['with', WITH_STATE],
   ['without', WITHOUT_STATE],
 ] as const)('%s the final state, no basic passes if a statement has no effect', ([, server]) => {
-  test.for(PARTS)('part %i', { tags: 'rotating' }, async (part) => {
+  test.for(PARTS)('part %i', { tags: 'slow' }, async (part) => {
     const unnoticed: string[] = []
     for (const whole of listBasics(server).filter(({ clients }) => !clients)) {
       let shared: Trial | undefined

@@ -48,7 +48,7 @@ const PARTS = [0, 1, 2, 3, 4, 5]
 
 test.for(PARTS)(
   'part %i of the other combinations does what it expects',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (part) => {
     const surprises: string[] = []
     for (const build of LISTS.flatMap(({ listRest }) => listRest(1)).filter(

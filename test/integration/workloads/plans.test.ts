@@ -10,7 +10,7 @@ import { types } from '../../../workloads/types/types.js'
 import { POSTGRES, sampleOf } from '../../unit/workloads/samples.js'
 import { Runs, testOutcomes, testRuns, testSuccess } from './plan-runs.js'
 
-// A few plans of each workload. The rotating files run more.
+// A few plans of each workload. many-plans.test.ts runs more.
 
 describe.each([typedMutations, rareStatements, attachStorm, deliveries, protocolStates, queries])(
   '$name',

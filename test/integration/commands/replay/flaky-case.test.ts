@@ -52,7 +52,7 @@ test('corpus check repeats a case while other cases run in parallel', async () =
 })
 
 test('a flaky known difference is not reported as stale while the bug remains', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const known = { ...flags, known: join(folder, 'known'), issue: 'URL', reason: '...' }
   const added = await printedBy(() =>
@@ -64,7 +64,7 @@ test('a flaky known difference is not reported as stale while the bug remains', 
 })
 
 test('reduce gives a case with @repeat that many runs to reproduce', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const file = caseWith('reduced', '-- @repeat 200')
   const { code, stdout } = await printedBy(() =>

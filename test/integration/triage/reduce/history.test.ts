@@ -94,7 +94,7 @@ const needsManyRows: Misreading = (sql) =>
 const includesEqual: Misreading = (sql) => sql.replace('n > 0', 'n >= 0')
 
 test('reduces a feed whose bug needs rows from before an ALTER, without sending the history again', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const alter = 'ALTER TABLE t ADD d INTEGER DEFAULT 7'
   const query = 'SELECT d FROM t WHERE id = 3'
@@ -160,7 +160,7 @@ test.each([
       ...repeat(1, 40, batch),
     ],
   ],
-])('replaces a history with %s at once', { tags: 'rotating' }, async (_, history) => {
+])('replaces a history with %s at once', { tags: 'slow' }, async (_, history) => {
   const { texts, executions } = await replace([TABLE, ...history, QUERY], needsManyRows)
   // One of them may be the guess at the wrong row's writes.
   expect(executions).toBeLessThanOrEqual(2)
@@ -194,7 +194,7 @@ test('the new statements leave the same values, across an ALTER and with duplica
 })
 
 test('replaces the history of one session while another keeps its snapshot', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const before = [TABLE, 'INSERT INTO t VALUES (0, 0)']
   const plan = planOf([...before, 'BEGIN', 'FROM t', ...repeat(1, 60, counter), QUERY])
@@ -229,7 +229,7 @@ test.each([
   ['the final state', []],
 ])(
   'does not slip to a bug of its own INSERT that %s shows too',
-  { tags: 'rotating' },
+  { tags: 'slow' },
   async (_, last) => {
     const damagesLongInserts: Misreading = (sql) =>
       /^INSERT.*\), \(/.test(sql) ? sql.replace('(1, 1)', '(1, 9)') : addsTwice(sql)
@@ -246,7 +246,7 @@ test('tries the writes of a wrong row before it reads the history', async () => 
   expect(texts).toContain('INSERT INTO t VALUES (20, 0)')
 })
 
-test('resumes from its journal', { tags: 'rotating' }, async () => {
+test('resumes from its journal', { tags: 'slow' }, async () => {
   const known = new Map<string, CandidateResult>()
   const journal = () => ({
     known,
@@ -279,7 +279,7 @@ test.each([
 })
 
 test('reduce never sends most of a long file that fails early, unless the file names its finding', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async () => {
   const sent: string[] = []
   const sides = sidesWith(includesEqual, sent)

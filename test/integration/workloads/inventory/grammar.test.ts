@@ -74,7 +74,7 @@ test('a statement takes one clause at each decision of a rule', () => {
 })
 
 test('the default suite commits each statement kind, and each clause of writes and DDL, that has no excuse', {
-  tags: 'rotating',
+  tags: 'slow',
 }, async ({ skip }) => {
   const directory = mkdtempSync(join(tmpdir(), 'goldeneye-grammar-'))
   const newer = await openDuckDBTarget({
