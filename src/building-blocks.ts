@@ -9,11 +9,10 @@ export { defineWorkload } from './generate/define.js'
 export type { Dice } from './generate/dice.js'
 export { wireCanonical } from './values/postgres/wire-canonical.js'
 
-/** @internal Plan generation, for the built-in workloads and for backward compatibility. */
+/** @internal Plan generation. */
 
 export { parseCase } from './cases/case-file.js'
 export { printDelivery } from './cases/wire-form.js'
-export * from './generate/catalog.js'
 export * from './generate/columns/scalar.js'
 export { NUL_TEXT } from './generate/columns/texts.js'
 export { COLUMN_TYPES, columnType } from './generate/columns/types.js'
@@ -21,8 +20,6 @@ export { type CorpusContext, MUTATION_FEATURES, mutateSource } from './generate/
 export { findSourceOfTurn } from './generate/corpus/source-order.js'
 export { defineProgram, growWithIndex, readArguments } from './generate/define.js'
 export { diceOf } from './generate/dice.js'
-export * from './generate/expressions.js'
-export * from './generate/kysely.js'
 export * from './generate/plan-generator.js'
 export * from './generate/plan-state.js'
 export * from './generate/script.js'
@@ -38,7 +35,6 @@ export {
   VOLATILE_ROWS,
 } from './generate/storage/storage-steps.js'
 export { addStorage } from './generate/storage/with-storage.js'
-export * from './generate/table.js'
 export * from './generate/writer.js'
 
 /** @internal Listed combinations. */
@@ -61,7 +57,6 @@ export {
 export * from './generate/combinations/stored-cases.js'
 export { IDLE_MS_MAX } from './generate/dimensions/repetition.js'
 export { replaceKeywords, VOLATILE_EXPRESSIONS } from './generate/dimensions/volatile-calls.js'
-/** @internal */
 export { listCoveringPlans } from './generate/variations/covering.js'
 
 /** @internal The query generator. */
@@ -158,7 +153,7 @@ export {
   type WriteStyle,
 } from './generate/writes/world.js'
 
-/** @internal Judging results, for the built-in oracles and for backward compatibility. */
+/** @internal Judging results. */
 
 export { AffectedObjects } from './compare/affected-objects.js'
 export {
@@ -251,7 +246,6 @@ export {
 
 export { listLakeFaultFailures } from './compare/lake-fault-failures.js'
 export * from './compare/read-pairs.js'
-export * from './core/case.js'
 export * from './core/catalog-query.js'
 export * from './core/check.js'
 export * from './core/client.js'
@@ -263,7 +257,6 @@ export * from './core/errors.js'
 export { listResetSessions } from './core/fault-step.js'
 export * from './core/gap.js'
 export * from './core/history.js'
-export * from './core/known.js'
 export * from './core/lake-audit.js'
 export type { MismatchCode, MismatchFacts } from './core/mismatch-code.js'
 export { describeMissingCapabilities } from './core/missing-capabilities.js'
@@ -276,9 +269,7 @@ export * from './core/protocol-test.js'
 export { ALL_VOLATILE, listReplicas } from './core/replicas.js'
 export * from './core/server-report.js'
 export { isFatalMismatch } from './core/severity.js'
-export type * from './core/state.js'
 export * from './core/statement.js'
-export * from './core/target.js'
 export * from './core/tenants.js'
 export * from './core/verdict.js'
 export * from './core/workload.js'

@@ -241,7 +241,7 @@ export interface ClientStatement extends Reply {
 }
 
 /** A client's attempt to connect. The outcome is `done` or the failure. */
-export interface ConnectionAttempt {
+interface ConnectionAttempt {
   readonly session: string
   /** Set if the client asked for a specific node. */
   readonly node?: string

@@ -33,7 +33,7 @@ export type KnownCondition =
   | { readonly about: 'version'; readonly comparison: VersionComparison; readonly version: string }
 
 export const VERSION_COMPARISONS = ['<=', '>=', '!=', '<', '>', '='] as const
-export type VersionComparison = (typeof VERSION_COMPARISONS)[number]
+type VersionComparison = (typeof VERSION_COMPARISONS)[number]
 
 /**
  * Describes the mismatches that a known difference covers. An absent property matches anything. The

@@ -31,7 +31,7 @@ const TARGET = [97, 122] as const
  * Messages that PostgreSQL ignores are not invalid: CopyData outside a COPY, Close of an unknown
  * name, and a negative row limit.
  */
-export const INVALID_MESSAGES = {
+const INVALID_MESSAGES = {
   'query-length-too-small': { what: 'a Query with the impossible length #', range: [0, 3] },
   'query-length-too-large': { what: 'a Query that declares # bytes too many', range: [1, 1000] },
   'query-empty': { what: 'a Query without a body' },

@@ -43,10 +43,6 @@ export function transactionOf(script: Script, session: string): TransactionState
   return script.transactions.get(session) ?? 'idle'
 }
 
-export function sessionsIn(script: Script, state: TransactionState): readonly SessionSpec[] {
-  return script.sessions.filter(({ name }) => transactionOf(script, name) === state)
-}
-
 export function planFrom(script: Script): Plan {
   return {
     sessions: script.sessions,

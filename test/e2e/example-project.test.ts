@@ -11,8 +11,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { API } from 'typescript/sync'
-import { beforeAll, expect, onTestFinished, test } from 'vitest'
+import { beforeAll, expect, test } from 'vitest'
 import { checkSuite } from '../../src/index.js'
 import { newPlace } from './cli.js'
 
@@ -103,21 +102,4 @@ test("the API page's example passes in a user's Vitest suite, and fails on a reg
   const failed = vitest('lab:nodes=1,mutant=blob-as-raw-text')
   expect(failed.stderr).toMatch(/regression.*SELECT .*BLOB/s)
   expect(failed.status).toBe(1)
-})
-
-test('editors mark internal values and types as deprecated, and no documented ones', () => {
-  const folder = installed()
-  const [config, file] = [join(folder, 'tsconfig.json'), join(folder, 'uses.ts')]
-  const options = { compilerOptions: { module: 'nodenext' }, files: ['uses.ts'] }
-  writeFileSync(config, JSON.stringify(options))
-  writeFileSync(
-    file,
-    `import { agree, clip, type Plan, type Token } from 'goldeneye'
-export const use = (plan: Plan, token: Token) => [agree(), clip('', 1), plan, token]`,
-  )
-  const api = new API({ cwd: folder })
-  onTestFinished(() => api.close())
-  const [project] = api.createSnapshot({ openProjects: [config] }).getProjects()
-  const hints = project?.program.getSuggestionDiagnostics(file).map(({ text }) => text)
-  expect(new Set(hints)).toEqual(new Set(["'clip' is deprecated.", "'Token' is deprecated."]))
 })

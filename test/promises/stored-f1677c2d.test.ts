@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runReportCommand } from '../../src/cli/handlers/report/report.js'
 import { loadConfig } from '../../src/config/config.js'
-import * as api from '../../src/index.js'
 import { readEvents } from '../../src/report/read-events.js'
 import { expectExit } from '../e2e/check-project.js'
 import { newPlace } from '../e2e/cli.js'
@@ -11,11 +10,6 @@ import { printedBy, storedCopy, storedPath, storedText } from './stored.js'
 
 const path = (name: string): string => storedPath(`f1677c2d/${name}`)
 const text = (name: string): string => storedText(`f1677c2d/${name}`)
-
-test('exports every released value', () => {
-  const kinds = Object.fromEntries(Object.entries(api).map(([name, one]) => [name, typeof one]))
-  expect(kinds).toMatchObject(JSON.parse(text('exports.json')))
-})
 
 test('reads cluster.databases and cluster.conflicts', () => {
   expect(loadConfig(path('everything.config.json'))).toEqual(JSON.parse(text('everything.json')))

@@ -1,7 +1,5 @@
 import type { Cell, Column, Row, Rows } from '../../core/outcome.js'
-import { queryShape } from '../../sql/query-shape.js'
 import { parseDuckType } from '../../values/types/duck-type.js'
-import { orderKeys } from './order-keys.js'
 
 export function findTieGroups(
   { rows, columns }: Pick<Rows, 'rows' | 'columns'>,
@@ -48,14 +46,4 @@ function toIntervalSortKey(cell: Cell): Cell {
   if (!parts) return cell
   const [months, days, micros] = parts.slice(1).map((part) => BigInt(part))
   return String(((months ?? 0n) * 30n + (days ?? 0n)) * MICROS_PER_DAY + (micros ?? 0n))
-}
-
-/**
- * Whether an ORDER BY on result columns leaves no ties. Without that proof, rows are compared as a
- * multiset.
- */
-export function isTotallyOrdered(sql: string, result: Rows): boolean {
-  const order = orderKeys(queryShape(sql), result)
-  if (!order?.isComplete || result.rows.length < 2) return false
-  return findTieGroups(result, order.keys).every(({ from, to }) => to - from === 1)
 }

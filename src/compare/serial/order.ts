@@ -31,7 +31,7 @@ export type OrderFault =
   | { readonly kind: 'real-time'; readonly earlier: Committed; readonly later: Committed }
 
 /** The position of the state that existed before the clients started. */
-export const FIRST_POSITION = 0
+const FIRST_POSITION = 0
 
 /**
  * Whether the problem is the endpoint's fault. The other problems only mean that the run has no

@@ -1,10 +1,9 @@
-import * as fc from 'fast-check'
 import { type Plan, SCRATCH_DATABASE, type Step, statementsOf } from '../../core/plan.js'
 import { type Statement, statement } from '../../core/statement.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import { identifierName } from '../../sql/identifiers.js'
 import { isRead } from '../../sql/statement-kind.js'
-import { type Dice, diceOf } from '../dice.js'
+import type { Dice } from '../dice.js'
 import { NAME, PlanTracker } from './plan-tracker.js'
 import {
   STORE_ALIAS as ALIAS,
@@ -23,17 +22,6 @@ import {
 const STORAGE_ROUNDS_PER_PLAN = 3
 /** Extra checkpoints leave this many steps for reopening the file. */
 const SPARE_STEPS_MIN = 10
-
-/** Moves 25% of plans into a scratch database, and adds storage steps if the target can attach files. */
-export function withStorage(
-  plans: fc.Arbitrary<Plan>,
-  context: WorkloadContext,
-): fc.Arbitrary<Plan> {
-  return fc.tuple(plans, fc.integer()).map(([plan, seed]) => {
-    const dice = diceOf(seed)
-    return dice.chance(1, 4) ? addStorage(plan, context, dice) : plan
-  })
-}
 
 interface StorageContext extends WorkloadContext {
   /** A checkpoint follows the step with this index, so that later steps read compressed data. */

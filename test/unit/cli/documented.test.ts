@@ -39,14 +39,16 @@ test.each(PAGES)('%s uses only commands and flags that exist', (page) => {
   expect(lines.flatMap(unknownIn)).toEqual([])
 })
 
-test('every export is listed by name, and is either documented or deprecated', () => {
+test('the package exports exactly the values and types in the API reference', () => {
   const read = (file: string) => readFileSync(join(ROOT, file), 'utf8')
   const [index, page] = [read('src/index.ts'), read('docs/reference/api.md')]
   expect(index).not.toMatch(/^export (?!(?:type )?\{)/m)
-  const names = [...index.matchAll(/\{([^}]*)\}/g)]
+  const exported = [...index.matchAll(/\{([^}]*)\}/g)]
     .flatMap(([, list = '']) => list.split(','))
-    .filter((entry) => !entry.includes('@deprecated'))
     .flatMap((entry) => /\w+$/.exec(entry.trim()) ?? [])
-  expect(names.length).toBeGreaterThan(20)
-  expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
+  // Values open a table row. Types and classes are in Pascal case, anywhere on the page.
+  const values = (page.match(/^\| `[^|]+/gm) ?? []).join('').match(/(?<=`)\w+/g) ?? []
+  const types = page.match(/(?<=`)[A-Z][a-z]\w*(?=`)/g) ?? []
+  const documented = new Set([...values, ...types]).difference(new Set(['AbortSignal']))
+  expect(exported.toSorted()).toEqual([...documented].sort())
 })

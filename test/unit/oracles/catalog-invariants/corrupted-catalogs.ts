@@ -6,7 +6,7 @@ import {
   INVARIANTS,
 } from '../../../../oracles/catalog-invariants/invariants/all.js'
 import { buildInvariantQuery } from '../../../../oracles/catalog-invariants/query.js'
-import type { DuckLakeVersion } from '../../../../src/index.js'
+import type { DuckLakeVersion } from '../../../../src/core/workload.js'
 import { CORRUPTIONS, type Corruption } from './corruptions.js'
 import { makeSoundCatalog, PREFIX } from './sound-catalog.js'
 

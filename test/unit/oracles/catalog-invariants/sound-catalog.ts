@@ -1,4 +1,4 @@
-import type { DuckLakeVersion } from '../../../../src/index.js'
+import type { DuckLakeVersion } from '../../../../src/core/workload.js'
 import type { Catalog } from '../../../../workloads/ducklake-metadata/catalog/catalog.js'
 import {
   buildCatalogCreationSql,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { DuckLakeVersion } from '../../../../src/index.js'
+import type { DuckLakeVersion } from '../../../../src/core/workload.js'
 import { buildCatalogCreationSql } from '../../../../workloads/ducklake-metadata/catalog/creation.js'
 import { CHANGED_IN_1_1, TABLES_OF_1_0 } from './specification.js'
 
