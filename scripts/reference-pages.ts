@@ -220,7 +220,6 @@ function mergeSimilarRows(rows: readonly string[][]): string[][] {
 /** Lists one row for each key, followed by rows such as `faults.kill` for its nested keys. */
 function listSettings({ properties = {}, required = [] }: Schema, prefix: string): string[][] {
   return Object.entries(properties as Record<string, Schema>).flatMap(([key, setting]) => {
-    if (setting.deprecated) return []
     const hasDefault = setting.default !== undefined && setting.type !== 'object'
     const sentences = [
       required.includes(key) && 'Required.',

@@ -25,7 +25,7 @@ export function runShell(folder, command, { href = '', username, host, pathname 
 /** Calls `act` with the URL of a recording proxy in front of `url`, and returns the lines of the trace. */
 export async function recordTraffic(url, trace, act) {
   rmSync(trace, { force: true })
-  const words = [GOLDENEYE, 'record', '--to', url, '--listen', '127.0.0.1:0', '--out', trace]
+  const words = [GOLDENEYE, 'record', '--to', url, '--listen', '127.0.0.1:0', '--output', trace]
   const recorder = spawn('node', words, { stdio: ['ignore', 'ignore', 'pipe'] })
   const ended = new Promise((done) => recorder.on('exit', done))
   const proxy = new URL(url)

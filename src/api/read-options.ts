@@ -7,7 +7,6 @@ import { CONFIG, REPORTS } from '../config/options/shared.js'
 import { LIST, TEXT } from '../config/options/value-types.js'
 import { UsageError } from '../core/errors.js'
 import { findNearestWord } from '../core/nearest.js'
-import { printStderrLine } from '../report/terminal/lines.js'
 import type { CallOptions } from './call.js'
 
 /** An option of the API. If it has no `flag`, it is only validated. */
@@ -15,9 +14,8 @@ type ApiOption = { readonly schema: z.ZodType; readonly flag?: string }
 
 /**
  * Validates the options of a JavaScript caller, and returns them under the names of the command's
- * flags. A misspelled `subject` would test the lab and pass, so a name that resembles an option is
- * an error. Other names only get a warning, because earlier releases accepted them. The options of
- * the command `alsoAccepted` are ignored without one.
+ * flags. An unknown name is an error, because a misspelled `subject` would test the lab and pass.
+ * The options of the command `alsoAccepted` are validated and ignored.
  */
 export async function readOptions<Command extends CommandName>(
   command: Command,
@@ -36,9 +34,8 @@ export async function readOptions<Command extends CommandName>(
   for (const [name, value] of Object.entries(options)) {
     if (known.has(name) || value === undefined || value === null) continue
     const meant = findNearestWord(name, [...known.keys()])
-    if (meant !== undefined && !(meant in options))
-      throw new UsageError(`there is no option "${name}"`, `did you mean ${meant}?`)
-    printStderrLine(`warning: there is no option "${name}", so it is ignored`)
+    const hint = meant === undefined || meant in options ? 'remove it' : `did you mean ${meant}?`
+    throw new UsageError(`there is no option "${name}"`, hint)
   }
   const given: Record<string, unknown> = { signal: options.signal, isSilent: !options.isPrinted }
   for (const [name, { schema, flag }] of known) {

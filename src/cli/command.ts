@@ -7,7 +7,7 @@ import { LAUNCHER } from '../core/launcher.js'
 import { escapeStreamWrites } from '../report/terminal/guard.js'
 import { readOwnBuild } from '../targets/processes/own-build.js'
 import { addSubcommands } from './definitions/commands.js'
-import { expandAnonymiseFlag } from './definitions/flags.js'
+import { expandBareAnonymize } from './definitions/flags.js'
 import { reportCommandError } from './exit.js'
 
 const EXAMPLES = `
@@ -98,7 +98,7 @@ async function parseAndRunCommand(top: Command, argv: readonly string[]): Promis
     process.stdout.write(top.helpInformation() + EXAMPLES)
     return EXIT.agree
   }
-  await top.parseAsync([...expandAnonymiseFlag(argv)], { from: 'user' })
+  await top.parseAsync([...expandBareAnonymize(argv)], { from: 'user' })
   return exitCode
 }
 

@@ -8,8 +8,9 @@ import { describeReadError } from '../core/files/read-bytes.js'
 import { readTextFile } from '../core/files/read-text.js'
 import { findNearestWord } from '../core/nearest.js'
 import type { Workload } from '../core/workload.js'
+import { migrateConfig } from '../stored/config.js'
 import { clusterSchema } from './cluster.js'
-import { faultsSchema } from './faults.js'
+import { duration, faultsSchema } from './faults.js'
 import { findNearestConfigFile, getImportedSettings, isCodeConfig } from './find-config.js'
 import { hooksSchema } from './hooks.js'
 import { lakeStorageSchema } from './lake-storage.js'
@@ -216,7 +217,10 @@ export function loadConfig(path: string | undefined): Config {
   const settings = isCodeConfig(file) ? getImportedSettings(file) : undefined
   const content = settings ? '' : readConfig(file, path !== undefined)
   if (content === undefined) return configSchema.parse({})
-  const parsed = configSchema.safeParse(settings ?? parseJson(content, file))
+  const stored = settings ?? parseJson(content, file)
+  const parsed = configSchema.safeParse(
+    migrateConfig(stored, file, (value) => duration.safeParse(value).data),
+  )
   if (parsed.success) return path === undefined ? rebasePaths(parsed.data, file) : parsed.data
   const { issues } = parsed.error
   const close = issues.flatMap((issue) => suggestKey(issue) ?? [])[0]
@@ -236,11 +240,7 @@ function suggestKey(issue: z.core.$ZodIssue): string | undefined {
     ['lakeStorage', lakeStorageSchema.shape],
   ])
   const known = path.length === 0 ? configSchema.shape : sections.get(path[2] ?? path[0])
-  const current = Object.entries(known ?? {}).filter(([, schema]) => !schema.meta()?.deprecated)
-  return findNearestWord(
-    keys[0] ?? '',
-    current.map(([key]) => key),
-  )
+  return findNearestWord(keys[0] ?? '', Object.keys(known ?? {}))
 }
 
 /**

@@ -124,7 +124,6 @@ export const faultsSchema = z
     maxReadyLag: duration.describe(
       'How far a ready follower may be behind, unless reads are linearizable. Needs `ready`. Default: no limit.',
     ),
-    maxLag: duration.meta({ description: 'The former name of `maxReadyLag`.', deprecated: true }),
     takeoverWithin: duration.describe(
       'How long to wait for a new leader. Default: `60s`, or `resumeWithin` if that is longer.',
     ),
@@ -173,9 +172,6 @@ export const faultsSchema = z
       if (new Set(texts).size < texts.length)
         wrong(key, 'is the same for several nodes: use {node}, {host} or {port} in the command')
     }
-    const { maxLag, maxReadyLag = maxLag } = faults
-    if (maxLag !== undefined && maxLag !== maxReadyLag)
-      wrong('maxLag', 'is the former name of "maxReadyLag", but the two have different values')
     for (const [key, message] of listIncompleteSettings(faults)) wrong(key, message)
   })
 
@@ -190,7 +186,6 @@ const NEEDS: readonly (readonly [keyof NodeCommands, readonly (keyof NodeCommand
   ['restore', ['backup', 'restoreAddress']],
   ['unreadyWithin', ['ready']],
   ['maxReadyLag', ['ready']],
-  ['maxLag', ['ready']],
 ]
 
 function* listIncompleteSettings(faults: NodeCommands): Generator<readonly [string, string]> {

@@ -5,7 +5,7 @@ import { goldeneye, newPlace } from './cli.js'
 
 /** Oracles that need no reference would report the bugs of DuckDB itself, which any seed may hit. */
 const FUZZ =
-  'run --corpus sql --seed 1 --oracle differential --oracle state --workers 1 --max-findings 1 --reduce-budget 0'
+  'run --mutate sql --seed 1 --oracle differential --oracle state --workers 1 --max-findings 1 --reduce-budget 0'
 const LOANS =
   'CREATE TABLE loans (id integer PRIMARY KEY, branch integer NOT NULL, shelf integer NOT NULL, state text NOT NULL, days integer NOT NULL);'
 const CODES = "CREATE TABLE codes (code text); INSERT INTO codes VALUES ('a_1'), ('');"

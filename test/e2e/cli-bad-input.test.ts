@@ -192,17 +192,16 @@ test('report regenerates reports from the event log, and rejects a damaged log',
   expect(eventsOf(place)).toEqual([])
 })
 
-test('a Node.js that is too old is a usage error, but those of released CI files still work', async () => {
+test('a Node.js before 26 is a usage error', async () => {
   const place = newPlace()
   const runOn = (version: string) => {
     const code = `Object.defineProperty(process.versions,'node',{value:'${version}'})`
     return start(place, ['--version'], { NODE_OPTIONS: `--import=data:text/javascript,${code}` })
       .ended
   }
-  expectUsageError(place, await runOn('20.19.0'), {
-    says: 'Node.js 20.19.0 is too old',
+  expectUsageError(place, await runOn('25.9.0'), {
+    says: 'Node.js 25.9.0 is too old',
     next: 'install Node.js 26',
   })
-  for (const version of ['22.12.0', '24.0.0'])
-    expect(await runOn(version)).toMatchObject({ code: 0, stderr: '' })
+  expect(await runOn('26.0.0')).toMatchObject({ code: 0, stderr: '' })
 })

@@ -40,7 +40,7 @@ async function createProject(): Promise<Place> {
 
 test.each([
   ['by default', []],
-  ['with --anonymise', ['--anonymise']],
+  ['with --anonymize', ['--anonymize']],
 ])('no output contains a secret from a replayed file, %s', async (_, flags) => {
   const place = await createProject()
   const { stdout, stderr, code } = await start(place, [

@@ -12,7 +12,14 @@ test('writes the SQL contract of a server, and reports changes with --against', 
   const subject = ['--subject', `postgres://u@127.0.0.1:${port}/d`]
   const probe = (...more: readonly string[]) =>
     goldeneye(place, ['probe', 'sql', ...FEW, ...subject, ...more])
-  const first = await probe('--output', 'old.json', '--html', 'page.html', '--json', 'report.json')
+  const first = await probe(
+    '--output',
+    'old.json',
+    '--html',
+    'page.html',
+    '--json-file',
+    'report.json',
+  )
   expect(first.stdout).toMatch(
     /verdict {2}3 of 3 features behave the same: 0 differ, 0 rejected, 0 unclean rejections; 1 not tested\n/,
   )

@@ -8,7 +8,7 @@ const TYPES = ['probe', 'types', '--type', 'TIME', '--type', 'UUID']
 
 test('reports no differences for the healthy lab on the console, in HTML and in JSON', async () => {
   const place = newPlace()
-  const files = ['--html', 'matrix.html', '--json', 'matrix.json']
+  const files = ['--html', 'matrix.html', '--json-file', 'matrix.json']
   const random = ['--values', '3', '--seed', '1']
   const { code, stdout } = await goldeneye(place, [...TYPES, ...random, ...files])
   expect(stdout).toMatch(/^TIME +1083 +(?:[=·] +)+[=·]$/m)

@@ -9,7 +9,7 @@ import { expectUsageError, goldeneye, newPlace, type Place, start, until } from 
 /** Starts `record` in front of a server and waits until it accepts connections. */
 async function startRecorder(place: Place, server: number) {
   const to = `postgres://127.0.0.1:${server}`
-  const args = ['record', '--listen', '127.0.0.1:0', '--to', to, '--out', 'app.jsonl']
+  const args = ['record', '--listen', '127.0.0.1:0', '--to', to, '--output', 'app.jsonl']
   const running = start(place, args)
   const port = await until(
     running,

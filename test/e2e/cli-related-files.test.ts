@@ -25,7 +25,7 @@ test('replay and check run data after its schema', async () => {
   expect(await expectExit(place, ['check', ...buggy], 1)).toContain('corpus/app-data')
 })
 
-test('run --corpus gives a query the result of numbered files', async () => {
+test('run --mutate gives a query the result of numbered files', async () => {
   const place = createProject({
     'db/1_desk.sql': 'CREATE TABLE desk (id integer, wing integer);',
     'db/2_rename.sql': 'ALTER TABLE desk RENAME TO desks; ALTER TABLE desks ADD seat integer;',
@@ -33,7 +33,7 @@ test('run --corpus gives a query the result of numbered files', async () => {
     'report.sql': `SELECT wing, seat, count(*) FROM range(1) LEFT JOIN desks ON id = seat
       GROUP BY ROLLUP (wing, seat);`,
   })
-  const run = 'run --corpus app --seed 1 --cases 6 --max-findings 1 --workers 1'.split(' ')
+  const run = 'run --mutate app --seed 1 --cases 6 --max-findings 1 --workers 1'.split(' ')
   await expectExit(place, [...run, ...lab('rollup-as-cube'), ...UNREDUCED], 1)
 })
 

@@ -15,7 +15,7 @@ import { expectHealthyRun } from './generated-runs.js'
 const SCRIPT =
   "CREATE TABLE t (n INT, s TEXT); INSERT INTO t VALUES (1, 'a'), (2, 'b'); SELECT * FROM t;"
 /** Oracles that need no reference would report the bugs of DuckDB itself, which any seed may hit. */
-const RUN = 'run --corpus sql --subject duckdb --seed 1 --oracle differential --oracle state'
+const RUN = 'run --mutate sql --subject duckdb --seed 1 --oracle differential --oracle state'
 
 function createProject(files: Readonly<Record<string, string>>): Place {
   const place = newPlace()
@@ -61,7 +61,7 @@ test('a finding names its source, and can be replayed', async () => {
     'a.sql': 'SELECT a, b FROM range(2) AS x(a), range(2) AS y(b) GROUP BY ROLLUP (a, b);',
   })
   const subject = '--subject lab:nodes=1,mutant=rollup-as-cube --reduce-budget 0'
-  const { stdout } = await expectExit(place, `run --corpus sql ${subject} --seed 1 --cases 1`, 1)
+  const { stdout } = await expectExit(place, `run --mutate sql ${subject} --seed 1 --cases 1`, 1)
   expect(stdout).toMatch(/corpus #\d+ \(from sql\/a\.sql\)/)
   const { id, case: text } = eventsOf(place).find(({ type }) => type === 'finding-closed') ?? {
     type: '',

@@ -11,7 +11,7 @@ import { eventsOf, expectUsageError, goldeneye, newPlace, type Place, start, unt
 /** Starts `shadow` in front of a server and waits until it accepts connections. */
 async function startShadow(place: Place, server: number, candidate: string, more: string[] = []) {
   const to = `postgres://app@127.0.0.1:${server}/shop`
-  const args = ['shadow', '--listen', '127.0.0.1:0', '--to', to, '--compare', candidate]
+  const args = ['shadow', '--listen', '127.0.0.1:0', '--to', to, '--subject', candidate]
   const running = start(place, [...args, ...more])
   const port = await until(
     running,
@@ -99,16 +99,16 @@ test('rejects the production database as the candidate, a busy port and an inval
   const to = `postgres://app@127.0.0.1:${port}/shop`
   const shadow = (...more: readonly string[]) =>
     goldeneye(place, ['shadow', '--to', to, '--listen', '127.0.0.1:0', ...more])
-  const same = await shadow('--compare', to)
+  const same = await shadow('--subject', to)
   expect(same.stderr).toContain('--subject and --to are the same database')
   expect(same.code).toBe(2)
-  const alias = await shadow('--compare', `postgres://app@localhost:${port}/alias`)
+  const alias = await shadow('--subject', `postgres://app@localhost:${port}/alias`)
   expect(alias.stderr).toContain('--subject and --to are the same database')
   // The busy port is reported because shadow listens first, so that applications can connect during
   // the table comparison.
-  const taken = await shadow('--compare', to, '--listen', `${port}`)
+  const taken = await shadow('--subject', to, '--listen', `${port}`)
   expect(taken.stderr).toContain('is already in use')
-  expectUsageError(newPlace(), await shadow('--compare', 'lab', '--sample', '0%'), {
+  expectUsageError(newPlace(), await shadow('--subject', 'lab', '--sample', '0%'), {
     says: '--sample 0% is not a valid percentage',
     next: '--sample 10%',
   })
@@ -217,7 +217,7 @@ test('Ctrl-C before the comparison starts exits 130, not as an internal error', 
     '127.0.0.1:0',
     '--to',
     to,
-    '--compare',
+    '--subject',
     copy,
   ])
   await isAsked

@@ -48,7 +48,7 @@ async function startProxy(args: readonly string[], place: Place = newPlace()) {
 }
 
 function shadowArgs(to: string, compare: string): readonly string[] {
-  return ['shadow', '--to', to, '--compare', compare, '--reference', 'none']
+  return ['shadow', '--to', to, '--subject', compare, '--reference', 'none']
 }
 
 if ('reason' in postgres) test.skip(`record and shadow: ${postgres.reason}`)
@@ -242,7 +242,7 @@ CREATE SCHEMA other; BEGIN; SET LOCAL search_path = other; COMMIT; SELECT v FROM
 
     test('masks secret parameters', async () => {
       const place = newPlace()
-      const { port, stop } = await startProxy([...record, '--out', 'app.jsonl'], place)
+      const { port, stop } = await startProxy([...record, '--output', 'app.jsonl'], place)
       const client = new pg.Client(url('postgres', port))
       await client.connect()
       await client.query("SELECT set_config('app.secret_key', $1, false), $2::text", [

@@ -1,7 +1,7 @@
 import { Command } from 'commander'
 import { expect, test } from 'vitest'
 import { addSubcommands } from '../../src/cli/definitions/commands.js'
-import { expandAnonymiseFlag } from '../../src/cli/definitions/flags.js'
+import { expandBareAnonymize } from '../../src/cli/definitions/flags.js'
 import { storedText } from './stored.js'
 
 interface StoredCommand {
@@ -34,7 +34,7 @@ function parse(words: readonly string[]): readonly string[] {
     for (const inner of command.commands) intercept(inner, [...names, inner.name()])
   }
   for (const command of top.commands) intercept(command, [command.name()])
-  top.parse(expandAnonymiseFlag(words), { from: 'user' })
+  top.parse(expandBareAnonymize(words), { from: 'user' })
   return parsed
 }
 
@@ -55,17 +55,48 @@ function fillLongest(usage: string): readonly string[] {
     .split(' ')
 }
 
+/** The flags that CHANGELOG.md lists as renamed, with their current names. */
+const RENAMED: ReadonlyMap<string, string> = new Map([
+  ['run --corpus', '--mutate'],
+  ['record --out', '--output'],
+  ['shadow --compare', '--subject'],
+  ['shadow --for', '--duration'],
+  ['known check --runs', '--last-runs'],
+  ['probe types --json', '--json-file'],
+  ['probe sql --json', '--json-file'],
+  ['probe drivers --json', '--json-file'],
+  ['replay --anonymise', '--anonymize'],
+  ['reduce --anonymise', '--anonymize'],
+  ['export --anonymise', '--anonymize'],
+])
+
 test.each(COMMANDS)(
-  '$name accepts its released arguments and flags',
+  '$name accepts its released arguments and flags, and renamed flags only under their current names',
   ({ name, takes, required, flags }) => {
     const command = [name, ...takes].join(' ')
-    for (const flag of ['', ...flags]) {
-      const usage = [command, ...required, flag].join(' ').trim()
-      for (const fill of [fillShortest, fillLongest])
+    const rename = (flag: string) =>
+      flag.replace(/^\S+/, (long) => RENAMED.get(`${name} ${long}`) ?? long)
+    const start = [command, ...required.map(rename)].join(' ')
+    for (const flag of ['', ...flags])
+      for (const fill of [fillShortest, fillLongest]) {
+        const usage = `${start} ${rename(flag)}`.trim()
         expect(parse(fill(usage)), usage).toEqual(fill(command))
-    }
+        if (rename(flag) !== flag)
+          expect(() => parse(fill(`${start} ${flag}`)), flag).toThrow('unknown option')
+      }
   },
 )
+
+test('every renamed flag was released', () => {
+  const released = COMMANDS.flatMap(({ name, flags }) =>
+    flags.map((flag) => `${name} ${flag.split(' ')[0]}`),
+  )
+  expect(released).toEqual(expect.arrayContaining([...RENAMED.keys()]))
+})
+
+test('a bare --anonymize does not consume the file', () => {
+  expect(parse(['replay', '--anonymize', 'a.sql'])).toEqual(['replay', 'a.sql'])
+})
 
 test.each(['run --gone', 'corpus gone', 'export x --format gone'])('%s is rejected', (line) => {
   expect(() => parse(line.split(' '))).toThrow()

@@ -10,9 +10,9 @@ import { selectWorkloads } from '../../src/runner/registry.js'
 import { lab } from '../../src/targets/profile/lab.js'
 import { storedCopy, storedPath, storedText } from './stored.js'
 
-test('reads every fault setting', () => {
+test('reads every fault setting, and maxLag as maxReadyLag', () => {
   expect(loadConfig(storedPath('ba236bae/faults/everything.config.json'))).toEqual(
-    JSON.parse(storedText('ba236bae/faults/everything.json')),
+    JSON.parse(storedText('ba236bae/faults/everything.json').replace('"maxLag"', '"maxReadyLag"')),
   )
 })
 

@@ -21,11 +21,13 @@ function listSettings(schema: unknown, path = ''): readonly string[] {
   )
 }
 
-test('every setting in the schema that init wrote still exists', () => {
+test('every setting in the schema that init wrote still exists, or is migrated', () => {
   const stored = listSettings(JSON.parse(storedText('ba236bae/init/goldeneye.schema.json')))
   const current = listSettings(buildConfigJsonSchema())
   expect(stored).toContain('/properties/subject/type=string')
-  expect(stored.filter((setting) => !current.includes(setting))).toEqual([])
+  expect(stored.filter((setting) => !current.includes(setting))).toEqual([
+    '/properties/targets/additionalProperties/properties/faults/properties/maxLag/type=string',
+  ])
 })
 
 test('the command of the stored workflow checks the server in the stored config', async () => {

@@ -32,33 +32,11 @@ function addCommand(program: Command, top: string, done: (exitCode: number) => v
       command.argument(typed, description, value)
     }
     for (const [typed, text] of Object.entries(flags)) {
-      if (typed.startsWith('-')) addFlag(command, typed, expandFlag(text))
+      if (typed.startsWith('-')) command.addOption(createOption(typed, expandFlag(text)))
       else command.optionsGroup(typed)
     }
     if (run) command.action(async (...given) => done(await run(...given)))
   }
-}
-
-/** Adds a flag. Its former name becomes a hidden flag that sets the same value. */
-function addFlag(command: Command, syntax: string, flag: Flag): void {
-  const option = createOption(syntax, flag)
-  command.addOption(option)
-  const { formerName, type } = flag
-  if (formerName === undefined) return
-  const former = new Option(syntax.replace(/^\S+/, formerName)).hideHelp()
-  const key = option.attributeName()
-  former.attributeName = () => key
-  command.addOption(former.argParser(option.parseArg ?? ((value) => value)))
-  if (type === LIST) return
-  const values = new Map<Option, unknown>()
-  for (const one of [option, former])
-    command.on(`option:${one.name()}`, (value: unknown) => {
-      if (new Set(values.set(one, value).values()).size === 1) return
-      throw new UsageError(
-        `${formerName} is the former name of ${option.long}, but the two have different values`,
-        `pass only ${option.long}`,
-      )
-    })
 }
 
 function createOption(syntax: string, flag: Flag): Option {

@@ -5,6 +5,7 @@ import type { SideSpecs } from '../../config/side-specs.js'
 import { UsageError } from '../../core/errors.js'
 import { unknownNameError } from '../../core/nearest.js'
 import { WORKLOADS } from '../../runner/registry.js'
+import { migrateGateCommand } from '../../stored/config.js'
 import { parseShellCommand, type ShellCommand } from './shell/definition.js'
 import { type GoldeneyeCommand, resolveGoldeneyeCommand } from './subcommands.js'
 
@@ -41,7 +42,7 @@ export function selectGroups(
     commands: commands.map((command) =>
       typeof command !== 'string' && 'shell' in command
         ? parseShellCommand(command, name)
-        : resolveGoldeneyeCommand(toArguments(command), name),
+        : resolveGoldeneyeCommand(migrateGateCommand(toArguments(command), name), name),
     ),
   }))
 }

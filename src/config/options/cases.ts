@@ -97,10 +97,7 @@ export const CASES = {
         isRequired: true,
       },
       ...PROXY_FLAGS,
-      '--output <file>': {
-        description: 'write the trace to this file (default: recorded-<time>.jsonl)',
-        formerName: '--out',
-      },
+      '--output <file>': 'write the trace to this file (default: recorded-<time>.jsonl)',
     },
   },
   shadow: {
@@ -116,12 +113,10 @@ export const CASES = {
         description:
           'send the same statements to this candidate: the URL of a copy, duckdb@VERSION, lab or postgres',
         isRequired: true,
-        formerName: '--compare',
       },
       ...PROXY_FLAGS,
       '--duration <time>': {
         description: 'stop after this time, such as 24h (default: run until Ctrl-C)',
-        formerName: '--for',
         type: durationType(),
       },
       '--reads': 'send only reads to the candidate',

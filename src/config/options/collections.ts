@@ -173,7 +173,6 @@ export const COLLECTIONS = {
       '--strict': 'exit with code 3 if any is stale, expired, unused or too broad',
       '--last-runs <n>': {
         description: 'report a difference as unused if this many recent runs did not see it',
-        formerName: '--runs',
         default: '10',
         type: countType(),
       },

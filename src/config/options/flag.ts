@@ -12,8 +12,6 @@ export interface Flag {
   readonly isRequired?: true
   /** Flags that conflict with this one because they would have no effect, in camel case. */
   readonly excludes?: readonly string[]
-  /** A name from an earlier release, such as `--out`. It still works, but is not documented. */
-  readonly formerName?: string
   /** Whether a variable sets it too, as GOLDENEYE_MAX_FINDINGS sets --max-findings. */
   readonly hasVariable?: boolean
   /** Its key in the config file, with the description of that key. */

@@ -16,7 +16,7 @@ const WRITES = {
 } satisfies Flags
 const PAGES = {
   '--html <file>': 'write the report as HTML',
-  '--json-file <file>': { description: 'write the report as JSON', formerName: '--json' },
+  '--json-file <file>': 'write the report as JSON',
 } satisfies Flags
 const ONLY_TYPE = {
   '--type <name>': {

@@ -136,7 +136,6 @@ export const RUN = {
         description:
           'mutate the SQL in this file or folder, instead of running the default workloads; may be repeated',
         type: LIST,
-        formerName: '--corpus',
       },
       '--save-corpus <folder>': {
         description: 'save the mutated cases that cover new features in this folder',

@@ -211,9 +211,6 @@ export const OUTPUT = {
 } satisfies Flags
 
 export const ANONYMIZE = {
-  '--anonymize [what]': {
-    description:
-      'replace values with others of the same type and length; pass names to replace identifiers too (default: values)',
-    formerName: '--anonymise',
-  },
+  '--anonymize [what]':
+    'replace values with others of the same type and length; pass names to replace identifiers too (default: values)',
 } satisfies Flags

@@ -41,8 +41,6 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   readonly resumeWithin?: number
   readonly unreadyWithin?: number
   readonly maxReadyLag?: number
-  /** The former name of `maxReadyLag`. */
-  readonly maxLag?: number
   /** These are not promises, only how long goldeneye waits. */
   readonly takeoverWithin?: number
   readonly restartWithin?: number
@@ -105,8 +103,7 @@ export function readGuarantees({
   quorum = false,
   resumeWithin,
   unreadyWithin,
-  maxLag,
-  maxReadyLag = maxLag,
+  maxReadyLag,
 }: NodeCommands): Guarantees {
   return {
     hasQuorum: quorum,

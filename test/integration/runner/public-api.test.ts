@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
 import { searchForBugs } from '../../../src/commands/run/run.js'
 import { forgetImportedConfigs, prepareConfig } from '../../../src/config/find-config.js'
 import { replayCases, runCampaign, UsageError } from '../../../src/index.js'
@@ -52,17 +52,11 @@ test.each([{ cases: 0 }, { cases: 1.5 }, { durationMs: Number.NaN }, { workers: 
 
 test.each([
   [{ subjet: 'duckdb' }, 'there is no option "subjet"'],
+  [{ logLevel: 'debug' }, 'there is no option "logLevel"'],
   [{ workloads: 'queries' }, 'the option workloads must be an array of strings'],
   [{ signal: new AbortController() }, 'the option signal must be an AbortSignal'],
 ])('a JavaScript caller that passes %o gets a usage error', async (options, message) => {
   await expect(runCampaign(options as never)).rejects.toThrow(message)
-})
-
-test('an unknown option gets a warning', async () => {
-  const write = vi.spyOn(process.stderr, 'write')
-  onTestFinished(() => write.mockRestore())
-  await expect(runCampaign({ logLevel: 'debug', cases: 0 } as never)).rejects.toThrow('cases')
-  expect(write.mock.calls.join()).toContain('there is no option "logLevel", so it is ignored')
 })
 
 test('the faults option restricts the failover scenarios', async () => {

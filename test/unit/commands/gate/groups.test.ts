@@ -67,3 +67,12 @@ test.each<[Command, string]>([
 ])('rejects the shell command %j', (command, message) => {
   expect(() => parse(command)).toThrow(message)
 })
+
+test('a gate does not pass its subject to shadow', () => {
+  const inherits = (line: string) => {
+    const command = parse(line)
+    return command?.kind === 'goldeneye' && command.supportedFlags.has('--subject')
+  }
+  expect(inherits('run')).toBe(true)
+  expect(inherits('shadow --to url --subject lab')).toBe(false)
+})
