@@ -86,7 +86,7 @@ test('prints the help and exits 0 without arguments', async () => {
 
 test.each([
   ['empty.sql', '', 'no statements to run', 'goldeneye reads SQL scripts'],
-  ['binary.sql', Buffer.from([0xff, 0xfe, 0]), 'this is not UTF-8 text', 'UTF-8'],
+  ['binary.sql', Buffer.from([0xff, 0xfe, 0]), 'this is not UTF-16LE text', 'UTF-8'],
   ['newer.case.sql', '-- goldeneye case 9\nSELECT 1;', 'case format 9 is not supported', 'newer'],
   [
     'bad.case.sql',

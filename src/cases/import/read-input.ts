@@ -7,15 +7,10 @@ import { streamText } from '../../core/files/stream-text.js'
 import { TEXT_LENGTH_MAX } from '../../core/limits.js'
 import { HEAD_LENGTH, isStandardInput } from './format.js'
 
-const OTHER_ENCODING = 'Save it as UTF-8, or name its encoding: --encoding windows-1252'
-
 /** Reads, unpacks and decodes a file or standard input. Throws UsageError. */
-export async function readInput(path: string, { encoding }: DecodeOptions = {}): Promise<string> {
+export async function readInput(path: string, options: DecodeOptions = {}): Promise<string> {
   const bytes = await readAllBytes(path).catch((error) => rejectUnreadable(path, error))
-  return decodeText(bytes, isStandardInput(path) ? 'stdin' : path, {
-    encoding,
-    next: OTHER_ENCODING,
-  })
+  return decodeText(bytes, isStandardInput(path) ? 'stdin' : path, options)
 }
 
 async function readAllBytes(path: string): Promise<Uint8Array> {
@@ -27,20 +22,20 @@ async function readAllBytes(path: string): Promise<Uint8Array> {
   )
 }
 
-/** Reads enough of a file to detect its format, whatever its encoding. Throws UsageError. */
-export function readHead(path: string, options: DecodeOptions = {}): Promise<string> {
-  const read = async (encoding: string | undefined) => {
-    if (!isFile(path) || isZip(path)) return readInput(path, { encoding })
+/** Reads enough of a file to detect its format. Invalid bytes are replaced. Throws UsageError. */
+export async function readHead(path: string, { encoding }: DecodeOptions = {}): Promise<string> {
+  const options = { encoding, isLossy: true, pieceLength: HEAD_LENGTH }
+  try {
+    if (!isFile(path) || isZip(path)) return await readInput(path, options)
     let head = ''
-    for await (const { text } of streamText(path, { encoding, pieceLength: HEAD_LENGTH })) {
+    for await (const { text } of streamText(path, options)) {
       head += text
       if (head.length * 2 > HEAD_LENGTH) break
     }
     return head
+  } catch (error) {
+    return rejectUnreadable(path, error)
   }
-  return read(options.encoding)
-    .catch(() => read('latin1'))
-    .catch((error) => rejectUnreadable(path, error))
 }
 
 function rejectUnreadable(path: string, error: unknown): never {

@@ -171,7 +171,7 @@ export const READING = {
   '--log-line-prefix <prefix>':
     'parse PostgreSQL logs with this prefix, from SHOW log_line_prefix (default: try common prefixes)',
   '--encoding <name>':
-    'decode files that are neither UTF-8 nor UTF-16 with this encoding, such as windows-1252',
+    'decode files without a byte order mark with this encoding, such as windows-1252',
   '--from-database <name>':
     "read only this database's statements from a log or trace (default: the database with the most statements)",
 } satisfies Flags

@@ -1,82 +1,92 @@
+import { isAscii, isUtf8 } from 'node:buffer'
 import { UsageError } from '../errors.js'
 import { createLookupTable } from '../word-table.js'
 import { decompressIfPacked } from './unpack.js'
 
 export interface DecodeOptions {
-  /** The encoding that the user specified. It overrides what the file declares. */
+  /** The encoding that the user specified. It overrides a declaration, but not a byte order mark. */
   readonly encoding?: string
-  /** The error hint for a file whose encoding cannot be detected. */
-  readonly next?: string
+  /** Replaces invalid bytes instead of rejecting them. Only for text that is never run. */
+  readonly isLossy?: boolean
+  /** Set for a file to which `--encoding` does not apply, so that errors don't suggest it. */
+  readonly hasNoFlag?: boolean
 }
 
-/**
- * Unpacks a file and decodes UTF-8 or UTF-16. Any other encoding must be specified or declared,
- * because a wrong guess would silently change values.
- */
+/** A dump must declare its encoding within this many bytes. */
+export const DECLARATION_BYTES = 256 * 1024
+
+const LINE_FEED = 0x0a
+
+/** Unpacks and decodes a file. Throws UsageError. */
 export function decodeText(bytes: Uint8Array, name: string, options: DecodeOptions = {}): string {
   const plain = decompressIfPacked(bytes, name)
-  const text = options.encoding
-    ? decodeAs(plain, toTextDecoderLabel(options.encoding), name)
-    : decodeMarked(plain, name, options)
-  return normalizeLineEndings(text.replace(/^\ufeff/, ''))
+  const decode = createDecoder(plain.subarray(0, DECLARATION_BYTES), name, options)
+  return normalizeLineEndings(decode(plain) + decode())
 }
-
-/** Selects the encoding for streaming a file, given its first uncompressed bytes. Throws UsageError. */
-export function chooseEncoding(first: Uint8Array, { encoding }: DecodeOptions = {}): string {
-  return encoding ? toTextDecoderLabel(encoding) : (detectUtf16(first) ?? 'utf-8')
-}
-
-function decodeMarked(bytes: Uint8Array, name: string, { next }: DecodeOptions): string {
-  const utf16 = detectUtf16(bytes)
-  const text = utf16 === undefined ? tryDecode(bytes, 'utf-8') : tryDecode(bytes, utf16)
-  if (text !== undefined) return text
-  const declared =
-    utf16 === undefined ? findDeclaredEncoding(new TextDecoder('latin1').decode(bytes)) : undefined
-  if (declared !== undefined) return decodeAs(bytes, declared, name)
-  const place = utf16 === undefined ? `${name}:${findFirstInvalidLine(bytes)}` : name
-  const also = utf16 === undefined ? '' : ', and its UTF-16 is damaged'
-  throw new UsageError(`${place}: this is not UTF-8 text${also}.`, next ?? 'Save it as UTF-8.')
-}
-
-function startsWithBytes(bytes: Uint8Array, mark: readonly number[]): boolean {
-  return mark.every((byte, index) => bytes[index] === byte)
-}
-
-/** The number of bytes sampled to detect UTF-16 without a byte order mark. */
-const SAMPLE_BYTES = 2000
 
 /**
- * Detects UTF-16. In SQL or JSON, almost every second byte is then zero, while UTF-8 has hardly any
- * zero bytes.
+ * Returns a function that decodes the next chunk of the file that starts with `head`. Call it without
+ * a chunk at the end. The encoding is never guessed, because a wrong guess would silently change
+ * values. Both functions throw UsageError.
  */
-function detectUtf16(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
-  if (startsWithBytes(bytes, [0xff, 0xfe])) return 'utf-16le'
-  if (startsWithBytes(bytes, [0xfe, 0xff])) return 'utf-16be'
-  const zeros = [0, 0]
-  const sample = bytes.subarray(0, SAMPLE_BYTES)
-  for (const [index, byte] of sample.entries()) {
-    if (byte === 0) zeros[index % 2] = (zeros[index % 2] ?? 0) + 1
+export function createDecoder(head: Uint8Array, name: string, options: DecodeOptions) {
+  const { encoding, isLossy, hasNoFlag } = options
+  const specified = encoding ? parseEncoding(encoding) : undefined
+  const named = readByteOrderMark(head) ?? specified
+  const start = Buffer.from(head).toString('latin1')
+  const declared = named ? undefined : findDeclaredEncoding(start)
+  const label = named ?? declared ?? 'utf-8'
+  const suggest = (example: string) =>
+    `Save it as UTF-8${hasNoFlag ? '.' : `, or name its encoding: --encoding ${example}`}`
+  if (!label.startsWith('utf-16')) rejectBinary(start, name, suggest('utf-16le'))
+  const decoder = new TextDecoder(label, { fatal: !isLossy })
+  let isInDoubt = declared !== undefined && !isLossy
+  return (chunk?: Uint8Array, countLinesBefore = () => 0): string => {
+    if (isInDoubt && chunk && !isAscii(chunk)) {
+      rejectConverted(chunk, name, label)
+      isInDoubt = false
+    }
+    try {
+      return decoder.decode(chunk, { stream: chunk !== undefined })
+    } catch {
+      const hasLine = label === 'utf-8' && chunk
+      const place = hasLine ? `${name}:${countLinesBefore() + findFirstInvalidLine(chunk)}` : name
+      throw new UsageError(
+        `${place}: this is not ${label.toUpperCase()} text.`,
+        suggest('windows-1252'),
+      )
+    }
   }
-  const [even = 0, odd = 0] = zeros
-  const many = Math.max(2, sample.length / 5)
-  if (odd >= many && even === 0) return 'utf-16le'
-  return even >= many && odd === 0 ? 'utf-16be' : undefined
 }
 
-function tryDecode(bytes: Uint8Array, label: string): string | undefined {
-  try {
-    return new TextDecoder(label, { fatal: true }).decode(bytes)
-  } catch {
-    return undefined
-  }
+/** Returns the encoding that a byte order mark stands for, if the bytes start with one. */
+export function readByteOrderMark([first, second, third]: Uint8Array): string | undefined {
+  if (first === 0xff && second === 0xfe) return 'utf-16le'
+  if (first === 0xfe && second === 0xff) return 'utf-16be'
+  return first === 0xef && second === 0xbb && third === 0xbf ? 'utf-8' : undefined
 }
 
-function decodeAs(bytes: Uint8Array, label: string, name: string): string {
-  const text = tryDecode(bytes, label)
-  if (text !== undefined) return text
+/** A NUL is valid UTF-8, so the decoder alone would accept a tar archive or UTF-16 without a mark. */
+function rejectBinary(start: string, name: string, hint: string): void {
+  if (start.startsWith('PGDMP'))
+    throw new UsageError(
+      `${name}: this is a PostgreSQL custom-format dump, not SQL.`,
+      `Convert it to SQL: pg_restore -f dump.sql ${name}`,
+    )
+  if (/^\0?[^\0][^\0\n]*\0[^\0]?\0/.test(start))
+    throw new UsageError(
+      `${name}: this is a binary file, or UTF-16 without a byte order mark.`,
+      `Unpack it if it is an archive. ${hint}`,
+    )
+}
+
+/** An editor or iconv converts a dump to UTF-8 without changing its declaration. */
+function rejectConverted(chunk: Uint8Array, name: string, declared: string): void {
+  const lines = chunk.subarray(0, chunk.lastIndexOf(LINE_FEED) + 1)
+  if (!isUtf8(isAscii(lines) ? chunk : lines)) return
   throw new UsageError(
-    `${name}: this is not text in ${label}.`,
-    'Name the encoding in which it was saved, such as utf-8 or windows-1252.',
+    `${name}: this file declares the encoding ${declared}, but looks like UTF-8.`,
+    `Correct its declaration, or pass --encoding utf-8 or --encoding ${declared}`,
   )
 }
 
@@ -100,48 +110,52 @@ const POSTGRES_NAMES = createLookupTable<string>({
   uhc: 'euc-kr',
 })
 
-/**
- * Converts a name such as `WIN1252`, `LATIN1`, `cp1250` or `EUC_JP` to a TextDecoder label. Throws
- * UsageError.
- */
-function toTextDecoderLabel(encoding: string): string {
+/** Converts a name such as `WIN1252`, `LATIN1`, `cp1250` or `EUC_JP` to a TextDecoder label. */
+function findLabel(encoding: string): string | undefined {
   const plain = encoding.toLowerCase().replaceAll(/[\s_-]/g, '')
   const page = /^(?:win|cp|windows)(125\d|874)$/.exec(plain)?.[1]
   const label = page ? `windows-${page}` : (POSTGRES_NAMES[plain] ?? encoding.trim())
   try {
     return new TextDecoder(label).encoding
   } catch {
-    throw new UsageError(
-      `Unknown encoding "${encoding}".`,
-      'Use utf-8, utf-16le, windows-1252, latin1, shift_jis, gb18030 or any other WHATWG encoding.',
-    )
+    return undefined
   }
 }
 
-const DECLARED = /^[ \t]*(?:\\encoding|set\s+client_encoding\s*(?:=|to))\s*'?([\w-]+)'?\s*;?\s*$/im
-
-/** Returns the encoding that a dump or psql script declares, or undefined if it declares none or UTF-8. */
-export function findDeclaredEncoding(text: string): string | undefined {
-  const name = DECLARED.exec(text)?.[1]
-  if (name === undefined || /^(?:utf-?8|unicode|sql_ascii)$/i.test(name)) return undefined
-  return toTextDecoderLabel(name)
+function parseEncoding(encoding: string): string {
+  const label = findLabel(encoding)
+  if (label) return label
+  throw new UsageError(
+    `Unknown encoding "${encoding}".`,
+    'Use utf-8, utf-16le, windows-1252, latin1, shift_jis, gb18030 or any other WHATWG encoding.',
+  )
 }
 
-const LINE_FEED = 0x0a
+const DECLARED =
+  /^[ \t]*(?:\\encoding|set\s+client_encoding\s*(?:=|to))\s*'?([\w-]+)'?[ \t;]*[\r\n]/im
+
+/**
+ * Returns the encoding that a dump or psql script declares, unless it is Unicode or a name such as
+ * `SQL_ASCII` or `DEFAULT`. In a case file, such a statement is only a step.
+ */
+function findDeclaredEncoding(start: string): string | undefined {
+  const name = DECLARED.exec(start)?.[1]
+  const label = name && !/^--[ \t]*goldeneye case\b/m.test(start) ? findLabel(name) : undefined
+  return label?.startsWith('utf-') ? undefined : label
+}
 
 /**
  * Returns the 1-based number of the first line that is not valid UTF-8. Splitting is safe because
  * no multibyte character contains the line feed byte.
  */
-export function findFirstInvalidLine(bytes: Uint8Array): number {
-  let line = 1
-  for (let start = 0; start < bytes.length; line += 1) {
-    const found = bytes.indexOf(LINE_FEED, start)
-    const end = found < 0 ? bytes.length : found + 1
-    if (tryDecode(bytes.subarray(start, end), 'utf-8') === undefined) return line
-    start = end
+function findFirstInvalidLine(chunk: Uint8Array): number {
+  // A chunk may begin in the middle of a character.
+  let start = chunk.findIndex((byte, index) => index === 3 || (byte & 0xc0) !== 0x80)
+  for (let line = 1; ; line += 1) {
+    const end = chunk.indexOf(LINE_FEED, start)
+    if (end < 0 || !isUtf8(chunk.subarray(start, end))) return line
+    start = end + 1
   }
-  return line
 }
 
 /**

@@ -4,5 +4,5 @@ import { readBytes } from './read-bytes.js'
 
 /** Reads a settings file as text. Throws the file system's error, or UsageError (see decode-text.ts). */
 export function readTextFile(path: string): string {
-  return decodeText(readBytes(path, SETTINGS_LENGTH_MAX), path)
+  return decodeText(readBytes(path, SETTINGS_LENGTH_MAX), path, { hasNoFlag: true })
 }

@@ -1,31 +1,22 @@
 import { createReadStream, type ReadStream, statSync } from 'node:fs'
-import { PassThrough } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
-import { createGunzip } from 'node:zlib'
+import { pipeline } from 'node:stream'
+import { createGunzip, createZstdDecompress } from 'node:zlib'
 import { UsageError } from '../errors.js'
 import { formatLimit, TEXT_LENGTH_MAX } from '../limits.js'
 import { countSubstring } from './count-substring.js'
 import {
-  chooseEncoding,
+  createDecoder,
+  DECLARATION_BYTES,
   type DecodeOptions,
-  findFirstInvalidLine,
   normalizeLineEndings,
 } from './decode-text.js'
 import { readFirstBytes } from './read-bytes.js'
-import {
-  buildDamagedFileError,
-  createZstdDecoder,
-  detectPacking,
-  rejectPacked,
-  SIGNATURE_BYTES,
-} from './unpack.js'
+import { buildDamagedFileError, detectPacking, SIGNATURE_BYTES, ZSTD_OPTIONS } from './unpack.js'
 
 /** The approximate number of characters per piece. */
 const PIECE_LENGTH = 4 * 1024 * 1024
 
 const CHUNK_BYTES = 256 * 1024
-
-type Decoder = InstanceType<typeof TextDecoder>
 
 /**
  * Streams a file of any size in pieces of whole lines, decoded like decodeText. Throws UsageError
@@ -36,12 +27,13 @@ export async function* streamText(
   options: DecodeOptions & { readonly pieceLength?: number } = {},
 ) {
   const { pieceLength = PIECE_LENGTH } = options
+  const decode = createDecoder(await readUnpackedHead(path), path, options)
   const source = openChunks(path, Math.min(CHUNK_BYTES, pieceLength))
-  let decoder: Decoder | undefined
   let isWindows: boolean | undefined
   let linesBefore = 0
   let parts: string[] = []
   let length = 0
+  const countLines = () => linesBefore + countSubstring('\n', parts.join(''))
   const cut = (text: string, at: number): string => {
     const whole = text.slice(0, at)
     isWindows ??= whole.includes('\r') && !normalizeLineEndings(whole).includes('\r\n')
@@ -50,19 +42,11 @@ export async function* streamText(
     return isWindows ? whole.replaceAll('\r\n', '\n') : whole
   }
   for await (const chunk of source.chunks) {
-    if (!decoder) rejectPacked(chunk, path)
-    decoder ??= new TextDecoder(chooseEncoding(chunk, options), { fatal: true })
-    const decoded = decodeChunk(decoder, chunk, () => ({
-      path,
-      linesBefore: linesBefore + countSubstring('\n', parts.join('')),
-    }))
+    const decoded = decode(chunk, countLines)
     parts.push(decoded)
     length += decoded.length
     if (length < pieceLength || !decoded.includes('\n')) {
-      if (length > TEXT_LENGTH_MAX)
-        throw recordTooLongError(
-          `${path}:${linesBefore + countSubstring('\n', parts.join('')) + 1}`,
-        )
+      if (length > TEXT_LENGTH_MAX) throw recordTooLongError(`${path}:${countLines() + 1}`)
       continue
     }
     const text = parts.join('')
@@ -70,7 +54,7 @@ export async function* streamText(
     linesBefore += countSubstring('\n', piece)
     yield { text: piece, bytesRead: source.bytesRead() }
   }
-  const rest = parts.join('')
+  const rest = parts.join('') + decode()
   if (rest !== '') yield { text: cut(rest, rest.length), bytesRead: source.bytesRead() }
 }
 
@@ -82,23 +66,15 @@ export function recordTooLongError(place: string): UsageError {
   )
 }
 
-function decodeChunk(
-  decoder: Decoder,
-  chunk: Uint8Array,
-  where: () => { readonly path: string; readonly linesBefore: number },
-): string {
-  try {
-    return decoder.decode(chunk, { stream: true })
-  } catch {
-    const { path, linesBefore } = where()
-    // The chunk may begin in the middle of a character.
-    const start = chunk.findIndex((byte) => (byte & 0xc0) !== 0x80)
-    const line = linesBefore + findFirstInvalidLine(chunk.subarray(Math.max(0, Math.min(3, start))))
-    throw new UsageError(
-      `${path}:${line}: this is not ${decoder.encoding} text.`,
-      'Save it as UTF-8, or name its encoding: --encoding windows-1252',
-    )
+async function readUnpackedHead(path: string): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = []
+  let length = 0
+  for await (const chunk of openChunks(path, CHUNK_BYTES).chunks) {
+    chunks.push(chunk)
+    length += chunk.length
+    if (length >= DECLARATION_BYTES) break
   }
+  return Buffer.concat(chunks).subarray(0, DECLARATION_BYTES)
 }
 
 /** Logs compress up to about 100-fold. A large file that expands much further could keep a run busy for days. */
@@ -110,11 +86,7 @@ function openChunks(path: string, highWaterMark: number) {
   const file = createReadStream(path, { highWaterMark })
   async function* readChunks(): AsyncGenerator<Uint8Array> {
     const chunks: AsyncIterable<Uint8Array> =
-      packing === 'gzip'
-        ? streamGzip(file, path)
-        : packing === 'zstd'
-          ? streamZstd(file, path)
-          : file
+      packing === 'gzip' || packing === 'zstd' ? unpackStream(file, path, packing) : file
     let length = 0
     for await (const chunk of chunks) {
       length += chunk.length
@@ -129,23 +101,23 @@ function openChunks(path: string, highWaterMark: number) {
   return { chunks: readChunks(), bytesRead: () => file.bytesRead }
 }
 
-async function* streamGzip(file: ReadStream, path: string): AsyncGenerator<Uint8Array> {
-  const highWaterMark = file.readableHighWaterMark
-  const unpacked = new PassThrough({ highWaterMark })
-  const done = pipeline(file, createGunzip({ chunkSize: highWaterMark }), unpacked)
-  done.catch(() => undefined) // The same error ends the loop over the chunks.
+async function* unpackStream(file: ReadStream, path: string, packing: 'gzip' | 'zstd') {
+  const chunkSize = file.readableHighWaterMark
+  const unpacker =
+    packing === 'gzip'
+      ? createGunzip({ chunkSize })
+      : createZstdDecompress({ ...ZSTD_OPTIONS, chunkSize })
   try {
-    yield* unpacked
+    // An error of either stream ends the iteration, so the callback has nothing to do.
+    yield* pipeline(file, unpacker, () => undefined)
   } catch (error) {
-    const isDamaged = String((error as NodeJS.ErrnoException).code).startsWith('Z_')
-    throw isDamaged ? buildDamagedFileError(path, 'gzip') : error
+    throw (error as NodeJS.ErrnoException).syscall ? error : buildDamagedFileError(path, packing)
   }
 }
 
-async function* streamZstd(file: ReadStream, path: string): AsyncGenerator<Uint8Array> {
-  const decode = createZstdDecoder(path)
-  for await (const chunk of file) yield* decode(chunk, false)
-  yield* decode(new Uint8Array(), true)
+/** Throws UsageError if a compressed file is damaged. Its checksum is at the end, so this unpacks all of it. */
+export async function rejectDamaged(path: string): Promise<void> {
+  if (detectPacking(readFirstBytes(path, SIGNATURE_BYTES))) await hasAtLeastBytes(path, Infinity)
 }
 
 /** Whether a file has at least this many bytes after unpacking. */

@@ -1,8 +1,7 @@
 import { statSync } from 'node:fs'
 import { UsageError } from '../../../core/errors.js'
-import { findDeclaredEncoding } from '../../../core/files/decode-text.js'
 import { isFile, isZip } from '../../../core/files/file-tree.js'
-import { hasAtLeastBytes, streamText } from '../../../core/files/stream-text.js'
+import { hasAtLeastBytes, rejectDamaged, streamText } from '../../../core/files/stream-text.js'
 import type { SourceStatement } from '../../../core/input.js'
 import type { SessionSpec, Step } from '../../../core/plan.js'
 import { redactFileSecrets, redactSqlSecrets } from '../../file-secrets.js'
@@ -72,6 +71,20 @@ export async function openCaseStream(
   watch: Partial<StreamObserver> = {},
 ): Promise<CaseStream> {
   const { onProgress = () => undefined, see = () => undefined } = watch
+  try {
+    return await openStream(path, options, { onProgress, see })
+  } catch (error) {
+    // Damaged compressed data turns into invalid text before its checksum is read.
+    if (error instanceof UsageError && isFile(path)) await rejectDamaged(path)
+    throw error
+  }
+}
+
+async function openStream(
+  path: string,
+  options: StreamOptions,
+  { onProgress, see }: StreamObserver,
+): Promise<CaseStream> {
   const head = await readHead(path, options)
   const format = chooseReader(head, path, options)
   if (!('open' in format)) return openScriptStream(path, options, { onProgress, see })
@@ -145,7 +158,6 @@ async function openScriptStream(
   )
   const newSteps = (choice?: DatabaseChoice) =>
     new reader.ScriptSteps(path, { head, fromDatabase, choice, isDuckDB, keepsVolatile })
-  let { encoding } = options
   let steps = newSteps()
   async function* readStepBatches(choice?: DatabaseChoice): AsyncGenerator<StepsPart> {
     steps = newSteps(choice)
@@ -157,28 +169,18 @@ async function openScriptStream(
       const withoutSecrets = redactFileSecrets(read.steps, options.environment)
       return { ...read, steps: withoutSecrets, sessions: steps.sessions, share }
     }
-    for await (const { text, bytesRead } of streamText(path, { ...options, encoding })) {
+    for await (const { text, bytesRead } of streamText(path, options)) {
       share = bytesRead / size
       yield part(text, false)
     }
     yield part('', true)
   }
-  const count = async () => {
-    let statements = 0
-    for await (const part of readStepBatches()) {
-      statements += part.steps.length
-      see(part)
-      onProgress(part.share)
-    }
-    return statements
+  let statements = 0
+  for await (const part of readStepBatches()) {
+    statements += part.steps.length
+    see(part)
+    onProgress(part.share)
   }
-  const statements = await count().catch((error) => {
-    // As for a small file, the declared encoding is used only if the file is not valid UTF-8.
-    const declared = encoding === undefined ? findDeclaredEncoding(head) : undefined
-    if (declared === undefined || !(error instanceof UsageError)) throw error
-    encoding = declared
-    return count()
-  })
   return {
     statements,
     found: steps.found,

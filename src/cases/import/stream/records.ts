@@ -20,7 +20,7 @@ export interface StreamOptions {
   readonly isDuckDB?: boolean
   /** PostgreSQL's `log_line_prefix`, for a stderr log. By default, common prefixes are tried. */
   readonly logLinePrefix?: string
-  /** The encoding of a file that is neither UTF-8 nor UTF-16 and does not declare one. */
+  /** The encoding of a file without a byte order mark. It overrides what the file declares. */
   readonly encoding?: string
   /** Which database to read from a log or trace that has several (see DatabaseChoice). */
   readonly fromDatabase?: string

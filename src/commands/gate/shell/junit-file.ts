@@ -1,5 +1,5 @@
 import { type BigIntStats, statSync } from 'node:fs'
-import { chooseEncoding } from '../../../core/files/decode-text.js'
+import { readByteOrderMark } from '../../../core/files/decode-text.js'
 import { describeReadError, readBytes } from '../../../core/files/read-bytes.js'
 import type { Masker } from '../../../report/mask.js'
 import { type JunitResult, parseJunit } from './junit.js'
@@ -45,5 +45,5 @@ function readJunitFile(file: string, mask: Masker): JunitResult {
     return { problem: `cannot be read: ${describeReadError(error)}` }
   }
   // Invalid bytes are replaced, because binary test output must not hide the results.
-  return parseJunit(new TextDecoder(chooseEncoding(bytes)).decode(bytes), mask)
+  return parseJunit(new TextDecoder(readByteOrderMark(bytes)).decode(bytes), mask)
 }

@@ -146,7 +146,7 @@ test('rejects archives that are too large, damaged or unsupported', async () => 
     '500 times its size',
   )
   await expect(loadContent(zstd(SCRIPT).subarray(0, -3))).rejects.toThrow('zstd file is damaged')
-  await expect(loadContent('BZh91AY&SY')).rejects.toMatchObject({
-    hint: expect.stringContaining('bzip2 -dc'),
-  })
+  await expect(loadContent(Buffer.from('BZh91AY&SY\xc1', 'latin1'))).rejects.toThrow(
+    'not UTF-8 text',
+  )
 })

@@ -89,7 +89,7 @@ describe('a large script', () => {
     )
   })
 
-  test('is read in its declared encoding if it is not UTF-8', async () => {
+  test('is read in its declared encoding', async () => {
     const text = `SET client_encoding = 'WIN1252';\n${"SELECT 'Größe';\n".repeat(50)}`
     const path = written('western.sql', Buffer.from(text, 'latin1'))
     const { steps } = await inPieces(path, 100)

@@ -83,5 +83,5 @@ test('rejects a broken line with its number before yielding any chunk', async ()
   const bytes = Buffer.from(lines.join('\n'))
   bytes[lines.slice(0, 120).join('\n').length + 10] = 0xff
   writeFileSync(path, bytes)
-  await expect(openCaseStream(path, SMALL_PIECES)).rejects.toThrow(/broken\.jsonl:121: .*utf-8/)
+  await expect(openCaseStream(path, SMALL_PIECES)).rejects.toThrow(/broken\.jsonl:121: .*not UTF-8/)
 })
