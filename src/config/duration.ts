@@ -1,26 +1,9 @@
+import parse from 'parse-duration'
 import { UsageError } from '../core/errors.js'
-import { createLookupTable } from '../core/word-table.js'
 
-const [SECOND, MINUTE, HOUR, DAY] = [1_000, 60_000, 3_600_000, 86_400_000]
-
-const UNIT_MS = createLookupTable<number>({
-  ms: 1,
-  msec: 1,
-  s: SECOND,
-  sec: SECOND,
-  second: SECOND,
-  m: MINUTE,
-  min: MINUTE,
-  minute: MINUTE,
-  h: HOUR,
-  hr: HOUR,
-  hour: HOUR,
-  d: DAY,
-  day: DAY,
-})
-
-/** One part of `1h30m` or `10 minutes`. */
-const PART = /(\d+(?:\.\d+)?)\s*([a-z]*)\s*/gy
+/** The library skips whatever it does not understand, and would read `1,5s` as 15 seconds. */
+const DURATION =
+  /^\d+(?:\.\d+)?$|^(?:\d+(?:\.\d+)?\s*(?:ms|[smhd]|(?:msec|sec|second|min|minute|hr|hour|day)s?)\s*)+$/
 
 /** A Node.js timer allows at most 2^31 - 1 milliseconds, which is almost 25 days. */
 const DURATION_DAYS_MAX = 24
@@ -53,17 +36,8 @@ export function parseDuration(given: string | Milliseconds, flag: string, minMs 
 }
 
 function parseMilliseconds(text: string): number | undefined {
-  const parts = [...text.matchAll(PART)]
-  const isWhole = parts.length > 0 && parts.map(([part]) => part).join('') === text
-  if (!isWhole) return undefined
-  let sum = 0
-  for (const [, amount, unit = ''] of parts) {
-    const unitMs = UNIT_MS[unit] ?? UNIT_MS[unit.replace(/s$/, '')]
-    if (unit === '' && parts.length > 1) return undefined
-    if (unit !== '' && unitMs === undefined) return undefined
-    sum += Number(amount) * (unitMs ?? SECOND)
-  }
-  return sum
+  if (!DURATION.test(text)) return undefined
+  return parse(/\d$/.test(text) ? `${text}s` : text.replaceAll(/msecs?/g, 'ms')) ?? undefined
 }
 
 /** Parses an integer such as `1000` or `1_000` between `min` and an optional `max`. Throws UsageError. */

@@ -1,3 +1,4 @@
+import leven from 'leven'
 import { UsageError } from './errors.js'
 
 /**
@@ -23,24 +24,9 @@ export function unknownNameError(
   return new UsageError(`${what} "${name}"`, close ? `did you mean ${close}?` : otherwise)
 }
 
-/**
- * The edit distance between two words, counting substitutions, insertions, deletions and swaps of
- * adjacent letters.
- */
+/** Swapped letters count as one edit, so that `rnu` is close to `run`. */
 function computeEditDistance(left: string, right: string): number {
-  let before: number[] = []
-  let above = Array.from({ length: right.length + 1 }, (_, index) => index)
-  for (let row = 0; row < left.length; row += 1) {
-    const current = [row + 1]
-    for (let column = 0; column < right.length; column += 1) {
-      const replaced = (above[column] ?? 0) + (left[row] === right[column] ? 0 : 1)
-      const isSwapped = left[row] === right[column - 1] && left[row - 1] === right[column]
-      const swapped = isSwapped ? (before[column - 1] ?? 0) + 1 : replaced
-      const longer = Math.min(above[column + 1] ?? 0, current[column] ?? 0) + 1
-      current.push(Math.min(replaced, swapped, longer))
-    }
-    before = above
-    above = current
-  }
-  return above.at(-1) ?? 0
+  const distance = leven(left, right)
+  const sortLetters = (word: string) => [...word].sort().join('')
+  return distance === 2 && sortLetters(left) === sortLetters(right) ? 1 : distance
 }

@@ -16,11 +16,7 @@ export function parseJson(text: string): unknown {
  */
 export function parseEditedJson(text: string): unknown {
   rejectDeepNesting(text)
-  try {
-    return JSON.parse(text)
-  } catch {
-    return JSON5.parse(text)
-  }
+  return JSON5.parse(text)
 }
 
 /** Describes why parsing failed and where, without quoting the text. */

@@ -14,16 +14,32 @@ test.each([
   ['1h30m', 5_400_000],
   ['2 hours 5 s', 7_205_000],
   ['1d', 86_400_000],
+  ['1.5', 1_500],
+  ['0s', 0],
+  ['1M 5 msecs', 60_005],
 ])('parses the duration %j', (text, expectedMs) => {
   expect(parseDuration(text, '--duration')).toBe(expectedMs)
 })
 
-test.each(['xyz', '', '-1s', '1e3', '5 10', '3 weeks', 's', 'Infinity', '99999h'])(
-  'rejects the duration %j',
-  (text) => {
-    expect(() => parseDuration(text, '--duration')).toThrow(UsageError)
-  },
-)
+test.each([
+  'xyz',
+  '',
+  '-1s',
+  '1e3',
+  '5 10',
+  '3 weeks',
+  's',
+  'Infinity',
+  '99999h',
+  '5 bananas',
+  '1m 5 bananas',
+  '1,5s',
+  '1h30',
+  '1:30',
+  '1h -5m',
+])('rejects the duration %j', (text) => {
+  expect(() => parseDuration(text, '--duration')).toThrow(UsageError)
+})
 
 test('enforces a minimum duration', () => {
   expect(() => parseDuration('0', '--timeout', 1)).toThrow('--timeout "0" is not between 1 ms')

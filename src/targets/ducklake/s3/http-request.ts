@@ -1,4 +1,4 @@
-import { request as requestHttp } from 'node:http'
+import { type OutgoingHttpHeaders, request as requestHttp } from 'node:http'
 import { request as requestHttps } from 'node:https'
 import { text } from 'node:stream/consumers'
 import type { S3Request } from './signature.js'
@@ -13,7 +13,7 @@ export interface HttpResponse {
 /** Follows no redirect, because only the configured endpoint may receive a signed request. Throws without a response. */
 export function sendHttpRequest(
   { method, url, body }: S3Request,
-  options: { readonly headers: Readonly<Record<string, string>>; readonly ca?: string },
+  options: { readonly headers: OutgoingHttpHeaders; readonly ca?: string },
 ): Promise<HttpResponse> {
   const request = url.protocol === 'https:' ? requestHttps : requestHttp
   const signal = AbortSignal.timeout(REQUEST_MS_MAX)
