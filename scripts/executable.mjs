@@ -7,7 +7,7 @@ chmodSync(main, 0o755)
 // This link lets `npx --no-install goldeneye` find the command in a checkout. Without it, npx would
 // install the checkout as a package and compile it.
 const bin = new URL('../node_modules/.bin/', import.meta.url)
-if (existsSync(bin) && process.platform !== 'win32') {
+if (existsSync(bin)) {
   const command = new URL('goldeneye', bin)
   rmSync(command, { force: true })
   symlinkSync('../../dist/src/cli/main.js', command)

@@ -7,7 +7,6 @@ import {
   RESTORED_NODE,
 } from '../core/node-control.js'
 import { type Lab, SNAPSHOT_EVERY } from './lab.js'
-import { canPause } from './node-process.js'
 
 type Act = (lab: Lab, node: string, damage: Damage) => void | Promise<void>
 
@@ -36,11 +35,10 @@ const GUARANTEES: Guarantees = {
   lagMsMax: undefined,
 }
 
-export const LAB_ACTIONS: ReadonlySet<NodeAction> = new Set(
-  ([...Object.keys(ACTS), 'ready'] as NodeAction[]).filter(
-    (action) => canPause() || action !== 'pause',
-  ),
-)
+export const LAB_ACTIONS: ReadonlySet<NodeAction> = new Set([
+  ...Object.keys(ACTS),
+  'ready',
+] as NodeAction[])
 
 /** Lets a run inject faults into the nodes of its lab. */
 export function createLabNodeControl(lab: Lab): NodeControl {

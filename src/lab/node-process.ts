@@ -1,6 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { UsageError } from '../core/errors.js'
 import type { MutantName } from '../mutants/mutants.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { prepareLibraryEnvironment } from '../targets/duckdb/other-versions.js'
@@ -35,11 +34,6 @@ export interface LabOfNodes {
   keep(snapshot: Snapshot, from: NodeProcess): void
   ended(node: NodeProcess): void
   acted(name?: MutantName): void
-}
-
-/** Whether this platform can suspend a process. */
-export function canPause(): boolean {
-  return process.platform !== 'win32'
 }
 
 /** A node's process, which can be killed and restarted. */
@@ -145,16 +139,11 @@ export class NodeProcess {
   }
 
   pause(): void {
-    if (!canPause())
-      throw new UsageError(
-        `the lab cannot pause ${this.name}, because Windows has no SIGSTOP`,
-        'kill or stop the node instead, or run goldeneye in WSL',
-      )
     this.isPaused = this.child?.kill('SIGSTOP') ?? false
   }
 
   continue(): void {
-    if (canPause()) this.child?.kill('SIGCONT')
+    this.child?.kill('SIGCONT')
     this.isPaused = false
   }
 

@@ -1,4 +1,3 @@
-import { platform } from 'node:os'
 import { UsageError } from '../errors.js'
 import { describeJsonError, parseEditedJson } from './json.js'
 import { describeReadError } from './read-bytes.js'
@@ -65,7 +64,7 @@ function readText(path: string, file: GoldeneyeFile): string {
         file,
       )
     const missing = `there is no ${file.kind} file ${path}`
-    if (path.includes('\\') && platform() !== 'win32')
+    if (path.includes('\\'))
       throw new UsageError(missing, `write the path with /: ${path.replaceAll('\\', '/')}`)
     throw unusableFileError(missing, file)
   }

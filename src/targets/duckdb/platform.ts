@@ -7,7 +7,7 @@ export interface MachineFacts {
 
 /** The platform as DuckDB names it in the folders of its extensions: `linux_amd64`, `linux_arm64_musl`, `osx_arm64`. */
 export function formatDuckDBPlatform({ system, machine, isMusl }: MachineFacts): string {
-  const systems: Readonly<Record<string, string>> = { darwin: 'osx', win32: 'windows' }
+  const systems: Readonly<Record<string, string>> = { darwin: 'osx' }
   const machines: Readonly<Record<string, string>> = { x64: 'amd64' }
   const name = `${systems[system] ?? system}_${machines[machine] ?? machine}`
   return system === 'linux' && isMusl ? `${name}_musl` : name

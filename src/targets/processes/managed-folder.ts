@@ -50,7 +50,7 @@ export function createManagedFolder(prefix: string): ManagedFolder {
     // Retry, because a child process that is still exiting may write there.
     rmSync(path, { recursive: true, force: true, maxRetries: 3 })
   }
-  // Without a shell, as on Windows, the folder is left behind if this process is killed.
+  // Without a shell, the folder is left behind if this process is killed.
   const remover = spawn('/bin/sh', ['-c', REMOVER, 'remover', path], {
     cwd: '/',
     // Do not inherit the environment: it may contain a password, which the process list could show.

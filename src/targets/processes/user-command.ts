@@ -1,4 +1,4 @@
-import { type SpawnOptions, spawn, spawnSync } from 'node:child_process'
+import { type SpawnOptions, spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
 import { closeSync, fstatSync, openSync, readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,7 +7,7 @@ import { clip } from '../../core/clip.js'
 
 /** Starts a user's shell command in its own process group. Processes that it starts may outlive this one. */
 export function startCommand(command: string, output: SpawnOptions['stdio'] = 'ignore') {
-  const child = spawn(command, { shell: true, detached: true, windowsHide: true, stdio: output })
+  const child = spawn(command, { shell: true, detached: true, stdio: output })
   child.unref()
   const ended = new Promise<number | undefined>((resolve) => {
     child.on('error', () => resolve(undefined))
@@ -42,11 +42,6 @@ export async function runCommand(command: string, msMax = COMMAND_MS_MAX): Promi
 
 /** Kills a command from `startCommand` and its children. Does nothing if they have already ended. */
 function killProcessTree(pid: number): void {
-  // Windows has no process groups.
-  if (process.platform === 'win32') {
-    spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' })
-    return
-  }
   try {
     process.kill(-pid, 'SIGKILL')
   } catch (error) {

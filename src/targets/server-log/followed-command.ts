@@ -45,11 +45,6 @@ export class FollowedCommand {
   private ended: Promise<void> = Promise.resolve()
 
   constructor(private readonly command: string) {
-    if (process.platform === 'win32')
-      throw new UsageError(
-        '--server-log cannot run a command on Windows, because it needs /bin/sh',
-        'redirect the log to a file and pass its path, or run goldeneye in WSL',
-      )
     this.start()
   }
 

@@ -80,7 +80,7 @@ export function decodeIfUtf8(bytes: Buffer): string | undefined {
   return isUtf8(bytes) ? bytes.toString('utf8') : undefined
 }
 
-/** Whether a relative path leaves its folder. On Windows, a path on another drive stays absolute. */
+/** Whether a relative path leaves its folder. */
 export function isOutsideFolder(path: string): boolean {
   return /^\.\.(?:[/\\]|$)/.test(path) || isAbsolute(path)
 }

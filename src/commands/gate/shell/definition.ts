@@ -30,11 +30,6 @@ const schema = z.strictObject({
 
 /** Validates a `{ "shell": ... }` entry of a group. Throws UsageError. */
 export function parseShellCommand(entry: object, group: string): ShellCommand {
-  if (process.platform === 'win32')
-    throw new UsageError(
-      `the group ${group} has a shell command, which needs /bin/sh`,
-      'run goldeneye in WSL, or name only the other groups',
-    )
   const parsed = schema.safeParse(entry)
   if (!parsed.success) throw buildInvalidEntryError(parsed.error.issues, group)
   const { shell, junit, timeout, secrets } = parsed.data

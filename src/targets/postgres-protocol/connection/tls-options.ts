@@ -1,6 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { isIP } from 'node:net'
-import { platform } from 'node:os'
 import type { ConnectionOptions } from 'node:tls'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { ConnectFailure } from './connect-failure.js'
@@ -69,7 +68,7 @@ function buildClientCertOptions({
  * owner-readable.
  */
 function checkKeyPermissions(path: string): void {
-  if (platform() === 'win32' || !existsSync(path)) return
+  if (!existsSync(path)) return
   const { mode, uid } = statSync(path)
   if ((mode & (uid === 0 ? 0o037 : 0o077)) === 0) return
   throw new ConnectFailure(

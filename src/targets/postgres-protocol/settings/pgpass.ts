@@ -1,5 +1,4 @@
 import { statSync } from 'node:fs'
-import { platform } from 'node:os'
 import { UsageError } from '../../../core/errors.js'
 import { readTextFile } from '../../../core/files/read-text.js'
 import { SOCKET_FOLDERS } from './host-list.js'
@@ -23,7 +22,7 @@ export function readPgpass(
   try {
     const facts = statSync(path)
     if (!facts.isFile()) return undefined
-    if (platform() === 'win32' || (facts.mode & OTHERS) === 0) return readTextFile(path)
+    if ((facts.mode & OTHERS) === 0) return readTextFile(path)
     onWarning(`${path} is ignored because other users can read it; restrict it with chmod 600.`)
     return undefined
   } catch (error) {

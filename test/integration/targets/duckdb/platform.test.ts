@@ -12,7 +12,6 @@ test.each([
   ['linux', 'x64', true, 'linux_amd64_musl'],
   ['linux', 'arm64', true, 'linux_arm64_musl'],
   ['darwin', 'arm64', false, 'osx_arm64'],
-  ['win32', 'x64', false, 'windows_amd64'],
 ] as const)('%s on %s, musl %s: %s', (system, machine, isMusl, name) => {
   expect(formatDuckDBPlatform({ system, machine, isMusl })).toBe(name)
 })
