@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs'
 import { constants, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { RESULT_FILE_VARIABLE } from '../../report/terminal/summary.js'
@@ -14,14 +14,10 @@ export async function runGoldeneyeProcess(
   env: NodeJS.ProcessEnv,
   onOutput: (text: Buffer) => void,
 ): Promise<{ readonly exitCode: number; readonly conclusion: string }> {
-  const folder = mkdtempSync(join(tmpdir(), 'goldeneye-gate-'))
-  const file = join(folder, 'conclusion')
-  try {
-    const exitCode = await runToExit(words, { ...env, [RESULT_FILE_VARIABLE]: file }, onOutput)
-    return { exitCode, conclusion: existsSync(file) ? readFileSync(file, 'utf8') : '' }
-  } finally {
-    rmSync(folder, { recursive: true, force: true })
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'goldeneye-gate-'))
+  const file = join(folder.path, 'conclusion')
+  const exitCode = await runToExit(words, { ...env, [RESULT_FILE_VARIABLE]: file }, onOutput)
+  return { exitCode, conclusion: existsSync(file) ? readFileSync(file, 'utf8') : '' }
 }
 
 async function runToExit(

@@ -1,6 +1,7 @@
 import type { DuckDBConnection } from '@duckdb/node-api'
 import { changesSchema, mayChangeRows } from '../../sql/statement-classes.js'
 import { statementKind, writesInCte } from '../../sql/statement-kind.js'
+import { prepareDisposable } from './prepare.js'
 import type { ResultColumn } from './result-columns.js'
 
 /** The error for a statement that DESCRIBE does not support. */
@@ -30,11 +31,7 @@ export async function describeByQuery(
 }
 
 async function runWithNullParameters(connection: DuckDBConnection, sql: string) {
-  const prepared = await connection.prepare(sql)
-  try {
-    for (let at = 1; at <= prepared.parameterCount; at += 1) prepared.bindNull(at)
-    return await prepared.runAndReadAll()
-  } finally {
-    prepared.destroySync()
-  }
+  using prepared = await prepareDisposable(connection, sql)
+  for (let at = 1; at <= prepared.parameterCount; at += 1) prepared.bindNull(at)
+  return await prepared.runAndReadAll()
 }

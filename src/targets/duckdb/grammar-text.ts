@@ -46,22 +46,18 @@ function listNativeBindingFolders(): readonly string[] {
 
 /** The text around the rule, up to the NULs at both of its ends. */
 async function scanFileForGrammar(path: string): Promise<string | undefined> {
-  const file = await open(path)
-  try {
-    const chunk = Buffer.alloc(CHUNK_BYTES)
-    for (let start = 0; ; start += CHUNK_BYTES - RULE_IN_IT.length) {
-      const { bytesRead } = await file.read(chunk, 0, CHUNK_BYTES, start)
-      const found = chunk.subarray(0, bytesRead).indexOf(RULE_IN_IT)
-      if (found >= 0) {
-        const from = Math.max(0, start + found - REACH_BYTES)
-        const around = Buffer.alloc(2 * REACH_BYTES)
-        const read = await file.read(around, 0, around.length, from)
-        return readNulDelimitedText(around.subarray(0, read.bytesRead), start + found - from)
-      }
-      if (bytesRead < CHUNK_BYTES) return undefined
+  await using file = await open(path)
+  const chunk = Buffer.alloc(CHUNK_BYTES)
+  for (let start = 0; ; start += CHUNK_BYTES - RULE_IN_IT.length) {
+    const { bytesRead } = await file.read(chunk, 0, CHUNK_BYTES, start)
+    const found = chunk.subarray(0, bytesRead).indexOf(RULE_IN_IT)
+    if (found >= 0) {
+      const from = Math.max(0, start + found - REACH_BYTES)
+      const around = Buffer.alloc(2 * REACH_BYTES)
+      const read = await file.read(around, 0, around.length, from)
+      return readNulDelimitedText(around.subarray(0, read.bytesRead), start + found - from)
     }
-  } finally {
-    await file.close()
+    if (bytesRead < CHUNK_BYTES) return undefined
   }
 }
 

@@ -6,6 +6,7 @@ import {
   type DuckDBValue,
 } from '@duckdb/node-api'
 import { hasFunction } from './library-functions.js'
+import { prepareDisposable } from './prepare.js'
 import { formatDuckDBType } from './type-spelling.js'
 
 /** The type that DuckDB found for parameter `index` (from 1); undefined where it found none. */
@@ -74,21 +75,17 @@ async function castInOneStatement(
   texts: readonly TypedText[],
 ): Promise<TypedValue[]> {
   const casts = texts.map(({ type }, at) => buildCastExpression(`$${at + 1}::VARCHAR`, type))
-  const prepared = await connection.prepare(`SELECT ${casts.join(', ')}`)
-  try {
-    for (const [at, { text }] of texts.entries()) {
-      if (text === null) prepared.bindNull(at + 1)
-      else prepared.bindVarchar(at + 1, text)
-    }
-    const result = await prepared.run()
-    const chunk = result.getChunk(0)
-    return texts.map((_, at) => ({
-      value: chunk.getColumnVector(at).getItem(0) as DuckDBValue,
-      type: result.columnType(at),
-    }))
-  } finally {
-    prepared.destroySync() // Otherwise node-api keeps it in memory.
+  using prepared = await prepareDisposable(connection, `SELECT ${casts.join(', ')}`)
+  for (const [at, { text }] of texts.entries()) {
+    if (text === null) prepared.bindNull(at + 1)
+    else prepared.bindVarchar(at + 1, text)
   }
+  const result = await prepared.run()
+  const chunk = result.getChunk(0)
+  return texts.map((_, at) => ({
+    value: chunk.getColumnVector(at).getItem(0) as DuckDBValue,
+    type: result.columnType(at),
+  }))
 }
 
 /** DuckDB parses text for JSON[] as one JSON document, so DuckDB list syntax is cast to VARCHAR[] first. */

@@ -39,3 +39,9 @@ export const NOT_PREPARED = 'Invalid Input Error: Cannot prepare multiple statem
 
 /** How an expanded statement begins: with BEGIN, or with SET if a transaction is already open. */
 const OPENS = new Set([StatementType.TRANSACTION, StatementType.SET])
+
+/** Prepares a statement for `using`. node-api keeps it in memory until it is destroyed. */
+export async function prepareDisposable(connection: DuckDBConnection, sql: string) {
+  const prepared = await connection.prepare(sql)
+  return Object.assign(prepared, { [Symbol.dispose]: () => prepared.destroySync() })
+}

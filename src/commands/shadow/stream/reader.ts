@@ -40,31 +40,27 @@ async function* readPart(
   gone: AbortSignal,
 ): AsyncGenerator<readonly TrafficEvent[], void> {
   const cipher = createSpoolPartCipher(spool, part)
-  const file = await open(getSpoolPartPath(spool, part))
-  try {
-    const buffer = Buffer.allocUnsafe(READ_BYTES)
-    let rest: Buffer = Buffer.alloc(0)
-    for (;;) {
-      // A part is complete once the next one exists.
-      const isWhole = existsSync(getSpoolPartPath(spool, part + 1))
-      const { bytesRead } = await file.read(buffer)
-      if (bytesRead === 0 && (isWhole || gone.aborted)) return
-      if (bytesRead === 0) {
-        await pause(POLL_MS)
-        continue
-      }
-      const bytes = Buffer.concat([rest, cipher.update(buffer.subarray(0, bytesRead))])
-      const events: TrafficEvent[] = []
-      let at = 0
-      for (let next = parseEventAt(bytes, at); next; next = parseEventAt(bytes, at)) {
-        events.push(next.event)
-        at = next.end
-        if (next.event.kind === 'end') break
-      }
-      rest = bytes.subarray(at)
-      if (events.length > 0) yield events
+  await using file = await open(getSpoolPartPath(spool, part))
+  const buffer = Buffer.allocUnsafe(READ_BYTES)
+  let rest: Buffer = Buffer.alloc(0)
+  for (;;) {
+    // A part is complete once the next one exists.
+    const isWhole = existsSync(getSpoolPartPath(spool, part + 1))
+    const { bytesRead } = await file.read(buffer)
+    if (bytesRead === 0 && (isWhole || gone.aborted)) return
+    if (bytesRead === 0) {
+      await pause(POLL_MS)
+      continue
     }
-  } finally {
-    await file.close()
+    const bytes = Buffer.concat([rest, cipher.update(buffer.subarray(0, bytesRead))])
+    const events: TrafficEvent[] = []
+    let at = 0
+    for (let next = parseEventAt(bytes, at); next; next = parseEventAt(bytes, at)) {
+      events.push(next.event)
+      at = next.end
+      if (next.event.kind === 'end') break
+    }
+    rest = bytes.subarray(at)
+    if (events.length > 0) yield events
   }
 }

@@ -9,6 +9,7 @@ import {
 } from '../../../sql/copy-from-stdin.js'
 import { describeByQuery } from '../describe-by-query.js'
 import { hasFunction } from '../library-functions.js'
+import { prepareDisposable } from '../prepare.js'
 import { readResultColumns } from '../result-columns.js'
 import { insertStatement, resolveCopyColumns } from './copy-target.js'
 import { readRowsOrAbortTransaction } from './read-rows.js'
@@ -29,14 +30,10 @@ export async function copyIn(
     throw new Error('INTERRUPT Error: the client abandoned the COPY')
   }
   const rows = await readRowsOrAbortTransaction(copyBytes(copyData), { copy, columns }, execute)
-  const prepared = await connection.prepare(insertStatement({ copy, columns }, '$1'))
-  try {
-    prepared.bindVarchar(1, JSON.stringify(rows))
-    await prepared.run()
-    return { kind: 'done', affected: rows.length, tag: 'COPY' }
-  } finally {
-    prepared.destroySync()
-  }
+  using prepared = await prepareDisposable(connection, insertStatement({ copy, columns }, '$1'))
+  prepared.bindVarchar(1, JSON.stringify(rows))
+  await prepared.run()
+  return { kind: 'done', affected: rows.length, tag: 'COPY' }
 }
 
 /**
@@ -57,10 +54,6 @@ function parseCopyOptionsOrError(sql: string): CopyFromStdin | Extract<Outcome, 
 async function describeResultColumns(connection: DuckDBConnection, sql: string) {
   if (!hasFunction('duckdb_prepared_statement_column_count'))
     return describeByQuery(connection, sql)
-  const prepared = await connection.prepare(sql)
-  try {
-    return readResultColumns(prepared)
-  } finally {
-    prepared.destroySync()
-  }
+  using prepared = await prepareDisposable(connection, sql)
+  return readResultColumns(prepared)
 }
