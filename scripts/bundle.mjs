@@ -80,6 +80,8 @@ function buildPrograms(options) {
     },
     metafile: true,
     logLevel: 'warning',
+    // esbuild does not know the target in tsconfig.json, and uses the one above.
+    logOverride: { 'tsconfig.json': 'silent' },
   })
 }
 
