@@ -6,7 +6,6 @@ import { simplifyBetween, simplifyDelivery } from './delivery.js'
 import { INSIDE_PHASES } from './inside/inside.js'
 import { extractPlans, listFinalCandidates } from './removals.js'
 import { type ReduceOptions, Search, type StillFails } from './search.js'
-import { findSmallestSlice } from './slice.js'
 import { reduceSpelling } from './spelling.js'
 import {
   cutToMismatch,
@@ -48,7 +47,6 @@ interface FailedRemoval {
 }
 
 interface PhaseOptions extends ReduceOptions {
-  readonly hasOlderJournal: boolean
   readonly isCut: boolean
 }
 
@@ -61,7 +59,7 @@ interface Phase {
 /** The phases in order. They repeat until none of them makes the case smaller. */
 const PHASES: readonly Phase[] = [
   { run: reduceFaults },
-  { run: (search, { hasOlderJournal, isCut }) => reduceEnds(search, hasOlderJournal, isCut) },
+  { run: (search, { isCut }) => reduceEnds(search, isCut) },
   { run: reduceSessions },
   { run: reduceActions },
   { run: removeUnneededSteps },
@@ -85,25 +83,57 @@ export async function reduceCase(
   asked: ReduceOptions,
 ): Promise<Reduction> {
   // Without its WHERE clause, a tenant's catalog query would list the user's own objects.
-  const options = usesSecondLogin(original.plan) ? { ...asked, onlySteps: true } : asked
-  const search = new Search(original, stillFails, options)
+  const given = usesSecondLogin(original.plan) ? { ...asked, onlySteps: true } : asked
+  const resumed = await recallSmallestCase(original, given)
+  // The mismatch names a step of the original case.
+  const options = resumed ? { ...given, mismatch: undefined } : given
+  const search = new Search(resumed?.case ?? original, stillFails, options)
+  search.recalled = resumed?.recalled ?? 0
   await reduceAll(search, options)
   const { executions, recalled, runs, isStopped } = search
   const mattered = isStopped ? [] : listFailedRemovals(search, options)
   return { case: search.case, executions, recalled, runs, minimal: !isStopped, mattered }
 }
 
+/** Limits the search for the smallest case of a journal, which stores only hashes. */
+const UNKNOWN_CANDIDATES_MAX = 200
+
+/**
+ * Finds the smallest case of a journal that skips some of the candidates, without executing any. Returns
+ * undefined for a journal that skips none, because the search then retraces it.
+ */
+async function recallSmallestCase(
+  original: Case,
+  { known, isSound, ...options }: ReduceOptions,
+): Promise<Pick<Reduction, 'case' | 'recalled'> | undefined> {
+  if (!known?.values().some(({ fails }) => fails)) return undefined
+  let [smallest, hasSkipped] = [original, false]
+  const dry: ReduceOptions = {
+    ...options,
+    known,
+    workers: 1,
+    remember: undefined,
+    maxExecutions: UNKNOWN_CANDIDATES_MAX,
+    shouldStop: () => search.recalled >= known.size || options.shouldStop(),
+    onProgress: () => {
+      hasSkipped ||= search.case !== smallest && search.executions > 0
+      smallest = search.case
+    },
+  }
+  const search: Search = new Search(original, async () => ({ fails: false }), dry)
+  await reduceAll(search, dry)
+  if (!hasSkipped || (isSound && !(await isSound(smallest)))) return undefined
+  return { case: smallest, recalled: search.recalled }
+}
+
 async function reduceAll(search: Search, options: ReduceOptions): Promise<void> {
   const phases = PHASES.filter(({ isInside }) => !(isInside && options.onlySteps))
   let before: Plan | undefined
-  let hasOlderJournal = false
   for (let round = 1; before !== search.plan && !search.isStopped; round += 1) {
     if (options.isFlaky) search.beginRound(`round ${round}`)
     const isCut = round === 1 && (await cutToMismatch(search, options))
-    if (round === 1)
-      hasOlderJournal = search.beganWithout([findSmallestSlice(search.plan.steps) ?? []])
     before = search.plan
-    const ofRound = { ...options, hasOlderJournal, isCut }
+    const ofRound = { ...options, isCut }
     for (const phase of phases) await runPhase(phase, search, ofRound)
     if (before === search.plan) await removeOne(search, options)
   }

@@ -114,17 +114,6 @@ export class Search {
     return (await this.first([candidate])) !== undefined
   }
 
-  /**
-   * Whether the journal was started by an older release that did not try these candidates first. If
-   * so, they must be skipped, or the search would diverge from the journal's results.
-   */
-  beganWithout(lists: readonly Plan['steps'][]): boolean {
-    const [first] = this.known.keys()
-    if (first === undefined || this.recalled > 0) return false
-    const all = lists.flatMap((steps) => this.candidateOf({ ...this.plan, steps }) ?? [])
-    return all.length > 0 && all.every(({ key }) => this.round + key !== first)
-  }
-
   answerTo(plan: Plan): CandidateResult | undefined {
     const tidied = normalizePlan(plan)
     return tidied && this.answerOf(this.round + hashCandidatePlan(tidied))

@@ -25,10 +25,7 @@ const SURROUNDING_KINDS = new Set(['ATTACH', 'USE', 'SET', 'CREATE SCHEMA', 'fau
  * Yields guesses at the steps that the last one depends on, smallest first. A correct guess saves
  * most of a sweep.
  */
-export function* generateDependencySlices(
-  steps: readonly Step[],
-  { keepsQueries = false } = {},
-): Generator<readonly Step[]> {
+export function* generateDependencySlices(steps: readonly Step[]): Generator<readonly Step[]> {
   const readings = steps.map(analyzeStep)
   const last = readings.at(-1)
   if (!last) return
@@ -36,7 +33,6 @@ export function* generateDependencySlices(
   const names = addDependencies(readings, findLastUsedObjects(readings, created))
   const isRelevant = (reading: StepInfo) => [...reading.names].some((name) => names.has(name))
   for (const [hasQueries, hasTransactions] of GUESSES) {
-    if (keepsQueries && !hasQueries) continue
     for (const ofSession of [last.step.session, undefined]) {
       yield readings
         .filter((reading) => hasQueries || reading === last || !isQuery(reading, last))

@@ -66,9 +66,9 @@ export async function cutToMismatch(
     ...generateStatementSlices(upToIt, isOfStep ? undefined : summary),
     upToIt,
   ]
-  if (!search.beganWithout(guesses)) await tryStepLists(search, guesses)
+  await tryStepLists(search, guesses)
   const slices = isOfStep ? [] : [...generateStateSlices(search.plan.steps, mismatch)]
-  if (!search.beganWithout(slices)) await tryStepLists(search, slices)
+  await tryStepLists(search, slices)
   return isOfStep && search.plan.steps.length <= upToIt.length
 }
 
@@ -80,19 +80,12 @@ export function guessStepsOfRow(steps: readonly Step[], row: Row | undefined): (
   return row && steps.length >= ROW_GUESS_STEPS_MIN ? [sliceToRow(steps, row)] : []
 }
 
-/**
- * The failing step is usually the last, so the smallest dependency guess comes first.
- * `keepsQueries` replicates an older release, in order to match its journal.
- */
-export async function reduceEnds(
-  search: Search,
-  keepsQueries: boolean,
-  isCut: boolean,
-): Promise<void> {
-  const likely = keepsQueries ? undefined : findSmallestSlice(search.plan.steps)
+/** The failing step is usually the last, so the smallest dependency guess comes first. */
+export async function reduceEnds(search: Search, isCut: boolean): Promise<void> {
+  const likely = findSmallestSlice(search.plan.steps)
   if (likely) await tryStepLists(search, [likely])
   if (!isCut) await trimTrailingSteps(search)
-  await tryStepLists(search, generateDependencySlices(search.plan.steps, { keepsQueries }))
+  await tryStepLists(search, generateDependencySlices(search.plan.steps))
 }
 
 export async function reduceActions(search: Search): Promise<void> {
