@@ -32,15 +32,18 @@ test('resuming a killed run repairs the fault in its journal', async () => {
   expect(summarizeRun(resumed.events).unrepaired).toEqual([])
 })
 
-test('a resumed default run keeps its smoke checks, and gets no fault steps', () => {
+test('a resumed default run keeps its smoke checks and the workloads of its log', () => {
   const flags = { resume: storedPath('ba236bae/default-run') }
   const killed = runToResume(flags)
   assert(killed)
   const request = buildResumeRequest(killed, flags)
   expect(listSmokeChecks(request, lab)).not.toEqual([])
-  expect(runRequest({ ...request.flags, faults: 'kill-all' }, killed).workloads).toEqual(
-    selectWorkloads(killed.started.workloads),
-  )
+  expect(request.workloads).toEqual(selectWorkloads(killed.started.workloads))
+  // As in any default run, only two workloads get the faults.
+  const { workloads } = runRequest({ ...request.flags, faults: 'kill-all' }, killed)
+  expect(
+    workloads.filter((one) => !request.workloads.includes(one)).map(({ name }) => name),
+  ).toEqual(['typed-mutations', 'failover'])
   expect(() => buildResumeRequest(killed, { ...flags, oracle: ['state'] })).toThrow(
     'expected oracles',
   )

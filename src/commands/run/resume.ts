@@ -17,7 +17,7 @@ import { formatDisplayPath } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
 import { summarizeRun } from '../../report/summary.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
-import { selectOracles } from '../../runner/registry.js'
+import { listAllWorkloads, selectOracles } from '../../runner/registry.js'
 import { readRunProgress } from '../../runner/run-progress.js'
 import { parseTargetFlags } from '../shared/inputs/one-case.js'
 import type { SearchOptions } from '../shared/options.js'
@@ -40,6 +40,7 @@ export function runToResume(flags: SearchOptions): ResumedRun | undefined {
       folder: realpathSync(folder),
       started,
       summary: summarizeRun(log),
+      isDefault: isDefaultRun(started),
     }
   }
   if (named === undefined) return undefined
@@ -52,6 +53,13 @@ export function runToResume(flags: SearchOptions): ResumedRun | undefined {
 /** Distinguishes `run` from `replay`, which has no seed in its settings. */
 function isSearch({ config }: EventOf<'run-started'>): boolean {
   return 'seed' in config
+}
+
+/** If the log does not say, a run with most of the default workloads counts as a default run. */
+function isDefaultRun({ config: { isDefault }, workloads }: EventOf<'run-started'>): boolean {
+  return typeof isDefault === 'boolean'
+    ? isDefault
+    : workloads.length * 2 > listAllWorkloads().length
 }
 
 /**

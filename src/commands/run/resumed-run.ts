@@ -7,4 +7,6 @@ export interface ResumedRun extends RunProgress {
   readonly folder: string
   readonly started: EventOf<'run-started'>
   readonly summary: RunSummary
+  /** The run had all the workloads that a run has by default. */
+  readonly isDefault: boolean
 }

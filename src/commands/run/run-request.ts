@@ -61,17 +61,19 @@ export function runRequest(asked: SearchOptions, resumed?: ResumedRun) {
   rejectIneffectiveFlags(search, named)
   // A resumed run lists all its workloads, including those that it skipped.
   if (names.length > 0 && !resumed) requireSecondLogin(named, specs)
-  const workloads = applyFaults(
-    search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload),
-    search.faults,
-    resumed,
-  )
+  const chosen =
+    search.sessions === undefined ? named : named.map((workload) => workload.atOnce ?? workload)
+  // A resumed run keeps the workloads of its log, even if a new default run has more.
+  const isDefault = resumed ? resumed.isDefault : hasAllWorkloads(chosen)
+  const workloads = applyFaults(chosen, search.faults, isDefault)
   return {
     flags,
     config,
     specs,
     search,
     workloads,
+    /** A default run has smoke checks, and only some of its workloads get faults. */
+    isDefault,
     // A resumed run lists all its workloads, and its log already says which named ones were skipped.
     areWorkloadsNamed: names.length > 0 && !resumed,
     oracles,
@@ -165,12 +167,10 @@ function rejectIneffectiveFlags(search: SearchSettings, workloads: readonly Work
 function applyFaults(
   workloads: readonly Workload[],
   faults: readonly string[] | undefined,
-  resumed: ResumedRun | undefined,
+  isDefault: boolean,
 ): readonly Workload[] {
   if (!faults) return workloads
-  // Before 0.3, only `failover` got the faults of a default run, and resuming one must not add any.
-  if (isDefaultRun(workloads) && /^0\.[12]\./.test(resumed?.started.tool ?? '')) return workloads
-  if (isDefaultRun(workloads))
+  if (isDefault)
     return workloads.map((one) =>
       one === typedMutations ? carryMainLists(faults) : startWithLeaderSeries(one),
     )
@@ -221,9 +221,10 @@ function injectsOwnFaults({ name, isShownOnce }: Workload): boolean {
 /** Returns one note for each named workload that runs without some of the requested faults. */
 export function describeSkippedFaults({
   workloads,
+  isDefault,
   search: { faults },
 }: RunRequest): readonly string[] {
-  if (!faults || isDefaultRun(workloads)) return []
+  if (!faults || isDefault) return []
   return workloads.flatMap((one) => {
     const [skipped, because] = acceptsFaultSteps(one)
       ? [faults.filter((name) => !STEP_SCENARIOS.has(name)), 'available only in failover']
@@ -236,29 +237,17 @@ export function describeSkippedFaults({
 /** The file to pass to --guidance in the next run. */
 const LEARNED_GUIDANCE = 'guidance.json'
 
-/** A default run that an older version started lists every workload except these, and may be resumed. */
-const NEWER_WORKLOADS: readonly string[] = [
-  FIXED_STORM,
-  'node-postgres',
-  'tenants',
-  'introspection',
-  'replication',
-  'replication-concurrent',
-]
-
-function isDefaultRun(workloads: readonly Workload[]): boolean {
-  const count = (all: readonly Workload[]): number =>
-    all.filter((one) => !NEWER_WORKLOADS.includes(one.name) && !OPT_IN_WORKLOADS.includes(one))
-      .length
-  return count(workloads.filter((one) => one !== corpusWorkload)) >= count(listAllWorkloads())
+function hasAllWorkloads(workloads: readonly Workload[]): boolean {
+  const usual = workloads.filter((one) => one !== corpusWorkload && !OPT_IN_WORKLOADS.includes(one))
+  return usual.length >= listAllWorkloads().length
 }
 
 /** The smoke checks of the run. There are none if the user has chosen workloads. */
 export function listSmokeChecks(
-  { workloads, specs }: RunRequest,
+  { isDefault, specs }: RunRequest,
   profile: Profile,
 ): readonly Plan[] {
-  if (!isDefaultRun(workloads)) return []
+  if (!isDefault) return []
   return buildSmokeChecks(createCapabilityChecker(profile).has, specs.reference.kind !== 'none')
 }
 

@@ -124,6 +124,7 @@ export async function searchForBugs(given: SearchOptions): Promise<RunOutcome> {
       subject: specs.subject,
       baseline: specs.baseline ?? earlier,
       ...search,
+      isDefault: request.isDefault,
       guidance: flags.guidance,
       ...(request.corpus && {
         // Stored runs have the paths of --mutate under the key `corpus`.
