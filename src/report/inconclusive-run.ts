@@ -2,6 +2,7 @@ import { clip } from '../core/clip.js'
 import { blocksPass } from '../core/gap.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { type CaseTables, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
+import { explainUnrecorded } from './checks/check-format.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
 import type { ConclusionFacts } from './conclusion-facts.js'
 import type { CountedReason } from './events.js'
@@ -34,7 +35,7 @@ export function explainInconclusiveRun(evidence: ConclusionFacts): MissingEviden
   // A command that runs no cases has only its claims as evidence, and `check` has a claim for its cases.
   const hasOwnClaims = checks !== undefined || (totals.cases === 0 && claims.length > 0)
   return (
-    (checks ? undefined : explainUntrustedResults(evidence)) ??
+    (checks ? explainUnrecorded(checks) : explainUntrustedResults(evidence)) ??
     // Failures on both sides have many causes, which the other rules tell apart.
     blocking.find(({ type }) => type !== 'failed-on-both') ??
     (hasOwnClaims ? undefined : explainNothingJudged(evidence)) ??

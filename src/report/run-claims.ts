@@ -13,7 +13,7 @@ interface RunEvidence {
   readonly finished: readonly EventOf<'case-finished'>[]
   readonly faults: readonly CaseFaults[]
   readonly notRun: readonly EventOf<'case-not-run'>[]
-  readonly checks?: { readonly isBeforeEvidenceRules?: boolean; readonly isPartial?: boolean }
+  readonly checks?: { readonly isPartial?: boolean }
 }
 
 /** Lists the claims that a command has logged, and those that follow from its cases. */
@@ -22,11 +22,7 @@ export function listClaims(evidence: RunEvidence): readonly Claim[] {
   const idle = evidence.finished.length > 0 ? listIdleMutants(evidence) : []
   // `check` has its own claims for its cases, and records what the other oracles could judge.
   if (evidence.checks)
-    return mergeClaims([
-      ...stated,
-      ...evidence.finished.flatMap(buildFaultStepClaims),
-      ...idle,
-    ]).map((one) => (evidence.checks?.isBeforeEvidenceRules ? { ...one, isOptional: true } : one))
+    return mergeClaims([...stated, ...evidence.finished.flatMap(buildFaultStepClaims), ...idle])
   const main = stated.length > 0 ? stated : buildCaseClaims(evidence)
   return mergeClaims([
     ...buildTenantClaims(evidence.finished),

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openBoth } from '../../bench/sides.js'
@@ -86,7 +86,7 @@ test('replay repeats a restart before the final DROPs', async () => {
   expect(await expectExit(place, command.split(' '), 0)).toContain('2 of 2 faults')
 })
 
-test('a wrong write before a DROP fails replay and check, but only warns in an older suite', async () => {
+test('a wrong write before a DROP fails replay and check', async () => {
   const { lab, hosts } = await useLab()
   const project = createProject(toUrl(hosts))
   mkdirSync(join(project.place.folder, 'corpus'))
@@ -96,9 +96,4 @@ test('a wrong write before a DROP fails replay and check, but only warns in an o
   await lab.mutate(new Set(['update-applied-twice']))
   await project.run('replay corpus/counter.sql --reduce-budget 0s', 1)
   await project.run('check corpus/counter.sql --reduce-budget 0s', 1)
-  const folder = 'corpus/expected/corpus'
-  const name = readdirSync(join(project.place.folder, folder)).find((one) => /expected$/.test(one))
-  const file = `${folder}/${name}`
-  project.write(file, project.read(file).replace('expectations 5', 'expectations 2'))
-  expect(await project.run('check corpus/counter.sql', 0)).toContain('unrecorded')
 })

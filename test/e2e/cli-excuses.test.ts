@@ -1,9 +1,7 @@
-import { readdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectExit, newProject, read, SMALL } from './check-project.js'
-import { eventsOf, type Place } from './cli.js'
+import { expectExit, newProject, SMALL } from './check-project.js'
+import { eventsOf } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
 import { startRewritingServer } from './rewriting-server.js'
 import { replayStreamed } from './streamed.js'
@@ -29,18 +27,6 @@ const REPLAY = ['replay', 'corpus/a.sql']
 const CHECK = ['check']
 const RECORD = ['check', ...SMALL]
 
-/** Turns the recording into what format 2 had, which knew neither `stable` checks nor columns. */
-function downgrade(place: Place): void {
-  const names = readdirSync(join(place.folder, 'corpus'), { recursive: true, encoding: 'utf8' })
-  for (const name of names.filter((one) => one.endsWith('.expected'))) {
-    const text = read(place, `corpus/${name}`)
-      .replace('expectations 5', 'expectations 2')
-      .replaceAll(' stable:', ' other:')
-      .replaceAll(/ in=\S+/g, '')
-    writeFileSync(join(place.folder, 'corpus', name), text)
-  }
-}
-
 const ORDERS = `CREATE TABLE o (id INT, amount INT, made TIMESTAMP);
 INSERT INTO o VALUES (1, 100, now());
 UPDATE o SET amount = amount + 5;
@@ -53,13 +39,11 @@ test('replay finds a wrong column beside a clock', async () => {
   await run(REPLAY, 1, WRONG_UPDATE)
 })
 
-test('check finds a wrong column beside a clock, and only warns under an older recording', async () => {
-  const { place, run } = await createProject(ORDERS)
+test('check finds a wrong column beside a clock', async () => {
+  const { run } = await createProject(ORDERS)
   await run(RECORD, 0)
   await run(CHECK, 0)
   await run(CHECK, 1, WRONG_UPDATE)
-  downgrade(place)
-  expect(await run(CHECK, 0, WRONG_UPDATE)).toContain('1 failed without a recorded result')
 })
 
 test('a recorded random column does not excuse the other columns of its table', async () => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { statementKind } from '../../src/sql/statement-kind.js'
 import { findExtensions } from '../ducklake-client/extensions.js'
 import { startServer } from '../unit/targets/lab-server.js'
-import { expectExit, lab, read, readSuite } from './check-project.js'
+import { expectExit, lab, readSuite } from './check-project.js'
 import { goldeneye, newPlace, type Place } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
 import { startReusingServer } from './reusing-server.js'
@@ -64,14 +64,6 @@ async function startRelay(rewrite: Rewrite = (sql) => sql) {
   const { port } = await startServer()
   relay.flags[1] = await startRewritingServer(port, (...call) => relay.rewrite(...call))
   return relay
-}
-
-/** Makes a suite look as if a release without the evidence rules had recorded it. */
-function removeEvidenceRules(place: Place): void {
-  const file = 'corpus/expected/goldeneye-suite.json'
-  const { hasEvidenceRules: _, ...manifest } = JSON.parse(read(place, file))
-  for (const entry of Object.values<{ source?: unknown }>(manifest.cases)) entry.source = undefined
-  writeFileSync(join(place.folder, file), JSON.stringify(manifest))
 }
 
 const TRANSFER = `CREATE TABLE accounts (id INTEGER, balance INTEGER);
@@ -225,9 +217,6 @@ describe('a file that lost its point is inconclusive in every command', () => {
 
     expect(await record(place, relay.flags, 3)).toContain(reason)
     expect(await expectExit(place, ['check', ...relay.flags], 3)).toContain(reason)
-    removeEvidenceRules(place)
-    const older = await expectExit(place, ['check', ...relay.flags], 0)
-    expect(older).toContain('after the next --update')
   })
 
   test('a query depends on a skipped write, or is only in prose', async () => {
@@ -239,11 +228,6 @@ describe('a file that lost its point is inconclusive in every command', () => {
     const { flags } = await startRelay()
     expect(await record(place, flags, 3)).toMatch(/skipped\.sql:3|prose\.sql:5/)
     await expectExit(place, ['check', ...flags], 3)
-
-    const manifest = join(place.folder, 'corpus/expected/goldeneye-suite.json')
-    const older = readFileSync(manifest, 'utf8').replaceAll(/("translation": ?)3/g, '$12')
-    writeFileSync(manifest, older)
-    expect(await expectExit(place, ['check', ...flags], 0)).toContain('after the next --update')
   })
 
   test('the server rejects its writes', async () => {
@@ -353,10 +337,6 @@ describe('a server that goes down between cases', () => {
     await expectAll(place, relay.flags, 1)
     const junit = readFileSync(join(place.folder, 'reports/latest/junit.xml'), 'utf8')
     expect(junit).toMatch(/name="corpus\/files-a[^"]*"[^>]*>\s*<failure/)
-
-    removeEvidenceRules(place)
-    const older = await expectExit(place, ['check', ...relay.flags], 0)
-    expect(older).toContain('a new outage fails the job')
   })
 
   test('is excused only for the case in which it was recorded', async () => {

@@ -29,7 +29,7 @@ test('a stored journal still matches its case and targets', async () => {
   expect(journal).toMatchObject({ size: ANSWERS, unused: undefined })
 })
 
-test('an interrupted reduction resumes from its stored results', async () => {
+test('an interrupted reduction resumes from its smallest case', async () => {
   const journal = storedCopy(JOURNAL)
   const flags = { subject: SUBJECT, workers: '1', journal }
   const { code, stdout, stderr } = await printedBy(() => runReduceCommand(CASE, flags))
@@ -40,6 +40,8 @@ test('an interrupted reduction resumes from its stored results', async () => {
   // A different DuckDB version may give different results, so the reduction starts over and reports that.
   if (readBundledDuckDBVersion().startsWith(`${DUCKDB}-`)) {
     expect(stderr).toContain(`${ANSWERS} results are cached`)
-    expect(stderr).toContain(`${ANSWERS} more reused from the journal`)
+    // The first progress line has the journal's last case, of 12 steps at first.
+    expect(/^\d+ steps?,/m.exec(stderr)?.[0]).toBe('2 steps,')
+    expect(stderr).toContain('more reused from the journal')
   } else expect(stderr).toContain('is not used: it belongs to a different case, target or version')
 })

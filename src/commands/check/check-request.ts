@@ -54,7 +54,7 @@ export function resolveCheckRequest(given: CheckFlags) {
     : selectNamedWorkloads(given.workload ?? [])
   const needsClient = workloads.length > 0 && allNeedLakeClient(workloads)
   const lakeCatalog = {
-    prefersPostgres: !kept || isFullUpdate(given) || kept.prefersPostgresCatalog === true,
+    prefersPostgres: !kept || isFullUpdate(given) || kept.prefersPostgresCatalog,
   }
   const flags = applyRecordedTargets(needsClient ? addLakeClients(given, lakeCatalog) : given, kept)
   const { config, baseline: _, ...resolved } = resolveSides(flags)

@@ -73,8 +73,7 @@ export async function prepareSuiteCases<Case extends SuiteCase>(
   })) {
     const { file, notRun, usesLake } = prepared
     const { one } = file
-    const isAsRecorded =
-      !one.isUnrecorded && (notRun?.isLeftOut || (usesLake && one.isBeforeEvidenceRules))
+    const isAsRecorded = !one.isUnrecorded && notRun?.isLeftOut
     const lake = usesLake ? await context.openLake?.() : undefined
     const because = isAsRecorded && explainSecondConnection(prepared.loaded, context.sides)
     if (because) emit({ type: 'case-not-run', ...one.id, because, isLeftOut: true })

@@ -51,7 +51,7 @@ function selectLastFailed<Case extends SuiteCase>(
     for (const { name, counts } of checks.cases.filter((one) => !isWanted.has(one.name))) {
       const hasNews =
         flags.update === true && checks.mode === 'check' && counts.fixed + counts.changed > 0
-      isWanted.set(name, hasNews || countFailing(counts, checks) > 0)
+      isWanted.set(name, hasNews || counts.unrecorded > 0 || countFailing(counts, checks) > 0)
     }
     const unchecked = all.filter(({ name }) => !isWanted.has(name))
     // The case that stopped the server has no result.

@@ -27,7 +27,7 @@ import {
   toPortablePath,
 } from './corpus-cases.js'
 import { rejectDivergedNodes } from './expectations/diverged-nodes.js'
-import type { Expectations } from './expectations/expectation.js'
+import type { Recording } from './expectations/expectation.js'
 import { type CaseToRecord, createRefusals } from './expectations/record-suite.js'
 import type { CheckContext } from './expectations/run-checks.js'
 import {
@@ -201,8 +201,7 @@ function selectStored({ flags, kept }: CheckRequest): Selection | undefined {
     cases: cases.map((one) => ({
       ...one,
       origin: 'stored',
-      isBeforeEvidenceRules: false,
-      previous: readPrevious(flags.expected, one.name),
+      previous: readPrevious(flags.expected, one),
     })),
     skipped: Object.fromEntries(
       Object.entries(kept.skipped).filter(([name]) => kept.workloads.includes(name)),
@@ -211,9 +210,9 @@ function selectStored({ flags, kept }: CheckRequest): Selection | undefined {
 }
 
 /** An update replaces a damaged file, for example one with a merge conflict. */
-export function readPrevious(folder: string, name: string): Expectations | undefined {
+export function readPrevious(folder: string, one: SuiteCase): Recording | undefined {
   try {
-    return readExpectations(folder, name)
+    return readExpectations(folder, one)
   } catch (error) {
     if (error instanceof UsageError) return undefined
     throw error
@@ -271,7 +270,7 @@ async function selectGenerated(
 /** An update lists what has changed since the recording of an unchanged corpus file. */
 function addPrevious(one: CaseToRecord, { flags, kept }: CheckRequest): CaseToRecord {
   const isUnchanged = one.isUnrecorded && kept?.cases[one.name]?.hash === hashStoredCase(one)
-  return isUnchanged ? { ...one, previous: readPrevious(flags.expected, one.name) } : one
+  return isUnchanged ? { ...one, previous: readPrevious(flags.expected, one) } : one
 }
 
 function hasSuccess({ plan, expectations }: RecordedCase): boolean {
@@ -299,7 +298,6 @@ function describeSettings(
     rules: extractRules(sides.profile),
     cluster: recordCluster(sides.subject.facts),
     environment: describeEnvironment(sides),
-    hasEvidenceRules: true,
     prefersPostgresCatalog: lakeCatalog.prefersPostgres,
     skipped: {},
   }

@@ -29,8 +29,8 @@ export async function prepareVerification(
   const stored = readCases(source, manifest).map((one) => ({
     ...one,
     ...(update
-      ? { expectations: readPrevious(source, one.name) ?? new Map() }
-      : readRecording(source, one.name, manifest)),
+      ? (readPrevious(source, one) ?? { expectations: new Map() })
+      : readRecording(source, one, manifest)),
   }))
   const { all, skipped, inputs } = await addUnrecordedFiles(stored, manifest)
   const { part = 1, of = 1 } = search.shard ?? {}
@@ -56,7 +56,6 @@ export async function prepareVerification(
       isPartial: isPartial(flags),
       cases: selected.length,
       shard: part,
-      isBeforeEvidenceRules: !manifest.hasEvidenceRules,
     }
     emit({ type: 'checks-started', mode: update ? 'update' : 'check', ...started })
     if (allowed.length < named.length)
@@ -80,10 +79,10 @@ export async function prepareVerification(
     const suiteFlags = toPortablePath(source) === DEFAULT_SUITE_FOLDER ? [] : ['--expected', source]
     if (faults.length > 0) suiteFlags.push('--faults', faults.join())
     if (!update) return checkSuite({ all, selected, bail, suiteFlags }, context, emit)
-    const toRecord = selected.map(({ expectations, old: _, ...one }) =>
+    const toRecord = selected.map(({ expectations, isOutdated, old: _, ...one }) =>
       one.isUnrecorded
         ? { ...one, origin: 'fixed' as const }
-        : { ...one, origin: 'stored' as const, previous: expectations },
+        : { ...one, origin: 'stored' as const, previous: { expectations, isOutdated } },
     )
     await recordAndWrite(toRecord, { request, context, emit, secrets }, (cases) => {
       const acceptsDivergence = flags.acceptDivergence || manifest.acceptsDivergence

@@ -52,7 +52,7 @@ export function assertColumn(
   const wrongType = findWrongType(column, other, rules)
   // A lost precision depends on the other columns of the case, so it is a separate assertion.
   const isPrecision = wrongType?.code === 'lost-precision'
-  // A separate assertion, because older suites recorded any width as the right type.
+  // A separate assertion, so that a narrow type does not hide a later wrong one.
   const narrow = !wrongType && findNarrowType(column, other, rules.profile)
   return [
     ...(isWrittenName(column.name)

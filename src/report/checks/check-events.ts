@@ -32,7 +32,7 @@ export const countsSchema = z.object({
   flaky: count,
   /** Results that are correct for the DuckDB version to which the server has moved. */
   version: count.default(0),
-  /** Failures that the suite's older format could not record. */
+  /** Failures for which an outdated suite has no recorded result. They make the job inconclusive. */
   unrecorded: count.default(0),
   unstable: count,
   /** Recorded checks that could not be evaluated because the reference failed. */
@@ -50,8 +50,6 @@ export const checksStarted = z.object({
   isStrict: z.boolean().optional(),
   /** The user selected some cases of the suite. */
   isPartial: z.boolean().optional(),
-  /** The suite is older than the rules for the evidence of faults and mutants, so they only warn. */
-  isBeforeEvidenceRules: z.boolean().optional(),
   /** The number of cases that this process has to check, if it is fixed. */
   cases: count.optional(),
   shard: count.optional(),

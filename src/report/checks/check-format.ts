@@ -1,3 +1,4 @@
+import type { MissingEvidence } from '../claims.js'
 import { formatCount, pluralize } from '../numbers.js'
 import type { Remarks } from '../remark-list.js'
 import { escapeInvisible } from '../visible.js'
@@ -14,6 +15,17 @@ export function formatCheckVerdict(checks: CheckSummary): string {
     return `${pluralize(counts.regression, 'check')} regressed in ${pluralize(regressed, 'case')}`
   if (death !== undefined) return `the subject stopped responding (${death})`
   return hasFailed(checks) ? 'results differ from the expectations (--strict)' : 'no regressions'
+}
+
+/** Nothing shows whether a failure without a recorded result is new, so the job neither passes nor fails. */
+export function explainUnrecorded({ counts, cases }: CheckSummary): MissingEvidence | undefined {
+  if (counts.unrecorded === 0) return undefined
+  // Without that flag, an update keeps the cases with faults as they are.
+  const hasFaults = cases.some((one) => one.counts.unrecorded > 0 && one.name.startsWith('faults/'))
+  return {
+    reason: `the suite is too old to tell whether ${pluralize(counts.unrecorded, 'failure is', 'failures are')} new`,
+    next: `review the unrecorded failures, and record the suite again with check --update${hasFaults ? ' and the same --faults' : ''}`,
+  }
 }
 
 export function formatCheckCounts({ mode, counts, cases, accepted }: CheckSummary): string {
@@ -107,7 +119,7 @@ const TITLES: Readonly<Record<CheckChange['kind'], string>> = {
   exposed: 'Old failures that a fix has exposed',
   flaky: 'Failures that did not reproduce',
   version: "Results that changed with the server's DuckDB version",
-  unrecorded: 'Failures that the older format of the suite could not record',
+  unrecorded: 'Failures for which the outdated suite has no recorded result',
   unstable: 'Unstable checks',
 }
 

@@ -12,7 +12,9 @@ export function summarizeChecks(events: readonly RunEvent[]) {
   const checked = events.filter((event) => event.type === 'case-checked')
   // A case that ran twice, as in a retried shard, counts once with its worse result.
   const worseLast = checked.toSorted(
-    (one, other) => one.counts.regression - other.counts.regression,
+    (one, other) =>
+      one.counts.regression - other.counts.regression ||
+      one.counts.unrecorded - other.counts.unrecorded,
   )
   const byName = new Map(
     [...checked, ...worseLast].map((event) => [
@@ -30,7 +32,6 @@ export function summarizeChecks(events: readonly RunEvent[]) {
     source: first.source,
     isStrict: starts.some(({ isStrict }) => isStrict),
     isPartial: first.isPartial,
-    isBeforeEvidenceRules: first.isBeforeEvidenceRules,
     accepted: events.find((event) => event.type === 'failures-accepted')?.groups,
     caseCount: Math.max(
       cases.length,

@@ -28,6 +28,7 @@ const CATEGORIES: readonly Category[] = [
     tone: 'fail',
     isAlwaysShown: true,
   },
+  { key: 'unrecorded', title: 'Unrecorded', meaning: 'fail, and may be old or new', tone: 'info' },
   { key: 'fixed', title: 'Fixed', meaning: 'failed before', tone: 'ok', isAlwaysShown: true },
   { key: 'changed', title: 'Changed', meaning: 'fail differently', tone: 'info' },
   { key: 'exposed', title: 'Exposed', meaning: 'were masked before a fix', tone: 'info' },

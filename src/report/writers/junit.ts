@@ -52,6 +52,12 @@ function addCheckedCases(builder: Builder, { checks }: RunSummary): void {
       sanitizeForXml(`${change.kind}: ${formatChange(name, change)}`),
     )
     if (countFailing(counts, checks) > 0) test.failure(lines[0]).stacktrace(lines.join('\n'))
+    else if (counts.unrecorded > 0)
+      test.error(
+        lines.find((line) => line.startsWith('unrecorded')),
+        'inconclusive',
+        lines.join('\n'),
+      )
     else if (lines.length > 0) test.standardOutput(lines.join('\n'))
   }
   if (checks.death !== undefined)

@@ -1,5 +1,3 @@
-import { readdirSync } from 'node:fs'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { BANK, EXCUSES, LOST_UPDATE, TOTAL } from '../../../bench/sensitivity/excuses.js'
@@ -28,20 +26,6 @@ INSERT INTO \${schema}.counters VALUES (0, 0), (1, 0), (2, 0), (3, 0);
 -- @close home
 -- @client r burst-reader {"readers":1}
 `
-type Server = Awaited<ReturnType<typeof useMisbehavingServer>>
-
-/** Edits the recording into what the release with format 3 wrote. */
-function downgrade({ place, read, write }: Server, edit = (text: string) => text): void {
-  const folder = 'corpus/expected/corpus'
-  for (const name of readdirSync(join(place.folder, folder)).filter((one) =>
-    one.endsWith('.expected'),
-  )) {
-    const text = read(`${folder}/${name}`).replace('expectations 5', 'expectations 3')
-    write(`${folder}/${name}`, edit(text.replaceAll(/ rate=\S+/g, '')))
-  }
-  const suite = 'corpus/expected/goldeneye-suite.json'
-  write(suite, read(suite).replaceAll(/"checks": ?\d+/g, '"checks":0'))
-}
 
 describe('an attempt that runs again is judged too', () => {
   const text = `${BANK}CREATE UNIQUE INDEX ix ON acct (bal, id);\n${TOTAL}`
@@ -159,8 +143,6 @@ describe('check', () => {
     const violation = { match: /^CREATE UNIQUE/, act: fail('duplicate key value', '23505') }
     await server.record(1)
     await server.run('check', 1, lost, violation)
-    downgrade(server)
-    expect(await server.run('check', 0, lost, violation)).toContain('without a recorded result')
     await server.run('check', 1, { ...violation, act: fail('no such column', '42703') })
   })
 
@@ -171,8 +153,6 @@ describe('check', () => {
     await server.run('check --strict', 0, LOST_ONCE)
     expect(await server.run('check', 1, LOST_UPDATE)).toContain('in 1 of 9 runs')
     await server.run('check', 1, { ...LOST_ONCE, match: /^UPDATE \S*other/ })
-    downgrade(server)
-    expect(await server.run('check', 0, LOST_UPDATE)).toContain('without a recorded result')
   })
 
   test('fails for one repeated write of concurrent clients', async () => {
@@ -187,16 +167,12 @@ describe('check', () => {
     })
   })
 
-  test('records the values beside a clock and a LIMIT, which an older suite lacks', async () => {
+  test('records the values beside a clock and a LIMIT', async () => {
     const [one] = EXCUSES.nondeterministic
     const server = await useMisbehavingServer(one)
     await server.record(1)
     await server.run('check --strict', 0)
     await server.run('check', 1, one.outside[0] as Misbehavior)
-    downgrade(server, (text) => text.replaceAll(/ (?:value:\S+|format:\S+|rows|order)(?=\s)/g, ''))
-    expect(await server.run('check', 0, one.outside[0] as Misbehavior)).toContain(
-      'without a recorded result',
-    )
   })
 
   test('fails if a table can no longer be read before it is dropped', async () => {
@@ -263,7 +239,7 @@ describe('on a cluster', () => {
     }
   })
 
-  test('check finds an erased write, and only warns in an older suite', async () => {
+  test('check finds an erased write', async () => {
     const server = await useMisbehavingServer({
       nodes: 2,
       text: `${STAGE}DROP TABLE stage;\n${REST}`,
@@ -271,10 +247,6 @@ describe('on a cluster', () => {
     await server.record(1)
     expect(await server.run('check', 1, { ...lost, on: isReplica, nth: 1 })).toContain(
       'Two nodes differ in the rows of',
-    )
-    downgrade(server)
-    expect(await server.run('check', 0, { ...lost, on: isReplica })).toContain(
-      'without a recorded result',
     )
     await server.run('check', 1, { match: /^INSERT INTO \S*done/, act: loseWrite, on: isReplica })
   })

@@ -92,7 +92,7 @@ describe('a server that passes every COPY on to DuckDB', () => {
     const server = await useForwardingServer(() => true)
     const check = (suite: string) => `check --reduce-budget 0 --expected ${storedPath(suite)}`
     await server.run(`${check('f1677c2d/suite')} corpus/corpus-originals-sql-a4f106`, 1)
-    expect(await server.run(`${check('f1677c2d/copy-suite')} --strict`, 0)).toContain(WITHHELD)
+    expect(await server.run(check('f1677c2d/copy-suite'), 0)).toContain(WITHHELD)
     await server.run(`${check('f1677c2d/copy-suite')} --mutant empty-text-as-null`, 1)
     await server.expectUnharmed()
   })

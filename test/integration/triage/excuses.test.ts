@@ -3,10 +3,8 @@ import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { compareResults } from '../../../src/commands/check/expectations/compare.js'
-import { compareRun } from '../../../src/commands/check/expectations/compare-run.js'
 import { CaseRecorder } from '../../../src/commands/check/expectations/record-case.js'
 import { runChecks } from '../../../src/commands/check/expectations/run-checks.js'
-import { parseExpectations } from '../../../src/commands/check/expectations/suite/expectation-file.js'
 import type { ErrorClass } from '../../../src/core/error-class.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { isFatalMismatch } from '../../../src/core/severity.js'
@@ -250,31 +248,4 @@ test.each<[Outcome, boolean]>([
   const { kinds, trial } = await triage(MAY_REJECT, rejecting(outcome))
   expect(kinds).toEqual(isPermitted ? [] : ['outcome'])
   expect(findRejection(trial.evidence, 1)).toBeUndefined()
-})
-
-test.each([
-  [
-    'a syntax error as a rejection',
-    MAY_REJECT,
-    () => rejecting(SYNTAX),
-    '[step 2]\npass outcome error-class=42601',
-  ],
-  [
-    'a step that failed in a rerun',
-    'SELECT 77 AS i;',
-    () => replacing('77', '78'),
-    '[step 1]\npass outcome succeeds',
-  ],
-])('format 2 excused %s, so it is only unrecorded', async (_, sql, createSubject, recorded) => {
-  const context = createContext(createSubject())
-  const run = await runChecks(parseCase(sql, 'a.sql').plan, context)
-  const listKinds = async (format: number) => {
-    const expectations = parseExpectations(
-      `goldeneye expectations ${format}\n${recorded}\nend`,
-      'a',
-    )
-    const { changes } = await compareRun(run, expectations, context)
-    return [...new Set(changes.map(({ kind }) => kind))]
-  }
-  expect([await listKinds(2), await listKinds(3)]).toEqual([['unrecorded'], ['regression']])
 })

@@ -76,15 +76,15 @@ test('a recorded divergence does not excuse another table, even when it is fixed
   expect(changes.map(({ kind }) => kind)).toEqual(['fixed', 'regression'])
 })
 
-test.each([
-  ['optional', 'regression'],
-  ['fail', 'unrecorded'],
-] as const)('in an older suite whose final state is %s, a divergence is a %s', (status, kind) => {
-  const recorded = new Map([
-    ['state object:rows:t', { section: 'state', name: 'object:rows:t', status }],
-  ])
-  expect(compareResults(recorded, check(N1, WRONG))).toMatchObject([{ kind }])
-})
+test.each(['optional', 'fail'] as const)(
+  'a divergence is new if the final state is recorded as %s',
+  (status) => {
+    const recorded = new Map([
+      ['state object:rows:t', { section: 'state', name: 'object:rows:t', status }],
+    ])
+    expect(compareResults(recorded, check(N1, WRONG))).toMatchObject([{ kind: 'regression' }])
+  },
+)
 
 test('nodes that differ at random in one column must still agree in the others', () => {
   const node = (name: string, ...row: string[]) => ({

@@ -94,7 +94,7 @@ export class BaselineJudge implements CaseJudge {
       if (error instanceof TargetLost && subject instanceof ReconnectingTarget && subject.gone)
         this.emit({ type: 'subject-died', reason: error.reason })
       else if (isSuspect && isCutShort(error)) this.reportUndecided(id)
-      excuseRecorded(expectations, context)
+      excuseRecorded({ expectations }, context)
       for (const one of context.ledger?.listOpen(id).flatMap(({ unexcused }) => unexcused) ?? [])
         excuseObservation(one, { reason: 'undecided', evidence: 'the run ended before the reruns' })
       throw error

@@ -21,6 +21,7 @@ import { markExposed, markRemainingBug } from './masked-failures.js'
 import { judgeOnNewVersion } from './new-version.js'
 import { type CheckContext, type CheckedRun, runChecks } from './run-checks.js'
 import { isTimingFault } from './timing.js'
+import { addUnrecorded, isUnrecorded } from './unrecorded.js'
 import { measureUnstableChecks } from './unstable-checks.js'
 import { dropSharedVariants } from './varying-reference.js'
 import { markAsVariants, markVaryingResults } from './varying-results.js'
@@ -60,12 +61,17 @@ export function withFullTimeout(context: CheckContext): CheckContext {
 /** Like `judgeCase`, but also confirms the changes for which the user is told to record again. */
 export async function judgeRecordedCase(
   first: CheckedRun,
-  expected: ExpectedCase,
+  recorded: ExpectedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  return keepLastingChanges(await judgeCase(first, expected, context), expected, () =>
-    rerunCase(expected, context),
-  )
+  const seen: Change[] = []
+  const expected: ExpectedCase = {
+    ...recorded,
+    onChanges: (changes) => seen.push(...changes.filter(isUnrecorded)),
+  }
+  const judged = await judgeCase(first, expected, context)
+  const verdict = await keepLastingChanges(judged, expected, () => rerunCase(expected, context))
+  return { ...verdict, changes: addUnrecorded(verdict.changes, seen) }
 }
 
 /** Decides which checks of a finished run have regressed. Nothing is reduced or grouped here. */
@@ -89,7 +95,7 @@ async function confirmRegressions(
 ): Promise<CaseVerdict> {
   const { expectations } = expected
   const compare = async (one: CheckedRun) => {
-    const [verdict, ...others] = await compareEveryRun(one, expectations, context)
+    const [verdict, ...others] = await compareEveryRun(one, expected, context)
     const expose = (each: CaseVerdict) => markExposed(each, expected.masked)
     return [expose(verdict), ...others.map(expose)] as const
   }
@@ -109,7 +115,7 @@ async function confirmRegressions(
       const asRecorded = await markVaryingResults(own, expected, rerun)
       if (asRecorded.run !== own.run) variants.push(own)
       const moved = asRecorded.changes.some(isRegression) && (await context.openNewVersion?.())
-      const current = moved ? await judgeOnNewVersion(asRecorded, expectations, moved) : asRecorded
+      const current = moved ? await judgeOnNewVersion(asRecorded, expected, moved) : asRecorded
       const timed = markTimingFaults(current, expected)
       const verdict = await markDisturbedSteps(timed, expected, moved || context)
       // The step that was left out may have a new bug too, which shows when its old one does not strike.

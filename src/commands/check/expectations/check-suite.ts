@@ -56,7 +56,7 @@ export async function checkSuite(
     run: async ([at, given]) => {
       context.tell?.(`${checked + 1} of ${selected.length}: ${given.name}`)
       const startedMs = context.nowMs()
-      const on = warnOfLossesInOlderCase(given, observeCase(given.lake ?? context, given.id), emit)
+      const on = observeCase(given.lake ?? context, given.id)
       const { one: recorded, run } = await runFirstTime(given, on)
       // The state that makes the login fail can outlast the retries, so the case gets a last try at the end.
       if (at < selected.length && hasFailedLogin(run.trial)) {
@@ -71,7 +71,7 @@ export async function checkSuite(
       const detail = describeSlowdown(recorded, run.trial.evidence)
       if (detail) emit(buildNote(recorded.name, detail))
       if (recorded.isUnrecorded) emit(describeUnrecorded(recorded, verdict.run))
-      mayBeDown = mayHaveCrashed(verdict.run) || recorded.isBeforeEvidenceRules === true
+      mayBeDown = mayHaveCrashed(verdict.run)
       lastName = recorded.name
       checked += 1
       if (
@@ -82,8 +82,8 @@ export async function checkSuite(
         hungCases += 1
     },
     finish: async (cut) => {
-      for (const { id, lake, expectations } of cut ? selected : [])
-        excuseRecorded(expectations, observeCase(lake ?? context, id))
+      for (const one of cut ? selected : [])
+        excuseRecorded(one, observeCase(one.lake ?? context, one.id))
       const crash = !cut && !mayBeDown && (await context.describeLateCrash?.())
       if (crash) emit({ type: 'subject-died', reason: `${crash}, ${lastName}` })
       for (const log of logs.values()) await log.triage(suiteFlags)
@@ -104,21 +104,6 @@ async function runFirstTime(
     one: one.old ? { ...one, expectations: keepUnchangedSteps(one.old, one.plan) } : one,
     run,
   }
-}
-
-/** An older recording ignored connections that were lost outside a case's steps, so it cannot tell whether a loss is new. */
-function warnOfLossesInOlderCase(
-  { isBeforeEvidenceRules, name: target }: RecordedCase,
-  context: CheckContext,
-  emit: (event: EventBody) => void,
-): CheckContext {
-  if (!isBeforeEvidenceRules) return context
-  const detail =
-    "the server closed a connection or went down outside the case's steps; after the next --update, a new outage fails the job"
-  const takeInternalLoss = (): undefined => {
-    if (context.takeInternalLoss?.()) emit(buildNote(target, detail))
-  }
-  return { ...context, takeInternalLoss }
 }
 
 function mayHaveCrashed({ trial: { evidence } }: CheckedRun): boolean {

@@ -4,15 +4,14 @@ import { findFirstMismatch } from '../../../execute/both-sides/trial.js'
 import { escapeWord, formatCheckId, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import { excuseChecked } from './excuse-checks.js'
-import type { Expectations } from './expectation.js'
-import { markUnrecorded } from './older-formats.js'
+import type { Expectations, Recording } from './expectation.js'
 import {
   type CheckContext,
   type CheckedRun,
   dropNondeterministic,
   toCheckedRun,
 } from './run-checks.js'
-import { excuseWithheldSteps } from './withheld-steps.js'
+import { markUnrecorded } from './unrecorded.js'
 
 export interface CaseVerdict {
   readonly run: CheckedRun
@@ -25,31 +24,43 @@ export interface CaseVerdict {
   readonly shared?: ReadonlySet<string>
 }
 
+export interface WatchedRecording extends Recording {
+  /** Gets the changes of every execution, including the reruns whose verdicts are discarded. */
+  readonly onChanges?: (changes: readonly Change[]) => void
+}
+
 /**
  * Compares a run, and the case's other executions that have not been compared yet. Returns the run's verdict
  * and those with a new failure, one of which comes first. The mismatches of the others are excused.
  */
 export async function compareEveryRun(
   run: CheckedRun,
-  expectations: Expectations,
+  expected: WatchedRecording,
   context: CheckContext,
 ): Promise<readonly [CaseVerdict, ...CaseVerdict[]]> {
+  const { expectations, isOutdated, onChanges } = expected
   const { execution, evidence } = run.trial
   if (execution) execution.isReceived = true
-  const verdict = await compareRun(run, expectations, context)
+  const verdict = await compareRun(run, expected, context)
+  onChanges?.(verdict.changes)
   const failed: CaseVerdict[] = []
   for (const open of execution?.ledger.listOpen(execution.from) ?? []) {
     const one = open.parent ?? open
     if (one.isReceived || !one.trial) continue
     one.isReceived = true
     const recorded = moveExpectations(expectations, evidence.plan, one.trial.evidence.plan)
-    const other = await compareRun(toCheckedRun(one.trial, context), recorded, context)
+    const other = await compareRun(
+      toCheckedRun(one.trial, context),
+      { expectations: recorded, isOutdated },
+      context,
+    )
     const changes = other.changes.filter(
       (change) => change.result && !mayFollowRejection(change, other, recorded),
     )
     // An abandoned attempt has failing checks that only follow from its skipped steps, but no such mismatches.
-    if (findFirstMismatch(other.run.trial) && changes.some(isRegression))
-      failed.push({ ...other, changes })
+    const hasMismatch = findFirstMismatch(other.run.trial) !== undefined
+    if (hasMismatch) onChanges?.(changes)
+    if (hasMismatch && changes.some(isRegression)) failed.push({ ...other, changes })
     else excuseChecked({ ...other, changes }, recorded)
   }
   const [first, ...rest] = failed
@@ -84,19 +95,18 @@ function moveExpectations(expectations: Expectations, from: Plan, to: Plan): Exp
 /** Compares a run with the expectations. A change counts only if the reference is deterministic. */
 export async function compareRun(
   raw: CheckedRun,
-  expectations: Expectations,
+  recording: Recording,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const isChanged = compareResults(expectations, raw.results).some(
-    ({ kind }) => kind !== 'fixed' && kind !== 'unrecorded',
-  )
+  const { expectations } = recording
+  const isChanged = compareResults(expectations, raw.results).some(({ kind }) => kind !== 'fixed')
   const run = isChanged ? await dropNondeterministic(raw, context) : raw
   const all = compareResults(expectations, run.results)
   const verified = all.filter((change) => !hasReferenceFailed(change, run))
   const changes = verified.filter((change) => !isNondeterministic(change, run))
   return {
     run,
-    changes: markUnrecorded(excuseWithheldSteps(changes, expectations, run), expectations, run),
+    changes: markUnrecorded(changes, recording),
     unverified: all.length - verified.length,
     nondeterministic: verified.length - changes.length,
   }

@@ -1,7 +1,6 @@
 import { buildMissingValue } from '../../../compare/rows/row-differences.js'
 import { isShapePart } from '../../../compare/table-columns.js'
 import type { MissingValue } from '../../../core/assertion.js'
-import { isFormat1Failure, wasHiddenInFormat1 } from '../../../core/compat/expectations.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
 import { isDataMismatch, severityRank } from '../../../core/severity.js'
 import type { MismatchKind } from '../../../core/verdict.js'
@@ -13,7 +12,6 @@ import {
   type CheckResult,
   type CheckResults,
   formatCheckId,
-  INTERNAL_SYMPTOM,
   isAnomaly,
   isDependent,
   isFatal,
@@ -31,7 +29,7 @@ import { digestFailure, digestValue, type Expectation, type Expectations } from 
  * - `exposed`: an old failure that a fix has uncovered.
  * - `flaky`: a regression that needed confirmation and did not reproduce.
  * - `version`: the result is correct for the DuckDB version to which the server has moved.
- * - `unrecorded`: a failure that the suite's older format could not record.
+ * - `unrecorded`: a failure for which an outdated recording has no result.
  */
 export interface Change extends CheckLocation {
   readonly kind: 'regression' | 'fixed' | 'changed' | 'exposed' | 'flaky' | 'version' | 'unrecorded'
@@ -39,6 +37,8 @@ export interface Change extends CheckLocation {
   readonly result?: CheckResult
   /** The check executes for the first time, because a more severe failure was fixed. */
   readonly isBehindFix?: true
+  /** The recording has no line for this failure, or only an incomplete one. */
+  readonly lacksRecord?: true
   /** The experiment or recording that shows why it is no regression. */
   readonly evidence?: string
 }
@@ -48,24 +48,18 @@ export function compareResults(recorded: Expectations, results: CheckResults): C
   const expectations = renameFailures(recorded, results)
   const changes = [...expectations].flatMap(([id, expectation]) => {
     const result = results.get(id)
-    return result ? compareCheck(expectation, result) : compareAbsent(expectation, results)
+    if (!result) return compareAbsent(expectation, results)
+    return compareCheck(expectation, result).map(
+      (one): Change =>
+        expectation.isIncomplete && isRegression(one) ? { ...one, lacksRecord: true } : one,
+    )
   })
   const fixes = changes.filter(({ kind, name }) => kind === 'fixed' && BLOCKING_CHECKS.has(name))
-  const older = [...expectations.values()].filter(isFormat1Failure)
-  const failed = new Set<string>()
   for (const [id, result] of results) {
-    if (!result.failure) continue
-    failed.add(id)
-    if (expectations.has(id)) continue
-    // Older releases recorded a COMMIT without these checks.
-    const isNewCheck =
-      ['commit-response', 'commit-sent'].includes(result.name) &&
-      expectations.has(`${result.section} no-crash`)
-    if (isNewCheck || wasHiddenInFormat1(result, older, (one) => failed.has(formatCheckId(one))))
-      changes.push(toChange('unrecorded', result))
-    else if (isExposedByFix(result, fixes) || repeatsRecordedOutcome(result, expectations, results))
-      changes.push({ ...toChange('changed', result), isBehindFix: true })
-    else changes.push(toChange('regression', result))
+    if (!result.failure || expectations.has(id)) continue
+    if (isExposedByFix(result, fixes) || repeatsRecordedOutcome(result, expectations, results))
+      changes.push({ ...toChange('changed', result), lacksRecord: true, isBehindFix: true })
+    else changes.push({ ...toChange('regression', result), lacksRecord: true })
   }
   // A check that is listed only if it fails may be absent because a regression kept it from executing.
   const regressed = new Set(changes.filter(isRegression).map(({ section }) => section))
@@ -144,14 +138,10 @@ function classifyFailure(
   failure: CheckFailure,
 ): Change['kind'] | undefined {
   const { digest, symptoms, values, positions = [] } = expectation
-  // Format 1 has the same digest for all wrong results of an anomaly.
-  if (isFormat1Failure(expectation) && isAnomaly(expectation)) return undefined
   const isSameResult = digest === digestFailure(failure)
   // Which rows are paired, and so the symptom of the same wrong values, can depend on the row order.
   if (isSameResult && !isFatal(failure)) return undefined
-  const isRecorded = (one: string) =>
-    symptoms?.includes(one) || (expectation.isOlderFormat && one === INTERNAL_SYMPTOM)
-  const hasNewSymptom = symptoms && !failure.symptoms.every(isRecorded)
+  const hasNewSymptom = symptoms && !failure.symptoms.every((one) => symptoms.includes(one))
   if (failure.missing && failure.missing.length < positions.length)
     return (values ? listNewValues(expectation, failure).length > 0 : hasNewSymptom)
       ? 'regression'
@@ -162,12 +152,9 @@ function classifyFailure(
   return isDataMismatch(failure.mismatch.mismatch) || isFatal(failure) ? 'regression' : 'changed'
 }
 
-/** A table's varying failure excuses only the columns that were wrong in the recording. Older recordings have no shapes. */
-function classifyParts(
-  { parts, isOlderFormat }: Expectation,
-  failure: CheckFailure,
-): Change['kind'] | undefined {
-  if (!parts) return isOlderFormat && failure.parts ? 'unrecorded' : undefined
+/** A table's varying failure excuses only the columns that were wrong in the recording. */
+function classifyParts({ parts }: Expectation, failure: CheckFailure): Change['kind'] | undefined {
+  if (!parts) return undefined
   const isNew = ([name, hash]: [string, string]) =>
     parts.has(name) ? (parts.get(name) ?? hash) !== hash : !isShapePart(name)
   return [...(failure.parts ?? [])].some(isNew) ? 'regression' : undefined

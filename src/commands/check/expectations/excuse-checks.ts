@@ -9,8 +9,9 @@ import { formatCheckId } from './check-result.js'
 import type { Change } from './compare.js'
 import { compareResults } from './compare.js'
 
-import type { Expectation, Expectations } from './expectation.js'
+import type { Expectation, Expectations, Recording } from './expectation.js'
 import { type CheckContext, type CheckedRun, toCheckedRun } from './run-checks.js'
+import { markUnrecorded } from './unrecorded.js'
 
 interface ComparedRun {
   readonly run: CheckedRun
@@ -104,10 +105,16 @@ function explainUnchecked(
   return undefined
 }
 
-/** For executions that no rerun can follow: excuses the failures that are exactly as recorded. */
-export function excuseRecorded(expectations: Expectations, context: CheckContext): void {
-  for (const run of listOpenRuns(context))
-    excuseChecked({ run, changes: compareResults(expectations, run.results) }, expectations)
+/**
+ * For executions that no rerun can follow: excuses the failures that are exactly as recorded, and the unrecorded
+ * ones. Such a case has no verdict, so the job cannot pass.
+ */
+export function excuseRecorded(recording: Recording, context: CheckContext): void {
+  const { expectations } = recording
+  for (const run of listOpenRuns(context)) {
+    const changes = markUnrecorded(compareResults(expectations, run.results), recording)
+    excuseChecked({ run, changes }, expectations)
+  }
 }
 
 /** The executions of the context's case that have an unexcused mismatch. */

@@ -29,11 +29,9 @@ export interface Expectation extends CheckLocation {
   readonly parts?: ReadonlyMap<string, string | undefined>
   /** For an unstable check: how often it failed. */
   readonly rate?: FailureRate
-  /** Set if the check was read from a file of format 1 to 3, whose release read no single tables. */
-  readonly isBeforeFormat4?: true
-  /** Set if the check was read from a file of format 1 or 2, whose release compared less. */
-  readonly isOlderFormat?: true
-  /** The ways in which the check failed. Undefined in a file of format 1. */
+  /** The line lacks details of its failure, so a failure that differs from it may still be the recorded one. */
+  readonly isIncomplete?: true
+  /** The ways in which the check failed, if they are known. */
   readonly symptoms?: readonly string[]
   /** For an error that passed: the subject's SQLSTATE. It never affects a verdict. */
   readonly sqlstate?: string
@@ -45,6 +43,12 @@ export interface Expectation extends CheckLocation {
 
 /** The expectations for one case, by `formatCheckId`. */
 export type Expectations = ReadonlyMap<string, Expectation>
+
+export interface Recording {
+  readonly expectations: Expectations
+  /** The recording predates some of the current checks. */
+  readonly isOutdated?: boolean
+}
 
 /** Combines repeated runs of one case into its expectations. */
 export function recordExpectations(runs: readonly CheckResults[]): Expectations {
@@ -146,10 +150,6 @@ export function maskNotes(expectations: Expectations, mask: Masker): Expectation
   return new Map(
     [...expectations].map(([id, one]) => [id, { ...one, note: one.note && mask(one.note) }]),
   )
-}
-
-export function isOlderFormat(expectations: Expectations): boolean {
-  return expectations.values().next().value?.isOlderFormat === true
 }
 
 const DIGEST_LENGTH = 8

@@ -1,13 +1,12 @@
 import type { Plan } from '../../../core/plan.js'
-import type { Expectations } from './expectation.js'
+import type { WatchedRecording } from './compare-run.js'
 import type { Instability } from './instability.js'
 import type { MaskedFailures } from './masked-failures.js'
 
 /** A case with all that its recording says about it. */
-export interface ExpectedCase {
+export interface ExpectedCase extends WatchedRecording {
   readonly plan: Plan
   readonly repeat?: number
-  readonly expectations: Expectations
   readonly instability: Instability
   readonly masked?: MaskedFailures
   /** For a case that depends on timing: how often it was recorded. */

@@ -2,7 +2,6 @@ import { printCase } from '../../../cases/case-file.js'
 import type { LoadedCase } from '../../../cases/import/loaded-case.js'
 import type { Plan, Step } from '../../../core/plan.js'
 import { runFile } from '../../../runner/cases/run-file.js'
-import { TRANSLATION_VERSION } from '../older-translation.js'
 import { withFullTimeout } from './check-case.js'
 import { parseStepIndex } from './check-result.js'
 import type { Expectations } from './expectation.js'
@@ -36,7 +35,6 @@ export async function runUnrecordedFile<Case extends SuiteCase>(
   })
   const source = one.source && {
     ...one.source,
-    translation: TRANSLATION_VERSION,
     skipped: Object.fromEntries(entries),
     ...(unstored.length > 0 && { unstored: Object.fromEntries(unstored) }),
   }

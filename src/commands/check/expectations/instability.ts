@@ -79,7 +79,7 @@ function getObjectKey({ name }: Expectation): string {
   return name.slice(name.indexOf(':') + 1)
 }
 
-/** Format 1 has no symptoms, so the type of the check stands in for them. */
+/** If the symptoms are unknown, the type of the check stands in for them. */
 function listSymptoms(expectation: Expectation): readonly string[] {
   return expectation.symptoms ?? [getAspect(expectation)]
 }

@@ -2,8 +2,9 @@ import { findDifferingSteps } from '../../../compare/differing-steps.js'
 import { formatCheckId, parseStepIndex } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import { type CaseVerdict, compareRun } from './compare-run.js'
-import type { Expectations } from './expectation.js'
+import type { Recording } from './expectation.js'
 import { type CheckContext, rerunReference } from './run-checks.js'
+import { isUnrecorded } from './unrecorded.js'
 
 /**
  * Judges the subject's results again with the DuckDB version to which the server has moved. Where
@@ -11,14 +12,14 @@ import { type CheckContext, rerunReference } from './run-checks.js'
  */
 export async function judgeOnNewVersion(
   old: CaseVerdict,
-  expectations: Expectations,
+  recording: Recording,
   context: CheckContext,
 ): Promise<CaseVerdict> {
   const { profile } = context.sides
   const { evidence } = old.run.trial
   const run = await rerunReference(old.run, context)
   const { reference } = run.trial.evidence
-  const again = await compareRun(run, expectations, context)
+  const again = await compareRun(run, recording, context)
   const changedSteps = new Set(findDifferingSteps({ ...evidence, subject: reference }, profile))
   // A statement that fails in the new version has no rows to check, and creates no object.
   const isGone = (change: Change): boolean =>
@@ -28,7 +29,7 @@ export async function judgeOnNewVersion(
       : changedSteps.has(parseStepIndex(change) ?? -1))
   const sections = new Set(old.changes.filter(isRegression).map(({ section }) => section))
   const remaining = again.changes.filter(
-    (one) => isRegression(one) && sections.has(one.section) && !isGone(one),
+    (one) => (isRegression(one) || isUnrecorded(one)) && sections.has(one.section) && !isGone(one),
   )
   const ids = new Set(remaining.map(formatCheckId))
   const others = old.changes

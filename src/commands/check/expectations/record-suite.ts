@@ -12,10 +12,10 @@ import { Refusals } from '../../../runner/refusals/refusals.js'
 import { SupportedTrials } from '../../../runner/refusals/supported-trials.js'
 import { buildRestOfCase, FILE_PARTS_MAX } from '../../../triage/confirm/rest-of-case.js'
 import { AcceptedFailures } from './accepted-failures.js'
-import { describeCheckedCase, listChanges } from './case-event.js'
-import { formatCheckId } from './check-result.js'
+import { describeCheckedCase, type ListedChange, listChanges } from './case-event.js'
+import { type CheckResults, formatCheckId } from './check-result.js'
 import { compareResults } from './compare.js'
-import type { Expectations } from './expectation.js'
+import type { Recording } from './expectation.js'
 import { listFaultClaims } from './fault-claims.js'
 import { listFileEvents } from './file-evidence.js'
 import { runUnrecordedFile } from './first-run.js'
@@ -26,12 +26,13 @@ import { CaseRecorder, type RecordedRun, STABLE_RUNS } from './record-case.js'
 import type { RecordingJournal, StartedCase, StartedPart } from './recording-journal.js'
 import { type CheckContext, type CheckedRun, runChecks, toCheckedRun } from './run-checks.js'
 import type { RecordedCase, SuiteCase } from './suite/suite-folder.js'
+import { isUnrecorded, markUnrecorded } from './unrecorded.js'
 
 export interface CaseToRecord extends SuiteCase {
   /** `generated`: the statements that the server does not support are removed first. `fixed`: so are those of a corpus file. `stored`: the case is already in the suite. */
   readonly origin: 'generated' | 'fixed' | 'stored'
-  /** The expectations that this recording replaces. */
-  readonly previous?: Expectations
+  /** The recording that this one replaces. */
+  readonly previous?: Recording
 }
 
 /** Maximum number of continuations of a generated case whose session dies. */
@@ -93,9 +94,7 @@ export async function recordSuite(
       const recording = await recorder.finishForSuite(context.runs, source.repeat)
       const { expectations } = recording
       const changes = all.filter(
-        (change) =>
-          change.kind !== 'unrecorded' &&
-          expectations.get(formatCheckId(change))?.status !== 'unstable',
+        (change) => expectations.get(formatCheckId(change))?.status !== 'unstable',
       )
       const failed = new Map(
         [...(first?.checks ?? [])].map(([key, one]) => [key, one.status === 'fail']),
@@ -157,7 +156,7 @@ async function startCase(
     const { id, previous } = one
     const recorder = new CaseRecorder(one.plan, on)
     const results = await recorder.add(run)
-    const changes = previous ? listChanges(compareResults(previous, results), previous) : []
+    const changes = previous ? listChangesSince(previous, results) : []
     const isPartial = parts.length > 0
     parts.push({
       ...one,
@@ -195,6 +194,15 @@ async function startCase(
   }
   for (const plan of additions) if (plan) await start(toPart(plan))
   return { parts, events }
+}
+
+/** An unrecorded failure is no change. It is listed with the other accepted failures. */
+function listChangesSince(previous: Recording, results: CheckResults): ListedChange[] {
+  const changes = markUnrecorded(compareResults(previous.expectations, results), previous)
+  return listChanges(
+    changes.filter((one) => !isUnrecorded(one)),
+    previous.expectations,
+  )
 }
 
 interface FirstRun {

@@ -27,7 +27,7 @@ export function listSlowSteps(evidence: Evidence, msMin = RECORDED_MS): readonly
 
 /** Describes the steps that have become slow since the recording, if there are any. */
 export function describeSlowdown(recorded: SuiteCase, evidence: Evidence): string | undefined {
-  if (recorded.isUnrecorded || recorded.isBeforeEvidenceRules) return undefined
+  if (recorded.isUnrecorded || recorded.isOutdated) return undefined
   const [first, ...others] = listSlowSteps(evidence, WARNING_MS).filter(
     (step) => !recorded.slowSteps?.includes(step),
   )

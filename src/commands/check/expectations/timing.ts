@@ -32,7 +32,7 @@ const ERROR_CODES: readonly Mismatch['code'][] = [
 
 interface TimedCase {
   readonly plan: Plan
-  /** For a case that depends on timing: how often it was recorded. Older suites lack it. */
+  /** For a case that depends on timing: how often it was recorded. */
   readonly timedRuns?: number
 }
 

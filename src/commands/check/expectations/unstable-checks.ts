@@ -6,7 +6,7 @@ import type { ExpectedCase } from './expected-case.js'
 import { type FailureRate, hasRisen, needsMoreRuns, RATE_RERUNS_MAX } from './failure-rate.js'
 import { isTimingFault } from './timing.js'
 
-/** Formats 1 to 3 have no rates. This is the lowest that a default recording can have seen. */
+/** For a line without a rate: the lowest that a default recording can have seen. A rise above it is only `unrecorded`. */
 const ASSUMED_RATE: FailureRate = { failed: 1, runs: 9 }
 
 /**

@@ -7,7 +7,6 @@ import { writeFolder } from '../../../unit/cases/import/inputs.js'
 import { replayInput } from '../../../unit/commands/replay/replay-input.js'
 import { useMisbehavingServer } from '../../bench/misbehaving.js'
 
-const MANIFEST = 'corpus/expected/goldeneye-suite.json'
 const ROWS = "INSERT INTO t (v) VALUES ('x');\nSELECT v FROM t;\n"
 
 test('the sessions of a report show a missing snapshot', async () => {
@@ -38,14 +37,12 @@ SELECT set_config('search_path', 'north', false);\nSELECT k FROM t;\n`,
   expect(await server.replay(3)).toContain('for all sessions')
 })
 
-test('a suite that is older than the rules only warns', async () => {
+test('a file that depends on a skipped statement is inconclusive in check too', async () => {
   const server = await useMisbehavingServer({
     text: `CREATE TABLE t (v text);\nINSERT INTO t VALUES ('a');\nDO $$ BEGIN DELETE FROM t; END $$;\n${ROWS}`,
   })
   await server.run('check --update --workload none --corpus cases --runs 1', 3)
   expect(await server.run('check', 3)).toContain('cases/a.sql:3')
-  server.write(MANIFEST, server.read(MANIFEST).replace('"translation":3', '"translation":2'))
-  expect(await server.run('check', 0)).toContain('after the next --update')
 })
 
 const programs = findPostgres({ path: process.env.PATH })

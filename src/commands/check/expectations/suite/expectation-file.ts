@@ -5,11 +5,8 @@ import { escapeInvisible } from '../../../../report/visible.js'
 import { formatCheckId, parseStepIndex, SNAPSHOT } from '../check-result.js'
 import type { Expectation, Expectations } from '../expectation.js'
 
-const HEADER = 'goldeneye expectations 5'
-/** Releases that read only this format would miss the checks of held-answers.ts, and call that a regression. */
-const PREVIOUS_HEADER = 'goldeneye expectations 4'
-/** Format 1 has no `as`, `values` or `sqlstate`. Format 2 has no `in`. Format 3 has no `rate`. */
-const OLDER_HEADER = /^goldeneye expectations ([123])$/
+export const EXPECTATIONS_FORMAT = 5
+const HEADER = `goldeneye expectations ${EXPECTATIONS_FORMAT}`
 /** The last line. Without it, a truncated file would silently drop checks. */
 const FOOTER = 'end'
 const SQL_LENGTH_MAX = 100
@@ -109,6 +106,12 @@ const SECTION = /^\[(step [1-9]\d*(?:\.[1-9]\d*)?|state|startup|oracle \S+)\]$/
 const FAILURE =
   /^(fail|unstable) (\S+)(?: at=(\S*))?(?: got=([\da-f]+))?(?: values=([\da-f,]*))?(?: in=([\w:,.]*))?(?: as=(\S*))?(?: rate=(\d{1,5})\/([1-9]\d{0,4}))?$/
 
+/** The format that a file's first line names, or NaN. */
+export function readFormat(text: string): number {
+  const [header = ''] = text.split('\n', 1)
+  return Number(/^goldeneye expectations ([1-9])$/.exec(header.trim())?.[1])
+}
+
 /** Throws UsageError with the file and line. */
 export function parseExpectations(text: string, file: string): Expectations {
   const expectations = new Map<string, Expectation>()
@@ -127,13 +130,7 @@ export function parseExpectations(text: string, file: string): Expectations {
         reject(`"${clip(range, 40)}" is not a valid range`)
       return Array.from({ length }, (_, at) => Number(from) + at)
     })
-  const header = lines[0]?.trim() ?? ''
-  const older = OLDER_HEADER.exec(header)?.[1]
-  const format = older
-    ? ({ isBeforeFormat4: true, ...(older !== '3' && { isOlderFormat: true as const }) } as const)
-    : undefined
-  if (!format && header !== HEADER && header !== PREVIOUS_HEADER)
-    reject(`expected "${HEADER}" as the first line`)
+  if (!(readFormat(text) <= EXPECTATIONS_FORMAT)) reject(`expected "${HEADER}" as the first line`)
   for (const line of lines.slice(1, -1)) {
     lineNumber += 1
     const [code = '', ...comment] = line.split('#')
@@ -146,7 +143,7 @@ export function parseExpectations(text: string, file: string): Expectations {
       reject(`expected a [section] or its pass, fail or unstable line, got "${clip(words, 40)}"`)) {
       const id = formatCheckId({ section, ...check })
       if (expectations.has(id)) reject(`the check ${check.name} is listed twice in [${section}]`)
-      expectations.set(id, { section, ...check, ...format })
+      expectations.set(id, { section, ...check })
     }
   }
   lineNumber = lines.length

@@ -9,6 +9,7 @@ import {
 import { GAP_REASONS } from '../../../../core/gap.js'
 import { LAUNCHER } from '../../../../core/launcher.js'
 import { type Capability, PROJECTIONS, type Profile } from '../../../../core/profile.js'
+import { migrateManifest } from '../../../../stored/suite-manifest.js'
 import { recordedClusterSchema } from './recorded-cluster.js'
 
 const SUITE_FILE: GoldeneyeFile = {
@@ -58,16 +59,14 @@ const manifestSchema = z.object({
     .regex(/^[\w.-]+$/)
     .optional(),
   rules: rulesSchema,
-  /** Absent for a single server, and in older suites. */
+  /** The guarantees and nodes of a cluster, if they were recorded. */
   cluster: recordedClusterSchema.optional(),
-  /** Facts that decide what is sent and how it is judged, so that a check can name a change. Absent in older suites. */
+  /** Facts that decide what is sent and how it is judged, so that a check can name a change. */
   environment: z.record(z.string(), z.string()).optional(),
   /** The files and folders given with `--corpus`. */
   corpus: z.array(z.string()).readonly().optional(),
-  /** Absent in older suites, for which the evidence rules that were added later only warn. */
-  hasEvidenceRules: z.boolean().optional(),
-  /** Absent in older suites, whose DuckLake cases were always recorded against a file catalog. */
-  prefersPostgresCatalog: z.boolean().optional(),
+  /** Whether DuckLake cases use the server as their catalog if they can, rather than a file. */
+  prefersPostgresCatalog: z.boolean(),
   /** Recorded with `--accept-divergence`. */
   acceptsDivergence: z.boolean().optional(),
   /** The scenarios of each case that `--faults` added, by case name. Their commands stay in the config file. */
@@ -83,7 +82,7 @@ const manifestSchema = z.object({
       index: z.number().int().nonnegative(),
       hash: z.string(),
       /** The number of recorded checks. */
-      checks: z.number().int().default(0),
+      checks: z.number().int(),
       slowSteps: z.array(z.number().int()).optional(),
       /** For a case that depends on timing: how often it was recorded. */
       timedRuns: z.number().int().min(3).optional(),
@@ -93,8 +92,6 @@ const manifestSchema = z.object({
       source: z
         .object({
           hash: z.string(),
-          /** The version of the file's translation. Absent in older suites. */
-          translation: z.number().int().optional(),
           /** Why the copy lacks the storage clause of a step. */
           unstored: z.record(z.string(), z.string()).optional(),
           skipped: z.record(
@@ -113,7 +110,7 @@ export type SuiteSettings = Omit<Manifest, 'goldeneye' | 'cases'>
 
 /** Throws UsageError. */
 export function readManifest(file: string): Manifest {
-  const parsed = manifestSchema.safeParse(readGoldeneyeJson(file, SUITE_FILE))
+  const parsed = manifestSchema.safeParse(migrateManifest(readGoldeneyeJson(file, SUITE_FILE)))
   if (parsed.success) return parsed.data
   const problems = parsed.error.issues.slice(0, 3).map(formatSchemaIssue).join('; ')
   throw unusableFileError(`${file} is not a valid suite: ${problems}`, SUITE_FILE)

@@ -8,10 +8,16 @@ import { UsageError } from '../../../../core/errors.js'
 import type { CaseId, Plan } from '../../../../core/plan.js'
 import { shortHash } from '../../../../core/short-hash.js'
 import type { SkippedSteps } from '../../../../runner/cases/run-file.js'
-import type { Expectations } from '../expectation.js'
+import { migrateExpectations } from '../../../../stored/suite-expectations.js'
+import type { Expectations, Recording } from '../expectation.js'
 import type { MaskedFailures } from '../masked-failures.js'
 import type { CheckContext } from '../run-checks.js'
-import { parseExpectations, printExpectations } from './expectation-file.js'
+import {
+  EXPECTATIONS_FORMAT,
+  parseExpectations,
+  printExpectations,
+  readFormat,
+} from './expectation-file.js'
 import {
   isSameRecording,
   type Manifest,
@@ -31,7 +37,6 @@ export interface SuiteCase {
   /** Set for the copy of a corpus file. */
   readonly source?: {
     readonly hash: string
-    readonly translation?: number
     readonly skipped: SkippedSteps
     readonly unstored?: Readonly<Record<number, string>>
   }
@@ -43,7 +48,8 @@ export interface SuiteCase {
   readonly old?: RecordedCase
   /** The numbers of the steps that were slow in every recorded run. */
   readonly slowSteps?: readonly number[]
-  readonly isBeforeEvidenceRules?: boolean
+  /** The recording predates some of the current checks. */
+  readonly isOutdated?: boolean
   /** Set if the case runs through DuckLake clients. */
   readonly lake?: CheckContext
 }
@@ -87,45 +93,51 @@ export function assertSuiteFolder(folder: string): void {
 }
 
 /** Throws UsageError if a case is missing or was edited, because its expectations would no longer apply. */
-export function readCases(
-  folder: string,
-  { cases, seed, hasEvidenceRules }: Manifest,
-): SuiteCase[] {
+export function readCases(folder: string, { cases, seed }: Manifest): SuiteCase[] {
   return Object.entries(cases).map(([name, { workload, index, hash, source, slowSteps }]) => {
     const file = join(folder, name + CASE_SUFFIX)
     const text = readSuiteFile(file)
     if (shortHash(text, HASH_LENGTH) !== hash)
       throw new UsageError(`${file} has changed since it was recorded`, RESTORE)
     const { header, plan } = parseCase(text, file)
-    const isBeforeEvidenceRules = !hasEvidenceRules && !source
     const id = { workload, seed, index }
-    return { name, id, plan, repeat: header.repeat, source, slowSteps, isBeforeEvidenceRules }
+    return { name, id, plan, repeat: header.repeat, source, slowSteps }
   })
 }
 
 /** Throws UsageError. */
-export function readExpectations(folder: string, name: string, checksMin = 0): Expectations {
+export function readExpectations(
+  folder: string,
+  { name, plan }: Pick<SuiteCase, 'name' | 'plan'>,
+  checksMin = 0,
+): Recording {
   const file = join(folder, name + EXPECTED_SUFFIX)
-  const expectations = parseExpectations(readSuiteFile(file), file)
-  if (expectations.size >= checksMin) return expectations
-  throw new UsageError(
-    `${file} is incomplete: expected ${checksMin} checks, got ${expectations.size}`,
-    RESTORE,
-  )
+  const text = readSuiteFile(file)
+  const expectations = parseExpectations(text, file)
+  if (expectations.size < checksMin)
+    throw new UsageError(
+      `${file} is incomplete: expected ${checksMin} checks, got ${expectations.size}`,
+      RESTORE,
+    )
+  const format = readFormat(text)
+  return format < EXPECTATIONS_FORMAT
+    ? { expectations: migrateExpectations(expectations, format, plan), isOutdated: true }
+    : { expectations }
 }
 
 /** Reads all that was recorded for a case. Throws UsageError. */
 export function readRecording(
   folder: string,
-  name: string,
+  one: SuiteCase,
   { cases }: Manifest,
-): Pick<RecordedCase, 'expectations' | 'masked' | 'timedRuns'> {
+): Recording & Pick<RecordedCase, 'masked' | 'timedRuns'> {
+  const { name } = one
   const { checks, timedRuns, maskingSteps: steps } = cases[name] ?? {}
   const file = join(folder, name + MASKED_SUFFIX)
   // Without the file, every failure behind a fix is a regression.
   const expectations = existsSync(file) ? parseExpectations(readSuiteFile(file), file) : new Map()
   return {
-    expectations: readExpectations(folder, name, checks),
+    ...readExpectations(folder, one, checks),
     masked: steps && { steps, expectations },
     timedRuns,
   }
@@ -210,7 +222,7 @@ export function hashStoredCase({ plan, repeat }: Pick<SuiteCase, 'plan' | 'repea
   return shortHash(printCase({ header: { repeat }, plan }), HASH_LENGTH)
 }
 
-/** Identifies a case. It is the same in every release, so that an older suite recognizes its corpus files. */
+/** Identifies a case. It is the same in every release, so that a stored suite recognizes its corpus files. */
 export function hashCase({ plan, repeat }: Pick<SuiteCase, 'plan' | 'repeat'>): string {
   return shortHash(expandCounts(printCase({ header: { repeat }, plan })), HASH_LENGTH)
 }

@@ -44,16 +44,20 @@ function createContext({
 }
 
 /** Records the case, checks it, and returns what the ledger says about the check. */
-async function check(recorded: Setup, now: Setup, { script = SCRIPT, without = /^$/ } = {}) {
+async function check(
+  recorded: Setup,
+  now: Setup,
+  { script = SCRIPT, without = /^$/, isOutdated = false } = {},
+) {
   const { plan } = parseCase(script, 'case')
   const all = await new CaseRecorder(plan, createContext(recorded)).finish(3)
-  // An older release did not record the checks and parts that match `without`.
+  // The recording lacks the checks and parts that match `without`.
   const dropOld = <T>(map: ReadonlyMap<string, T>) =>
     new Map([...map].filter(([name]) => !without.test(name)))
   const expectations = new Map(
     [...dropOld(all)].map(([id, one]) => [id, { ...one, parts: one.parts && dropOld(one.parts) }]),
   )
-  const expected = { plan, expectations, instability: Instability.of(expectations) }
+  const expected = { plan, expectations, isOutdated, instability: Instability.of(expectations) }
   const events: EventBody[] = []
   const ledger = new Ledger((event) => events.push(event))
   const from = { workload: 'case', seed: '1', index: 0 }
@@ -129,7 +133,9 @@ test('a connection that closes just before COMMIT fails, unless it was recorded 
   }
   expect(await check({}, closing, { script })).toEqual({ fails: true, reasons: [] })
   expect(await check(closing, closing, { script })).toEqual({ fails: false, reasons: ['recorded'] })
-  expect(await check({}, closing, { script, without: /commit-sent/ })).toEqual({
+  const without = /commit-sent/
+  expect((await check({}, closing, { script, without })).fails).toBe(true)
+  expect(await check({}, closing, { script, without, isOutdated: true })).toEqual({
     fails: false,
     reasons: ['unrecorded'],
   })

@@ -16,9 +16,6 @@ import { generic } from '../../../../../src/targets/profile/generic.js'
 import { DONE, evidenceOf, failed, integers, stateOf } from '../../../oracles/evidence.js'
 import { checkEvidence, checkStatement, table } from './results.js'
 
-const toFormat1 = (all: Expectations): Expectations =>
-  new Map([...all].map(([id, one]) => [id, { ...one, symptoms: undefined }]))
-
 function listChanges(
   before: readonly CheckedRun[],
   now: CheckedRun,
@@ -163,13 +160,6 @@ test('concurrent cases are compared by oracle and anomaly type', () => {
   expect(listChanges(before, run(7, 'lost-commit'))).toContain('regression lost-commit/lost-commit')
   expect(listChanges(before, run(7, 'invariant'))).toEqual([
     'fixed stale-read/stale-read',
-    'regression invariant/invariant',
-  ])
-  // Format 1 recorded only an oracle's first anomaly. One that displaces it is new.
-  expect(listChanges(before, run(7, 'stale-read', 'invariant'), toFormat1)).toEqual([
-    'unrecorded invariant/invariant',
-  ])
-  expect(listChanges(before, run(7, 'invariant', 'stale-read'), toFormat1)).toEqual([
     'regression invariant/invariant',
   ])
 })

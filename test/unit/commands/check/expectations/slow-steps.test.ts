@@ -36,5 +36,5 @@ test('warns about a step that was not slow in the recording, even beside one tha
     'step 3 has become slow: it took 5.0 s, and less than 500 ms when it was recorded: SELECT 3',
   )
   expect(describeSlowdown({ ...recorded, slowSteps: [2, 3] }, evidence)).toBeUndefined()
-  expect(describeSlowdown({ ...recorded, isBeforeEvidenceRules: true }, evidence)).toBeUndefined()
+  expect(describeSlowdown({ ...recorded, isOutdated: true }, evidence)).toBeUndefined()
 })

@@ -1,0 +1,29 @@
+import { formatCheckId } from './check-result.js'
+import type { Change } from './compare.js'
+import type { Recording } from './expectation.js'
+
+/**
+ * An outdated recording lacks some of the current checks. If a check without a recorded result fails, the
+ * failure may be new or as old as the recording. That is neither a pass nor a regression.
+ */
+export function markUnrecorded(
+  changes: readonly Change[],
+  { isOutdated }: Pick<Recording, 'isOutdated'>,
+): readonly Change[] {
+  if (!isOutdated) return changes
+  return changes.map((one) =>
+    one.lacksRecord ? { ...one, kind: 'unrecorded', isBehindFix: undefined } : one,
+  )
+}
+
+export function isUnrecorded({ kind }: Pick<Change, 'kind'>): boolean {
+  return kind === 'unrecorded'
+}
+
+/** Adds the unrecorded failures of a case's other executions, so that none is lost with its rerun. */
+export function addUnrecorded(changes: readonly Change[], seen: readonly Change[]): Change[] {
+  const unrecorded = new Map(seen.map((one) => [formatCheckId(one), one]))
+  for (const one of changes)
+    if (one.kind === 'regression' || isUnrecorded(one)) unrecorded.delete(formatCheckId(one))
+  return [...changes.filter((one) => !unrecorded.has(formatCheckId(one))), ...unrecorded.values()]
+}
