@@ -22,7 +22,7 @@ const CLASS_OF_CONFLICT_STATE: Readonly<Record<string, ErrorClass>> = {
  * Whether one error is a constraint error and the other a transaction error, although DuckDB's is not
  * about a key. Only for a key can a server report either class.
  */
-export function isOtherConflict(reference: Failure, subject: Failure): boolean {
+function isOtherConflict(reference: Failure, subject: Failure): boolean {
   if (reference.sqlstate !== undefined) return false
   const { errorClass, message } = reference
   const own = CLASS_OF_CONFLICT_STATE[subject.sqlstate?.slice(0, 2) ?? '']

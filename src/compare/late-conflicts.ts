@@ -48,7 +48,7 @@ function listTransactions(records: readonly StepRecord[]): readonly Transaction[
   })
 }
 
-export function endsInConflict(plan: Plan, steps: Transaction): boolean {
+function endsInConflict(plan: Plan, steps: Transaction): boolean {
   const { stepIndex, outcomes } = steps.at(-1) as StepRecord
   const [error] = outcomes
   return (

@@ -61,7 +61,7 @@ export function assertState(evidence: Evidence): Assertion<Mismatch>[] {
 }
 
 /** The start of the name of an assertion that a table has what the subject's answers promised. */
-export const AS_ANSWERED = 'other:as-answered:'
+const AS_ANSWERED = 'other:as-answered:'
 
 /** An object may be the same as on the reference only because a write that failed has taken effect. */
 function assertAnswers(evidence: Evidence, failed: readonly string[]): Assertion<Mismatch>[] {
