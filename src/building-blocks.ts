@@ -175,6 +175,7 @@ export {
   describeRow,
   describeSides,
   rowFacts,
+  summarizeSides,
   typeName,
 } from './compare/describe.js'
 export { determinedBy } from './compare/determined/determine.js'

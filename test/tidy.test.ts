@@ -13,9 +13,9 @@ const root = resolve(dirname(fileURLToPath(import.meta.url)), '..')
  */
 const LAYERS = [
   ['core'],
-  ['core/compat'],
   ['core/files', 'sql', 'values/types'],
   ['values', 'generate'],
+  ['stored'],
   ['wire'],
   ['mutants'],
   ['targets'],
@@ -241,20 +241,28 @@ test.each(SQL_READING)('only src/sql/ may %s', (_, pattern, exempt) => {
   expect(reading.toSorted()).toEqual(exempt.toSorted())
 })
 
-test('only core/compat/ decodes stored symptoms and outcomes', () => {
-  const isOutside = (file: string) => !file.startsWith('src/core/compat/')
-  const decoders = all
-    .filter(({ file, to }) => isOutside(file) && !isOutside(to))
-    .flatMap(
-      ({ file, line }) =>
-        line.match(/\b(?:parse|decode)[A-Z]\w+|\* as/g)?.map((name) => `${file}: ${name}`) ?? [],
-    )
-  expect(decoders.toSorted()).toEqual([
-    // The results of `probe` are not findings.
-    'src/commands/probe/contract/contract-document.ts: parseMisformattedType',
-    // An id must not depend on the facts that `upgradeMismatch` infers for display.
-    'src/triage/group/identity/difference-pattern.ts: decodeMismatch',
+test('only the readers of stored files import their migrations', () => {
+  const isOutside = (file: string) => !file.startsWith('src/stored/')
+  const importers = all.filter(({ file, to }) => isOutside(file) && !isOutside(to))
+  expect([...new Set(importers.map(({ file }) => file))].toSorted()).toEqual([
+    'src/commands/check/expectations/suite/manifest.ts',
+    'src/commands/check/expectations/suite/suite-folder.ts',
+    'src/commands/gate/groups.ts',
+    'src/config/config.ts',
+    'src/report/read-events.ts',
+    'src/triage/excuse/known/load.ts',
   ])
+})
+
+test('only the computation of ids imports the sentences that they hash', () => {
+  const importers = all.filter(({ to }) => to.endsWith('/stored-sentences.js'))
+  expect(new Set(importers.map(({ file }) => dirname(file)))).toEqual(
+    new Set(['src/triage/group/identity']),
+  )
+})
+
+test('only migrations and the reader of match lines parse stored symptoms', () => {
+  const isOutside = (file: string) => !/^src\/(?:stored\/|cases\/known-match-line)/.test(file)
   const frozen = '(?:became|was right|has no effect|has no place)'
   const search = new RegExp(
     `(?:split|includes|startsWith|endsWith|indexOf|match)\\(['"\`/][^)\\n]*${frozen}|/.*${frozen}.*/\\w*(?:\\.test|\\.exec|,|$)|\\bshows\\??\\.(?:split|match|startsWith|endsWith)`,

@@ -11,10 +11,14 @@ import { buildWriteMismatch } from './write-mismatch.js'
 export function checkWriteResponse(write: AnsweredWrite): Mismatch | undefined {
   const { session, expected, outcome, end } = write
   if (outcome?.kind === 'violation') {
-    const { what } = outcome
+    const { what, facts: violation } = outcome
     return buildWriteMismatch(
       'protocol',
-      { code: 'invalid-write-response', facts: { detail: what }, summary: what },
+      {
+        code: 'invalid-write-response',
+        facts: { detail: what, violation },
+        summary: violation?.text ?? what,
+      },
       { right: 'a valid answer', found: what, write },
     )
   }

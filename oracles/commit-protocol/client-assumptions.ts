@@ -1,4 +1,9 @@
-import { describeOutcome, type Mismatch, type Profile } from '../../src/building-blocks.js'
+import {
+  describeOutcome,
+  type Mismatch,
+  type Profile,
+  summarizeSides,
+} from '../../src/building-blocks.js'
 import type { CommitProtocolTrace } from './attempts.js'
 
 /**
@@ -21,7 +26,13 @@ function checkFailedCommits({ hollow }: CommitProtocolTrace): readonly Mismatch[
     kind: 'mismatch',
     mismatch: 'tag',
     code: 'failed-commit-acknowledged',
-    facts: { postgresRule: 'command-tag' },
+    facts: {
+      postgresRule: 'command-tag',
+      sides: [
+        `ROLLBACK, because the transaction failed with ${describeOutcome(because)}`,
+        tag ?? '',
+      ],
+    },
     stepIndex,
     summary:
       'COMMIT of a failed transaction reports success, so the client believes that it committed',
@@ -50,6 +61,7 @@ function checkStatusAfterProbes(
       kind: 'mismatch',
       mismatch: 'status',
       code: 'wrong-status',
+      facts: summarizeSides(undefined, first.failure),
       stepIndex: first.stepIndex,
       summary: `the probe of a missing table ${isDue ? 'fails its' : 'leaves its'} transaction${isDue ? '' : ' alive'}: ${contract}`,
       reference: isDue ? 'the transaction is still open' : 'the transaction has failed',
@@ -67,6 +79,7 @@ function checkRejectedCopies({ copies: refused }: CommitProtocolTrace): readonly
       kind: 'mismatch',
       mismatch: 'outcome',
       code: 'copy-rejected',
+      facts: summarizeSides(undefined, first.failure),
       stepIndex: first.stepIndex,
       summary:
         'the server rejects COPY: a DuckLake client reads every metadata table by COPY ... TO STDOUT and cannot attach, ' +

@@ -3,6 +3,7 @@ import {
   type Mismatch,
   RACE_SQLSTATES,
   RETRY_WORDS,
+  summarizeSides,
 } from '../../src/building-blocks.js'
 import type { CommitAttempt, FailedStep } from './attempts.js'
 
@@ -129,6 +130,7 @@ function checkLostRaceError({ id, beganAt, end }: RefusedAttempt): readonly Mism
     kind: 'mismatch',
     mismatch: 'error-class',
     stepIndex: end.stepIndex,
+    facts: summarizeSides(undefined, end.failure),
     subject: describeOutcome(end.failure),
     ignored: [],
   } as const
@@ -156,7 +158,7 @@ function checkLostRaceError({ id, beganAt, end }: RefusedAttempt): readonly Mism
     {
       ...common,
       code: 'race-sqlstate',
-      facts: { actual: end.failure.sqlstate },
+      facts: { ...common.facts, actual: end.failure.sqlstate },
       summary,
       reference: `SQLSTATE ${[...RACE_SQLSTATES].join(' or ')}`,
     },

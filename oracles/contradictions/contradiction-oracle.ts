@@ -19,6 +19,7 @@ import {
   splitStatements,
   statement,
   statementKind,
+  summarizeSides,
   type Verdict,
   verdictOf,
   volatileCall,
@@ -185,7 +186,8 @@ function findCrash(answers: readonly Outcome[]): (Contradiction & { isCrash: tru
   // If the process had already died, it never received this check.
   if (!hasEnded || last.isSent === false) return undefined
   const summary = 'an oracle query derived from this query crashes the process'
-  return { code: 'process-died', summary, details: describeOutcome(last), isCrash: true }
+  const facts = summarizeSides(undefined, last)
+  return { code: 'process-died', facts, summary, details: describeOutcome(last), isCrash: true }
 }
 
 function buildContradictionMismatch(

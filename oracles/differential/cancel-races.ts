@@ -7,6 +7,7 @@ import {
   isSuccess,
   type StepRecord,
   statementAt,
+  summarizeSides,
   type Verdict,
 } from '../../src/building-blocks.js'
 
@@ -33,6 +34,7 @@ export function findTruncationByCancel(
     mismatch: 'outcome',
     stepIndex,
     code: 'truncated-by-cancel',
+    facts: summarizeSides(reference.outcomes.at(-1), answer),
     summary: 'a cancelled query ends as if it were complete, but its result is truncated',
     reference: describeOutcome(reference.outcomes.at(-1)),
     subject: describeOutcome(answer),

@@ -18,6 +18,7 @@ import {
   type StepRecord,
   statementAt,
   statementKind,
+  summarizeSides,
 } from '../../src/building-blocks.js'
 import type { ComparedStep } from './compare-step.js'
 
@@ -160,7 +161,10 @@ function assertConnection(
       kind: 'mismatch',
       mismatch,
       code,
-      ...(wrong.kind === 'violation' && { facts: { detail: wrong.what } }),
+      facts: {
+        ...summarizeSides(reference.outcomes.at(-1), wrong),
+        ...(wrong.kind === 'violation' && { detail: wrong.what }),
+      },
       stepIndex,
       summary: subject,
       reference: describeOutcome(reference.outcomes.at(-1)),

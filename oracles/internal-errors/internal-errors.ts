@@ -5,6 +5,7 @@ import {
   type Evidence,
   type Mismatch,
   type Outcome,
+  summarizeSides,
   type Verdict,
 } from '../../src/building-blocks.js'
 
@@ -43,7 +44,7 @@ export function buildInternalError(
     stepIndex,
     code: 'internal-error',
     // The message is part of the finding's id, so that each DuckDB bug gets its own id.
-    facts: { detail },
+    facts: { detail, ...summarizeSides(undefined, failure) },
     summary: `an internal error, ${detail}`,
     reference: 'any other answer',
     subject: describeOutcome(failure),

@@ -125,7 +125,12 @@ function compareStep(
       kind: 'mismatch',
       mismatch: 'invariant',
       code: 'lake-model',
-      facts: { variant, detail, operations: listOperations(plan, stepIndex) },
+      facts: {
+        variant,
+        detail,
+        operations: listOperations(plan, stepIndex),
+        outcomes: difference.facts?.outcomes,
+      },
       stepIndex,
       summary: `DuckLake ${variant}: ${detail ?? describeDifference(difference).replace('the reference', 'the model')}`,
       ignored: [],

@@ -10,6 +10,7 @@ import {
   type Outcome,
   type Rows,
   statementAt,
+  summarizeSides,
   verdictOf,
 } from '../../src/building-blocks.js'
 import { DatabaseFiles } from './database-files.js'
@@ -92,7 +93,7 @@ function judgeObservation({ stepIndex, outcome, before }: Observation): readonly
       ? 'a table cannot be read after a checkpoint or reopening'
       : 'a database file cannot be reopened'
     const code = before ? 'stored-table-unreadable' : 'reopen-failed'
-    const facts = { variant: outcome.errorClass }
+    const facts = { variant: outcome.errorClass, ...summarizeSides(undefined, outcome) }
     return [
       { ...common, code, facts, summary, reference: 'no error', subject: describeOutcome(outcome) },
     ]

@@ -43,7 +43,7 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   if (wanted !== other.length) {
     const { firstDifference } = buildRowDifference(
       'row-count',
-      `${wanted} row${wanted === 1 ? '' : 's'} became ${other.length}`,
+      `expected ${wanted} row${wanted === 1 ? '' : 's'}, got ${other.length}`,
       [all, other],
       ignored,
     )
@@ -64,7 +64,7 @@ export function compareRowsOf(left: Rows, right: Rows, rules: DeliveryRowRules):
   }
   if (!ordered && diff.onlySubject.length === 0 && wanted < all.length) return { ignored }
   const [one, another] = [diff.onlyReference[0] ?? [], diff.onlySubject[0] ?? []]
-  const summary = `(${formatRow(one)}) became (${formatRow(another)})`
+  const summary = `expected (${formatRow(one)}), got (${formatRow(another)})`
   const found = buildRowDifference(
     'value',
     summary,

@@ -6,17 +6,18 @@ import {
   splitStatements,
   statementAt,
   statementKind,
+  summarizeSides,
 } from '../../src/building-blocks.js'
 
 export function findProtocolViolation({ stepIndex, outcomes }: StepRecord): Mismatch | undefined {
   const violation = outcomes.find((outcome) => outcome.kind === 'violation')
   if (!violation) return undefined
-  const { what, hex } = violation
+  const { what, hex, facts } = violation
   return buildProtocolMismatch({
     code: 'protocol-violation',
-    facts: { detail: what, postgresRule: 'message-flow' },
+    facts: { detail: what, violation: facts, postgresRule: 'message-flow' },
     stepIndex,
-    summary: what,
+    summary: facts?.text ?? what,
     reference: 'a valid protocol message',
     subject: `${what}\nbytes ${hex}`,
   })
@@ -31,7 +32,7 @@ export function findErrorWithoutSqlstate({
   if (!failure) return undefined
   return buildProtocolMismatch({
     code: 'sqlstate-missing',
-    facts: { postgresRule: 'sqlstate' },
+    facts: { postgresRule: 'sqlstate', ...summarizeSides(undefined, failure) },
     stepIndex,
     summary: 'an error has no SQLSTATE, so clients cannot classify it',
     reference: 'an error with a five-character SQLSTATE',

@@ -1,4 +1,4 @@
-import { normalizeToRootCause } from '../core/compat/diagnoses.js'
+import { diagnoseNoEffect, findRootCause } from '../core/diagnosis.js'
 import type { KnownMatch } from '../core/known.js'
 import { DATA_EFFECTS } from '../core/mismatch-code.js'
 import { VALUE_FORMATS } from '../core/value-format.js'
@@ -23,7 +23,7 @@ export function readMatch(text: string): KnownMatch | undefined {
   const effect = DATA_EFFECTS.find((one) => one === given)
   if (effect !== given) return undefined
   const format = VALUE_FORMATS.find((one) => one === named)
-  if (format !== named || texts.cause !== normalizeToRootCause(texts.cause)) return undefined
+  if (format !== named || (texts.cause !== undefined && !isCause(texts.cause))) return undefined
   // A mismatch between concurrent clients has no single statement, so its skeleton is empty.
   const isAny = skeleton === ANY_STATEMENT || skeleton === ''
   if (isAny && !texts.change && !uses && !texts.shows) return undefined
@@ -36,6 +36,13 @@ export function readMatch(text: string): KnownMatch | undefined {
     ...(types !== undefined && { types: splitTypes(types) }),
     ...(uses !== undefined && { uses: uses.split(' ').filter((use) => use !== '') }),
   }
+}
+
+function isCause(text: string): boolean {
+  const [, repeated, kind] = /^(?:an earlier|(a second)) (.*) has no effect$/.exec(text) ?? []
+  return (
+    findRootCause(kind ? diagnoseNoEffect(kind, Boolean(repeated)) : { diagnosis: text }) === text
+  )
 }
 
 function readPairs(text: string): ReadonlyMap<string, string> | undefined {

@@ -159,7 +159,7 @@ function assertTagCount(
   const described = {
     code: 'wrong-affected-rows',
     facts,
-    summary: `${sides[0]} became ${actual}`,
+    summary: `expected ${sides[0]}, got ${actual}`,
   } as const
   return [
     buildAssertion('tag-count', buildDifference('affected-rows', described, sides), facts.actual),

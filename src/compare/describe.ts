@@ -74,12 +74,12 @@ export function describeChange(
   at = one.findIndex((cell, index) => cell !== other[index]),
 ): string {
   if (rowFacts([one, other]).expectedRow)
-    return `(${describeRow(one)}) became (${describeRow(other)})`
+    return `expected (${describeRow(one)}), got (${describeRow(other)})`
   const change = excerptFirstDifference(one[at] ?? 'NULL', other[at] ?? 'NULL', CELL_SHOWN_MAX)
   const name = clip(columns[at]?.name ?? String(at + 1), NAME_LENGTH_MAX)
   const far = change.same > CELL_SHOWN_MAX && `at character ${change.same + 1}`
   const where = [one.length > 1 && `in column ${name}`, far].filter(Boolean).join(' ')
-  return `${where && `${where}, `}${change.left} became ${change.right}`
+  return `${where && `${where}, `}expected ${change.left}, got ${change.right}`
 }
 
 /** Returns the summary of a difference, unless it would print the string 'NULL' and SQL NULL alike. Ids depend on the summary. */
@@ -108,6 +108,7 @@ export function describeOutcome(outcome: Outcome | undefined): string {
     case 'done':
       return outcome.affected === undefined ? 'done' : `${formatRowCount(outcome.affected)} changed`
     case 'error': {
+      if (outcome.errorClass === 'not-sent') return `not sent: ${firstLine(outcome.message)}`
       const code = outcome.lacksSqlstate ? 'without SQLSTATE' : (outcome.sqlstate ?? '')
       return `${`error ${outcome.errorClass} ${code}`.trim()}: ${firstLine(outcome.message)}`
     }
@@ -141,6 +142,19 @@ export function summarizeOutcome(outcome: Outcome): OutcomeSummary {
   return isDone ? { kind: 'done' } : { kind: 'other', text: describeOutcome(outcome) }
 }
 
+/** The facts of a mismatch whose sides are these outcomes. A side without one is shown as its text. */
+export function summarizeSides(
+  expected: Outcome | undefined,
+  actual: Outcome | undefined,
+): MismatchFacts {
+  const violation = [expected, actual].find((one) => one?.kind === 'violation')?.facts
+  const outcomes = {
+    expected: expected && summarizeOutcome(expected),
+    actual: actual && summarizeOutcome(actual),
+  }
+  return { outcomes, ...(violation && { violation }) }
+}
+
 export function formatRowCount(count: number): string {
   return `${count} row${count === 1 ? '' : 's'}`
 }
@@ -165,6 +179,16 @@ export function buildDifference(
   [reference = '', subject = '']: readonly string[],
 ): Difference {
   return { mismatch, ...described, reference, subject }
+}
+
+/** Builds a difference whose sides are two whole outcomes. */
+export function buildOutcomeDifference(
+  mismatch: MismatchKind,
+  described: Described,
+  both: readonly [Outcome | undefined, Outcome | undefined],
+): Difference {
+  const facts = { ...described.facts, ...summarizeSides(...both) }
+  return buildDifference(mismatch, { ...described, facts }, both.map(describeOutcome))
 }
 
 /** Builds an assertion that passes if there is no difference. */

@@ -1,10 +1,8 @@
 import type { ClientEvent } from '../core/client.js'
 import { clipLine } from '../core/clip.js'
-import type { AnyMismatch } from '../core/compat/mismatches.js'
-import { upgradeMismatch } from '../core/compat/older-facts.js'
-import { isNotListening } from '../core/compat/outcomes.js'
 import type { StepRecord } from '../core/history.js'
-import type { Outcome } from '../core/outcome.js'
+import type { AnyMismatch } from '../core/mismatch-code.js'
+import { isNotListening, type Outcome } from '../core/outcome.js'
 import type { Mismatch } from '../core/verdict.js'
 import type { Described } from './describe.js'
 import { latestOf } from './waits.js'
@@ -60,7 +58,7 @@ export function hasNodeFault(events: readonly ClientEvent[]): boolean {
 
 /** Whether a mismatch concerns the whole server rather than one statement's result. */
 export function isOutage(mismatch: AnyMismatch): boolean {
-  return upgradeMismatch(mismatch).code?.startsWith('outage-') === true
+  return mismatch.code?.startsWith('outage-') === true
 }
 
 /** Lists the clients' requests, except those that goldeneye itself aborted. */

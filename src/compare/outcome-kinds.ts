@@ -14,7 +14,12 @@ import {
   isUnsupportedError,
   isUnsupportedValidSql,
 } from '../sql/unsupported.js'
-import { buildDifference, type Described, type Difference, describeOutcome } from './describe.js'
+import {
+  buildOutcomeDifference,
+  type Described,
+  type Difference,
+  describeOutcome,
+} from './describe.js'
 import { isSameErrorClass } from './error-class.js'
 import { findErrorInRows } from './error-in-rows.js'
 
@@ -38,7 +43,7 @@ export function compareOutcomeKinds(
 ): OutcomeVerdict {
   const violation = [reference, subject].find((outcome) => outcome?.kind === 'violation')
   if (violation) {
-    const summary = `the endpoint broke the protocol: ${violation.what}`
+    const summary = `the endpoint broke the protocol: ${violation.facts?.text ?? violation.what}`
     const facts = { detail: violation.what, name: violation.unanswered }
     return buildDifferentVerdict(
       'protocol',
@@ -105,11 +110,10 @@ export function buildWrongOutcome(
   reference: Outcome | undefined,
   subject: Outcome | undefined,
 ): Difference {
-  return buildDifference(
-    'outcome',
-    describeWrongOutcome(reference, subject),
-    [reference, subject].map(describeOutcome),
-  )
+  return buildOutcomeDifference('outcome', describeWrongOutcome(reference, subject), [
+    reference,
+    subject,
+  ])
 }
 
 function describeWrongOutcome(
@@ -280,11 +284,10 @@ export function buildWrongErrorClass(reference: Failure, subject: Failure): Diff
       .join(' or '),
   }
   const summary = `${facts.expected} became ${facts.actual}`
-  return buildDifference(
-    'error-class',
-    { code: 'wrong-error-class', facts, summary },
-    [reference, subject].map(describeOutcome),
-  )
+  return buildOutcomeDifference('error-class', { code: 'wrong-error-class', facts, summary }, [
+    reference,
+    subject,
+  ])
 }
 
 /**
@@ -323,6 +326,6 @@ function buildDifferentVerdict(
 ): OutcomeVerdict {
   return {
     kind: 'different',
-    difference: buildDifference(mismatch, described, [reference, subject].map(describeOutcome)),
+    difference: buildOutcomeDifference(mismatch, described, [reference, subject]),
   }
 }

@@ -3,7 +3,7 @@ import type { Evidence } from '../core/history.js'
 import type { Failure } from '../core/outcome.js'
 import type { Mismatch } from '../core/verdict.js'
 import { isUnsupportedError } from '../sql/unsupported.js'
-import { describeOutcome } from './describe.js'
+import { describeOutcome, summarizeSides } from './describe.js'
 
 /** Groups of errors that every client handles differently. Within a group, servers disagree on SQLSTATEs. */
 const GROUPS: Readonly<Partial<Record<ErrorClass, string>>> = {
@@ -64,6 +64,7 @@ function buildSqlstateMismatch(before: Failed, failed: Failed): Mismatch {
     kind: 'mismatch',
     mismatch: 'error-class',
     code: 'sqlstate-shared',
+    facts: summarizeSides(failed.reference, failed.subject),
     stepIndex: failed.stepIndex,
     summary: `errors of different classes share one SQLSTATE: ${failed.subject.sqlstate} for ${classes.join(' and ')}`,
     reference: shown('reference'),

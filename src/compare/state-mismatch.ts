@@ -19,6 +19,7 @@ import {
   toRowsKey,
   VARYING_KEY,
 } from '../core/state.js'
+import type { ObjectSummary } from '../core/symptom.js'
 import type { Mismatch } from '../core/verdict.js'
 import { quoteString } from '../sql/identifiers.js'
 import { listDifferingObjects } from '../values/compare/states.js'
@@ -213,6 +214,10 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
   const detail = isUnreplicated ? (hasTables(left) ? right : left).node : undefined
   const [one, other] = [findRows(first, left), findRows(first, right)]
   const row = one && other && (subtractRows(one, other)[0] ?? subtractRows(other, one)[0])
+  const objects = {
+    expected: listShownKeys(keys).map((key) => summarizeObject(key, left, right)),
+    actual: listShownKeys(keys).map((key) => summarizeObject(key, right, left)),
+  }
   return {
     kind: 'mismatch',
     mismatch: kind,
@@ -222,6 +227,7 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
       variant,
       name,
       nodes: [left.node, right.node],
+      objects,
       effect: findEffect(first, difference),
       ...listAlikeNodes(first, difference),
       ...(detail && { detail }),
@@ -230,8 +236,8 @@ export function buildStateMismatch(difference: StateDifference): Mismatch {
     },
     stepIndex: undefined,
     summary: `${first} differs between ${left.node} and ${right.node}`,
-    reference: formatSide(left.node, keys, (key) => describeObject(key, left, right)),
-    subject: formatSide(right.node, keys, (key) => describeObject(key, right, left)),
+    reference: [left.node, ...objects.expected.map(formatObject)].join('\n'),
+    subject: [right.node, ...objects.actual.map(formatObject)].join('\n'),
     ignored: [],
     ...((row || point !== undefined) && { [LOCATION]: { row, point } }),
   }
@@ -307,17 +313,8 @@ export function hasTables({ objects }: Replica): boolean {
   return [...objects.keys()].some((key) => key.startsWith(ROWS_KEY))
 }
 
-function formatSide(
-  node: string,
-  keys: readonly string[],
-  describe: (key: string) => string,
-): string {
-  return [
-    node,
-    ...dropRepeatedKeys(keys)
-      .slice(0, OBJECTS_SHOWN_MAX)
-      .map((key) => `${key}: ${describe(key)}`),
-  ].join('\n')
+function listShownKeys(keys: readonly string[]): readonly string[] {
+  return dropRepeatedKeys(keys).slice(0, OBJECTS_SHOWN_MAX)
 }
 
 /** Returns the two sides of a mismatch with digests in place of rows, which is how known differences identify it. */
@@ -329,41 +326,52 @@ export function formatStoredSides(mismatch: Mismatch, evidence: Evidence): reado
   if (!difference) return [mismatch.reference, mismatch.subject]
   const { left, right, keys } = difference
   return [left, right].map(({ node, objects }) =>
-    formatSide(node, keys, (key) => objects.get(key) ?? 'absent'),
+    [node, ...listShownKeys(keys).map((key) => `${key}: ${objects.get(key) ?? 'absent'}`)].join(
+      '\n',
+    ),
   )
 }
 
-/** Returns an object's definition, or a table's row count followed by the rows that the other state lacks. */
-function describeObject(key: string, own: Replica, other: Replica): string {
+/** Returns an object's definition, or a table's row count with the rows that the other state lacks. */
+function summarizeObject(key: string, own: Replica, other: Replica): ObjectSummary {
+  const [kind = '', name = ''] = key.split(/:(.*)/s)
   const digest = own.objects.get(key)
-  if (digest === undefined) return 'absent'
-  if (key.startsWith(VARYING_KEY)) return formatRows(digest, own.tables?.get(key))
-  if (!key.startsWith(ROWS_KEY)) return digest
-  if (differsOnlyInDigest(key, own, other))
-    return digest
-      .replace(/ rows (.*)/s, (_, sum) => ` rows, with the digest ${quoteString(sum)}`)
-      .replace(/^1 rows/, '1 row')
-  const [table, otherTable] = [findRows(key, own), findRows(key, other)]
-  if (!table || !otherTable) return digest
+  const description = digest ?? 'absent'
+  const plain = { kind, name, description, extraCount: 0, extraRows: [], columns: [] }
+  if (digest === undefined) return plain
+  if (key.startsWith(VARYING_KEY)) return { ...plain, ...formatRows(own.tables?.get(key)) }
+  if (!key.startsWith(ROWS_KEY)) return plain
   // The table may hold only the rows of one combination.
   const total = Number.parseInt(digest, 10)
   const count = `${total} ${total === 1 ? 'row' : 'rows'}`
-  const extra = subtractRows(table, otherTable)
-  if (extra.length === 0) return count
-  const heading = `${count}, ${extra.length} only here`
-  return formatRows(heading, { ...table, rows: extra }, subtractRows(otherTable, table))
+  if (differsOnlyInDigest(key, own, other)) {
+    const sum = / rows (.*)/s.exec(digest)?.[1]
+    return sum ? { ...plain, description: `${count}, with the digest ${quoteString(sum)}` } : plain
+  }
+  const [table, otherTable] = [findRows(key, own), findRows(key, other)]
+  if (!table || !otherTable) return plain
+  const rows = subtractRows(table, otherTable)
+  const extra = rows.length > 0 && formatRows({ ...table, rows }, subtractRows(otherTable, table))
+  return { ...plain, description: count, extraCount: rows.length, ...extra }
 }
 
 /** `others` are the rows that are printed in their place for the other state. */
 function formatRows(
-  heading: string,
   { columns = [], rows = [] }: Partial<TableRows> = {},
   others: TableRows['rows'] = [],
-): string {
-  const shown = rows
+): Pick<ObjectSummary, 'columns' | 'extraRows'> {
+  const extraRows = rows
     .slice(0, ROWS_SHOWN_MAX)
-    .map((row, at) => row.map((cell, column) => formatCell(cell, others[at]?.[column])))
-  return [heading, ...[columns, ...shown].map((cells) => `| ${cells.join(' | ')}`)].join('\n')
+    .map((row, at) => row.map((cell, column) => formatCell(cell, others[at]?.[column])).join(' | '))
+  return { columns, extraRows }
+}
+
+/** Recorded suites hash this text. */
+function formatObject(object: ObjectSummary): string {
+  const { kind, name, description, extraCount, columns, extraRows } = object
+  const heading = `${kind}:${name}: ${description}${extraCount > 0 ? `, ${extraCount} only here` : ''}`
+  const hasRows = extraCount > 0 || (`${kind}:` === VARYING_KEY && description !== 'absent')
+  return [heading, ...(hasRows ? [columns.join(' | '), ...extraRows] : [])].join('\n| ')
 }
 
 /** Undefined if the table has rows that were not read. */

@@ -1,4 +1,6 @@
+import type { ViolationFacts } from './outcome.js'
 import { PROTOCOL_TEST_CODES } from './protocol-test.js'
+import type { ExpectedAndActual, ObjectSummary, OutcomeSummary } from './symptom.js'
 
 /**
  * The anomalies that the built-in oracles report. Event logs and expectations store these codes, so a code is never renamed or
@@ -163,6 +165,13 @@ export interface MismatchFacts {
   readonly type?: string
   /** The one cell that differs, in canonical text. Long values are excerpted around the difference, and `null` is SQL NULL. */
   readonly cell?: { readonly expected: string | null; readonly actual: string | null }
+  /** Set for each side that is a single outcome. */
+  readonly outcomes?: Partial<ExpectedAndActual<OutcomeSummary>>
+  /** For a final state, the objects that differ, in the same order on both sides. */
+  readonly objects?: ExpectedAndActual<readonly ObjectSummary[]>
+  readonly violation?: ViolationFacts
+  /** For a wrong write, set if its table exists on one side only. */
+  readonly tablePresence?: 'missing' | 'unexpected'
   /** For a regression, what the recorded server returned, such as `SQLSTATE 23505`. */
   readonly previous?: string
   /** If several cases lost their connections at once: the name and the last statement of each. */
@@ -170,7 +179,7 @@ export interface MismatchFacts {
   /** The printed cells of one wrong row. Absent if the row is too long for a headline. */
   readonly expectedRow?: readonly string[]
   readonly actualRow?: readonly string[]
-  /** The texts to show for `reference` and `subject`, if those print the string 'NULL' like SQL NULL. */
+  /** The texts to show for `reference` and `subject`, if those are unclear, as when they print the string 'NULL' like SQL NULL. */
   readonly sides?: readonly string[]
   /** The kinds of operation that preceded the mismatch. They distinguish bugs with the same symptom. */
   readonly operations?: readonly string[]
@@ -230,4 +239,33 @@ export type PostgresRule = (typeof POSTGRES_RULES)[number]
 export interface Anomaly {
   readonly code: MismatchCode
   readonly facts?: MismatchFacts
+}
+
+/** A mismatch from an oracle or an event log. That of a custom oracle may have no code, and that of a later version an unknown one. */
+export interface AnyMismatch {
+  readonly mismatch?: string
+  readonly summary: string
+  readonly reference?: string
+  readonly subject?: string
+  readonly code?: string
+  readonly facts?: MismatchFacts
+}
+
+const CODES: ReadonlySet<unknown> = new Set(MISMATCH_CODES)
+
+export function isMismatchCode(code: unknown): code is MismatchCode {
+  return CODES.has(code)
+}
+
+/**
+ * A stable name for the type of anomaly, without values, names or wording of the case: `lost-update`, `catalog-invariant:S1`. A
+ * mismatch without a code is named by its kind.
+ */
+export function getAnomalyName({
+  mismatch,
+  code,
+  facts,
+}: AnyMismatch & { readonly mismatch: string }): string {
+  if (!isMismatchCode(code)) return mismatch
+  return facts?.variant === undefined ? code : `${code}:${facts.variant}`
 }

@@ -69,14 +69,36 @@ export interface Failure {
  */
 export interface Violation {
   readonly kind: 'violation'
-  /** Part of finding ids, so its wording is frozen. compat/outcomes.ts decodes it. */
+  /** Part of finding ids and recorded suites, so its wording must not change. */
   readonly what: string
+  readonly facts?: ViolationFacts
   /** The first bytes of the message (256 at most), in lower-case hexadecimal. */
   readonly hex: string
   /** The client message whose response was expected instead, such as `Describe`. */
   readonly unanswered?: string
   /** The outcome that a lenient driver reads from this response, if the violation leaves it readable. */
   readonly [TOLERATED]?: Rows | Done | Failure
+}
+
+export const VIOLATION_CODES = [
+  'unexpected-message',
+  'unknown-message',
+  'wrong-length',
+  'copy-not-started',
+  'wrong-row-count',
+  'row-limit-exceeded',
+  'endless-paging',
+] as const
+
+export type ViolationCode = (typeof VIOLATION_CODES)[number]
+
+export interface ViolationFacts {
+  /** Set for the violations that triage or reports treat specially. */
+  readonly code?: ViolationCode
+  /** The type byte of the offending message, such as `Z`. */
+  readonly messageType?: string
+  /** The wording for reports, if it differs from `what`. */
+  readonly text?: string
 }
 
 /** A symbol, because stored ids hash the other properties of an outcome. */
@@ -116,6 +138,13 @@ export interface Unknown {
   readonly isTooLarge?: true
   /** The run's time ran out before the endpoint responded. This is not evidence against the endpoint. */
   readonly isCut?: true
+}
+
+/** How the detail of a failed connection attempt begins if no process was listening. */
+export const NOT_LISTENING = { port: 'Nothing listens on', socket: 'There is no socket' } as const
+
+export function isNotListening(detail: string): boolean {
+  return Object.values(NOT_LISTENING).some((start) => detail.startsWith(`${start} `))
 }
 
 export const UNFINISHED = 'the answer begins and does not end'

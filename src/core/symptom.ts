@@ -1,3 +1,4 @@
+import type { ViolationCode } from './outcome.js'
 import type { ValueFormat } from './value-format.js'
 
 /** The classes of values that a server may confuse. `unreadable` and `blank` are not values of their column's type. */
@@ -52,19 +53,49 @@ export function isUnspecificChange(change: ValueChange | undefined): boolean {
   return change?.code.startsWith('different-') === true
 }
 
+export interface ExpectedAndActual<T = string> {
+  readonly expected: T
+  readonly actual: T
+}
+
+/** What triage and reports need to know about how two results differ. Each field applies to some mismatches only. */
+export interface SymptomFacts {
+  readonly change?: ValueChange
+  /** The kinds of two outcomes that differ: `rows`, `done`, `nothing`, `error catalog`, `unknown timeout`. */
+  readonly outcomes?: ExpectedAndActual
+  /** A wrong column type, command tag or transaction status. */
+  readonly replacement?: ExpectedAndActual
+  readonly violation?: ViolationCode
+  /** The injected faults after which a write was lost. */
+  readonly faults?: string
+  /** The error of a statement that fails only on the subject, without names and values. */
+  readonly newError?: string
+  /** The error that the server sent before it closed the connection, without names and values. */
+  readonly lastWords?: string
+}
+
 /** How the results of a mismatch differ, whatever its statement. */
-export interface Symptom {
+export interface Symptom extends SymptomFacts {
   /** The type that it is about, with its containers: `DATE in LIST`. */
   readonly type?: string
   readonly format?: ValueFormat
-  readonly change?: ValueChange
-  /** A wrong column type, command tag or transaction status. */
-  readonly replacement?: { readonly expected: string; readonly actual: string }
-  /** The injected faults after which a write was lost. */
-  readonly faults?: string
   /** The symptom in words, without its type. Only for display. */
   readonly description: string
 }
+
+/** Bugs that have several symptoms. A known difference names one as `shows="* became JSON"`, so the texts must not change. */
+export const FAULTS = {
+  rawBytes: 'raw bytes as text',
+  unquotedElements: 'elements without quotes',
+  finiteInfinity: 'infinity became a moment',
+  /** A nested value is sent as JSON, or as DuckDB prints it. */
+  nestedText: 'JSON',
+  reorderedFields: 'fields in another order',
+  lostPrecision: 'no precision',
+  missingResultSet: 'no result set',
+  continuesAfterError: 'answers after an error',
+  missingReadyForQuery: 'no ReadyForQuery',
+} as const
 
 /** What reports know of an outcome: its kind and its message, but not its rows. */
 export type OutcomeSummary =

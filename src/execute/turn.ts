@@ -1,4 +1,3 @@
-import { computeUnroutedTurn } from '../core/compat/unrouted-node.js'
 import { type Plan, ROUTED, statementsOf } from '../core/plan.js'
 import { shortHash } from '../core/short-hash.js'
 import type { Target } from '../core/target.js'
@@ -16,7 +15,8 @@ export function pickNodeNumber(
   const node = plan.via ?? plan.sessions[0]?.node
   if (typeof node === 'number') return node
   if (plan.clients) return Number.parseInt(shortHash(JSON.stringify(plan.clients), 6), 16)
-  return computeUnroutedTurn(plan)
+  // Stored cases and suites rely on staying on this node.
+  return statementsOf(plan).reduce((length, { sql }) => length + sql.length, 0)
 }
 
 /** Stores the node in the plan. Otherwise each change during reduction would move the case to a different node. */

@@ -1,4 +1,3 @@
-import { isFindingCount } from '../core/compat/findings.js'
 import { UsageError } from '../core/errors.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { countSmokeChecks } from './case-tables.js'
@@ -41,12 +40,11 @@ export function classifyStopError(error: unknown): StopReason {
 /** If the log has no end, the conclusion says so, and the exit code is computed from the events. */
 export function buildRunConclusion(
   evidence: ConclusionFacts,
-  finish: Pick<EventOf<'run-finished'>, 'exitCode' | 'reason'> | undefined,
+  finish: Pick<EventOf<'run-finished'>, 'exitCode' | 'reason' | 'countsFindings'> | undefined,
 ) {
   const { exitCode, reason: logged } = finish ?? concludeUnfinished(evidence)
   const count = evidence.findings.filter(isCounted).length
-  // An earlier version may have grouped the same findings differently.
-  const reason = count > 0 && isFindingCount(logged) ? pluralize(count, 'finding') : logged
+  const reason = count > 0 && finish?.countsFindings ? pluralize(count, 'finding') : logged
   const verdict = mapExitCodeToVerdict(exitCode)
   const isPlain = verdict === 'agree' || verdict === 'findings'
   const prefix = isPlain ? '' : `${verdict === 'our-bug' ? 'a bug in goldeneye' : verdict}: `

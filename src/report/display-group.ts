@@ -1,12 +1,9 @@
 import { firstLine } from '../core/clip.js'
-import { normalizeToRootCause } from '../core/compat/diagnoses.js'
-import type { AnyMismatch } from '../core/compat/mismatches.js'
-import { type UpgradedMismatch, upgradeMismatch } from '../core/compat/older-facts.js'
-import { FAULTS, LAST_WORDS, SYMPTOMS } from '../core/compat/symptoms.js'
-import type { StoredStep } from '../core/compat/upgrade.js'
-import type { MismatchFacts } from '../core/mismatch-code.js'
+import { type Diagnosed, findRootCause } from '../core/diagnosis.js'
+import type { AnyMismatch, MismatchFacts } from '../core/mismatch-code.js'
 import { severityRank } from '../core/severity.js'
-import { isUnreadableChange } from '../core/symptom.js'
+import { FAULTS, isUnreadableChange, type SymptomFacts } from '../core/symptom.js'
+import { SYMPTOMS } from '../core/symptom-text.js'
 import { identifierName } from '../sql/identifiers.js'
 import { isKeyword } from '../sql/keywords.js'
 import { significantTokens, wordOf } from '../sql/lexer.js'
@@ -15,7 +12,9 @@ import { classifyValueDifference } from '../values/compare/value-difference.js'
 import { parseMarked } from '../values/postgres/column-reader.js'
 import { getTextReader } from '../values/postgres/from-pg-text.js'
 import { anyDuckType, getBaseTypeName, isList } from '../values/types/duck-type.js'
+import type { EventStep } from './events.js'
 import { classifyCell, findVerifiedStep, isLostAsNull } from './headline/behavior.js'
+import { type CompleteMismatch, completeMismatch } from './headline/complete-mismatch.js'
 import { findErrorRow } from './headline/error-row.js'
 
 export interface DisplayGroupOptions {
@@ -32,11 +31,11 @@ export function getDisplayGroup(
   sql: string,
   { isRegression = false }: DisplayGroupOptions = {},
 ): string {
-  const upgraded = upgradeMismatch(
+  const complete = completeMismatch(
     mismatch.code === 'failed-commit-acknowledged' ? COMMIT_TAG : mismatch,
   )
-  const { code = mismatch.mismatch, facts } = upgraded
-  const symptom = describeSymptom(upgraded, sql)
+  const { code = mismatch.mismatch, facts } = complete
+  const symptom = describeSymptom(complete, sql)
   const kinds = [...new Set(listStatementKinds(sql))]
   const kind = isRegression ? kinds.join('; ') : symptom === undefined && classifyBatch(kinds)
   return [code, facts.variant, symptom, kind].filter(Boolean).join(' | ')
@@ -46,16 +45,12 @@ export function getDisplayGroup(
 const COMMIT_TAG: AnyMismatch = { code: 'wrong-tag', facts: { actual: 'COMMIT' }, summary: '' }
 
 /** What `getFindingGroup` reads of a `finding-closed` event. */
-export interface GroupedFinding {
+export interface GroupedFinding extends Diagnosed {
   readonly id?: string
   readonly mismatch: AnyMismatch & { readonly stepIndex?: number }
-  readonly steps: readonly (Partial<StoredStep> & {
-    readonly text: string
-    readonly oid?: number
-  })[]
-  readonly sighting?: { readonly fault?: string }
+  readonly steps: readonly (Partial<EventStep> & Pick<EventStep, 'text'>)[]
+  readonly sighting?: { readonly fault?: string; readonly symptom?: SymptomFacts }
   readonly write?: { readonly stepIndex: number; readonly kind?: string; readonly effect?: string }
-  readonly diagnosis?: string
   readonly hasDied?: boolean
 }
 
@@ -70,18 +65,17 @@ export function getFindingGroup(
   const { hasDied } = finding
   // Only a reduced case of a wrong digest has a diagnosis.
   const diagnosis = finding.mismatch.facts?.isQueryOnly ? undefined : finding.diagnosis
-  const lastWords = !options.isRegression && getLastWordsGroup(finding.sighting?.fault)
+  const lastWords = !options.isRegression && getLastWordsGroup(finding.sighting?.symptom)
   const parts = [getSymptomGroup(finding, options), lastWords, diagnosis, hasDied && 'died']
   // One cause can both damage data and crash the server, and neither may hide the other.
   const isFatal = severityRank(finding.mismatch.mismatch ?? '') === severityRank('crash')
-  const cause = !isFatal && normalizeToRootCause(diagnosis)
+  const cause = !isFatal && diagnosis && findRootCause(finding)
   return cause || parts.filter(Boolean).join(' | ')
 }
 
 /** A server that says why it closes a connection has another bug for each reason. What follows a colon is usually a value. */
-export function getLastWordsGroup(fault = ''): string {
-  if (!fault.startsWith(LAST_WORDS)) return ''
-  const message = fault.slice(LAST_WORDS.length).replaceAll(/\btype \w+/g, 'type')
+export function getLastWordsGroup({ lastWords = '' }: SymptomFacts = {}): string {
+  const message = lastWords.replaceAll(/\btype \w+/g, 'type')
   return maskNamesAndValues(message, '').replace(/(?<![Ee]rror): .*/, '')
 }
 
@@ -161,7 +155,7 @@ function classifyBatch(kinds: readonly string[]): string {
 
 /** The facts that group a mismatch whatever its statement. Undefined if the kind of statement does. */
 function describeSymptom(
-  { code, facts, summary }: UpgradedMismatch,
+  { code, facts, summary }: CompleteMismatch,
   sql: string,
 ): string | undefined {
   const { expected, actual, detail } = facts

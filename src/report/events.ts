@@ -40,7 +40,7 @@ import { inputAccounted } from './input/input-event.js'
 import { resolvedServerFactsSchema } from './server-facts.js'
 
 /** The major version of the event log. A reader upgrades older events one version at a time, and rejects newer ones. */
-export const EVENT_VERSION = 1
+export const EVENT_VERSION = 2
 
 export const factsSchema = z.object({
   name: z.string(),
@@ -95,7 +95,7 @@ const incident = z.object({
   detail: z.string(),
   /** Logged before a fault command runs, and again after its repair. The command is not logged, because it may hold secrets. */
   fault: z.object({ action: z.string(), node: z.string(), isRepaired: z.boolean() }).optional(),
-  /** Whether a note is about something that is not tested. Missing in older logs. */
+  /** Whether a note is about something that is not tested. */
   isSkip: z.boolean().optional(),
   /** Set if work is skipped because it needs optional configuration. */
   isOptional: z.boolean().optional(),
@@ -167,6 +167,8 @@ const runFinished = z.object({
   type: z.literal('run-finished'),
   exitCode: count,
   reason: z.string(),
+  /** Set if the reason is a number of findings that today's groups may contradict. */
+  countsFindings: z.boolean().optional(),
   /** Only in logs of earlier versions: goldeneye's CPU time and the machine's idle time, as fractions of the elapsed time. */
   busy: z.number().nonnegative().optional(),
   idle: z.number().min(0).max(1).optional(),

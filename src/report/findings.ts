@@ -1,8 +1,4 @@
-import { isServerLost } from '../core/compat/findings.js'
-import { translateNotSent } from '../core/compat/outcomes.js'
-import { upgradeSymptom } from '../core/compat/upgrade.js'
-import { translateExpected } from '../core/compat/wording.js'
-import { isUnspecificChange } from '../core/symptom.js'
+import { isUnspecificChange, type Symptom } from '../core/symptom.js'
 import { formatValueSymptom, type ValueSymptom } from '../core/value-format.js'
 import { isSingleValueSelect, type StatementForm } from '../sql/one-value.js'
 import { splitStatements } from '../sql/split.js'
@@ -41,6 +37,8 @@ export interface FindingSummary
   /** The SQL of further occurrences. Absent in older logs. */
   readonly statements?: readonly (Occurrence & { readonly sql: string })[]
   readonly shows: readonly string[]
+  /** The typed form of `shows`, without repetitions. */
+  readonly symptoms: readonly Symptom[]
   /** The kinds of statement that had the same symptom as the minimal case. */
   readonly seenAt: readonly string[]
   /** Digests of the mismatching results, by which a later run recognizes them. Empty in older logs. */
@@ -103,7 +101,7 @@ export function listAliases(
 ): readonly string[] {
   const names = all
     .filter((one) => (one.cause ?? one.id) === id)
-    .flatMap((one) => [one.id, ...one.answers, one.formerId ?? [], one.replaces ?? []].flat())
+    .flatMap((one) => [one.id, ...one.answers, one.replaces ?? []].flat())
   return [...new Set(names)].filter((name) => name !== id)
 }
 
@@ -139,10 +137,7 @@ export function groupFindings(events: readonly RunEvent[]) {
   }
   const isFatal = createFatalCaseFilter(events)
   for (const one of byId.values())
-    if (
-      one.mismatch.code === 'connection-closed' &&
-      (one.seen.some(isFatal) || isServerLost(one.observed))
-    )
+    if (one.mismatch.code === 'connection-closed' && (one.seen.some(isFatal) || one.isServerLost))
       byId.set(one.id, { ...one, hasDied: true })
   const isRegression = events.some((one) => one.type === 'checks-started' && one.mode !== 'update')
   for (const one of assignGroups([...byId.values()], { isRegression })) byId.set(one.id, one)
@@ -152,7 +147,7 @@ export function groupFindings(events: readonly RunEvent[]) {
     if (!first || !sighting || status === 'unconfirmed') continue
     const step = steps[mismatch.stepIndex ?? -1]
     const at = step?.driver ? undefined : getSingleStatementKind(step?.text)
-    byId.set(first.id, addSymptom(first, { shows: formatFindingSymptom(sighting), at }))
+    byId.set(first.id, addSymptom(first, { ...describeOccurrence(sighting), at }))
   }
   for (const one of byId.values()) {
     const first = byId.get(one.cause ?? '')
@@ -265,12 +260,18 @@ function joinCombinations(...all: readonly WithCombinations[]): WithCombinations
 
 function addSymptom(
   finding: FindingSummary,
-  { shows, at }: Pick<EventOf<'finding-seen'>, 'shows' | 'at'>,
+  { shows, symptom, at }: Pick<EventOf<'finding-seen'>, 'shows' | 'symptom' | 'at'>,
 ): FindingSummary {
-  if (shows === undefined) return finding
-  const { sighting, seenAt } = finding
-  const isNew = at && sighting && shows === formatFindingSymptom(sighting) && !seenAt.includes(at)
-  return { ...finding, shows: [...finding.shows, shows], seenAt: isNew ? [...seenAt, at] : seenAt }
+  if (shows === undefined || !symptom) return finding
+  const { sighting, seenAt, symptoms } = finding
+  const isNew =
+    at && sighting && shows === describeOccurrence(sighting).shows && !seenAt.includes(at)
+  return {
+    ...finding,
+    shows: [...finding.shows, shows],
+    symptoms: finding.shows.includes(shows) ? symptoms : [...symptoms, symptom],
+    seenAt: isNew ? [...seenAt, at] : seenAt,
+  }
 }
 
 /** Returns the statement kind, or undefined for a batch, in which any statement could have the mismatch. */
@@ -279,13 +280,18 @@ export function getSingleStatementKind(sql = ''): string | undefined {
 }
 
 /**
- * Formats a symptom. For a single-value query, it prepends the type unless the symptom names it:
+ * Returns the symptom of one occurrence, and its text. For a single-value query, both get the type unless the symptom names it:
  * `DATE: unknown timeout where rows was right`.
  */
-export function formatFindingSymptom(seen: StatementForm & ValueSymptom): string {
-  const { type, replacement } = upgradeSymptom(seen.shows)
-  const isNamed = type !== undefined || replacement || !isSingleValueSelect(seen)
-  return `${isNamed ? '' : `${seen.types.join()}: `}${formatValueSymptom(seen)}`
+export function describeOccurrence(
+  seen: StatementForm & ValueSymptom & { readonly symptom: Symptom },
+): { readonly shows: string; readonly symptom: Symptom } {
+  const { type, replacement, description } = seen.symptom
+  const added = type === undefined && !replacement && isSingleValueSelect(seen) && seen.types.join()
+  return {
+    shows: `${added ? `${added}: ` : ''}${formatValueSymptom(seen)}`,
+    symptom: { type: added || type, format: seen.format, description },
+  }
 }
 
 function deduplicateOccurrences(all: readonly Occurrence[]): readonly Occurrence[] {
@@ -319,8 +325,6 @@ function buildFindingSummary(events: FindingEvents): FindingSummary | undefined 
   const { answers, ...facts } = dropProvisionalName(closed)
   return {
     ...facts,
-    mismatch: translateSides(facts.mismatch),
-    steps: facts.steps.map(translateSides),
     oracle,
     workload,
     index,
@@ -331,16 +335,9 @@ function buildFindingSummary(events: FindingEvents): FindingSummary | undefined 
     reduced: reduced && dropProvisionalName(reduced),
     seen: [{ workload, index, line, file }],
     shows: [],
+    symptoms: [],
     seenAt: [],
     answers: answers === undefined ? [] : [answers],
-  }
-}
-
-function translateSides<T extends Readonly<Record<'reference' | 'subject', string>>>(both: T): T {
-  return {
-    ...both,
-    reference: translateExpected(translateNotSent(both.reference)),
-    subject: translateNotSent(both.subject),
   }
 }
 

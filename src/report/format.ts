@@ -1,12 +1,6 @@
 import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
 import { clip } from '../core/clip.js'
-import { hasOccurrenceCount } from '../core/compat/findings.js'
-import {
-  translateObserved,
-  translateReason,
-  translateVersionChange,
-} from '../core/compat/wording.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { quoteShellWord } from '../core/shell-word.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
@@ -178,7 +172,7 @@ export function describeSevereDuplicates(
 export function formatFindingStatus(finding: FindingSummary): string {
   const { status, confirmed, observed } = finding
   if (observed !== undefined && finding.blame !== 'upstream')
-    return `seen${hasOccurrenceCount(observed) ? '' : ' once'}: ${escapeInvisible(translateObserved(observed))}`
+    return `seen${finding.isRecurring ? '' : ' once'}: ${escapeInvisible(observed)}`
   const seen = confirmed ? `${status} ${confirmed.times}/${confirmed.of}` : status
   return describeExternalBlame(finding) ?? seen
 }
@@ -299,14 +293,25 @@ export function replayLines(
   return isElsewhere ? ['# with the case below in case.sql', ...lines] : lines
 }
 
+/** These reasons for a relaxed comparison are part of a case and of its hash in a suite, so only reports can reword them. */
+const REASON_TEXTS = createLookupTable({
+  'it asks about the whole endpoint, where others have things too': 'it reads server-wide state',
+  'no order was asked for; UUIDs and sizes of files are left out':
+    'the query has no ORDER BY; UUIDs and file sizes are ignored',
+})
+
+export function formatReason(because: string): string {
+  return REASON_TEXTS[because] ?? because
+}
+
 /** Example: `3 × row order: no ORDER BY`. */
 export function formatCountedReason({ what, because, count }: CountedReason): string {
-  return `${formatCount(count)} × ${what}: ${translateReason(because)}`
+  return `${formatCount(count)} × ${what}: ${formatReason(because)}`
 }
 
 /** Example: `3 × an error: Division by zero in expression; lines 3, 7, 9 (queries.sql)`. */
 export function formatCountedChange({ count, because, what }: CountedReason): string {
-  return `${formatCount(count)} × ${translateVersionChange(because)} (${what})`
+  return `${formatCount(count)} × ${because} (${what})`
 }
 
 /** What concurrent clients did, such as `commits: 24 acknowledged` or `lost-race: 27 at the batch, 2 at COMMIT`. */

@@ -1,18 +1,16 @@
-import type { AnyMismatch } from '../core/compat/mismatches.js'
-import { upgradeMismatch } from '../core/compat/older-facts.js'
-import type { StoredStep } from '../core/compat/upgrade.js'
-import type { MismatchCode, MismatchFacts } from '../core/mismatch-code.js'
+import type { AnyMismatch, MismatchCode, MismatchFacts } from '../core/mismatch-code.js'
 import { severityRank, severityRankForOracle } from '../core/severity.js'
 import { changesSchema } from '../sql/statement-classes.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { listNamesAndTypes } from '../values/compare/states.js'
-import type { EventMismatch } from './events.js'
+import type { EventMismatch, EventStep } from './events.js'
 import {
   findPartialRows,
   findVerifiedStep,
   isEndlessPaging,
   isOtherValue,
 } from './headline/behavior.js'
+import { completeMismatch } from './headline/complete-mismatch.js'
 import { findErrorRow } from './headline/error-row.js'
 
 /** The classes by which every report sorts findings, the most harmful first. They do not affect the exit code. */
@@ -31,7 +29,7 @@ interface Judged {
   readonly oracle: string
   readonly mismatch: AnyMismatch &
     Pick<EventMismatch, 'mismatch' | 'stepIndex'> & { readonly subject?: string }
-  readonly steps?: readonly (Partial<StoredStep> & { readonly text: string })[]
+  readonly steps?: readonly Pick<EventStep, 'text' | 'outcomes'>[]
   readonly status?: string
   /** Set if triage has shown that a write left wrong rows. */
   readonly write?: { readonly facts?: MismatchFacts }
@@ -103,7 +101,7 @@ function mayBeWrongWrite({ mismatch, steps = [], status }: Judged): boolean {
 /** Whether an object exists, and only a part of its definition that holds no data is different. */
 function isWrongDefinition({ mismatch }: Judged): boolean {
   if (mismatch.code !== 'wrong-final-state') return false
-  const { variant = '', expected, actual } = upgradeMismatch(mismatch).facts
+  const { variant = '', expected, actual } = completeMismatch(mismatch).facts
   if ([expected, actual].includes('absent')) return false
   if (variant === 'columns') return listNamesAndTypes(expected) === listNamesAndTypes(actual)
   return ['index', 'macro', 'view', 'constraints'].includes(variant)

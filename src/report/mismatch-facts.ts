@@ -5,8 +5,19 @@ import {
   POSTGRES_RULES,
   RESPONSE_CLAIMS,
 } from '../core/mismatch-code.js'
+import { VIOLATION_CODES } from '../core/outcome.js'
+import { bothOf, outcomeSchema } from './event-schemas/outcomes.js'
 
 const texts = z.array(z.string()).readonly()
+
+const objectSchema = z.object({
+  kind: z.string(),
+  name: z.string(),
+  description: z.string(),
+  extraCount: z.number(),
+  extraRows: texts,
+  columns: texts,
+})
 
 const factsSchema = z
   .object({
@@ -17,6 +28,12 @@ const factsSchema = z
     actual: z.string(),
     type: z.string(),
     cell: z.object({ expected: z.string().nullable(), actual: z.string().nullable() }),
+    outcomes: bothOf(outcomeSchema).partial(),
+    objects: bothOf(z.array(objectSchema).readonly()),
+    violation: z
+      .object({ code: z.enum(VIOLATION_CODES), messageType: z.string(), text: z.string() })
+      .partial(),
+    tablePresence: z.enum(['missing', 'unexpected']),
     previous: z.string(),
     inFlight: texts,
     expectedRow: texts,

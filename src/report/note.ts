@@ -1,5 +1,3 @@
-import { isAboutSkipping } from '../core/compat/findings.js'
-
 /** A message about a target or a file. The event log stores it as an incident of kind `other`. */
 export interface Note {
   readonly type: 'incident'
@@ -24,11 +22,9 @@ export function buildSkipNote(target: string, detail: string): Note {
 
 interface LoggedIncident {
   readonly kind: string
-  readonly detail: string
   readonly isSkip?: boolean
 }
 
-/** Only the logs of earlier releases lack `isSkip`. */
-export function isSkipNote({ kind, detail, isSkip }: LoggedIncident): boolean {
-  return kind === 'other' && (isSkip ?? isAboutSkipping(detail))
+export function isSkipNote({ kind, isSkip }: LoggedIncident): boolean {
+  return kind === 'other' && isSkip === true
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import * as z from 'zod'
 import { UsageError } from '../core/errors.js'
+import { migrateEvent } from '../stored/event-log.js'
 import { EVENT_TYPES, EVENT_VERSION, eventSchema, type RunEvent } from './events.js'
 
 const versioned = z.looseObject({ v: z.number().int().positive(), type: z.string() })
@@ -35,9 +36,18 @@ function parseLine(line: string, where: string): readonly RunEvent[] {
       'update goldeneye to the version that wrote the run (see "tool" in its run.json)',
     )
   if (!EVENT_TYPES.has(type)) return []
-  const parsed = eventSchema.safeParse(raw.data)
+  const parsed = eventSchema.safeParse(version === 1 ? migrate(raw.data, where) : raw.data)
   if (!parsed.success) throw buildInvalidEventError(where, z.prettifyError(parsed.error))
   return [parsed.data]
+}
+
+function migrate(event: z.infer<typeof versioned>, where: string): unknown {
+  try {
+    return { ...migrateEvent(event), v: EVENT_VERSION }
+  } catch (error) {
+    if (!(error instanceof TypeError)) throw error
+    throw buildInvalidEventError(where, 'a field is missing or has the wrong type')
+  }
 }
 
 function parseJson(line: string, where: string): unknown {
@@ -50,7 +60,7 @@ function parseJson(line: string, where: string): unknown {
 
 function buildInvalidEventError(where: string, why: string): UsageError {
   return new UsageError(
-    `${where} is not a valid version ${EVENT_VERSION} event: ${why}`,
+    `${where} is not a valid event: ${why}`,
     'the log was changed after it was written; restore it, or run again',
   )
 }

@@ -1,6 +1,5 @@
 import { formatBuild } from '../core/build.js'
 import { clip } from '../core/clip.js'
-import { translateReason } from '../core/compat/wording.js'
 import { endsWithMissingCapability } from '../core/missing-capabilities.js'
 import { formatValueSymptom } from '../core/value-format.js'
 import { WITHOUT_PROFILE } from '../core/without-profile.js'
@@ -31,6 +30,7 @@ import {
   formatMismatchStep,
   formatOccurrence,
   formatOtherAffectedFiles,
+  formatReason,
   formatReductionSummary,
   formatRequiredParts,
   formatUntriaged,
@@ -38,7 +38,6 @@ import {
   groupText,
 } from './format.js'
 import { listUncomparedResults } from './gaps.js'
-import { readFinding } from './headline/headline-input.js'
 import { formatFailedStatements, isUnreadable } from './inconclusive-run.js'
 import { formatGap } from './input/input-gaps.js'
 import { formatFailure, formatGroups, formatInputTotals } from './input/input-summary.js'
@@ -376,9 +375,7 @@ export function buildFindingRemarks(
       'Ignored by the oracle',
       [
         ...new Set(
-          finding.mismatch.ignored.map(
-            ({ what, because }) => `${what}: ${translateReason(because)}`,
-          ),
+          finding.mismatch.ignored.map(({ what, because }) => `${what}: ${formatReason(because)}`),
         ),
       ],
     ],
@@ -415,7 +412,7 @@ function listOccurrences({ statements = [] }: FindingSummary): readonly string[]
 /** Lists the types and statements that a headline shortens to `and 24 others`. */
 function listScope(finding: FindingSummary): readonly string[] {
   const { seenAt } = finding
-  const all = readFinding(finding).otherSymptoms.map(({ type, description, format }) => ({
+  const all = finding.symptoms.map(({ type, description, format }) => ({
     shows: type === undefined ? description : `${type}: ${description}`,
     format,
   }))

@@ -365,14 +365,14 @@ export class Findings {
         describeObservation(crash.difference.mismatch, because),
         'died',
       )
-    for (const { waiting, observed } of left) {
+    for (const { waiting, ...observation } of left) {
       this.queue.takeLike(waiting.difference)
       const id = this.repeats.find(waiting.difference)
       if (id !== undefined) this.conclusions.again(id, waiting)
       // A confirmed crash stands for those like it, but not for the one that ended the run.
       else if (!(because instanceof TargetLost) && this.conclusions.isExplainedElsewhere(waiting))
         this.conclusions.reportUntriaged([waiting])
-      else this.conclusions.reportUnrepeatable(waiting, observed)
+      else this.conclusions.reportUnrepeatable(waiting, observation)
     }
     this.conclusions.reportUntriaged(this.queue.all, countMax)
     await this.addAtEnd(
@@ -400,7 +400,7 @@ export class Findings {
     const { all } = this.differencesIn(trial)
     const unexplained = all.filter((one) => !one.known && !this.repeats.find(one))
     for (const difference of unexplained.length > 0 ? unexplained : all.slice(0, 1))
-      this.conclusions.reportUnrepeatable({ difference, others: all, trial, from }, observed)
+      this.conclusions.reportUnrepeatable({ difference, others: all, trial, from }, { observed })
   }
 
   /**

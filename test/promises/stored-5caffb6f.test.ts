@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 import { runReportCommand } from '../../src/cli/handlers/report/report.js'
 import { expectExit, lab, OLD } from '../e2e/check-project.js'
 import { newPlace } from '../e2e/cli.js'
-import { printedBy, storedCopy, storedPath, storedText } from './stored.js'
+import { expectLogReadWhole, printedBy, storedCopy, storedPath, storedText } from './stored.js'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 const path = (name: string): string => storedPath(`5caffb6f/${name}`)
@@ -28,6 +28,10 @@ const HEADLINES = {
   'GE-fea34288': 'SELECT sum(0) describes a HUGEINT result as float8',
   'GE-93dbea39': 'A query returns 9.007199254740992e+15 instead of 9007199254740993',
 }
+
+test.each([REPLAY, RECORDING])('reads every event of %s', (run) => {
+  expectLogReadWhole(`5caffb6f/${run}/events.ndjson`)
+})
 
 test('regenerates the reports of a run, with the headline and case of each finding', async () => {
   const run = storedCopy(`5caffb6f/${REPLAY}`)

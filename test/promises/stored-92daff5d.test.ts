@@ -3,10 +3,9 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runReportCommand } from '../../src/cli/handlers/report/report.js'
 import { loadConfig } from '../../src/config/config.js'
-import { readEvents } from '../../src/report/read-events.js'
 import { expectExit } from '../e2e/check-project.js'
 import { newPlace } from '../e2e/cli.js'
-import { printedBy, storedCopy, storedPath, storedText } from './stored.js'
+import { expectLogReadWhole, printedBy, storedCopy, storedPath, storedText } from './stored.js'
 
 const path = (name: string): string => storedPath(`92daff5d/${name}`)
 const text = (name: string): string => storedText(`92daff5d/${name}`)
@@ -18,9 +17,7 @@ test('reads the new settings of cluster, faults and lakeStorage', () => {
 const RUN = 'runs/2027-01-03T114118Z-run-eb7b'
 
 test('reads every event of a run on a cluster', () => {
-  const written = text(`${RUN}/events.ndjson`).trimEnd().split('\n')
-  const events = readEvents(path(`${RUN}/events.ndjson`))
-  expect(events).toMatchObject(written.map((line) => JSON.parse(line)))
+  expectLogReadWhole(`92daff5d/${RUN}/events.ndjson`)
 })
 
 test('regenerates the reports of that run, with its finding', async () => {

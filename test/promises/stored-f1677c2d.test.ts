@@ -3,10 +3,9 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runReportCommand } from '../../src/cli/handlers/report/report.js'
 import { loadConfig } from '../../src/config/config.js'
-import { readEvents } from '../../src/report/read-events.js'
 import { expectExit } from '../e2e/check-project.js'
 import { newPlace } from '../e2e/cli.js'
-import { printedBy, storedCopy, storedPath, storedText } from './stored.js'
+import { expectLogReadWhole, printedBy, storedCopy, storedPath, storedText } from './stored.js'
 
 const path = (name: string): string => storedPath(`f1677c2d/${name}`)
 const text = (name: string): string => storedText(`f1677c2d/${name}`)
@@ -19,9 +18,7 @@ const RUN = 'runs/2027-01-04T185407Z-run-8516'
 const RECORDING = 'runs/2027-01-04T185402Z-check-59dc'
 
 test.each([RUN, RECORDING])('reads every event of %s', (run) => {
-  const written = text(`${run}/events.ndjson`).trimEnd().split('\n')
-  const events = readEvents(path(`${run}/events.ndjson`))
-  expect(events).toMatchObject(written.map((line) => JSON.parse(line)))
+  expectLogReadWhole(`f1677c2d/${run}/events.ndjson`)
 })
 
 test('regenerates the reports of a run, with its finding and its basics', async () => {

@@ -6,11 +6,10 @@ import { loadCase } from '../../src/cases/import/load.js'
 import { readContract } from '../../src/commands/probe/contract/contract-file.js'
 import { compareGates } from '../../src/report/gate/compare.js'
 import { readGate } from '../../src/report/gate/record.js'
-import { readEvents } from '../../src/report/read-events.js'
 import { readGuidance } from '../../src/runner/guidance/guidance-file.js'
 import { expectExit, lab } from '../e2e/check-project.js'
 import { newPlace } from '../e2e/cli.js'
-import { storedCopy, storedPath, storedText } from './stored.js'
+import { expectLogReadWhole, storedCopy, storedPath, storedText } from './stored.js'
 
 const path = (name: string): string => storedPath(`ba236bae/${name}`)
 const text = (name: string): string => storedText(`ba236bae/${name}`)
@@ -30,10 +29,7 @@ test('a trace becomes the same plan', async () => {
 })
 
 test.each(['shards/1', 'shards/2', 'faults/killed'])('reads every event of %s', (run) => {
-  const lines = text(`${run}/events.ndjson`).trimEnd().split('\n')
-  expect(readEvents(path(`${run}/events.ndjson`))).toMatchObject(
-    lines.map((line) => JSON.parse(line)),
-  )
+  expectLogReadWhole(`ba236bae/${run}/events.ndjson`)
 })
 
 test('merges stored shards', async () => {

@@ -1,16 +1,17 @@
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { toStoredOracleName } from '../../src/core/compat/oracles.js'
+import { findEntryUpdate, writeEntryUpdate } from '../../src/commands/known/update-entry.js'
 import type { Outcome, TransactionStatus } from '../../src/core/outcome.js'
 import { statement } from '../../src/core/statement.js'
 import { ORACLES } from '../../src/runner/registry.js'
 import { classifyPgError } from '../../src/targets/postgres-protocol/sqlstate.js'
 import { lab } from '../../src/targets/profile/lab.js'
-import { coversDifference } from '../../src/triage/excuse/known/covers.js'
 import type { KnownCase } from '../../src/triage/excuse/known/known-case.js'
+import { KnownDifferences } from '../../src/triage/excuse/known/known-differences.js'
 import { loadKnown } from '../../src/triage/excuse/known/load.js'
 import { buildDifferenceKey } from '../../src/triage/group/identity/difference-key.js'
 import { evidenceOf, type Side, stateOf } from '../unit/oracles/evidence.js'
-import { storedPath, storedText } from './stored.js'
+import { storedCopy, storedPath, storedText } from './stored.js'
 
 /** The results of both sides that reproduce a stored known difference. */
 interface StoredAnswers {
@@ -45,21 +46,22 @@ function sideOf(stored: StoredAnswers, index: 0 | 1): Side {
 }
 
 /**
- * Judges stored results with the current oracle, and returns the key that known differences are
- * matched against.
+ * Judges stored results with the current oracle, and returns the trial and the key that known
+ * differences are matched against.
  */
-function seenToday(stored: StoredAnswers) {
+function judgeToday(stored: StoredAnswers) {
   const more = stored.same === undefined ? {} : { same: stored.same }
   const statements = stored.statements.map((sql) => statement(sql, more))
   const evidence = evidenceOf(sideOf(stored, 0), sideOf(stored, 1), statements)
+  // The `state` oracle also reported diverging nodes.
+  const names = stored.oracle === 'state' ? ['state', 'node-agreement'] : [stored.oracle]
   const oracle = ORACLES.find(
-    (one) =>
-      toStoredOracleName(one.name) === stored.oracle &&
-      one.judge(evidence, lab).kind === 'mismatch',
+    (one) => names.includes(one.name) && one.judge(evidence, lab).kind === 'mismatch',
   )
   const verdict = oracle?.judge(evidence, lab)
   if (!oracle || verdict?.kind !== 'mismatch') throw new Error(`${stored.oracle} sees no mismatch`)
-  return buildDifferenceKey(oracle.name, verdict, { evidence, types: lab.types })
+  const key = buildDifferenceKey(oracle.name, verdict, { evidence, types: lab.types })
+  return { key, trial: { evidence, verdicts: [{ oracle, verdict }] } }
 }
 
 const known: readonly KnownCase[] = await loadKnown(storedPath('known'))
@@ -68,12 +70,39 @@ test('every stored known difference has stored results', () => {
   expect(known.map(({ name }) => name).sort()).toEqual(Object.keys(answers).sort())
 })
 
-test.each(known.map((one) => [one.name, one] as const))(
-  '%s matches its own results and no others',
-  (name, { known: { match } }) => {
-    const covered = Object.entries(answers).filter(([, one]) =>
-      coversDifference(match, seenToday(one)),
-    )
-    expect(covered.map(([other]) => other)).toEqual([name])
+/** Its error class needs the server's message, so `known check` updates it. */
+const WRAPPED = 'a-write-is-refused-in-words-of-the-server'
+
+function listCovered(entry: KnownCase): readonly string[] {
+  const differences = new KnownDifferences([entry])
+  return Object.keys(answers).filter((name) => differences.find(judgeToday(readAnswers(name)).key))
+}
+
+function readAnswers(name: string): StoredAnswers {
+  return answers[name] as StoredAnswers
+}
+
+test.each(known.filter(({ name }) => name !== WRAPPED))(
+  '$name matches its own results and no others, and needs no update',
+  (entry) => {
+    expect(listCovered(entry)).toEqual([entry.name])
+    for (const other of Object.values(answers))
+      expect(findEntryUpdate(entry, judgeToday(other).trial, lab)).toBeUndefined()
   },
 )
+
+test('an entry with the class of a SQLSTATE is updated from the response to its own case', async () => {
+  const folder = storedCopy('known')
+  const load = async () =>
+    (await loadKnown(folder)).find(({ name }) => name === WRAPPED) as KnownCase
+  const stored = await load()
+  const other = judgeToday(readAnswers('a-write-is-refused')).trial
+  expect(findEntryUpdate(stored, other, lab)).toBeUndefined()
+
+  const update = findEntryUpdate(stored, judgeToday(readAnswers(WRAPPED)).trial, lab)
+  expect(update && writeEntryUpdate(stored, update)).toBe(true)
+  expect(readFileSync(stored.file, 'utf8')).toBe(
+    storedText(`known/${WRAPPED}.case.sql`).replace('error internal', 'error constraint'),
+  )
+  expect(listCovered(await load())).toContain(WRAPPED)
+})

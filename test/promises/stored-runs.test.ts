@@ -8,18 +8,20 @@ import { applyOriginalTargets } from '../../src/commands/shared/inputs/one-case.
 import { countKnownUse } from '../../src/report/known.js'
 import { readEvents } from '../../src/report/read-events.js'
 import { renderRun } from '../../src/report/render.js'
-import { newFolder, printedBy, storedCopy, storedPath, storedText } from './stored.js'
+import {
+  expectLogReadWhole,
+  newFolder,
+  printedBy,
+  storedCopy,
+  storedPath,
+  storedText,
+} from './stored.js'
 
 const FIRST = '2026-12-21T150815Z-first-d113'
 const EVERY_EVENT = '2026-11-22T102407Z-every-event-a1b2'
 
 test.each([FIRST, EVERY_EVENT])('reads every event of %s', (run) => {
-  const log = `runs/${run}/events.ndjson`
-  const written = storedText(log).trimEnd().split('\n')
-  const events = readEvents(storedPath(log))
-  expect(events).toHaveLength(written.length)
-  for (const [index, line] of written.entries())
-    expect(events[index]).toMatchObject(JSON.parse(line))
+  expectLogReadWhole(`runs/${run}/events.ndjson`)
 })
 
 test('regenerates the reports of a stored run, with its finding', async () => {

@@ -2,7 +2,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { onTestFinished, vi } from 'vitest'
+import { expect, onTestFinished, vi } from 'vitest'
+import { readEvents } from '../../src/report/read-events.js'
 
 const STORED = fileURLToPath(new URL('./stored', import.meta.url))
 
@@ -13,6 +14,13 @@ export function storedPath(name: string): string {
 
 export function storedText(name: string): string {
   return readFileSync(storedPath(name), 'utf8')
+}
+
+/** Requires that every event of a stored log is read with all its fields. Only the version and a second id of wrong data go. */
+export function expectLogReadWhole(name: string): void {
+  const written = storedText(name).trimEnd().split('\n')
+  const events = written.map((line) => JSON.parse(line)).map(({ v, formerId, ...kept }) => kept)
+  expect(readEvents(storedPath(name))).toMatchObject(events)
 }
 
 /** Creates an empty folder that is deleted when the test ends, or by another hook such as `afterAll`. */

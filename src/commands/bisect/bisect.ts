@@ -2,7 +2,6 @@ import { getCaseDisplayName } from '../../cases/import/load.js'
 import { createOptionReader } from '../../config/options/resolve.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { parseTargetSpec, type TargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
-import { translateVersionChange } from '../../core/compat/wording.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { LAUNCHER } from '../../core/launcher.js'
@@ -81,7 +80,7 @@ export async function bisectVersions(word: string, flags: BisectFlags): Promise<
     exitCode: EXIT.findings,
     conclusion: `${first.name} is the first version with different results; ${before.name} still matches ${from.name}`,
     rows: [
-      ['changes', changes.map(({ because }) => translateVersionChange(because))],
+      ['changes', changes.map(({ because }) => because)],
       ['final state', listFinalStateMismatches(trial).map(({ summary }) => summary)],
     ],
     next: `${LAUNCHER} replay ${quoteShellWord(name)} --reference ${before.name} --subject ${first.name}`,

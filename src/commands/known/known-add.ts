@@ -12,6 +12,7 @@ import { OUTAGE_ORACLE } from '../../core/verdict.js'
 import { buildTitle } from '../../report/headline/headline.js'
 import { printLine, printStderrLine } from '../../report/terminal/lines.js'
 import { coversDifference } from '../../triage/excuse/known/covers.js'
+import { expandSpellings } from '../../triage/excuse/known/known-case.js'
 import { mayDependOnEarlierSteps } from '../../triage/excuse/known/known-differences.js'
 import { isExpired } from '../../triage/excuse/known/known-events.js'
 import { loadKnown } from '../../triage/excuse/known/load.js'
@@ -78,13 +79,15 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
   }
   const known = buildKnownCase(found, metadata, flags)
   const { change, skeleton, shows, after, edge, effect } = known.header.known.match
-  const there = accepted.find(
-    ({ known: { match } }) =>
-      coversDifference(match, found.sighting) &&
-      (match.after ?? after) === after &&
-      (match.effect ?? effect) === effect &&
-      match.cause === found.cause,
-  )
+  const there = accepted
+    .flatMap(expandSpellings)
+    .find(
+      ({ known: { match } }) =>
+        coversDifference(match, found.sighting) &&
+        (match.after ?? after) === after &&
+        (match.effect ?? effect) === effect &&
+        match.cause === found.cause,
+    )
   if (there) {
     printLine(`this is already a known difference: ${there.file}`)
     const { issue, reason } = there.known

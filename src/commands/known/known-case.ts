@@ -1,6 +1,6 @@
 import { parseCase } from '../../cases/case-file.js'
 import type { Case } from '../../core/case.js'
-import { normalizeToRootCause } from '../../core/compat/diagnoses.js'
+import { findRootCause } from '../../core/diagnosis.js'
 import type { Known, KnownMatch } from '../../core/known.js'
 import type { TargetFacts } from '../../core/target.js'
 import { MISMATCH_KINDS } from '../../core/verdict.js'
@@ -12,6 +12,7 @@ import type { RunSummary } from '../../report/summary.js'
 import { skeleton } from '../../sql/skeleton.js'
 import { buildCauseMatch } from '../../triage/excuse/known/cause-match.js'
 import type { KnownCase } from '../../triage/excuse/known/known-case.js'
+import { migrateKnown } from '../../triage/excuse/known/load.js'
 import { buildSystematicMatch } from '../../triage/excuse/known/systematic-match.js'
 import {
   type DifferenceKey,
@@ -42,7 +43,7 @@ export function readRunAsKnownCases(folder: string): readonly KnownCase[] {
     const { known } = whole.header
     return [{ name: id, file: `${folder}/findings/${id}/case.sql`, known, case: whole }]
   })
-  return [...accepted, ...found]
+  return [...accepted, ...found].map(migrateKnown)
 }
 
 export interface ObservedDifference {
@@ -147,9 +148,7 @@ export function readRecordedDifference({
     writeEffect: finding.write?.effect,
     hasRightRows:
       isStateJudged && finding.status === 'confirmed' && finding.reduced?.minimal && !finding.write,
-    cause: isUpgrade(run.reference, run.subject)
-      ? undefined
-      : normalizeToRootCause(finding.diagnosis),
+    cause: isUpgrade(run.reference, run.subject) ? undefined : findRootCause(finding),
     answers: finding.answers,
     profile: run.subject.profile,
     isUpgrade: isUpgrade(run.reference, run.subject),

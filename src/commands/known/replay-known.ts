@@ -9,10 +9,12 @@ import { type BothSides, withBothSides } from '../../runner/lifecycle/both-sides
 import { coversDifference } from '../../triage/excuse/known/covers.js'
 import type { KnownDifferenceHealth } from '../../triage/excuse/known/health.js'
 import type { KnownCase } from '../../triage/excuse/known/known-case.js'
+import { expandSpellings } from '../../triage/excuse/known/known-case.js'
 import { KnownDifferences } from '../../triage/excuse/known/known-differences.js'
 import { explainWhyNotApplicable } from '../../triage/excuse/known/known-events.js'
 import { listCaseDifferences } from '../../triage/group/differences.js'
 import type { RunOptions } from '../shared/options.js'
+import { findEntryUpdate, writeEntryUpdate } from './update-entry.js'
 
 export interface KnownReplayResult {
   readonly shows: KnownDifferenceHealth['shows']
@@ -98,19 +100,24 @@ async function replayOne(
   const classify = (trial: Trial): KnownReplayResult =>
     classifyTrial(trial, known, { sides: both.opened.sides, differences })
   const stillDiffers = (trial: Trial): boolean => classify(trial).shows === 'differs'
-  return classify(await both.tryCase({ header: { repeat }, plan }, stillDiffers))
+  const trial = await both.tryCase({ header: { repeat }, plan }, stillDiffers)
+  const update = findEntryUpdate(known, trial, both.opened.sides.profile)
+  if (!update || !writeEntryUpdate(known, update)) return classify(trial)
+  const what = update.match ? 'error class' : 'finding id'
+  return { shows: 'differs', detail: `still differs; updated its ${what}, so commit the file` }
 }
 
 function classifyTrial(
   trial: Trial,
-  { case: whole, known }: KnownCase,
+  entry: KnownCase,
   { sides, differences }: { readonly sides: Sides; readonly differences: KnownDifferences },
 ): KnownReplayResult {
   const on = `on ${sides.subject.facts.name} ${sides.subject.facts.version}`.trim()
   const { all } = listCaseDifferences(trial, sides.profile, differences)
   // With concurrent clients, the same bug can appear in a different statement on each run.
-  const anywhere = whole.plan.clients && { skeleton: ANY_STATEMENT, types: undefined }
-  if (all.some(({ key }) => coversDifference({ ...known.match, ...anywhere }, key)))
+  const anywhere = entry.case.plan.clients && { skeleton: ANY_STATEMENT, types: undefined }
+  const matches = expandSpellings(entry).map(({ known }) => ({ ...known.match, ...anywhere }))
+  if (all.some(({ key }) => matches.some((match) => coversDifference(match, key))))
     return { shows: 'differs', detail: `still differs ${on}` }
   const other = all.find((one) => !one.known)?.mismatch ?? findFirstMismatch(trial)?.mismatch
   if (other) {

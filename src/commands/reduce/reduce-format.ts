@@ -6,6 +6,7 @@ import { type Plan, statementsOf } from '../../core/plan.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import type { CommandResult } from '../../report/command-result.js'
 import type { RunEvent } from '../../report/events.js'
+import { EVENT_VERSION } from '../../report/events.js'
 import { formatResults } from '../../report/evidence/results.js'
 import { formatScript, WRONG_WRITE } from '../../report/evidence/script.js'
 import { groupFindings } from '../../report/findings.js'
@@ -59,7 +60,7 @@ export function summarizeReduction(
 function describeFinding(finding: Finding): NonNullable<CommandResult['rows']> {
   const events = buildFindingEvents(finding, 'F1', { workload: 'reduce', index: 0 })
   const [logged] = groupFindings(
-    events.map((one, seq) => ({ ...one, v: 1, seq, t: 0 }) as RunEvent),
+    events.map((one, seq) => ({ ...one, v: EVENT_VERSION, seq, t: 0 }) as RunEvent),
   ).findings
   if (!logged) return []
   const write = formatScript(logged).filter((line) => line.includes(WRONG_WRITE))

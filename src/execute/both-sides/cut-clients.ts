@@ -1,4 +1,4 @@
-import { describeOutcome } from '../../compare/describe.js'
+import { describeOutcome, summarizeSides } from '../../compare/describe.js'
 import type { ClientEvent, ClientStatement } from '../../core/client.js'
 import { findFaultClient } from '../../core/fault-step.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
@@ -57,7 +57,7 @@ function findInternalError({ outcomes }: ClientStatement): Mismatch | undefined 
     mismatch: 'invariant',
     stepIndex: 0,
     code: 'internal-error',
-    facts: { detail },
+    facts: { detail, ...summarizeSides(undefined, failure) },
     summary: `an internal error, ${detail}`,
     reference: 'any other answer',
     subject: describeOutcome(failure),

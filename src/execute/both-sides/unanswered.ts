@@ -1,6 +1,6 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { defineOracle } from '../../compare/define.js'
-import { type Difference, describeOutcome } from '../../compare/describe.js'
+import { type Difference, describeOutcome, summarizeSides } from '../../compare/describe.js'
 import { waitsForAnother } from '../../compare/waits.js'
 import { type Evidence, endsSession, type StepRecord } from '../../core/history.js'
 import { isNoAnswer, type Outcome } from '../../core/outcome.js'
@@ -97,6 +97,7 @@ function describeNoResponse(outcome: Outcome | undefined): Difference {
   return {
     mismatch: 'hang',
     code: 'no-response',
+    facts: summarizeSides(undefined, outcome),
     summary,
     reference: '',
     subject: describeOutcome(outcome),

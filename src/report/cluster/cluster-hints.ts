@@ -1,4 +1,4 @@
-import { STALE } from '../../core/compat/diagnoses.js'
+import { STALE } from '../../core/diagnosis.js'
 import { isInAttachedDatabase } from '../../core/replicas.js'
 import type { TargetFacts } from '../../core/target.js'
 import type { FindingSummary } from '../findings.js'

@@ -59,7 +59,7 @@ export const stepSchema = z.object({
   hasUndeclared: z.boolean().optional(),
   /** The type OID of the subject's result, if it has exactly one column. */
   oid: z.number().optional(),
-  /** The typed form of `reference` and `subject`. Absent in older logs, and for a step that is not a statement or was not reached. */
+  /** The typed form of `reference` and `subject`. */
   outcomes: stepOutcomesSchema,
   reference: z.string(),
   subject: z.string(),

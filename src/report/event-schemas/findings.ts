@@ -3,9 +3,14 @@ import { DATA_EFFECTS } from '../../core/mismatch-code.js'
 import { VALUE_FORMATS } from '../../core/value-format.js'
 import { anomalyFields } from '../mismatch-facts.js'
 import { count, listOf, mismatchSchema, ofCase, stepSchema } from './common.js'
+import { symptomSchema } from './symptoms.js'
 
 const voteSchema = z.object({
   voter: z.string(),
+  /** Set for the run on the reference that changes nothing, and so is the control of the others. */
+  isControl: z.boolean().optional(),
+  /** For a run on the reference with other settings: `with its optimizers off`. */
+  settings: z.string().optional(),
   says: z.enum(['agrees', 'differs', 'unclear']),
   detail: z.string(),
 })
@@ -63,8 +68,6 @@ export const findingClosed = z.object({
   finding: z.string(),
   /** The fingerprint: `GE-` and eight hexadecimal digits. */
   id: z.string().regex(/^GE-[0-9a-f]{8}$/),
-  /** The id from releases that ignored the effect of wrong data, if it differs. */
-  formerId: z.string().optional(),
   /** The id under which the same case was logged before it was reduced. Reports use only the later one. */
   replaces: z.string().optional(),
   /** The id of the example of this finding's group. Only older logs have it; reports compute it. */
@@ -75,6 +78,10 @@ export const findingClosed = z.object({
    * still counts.
    */
   observed: z.string().optional(),
+  /** Set if the server never responded again after what was observed. */
+  isServerLost: z.boolean().optional(),
+  /** Set if it was observed several times. */
+  isRecurring: z.boolean().optional(),
   case: z.string(),
   originalCase: z.string(),
   /** The listed combinations that have the mismatch, starting with that of the reduced case. */
@@ -111,6 +118,8 @@ export const findingClosed = z.object({
     .object({
       skeleton: z.string(),
       types: listOf(z.string()),
+      symptom: symptomSchema,
+      /** The symptom as known differences store it. */
       shows: z.string(),
       code: z.string().optional(),
       format: z.enum(VALUE_FORMATS).optional(),
@@ -137,6 +146,7 @@ export const findingClosed = z.object({
   blame: z.string().optional(),
   /** The subject's bug, if an experiment has identified it: `an earlier SET has no effect`. */
   diagnosis: z.string().optional(),
+  noEffect: z.object({ kind: z.string(), isRepeated: z.boolean() }).optional(),
   /** The subject's result would be correct before the case's last write. */
   missesLastWrite: z.boolean().optional(),
   /** The SQL to which the server rewrites the statement, if that explains its result. */
@@ -157,6 +167,7 @@ export const findingSeen = z.object({
   ...ofCase,
   /** Its symptom, without names or values: `DATE became oid 25`, `DATE: rounded (binary)`. */
   shows: z.string().optional(),
+  symptom: symptomSchema.optional(),
   /** The kind of statement with that symptom: `ROLLBACK`. */
   at: z.string().optional(),
   combinations: listOf(z.string()).optional(),

@@ -3,7 +3,7 @@ import type { OutcomeSummary } from '../../core/symptom.js'
 
 const message = z.string()
 
-const outcomeSchema = z.discriminatedUnion('kind', [
+export const outcomeSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('error'),
     errorClass: z.string(),
@@ -17,11 +17,7 @@ const outcomeSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('other'), text: z.string() }),
 ]) satisfies z.ZodType<OutcomeSummary>
 
-const outcomes = z.array(outcomeSchema).readonly()
+export const bothOf = <T extends z.ZodType>(side: T) => z.object({ expected: side, actual: side })
 
-/** The outcome of each statement of a step. If a later version adds a kind, the step's strings are read instead. */
-export const stepOutcomesSchema = z
-  .object({ expected: outcomes, actual: outcomes })
-  .optional()
-  .catch(undefined)
-  .optional()
+/** The outcome of each statement of a step. Empty for a side that did not reach it, or has a kind from a later version. */
+export const stepOutcomesSchema = bothOf(z.array(outcomeSchema).readonly().catch([])).optional()

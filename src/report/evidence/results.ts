@@ -1,5 +1,4 @@
 import { clip, excerptFirstDifference } from '../../core/clip.js'
-import { translateViolation } from '../../core/compat/wording.js'
 import { VARYING_KEY } from '../../core/state.js'
 import type { ObjectSummary, OutcomeSummary } from '../../core/symptom.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
@@ -135,7 +134,7 @@ function describeFacts(
     return [[right === wrong ? `${right} in PostgreSQL's format` : right + column], [wrong]]
   }
   if (code === 'protocol-violation' && facts.detail)
-    return [['a valid response'], [expandMessageTypeBytes(translateViolation(facts.detail))]]
+    return [['a valid response'], [expandMessageTypeBytes(facts.violation?.text ?? facts.detail)]]
   if (code === 'missing-result-set' && step) return [[step.reference], ['no result set']]
   if (code === 'missing-results' && step)
     return [step.expected, step.actual].map(({ length }) => [pluralize(length, 'response')])

@@ -1,5 +1,4 @@
-import type { AnyMismatch } from '../../core/compat/mismatches.js'
-import type { MismatchFacts } from '../../core/mismatch-code.js'
+import type { AnyMismatch, MismatchFacts } from '../../core/mismatch-code.js'
 import { isUnspecificChange } from '../../core/symptom.js'
 import { isRead } from '../../sql/statement-kind.js'
 import {
@@ -34,8 +33,8 @@ export function findPartialRows(response = ''): string | undefined {
   return /^[1-9][\d,]+ rows$/.exec(response)?.[0]
 }
 
-export function isEndlessPaging({ detail = '' }: MismatchFacts = {}): boolean {
-  return detail.includes('keeps suspending')
+export function isEndlessPaging({ violation }: MismatchFacts = {}): boolean {
+  return violation?.code === 'endless-paging'
 }
 
 /** If a plain read of a table has wrong rows, returns the last statement before it that is not a read. */

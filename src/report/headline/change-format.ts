@@ -1,5 +1,5 @@
 import { excerptFirstDifference } from '../../core/clip.js'
-import type { AnyMismatch } from '../../core/compat/mismatches.js'
+import type { AnyMismatch } from '../../core/mismatch-code.js'
 import type { Cell } from '../../core/outcome.js'
 import { findTypeNameByOid } from '../../values/types/sql-types.js'
 

@@ -33,7 +33,7 @@ function describeWrite(finding: TypedFinding, write: Write, step: TypedStep): Se
   const effects =
     finding.mismatch.mismatch === 'nodes'
       ? describeEffectOnNodes(finding, write)
-      : describeEffect(finding, write)
+      : describeEffect(write)
   const names = nameWrite(finding, write, step)
   return effects.flatMap((effect) => names.map((name) => `${name} ${effect}`))
 }
@@ -73,7 +73,8 @@ const ROW_EFFECTS = {
   changed: 'wrong values',
 } as const
 
-function describeEffect({ tablePresence }: TypedFinding, write: Write): readonly string[] {
+function describeEffect(write: Write): readonly string[] {
+  const { tablePresence } = write.facts ?? {}
   const { variant = 'rows', cell, expected, actual } = write.facts ?? {}
   const table = shortenObjectName(write.table)
   if (tablePresence === 'missing')

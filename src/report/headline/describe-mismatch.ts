@@ -1,8 +1,5 @@
 import { clip } from '../../core/clip.js'
-import type { AnyMismatch } from '../../core/compat/mismatches.js'
-import { upgradeMismatch } from '../../core/compat/older-facts.js'
-import { translateViolation } from '../../core/compat/wording.js'
-import type { MismatchCode, MismatchFacts } from '../../core/mismatch-code.js'
+import type { AnyMismatch, MismatchCode, MismatchFacts } from '../../core/mismatch-code.js'
 import { createLookupTable } from '../../core/word-table.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import { expandMessageTypeBytes } from '../message-names.js'
@@ -18,6 +15,7 @@ import {
   shortenTypeName,
   simplifyPlaceholders,
 } from './change-format.js'
+import { completeMismatch } from './complete-mismatch.js'
 
 const LENGTH_MAX = 200
 const ERROR_LENGTH_MAX = 280
@@ -36,7 +34,7 @@ export function describeMismatch(mismatch: AnyMismatch): string {
 
 /** Renders a mismatch from its code and facts. If they do not describe it, uses the oracle's summary. */
 function renderMismatch(mismatch: AnyMismatch): MismatchText {
-  const { code, facts, summary } = upgradeMismatch(mismatch)
+  const { code, facts, summary } = completeMismatch(mismatch)
   const text = code && RENDERERS[code]?.(facts)
   if (text && facts.modes && text.detail)
     return { ...text, detail: `between protocol modes, ${text.detail}` }
@@ -123,9 +121,9 @@ const RENDERERS: Readonly<Partial<Record<MismatchCode, Renderer>>> = {
         },
   'wrong-error-class': renderErrorClass,
   'unexpected-internal-error': renderErrorClass,
-  'protocol-violation': ({ detail = '', name }) => ({
+  'protocol-violation': ({ detail = '', name, violation }) => ({
     problem: 'protocol violation',
-    detail: `${translateViolation(detail)}${name ? `; no response to ${name}` : ''}`,
+    detail: `${violation?.text ?? detail}${name ? `; no response to ${name}` : ''}`,
   }),
   'wrong-final-state': (facts) => renderObject(facts, 'wrong final state of', formatExpected),
   'nodes-diverge': renderNodes,

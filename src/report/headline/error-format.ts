@@ -1,4 +1,4 @@
-import { FAULTS } from '../../core/compat/symptoms.js'
+import { FAULTS } from '../../core/symptom.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { findPartialRows } from './behavior.js'
 import { findErrorRow } from './error-row.js'

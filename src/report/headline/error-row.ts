@@ -1,11 +1,11 @@
-import { type StoredStep, upgradeStep } from '../../core/compat/upgrade.js'
+import type { EventStep } from '../events.js'
 
 /** The kinds of mismatch that a comparison of an error row with the expected rows gives. */
 const RESULT_KINDS = ['value', 'row-count', 'affected-rows', 'column-names', 'type', 'tag']
 
 interface Finding {
   readonly mismatch: { readonly mismatch?: string; readonly stepIndex?: number }
-  readonly steps?: readonly Partial<StoredStep>[]
+  readonly steps?: readonly Pick<EventStep, 'outcomes'>[]
   readonly write?: unknown
 }
 
@@ -14,9 +14,9 @@ interface Finding {
  * columns, types and values of that row are then only a consequence.
  */
 export function findErrorRow({ mismatch, steps = [], write }: Finding): string | undefined {
-  const step = steps[mismatch.stepIndex ?? -1]
-  if (!step || write || !RESULT_KINDS.includes(mismatch.mismatch ?? '')) return undefined
-  const { expected, actual } = upgradeStep(step)
+  const outcomes = steps[mismatch.stepIndex ?? -1]?.outcomes
+  if (!outcomes || write || !RESULT_KINDS.includes(mismatch.mismatch ?? '')) return undefined
+  const { expected, actual } = outcomes
   const [only, ...more] = actual
   if (only?.kind !== 'error-row' || more.length > 0) return undefined
   return expected.every(({ kind }) => kind === 'other' || kind === 'done')

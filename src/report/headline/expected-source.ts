@@ -1,5 +1,4 @@
-import type { AnyMismatch } from '../../core/compat/mismatches.js'
-import type { PostgresRule } from '../../core/mismatch-code.js'
+import type { AnyMismatch, PostgresRule } from '../../core/mismatch-code.js'
 
 const NOTES: Readonly<Record<PostgresRule, string>> = {
   'command-tag': "The expected command tag follows PostgreSQL's rules; DuckDB has no command tags.",

@@ -1,4 +1,3 @@
-import { translateViolation } from '../../core/compat/wording.js'
 import type { MismatchCode } from '../../core/mismatch-code.js'
 import type { MismatchKind } from '../../core/verdict.js'
 import { createLookupTable } from '../../core/word-table.js'
@@ -18,7 +17,7 @@ export function getGeneralSentence({ mismatch, code }: Classified): string {
 
 /** Returns the oracle's summary in the words of the reports. */
 export function readSummary({ mismatch, summary }: Classified): string {
-  return mismatch === 'protocol' ? expandMessageTypeBytes(translateViolation(summary)) : summary
+  return mismatch === 'protocol' ? expandMessageTypeBytes(summary) : summary
 }
 
 /** A shorter text before a colon is a label, and not a sentence. */

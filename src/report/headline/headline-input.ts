@@ -1,8 +1,10 @@
-import { type UpgradedFinding, upgradeFinding } from '../../core/compat/upgrade.js'
+import { type Diagnosed, findRootCause } from '../../core/diagnosis.js'
+import type { ExpectedAndActual, OutcomeSummary, Symptom } from '../../core/symptom.js'
 import type { EventMismatch, EventOf, EventStep } from '../events.js'
+import { completeMismatch } from './complete-mismatch.js'
 
 /** The input of a headline: the minimal case's mismatch and steps, and the finding's other symptoms. */
-export interface HeadlineInput {
+export interface HeadlineInput extends Diagnosed {
   readonly headline?: string
   readonly oracle?: string
   readonly mismatch: EventMismatch
@@ -10,15 +12,15 @@ export interface HeadlineInput {
   /** The statement's SQL, if the steps of the case are not known. */
   readonly statement?: string
   readonly sighting?: EventOf<'finding-closed'>['sighting']
-  /** Further symptoms: `DATE became oid 25`, `INSERT n n became UPDATE n`. */
-  readonly shows?: readonly string[]
+  /** The symptoms of its further occurrences. */
+  readonly symptoms?: readonly Symptom[]
   /** The kinds of statement that had the same symptom. */
   readonly seenAt?: readonly string[]
   readonly write?: EventOf<'finding-closed'>['write']
-  readonly diagnosis?: string
   readonly rewritten?: string
   readonly status?: string
   readonly observed?: string
+  readonly isServerLost?: boolean
   readonly hasDied?: boolean
   /** The types and kinds of statement of all findings in its group. */
   readonly scope?: { readonly types: readonly string[]; readonly statements: readonly string[] }
@@ -28,20 +30,50 @@ export interface HeadlineInput {
   readonly reduced?: { readonly minimal: boolean }
 }
 
-/** A finding whose symptoms and outcomes are typed. */
-export type TypedFinding = Omit<HeadlineInput, 'mismatch' | 'steps' | 'shows' | 'votes'> &
-  UpgradedFinding<EventMismatch, EventStep>
+/** A finding with the facts that follow from its logged ones. */
+export type TypedFinding = ReturnType<typeof completeFinding>
 
-export type TypedStep = TypedFinding['steps'][number]
+export type TypedStep = EventStep & ExpectedAndActual<readonly OutcomeSummary[]>
 
 const typedFindings = new WeakMap<HeadlineInput, TypedFinding>()
 
-/** Upgrades a logged finding once. The result is kept apart, so that report.json keeps its stored fields. */
+/** Completes a logged finding once. The result is kept apart, so that report.json has only the logged fields. */
 export function readFinding(logged: HeadlineInput): TypedFinding {
-  return typedFindings.getOrInsertComputed(logged, () => ({
+  return typedFindings.getOrInsertComputed(logged, completeFinding)
+}
+
+const NONE = { expected: [], actual: [] } as const
+
+function completeFinding(logged: HeadlineInput) {
+  const { mismatch, steps = [], sighting, symptoms = [], write, votes = [] } = logged
+  const complete = completeMismatch(mismatch)
+  const { code, facts } = complete
+  const asText = (text: string): OutcomeSummary => ({ kind: 'other', text })
+  const { expected = asText(mismatch.reference), actual = asText(mismatch.subject) } =
+    facts.outcomes ?? {}
+  // With a write, the sides of a wrong final state hold the rows of a query.
+  const hasObjects = code === 'nodes-diverge' || (code === 'wrong-final-state' && !write)
+  const control = votes.find(({ isControl }) => isControl)
+  return {
     ...logged,
-    ...upgradeFinding(logged),
-  }))
+    mismatch: { ...mismatch, ...complete, expected, actual },
+    steps: steps.map((step): TypedStep => ({ ...step, ...(step.outcomes ?? NONE) })),
+    /** The objects of a final state that differ. Empty for other mismatches. */
+    objects: (hasObjects && facts.objects) || NONE,
+    symptom: sighting && { ...sighting.symptom, format: sighting.format },
+    symptoms,
+    /** The diagnosis, if it names a cause rather than a symptom. */
+    rootCause: findRootCause(logged),
+    /** Whether the server stayed down, or had to be restarted. */
+    hasDied: logged.hasDied === true || logged.isServerLost === true,
+    /** Whether the reference, with its usual settings, has this very mismatch. */
+    isInReference: control?.detail === mismatch.summary,
+    /** The settings with which standalone DuckDB returns a different result too, if it does not without them. */
+    engineSettings:
+      control && control.says !== 'agrees'
+        ? undefined
+        : votes.find(({ says, settings }) => says === 'differs' && settings)?.settings,
+  }
 }
 
 /** Whether the reference rejected a step's first statement. */

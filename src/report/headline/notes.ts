@@ -1,9 +1,8 @@
 import { clip } from '../../core/clip.js'
-import { formatDiagnosis } from '../../core/compat/diagnoses.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'
 import { collapseToOneLine } from '../visible.js'
-import { describeCause, refineNoEffect } from './cause-format.js'
+import { describeCause, formatDiagnosis, refineNoEffect } from './cause-format.js'
 import { removePlaceholders } from './change-format.js'
 import { buildTitle, findUntoldSummary } from './headline.js'
 import { type HeadlineInput, readFinding, type TypedFinding } from './headline-input.js'
@@ -92,7 +91,7 @@ function listConditions(finding: TypedFinding): readonly string[] {
   const driver = !rootCause && steps[stepIndex ?? -1]?.driver
   return [
     finding.variations && `only ${finding.variations.map(({ phrase }) => phrase).join(' and ')}`,
-    engineSettings && `DuckDB itself returns a different result with ${engineSettings}`,
+    engineSettings && `DuckDB itself returns a different result ${engineSettings}`,
     round ? `after ${round}` : faults && `under injected faults: ${faults}`,
     touches && !round && 'with concurrent clients',
     divergence && `with concurrent writers, from snapshot ${divergence.snapshot} on`,

@@ -1,9 +1,7 @@
-import { FAULTS } from '../../core/compat/symptoms.js'
-import { translateViolation } from '../../core/compat/wording.js'
+import { FAULTS } from '../../core/symptom.js'
 import { significantTokens, wordOf } from '../../sql/lexer.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { expandMessageTypeBytes } from '../message-names.js'
-import { isEndlessPaging } from './behavior.js'
 import type { TypedFinding } from './headline-input.js'
 import { nameTypes } from './scope.js'
 import {
@@ -68,8 +66,8 @@ function describeTag(finding: TypedFinding, expected: string, actual: string): S
 }
 
 function describeViolation(finding: TypedFinding): Sentences {
-  const { code, messageType } = finding.violation
-  const { name: unanswered, detail = '' } = finding.mismatch.facts
+  const { name: unanswered, detail = '', violation = {} } = finding.mismatch.facts
+  const { code, messageType } = violation
   if (finding.sighting?.fault === FAULTS.continuesAfterError)
     return ['the server keeps answering after an error, so drivers lose sync']
   if (statementKind(getMismatchSql(finding)) === 'COPY' && messageType === 'Z')
@@ -77,10 +75,10 @@ function describeViolation(finding: TypedFinding): Sentences {
   if (code === 'copy-not-started') return ['COPY TO STDOUT sends no data']
   if (code === 'unknown-message' || (code === 'wrong-length' && messageType))
     return describeStatement(finding, (name) => `the response to ${name} is malformed`)
-  const text = expandMessageTypeBytes(translateViolation(detail)).replace(/^the message /, '')
-  if (isEndlessPaging(finding.mismatch.facts))
+  const text = expandMessageTypeBytes(violation.text ?? detail).replace(/^the message /, '')
+  if (code === 'endless-paging')
     return ['a portal is still suspended after its last row, so paging never ends']
-  if (text.includes('exceeds the row limit')) return ['Execute sends more rows than its limit']
+  if (code === 'row-limit-exceeded') return ['Execute sends more rows than its limit']
   if (code !== 'unexpected-message')
     return [
       text,

@@ -12,10 +12,10 @@ export function listGroupTypes({ scope, mismatch }: TypedFinding): readonly stri
 
 /** For a query of a single value: its type, and the other types with which it failed alike. */
 export function listAffectedTypes(finding: TypedFinding): readonly string[] {
-  const { sighting, status, symptom, otherSymptoms } = finding
+  const { sighting, status, symptom, symptoms } = finding
   if (!sighting || !isSingleValueSelect(sighting)) return []
   // An unconfirmed finding absorbs every similar mismatch, whatever its cause.
-  const alike = otherSymptoms.filter(
+  const alike = symptoms.filter(
     ({ format }) => status !== 'unconfirmed' && format === symptom?.format,
   )
   const all = simplifyTypes([...sighting.types, ...alike.flatMap(({ type }) => type ?? [])])

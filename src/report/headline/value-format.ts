@@ -1,5 +1,9 @@
-import { FAULTS } from '../../core/compat/symptoms.js'
-import { isUnreadableChange, isUnspecificChange, type PlainChange } from '../../core/symptom.js'
+import {
+  FAULTS,
+  isUnreadableChange,
+  isUnspecificChange,
+  type PlainChange,
+} from '../../core/symptom.js'
 import { isSingleValueSelect } from '../../sql/one-value.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { parseMarked } from '../../values/postgres/column-reader.js'

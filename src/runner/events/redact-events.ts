@@ -6,6 +6,7 @@ import { formatRowCount } from '../../compare/describe.js'
 import type { Case } from '../../core/case.js'
 import type { Evidence } from '../../core/history.js'
 import type { Column, Outcome, Row, Rows } from '../../core/outcome.js'
+import type { OutcomeSummary } from '../../core/symptom.js'
 import type { EventBody } from '../../report/events.js'
 import { formatStepText } from '../../triage/explain/steps-shown.js'
 import { columnReader } from '../../values/postgres/column-reader.js'
@@ -209,6 +210,10 @@ export class Redactor {
         text: texts[index] ?? '',
         reference: keepValueFreeParts(step.reference),
         subject: keepValueFreeParts(step.subject),
+        outcomes: step.outcomes && {
+          expected: step.outcomes.expected.map(withholdOutcome),
+          actual: step.outcomes.actual.map(withholdOutcome),
+        },
       })),
       blame: event.blame,
       votes: (event.votes ?? []).map(({ voter, says }) => ({ voter, says, detail: WITHHELD })),
@@ -217,6 +222,17 @@ export class Redactor {
 
   private withoutValues(text: string): Case {
     return anonymizeCase(parseCase(text, 'a case of this run'), this.swap).case
+  }
+}
+
+/** Keeps only whether a statement failed, and how. */
+function withholdOutcome(outcome: OutcomeSummary): OutcomeSummary {
+  if (outcome.kind !== 'error') return { kind: 'other', text: WITHHELD }
+  const { kind, errorClass, sqlstate = '' } = outcome
+  return {
+    kind,
+    errorClass,
+    message: `${errorClass} ${/^[0-9A-Z]{5}$/.exec(sqlstate) ?? ''}`.trim(),
   }
 }
 

@@ -1,6 +1,5 @@
 import type { ErrorClass } from '../../core/error-class.js'
-import type { Failure } from '../../core/outcome.js'
-import { classifyDuckDBError, classifyForwardedError } from '../../sql/duckdb-error.js'
+import { classifyForwardedError } from '../../sql/duckdb-error.js'
 
 /** SQLSTATEs whose error class differs from that of their two-character prefix. */
 const BY_CODE: Readonly<Record<string, ErrorClass>> = {
@@ -48,16 +47,6 @@ export function classifyPgError(sqlstate: string | undefined, message: string): 
   return byMessage === 'other' ? classifySqlstate(sqlstate) : byMessage
 }
 
-function classifySqlstate(sqlstate = ''): ErrorClass {
+export function classifySqlstate(sqlstate = ''): ErrorClass {
   return BY_CODE[sqlstate] ?? BY_CLASS[sqlstate.slice(0, 2)] ?? 'other'
-}
-
-/**
- * The error class that earlier versions assigned. They recognized DuckDB's prefix only at the start
- * of a message.
- */
-export function getLegacyErrorClass({ errorClass, sqlstate, message }: Failure): ErrorClass {
-  const isPassedOn =
-    classifyDuckDBError(message) === 'other' && classifyForwardedError(message) !== 'other'
-  return isPassedOn ? classifySqlstate(sqlstate) : errorClass
 }

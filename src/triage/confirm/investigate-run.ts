@@ -15,7 +15,7 @@ import { findDoubt, isConfirmed } from './confirmation-rule.js'
 import type { Investigation, InvestigationResult } from './investigation.js'
 import { buildObserved } from './observed.js'
 
-const NOT_REPEATED = 'no repetition finished'
+const NOT_REPEATED = 'no rerun finished'
 
 interface ConcurrentRun {
   readonly concurrent: Concurrent

@@ -21,6 +21,7 @@ import type { LostConnection, PlanProgress } from '../../execute/execute.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import type { CaseDifference } from '../group/case-difference.js'
 import { hasReconnected, listCaseDifferences } from '../group/differences.js'
+import type { Observation } from '../group/finding.js'
 import { getCulpritSql } from '../group/identity/signature.js'
 import type { WaitingDifference } from '../group/queue.js'
 import {
@@ -31,7 +32,6 @@ import {
   isUnsentAlone,
   joinLosses,
   judgeLostConnection,
-  listInFlight,
 } from './lost-connection.js'
 import { DeadlinePassed } from './trial-deadline.js'
 
@@ -212,11 +212,12 @@ export class Losses {
   }
 
   /** Returns a description if the statement was lost too often to be chance, and undefined otherwise. */
-  oftenText({ mismatch, evidence }: CaseDifference): string | undefined {
+  observeRecurring({ mismatch, evidence }: CaseDifference): Observation | undefined {
     const lost = this.times.get(getCulpritSql(mismatch, evidence.plan)) ?? 0
     const times = mismatch.mismatch === 'hang' ? this.hangs : lost
     if (!isUnanswered(mismatch) || times < LOST_OFTEN) return undefined
-    return `${mismatch.summary}; ${times} times in this run, but it did not reproduce`
+    const observed = `${mismatch.summary}; ${times} times in this run, but it did not reproduce`
+    return { observed, isRecurring: true }
   }
 
   /**
@@ -276,8 +277,7 @@ export class Losses {
         const isLast = interrupted.includes(waiting) || !this.hasRespondedSince(waiting)
         const isFatal = isLast && because instanceof TargetLost
         const { mismatch } = waiting.difference
-        const observed = describeObservation(mismatch, because, isLast) + listInFlight(mismatch)
-        return { waiting, observed, isFatal }
+        return { waiting, ...describeObservation(mismatch, because, isLast), isFatal }
       })
       .sort((one, other) => Number(other.isFatal) - Number(one.isFatal))
   }

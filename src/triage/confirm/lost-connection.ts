@@ -1,5 +1,3 @@
-import { clipLine } from '../../core/clip.js'
-import { LOST_SINCE } from '../../core/compat/findings.js'
 import { TargetLost } from '../../core/errors.js'
 import type { Evidence, History, StepRecord } from '../../core/history.js'
 import { OWN_SESSION } from '../../core/liveness-check.js'
@@ -24,7 +22,7 @@ import { formatWorkloadName, PROBE_WORKLOAD } from '../../report/case-tables.js'
 import type { EventBody } from '../../report/events.js'
 import { bindPlaceholders, formatPlaceholder } from '../../sql/placeholders.js'
 import { parseOwnName } from '../../targets/own-names.js'
-import { buildFinding } from '../group/finding.js'
+import { buildFinding, type Observation } from '../group/finding.js'
 import { buildFindingEvents } from '../group/finding-events.js'
 import { type FoundMismatch, getCulpritSql } from '../group/identity/signature.js'
 
@@ -65,19 +63,13 @@ export function describeObservation(
   { summary }: Pick<Mismatch, 'summary'>,
   because: CutShort | undefined,
   isLast = true,
-): string {
-  if (!(because instanceof TargetLost)) return `${summary}; time ran out before a rerun`
-  return isLast
-    ? `${summary}${LOST_SINCE}${lowercaseFirstLetter(because.reason)}`
-    : `${summary}; the server kept running, but became unreachable before a rerun`
-}
-
-const IN_FLIGHT_SHOWN_MAX = 300
-
-/** Names the statements of the concurrent cases, any of which may have crashed the server. */
-export function listInFlight({ facts }: Pick<Mismatch, 'facts'>): string {
-  const all = facts?.inFlight?.map((one) => clipLine(one, IN_FLIGHT_SHOWN_MAX))
-  return all ? `; in flight were ${all.join(' and ')}` : ''
+): Observation {
+  if (!(because instanceof TargetLost))
+    return { observed: `${summary}; time ran out before a rerun` }
+  const since = isLast
+    ? `afterward, ${lowercaseFirstLetter(because.reason)}`
+    : 'the server kept running, but became unreachable before a rerun'
+  return { observed: `${summary}; ${since}`, isServerLost: isLast }
 }
 
 /**
@@ -202,8 +194,8 @@ export async function buildEarlyFindings(
   const events: EventBody[] = []
   for (const [index, lost] of losses.entries()) {
     const found = await judgeLostConnection(lost, sides, { settings, oracles: [] })
-    const observed = describeObservation(found.mismatch, because)
-    const finding = buildFinding(found, { from: undefined, sides, observed })
+    const observation = describeObservation(found.mismatch, because)
+    const finding = buildFinding(found, { from: undefined, sides, ...observation })
     const where = { workload: PROBE_WORKLOAD, index, types: sides.profile.types }
     events.push(...buildFindingEvents(finding, `F${index + 1}`, where))
   }

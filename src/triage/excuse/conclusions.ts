@@ -1,4 +1,4 @@
-import { findIgnoredKind } from '../../core/compat/diagnoses.js'
+import { findIgnoredKind } from '../../core/diagnosis.js'
 import type { Excuse, ExcuseReason } from '../../core/excuse.js'
 import { LOCATION } from '../../core/mismatch-location.js'
 import { type CaseId, listOwnSteps } from '../../core/plan.js'
@@ -22,7 +22,12 @@ import type {
 } from '../findings-options.js'
 import { type CaseDifference, findOwner } from '../group/case-difference.js'
 import { listCaseDifferences } from '../group/differences.js'
-import { buildFinding, buildFindingDifferenceKey, type Finding } from '../group/finding.js'
+import {
+  buildFinding,
+  buildFindingDifferenceKey,
+  type Finding,
+  type Observation,
+} from '../group/finding.js'
 import { computeResultsId } from '../group/identity/answers-id.js'
 import { buildDifferenceKey, type DifferenceKey } from '../group/identity/difference-key.js'
 import { getCulpritSql } from '../group/identity/signature.js'
@@ -92,7 +97,7 @@ export class Conclusions {
 
   private place(finding: Finding): void {
     const { id } = finding
-    const ignored = findIgnoredKind(finding.attribution?.diagnosis)
+    const ignored = findIgnoredKind(finding.attribution)
     if (ignored) this.ignoredKinds.add(ignored)
     const isReduced = finding.reduction !== undefined || this.places.get(id)?.isReduced
     this.places.set(id, { ...findPlace(finding, this.sides), isReduced })
@@ -210,7 +215,7 @@ export class Conclusions {
         listed.add(symptom)
         if (this.count > 0) for (const one of [waiting, ...alike]) this.settle('', one)
       } else {
-        const reported = this.reportUnreduced(waiting, NOT_TRIAGED)
+        const reported = this.reportUnreduced(waiting, { observed: NOT_TRIAGED })
         this.untriaged.set(symptom, reported)
         if (difference.data) this.damagedCases.add(formatCase(from))
         for (const one of alike) this.again(reported, one)
@@ -262,15 +267,15 @@ export class Conclusions {
     else this.external.delete(id)
   }
 
-  reportUnrepeatable(waiting: WaitingDifference, observed: string): void {
-    const id = this.reportUnreduced(waiting, observed)
+  reportUnrepeatable(waiting: WaitingDifference, observation: Observation): void {
+    const id = this.reportUnreduced(waiting, observation)
     if (waiting.difference.key.effect) this.repeats.addMismatch(id, waiting.difference)
     else this.repeats.addSymptom(id, waiting.difference.key)
   }
 
-  reportUnreduced(waiting: WaitingDifference, observed: string, apart?: string): string {
+  reportUnreduced(waiting: WaitingDifference, observation: Observation, apart?: string): string {
     const from = this.originOf(waiting.from)
-    const finding = buildUnreduced(waiting, { from, sides: this.sides, observed, apart })
+    const finding = buildUnreduced(waiting, { from, sides: this.sides, ...observation, apart })
     this.place(finding)
     this.record.finding(finding, waiting)
     this.noteBlame(finding.id, undefined)
@@ -310,7 +315,7 @@ export class Conclusions {
         difference.oracle.needsRepetition ? 'not-reproduced' : 'reference-varies',
         conclusion.because,
       )
-    const often = conclusion.status === 'unconfirmed' && this.losses.oftenText(difference)
+    const often = conclusion.status === 'unconfirmed' && this.losses.observeRecurring(difference)
     if (often) return void this.reportUnrepeatable(waiting, often)
     const reducedKey = buildFindingDifferenceKey(conclusion, this.sides)
     const known = this.options.known.ofFinding(conclusion, reducedKey)
@@ -351,7 +356,7 @@ export class Conclusions {
     if (isReproduced) this.record.finding(result, waiting)
     const id = isReproduced
       ? result.id
-      : this.reportUnreduced(waiting, 'the check failed, but not again during triage')
+      : this.reportUnreduced(waiting, { observed: 'the check failed, but not again during triage' })
     this.repeats.addMismatch(id, waiting.difference)
     return id
   }
@@ -402,6 +407,7 @@ function findPlace(finding: Finding, { profile }: LearningSides): FindingPlace {
     sighting,
     status,
     diagnosis: attribution?.diagnosis,
+    noEffect: attribution?.noEffect,
   }
   return { group: getFindingGroup(shown), harm: rankHarm(shown) }
 }

@@ -1,3 +1,4 @@
+import type { Diagnosed } from '../../core/diagnosis.js'
 import { isConclusiveWithoutRerun } from '../../execute/both-sides/unanswered.js'
 import { findSimulatedBug } from '../explain/blame/diagnosis.js'
 import {
@@ -45,7 +46,7 @@ async function findKnownDiagnosis(task: TriageTask): Promise<KnownCase | undefin
   if (!known.hasDiagnosis || isConclusiveWithoutRerun(mismatch) || oracle.judgesSubjectAlone)
     return undefined
   const found = truncateAtMismatch({ trial: { evidence, verdicts: [] }, oracle, mismatch }, sides)
-  const isKnown = (one: string) => known.diagnosed(one) !== undefined
+  const isKnown = (one: Diagnosed) => known.diagnosed(one) !== undefined
   const diagnosis = await findSimulatedBug(found, sides, task.investigation, isKnown)
   return diagnosis === undefined ? undefined : known.diagnosed(diagnosis)
 }

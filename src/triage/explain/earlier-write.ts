@@ -57,7 +57,7 @@ export const earlierWrite: Explanation = {
  * Returns the known difference with `after=` whose write left wrong rows in this case. The case
  * is then rerun without those writes, to reveal any other bug in it.
  */
-export async function findAcceptedWrite(task: TriageTask): Promise<KnownCase | undefined> {
+async function findAcceptedWrite(task: TriageTask): Promise<KnownCase | undefined> {
   const { context, waiting } = task
   const { difference, trial } = waiting
   if (!mayFollowWrite(difference.key)) return undefined

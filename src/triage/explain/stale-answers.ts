@@ -1,4 +1,4 @@
-import { STALE } from '../../core/compat/diagnoses.js'
+import { STALE } from '../../core/diagnosis.js'
 import { mapStatements, type Plan, planOfSessions, statementsOf } from '../../core/plan.js'
 import { listReplicas } from '../../core/replicas.js'
 import type { Statement } from '../../core/statement.js'

@@ -3,11 +3,9 @@ import { investigateMismatch } from '../confirm/investigate.js'
 import { isolateDifference } from '../confirm/isolate.js'
 import { tryOnBaseline } from '../excuse/baseline.js'
 import type { WaitingDifference } from '../group/queue.js'
-import { findAcceptedWrite } from './earlier-write.js'
 import {
   type Cause,
   type Explanation,
-  findKnownForFinding,
   retryUntilReachable,
   searchCause,
   type TriageTask,
@@ -54,8 +52,6 @@ async function findStaleCause(
   }
   const without = await tryWorkaround(staleness, waiting, where)
   if (!without) return undefined
-  const accepted = asked && (await matchLegacyKnown(task))
-  if (accepted) return accepted
   if (asked)
     context.stale.set(staleness, await reportProbe(task, staleness, { ...waiting, ...asked }))
   const cause = context.stale.get(staleness)
@@ -64,20 +60,6 @@ async function findStaleCause(
   else context.follows(cause, trial, difference.mismatch.stepIndex ?? Infinity)
   await context.consider(without)
   return cause
-}
-
-/**
- * Honors known differences from earlier versions, which matched a stale result by its reduced
- * statement or by the preceding write.
- */
-async function matchLegacyKnown(task: TriageTask): Promise<Cause | undefined> {
-  const { known, conclude } = task.context
-  const write = await findAcceptedWrite(task)
-  if (write || !known.mayBecomeKnown(task.waiting.difference.key)) return write
-  const own = await task.reduce()
-  return own.kind === 'finding' && findKnownForFinding(task, own)
-    ? conclude(task.waiting, own)
-    : undefined
 }
 
 async function reportProbe(task: TriageTask, staleness: StaleResultBug, asked: WaitingDifference) {

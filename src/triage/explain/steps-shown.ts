@@ -20,7 +20,7 @@ export function describeStepsForReport(evidence: Evidence) {
     text: formatStepText(step),
     ...(step.kind === 'statement' && describeSending(step.statement, isOverWire)),
     ...extractSingleOid(evidence.subject.records[index]),
-    ...(step.kind === 'statement' && summarizeOutcomes(evidence, index)),
+    outcomes: summarizeOutcomes(evidence, index),
     reference: describeRecord(evidence.reference.records[index]),
     subject:
       step.kind === 'fault'
@@ -58,10 +58,10 @@ function extractSingleOid(record: StepRecord | undefined) {
 }
 
 function summarizeOutcomes({ reference, subject }: Evidence, index: number) {
-  const [expected, actual] = [reference, subject].map(({ records }) =>
+  const [expected = [], actual = []] = [reference, subject].map(({ records }) =>
     records[index]?.outcomes.map(summarizeOutcome),
   )
-  return expected && actual && { outcomes: { expected, actual } }
+  return { expected, actual }
 }
 
 function describeRecord(record: StepRecord | undefined): string {

@@ -7,8 +7,7 @@ import {
   hasEqualRows,
   type StateDifference,
 } from '../../compare/state-mismatch.js'
-import { DIAGNOSES } from '../../core/compat/diagnoses.js'
-import { TABLE_PRESENCE } from '../../core/compat/findings.js'
+import { DIAGNOSES } from '../../core/diagnosis.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
 import type { Evidence } from '../../core/history.js'
 import type { Outcome } from '../../core/outcome.js'
@@ -372,16 +371,15 @@ async function compareTableRows(
     isRight &&= compared.kind === 'same' && said?.kind === 'rows'
     if (compared.kind !== 'different') continue
     const { difference } = compared
-    const summary = isDataMismatch(difference.mismatch)
-      ? difference.summary
-      : describeTablePresence(right, said)
-    if (!summary) continue
+    const tablePresence = findTablePresence(right, said)
+    if (!isDataMismatch(difference.mismatch) && !tablePresence) continue
+    const summary = tablePresence ? TABLE_PRESENCE[tablePresence] : difference.summary
     const [reference, subject] = [
       stripColumnTypes(difference.reference),
       stripColumnTypes(difference.subject),
     ]
-    const { code, facts } = difference
-    return { code, facts, summary, reference, subject }
+    const facts = { ...difference.facts, ...(tablePresence && { tablePresence }) }
+    return { code: difference.code, facts, summary, reference, subject }
   }
   return isRight ? RIGHT_ROWS : undefined
 }
@@ -391,11 +389,13 @@ function stripColumnTypes(rows: string): string {
   return rows.replace(/^.*/, (names) => names.replaceAll(/ (?:VARCHAR|oid \d+)(?= \||$)/g, ''))
 }
 
-function describeTablePresence(
+const TABLE_PRESENCE = { missing: 'the table is missing', unexpected: 'the table should not exist' }
+
+function findTablePresence(
   right: Outcome | undefined,
   said: Outcome | undefined,
-): string | undefined {
+): keyof typeof TABLE_PRESENCE | undefined {
   const isMissing = (one?: Outcome) => one?.kind === 'error' && one.errorClass === 'catalog'
-  if (isMissing(right)) return said?.kind === 'rows' ? TABLE_PRESENCE.unexpected : undefined
-  return isMissing(said) ? TABLE_PRESENCE.missing : undefined
+  if (isMissing(right)) return said?.kind === 'rows' ? 'unexpected' : undefined
+  return isMissing(said) ? 'missing' : undefined
 }

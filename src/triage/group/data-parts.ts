@@ -11,7 +11,7 @@ import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import { mayFollowWrite } from '../explain/symptoms.js'
 import type { CaseDifference } from './case-difference.js'
 import { collectCaseFeatures, listNonTypeFeatures } from './identity/case-features.js'
-import { buildDifferencePattern } from './identity/difference-pattern.js'
+import { buildDifferencePattern, toSymptom } from './identity/difference-pattern.js'
 
 /** Replaces the mismatches of a final state by their parts, each of which may show another bug. */
 export function splitFinalStates(
@@ -42,9 +42,11 @@ export function splitFinalStates(
       .filter((one) => one.code === code && one.facts?.detail === undefined)
     return parts.map((data, at): CaseDifference => {
       const part = { name: allNames[at] ?? '', allNames, wholes }
+      const pattern = buildDifferencePattern(evidence, data.mismatch)
       const own = {
         ...key,
-        shows: buildDifferencePattern(evidence, data.mismatch).how,
+        symptom: toSymptom(pattern),
+        shows: pattern.how,
         effect: data.mismatch.facts?.effect,
         suspects: describeSuspects(data, whole),
       }

@@ -1,12 +1,12 @@
 import { printDelivery } from '../../cases/wire-form.js'
 import { hasConsequences } from '../../compare/consequences.js'
 import { isOutage } from '../../compare/outage.js'
-import { FAULTS, generalizeSymptom } from '../../core/compat/symptoms.js'
 import type { Evidence } from '../../core/history.js'
 import { statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { isProtocolTestCode } from '../../core/protocol-test.js'
 import { isFatalMismatch, severityRank } from '../../core/severity.js'
+import { FAULTS } from '../../core/symptom.js'
 import {
   comparesServers,
   type Mismatch,
@@ -31,6 +31,7 @@ import {
   buildDifferenceKey,
   isReportingDifference,
 } from './identity/difference-key.js'
+import { generalizeSymptom } from './identity/general-symptoms.js'
 
 /** The independent differences of a trial. */
 export interface CaseDifferences {

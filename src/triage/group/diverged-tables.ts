@@ -1,8 +1,8 @@
 import { listStepIdentifiers } from '../../compare/affected-objects.js'
 import { compareWithReference } from '../../compare/state-mismatch.js'
-import { isUnreadable } from '../../core/compat/symptoms.js'
 import type { Evidence } from '../../core/history.js'
 import { getObjectName, ROWS_KEY } from '../../core/state.js'
+import { isUnreadableChange } from '../../core/symptom.js'
 import type { KnownDifferences } from '../excuse/known/known-differences.js'
 import type { CaseDifference } from './case-difference.js'
 
@@ -32,8 +32,10 @@ export function dropLaterReads(
   })
 }
 
-function showsWrongRows({ key: { kind, shows, fault } }: CaseDifference): boolean {
+function showsWrongRows({ key: { kind, symptom, fault } }: CaseDifference): boolean {
   return (
-    kind === 'row-count' || kind === 'order' || (kind === 'value' && !isUnreadable(shows) && !fault)
+    kind === 'row-count' ||
+    kind === 'order' ||
+    (kind === 'value' && !isUnreadableChange(symptom.change) && !fault)
   )
 }

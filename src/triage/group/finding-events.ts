@@ -53,10 +53,11 @@ export function buildFindingEvents(
       type: 'finding-closed',
       finding,
       id: conclusion.id,
-      ...(conclusion.formerId && { formerId: conclusion.formerId }),
       ...(conclusion.replaces && { replaces: conclusion.replaces }),
       status: conclusion.status,
       ...(conclusion.observed !== undefined && { observed: conclusion.observed }),
+      ...(conclusion.isServerLost && { isServerLost: true }),
+      ...(conclusion.isRecurring && { isRecurring: true }),
       ...(where.combinations && { combinations: where.combinations }),
       ...(conclusion.variations && { variations: conclusion.variations }),
       case: printCase({
@@ -74,10 +75,14 @@ export function buildFindingEvents(
         attribution: attribution.sentence,
         blame: attribution.blame,
         diagnosis: attribution.diagnosis,
+        noEffect: attribution.noEffect,
         missesLastWrite: attribution.missesLastWrite,
         rewritten: attribution.rewritten,
         targets: attribution.targets,
-        votes: attribution.votes.map(({ voter, says, detail }) => ({ voter, says, detail })),
+        votes: attribution.votes.map(({ about, ...vote }) => ({
+          ...vote,
+          ...(about === 'again' && { isControl: true }),
+        })),
       }),
     },
   ]
@@ -93,7 +98,8 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
   if (!write) return asJudged
   const { reference, subject, ...rest } = write
   const isState = mismatch.stepIndex === undefined && mismatch.mismatch !== 'nodes'
-  const shown = isState ? { mismatch: { ...mismatch, reference, subject } } : asJudged
+  const facts = { ...mismatch.facts, objects: undefined, outcomes: write.facts?.outcomes }
+  const shown = isState ? { mismatch: { ...mismatch, facts, reference, subject } } : asJudged
   return { ...shown, write: rest }
 }
 
@@ -101,9 +107,8 @@ function describeMismatchWithRows({ mismatch, write, trial, oracle }: Finding) {
 function buildMatchKeyFields({ oracle, mismatch, trial }: Finding, readAs: Profile['types']) {
   const { evidence } = trial
   const sighting = buildDifferenceKey(oracle, mismatch, { evidence, types: readAs })
-  const { skeleton, types, shows, code, format, limit, fault, change, uses, edge, effect } =
-    sighting
-  return { skeleton, types, shows, code, format, limit, fault, change, uses, edge, effect }
+  const { oracle: _, kind, missing, operations, suspects, ...fields } = sighting
+  return fields
 }
 
 /**

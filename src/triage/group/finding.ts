@@ -11,25 +11,26 @@ import type { CandidateCounts } from '../reduce/candidates.js'
 import type { Reduction } from '../reduce/plans/reduce.js'
 import { buildDifferenceKey, type DifferenceKey } from './identity/difference-key.js'
 import { collectFindingFacts } from './identity/finding-facts.js'
-import {
-  computeDataId,
-  computeFindingId,
-  computeWriteId,
-  formatSignatureLines,
-} from './identity/fingerprint.js'
+import { formatSignatureLines, listIdStages } from './identity/fingerprint.js'
 import type { FoundMismatch } from './identity/signature.js'
+
+/** Says why a case could not be rerun. It still counts as a finding. */
+export interface Observation {
+  /** What was observed, and what happened since. */
+  readonly observed: string
+  /** Set if the server never responded again. */
+  readonly isServerLost?: boolean
+  /** Set if it was observed several times. */
+  readonly isRecurring?: boolean
+}
 
 /**
  * A triaged mismatch. The reproduction counts are those of the original case if every run
  * reproduced it, and otherwise those of the reduced case.
  */
-export interface Finding extends Omit<ReproductionCounts, 'last'> {
+export interface Finding extends Omit<ReproductionCounts, 'last'>, Partial<Observation> {
   readonly kind: 'finding'
   readonly id: string
-  /** The id from releases that ignored the effect of wrong data, if it differs. */
-  readonly formerId?: string
-  /** The id from releases that ignored the form of the write, if it differs. It equals `formerId`. */
-  readonly sharedId?: string
   /** The id under which the same case was reported before it was reduced. */
   readonly replaces?: string
   /** The oracle that reports the reduced case. It may differ from the one that reported the original. */
@@ -37,11 +38,6 @@ export interface Finding extends Omit<ReproductionCounts, 'last'> {
   /** The facts from which the id is computed, in three lines. */
   readonly signature: readonly string[]
   readonly status: 'confirmed' | 'flaky' | 'unconfirmed'
-  /**
-   * Set if the case could not be rerun: describes what was observed and what happened since. This
-   * still counts as a finding.
-   */
-  readonly observed?: string
   readonly reduction?: Reduction
   readonly tiers?: CandidateCounts
   readonly reduceMs: number
@@ -68,27 +64,26 @@ export interface WrongRows
   readonly node: string | undefined
 }
 
-interface Circumstances {
+interface Circumstances extends Partial<Observation> {
   readonly sides: Sides
   readonly from: CaseId | undefined
   /** The full plan, if the trial holds only an excerpt. */
   readonly plan?: Plan
   /** Absent if the case was not rerun. */
   readonly runs?: Omit<ReproductionCounts, 'last'>
-  readonly observed?: string
   readonly reduction?: Reduction
 }
 
 /** Builds a finding from a mismatch, with its id and its case. */
 export function buildFinding(
   { trial, oracle, mismatch }: FoundMismatch,
-  { sides, from, plan = trial.evidence.plan, runs, observed, reduction }: Circumstances,
+  circumstances: Circumstances,
 ): Finding {
+  const { sides, from, plan = trial.evidence.plan, runs, reduction } = circumstances
+  const { observed, isServerLost, isRecurring } = circumstances
   const { evidence } = trial
   const facts = collectFindingFacts(oracle, mismatch, { evidence, types: sides.profile.types })
-  const formerId = computeFindingId(facts)
-  const dataId = computeDataId(formerId, facts, reduction?.minimal === true)
-  const id = dataId === formerId ? computeWriteId(dataId, facts) : dataId
+  const [id] = listIdStages(facts, reduction?.minimal === true)
   const { seen = 0, of = 0, instead = [] } = runs ?? {}
   // A case that is still large may hit a flaky bug in each of its few runs, and so only seem deterministic.
   const mayMiss = seen > 0 && (seen < of || plan.clients || reduction?.minimal === false)
@@ -99,8 +94,6 @@ export function buildFinding(
   return {
     kind: 'finding',
     id,
-    ...(formerId !== id && { formerId }),
-    ...(dataId !== id && { sharedId: dataId }),
     oracle: oracle.name,
     signature: formatSignatureLines(facts),
     mismatch,
@@ -110,6 +103,8 @@ export function buildFinding(
     of,
     instead,
     observed,
+    isServerLost,
+    isRecurring,
     reduction,
     reduceMs: 0,
     case: whole,

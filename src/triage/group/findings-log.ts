@@ -11,7 +11,7 @@ import {
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import type { LostConnection } from '../../execute/execute.js'
 import type { EventBody } from '../../report/events.js'
-import { formatFindingSymptom, getSingleStatementKind } from '../../report/findings.js'
+import { describeOccurrence, getSingleStatementKind } from '../../report/findings.js'
 import { buildNote } from '../../report/note.js'
 import { getLostSql } from '../confirm/lost-connection.js'
 import { buildKnownMatchedEvent, type KnownOccurrence } from '../excuse/known/known-events.js'
@@ -125,7 +125,7 @@ export class FindingsLog implements FindingsRecord {
     // If a statement has a PostgreSQL variant, only the profile knows which text was sent to the subject.
     const at =
       postgres === undefined && !isUnparsable(difference) ? getSingleStatementKind(sql) : undefined
-    const how = isConsequence ? {} : { shows: formatFindingSymptom(key), at }
+    const how = isConsequence ? {} : { ...describeOccurrence(key), at }
     const statement = sql && !this.options.withholding ? clip(sql, STATEMENT_LOGGED_MAX) : undefined
     const owners = isConsequence ? {} : nameCombinations(difference)
     if (this.isFirst(JSON.stringify([id, how, answers, owners]), from))

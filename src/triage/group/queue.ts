@@ -122,7 +122,7 @@ export function getWaitingGroup({ difference }: WaitingDifference): string {
     regressionGroup ??
     groups.get(difference) ??
     getDisplayGroup(mismatch, getCulpritSql(mismatch, evidence.plan)) +
-      getLastWordsGroup(key.fault) +
+      getLastWordsGroup(key.symptom) +
       guessWrites(difference)
   groups.set(difference, group)
   return group

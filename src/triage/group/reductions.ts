@@ -1,5 +1,5 @@
 import { hasInjectedFault } from '../../compare/unread-state.js'
-import { normalizeToRootCause } from '../../core/compat/diagnoses.js'
+import { findRootCause } from '../../core/diagnosis.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import type { InvestigationResult } from '../confirm/investigation.js'
@@ -97,9 +97,7 @@ export class Reductions {
 export function isBetterExample(result: InvestigationResult, finding: Finding): result is Finding {
   if (result.kind !== 'finding' || !result.reduction || result.status === 'unconfirmed')
     return false
-  const [before, after] = [finding, result].map((one) =>
-    normalizeToRootCause(one.attribution?.diagnosis),
-  )
+  const [before, after] = [finding, result].map((one) => findRootCause(one.attribution))
   if (before !== undefined && before !== after) return false
   const [whole, reduced] = [finding.case.plan, result.case.plan]
   if (result.mismatch.mismatch === 'state' && losesSharedRollback(whole, reduced)) return false

@@ -1,7 +1,7 @@
 import { parseCase } from '../../cases/case-file.js'
-import { FAULTS } from '../../core/compat/symptoms.js'
 import type { DataEffect } from '../../core/mismatch-code.js'
 import { listOwnSteps, type Plan } from '../../core/plan.js'
+import { FAULTS } from '../../core/symptom.js'
 import type { MismatchKind } from '../../core/verdict.js'
 import { hashMismatch } from '../../execute/both-sides/recurrence.js'
 import type { RunEvent } from '../../report/events.js'

@@ -9,15 +9,14 @@ import { extractConcurrentExcerpt } from '../reduce/concurrent-excerpt.js'
 import { truncateAtMismatch } from '../reduce/up-to-mismatch.js'
 import type { CaseDifference } from './case-difference.js'
 import { listCaseDifferences } from './differences.js'
-import { buildFinding, type Finding } from './finding.js'
+import { buildFinding, type Finding, type Observation } from './finding.js'
 import { hashFindingId } from './identity/fingerprint.js'
 import type { FoundMismatch } from './identity/signature.js'
 import type { WaitingDifference } from './queue.js'
 
-interface Origin {
+interface Origin extends Partial<Observation> {
   readonly sides: Sides
   readonly from: CaseId | undefined
-  readonly observed?: string
   /** Gives the finding another id than those that look the same. */
   readonly apart?: string
 }
@@ -91,9 +90,6 @@ function findMismatchOfKind(
   const origin = { sides, from: header.from }
   const build = (one: CaseDifference) => buildUnreduced({ trial, difference: one }, origin)
   // An id includes the subject's profile, so it differs on another server.
-  const difference =
-    ofKind.findLast((one) => build(one).id === header.finding) ??
-    ofKind.find((one) => build(one).formerId === header.finding) ??
-    ofKind.at(-1)
+  const difference = ofKind.findLast((one) => build(one).id === header.finding) ?? ofKind.at(-1)
   return difference && { difference, others: all, trial }
 }

@@ -1,4 +1,3 @@
-import { simplifySymptom } from '../../core/compat/key-symptoms.js'
 import type { Evidence } from '../../core/history.js'
 import { isLivenessCheck } from '../../core/liveness-check.js'
 import { isNotSent } from '../../core/outcome.js'
@@ -15,6 +14,7 @@ import { FLAKY_RUNS } from '../confirm/confirm.js'
 import { buildDifferencePattern } from '../group/identity/difference-pattern.js'
 import { collectFindingFacts } from '../group/identity/finding-facts.js'
 import { computeFindingId } from '../group/identity/fingerprint.js'
+import { simplifySymptom } from '../group/identity/general-symptoms.js'
 import { buildMessageTemplate } from '../group/identity/message-template.js'
 import type { FoundMismatch } from '../group/identity/signature.js'
 import { buildLiteralQueries, buildOrdinaryQuery } from './literal-repro.js'
@@ -147,10 +147,10 @@ export function buildSymptomSignature(
   { trial: { evidence }, mismatch }: FoundMismatch,
   { types }: Profile,
 ): string {
-  const { how } = buildDifferencePattern(evidence, mismatch, types)
+  const pattern = buildDifferencePattern(evidence, mismatch, types)
   return [
     mismatch.mismatch,
-    simplifySymptom(how, mismatch),
+    simplifySymptom(pattern, mismatch.mismatch) ?? pattern.how,
     ...listStepErrorMessages(evidence, mismatch),
   ].join('\n')
 }

@@ -87,7 +87,11 @@ function readOids(reader: MessageReader): readonly number[] {
 
 function readColumns(reader: MessageReader): readonly Column[] {
   const count = reader.int16()
-  if (count < 0) throw reader.violation('describes fewer than no columns')
+  if (count < 0)
+    throw reader.violation({
+      what: 'describes fewer than no columns',
+      text: 'describes a negative number of columns',
+    })
   const columns: Column[] = []
   for (let i = 0; i < count; i += 1) columns.push(readColumn(reader))
   return columns
@@ -127,13 +131,21 @@ function readStatus(reader: MessageReader): TransactionStatus {
   const status = reader.uint8()
   const letter = String.fromCharCode(status)
   if (letter === 'I' || letter === 'T' || letter === 'E') return letter
-  throw reader.violation(`says ${formatMessageType(status)}, which is no transaction status`)
+  const says = `says ${formatMessageType(status)}, which is`
+  throw reader.violation({
+    what: `${says} no transaction status`,
+    text: `${says} not a transaction status`,
+  })
 }
 
 function readCopy(reader: MessageReader): { isBinary: boolean; columns: number } {
   const isBinary = reader.uint8() === 1
   const columns = reader.int16()
-  if (columns < 0) throw reader.violation('has fewer than no columns')
+  if (columns < 0)
+    throw reader.violation({
+      what: 'has fewer than no columns',
+      text: 'has a negative number of columns',
+    })
   for (let i = 0; i < columns; i += 1) reader.int16()
   return { isBinary, columns }
 }

@@ -30,7 +30,11 @@ export function parseBinaryCopy(
     const count = bytes.readInt16BE(take(COUNT_BYTES))
     if (count === TRAILER) {
       if (at < bytes.length)
-        throw copyViolation('has something behind its end', bytes.subarray(start))
+        throw copyViolation(
+          'has something behind its end',
+          bytes.subarray(start),
+          'has trailing bytes',
+        )
       break
     }
     if (count !== columns) {
@@ -57,6 +61,9 @@ function findCopyHeaderEnd(bytes: Buffer): number {
   return HEADER_BYTES + extension
 }
 
-function copyViolation(what: string, bytes: Buffer): WireViolation {
-  return new WireViolation(`a COPY in binary ${what}`, bytes)
+function copyViolation(what: string, bytes: Buffer, text = what): WireViolation {
+  return new WireViolation(
+    { what: `a COPY in binary ${what}`, text: `binary COPY data ${text}` },
+    bytes,
+  )
 }

@@ -12,7 +12,11 @@ export function parseTextCopy(bytes: Buffer, columns: number, layout?: CopyLayou
   const rows: Cell[][] = []
   for (let start = 0; start < bytes.length;) {
     const end = bytes.indexOf(NEWLINE, start)
-    if (end < 0) throw new WireViolation('a row of COPY has no end', bytes.subarray(start))
+    if (end < 0)
+      throw new WireViolation(
+        { what: 'a row of COPY has no end', text: 'a COPY row is not terminated' },
+        bytes.subarray(start),
+      )
     rows.push(parseCopyRow(bytes.subarray(start, end), columns, layout))
     start = end + 1
   }

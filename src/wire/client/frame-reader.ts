@@ -1,4 +1,4 @@
-import { TooLarge, WireViolation } from './wire-violation.js'
+import { type Breach, beginSentence, TooLarge, WireViolation } from './wire-violation.js'
 
 /** 256 MiB. A longer message ends the connection: it would take too much memory, and no oracle needs it. */
 const MESSAGE_BYTES_MAX = 256 << 20
@@ -79,7 +79,12 @@ export class FrameReader {
     const type = buffer[start] as number
     const only = LENGTH_BY_TYPE[type]
     if (only === undefined)
-      throw this.violation(`no message has the type ${formatMessageType(type)}`)
+      throw this.violation({
+        code: 'unknown-message',
+        messageType: getTypeLetter(type),
+        what: `no message has the type ${formatMessageType(type)}`,
+        text: `unknown message type ${formatMessageType(type)}`,
+      })
     if (this.end - start < HEADER_BYTES) return undefined
     const length = buffer.readUInt32BE(start + 1)
     this.check(type, length, only)
@@ -93,7 +98,7 @@ export class FrameReader {
     const isWrong = length < LENGTH_BYTES || length > PROTOCOL_LENGTH_MAX
     if (isWrong || (fixedLength !== ANY_LENGTH && length !== fixedLength))
       throw this.violation(
-        `a message of type ${formatMessageType(type)} cannot have the length ${length}`,
+        describeMessage(type, { code: 'wrong-length', what: `cannot have the length ${length}` }),
       )
     if (length > MESSAGE_BYTES_MAX)
       throw new TooLarge(`a message of ${length} bytes, more than ${MESSAGE_BYTES_MAX}`)
@@ -109,13 +114,22 @@ export class FrameReader {
     this.isOwn = true
   }
 
-  private violation(what: string): WireViolation {
-    return new WireViolation(what, this.pendingBytes())
+  private violation(breach: Breach): WireViolation {
+    return new WireViolation(breach, this.pendingBytes())
   }
 }
 
 /** Formats a message type as a quoted letter, or as a hex byte if it is not printable. */
 export function formatMessageType(type: number): string {
-  const letter = String.fromCharCode(type)
-  return /^[!-~]$/.test(letter) ? `'${letter}'` : `0x${type.toString(16).padStart(2, '0')}`
+  const letter = getTypeLetter(type)
+  return letter ? `'${letter}'` : `0x${type.toString(16).padStart(2, '0')}`
+}
+
+function getTypeLetter(type: number): string | undefined {
+  return /^[!-~]$/.exec(String.fromCharCode(type))?.[0]
+}
+
+/** Completes a breach to a sentence that begins with `a message of type 'T'`. */
+export function describeMessage(type: number, breach: Breach): Breach {
+  return beginSentence(`a message of type ${formatMessageType(type)}`, breach, getTypeLetter(type))
 }

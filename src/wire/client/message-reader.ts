@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer'
-import { type BufferedMessage, formatMessageType, getMessageBytes } from './frame-reader.js'
-import { WireViolation } from './wire-violation.js'
+import { type BufferedMessage, describeMessage, getMessageBytes } from './frame-reader.js'
+import { type Breach, TRAILING_BYTES, TRUNCATED, WireViolation } from './wire-violation.js'
 
 const REPLACEMENT = '\ufffd'
 
@@ -66,7 +66,11 @@ export class MessageReader {
     const { buffer, end } = this.frame
     const start = this.at
     const zero = buffer.indexOf(0, start)
-    if (zero < 0 || zero >= end) throw this.violation('has a text without its end')
+    if (zero < 0 || zero >= end)
+      throw this.violation({
+        what: 'has a text without its end',
+        text: 'has an unterminated string',
+      })
     this.at = zero + 1
     const text = decodeUtf8(buffer, start, zero)
     if (text === undefined) this.hasBrokenText = true
@@ -74,21 +78,18 @@ export class MessageReader {
   }
 
   finish(): void {
-    if (!this.isAtEnd) throw this.violation('is longer than what it holds')
+    if (!this.isAtEnd) throw this.violation(TRAILING_BYTES)
   }
 
-  /** `what` continues a sentence that begins with `a message of type 'T'`. */
-  violation(what: string): WireViolation {
+  /** `breach` continues a sentence that begins with `a message of type 'T'`. */
+  violation(breach: Breach): WireViolation {
     const { frame } = this
-    return new WireViolation(
-      `a message of type ${formatMessageType(frame.type)} ${what}`,
-      getMessageBytes(frame),
-    )
+    return new WireViolation(describeMessage(frame.type, breach), getMessageBytes(frame))
   }
 
   private take(length: number): number {
     const start = this.at
-    if (start + length > this.frame.end) throw this.violation('is shorter than what it must hold')
+    if (start + length > this.frame.end) throw this.violation(TRUNCATED)
     this.at = start + length
     return start
   }

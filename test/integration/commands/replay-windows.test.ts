@@ -159,7 +159,7 @@ test('upgrade groups the changed lines by cause', async () => {
   const more = { upgrade: { speed: false } }
   const { all } = await scriptEvents('upgrade.sql', lines, `duckdb:${OTHER_LIBRARY}`, more)
   expect(all('version-change')).toMatchObject([
-    { because: 'other values with pragma_version; lines 5, 15, 25', count: 3 },
+    { because: 'different values with pragma_version; lines 5, 15, 25', count: 3 },
   ])
 }, 300_000)
 

@@ -4,7 +4,7 @@ import { wrapWithOverrides } from '../../../src/core/wrap.js'
 import { buildCaseList } from '../../../src/generate/combinations/case-list.js'
 import { nameCombination } from '../../../src/generate/combinations/listed-plan.js'
 import { summarizeBasics } from '../../../src/report/basics/basics-summary.js'
-import { eventSchema, type RunEvent } from '../../../src/report/events.js'
+import { EVENT_VERSION, eventSchema, type RunEvent } from '../../../src/report/events.js'
 import { groupFindings } from '../../../src/report/findings.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import { Refusals } from '../../../src/runner/refusals/refusals.js'
@@ -71,7 +71,8 @@ async function run(
       signal: new AbortController().signal,
       perturbed: async () => [],
     },
-    (event) => events.push(eventSchema.parse({ ...event, v: 1, seq: events.length, t: 0 })),
+    (event) =>
+      events.push(eventSchema.parse({ ...event, v: EVENT_VERSION, seq: events.length, t: 0 })),
   )
   const basics = summarizeBasics(events)?.all ?? []
   const named = new Set(groupFindings(events).findings.flatMap((one) => one.combinations ?? []))

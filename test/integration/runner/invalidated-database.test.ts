@@ -101,7 +101,7 @@ test.each([1, 2])(
     expect(await findingsOf(plan, lanes, 'alone')).toMatchObject([
       {
         mismatch: { mismatch: 'crash', summary: 'an internal error has invalidated the database' },
-        observed: expect.stringContaining('since then its database answers nothing'),
+        observed: expect.stringContaining('afterward, its database answers nothing'),
         case: expect.stringMatching(/ALTER TABLE t ADD COLUMN [^\n]+\n$/),
       },
     ])

@@ -10,7 +10,7 @@ import type { Outcome } from '../../../src/core/outcome.js'
 import { WALK } from '../../../src/core/plan.js'
 import type { Target } from '../../../src/core/target.js'
 import { balanceLedger, decideExitCode } from '../../../src/report/decide.js'
-import { type EventBody, eventSchema } from '../../../src/report/events.js'
+import { EVENT_VERSION, type EventBody, eventSchema } from '../../../src/report/events.js'
 import { summarizeRun } from '../../../src/report/summary.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
 import type { CampaignSettings } from '../../../src/runner/campaign-settings.js'
@@ -89,7 +89,7 @@ async function run(cases: readonly string[], subject: Target, options: RunOption
 }
 
 function toLog(events: readonly EventBody[]) {
-  return events.map((one, seq) => eventSchema.parse({ v: 1, t: 0, ...one, seq }))
+  return events.map((one, seq) => eventSchema.parse({ v: EVENT_VERSION, t: 0, ...one, seq }))
 }
 
 function summarize(events: readonly EventBody[]) {

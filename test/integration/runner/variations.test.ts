@@ -12,7 +12,7 @@ import { findPlainKind } from '../../../src/generate/variations/remove.js'
 import { VARIATIONS } from '../../../src/generate/variations/table.js'
 import { listTraits } from '../../../src/generate/variations/vary.js'
 import { summarizeBasics } from '../../../src/report/basics/basics-summary.js'
-import { eventSchema, type RunEvent } from '../../../src/report/events.js'
+import { EVENT_VERSION, eventSchema, type RunEvent } from '../../../src/report/events.js'
 import { groupFindings } from '../../../src/report/findings.js'
 import { listNotes } from '../../../src/report/headline/notes.js'
 import { runCampaign } from '../../../src/runner/campaign.js'
@@ -82,7 +82,7 @@ async function run(
     },
     (event) => {
       if (event.type === 'case-finished') hitsAtFinding.push(hits.length)
-      events.push(eventSchema.parse({ ...event, v: 1, seq: events.length, t: 0 }))
+      events.push(eventSchema.parse({ ...event, v: EVENT_VERSION, seq: events.length, t: 0 }))
     },
   )
   const { findings } = groupFindings(events)

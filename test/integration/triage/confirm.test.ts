@@ -120,5 +120,5 @@ test.each([
 
 test('concurrent clients are not confirmed without a finished repetition, but still count', async () => {
   const found = await concluded('xxxx', [], { isConcurrent: true, signal: AbortSignal.abort() })
-  expect(found).toMatchObject({ status: 'unconfirmed', of: 0, observed: 'no repetition finished' })
+  expect(found).toMatchObject({ status: 'unconfirmed', of: 0, observed: 'no rerun finished' })
 })

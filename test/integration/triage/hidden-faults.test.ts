@@ -47,7 +47,7 @@ test.each([
 ])('a wrong %s does not hide wrong rows, and is not their cause', async (_, lie, text) => {
   const { causes, writes } = await triageText(text, lie, addsTwo(), ORACLES)
   expect(causes).toBe(2)
-  expect(writes.filter(Boolean)).toEqual([expect.stringMatching(/t: \(\d\) became \(\d\)/)])
+  expect(writes.filter(Boolean)).toEqual([expect.stringMatching(/t: expected \(\d\), got \(\d\)/)])
 })
 
 test('a wrong count that results from wrong rows is found with them', {
@@ -215,5 +215,5 @@ CREATE TABLE t (i INTEGER PRIMARY KEY, v VARCHAR); INSERT INTO t VALUES (1, 'a')
 INSERT OR REPLACE INTO t VALUES (1, 'b'); SELECT * FROM t;`
   const subject = mistakenTarget(two.honest, (sql) => sql.replace('OR REPLACE', 'OR IGNORE'))
   const { writes } = await triageText(text, NO_LIE, subject, ORACLES)
-  expect(writes).toContainEqual(expect.stringMatching(/t: .* became /))
+  expect(writes).toContainEqual(expect.stringMatching(/t: expected .*, got /))
 })

@@ -197,13 +197,6 @@ const passesOn: Lie = (sql) => {
   return sql.includes('abs') ? error : undefined
 }
 
-test('a known difference with the error class of an earlier version still applies', async () => {
-  const match = 'kind=outcome skeleton=any shows="error internal where rows was right"'
-  const known = new KnownDifferences([accepted(match, 'old')])
-  const { seen, unknown } = await follow('SELECT abs(1);', passesOn, known)
-  expect([seen, unknown]).toEqual([['old'], undefined])
-})
-
 test('a wrapped error is masked while a later mismatch is investigated', async () => {
   const lie = together(
     passesOn,

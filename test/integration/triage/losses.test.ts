@@ -47,7 +47,7 @@ async function leftAfter(isGoneAtOnce: boolean) {
 
 test('the lost connection that crashes a server is reported, however many it survived before', async () => {
   expect(await leftAfter(true)).toEqual([
-    [expect.stringMatching(/since then nothing listens$/), "SELECT 'of a case 5'", 'SELECT 5'],
+    [expect.stringMatching(/afterward, nothing listens$/), "SELECT 'of a case 5'", 'SELECT 5'],
   ])
 })
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest'
 import { differential } from '../../../oracles/differential/differential.js'
 import { state } from '../../../oracles/state/state.js'
-import { DIAGNOSES } from '../../../src/core/compat/diagnoses.js'
+import { DIAGNOSES } from '../../../src/core/diagnosis.js'
 import { statement } from '../../../src/core/statement.js'
 import { type Lie, mistakenTarget } from '../../unit/runner/lying-target.js'
 import { twoDuckDBs } from '../../unit/runner/two-duckdbs.js'

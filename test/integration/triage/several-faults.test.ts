@@ -412,7 +412,7 @@ test.each([
   const text = `CREATE TABLE "a b" (c INTEGER); INSERT INTO "a b" VALUES (0);
 UPDATE "a b" SET c = c + 1; ${query}`
   const { writes } = await triageText(text, NO_LIE, countsTwice(two.honest), BOTH)
-  expect(writes).toEqual([expect.stringMatching(/^\$\{schema\}\..+: \(1\) became \(2\)$/)])
+  expect(writes).toEqual([expect.stringMatching(/^\$\{schema\}\..+: expected \(1\), got \(2\)$/)])
 })
 
 test('a table that a ROLLBACK leaves is named', { tags: 'slow' }, async () => {
@@ -483,7 +483,7 @@ test('a write that is wrong only in a transaction is reported, and its minimal c
   const text = `${COUNTER} BEGIN; UPDATE t SET c = c + 3; SELECT sum(c) FROM t; SELECT max(c) FROM t;`
   const found = await triageText(text, NO_LIE, countsTwiceInTransaction(), BOTH)
   expect(found.writes).toContainEqual(
-    expect.stringMatching(/^\$\{schema\}\.t: \(\d\) became \(\d\)$/),
+    expect.stringMatching(/^\$\{schema\}\.t: expected \(\d\), got \(\d\)$/),
   )
   const known = acceptedIncrement('BEGIN;')
   const again = await triageText(text, NO_LIE, countsTwiceInTransaction(), BOTH, known)
@@ -564,12 +564,7 @@ test('the search for a wrong write does not resend a statement that got no respo
 
 test.each([
   ['when time runs out', new Interrupted(), 'time ran out before a rerun', []],
-  [
-    'when the server becomes unreachable',
-    new TargetLost('subject', 'it is gone'),
-    'since then',
-    [],
-  ],
+  ['when the server becomes unreachable', new TargetLost('subject', 'it is gone'), 'afterward', []],
   [
     'when the server becomes unreachable after a later case',
     new TargetLost('subject', 'it is gone'),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseCase } from '../../../src/cases/case-file.js'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
-import { STALE } from '../../../src/core/compat/diagnoses.js'
+import { STALE } from '../../../src/core/diagnosis.js'
 import type { KnownMatch } from '../../../src/core/known.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import type { Target } from '../../../src/core/target.js'
@@ -96,17 +96,18 @@ test('a match line includes its cause, and an unknown cause is rejected', () => 
   expect(readMatch(MATCH.replace('stale', 'late'))).toBeUndefined()
 })
 
-test('a stale read that an earlier version accepted by its minimal statement stays accepted', async () => {
+test('an entry without a cause covers the stale reads of its own statement only', async () => {
   const match = readMatch(MATCH.replace(/ cause=.*/, '')) as KnownMatch
   const known = { issue: 'i', reason: 'r', applies: [], match }
   const file = { name: 'old', file: 'old.sql', known, case: parseCase(CASE, 'old.sql') }
-  const read = 'SELECT i FROM t WHERE i < 9;'
-  const text = `${CASE.slice(0, CASE.indexOf(READS))}${read}\nUPDATE t SET i = 0;\n${read}`
+  const around = (read: string) =>
+    `${CASE.slice(0, CASE.indexOf(READS))}${read}\nUPDATE t SET i = 0;\n${read}`
   const follower = withFollower(() => {
     const lie = behind()
     return (sql, outcome) => (/^SELECT \w+ FROM t/.test(sql) ? lie('any read', outcome) : undefined)
   })
-  expect(
-    await triageText(text, honest, follower, undefined, new KnownDifferences([file])),
-  ).toMatchObject({ causes: 0, accepted: ['old'] })
+  const triage = (read: string) =>
+    triageText(around(read), honest, follower, undefined, new KnownDifferences([file]))
+  expect(await triage('SELECT i FROM t;')).toMatchObject({ causes: 0, accepted: ['old'] })
+  expect(await triage('SELECT i FROM t WHERE i < 9;')).toMatchObject({ causes: 1, accepted: [] })
 })

@@ -5,6 +5,7 @@ import { state } from '../../../oracles/state/state.js'
 import { wire } from '../../../oracles/wire/wire.js'
 import type { Statement } from '../../../src/core/statement.js'
 import type { Session, Target } from '../../../src/core/target.js'
+import { parseViolation } from '../../../src/stored/log-outcomes.js'
 import { getTextReader } from '../../../src/values/postgres/from-pg-text.js'
 import { parseDuckType } from '../../../src/values/types/duck-type.js'
 import {
@@ -119,7 +120,7 @@ SELECT * FROM t; SELECT v::INTEGER FROM t;`
   const other = text.replaceAll(/\bt\b/g, 'u').replace('SELECT * FROM u;', '')
   expect(await triageText(other + text, HONEST, losing, [differential, state])).toMatchObject({
     causes: 1,
-    writes: [expect.stringContaining('(lost) became (2)')],
+    writes: [expect.stringContaining('expected (lost), got (2)')],
     seen: ['SELECT v::INTEGER FROM u', 'SELECT * FROM t', 'SELECT v::INTEGER FROM t'],
   })
 })
@@ -330,7 +331,13 @@ test('an error is not blamed on the protocol mode in which the server also conti
         const reply = await session.send(sent, limits)
         if (sent.delivery === 'simple' || reply.outcomes.at(-1)?.kind !== 'error') return reply
         const what = "a message of type '2' has no place here"
-        return { ...reply, outcomes: [...reply.outcomes, { kind: 'violation', what, hex: '32' }] }
+        return {
+          ...reply,
+          outcomes: [
+            ...reply.outcomes,
+            { kind: 'violation', what, facts: parseViolation(what), hex: '32' },
+          ],
+        }
       }
       return { ...session, send }
     },
@@ -380,7 +387,13 @@ SELECT c FROM t;`
       if (answer.outcomes[0]?.kind === 'done') last = sent
       if (sent.delivery === 'simple' || answer.outcomes[0]?.kind !== 'error') return answer
       if (last) await session.send(last, limits)
-      return { ...answer, outcomes: [...answer.outcomes, { kind: 'violation', what, hex: '32' }] }
+      return {
+        ...answer,
+        outcomes: [
+          ...answer.outcomes,
+          { kind: 'violation', what, facts: parseViolation(what), hex: '32' },
+        ],
+      }
     }
     return { send, cancel: () => session.cancel(), close: () => session.close() }
   }

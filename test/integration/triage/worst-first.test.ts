@@ -101,12 +101,13 @@ test('accepting a CREATE TABLE that is not replicated does not accept CREATE TAB
   server.write(server.file, 'CREATE TABLE kept (i BIGINT);\nCREATE TABLE c AS SELECT 1 AS id;\n')
   const filled = await findOnly(losesFilled)
   expect(filled?.id).not.toBe(plain?.id)
-  expect(filled?.formerId).toBe(plain?.formerId)
 
-  // An entry from a release that gave both one id accepts what it did then.
+  // 0.3 gave both findings this id. `known check` replaces it with that of the entry's own case.
   const file = join(server.place.folder, /\S+\.sql/.exec(added)?.[0] ?? '')
-  writeFileSync(file, readFileSync(file, 'utf8').replace(plain?.id ?? '', plain?.formerId ?? ''))
-  await server.run(replay, 0, losesFilled)
+  const current = readFileSync(file, 'utf8')
+  writeFileSync(file, current.replace(plain?.id ?? '', 'GE-8031efb0'))
+  expect(await server.run('known check', 0, losesPlain)).toContain('updated its finding id')
+  expect(readFileSync(file, 'utf8')).toBe(current)
 })
 
 test('a wrong state is confirmed although a wrong response masks other ones before it', async () => {

@@ -1,5 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { parseViolation } from '../../../src/stored/log-outcomes.js'
 import { Binder } from '../../../src/targets/binder.js'
 import {
   complete,
@@ -124,8 +125,12 @@ describe('an unparsable or unexpected message is a violation that closes the con
     expect(last).toEqual({
       kind: 'violation',
       what,
+      facts: expect.anything(),
       hex: expect.stringMatching(/^([0-9a-f]{2})+$/),
     })
+    // Old logs have only the sentence, and must give the same facts.
+    const { text = what, ...facts } = (last?.kind === 'violation' && last.facts) || {}
+    expect({ text, ...facts }).toEqual(parseViolation(what))
     expect(status).toBeUndefined()
     expect(linesOf(await run(link))).toEqual(['unknown connection-lost'])
   })

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { readRunAsKnownCases } from '../../../src/commands/known/known-case.js'
 import type { EventBody } from '../../../src/report/events.js'
+import { parseSymptom } from '../../../src/stored/log-symptoms.js'
 import type { KnownCase } from '../../../src/triage/excuse/known/known-case.js'
 import { selectApplicableKnown } from '../../../src/triage/excuse/known/known-events.js'
 import { findingEvents, numbered, started } from '../report/synthetic-run.js'
@@ -41,7 +42,9 @@ function next(all: readonly KnownCase[]): readonly EventBody[] {
 test('findings of a baseline run stay known through two later runs', () => {
   const told = { id: 'GE-7f3a9c21', index: 1, kind: 'value', summary: 's' }
   const found = findingEvents({ ...told, reference: 'a', subject: 'b' }).map((event) =>
-    event.type === 'finding-closed' ? { ...event, sighting: SIGHTING } : event,
+    event.type === 'finding-closed'
+      ? { ...event, sighting: { ...SIGHTING, symptom: parseSymptom(SIGHTING) } }
+      : event,
   )
   const first = readRunAsKnownCases(runWith(...found))
   expect(first.map(({ name, known }) => [name, known.match.skeleton])).toEqual([

@@ -280,7 +280,7 @@ test.each<[string, subject: Outcome, summary: string | undefined]>([
   [
     'a wrong value, which takes precedence over the format',
     sent(701, UNASKED, '\x3f\xf0\0\0\0\0\0\0', null),
-    '(1.5) became (1)',
+    'expected (1.5), got (1)',
   ],
 ])('%s', (_, answer, summary) => {
   const rules = { comparison: { rows: 'bag', because: 'test' }, profile } as const
@@ -326,5 +326,5 @@ test('a wrong affected-row count has a readable summary', () => {
   const [one, none] = [1, 0].map((affected): Outcome => ({ kind: 'done', affected }))
   const comparison = { rows: 'bag', because: 'test' } as const
   const verdict = one && none && compareOutcomes(one, none, { comparison, profile })
-  expect(verdict).toMatchObject({ difference: { summary: '1 row changed became 0' } })
+  expect(verdict).toMatchObject({ difference: { summary: 'expected 1 row changed, got 0' } })
 })

@@ -13,7 +13,7 @@ test('a short row is shown whole', () => {
     ['1', null, 'a'],
     ['1', null, 'b'],
   ] as const
-  expect(describeChange(COLUMNS, change)).toBe('(1 | NULL | a) became (1 | NULL | b)')
+  expect(describeChange(COLUMNS, change)).toBe('expected (1 | NULL | a), got (1 | NULL | b)')
 })
 
 test('only the changed part of a long row is shown', () => {
@@ -22,7 +22,7 @@ test('only the changed part of a long row is shown', () => {
     ['1', '0.2', `${long}abd${long}`],
   ] as const
   const shown = describeChange(COLUMNS, change, 2)
-  expect(shown).toMatch(/^in column v at character 100003, …x{8}abcx+… became …x{8}abdx+…$/)
+  expect(shown).toMatch(/^in column v at character 100003, expected …x{8}abcx+…, got …x{8}abdx+…$/)
   expect(shown.length).toBeLessThan(200)
 })
 
@@ -33,8 +33,8 @@ test('a column that is named after a long value leaves room for the change', () 
       [long, ...others],
       [long.slice(0, 65_536), ...others],
     ])
-  expect(cut('')).toMatch(/^in column 'x{28}… at character 65537, …x{60}… became …x{10}$/)
-  expect(cut()).toMatch(/^at character 65537, …x{60}… became …x{10}$/)
+  expect(cut('')).toMatch(/^in column 'x{28}… at character 65537, expected …x{60}…, got …x{10}$/)
+  expect(cut()).toMatch(/^at character 65537, expected …x{60}…, got …x{10}$/)
 })
 
 test('a long cell that became NULL', () => {
@@ -42,5 +42,5 @@ test('a long cell that became NULL', () => {
     ['1', '0.1', long],
     ['1', '0.1', null],
   ] as const
-  expect(describeChange(COLUMNS, change)).toMatch(/^in column v, x{60}… became NULL$/)
+  expect(describeChange(COLUMNS, change)).toMatch(/^in column v, expected x{60}…, got NULL$/)
 })

@@ -5,8 +5,8 @@ import type { Outcome } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
 import { describeExpectedSource } from '../../../src/report/headline/expected-source.js'
 import { lab } from '../../../src/targets/profile/lab.js'
-import { EXAMPLES } from '../core/compat/examples.js'
 import { DONE, evidenceOf, failed, integers } from '../oracles/evidence.js'
+import { EXAMPLES } from '../triage/released-examples.js'
 
 function findNote(evidence: Evidence, reference = 'duckdb', subject = 'lab'): string | undefined {
   const withProfile = (history: History, profile: string) => ({

@@ -34,7 +34,7 @@ test.each([undefined, 'binary'] as const)(
   'a wrong four-character text is not decoded as a binary FLOAT; described as %s',
   (format) => {
     const { difference } = compare(right(['FLOAT'], ['inf']), sent([700], ['+Inf'], format), RULES)
-    expect(difference?.summary).toBe('(inf) became (not FLOAT: +Inf)')
+    expect(difference?.summary).toBe('expected (inf), got (not FLOAT: +Inf)')
   },
 )
 
@@ -65,7 +65,7 @@ test.each([
 test('a garbled cell does not affect the correct cells of its column', () => {
   const reference = { ...right(['INTEGER[]'], []), rows: [['[]'], ['[1]']] }
   const subject = { ...sent([1007], [], 'binary'), rows: [['{}'], ['{\u0001}']] }
-  expect(compare(reference, subject, RULES).difference?.summary).toMatch(/^\(\[1\]\) became/)
+  expect(compare(reference, subject, RULES).difference?.summary).toMatch(/^expected \(\[1\]\), got/)
 })
 
 test.each([

@@ -265,7 +265,7 @@ test('a mismatch names both protocol modes and the step of the second', () => {
   ])
   expect(verdict).toMatchObject({
     stepIndex: 1,
-    summary: 'sent in two ways, (1) became (2)',
+    summary: 'sent in two ways, expected (1), got (2)',
     reference: 'simple, step 1, session s0 on any\n1',
     subject: 'prepared results=binary, step 2, session s1 on any\n2',
   })

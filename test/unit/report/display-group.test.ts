@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
-import { FAULTS, LAST_WORDS } from '../../../src/core/compat/symptoms.js'
+import { type Diagnosed, diagnoseNoEffect } from '../../../src/core/diagnosis.js'
 import type { MismatchCode, MismatchFacts } from '../../../src/core/mismatch-code.js'
+import { FAULTS } from '../../../src/core/symptom.js'
 import { getDisplayGroup, getFindingGroup } from '../../../src/report/display-group.js'
 import { groupFindings, isCounted, NOT_TRIAGED } from '../../../src/report/findings.js'
+import { parseOutcomes } from '../../../src/stored/log-outcomes.js'
 import { findingEvents, numbered } from './synthetic-run.js'
 
 function group(code: MismatchCode, facts: MismatchFacts, sql = 'FROM t', isRegression = false) {
@@ -113,13 +115,13 @@ test("a missing error is grouped by what the server sent, not by the reference's
 })
 
 test('a read is grouped by the write before it, and joins a cause only if it was shown to have it', () => {
-  const after = (text: string, diagnosis?: string) =>
+  const after = (text: string, diagnosed?: Diagnosed) =>
     getFindingGroup({
       mismatch: { mismatch: 'row-count', code: 'wrong-row-count', summary: '', stepIndex: 1 },
       steps: [{ text }, { text: 'SELECT i FROM t' }],
-      diagnosis,
+      ...diagnosed,
     })
-  const cause = 'an earlier BEGIN has no effect'
+  const cause = diagnoseNoEffect('BEGIN')
   expect(after('DELETE FROM t')).not.toBe(after('COPY t FROM STDIN'))
   expect(after('DELETE FROM t', cause)).not.toBe(after('DELETE FROM t'))
   expect(after('DELETE FROM t', cause)).toBe(after('ROLLBACK', cause))
@@ -128,7 +130,12 @@ test('a read is grouped by the write before it, and joins a cause only if it was
 test('the wrong columns and values of an error row are one problem, apart from a real wrong value', () => {
   const find = (kind: string, code: MismatchCode, subject: string, reference = '1 row') => ({
     mismatch: { mismatch: kind, code, summary: '', stepIndex: 0, facts: { type: 'INTEGER' } },
-    steps: [{ text: 'SELECT $1', reference, subject }],
+    steps: [
+      {
+        text: 'SELECT $1',
+        outcomes: { expected: parseOutcomes(reference), actual: parseOutcomes(subject) },
+      },
+    ],
   })
   const row = (message: string) => `1 row that holds an error: Invalid Input Error: ${message}`
   const value = (subject: string, reference?: string) =>
@@ -194,7 +201,7 @@ test('closed connections are grouped by the error that preceded them, without it
     getFindingGroup({
       mismatch: { code: 'connection-closed', summary: '', stepIndex: 0 },
       steps: [{ text: 'FROM t' }],
-      sighting: { fault: LAST_WORDS + error },
+      sighting: { symptom: { lastWords: error } },
     })
   expect(closeAfter('item n: int found')).toBe(closeAfter('item n: float found'))
   expect(closeAfter('type time is no JSON')).toBe(closeAfter('type bytes is no JSON'))

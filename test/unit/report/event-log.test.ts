@@ -46,8 +46,8 @@ test('appended events are read back with sequence numbers and times', () => {
   log.close()
   expect(log.folder).toBe(join(out, '2026-11-22T102407Z-main-a1b2'))
   expect(readEvents(join(log.folder, 'events.ndjson'))).toEqual([
-    { v: 1, seq: 0, t: 5, ...incident },
-    { v: 1, seq: 1, t: 10, type: 'checkpoint', next: { queries: 7 } },
+    { v: 2, seq: 0, t: 5, ...incident },
+    { v: 2, seq: 1, t: 10, type: 'checkpoint', next: { queries: 7 } },
   ])
 })
 
@@ -59,7 +59,7 @@ test('ignores an incomplete last line, but rejects a complete damaged one', () =
   appendFileSync(file, '{"v":1,"seq":1,"t":3,"type":"checkp')
   expect(readEvents(file)).toHaveLength(1)
   appendFileSync(file, '\n')
-  expect(() => readEvents(file)).toThrow(/line 2 is not a valid version 1 event/)
+  expect(() => readEvents(file)).toThrow(/line 2 is not a valid event/)
 })
 
 test('a run folder is never overwritten', () => {
@@ -122,14 +122,20 @@ test('a bigint in the configuration becomes its decimal text', () => {
   expect(event).toMatchObject({ config: { seed: '18446744073709551615' } })
 })
 
+test('rejects an event of version 1 that lacks what its migration reads', () => {
+  const file = join(out, 'events.ndjson')
+  writeFileSync(file, '{"v":1,"seq":0,"t":0,"type":"finding-closed"}\n')
+  expect(() => readEvents(file)).toThrow(/line 1 is not a valid event/)
+})
+
 test('rejects a newer major version, and ignores unknown events and fields', () => {
   const file = join(out, 'events.ndjson')
-  writeFileSync(file, '{"v":2,"seq":0,"t":0,"type":"checkpoint","next":{}}\n')
-  expect(() => readEvents(file)).toThrow(/version 2, and this goldeneye reads up to version 1/)
+  writeFileSync(file, '{"v":3,"seq":0,"t":0,"type":"checkpoint","next":{}}\n')
+  expect(() => readEvents(file)).toThrow(/version 3, and this goldeneye reads up to version 2/)
   writeFileSync(
     file,
     '{"v":1,"seq":0,"t":0,"type":"floor-missed"}\n' +
       '{"v":1,"seq":1,"t":0,"type":"checkpoint","next":{},"new":1}\n',
   )
-  expect(readEvents(file)).toEqual([{ v: 1, seq: 1, t: 0, type: 'checkpoint', next: {} }])
+  expect(readEvents(file)).toEqual([{ v: 2, seq: 1, t: 0, type: 'checkpoint', next: {} }])
 })

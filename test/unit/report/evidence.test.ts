@@ -6,13 +6,15 @@ import { FULL_SCRIPT, formatScript } from '../../../src/report/evidence/script.j
 import { type FindingSummary, groupFindings } from '../../../src/report/findings.js'
 import { HARMS, rankHarm } from '../../../src/report/harm.js'
 import { buildTitle } from '../../../src/report/headline/headline.js'
+import { migrateEvent } from '../../../src/stored/event-log.js'
+import { parseOutcomes } from '../../../src/stored/log-outcomes.js'
 import { finishedCase, numbered } from './synthetic-run.js'
 
 const PLACE = { workload: 'queries', index: 0, oracle: 'differential' }
 const SIDES = { reference: 'done', subject: 'done' }
 const CRASH = { mismatch: 'crash', code: 'connection-closed', stepIndex: 0 }
 
-/** An unreduced finding. The events in `between` follow its first sighting. */
+/** An unreduced finding, whose typed facts are read from its texts. The events in `between` follow its first sighting. */
 function buildFinding(
   given: Partial<EventMismatch>,
   texts: readonly string[],
@@ -28,21 +30,25 @@ function buildFinding(
   }
   const steps = texts.map((text) => ({ session: 'a', text, ...SIDES }))
   const [finding] = groupFindings(
-    numbered([
-      { type: 'mismatch-seen', ...PLACE, mismatch },
-      ...between,
-      { type: 'finding-opened', finding: 'F1', ...PLACE, mismatch },
-      {
-        type: 'finding-closed',
-        finding: 'F1',
-        id: 'GE-00000001',
-        status: 'confirmed',
-        case: '',
-        originalCase: '',
-        mismatch,
-        steps,
-      },
-    ]),
+    numbered(
+      (
+        [
+          { type: 'mismatch-seen', ...PLACE, mismatch },
+          ...between,
+          { type: 'finding-opened', finding: 'F1', ...PLACE, mismatch },
+          {
+            type: 'finding-closed',
+            finding: 'F1',
+            id: 'GE-00000001',
+            status: 'confirmed',
+            case: '',
+            originalCase: '',
+            mismatch,
+            steps,
+          },
+        ] satisfies EventBody[]
+      ).map(migrateEvent),
+    ),
   ).findings
   assert(finding)
   return finding
@@ -169,7 +175,9 @@ describe('the SQL can be pasted into psql', () => {
   test('a statement that the guard has blocked is only a comment', () => {
     const finding = buildFinding({ ...CRASH, stepIndex: 1 }, ['DROP SCHEMA main', 'FROM t'])
     const steps = finding.steps.map((step, at) =>
-      at === 0 ? { ...step, subject: 'not sent: it is not ours' } : step,
+      at === 0
+        ? { ...step, outcomes: { expected: [], actual: parseOutcomes('not sent: it is not ours') } }
+        : step,
     )
     expect(formatScript({ ...finding, steps })).toEqual([
       '-- DROP SCHEMA main',
@@ -263,7 +271,10 @@ describe('expected and got never print alike', () => {
 test('an error before a closed connection is shown', () => {
   const closed = 'unknown (connection-lost): closed'
   const finding = buildFinding({ ...CRASH, subject: closed }, ['FROM t'])
-  const steps = finding.steps.map((step) => ({ ...step, subject: `error other: no; ${closed}` }))
+  const steps = finding.steps.map((step) => ({
+    ...step,
+    outcomes: { expected: [], actual: parseOutcomes(`error other: no; ${closed}`) },
+  }))
   expect(formatResults({ ...finding, steps }).slice(1)).toEqual([
     'got       closed',
     '          after the error: no',

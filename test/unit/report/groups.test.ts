@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { listProblems } from '../../../src/report/annotations.js'
 import { formatFinalSummary } from '../../../src/report/console/final.js'
 import {
-  formatFindingSymptom,
+  describeOccurrence,
   groupFindings,
   groupFindingsByCause,
   NOT_TRIAGED,
@@ -12,6 +12,7 @@ import { summarizeRun } from '../../../src/report/summary.js'
 import { formatCodeQualityReport } from '../../../src/report/writers/codequality.js'
 import { formatJunitXml } from '../../../src/report/writers/junit.js'
 import { renderSummaryMarkdown } from '../../../src/report/writers/markdown.js'
+import { parseSymptom } from '../../../src/stored/log-symptoms.js'
 import { syntheticRun } from './synthetic-run.js'
 
 test('a finding is grouped with its duplicates', () => {
@@ -92,12 +93,12 @@ test('CI reports name a lost commit that is counted as a duplicate', () => {
 })
 
 test('a symptom includes the type only for a single-value query', () => {
-  const seen = { shows: 'fewer rows', types: ['INTEGER'] }
-  expect(formatFindingSymptom({ ...seen, skeleton: 'SELECT VARCHAR::INTEGER' })).toBe(
+  const seen = { shows: 'fewer rows', types: ['INTEGER'], symptom: { description: 'fewer rows' } }
+  expect(describeOccurrence({ ...seen, skeleton: 'SELECT VARCHAR::INTEGER' }).shows).toBe(
     'INTEGER: fewer rows',
   )
   expect(
-    formatFindingSymptom({ ...seen, skeleton: 'SELECT INTEGER FROM (VALUES (NULL::BLOB))' }),
+    describeOccurrence({ ...seen, skeleton: 'SELECT INTEGER FROM (VALUES (NULL::BLOB))' }).shows,
   ).toBe('fewer rows')
 })
 
@@ -105,7 +106,12 @@ test.each([
   ['confirmed', ['DATE: fewer rows']],
   ['unconfirmed', []],
 ] as const)('a duplicate that is %s adds %j to the symptoms of its finding', (status, shows) => {
-  const sighting = { shows: 'fewer rows', types: ['DATE'], skeleton: 'SELECT VARCHAR::DATE' }
+  const sighting = {
+    shows: 'fewer rows',
+    types: ['DATE'],
+    skeleton: 'SELECT VARCHAR::DATE',
+    symptom: { description: 'fewer rows' },
+  }
   const events = syntheticRun().map((event) =>
     event.type === 'finding-closed' && event.id === 'GE-deadbeef'
       ? { ...event, cause: 'GE-7f3a9c21', status, sighting }
@@ -118,13 +124,23 @@ test.each([
 
 test('only statements with the same error extend the scope, and the page lists every symptom', () => {
   const shows = 'error transaction where done was right'
-  const sighting = { shows, types: [], skeleton: 'COMMIT' }
+  const sighting = { shows, types: [], skeleton: 'COMMIT', symptom: parseSymptom({ shows }) }
   const id = 'GE-7f3a9c21'
   const run = syntheticRun().map((event) =>
     event.type === 'finding-closed' && event.id === id ? { ...event, sighting } : event,
   )
-  const seen = (how: object) =>
-    ({ v: 1, seq: 0, t: 0, type: 'finding-seen', id, workload: 'w', index: 0, ...how }) as const
+  const seen = (how: { shows: string }) =>
+    ({
+      v: 2,
+      symptom: parseSymptom(how),
+      seq: 0,
+      t: 0,
+      type: 'finding-seen',
+      id,
+      workload: 'w',
+      index: 0,
+      ...how,
+    }) as const
   const other = 'error parser where rows was right'
   const more = [
     { shows, at: 'ROLLBACK' },

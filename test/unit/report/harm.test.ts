@@ -89,7 +89,10 @@ test.each([
     'Wrong errors or transaction state',
     { mismatch: 'outcome', code: 'missing-error', subject: 'done' },
   ],
-  ['Crashes and hangs', { mismatch: 'protocol', facts: { detail: 'keeps suspending a portal' } }],
+  [
+    'Crashes and hangs',
+    { mismatch: 'protocol', facts: { violation: { code: 'endless-paging' as const } } },
+  ],
   ['Wrong results', misread('false')],
   ['Types and formats', misread('true')],
 ])('a client suffers %s from %j', (harm, given) => {

@@ -1,27 +1,28 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { describeOutcome } from '../../../src/compare/describe.js'
-import { DIAGNOSES } from '../../../src/core/compat/diagnoses.js'
-import { LOST_SINCE } from '../../../src/core/compat/findings.js'
-import { FAULTS } from '../../../src/core/compat/symptoms.js'
+import { DIAGNOSES } from '../../../src/core/diagnosis.js'
 import { OWN_SESSION } from '../../../src/core/liveness-check.js'
 import { MISMATCH_CODES, type MismatchFacts } from '../../../src/core/mismatch-code.js'
 import { lateAnswer } from '../../../src/core/outcome.js'
+import { FAULTS } from '../../../src/core/symptom.js'
 import { MISMATCH_KINDS } from '../../../src/core/verdict.js'
 import type { EventStep } from '../../../src/report/events.js'
 import { isPlainRead } from '../../../src/report/headline/behavior.js'
 import { buildTitle, HEADLINE_LENGTH_MAX } from '../../../src/report/headline/headline.js'
 import type { HeadlineInput } from '../../../src/report/headline/headline-input.js'
 import { describeConditions, listNotes, quoteOmitted } from '../../../src/report/headline/notes.js'
+import { migrateEvent } from '../../../src/stored/event-log.js'
 
 type Step = string | Partial<EventStep>
 type Given = Partial<HeadlineInput['mismatch']>
 
-/** The mismatch is at the last step. */
+/** The mismatch is at the last step. The typed facts are read from the texts, which are shorter to write. */
 function build(given: Given, steps: readonly Step[], more: object = {}): HeadlineInput {
   const sides = { reference: 'done', subject: 'done' }
   const base = { kind: 'mismatch', mismatch: 'value', summary: '', ignored: [], ...sides } as const
-  return {
+  return migrateEvent({
+    type: 'finding-closed',
     mismatch: { ...base, stepIndex: steps.length - 1, ...given },
     steps: steps.map((step) => ({
       session: 'a',
@@ -30,11 +31,11 @@ function build(given: Given, steps: readonly Step[], more: object = {}): Headlin
       ...(typeof step === 'string' ? { text: step } : step),
     })),
     ...more,
-  }
+  })
 }
 
 const MINIMAL = { reduced: { minimal: true } }
-const DIED = { observed: `closed${LOST_SINCE}gone` }
+const DIED = { observed: 'closed; afterward, gone', isServerLost: true }
 const CRASH = { mismatch: 'crash', code: 'connection-closed' }
 const HANG = { mismatch: 'hang', code: 'no-response' }
 const REJECTED = { reference: 'error constraint: no', subject: 'error constraint: no' }
@@ -323,7 +324,10 @@ describe('a headline says what the server did', () => {
       'The server closes the connection on values of type BIT, DATE',
       CRASH,
       ['SELECT b'],
-      { ...ofValue('BIT'), shows: ['DATE: lost', 'BIT[]: lost'] },
+      {
+        ...ofValue('BIT'),
+        symptoms: ['DATE', 'BIT[]'].map((type) => ({ type, description: 'lost' })),
+      },
     ],
     [
       'The server closes the connection at SELECT b',

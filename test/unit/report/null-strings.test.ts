@@ -39,7 +39,7 @@ test("a sentence tells the string 'NULL' from NULL, though the stored summary ca
   const compared = compareOutcomes(toRows(['NULL']), toRows([null]), rules)
   if (compared.kind !== 'different') throw new Error('the results agree')
   const { difference } = compared
-  expect(difference.summary).toBe('(NULL) became (NULL)')
+  expect(difference.summary).toBe('expected (NULL), got (NULL)')
   expect(describeDifference(difference)).toBe("expected 'NULL', got NULL")
   const facts = { ...difference.facts, cell: undefined }
   expect(describeMismatch({ ...difference, facts })).toMatch(/: expected 'NULL', got NULL$/)

@@ -1,5 +1,6 @@
 import type { EventBody, RunEvent } from '../../../src/report/events.js'
 import { EVENT_VERSION, eventSchema } from '../../../src/report/events.js'
+import { migrateEvent } from '../../../src/stored/event-log.js'
 
 /** A text that breaks any page, terminal, XML file or Markdown table that fails to escape it. */
 export const HOSTILE = `</script><img src=x onerror="alert(1)">\`'|\u0007\u001b[31m\u200b]]>`
@@ -128,7 +129,7 @@ export function findingEvents(fixture: FindingFixture): readonly EventBody[] {
   }
   const finding = `typed-mutations-${fixture.index}`
   const times = { confirmed: 5, flaky: 3, unconfirmed: 0 }[fixture.status ?? 'confirmed']
-  return [
+  const events: readonly EventBody[] = [
     {
       type: 'finding-opened',
       finding,
@@ -160,6 +161,8 @@ export function findingEvents(fixture: FindingFixture): readonly EventBody[] {
       attribution: 'the reference agrees with itself; every node of the subject differs: genuine',
     },
   ]
+  // The typed facts are read from the texts, which are shorter to write.
+  return events.map(migrateEvent)
 }
 
 /**

@@ -2,6 +2,7 @@ import { parseCase, printCase } from '../../../src/cases/case-file.js'
 import { buildKnownCase, readRecordedDifference } from '../../../src/commands/known/known-case.js'
 import type { FindingSummary } from '../../../src/report/findings.js'
 import type { KnownCase } from '../../../src/triage/excuse/known/known-case.js'
+import { migrateKnown } from '../../../src/triage/excuse/known/load.js'
 
 /** Builds a known difference from a match line such as `kind=value skeleton="..."` and an optional results id. */
 export function accepted(match: string, name = 'accepted', answers?: string): KnownCase {
@@ -11,7 +12,7 @@ export function accepted(match: string, name = 'accepted', answers?: string): Kn
   const parsed = parseCase(text, file)
   const { known } = parsed.header
   if (!known) throw new Error('the test has written no known difference')
-  return { name, file, known, case: parsed }
+  return migrateKnown({ name, file, known, case: parsed })
 }
 
 /** The file that `known add` writes, as the next run reads it. */

@@ -1,16 +1,19 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
+import { parseSymptom } from '../../../src/stored/log-symptoms.js'
 import { buildCauseMatch } from '../../../src/triage/excuse/known/cause-match.js'
 import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
+import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
 import type { DifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
 import { usesOf } from '../../../src/triage/group/identity/uses.js'
+import { accepted } from './accepted.js'
 
 const ARROW = 'an error: Binder Error: Deprecated lambda arrow (->) detected'
 
 /** Builds the key of a difference between two versions of DuckDB. */
 function seen(kind: DifferenceKey['kind'], sql: string, change: string): DifferenceKey {
   const about = { oracle: 'differential', skeleton: sql, types: [], shows: 'more rows' }
-  return { ...about, kind, change, uses: usesOf(sql) }
+  return { ...about, symptom: parseSymptom(about), kind, change, uses: usesOf(sql) }
 }
 
 test('one known difference covers an error message in every statement, but no other message', () => {
@@ -29,12 +32,14 @@ test('one known difference covers an error message in every statement, but no ot
 })
 
 test('a message that an earlier version truncated in the middle of a word is still covered', () => {
-  const match = readMatch('kind=outcome skeleton=any change="an error: Binder Error: the colu…"')
+  const entry = accepted(
+    'kind=outcome skeleton=any change="another error: Binder Error: the colu…"',
+  )
   const covered = (change: string) =>
-    match !== undefined && coversDifference(match, seen('outcome', 'SELECT 1', change))
-  expect(covered('an error: Binder Error: the…')).toBe(true)
-  expect(covered('an error: Binder Error: a…')).toBe(false)
-  expect(covered('an error: Binder Error: the')).toBe(false)
+    new KnownDifferences([entry]).find(seen('outcome', 'SELECT 1', change)) !== undefined
+  expect(covered('a different error: Binder Error: the…')).toBe(true)
+  expect(covered('a different error: Binder Error: a…')).toBe(false)
+  expect(covered('a different error: Binder Error: the')).toBe(false)
 })
 
 test('one known difference covers the wrong values of an operator, whatever the symptom', () => {

@@ -5,6 +5,7 @@ import type { MismatchCode } from '../../../src/core/mismatch-code.js'
 import type { Outcome } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
 import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
+import { KnownDifferences } from '../../../src/triage/excuse/known/known-differences.js'
 import { buildDifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
 import { accepted } from './accepted.js'
 
@@ -57,27 +58,29 @@ test('the missing object is also parsed from a PostgreSQL error', () => {
 })
 
 test('a known difference with DECIMAL(18) in its case still covers DECIMAL', () => {
-  const { known } = accepted('kind=value skeleton="SELECT NULL::DECIMAL(INTEGER)"')
+  const known = new KnownDifferences([
+    accepted('kind=value skeleton="SELECT NULL::DECIMAL(INTEGER)"'),
+  ])
   const seen = (skeleton: string) => ({ ...failing(COVERED), kind: 'value' as const, skeleton })
-  expect(coversDifference(known.match, seen('SELECT NULL::DECIMAL'))).toBe(true)
-  expect(coversDifference(known.match, seen('SELECT NULL::DOUBLE'))).toBe(false)
+  expect(known.find(seen('SELECT NULL::DECIMAL'))).toBeDefined()
+  expect(known.find(seen('SELECT NULL::DOUBLE'))).toBeUndefined()
 })
 
 test('all oracles report a wrong SQLSTATE as one bug, separate from a wrong class in the message', () => {
-  const faultOf = (summary: string, sqlstate: string) => {
+  const faultOf = (code: MismatchCode, sqlstate: string) => {
     const error: Outcome = { kind: 'error', errorClass: 'catalog', message: COVERED }
     const plan = { sessions: [], steps: [], features: [] }
     const subject = historyOf('subject', { ...error, sqlstate })
     const evidence = { plan, reference: historyOf('reference', error), subject }
-    const texts = { summary, reference: '', subject: '', ignored: [] }
+    const texts = { code, summary: '', reference: '', subject: '', ignored: [] }
     const mismatch = { kind: 'mismatch', mismatch: 'error-class', stepIndex: 0, ...texts } as const
     return buildDifferenceKey('differential', mismatch, { evidence, types: new Map() }).fault
   }
   expect([
-    faultOf('one SQLSTATE stands for errors of different classes: 0 for catalog and parser', '0'),
-    faultOf('the lost race for snapshot 7 has SQLSTATE 0: drivers give up', '0'),
-    faultOf('the lost race for snapshot 7 has SQLSTATE XX000: drivers give up', 'XX000'),
-    faultOf('catalog became parser', '0'),
+    faultOf('sqlstate-shared', '0'),
+    faultOf('race-sqlstate', '0'),
+    faultOf('race-sqlstate', 'XX000'),
+    faultOf('wrong-error-class', '0'),
   ]).toEqual(['SQLSTATE 0', 'SQLSTATE 0', 'SQLSTATE XX000', undefined])
 })
 

@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest'
 import { printMatch, readMatch } from '../../../src/cases/known-match-line.js'
+import { parseSymptom } from '../../../src/stored/log-symptoms.js'
 import { coversDifference } from '../../../src/triage/excuse/known/covers.js'
 import { buildSystematicMatch } from '../../../src/triage/excuse/known/systematic-match.js'
 import type { DifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
 
 function seen(kind: DifferenceKey['kind'], shows: string, skeleton = 'SELECT 1'): DifferenceKey {
-  return { oracle: 'differential', kind, shows, skeleton, types: [] }
+  return {
+    oracle: 'differential',
+    kind,
+    symptom: parseSymptom({ shows }),
+    shows,
+    skeleton,
+    types: [],
+  }
 }
 
 test('one known difference covers errors without a SQLSTATE, for any statement and oracle', () => {

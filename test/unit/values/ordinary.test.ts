@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { rankUnusual } from '../../../src/values/ordinary.js'
-import { EXAMPLES } from '../core/compat/examples.js'
+import { EXAMPLES } from '../triage/released-examples.js'
 
 test.each([
   [
@@ -19,13 +19,13 @@ test.each([
 
 test('the summary and the shown rows begin with the most ordinary wrong value', () => {
   expect(EXAMPLES['values with one symptom'].mismatch).toMatchObject({
-    summary: '(2024-01-01) became (NULL)',
+    summary: 'expected (2024-01-01), got (NULL)',
     reference: 'd DATE\n2024-01-01\n0044-03-15 BC',
   })
 })
 
 test('an ordinary value with a different symptom does not replace the first wrong value', () => {
   expect(EXAMPLES['values with two symptoms'].mismatch.summary).toBe(
-    '(0044-03-15 BC) became (NULL)',
+    'expected (0044-03-15 BC), got (NULL)',
   )
 })

@@ -37,7 +37,7 @@ test.each<[what: string, sent: Buffer]>([
   ['begin with its signature', Buffer.from('PGCOPX\n\xff\r\n\0\0\0\0\0\0\0\0\0', 'latin1')],
   ['a row of 1 columns where 2 were announced', Buffer.concat([HEADER, rowBytes(['a'])])],
   ['a value of -2 bytes', Buffer.concat([HEADER, int(2, 2), int(4, -2)])],
-  ['something behind its end', Buffer.concat([HEADER, TRAILER, TRAILER])],
+  ['trailing bytes', Buffer.concat([HEADER, TRAILER, TRAILER])],
   ['no end', Buffer.concat([HEADER, rowBytes(['a', null])])],
   ['no end', Buffer.concat([HEADER, rowBytes(['a', null]), int(2, 2)])],
 ])('rejects malformed data: %s', (what, sent) => {

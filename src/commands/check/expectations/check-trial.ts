@@ -1,7 +1,7 @@
 import type { Assertion } from '../../../core/assertion.js'
-import { getAnomalyName } from '../../../core/compat/mismatches.js'
 import { blocksPass, type Gap } from '../../../core/gap.js'
 import type { Evidence, InternalLoss } from '../../../core/history.js'
+import { getAnomalyName } from '../../../core/mismatch-code.js'
 import type { Profile } from '../../../core/profile.js'
 import { isNewInternalError } from '../../../core/severity.js'
 import { type Mismatch, mismatchesIn, STATE_ORACLE } from '../../../core/verdict.js'

@@ -1,5 +1,5 @@
-import { getAnomalyName } from '../../../core/compat/mismatches.js'
 import type { Evidence } from '../../../core/history.js'
+import { getAnomalyName } from '../../../core/mismatch-code.js'
 import { statementAt } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
 import type { Mismatch } from '../../../core/verdict.js'

@@ -1,13 +1,16 @@
 import type { FeatureExample } from '../../../../workloads/smoke/examples/feature.js'
 import { compareOutcomes } from '../../../compare/compare-outcomes.js'
+import type { Difference } from '../../../compare/describe.js'
 import { determinedBy } from '../../../compare/determined/determine.js'
 import type { Determined } from '../../../compare/determined/determined.js'
 import type { ErrorClass } from '../../../core/error-class.js'
 import { TargetLost } from '../../../core/errors.js'
 import type { Failure, Outcome } from '../../../core/outcome.js'
 import type { Profile } from '../../../core/profile.js'
+import { shortenTypeName } from '../../../report/headline/change-format.js'
 import { quoteIdentifier } from '../../../sql/identifiers.js'
 import { listPossibleErrorClasses } from '../../../sql/sqlstate-classes.js'
+import { parseMarked } from '../../../values/postgres/column-reader.js'
 import { type ProbeSession, summarizeOutcome } from '../session.js'
 import { type ExampleResult, hasSideEffects, runExample, type Side } from './play.js'
 import type { BehaviourDetails } from './report.js'
@@ -65,7 +68,13 @@ async function runOnce(
   const { answer, errorMessage, failedSetup } = played
   switch (answer.kind) {
     case 'violation':
-      return { details: { behaviour: 'differs', differsIn: 'protocol', because: answer.what } }
+      return {
+        details: {
+          behaviour: 'differs',
+          differsIn: 'protocol',
+          because: answer.facts?.text ?? answer.what,
+        },
+      }
     case 'unknown': {
       const error = errorMessage?.trimStart().split('\n', 1)[0]
       const details = { behaviour: 'refused badly', error, because: answer.detail } as const
@@ -106,7 +115,7 @@ function compareResults(
     : comparePair(shown, { rows, because: 'the query checks the effect of the statement' }, profile)
   if (effect?.behaviour === 'differs') {
     const because = `the statement succeeds, but its effect differs in ${shows}: ${effect.because}`
-    return { ...effect, differsIn: 'effect', because }
+    return { ...effect, differsIn: 'effect', because, cause: undefined }
   }
   const answers = [reference.answer, subject.answer] as const
   const comparison: Determined =
@@ -127,7 +136,25 @@ function comparePair(
   if (verdict.kind === 'undecided') return { behaviour: 'not asked', because: verdict.because }
   if (verdict.kind !== 'different') return undefined
   const { mismatch, summary, code, facts, ...answers } = verdict.difference
-  return { behaviour: 'differs', differsIn: mismatch, because: summary, ...answers }
+  const cause = generalizeDifference(verdict.difference)
+  return { behaviour: 'differs', differsIn: mismatch, because: summary, cause, ...answers }
+}
+
+export function generalizeDifference({
+  mismatch,
+  code,
+  facts = {},
+  subject,
+}: Difference): string | undefined {
+  if (mismatch === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
+  if (code === 'wrong-column-name') return 'a column has the wrong name'
+  if (mismatch === 'type' && code !== 'wrong-column-count')
+    return `a column has the wrong type: ${subject}`
+  if (mismatch !== 'value') return undefined
+  const { type, cell } = facts
+  return type && parseMarked(cell?.actual ?? '', type)
+    ? `a value of type ${shortenTypeName(type)} is not in PostgreSQL's text format`
+    : 'a different value'
 }
 
 const STATUS = { I: 'no transaction', T: 'an open transaction', E: 'a failed transaction' } as const

@@ -1,6 +1,4 @@
 import { FEATURE_KINDS } from '../../../../workloads/smoke/examples/feature.js'
-import { omitColumnName } from '../../../core/compat/findings.js'
-import { parseMisformattedType } from '../../../core/compat/outcomes.js'
 import type { Paint, TextColour } from '../../../report/console/paint.js'
 import {
   renderCard,
@@ -101,7 +99,7 @@ function formatCountsRow([kind = '', ...cells]: readonly string[]): string {
 
 function groupIntoFindings(features: readonly FeatureResult[]): readonly ProbeFinding[] {
   const groups = Map.groupBy(features, (one) =>
-    [generalizeReason(one), one.error && generalizeErrorMessage(one.error, one.name)]
+    [one.cause ?? one.because, one.error && generalizeErrorMessage(one.error, one.name)]
       .filter((text) => text !== undefined)
       .join(': '),
   )
@@ -124,14 +122,6 @@ function groupIntoFindings(features: readonly FeatureResult[]): readonly ProbeFi
         run: example,
       }
     })
-}
-
-/** Generalizes a reason by dropping feature-specific details, so that features group by cause. */
-function generalizeReason({ because, differsIn, subject = '' }: FeatureResult): string | undefined {
-  if (differsIn === 'tag') return `the command tag is ${subject.replace(/(?: -?\d+)+$/, '')}`
-  if (differsIn !== 'value') return because && omitColumnName(because)
-  const type = parseMisformattedType(subject)
-  return type ? `a value of type ${type} is not in PostgreSQL's text format` : 'a different value'
 }
 
 /** Generalizes an error message by masking quoted names, values, calls and the feature's own name. */

@@ -27,6 +27,8 @@ export interface FeatureResult {
   readonly differsIn?: MismatchKind | 'effect'
   /** One sentence: the difference, what is wrong with a rejection, or why the feature was not tested. */
   readonly because?: string
+  /** `because` without the particulars of the feature, if it has any. Features are grouped by it. */
+  readonly cause?: string
   readonly error?: string
   readonly reference?: string
   readonly subject?: string

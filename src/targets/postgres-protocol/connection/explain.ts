@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { NOT_LISTENING } from '../../../core/compat/outcomes.js'
+import { NOT_LISTENING } from '../../../core/outcome.js'
 import { maskEchoedSecret } from '../../../core/secret.js'
 import {
   type ConnectionSettings,
@@ -10,7 +10,6 @@ import { ConnectFailure, type ConnectFailureReason } from './connect-failure.js'
 import { NoAnswer } from './limits.js'
 
 // User-facing explanations of connection failures. None of them contains a password.
-// Known differences can contain them, so a reworded one needs a rule in compat/connect-failures.ts.
 
 /** Nothing is reachable at the address. */
 export function buildUnreachableFailure(

@@ -29,10 +29,10 @@ import { parseCsvCopy, parseTextCopy } from '../../../wire/client/copy-text.js'
 import { readDataRow } from '../../../wire/client/data-row.js'
 import {
   type BufferedMessage,
-  formatMessageType,
+  describeMessage,
   getMessageBytes,
 } from '../../../wire/client/frame-reader.js'
-import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
+import { type Breach, TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
 import { classifyPgError } from '../sqlstate.js'
 import type { CopyOutFormat, ExpectedResponse, Paging } from './message-batch.js'
 
@@ -244,10 +244,10 @@ export class ResponseCollector {
     const kindOf = (oid = 0) => findPgTypeByOid(oid)?.kind ?? oid
     const at = head.oids.findIndex((oid, index) => oid !== 0 && kindOf(oid) !== kindOf(oids[index]))
     if (at >= 0)
-      this.recordViolation(
-        frame,
-        `expects type ${oids[at]} where parameters of type ${head.oids[at]} are`,
-      )
+      this.recordViolation(frame, {
+        what: `expects type ${oids[at]} where parameters of type ${head.oids[at]} are`,
+        text: `has type ${oids[at]} for a parameter of type ${head.oids[at]}`,
+      })
   }
 
   private open(columns: readonly Column[]): void {
@@ -300,7 +300,11 @@ export class ResponseCollector {
     result.pageRows += 1
     this.countBytes(frame, ROW_BYTES + CELL_BYTES * result.columns.length)
     if (paging && result.pageRows > paging.rowsMax)
-      this.recordViolation(frame, `has a row more than the ${paging.rowsMax} that were asked for`)
+      this.recordViolation(frame, {
+        code: 'row-limit-exceeded',
+        what: `has a row more than the ${paging.rowsMax} that were asked for`,
+        text: `exceeds the row limit of ${paging.rowsMax}`,
+      })
     if (this.isResultInvalid) return
     try {
       result.rows.push(readDataRow(frame, result.isBinary))
@@ -316,7 +320,10 @@ export class ResponseCollector {
     if (tag === undefined && this.result) throw this.unexpectedMessage(frame)
     const [head] = this.owed
     if (head?.kind === 'query' && head.asRows && !this.copy)
-      this.recordViolation(frame, 'ends a COPY TO STDOUT that has not begun')
+      this.recordViolation(frame, {
+        code: 'copy-not-started',
+        what: 'ends a COPY TO STDOUT that has not begun',
+      })
     this.push(this.outcomeOf(tag, frame))
     if (this.head === 'execute') this.owed.shift()
     return paging ? this.endPages() : undefined
@@ -331,7 +338,11 @@ export class ResponseCollector {
     if (this.paging) return { kind: 'rows', columns, rows, tag: verb }
     const count = countOfTag(tag)
     if (count !== undefined && count !== rows.length)
-      this.tolerateViolation(frame, `counts ${count} rows where ${rows.length} have come`)
+      this.tolerateViolation(frame, {
+        code: 'wrong-row-count',
+        what: `counts ${count} rows where ${rows.length} have come`,
+        text: `has the wrong row count: expected ${rows.length}, got ${count}`,
+      })
     const header = this.copy?.header && { [COPY_HEADER]: this.copy.header }
     return { kind: 'rows', columns, rows, tag: verb, count, ...header }
   }
@@ -341,9 +352,16 @@ export class ResponseCollector {
     const { paging, result } = this
     if (!paging || !result) throw this.unexpectedMessage(frame)
     if (result.pageRows < paging.rowsMax)
-      this.recordViolation(frame, `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`)
+      this.recordViolation(frame, {
+        code: 'wrong-row-count',
+        what: `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`,
+        text: `suspends the portal after ${result.pageRows} of ${paging.rowsMax} requested rows`,
+      })
     if (result.rows.length > paging.totalMax)
-      this.recordViolation(frame, 'keeps suspending a portal that has returned all of its rows')
+      this.recordViolation(frame, {
+        code: 'endless-paging',
+        what: 'keeps suspending a portal that has returned all of its rows',
+      })
     if (!this.isResultInvalid && !paging.isAbandoned) {
       result.pageRows = 0
       return Buffer.concat([serialize.execute({ rows: paging.rowsMax }), serialize.flush()])
@@ -403,7 +421,10 @@ export class ResponseCollector {
     const asked = head?.kind === 'query' ? head.asRows : undefined
     const given = isBinary ? 'binary' : asked === 'csv' ? asked : 'text'
     if (asked && asked !== given)
-      this.recordViolation(frame, `begins a COPY in ${given} that was asked for in ${asked}`)
+      this.recordViolation(frame, {
+        what: `begins a COPY in ${given} that was asked for in ${asked}`,
+        text: `has the wrong COPY format: expected ${asked}, got ${given}`,
+      })
     this.copy = { columns, format: asked && given, data: [], rows: undefined }
   }
 
@@ -468,20 +489,26 @@ export class ResponseCollector {
     this.isResultInvalid = true
   }
 
-  private recordViolation(frame: BufferedMessage, what: string): void {
-    this.tolerateViolation(frame, what)
+  private recordViolation(frame: BufferedMessage, breach: Breach): void {
+    this.tolerateViolation(frame, breach)
     this.isResultInvalid = true
   }
 
-  private tolerateViolation(frame: BufferedMessage, what: string): void {
-    const sentence = `a message of type ${formatMessageType(frame.type)} ${what}`
-    this.violation ??= new WireViolation(sentence, getMessageBytes(frame))
+  private tolerateViolation(frame: BufferedMessage, breach: Breach): void {
+    this.violation ??= new WireViolation(
+      describeMessage(frame.type, breach),
+      getMessageBytes(frame),
+    )
   }
 
   private unexpectedMessage(frame: BufferedMessage): WireViolation {
     if (this.misplaced) return this.misplaced
-    const what = `a message of type ${formatMessageType(frame.type)} has no place here`
-    return new WireViolation(what, getMessageBytes(frame), this.head && UNANSWERED[this.head])
+    const breach = describeMessage(frame.type, {
+      code: 'unexpected-message',
+      what: 'has no place here',
+      text: 'is not allowed here',
+    })
+    return new WireViolation(breach, getMessageBytes(frame), this.head && UNANSWERED[this.head])
   }
 
   private countBytes({ start, end }: BufferedMessage, overhead: number): void {

@@ -4,8 +4,8 @@ import type { Notice, Outcome, Unknown } from '../../../core/outcome.js'
 import { readMessage } from '../../../wire/client/backend-message.js'
 import {
   type BufferedMessage,
+  describeMessage,
   type FrameReader,
-  formatMessageType,
   getMessageBytes,
 } from '../../../wire/client/frame-reader.js'
 import { TooLarge, WireViolation } from '../../../wire/client/wire-violation.js'
@@ -165,8 +165,7 @@ export class WireConnection {
     const answers = this.exchange?.answers
     if (!answers || answers.isFinished)
       throw new WireViolation(
-        // Known differences and finding ids contain this text.
-        `a message of type ${formatMessageType(frame.type)} that nobody asked for`,
+        describeMessage(frame.type, 'that nobody asked for'),
         getMessageBytes(frame),
       )
     const next = answers.take(frame)
@@ -178,7 +177,7 @@ export class WireConnection {
     const message = readMessage(frame)
     if (message.hasBrokenText)
       throw new WireViolation(
-        `a message of type ${formatMessageType(frame.type)} has text that is not UTF-8`,
+        describeMessage(frame.type, 'has text that is not UTF-8'),
         getMessageBytes(frame),
       )
     if (message.kind !== 'notice') return

@@ -32,7 +32,7 @@ export function buildCauseMatch(
 }
 
 /**
- * Describes a change by its cause if possible: `other values with ~`, `another type: VARCHAR became
+ * Describes a change by its cause if possible: `different values with ~`, `a different type: VARCHAR became
  * BLOB`. `causes` lists the causes that findings have established.
  */
 export function describeChangeCause(
@@ -40,10 +40,10 @@ export function describeChangeCause(
   causes: readonly KnownMatch[] = [],
 ): string {
   const { kind, shows, change = kind } = key
-  if (kind === 'type') return `another type: ${shows}`
+  if (kind === 'type') return `a different type: ${shows}`
   if (!VALUE_KINDS.includes(kind)) return change
   const cause = causes.find((one) => one.uses !== undefined && coversDifference(one, key))
-  return cause?.uses ? `other values with ${cause.uses.join(' ')}` : change
+  return cause?.uses ? `different values with ${cause.uses.join(' ')}` : change
 }
 
 export function listCauseMatches(events: readonly EventBody[]): readonly KnownMatch[] {

@@ -1,5 +1,5 @@
 import type { Case } from '../../../core/case.js'
-import type { Known } from '../../../core/known.js'
+import type { Known, KnownMatch } from '../../../core/known.js'
 import { skeleton } from '../../../sql/skeleton.js'
 
 /** A known difference, as loaded from its case file. */
@@ -8,6 +8,16 @@ export interface KnownCase {
   readonly file: string
   readonly known: Known
   readonly case: Case
+  /** Further match lines, if the stored one has a spelling that is no longer written. */
+  readonly spellings?: readonly KnownMatch[]
+}
+
+/** Returns the entry once for each of its match lines. */
+export function expandSpellings(one: KnownCase): readonly KnownCase[] {
+  return [
+    one,
+    ...(one.spellings ?? []).map((match) => ({ ...one, known: { ...one.known, match } })),
+  ]
 }
 
 /** Returns the index of the write that `after=` names in a known difference's case. */

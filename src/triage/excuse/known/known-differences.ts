@@ -1,6 +1,5 @@
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
-import { matchStaleDiagnosis, normalizeToRootCause } from '../../../core/compat/diagnoses.js'
-import { toStoredOracleName } from '../../../core/compat/oracles.js'
+import { type Diagnosed, findRootCause, isStaleDiagnosis } from '../../../core/diagnosis.js'
 import type { KnownMatch } from '../../../core/known.js'
 import type { Plan } from '../../../core/plan.js'
 import { isDataMismatch } from '../../../core/severity.js'
@@ -12,7 +11,7 @@ import type { Finding } from '../../group/finding.js'
 import type { DifferenceKey } from '../../group/identity/difference-key.js'
 import { WriteKind } from '../../group/identity/write-kind.js'
 import { coversDifference } from './covers.js'
-import { findAfterStep, type KnownCase } from './known-case.js'
+import { expandSpellings, findAfterStep, type KnownCase } from './known-case.js'
 
 export interface StatementsNotSent {
   readonly known: KnownCase
@@ -69,12 +68,13 @@ export class KnownDifferences {
     // Sort the most specific first, so that a mismatch is not attributed to a more general known difference.
     this.all = all
       .filter(matchesWithoutRerun)
+      .flatMap(expandSpellings)
       .sort((one, other) => scoreBreadth(one) - scoreBreadth(other))
     const covering = this.all.filter(coversEveryResult)
     this.skippedBySkeleton = new Map(covering.map((known) => [known.known.match.skeleton, known]))
     this.byResultsId = new Map(
       all
-        .filter(({ known }) => !matchStaleDiagnosis(known.match.cause))
+        .filter(({ known }) => !isStaleDiagnosis(known.match.cause))
         .flatMap((known) => (known.known.answers ?? []).map((answers) => [answers, known])),
     )
   }
@@ -87,10 +87,8 @@ export class KnownDifferences {
     return this.withDiagnosis.length > 0
   }
 
-  diagnosed(diagnosis: string | undefined): KnownCase | undefined {
-    return this.withDiagnosis.find(
-      ({ known }) => known.match.cause === normalizeToRootCause(diagnosis),
-    )
+  diagnosed(diagnosed: Diagnosed | undefined): KnownCase | undefined {
+    return this.withDiagnosis.find(({ known }) => known.match.cause === findRootCause(diagnosed))
   }
 
   find(key: DifferenceKey): KnownCase | undefined {
@@ -113,20 +111,17 @@ export class KnownDifferences {
       status,
       observed,
       attribution,
-      formerId,
-      sharedId,
-    }: Pick<Finding, 'id' | 'formerId' | 'sharedId' | 'status' | 'observed' | 'attribution'>,
+    }: Pick<Finding, 'id' | 'status' | 'observed' | 'attribution'>,
     key: DifferenceKey,
   ): KnownCase | undefined {
     if (status === 'unconfirmed' && observed === undefined) return undefined
-    const diagnosed = this.diagnosed(attribution?.diagnosis ?? suggestDiagnosis(key))
-    if (diagnosed || matchStaleDiagnosis(attribution?.diagnosis)) return diagnosed
+    const diagnosed = this.diagnosed(attribution?.diagnosis ? attribution : suggestDiagnosis(key))
+    if (diagnosed || isStaleDiagnosis(attribution?.diagnosis)) return diagnosed
     return (
       this.find(key) ??
       this.all.find(({ case: { header }, known: { match } }) => {
         const inAnyStatement = { ...match, skeleton: ANY_STATEMENT, types: undefined }
-        const isSameId = [id, match.effect ? sharedId : formerId].includes(header.finding)
-        return header.finding !== undefined && isSameId && coversDifference(inAnyStatement, key)
+        return header.finding === id && coversDifference(inAnyStatement, key)
       })
     )
   }
@@ -139,11 +134,7 @@ export class KnownDifferences {
   mayBecomeKnown({ oracle, kind }: DifferenceKey): boolean {
     return this.all.some(({ known: { match } }) => {
       const isSameKind = match.kinds === 'any' || match.kinds.includes(kind)
-      return (
-        isSameKind &&
-        toStoredOracleName(match.oracle ?? oracle) === toStoredOracleName(oracle) &&
-        match.skeleton !== ANY_STATEMENT
-      )
+      return isSameKind && (match.oracle ?? oracle) === oracle && match.skeleton !== ANY_STATEMENT
     })
   }
 
@@ -186,7 +177,7 @@ function matchesWithoutRerun({ known: { match }, case: { plan } }: KnownCase): b
   const { after, cause } = match
   return (
     after === undefined &&
-    !matchStaleDiagnosis(cause) &&
+    !isStaleDiagnosis(cause) &&
     !(cause && mayDependOnEarlierSteps(match, plan))
   )
 }

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadCase } from '../../../cases/import/load.js'
 import { UsageError } from '../../../core/errors.js'
+import { listCurrentSpellings } from '../../../stored/known.js'
 import { findAfterStep, type KnownCase } from './known-case.js'
 
 export const KNOWN_FOLDER = 'corpus/known'
@@ -37,5 +38,9 @@ async function loadOne(file: string, name: string): Promise<KnownCase> {
       'put the write back into the case, or remove after="..." from the line `-- match:`',
     )
   }
-  return one
+  return migrateKnown(one)
+}
+
+export function migrateKnown(one: KnownCase): KnownCase {
+  return { ...one, spellings: listCurrentSpellings(one.known.match) }
 }

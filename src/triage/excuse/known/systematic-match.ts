@@ -1,7 +1,7 @@
 import { ANY_STATEMENT } from '../../../cases/known-match-line.js'
-import { generalizeSymptom } from '../../../core/compat/symptoms.js'
 import type { KnownMatch } from '../../../core/known.js'
 import { type DifferenceKey, isSystematicMismatch } from '../../group/identity/difference-key.js'
+import { generalizeSymptom } from '../../group/identity/general-symptoms.js'
 
 /**
  * Builds a match for a systematic mismatch, which the endpoint produces for any statement: errors
@@ -10,7 +10,7 @@ import { type DifferenceKey, isSystematicMismatch } from '../../group/identity/d
  * a function's wrong return type.
  */
 export function buildSystematicMatch(
-  key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'uses' | 'fault'>,
+  key: Pick<DifferenceKey, 'oracle' | 'kind' | 'shows' | 'symptom' | 'uses' | 'fault'>,
   hasRightRows = false,
 ): KnownMatch | undefined {
   const { oracle, kind, uses = [] } = key

@@ -1,5 +1,4 @@
 import { discountVariantFailures } from '../../../compare/variant-failures.js'
-import { REFERENCE_AGAIN } from '../../../core/compat/findings.js'
 import { TargetLost } from '../../../core/errors.js'
 import type { History } from '../../../core/history.js'
 import type { Plan } from '../../../core/plan.js'
@@ -70,7 +69,8 @@ async function runVariations(
     if (options.signal.aborted || options.nowMs() - startedMs > ATTRIBUTION_MS_MAX) break
     // The runs on the reference decide the verdict, because they can show that the subject is not at fault.
     const own = planned.isOfSubject ? settings : options.settings
-    votes.push(await executeAttributionRun(planned, reduced, sides, own))
+    const vote = await executeAttributionRun(planned, reduced, sides, own)
+    votes.push({ ...vote, ...(planned.settings && { settings: planned.settings }) })
   }
   if (votes.length === 0) return undefined
   const { mismatch } = reduced.mismatch
@@ -89,19 +89,19 @@ async function runVariations(
   const decided = isBehind ? { ...blamed, missesLastWrite: isBehind } : blamed
   if (mismatch !== 'value' && mismatch !== 'type' && findCorrectAsTextRun(votes))
     return { ...decided, diagnosis: UNSENT }
-  const diagnosis = await ignoreLossOrInterrupt(() =>
+  const diagnosed = await ignoreLossOrInterrupt(() =>
     diagnoseMismatch(reduced, sides, settings, isExplained),
   )
   // Do not resend a statement that hangs or crashes the server just to learn how it was rewritten.
-  if (diagnosis || decided.blame !== 'genuine' || isUnanswered(reduced.mismatch))
-    return { ...decided, diagnosis }
+  if (diagnosed || decided.blame !== 'genuine' || isUnanswered(reduced.mismatch))
+    return { ...decided, ...diagnosed }
   return {
     ...decided,
     rewritten: await ignoreLossOrInterrupt(() => findRewrittenSql(reduced, imitation)),
   }
 }
 
-interface PlannedRun extends Pick<AttributionRun, 'voter' | 'about'> {
+interface PlannedRun extends Pick<AttributionRun, 'voter' | 'about' | 'settings'> {
   readonly plan: Plan
   readonly open: () => Promise<Target>
   readonly asksAnew?: true
@@ -127,15 +127,15 @@ function planAttributionRuns(
   const inside = hasRows(trial, mismatch.stepIndex)
     ? buildSubqueryVariants(plan, mismatch)
     : undefined
-  const again = { voter: REFERENCE_AGAIN, about: 'again', plan } as const
+  const again = { voter: 'the reference again', about: 'again', plan } as const
   const ofReference: readonly PlannedRun[] = [
     ...(isAbsent(reference.facts) ? [] : [{ ...again, open: async () => reference }]),
     ...perturbed.flatMap(({ what, path, open }) => {
       // The case already ran with the other catalog before its mismatch was queued.
       if (path === 'catalog') return []
-      const isLikeSubject = path === 'version'
-      const voter = isLikeSubject ? what : `the reference ${what}`
-      return { voter, about: path, plan, open, isLikeSubject }
+      const run = { about: path, plan, open }
+      if (path === 'version') return { ...run, voter: what, isLikeSubject: true }
+      return { ...run, voter: `the reference ${what}`, settings: what }
     }),
   ]
   // Confirmation has already repeated a hang, and each further run on the subject would cost a full timeout.

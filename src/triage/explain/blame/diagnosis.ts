@@ -1,4 +1,4 @@
-import { DIAGNOSES } from '../../../core/compat/diagnoses.js'
+import { DIAGNOSES, type Diagnosed, diagnoseNoEffect } from '../../../core/diagnosis.js'
 import type { Evidence, History, StepRecord } from '../../../core/history.js'
 import { isAboutSqlstate } from '../../../core/mismatch-code.js'
 import { statementsOf } from '../../../core/plan.js'
@@ -33,12 +33,13 @@ export async function diagnoseMismatch(
   sides: Sides,
   settings: TrialSettings,
   isExplained?: Investigation['isExplained'],
-): Promise<string | undefined> {
+): Promise<Diagnosed | undefined> {
   const { evidence } = found.trial
   if (isAbsent(sides.reference.facts) || evidence.concurrent) return undefined
-  if (evidence.plan.steps.some((_, at) => isTakenForKeyword(evidence, at))) return DIAGNOSES.keyword
-  if (isInOtherSchema(found)) return 'an earlier SET search_path has no effect'
-  if (hasLeftoverTempObject(evidence)) return DIAGNOSES.inherited
+  if (evidence.plan.steps.some((_, at) => isTakenForKeyword(evidence, at)))
+    return { diagnosis: DIAGNOSES.keyword }
+  if (isInOtherSchema(found)) return diagnoseNoEffect('SET search_path')
+  if (hasLeftoverTempObject(evidence)) return { diagnosis: DIAGNOSES.inherited }
   return findSimulatedBug(found, sides, { settings, isExplained })
 }
 
@@ -51,8 +52,8 @@ export async function findSimulatedBug(
   found: FoundMismatch,
   sides: Sides,
   { settings, isExplained }: Pick<Investigation, 'settings' | 'isExplained'>,
-  isTried: (diagnosis: string) => boolean = () => true,
-): Promise<string | undefined> {
+  isTried: (diagnosed: Diagnosed) => boolean = () => true,
+): Promise<Diagnosed | undefined> {
   const { evidence } = found.trial
   const faults = await detectServerBugs(evidence.plan, sides, settings)
   const all: readonly Hypothesis[] = [
@@ -65,9 +66,9 @@ export async function findSimulatedBug(
     ...simulateSnapshotAtBegin(evidence.plan),
     ...simulateNoEffect(evidence, found.mismatch),
   ]
-  for (const one of all.filter(({ diagnosis }) => isTried(diagnosis)))
+  for (const one of all.filter(isTried))
     if (await isHypothesisConfirmed(one, found, { sides, settings, isExplained }))
-      return one.diagnosis
+      return { diagnosis: one.diagnosis, noEffect: one.noEffect }
   return undefined
 }
 

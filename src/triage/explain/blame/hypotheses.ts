@@ -1,4 +1,4 @@
-import { DIAGNOSES, printNoEffect } from '../../../core/compat/diagnoses.js'
+import { DIAGNOSES, type Diagnosed, diagnoseNoEffect } from '../../../core/diagnosis.js'
 import { type Evidence, type History, statusBefore } from '../../../core/history.js'
 import {
   mapStatements,
@@ -21,7 +21,7 @@ import { holdOlderTransaction } from './older-transaction.js'
 import { buildNoOpStep } from './server-bugs.js'
 
 /** A bug that the subject may have, with a plan that simulates it on the reference. */
-export interface Hypothesis {
+export interface Hypothesis extends Diagnosed {
   readonly diagnosis: string
   readonly plan: Plan
   /**
@@ -184,16 +184,19 @@ export function simulateNoEffect(
         (one) => one.at < at && one.sql === sql && one.session === session,
       )
       const name = /^\s*start\b/i.test(sql) ? 'START TRANSACTION' : kind
-      const diagnosis = printNoEffect(name, isSecond)
       const proof = isIdle ? buildBeginProof(sql) : buildRepeatProof(plan, at)
-      const alone = { diagnosis, plan: replaceWithNoOps(plan, [at]), proof }
+      const alone = {
+        ...diagnoseNoEffect(name, isSecond),
+        plan: replaceWithNoOps(plan, [at]),
+        proof,
+      }
       // An unreduced case may contain many statements of this kind, so also try removing all of them.
       const all = acting.flatMap((one) =>
         one.kind === kind && one.isIdle === isIdle ? one.at : [],
       )
       if (all.length === 1 || all.at(-1) !== at) return alone
       const none = {
-        diagnosis: printNoEffect(name),
+        ...diagnoseNoEffect(name),
         plan: replaceWithNoOps(plan, all),
         proof,
       }

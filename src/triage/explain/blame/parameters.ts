@@ -1,4 +1,4 @@
-import { DIAGNOSES } from '../../../core/compat/diagnoses.js'
+import { DIAGNOSES, type Diagnosed } from '../../../core/diagnosis.js'
 import { mapStatements, type Plan, planOfStatements, statementsOf } from '../../../core/plan.js'
 import { type Parameter, type Statement, statement } from '../../../core/statement.js'
 import type { Sides, TrialSettings } from '../../../execute/both-sides/trial-settings.js'
@@ -34,10 +34,12 @@ const CHANGES: Record<string, (plan: Plan, context: EchoContext) => Change | Pro
 export async function simulateAlteredParameters(
   plan: Plan,
   context: EchoContext,
-  isTried: (diagnosis: string) => boolean,
+  isTried: (diagnosed: Diagnosed) => boolean,
 ): Promise<readonly Hypothesis[]> {
   const all: Hypothesis[] = []
-  for (const [diagnosis, changeOf] of Object.entries(CHANGES).filter(([one]) => isTried(one))) {
+  for (const [diagnosis, changeOf] of Object.entries(CHANGES).filter(([diagnosis]) =>
+    isTried({ diagnosis }),
+  )) {
     const change = await changeOf(plan, context)
     if (!statementsOf(plan).some((sent) => sent.params.some((one) => change(one, sent)))) continue
     const paramsOf = (sent: Statement) => sent.params.map((one) => change(one, sent) || one)

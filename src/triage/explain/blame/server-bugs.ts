@@ -1,4 +1,4 @@
-import { DIAGNOSES } from '../../../core/compat/diagnoses.js'
+import { DIAGNOSES } from '../../../core/diagnosis.js'
 import { isSuccess } from '../../../core/outcome.js'
 import {
   mapStatements,

@@ -1,3 +1,5 @@
+import type { Diagnosed } from '../../../core/diagnosis.js'
+
 /**
  * The component at fault, as decided by attribution runs.
  *
@@ -21,6 +23,8 @@ export type Blame =
 export interface AttributionRun {
   /** Describes the run: `the reference with its optimizers off`. */
   readonly voter: string
+  /** For a run on the reference with other settings: `with its optimizers off`. */
+  readonly settings?: string
   readonly about:
     | ('again' | 'engine' | 'optimizer' | 'prepared' | 'version')
     | ('node' | 'wire' | 'subquery' | 'as-text' | 'baseline')
@@ -29,12 +33,10 @@ export interface AttributionRun {
   readonly detail: string
 }
 
-export interface Attribution {
+export interface Attribution extends Diagnosed {
   readonly blame: Blame
   readonly sentence: string
   readonly votes: readonly AttributionRun[]
-  /** The subject's bug, if an experiment identified it: `an earlier SET has no effect`. */
-  readonly diagnosis?: string
   /** The SQL that the subject's DuckDB received instead of the statement, if that explains its result. */
   readonly rewritten?: string
   /** The subject's result would be correct before the case's last write, as on a lagging node. */

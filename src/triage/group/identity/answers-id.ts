@@ -1,6 +1,4 @@
 import { formatStoredSides } from '../../../compare/state-mismatch.js'
-import { formatStoredSummary } from '../../../core/compat/mismatches.js'
-import { isMisplacedMessage } from '../../../core/compat/outcomes.js'
 import type { Evidence, StepRecord } from '../../../core/history.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
 import type { Outcome } from '../../../core/outcome.js'
@@ -8,6 +6,7 @@ import type { Plan } from '../../../core/plan.js'
 import { shortHash } from '../../../core/short-hash.js'
 import type { Mismatch } from '../../../core/verdict.js'
 import { buildMessageTemplate } from './message-template.js'
+import { formatStoredSummary } from './stored-sentences.js'
 
 /** The address of a node started for this run, whose port changes every time. */
 const LOCAL_NODE = /\b127\.0\.0\.1:\d+/g
@@ -62,11 +61,18 @@ function normalizeRecord({ outcomes, status }: StepRecord, plan: Plan): unknown 
     if (outcome.kind === 'rows')
       return { ...outcome, rows: outcome.rows.map((row) => JSON.stringify(row)).sort() }
     if (outcome.kind === 'unknown') return outcome.reason
+    if (outcome.kind === 'violation') return { ...outcome, facts: undefined }
     if (outcome.kind !== 'error') return outcome
     const { errorClass, sqlstate, message } = outcome
     return { errorClass, sqlstate, message: buildMessageTemplate(message, plan) }
   })
   return [answers, end > 0 ? undefined : status]
+}
+
+/** Whether the client may read past this message. The id ends there, so that it does not depend on what follows. */
+function isMisplacedMessage(outcome: Outcome): boolean {
+  const { code, messageType = '' } = (outcome.kind === 'violation' && outcome.facts) || {}
+  return code === 'unexpected-message' && /[12tnC]/.test(messageType)
 }
 
 function hashParts(parts: readonly unknown[]): string {

@@ -17,30 +17,42 @@ export function describeVersionChange(
   if (mismatch === 'status') return describeStatusChange(left?.status, right?.status)
   const [before, after] = [left?.outcomes.at(-1), right?.outcomes.at(-1)]
   if (after?.kind === 'error') {
-    const verb = before?.kind === 'error' ? 'another error' : 'an error'
+    const verb = before?.kind === 'error' ? 'a different error' : 'an error'
     return `${verb}: ${normalizeErrorSentence(after.message)}`
   }
   if (before?.kind === 'error')
-    return `no error any more: ${normalizeErrorSentence(before.message)}`
-  return CHANGE_DESCRIPTIONS[mismatch] ?? `another ${mismatch}`
+    return `no longer an error: ${normalizeErrorSentence(before.message)}`
+  return CHANGE_DESCRIPTIONS[mismatch] ?? `a different ${mismatch}`
+}
+
+/** Returns the subject's error, if the reference has none. */
+export function findNewError(
+  { stepIndex = -1 }: Pick<Mismatch, 'stepIndex'>,
+  { reference, subject }: Evidence,
+): string | undefined {
+  const [before, after] = [reference, subject].map(({ records }) =>
+    records[stepIndex]?.outcomes.at(-1),
+  )
+  const isNew = after?.kind === 'error' && before?.kind !== 'error'
+  return isNew ? normalizeErrorSentence(after.message) : undefined
 }
 
 function describeStatusChange(before: string | undefined, after: string | undefined): string {
   if (before === 'T' && after === 'E')
     return 'an error now aborts its transaction: nothing more is executed in it until ROLLBACK'
   if (before === 'E' && after === 'T') return 'an error does not abort its transaction any more'
-  return 'another state of the transaction'
+  return 'a different transaction status'
 }
 
 const CHANGE_DESCRIPTIONS: Readonly<Record<string, string>> = {
-  value: 'other values',
-  'row-count': 'another number of rows',
-  'affected-rows': 'another number of changed rows',
-  'column-names': 'other names of columns',
-  order: 'another order of the rows',
-  type: 'another type',
+  value: 'different values',
+  'row-count': 'a different row count',
+  'affected-rows': 'a different affected-row count',
+  'column-names': 'different column names',
+  order: 'a different row order',
+  type: 'a different type',
   crash: 'a crash',
-  hang: 'no answer in time',
+  hang: 'a timeout',
 }
 
 const NAMES_BUILTIN =

@@ -1,28 +1,23 @@
 import { formatStoredSides } from '../../../compare/state-mismatch.js'
-import { treatUnreadableAsRows } from '../../../core/compat/key-symptoms.js'
-import {
-  generalizeSymptom,
-  isUnreadable,
-  printReplacement,
-  SYMPTOMS,
-} from '../../../core/compat/symptoms.js'
-import type { Evidence, History } from '../../../core/history.js'
+import type { Evidence } from '../../../core/history.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
-import type { Outcome } from '../../../core/outcome.js'
 import { statementsOf } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
+import { isUnreadableChange, type Symptom } from '../../../core/symptom.js'
+import { printReplacement, SYMPTOMS } from '../../../core/symptom-text.js'
 import { formatOf, type ValueFormat } from '../../../core/value-format.js'
 import type { Mismatch, MismatchKind } from '../../../core/verdict.js'
 import { skeleton } from '../../../sql/skeleton.js'
-import { getLegacyErrorClass } from '../../../targets/postgres-protocol/sqlstate.js'
 import { findEdge } from '../../excuse/known/edge-value.js'
-import { describeVersionChange } from './change-text.js'
+import { describeVersionChange, findNewError } from './change-text.js'
 import {
   buildDifferencePattern,
   type DifferencePattern,
   formatDifferencePattern,
+  toSymptom,
 } from './difference-pattern.js'
 import { listInvolvedTypes } from './fingerprint.js'
+import { generalizeSymptom, treatUnreadAsRows } from './general-symptoms.js'
 import { getCulpritSql, moveToBlamedStep } from './signature.js'
 import { usesOf } from './uses.js'
 
@@ -34,14 +29,10 @@ export interface DifferenceKey {
   readonly skeleton: string
   /** The distinct types of the statement's columns and parameters, in order of appearance. */
   readonly types: readonly string[]
-  /** The symptom: how the results differ, without the case's names and values. */
+  /** How the results differ, without the case's names and values. */
+  readonly symptom: Symptom
+  /** The symptom as known differences store it. */
   readonly shows: string
-  /**
-   * `shows` with the error classes of earlier versions, which did not recognize a DuckDB error
-   * wrapped in a server's own message. Their known differences contain this text. Undefined if it
-   * equals `shows`.
-   */
-  readonly formerShows?: string
   /**
    * The code of a wrong value or outcome that has no step, as among concurrent clients. Without a
    * step, `shows` is the same for all of an oracle's checks.
@@ -75,14 +66,14 @@ export function buildDifferenceKey(
   { evidence, types }: { readonly evidence: Evidence; readonly types: Profile['types'] },
 ): DifferenceKey {
   const { plan } = evidence
-  const pattern = buildDifferencePattern(evidence, mismatch, types)
+  const pattern = addTypeParameters(
+    buildDifferencePattern(evidence, mismatch, types),
+    mismatch,
+    evidence,
+  )
   const { limit, fault } = pattern
-  const shows = describeSymptom(mismatch, evidence, pattern)
-  const former = () =>
-    buildDifferencePattern(applyLegacyErrorClasses(evidence, mismatch), mismatch, types)
-  const formerShows = NAMES_CLASSES.has(mismatch.mismatch)
-    ? formatDifferencePattern(former())
-    : shows
+  const shows = formatDifferencePattern(pattern)
+  const symptom = { ...toSymptom(pattern), newError: findNewError(mismatch, evidence) }
   const blamed = moveToBlamedStep(mismatch, plan)
   const text =
     mismatch.stepIndex === undefined
@@ -90,7 +81,7 @@ export function buildDifferenceKey(
           .map(({ sql }) => sql)
           .join(';\n')
       : getCulpritSql(blamed, plan)
-  const isOfAny = isSystematicMismatch({ kind: mismatch.mismatch, shows })
+  const isOfAny = isSystematicMismatch({ kind: mismatch.mismatch, shows, symptom })
   const format = isOfAny ? undefined : formatOf(plan.steps[blamed.stepIndex ?? -1])
   return {
     oracle,
@@ -98,8 +89,8 @@ export function buildDifferenceKey(
     skeleton: skeleton(text),
     types:
       mismatch.stepIndex === undefined ? [] : listInvolvedTypes({ mismatch: blamed, evidence }),
+    symptom,
     shows,
-    ...(formerShows !== shows && { formerShows }),
     ...(isOnlyKnownByCode(mismatch) && { code: mismatch.code }),
     ...(limit !== undefined && { limit }),
     ...(fault !== undefined && { fault }),
@@ -137,34 +128,15 @@ function findMissingObject(
   return said.find((name) => name !== undefined)?.replaceAll(/\d+/g, 'n')
 }
 
-function describeSymptom(
+/** Unlike an id, a key names a column's types in full: DECIMAL(38,2), oid 1114. */
+function addTypeParameters(
+  pattern: DifferencePattern,
   mismatch: Mismatch,
   evidence: Evidence,
-  pattern: DifferencePattern,
-): string {
-  const { reference, subject } = mismatch
-  // Keep the type parameters here: DECIMAL(38,2), oid 1114.
-  if (isOneColumn(mismatch, evidence))
-    return printReplacement({ expected: reference, actual: subject })
-  return formatDifferencePattern(pattern)
-}
-
-/** The mismatch kinds whose symptom names error classes. */
-const NAMES_CLASSES: ReadonlySet<MismatchKind> = new Set(['outcome', 'error-class', 'crash'])
-
-function applyLegacyErrorClasses(
-  { reference, subject, ...rest }: Evidence,
-  { stepIndex }: Mismatch,
-): Evidence {
-  const former = (outcome: Outcome): Outcome =>
-    outcome.kind === 'error' ? { ...outcome, errorClass: getLegacyErrorClass(outcome) } : outcome
-  const renamed = (history: History): History => ({
-    ...history,
-    records: history.records.map((one, at) =>
-      at === stepIndex ? { ...one, outcomes: one.outcomes.map(former) } : one,
-    ),
-  })
-  return { ...rest, reference: renamed(reference), subject: renamed(subject) }
+): DifferencePattern {
+  if (!isOneColumn(mismatch, evidence)) return pattern
+  const replacement = { expected: mismatch.reference, actual: mismatch.subject }
+  return { ...pattern, how: printReplacement(replacement), replacement }
 }
 
 /** Whether the mismatch concerns one column's type, rather than the column count or the protocol mode. */
@@ -191,9 +163,10 @@ const SYSTEMATIC_KINDS: ReadonlySet<MismatchKind> = new Set([
 export function isSystematicMismatch({
   kind,
   shows,
-}: Pick<DifferenceKey, 'kind' | 'shows'>): boolean {
+  symptom,
+}: Pick<DifferenceKey, 'kind' | 'shows' | 'symptom'>): boolean {
   const isNoAnswer = kind === 'crash' || kind === 'hang'
-  if (isNoAnswer) return generalizeSymptom({ kind, shows }) !== undefined
+  if (isNoAnswer) return generalizeSymptom({ kind, symptom }) !== undefined
   return (
     SYSTEMATIC_KINDS.has(kind) || (kind === 'outcome' && shows === SYMPTOMS.unexpectedResultSet)
   )
@@ -204,12 +177,12 @@ export function isSystematicMismatch({
  * appears in nearly every case, so it must not mask the effects of the statements.
  */
 export function isReportingDifference(key: DifferenceKey): boolean {
-  const { kind, shows } = key
-  if (kind === 'value') return isUnreadable(shows)
+  const { kind, symptom } = key
+  if (kind === 'value') return isUnreadableChange(symptom.change)
   return isSystematicMismatch(key) || kind === 'status' || kind === 'affected-rows'
 }
 
 /** Returns a key for a difference's symptom, independent of its statement and oracle. */
-export function buildBaseSymptomKey({ kind, shows }: DifferenceKey): string {
-  return JSON.stringify([kind, treatUnreadableAsRows(shows)])
+export function buildBaseSymptomKey({ kind, shows, symptom }: DifferenceKey): string {
+  return JSON.stringify([kind, treatUnreadAsRows(symptom) ?? shows])
 }

@@ -1,21 +1,5 @@
 import { isOutage } from '../../../compare/outage.js'
 import { findWrongCell } from '../../../compare/rows/differing-cells.js'
-import { toStoredConnectFailure } from '../../../core/compat/connect-failures.js'
-import { isViolation } from '../../../core/compat/key-symptoms.js'
-import {
-  decodeMismatch,
-  formatStoredSentence,
-  formatStoredSummary,
-} from '../../../core/compat/mismatches.js'
-import {
-  FAULTS,
-  LAST_WORDS,
-  printInjectedFaults,
-  printReplacement,
-  printWrongOutcome,
-  SYMPTOMS,
-} from '../../../core/compat/symptoms.js'
-import { printValueChange } from '../../../core/compat/value-changes.js'
 import type { Evidence } from '../../../core/history.js'
 import { isLivenessCheck } from '../../../core/liveness-check.js'
 import { isAboutSqlstate } from '../../../core/mismatch-code.js'
@@ -25,16 +9,25 @@ import { readLeniently } from '../../../core/outcome.js'
 import { statementAt } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
 import { isProtocolTestCode } from '../../../core/protocol-test.js'
+import { FAULTS, type Symptom, type SymptomFacts } from '../../../core/symptom.js'
+import {
+  describeSymptom,
+  printReplacement,
+  printValueChange,
+  printWrongOutcome,
+  SYMPTOMS,
+} from '../../../core/symptom-text.js'
 import type { Mismatch } from '../../../core/verdict.js'
 import { classifyValueDifference } from '../../../values/compare/value-difference.js'
 import { parseDuckType } from '../../../values/types/duck-type.js'
 import { normalizeErrorSentence } from './change-text.js'
 import { findEncodingBug } from './encoding-bug.js'
 import { describeSizeLimit } from './size-limit.js'
+import { formatStoredSentence, formatStoredSummary } from './stored-sentences.js'
 
 /** How the results of a mismatch differ, regardless of the statement and its values. */
-export interface DifferencePattern {
-  /** `rounded`, `infinity became NULL`, `fewer rows`, `rows where error conversion was right`. */
+export interface DifferencePattern extends Omit<SymptomFacts, 'newError'> {
+  /** The stored text: `rounded`, `infinity became NULL`, `fewer rows`, `rows where error conversion was right`. */
   readonly how: string
   /**
    * The innermost type that differs, or undefined if no value differs. `inside` lists the types
@@ -63,31 +56,32 @@ export function buildDifferencePattern(
   if (isProtocolTestCode(mismatch.code)) return buildUntypedPattern(formatStoredSummary(mismatch))
   // The values themselves differ in every run.
   if (mismatch.code === 'wrong-varying-value')
-    return buildUntypedPattern(`${mismatch.facts?.expected} became ${mismatch.facts?.actual}`)
+    return buildReplacementPattern(`${mismatch.facts?.expected}`, `${mismatch.facts?.actual}`)
   switch (mismatch.mismatch) {
     case 'value': {
       const pattern =
         describeValueMismatch(evidence, mismatch, types) ??
         describeProtocolModeMismatch(evidence, mismatch)
-      const isMissing =
-        evidence.concurrent && decodeMismatch(mismatch).code === 'missing-result-set'
+      const isMissing = evidence.concurrent && mismatch.code === 'missing-result-set'
       return isMissing ? { ...pattern, fault: FAULTS.missingResultSet } : pattern
     }
     case 'protocol':
       return describeProtocolViolation(evidence, mismatch)
     case 'type':
-      return {
-        how: describeTypeMismatch(evidence, mismatch),
-        inside: [],
-        ...detectLostPrecision(mismatch),
-      }
+      return { ...describeTypeMismatch(evidence, mismatch), ...detectLostPrecision(mismatch) }
     case 'server-report':
       return { how: formatStoredSummary(mismatch), inside: [] }
     case 'lost-commit':
     case 'double-commit':
     case 'stray-commit':
-    case 'stale-read':
-      return buildUntypedPattern(printInjectedFaults(mismatch.mismatch, evidence.faults))
+    case 'stale-read': {
+      const { faults } = evidence
+      if (faults === undefined) return buildUntypedPattern(mismatch.mismatch)
+      return {
+        ...buildUntypedPattern(`${mismatch.mismatch} after ${faults}`),
+        faults: maskNumbers(faults),
+      }
+    }
     case 'column-names':
     case 'nodes':
     case 'invariant':
@@ -104,12 +98,7 @@ export function buildDifferencePattern(
       return describeRowCount(evidence, mismatch)
     case 'status':
     case 'tag':
-      return buildUntypedPattern(
-        printReplacement({
-          expected: getLastLine(mismatch.reference),
-          actual: getLastLine(mismatch.subject),
-        }),
-      )
+      return buildReplacementPattern(getLastLine(mismatch.reference), getLastLine(mismatch.subject))
     case 'error-class':
       return describeWrongErrorClass(evidence, mismatch)
     case 'crash':
@@ -128,9 +117,9 @@ export function buildDifferencePattern(
 }
 
 function describeWrongOutcome(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  return buildUntypedPattern(
-    isOutage(mismatch) ? formatStoredSummary(mismatch) : describeOutcomeKinds(evidence, mismatch),
-  )
+  return isOutage(mismatch)
+    ? buildUntypedPattern(formatStoredSummary(mismatch))
+    : describeOutcomeKinds(evidence, mismatch)
 }
 
 /** Returns the pattern of a hang in which every statement was answered and only ReadyForQuery is missing. */
@@ -141,32 +130,14 @@ function describeMissingReady(
   const [before, last] = pairOutcomes(evidence, mismatch).slice(-2)
   if (!before?.[0] || !last || last[0]) return undefined
   const fault = FAULTS.missingReadyForQuery
-  return {
-    ...buildUntypedPattern(
-      printWrongOutcome({ expected: describeOutcomeKind(before[0]), actual: fault }),
-    ),
-    fault,
-  }
+  return { ...buildOutcomePattern(describeOutcomeKind(before[0]), fault), fault }
 }
 
-/**
- * Describes why no session could be opened, or the error that the server sent before closing the
- * connection.
- */
-function describeConnectionLoss(
-  evidence: Evidence,
-  mismatch: Mismatch,
-): Pick<DifferencePattern, 'fault'> {
-  for (const [ours, said] of pairOutcomes(evidence, mismatch)) {
-    if (said?.kind === 'unknown' && said.isOpened === false)
-      return {
-        fault: `no session: ${buildUntypedPattern(normalizeErrorSentence(toStoredConnectFailure(said.detail))).how}`,
-      }
+/** Finds the error that the server sent before closing the connection. */
+function describeConnectionLoss(evidence: Evidence, mismatch: Mismatch): SymptomFacts {
+  for (const [ours, said] of pairOutcomes(evidence, mismatch))
     if (said?.kind === 'error' && ours?.kind !== 'error')
-      return {
-        fault: `${LAST_WORDS}${buildUntypedPattern(normalizeErrorSentence(said.message)).how}`,
-      }
-  }
+      return { lastWords: maskNumbers(normalizeErrorSentence(said.message)) }
   return {}
 }
 
@@ -174,12 +145,9 @@ const FORMATS: ReadonlySet<string> = new Set(['text', 'binary'])
 
 /** Treats each wrong SQLSTATE as one bug, whichever error carries it and whichever oracle notices it. */
 function describeWrongErrorClass(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const { code, facts } = decodeMismatch(mismatch)
+  const { code, facts = {} } = mismatch
   const how = code && !facts.divergence ? formatStoredSentence({ code }) : undefined
-  const pattern =
-    how === undefined
-      ? buildUntypedPattern(describeOutcomeKinds(evidence, mismatch))
-      : { how, inside: [] }
+  const pattern = how === undefined ? describeOutcomeKinds(evidence, mismatch) : { how, inside: [] }
   const said = pairOutcomes(evidence, mismatch).findLast(([, one]) => one?.kind === 'error')?.[1]
   // A mismatch between concurrent clients has no step, so fall back to its facts.
   const sqlstate = said?.kind === 'error' ? said.sqlstate : facts.actual
@@ -194,22 +162,36 @@ function describeWrongErrorClass(evidence: Evidence, mismatch: Mismatch): Differ
 }
 
 /** Formats a pattern: `DOUBLE in LIST: rounded`. */
-export function formatDifferencePattern({ how, type, inside }: DifferencePattern): string {
-  const place = inside.map((container) => ` in ${container}`).join('')
-  return type === undefined ? how : `${type}${place}: ${how}`
+export function formatDifferencePattern(pattern: DifferencePattern): string {
+  return pattern.type === undefined ? pattern.how : `${formatPatternType(pattern)}: ${pattern.how}`
 }
 
-/**
- * Merges the violations that one wrong length field can cause, which depend on the bytes that
- * happen to follow it.
- */
-export function normalizeFramingViolation(pattern: string): string {
-  return isViolation(pattern, 'wrong-length', 'unknown-message') ? 'a wrong length' : pattern
+function formatPatternType({ type, inside }: DifferencePattern): string | undefined {
+  return type && [type, ...inside].join(' in ')
 }
 
-/** Builds a pattern without a type. Replaces numbers with `n`, except in names such as UTF-8. */
+export function toSymptom(pattern: DifferencePattern): Symptom {
+  const { how, type, inside, limit, fault, ...facts } = pattern
+  return { ...facts, type: formatPatternType(pattern), description: describeSymptom(facts, how) }
+}
+
 function buildUntypedPattern(how: string): DifferencePattern {
-  return { how: how.replaceAll(/(?<!\w|\w-|')-?\d+/g, 'n'), inside: [] }
+  return { how: maskNumbers(how), inside: [] }
+}
+
+/** Replaces numbers with `n`, except in names such as UTF-8. */
+function maskNumbers(text: string): string {
+  return text.replaceAll(/(?<!\w|\w-|')-?\d+/g, 'n')
+}
+
+function buildReplacementPattern(expected: string, actual: string): DifferencePattern {
+  const replacement = { expected: maskNumbers(expected), actual: maskNumbers(actual) }
+  return { how: printReplacement(replacement), inside: [], replacement }
+}
+
+function buildOutcomePattern(expected: string, actual: string): DifferencePattern {
+  const outcomes = { expected, actual }
+  return { how: printWrongOutcome(outcomes), inside: [], outcomes }
 }
 
 type MismatchStep = Pick<Mismatch, 'stepIndex'>
@@ -242,6 +224,7 @@ function describeValueMismatch(
     const fault = findEncodingBug(cell, type)
     const difference = {
       ...where,
+      change,
       how: printValueChange(change),
       ...(fault !== undefined && { fault }),
     }
@@ -264,8 +247,10 @@ function describeProtocolModeMismatch(evidence: Evidence, mismatch: Mismatch): D
         : []
     },
   )
+  const change = { code: 'different-value' } as const
   return {
-    ...buildUntypedPattern('another value'),
+    ...buildUntypedPattern(printValueChange(change)),
+    change,
     ...(new Set(counts).size > 1 && { fault: FAULTS.nestedText }),
   }
 }
@@ -280,12 +265,15 @@ function listEquivalentSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): 
 function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const outcomes = pairOutcomes(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
   const violation = outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
-  const pattern = buildUntypedPattern(violation?.what ?? formatStoredSummary(mismatch))
+  const pattern = {
+    ...buildUntypedPattern(violation?.what ?? formatStoredSummary(mismatch)),
+    violation: (violation?.facts ?? mismatch.facts?.violation)?.code,
+  }
   // Identify the bug by the format that arrived, whichever was requested or described.
   if (FORMATS.has(mismatch.subject)) return { ...pattern, fault: mismatch.subject }
   const before =
     violation &&
-    isViolation(violation.what, 'unexpected-message') &&
+    pattern.violation === 'unexpected-message' &&
     outcomes[outcomes.indexOf(violation) - 1]
   return before && before.kind === 'error'
     ? { ...pattern, fault: FAULTS.continuesAfterError }
@@ -296,9 +284,9 @@ function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): Diff
  * Describes a type mismatch without type parameters or the column name. If several columns differ,
  * they are not listed.
  */
-function describeTypeMismatch(evidence: Evidence, mismatch: Mismatch): string {
+function describeTypeMismatch(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const sides = [mismatch.reference, mismatch.subject].map(getLastLine)
-  if (sides.some((types) => types.includes(', '))) return 'other columns'
+  if (sides.some((types) => types.includes(', '))) return buildUntypedPattern('other columns')
   const columns = pairOutcomes(evidence, mismatch).flatMap(([ours]) =>
     ours?.kind === 'rows' ? ours.columns : [],
   )
@@ -306,7 +294,11 @@ function describeTypeMismatch(evidence: Evidence, mismatch: Mismatch): string {
     const named = columns.find(({ name }) => text.startsWith(`${name} `))
     return text.slice(named ? named.name.length + 1 : 0).replaceAll(/\([\d, ]*\)/g, '')
   })
-  return printReplacement({ expected, actual })
+  return {
+    how: printReplacement({ expected, actual }),
+    inside: [],
+    replacement: { expected, actual },
+  }
 }
 
 /**
@@ -316,8 +308,7 @@ function describeTypeMismatch(evidence: Evidence, mismatch: Mismatch): string {
 function detectLostPrecision(mismatch: Mismatch): Pick<DifferencePattern, 'fault'> {
   const bare = (types: string) => getLastLine(types).replaceAll(/ modifier \d+/g, '')
   const isLost =
-    decodeMismatch(mismatch).code === 'lost-precision' ||
-    bare(mismatch.reference) === bare(mismatch.subject)
+    mismatch.code === 'lost-precision' || bare(mismatch.reference) === bare(mismatch.subject)
   return isLost ? { fault: FAULTS.lostPrecision } : {}
 }
 
@@ -355,12 +346,14 @@ function countReturnedOrAffectedRows(given: Outcome | undefined): number {
   return outcome?.kind === 'done' ? (outcome.affected ?? 0) : 0
 }
 
-function describeOutcomeKinds(evidence: Evidence, mismatch: Mismatch): string {
+function describeOutcomeKinds(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const pairs = pairOutcomes(evidence, mismatch)
     .slice(mismatch[LOCATION]?.answer)
     .map((pair) => pair.map((one) => describeOutcomeKind(readLeniently(one))))
   const [expected, actual] = pairs.find(([ours, theirs]) => ours !== theirs) ?? []
-  return expected && actual ? printWrongOutcome({ expected, actual }) : mismatch.mismatch
+  return expected && actual
+    ? buildOutcomePattern(expected, actual)
+    : buildUntypedPattern(mismatch.mismatch)
 }
 
 /** `rows`, `done`, `error catalog`, `unknown timeout`. */

@@ -1,6 +1,6 @@
-import { FAULTS, SYMPTOMS } from '../../../core/compat/symptoms.js'
-import { printValueChange } from '../../../core/compat/value-changes.js'
 import type { DifferingCell } from '../../../core/mismatch-location.js'
+import { FAULTS } from '../../../core/symptom.js'
+import { printValueChange, SYMPTOMS } from '../../../core/symptom-text.js'
 import { formatCanonicalStruct, listText } from '../../../values/canonical.js'
 import {
   CANONICAL_FOLD,

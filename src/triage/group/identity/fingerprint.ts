@@ -1,11 +1,15 @@
 import { volatileCall } from '../../../compare/determined/volatile.js'
-import { toStoredOracleName } from '../../../core/compat/oracles.js'
 import type { Evidence } from '../../../core/history.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
 import { statementAt, statementsOf } from '../../../core/plan.js'
 import { shortHash } from '../../../core/short-hash.js'
-import type { Mismatch, MismatchKind } from '../../../core/verdict.js'
+import {
+  type Mismatch,
+  type MismatchKind,
+  NODE_ORACLE,
+  STATE_ORACLE,
+} from '../../../core/verdict.js'
 import { skeleton } from '../../../sql/skeleton.js'
 import {
   controlsTransaction,
@@ -47,11 +51,21 @@ export function computeFindingId(facts: FindingFacts): string {
   return hashFindingId(listIdParts(facts))
 }
 
+/** Lists a finding's id, and then the two ids that it refines. They differ only for wrong data. */
+export function listIdStages(
+  facts: FindingFacts,
+  isMinimal: boolean,
+): readonly [string, ...string[]] {
+  const base = computeFindingId(facts)
+  const ofData = computeDataId(base, facts, isMinimal)
+  return [ofData === base ? computeWriteId(base, facts) : ofData, ofData, base]
+}
+
 /**
  * Returns the id of wrong data, given the id that ignores its effect. That id stands for a minimal case whose
  * last write was lost, or names a volatile function. Only reduction shows that two other cases are alike.
  */
-export function computeDataId(id: string, facts: FindingFacts, isMinimal: boolean): string {
+function computeDataId(id: string, facts: FindingFacts, isMinimal: boolean): string {
   const { effect, variant, name, detail } = facts.mismatch.facts ?? {}
   // A node without any table is one problem, whatever the case.
   if (effect === undefined || detail !== undefined) return id
@@ -70,7 +84,7 @@ export function computeDataId(id: string, facts: FindingFacts, isMinimal: boolea
  * Returns the id of a minimal case of lost data, given one that names only the kinds of its statements. That would be equal
  * for `CREATE TABLE` and `CREATE TABLE AS`, or for `UPDATE` and `UPDATE ... FROM`, which a server handles separately.
  */
-export function computeWriteId(id: string, { mismatch, evidence }: FindingFacts): string {
+function computeWriteId(id: string, { mismatch, evidence }: FindingFacts): string {
   const { effect, detail, isQueryOnly } = mismatch.facts ?? {}
   if (effect && isQueryOnly) return hashFindingId([id, 'digest'])
   // A node that lacks the only table of a case has no tables either, but has lost just that write.
@@ -158,7 +172,7 @@ function listIdParts(facts: FindingFacts): readonly unknown[] {
   const { oracle, evidence } = facts
   const { reference, subject } = evidence
   return [
-    toStoredOracleName(oracle),
+    oracle === NODE_ORACLE ? STATE_ORACLE : oracle,
     ...formatSignatureLines(facts),
     [reference.target.profile, subject.target.profile],
     hasNoAnswers(facts) ? [] : [outcomeKindAt(facts, 'reference'), outcomeKindAt(facts, 'subject')],

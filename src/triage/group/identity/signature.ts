@@ -1,6 +1,5 @@
 import { findUnansweredWrite } from '../../../compare/consequences.js'
 import { volatileCall } from '../../../compare/determined/volatile.js'
-import { SYMPTOMS } from '../../../core/compat/symptoms.js'
 import type { Evidence, History } from '../../../core/history.js'
 import { findBlamedStatement, isLivenessCheck } from '../../../core/liveness-check.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
@@ -8,6 +7,7 @@ import { LOCATION } from '../../../core/mismatch-location.js'
 import type { Outcome } from '../../../core/outcome.js'
 import { type Plan, statementAt, statementsOf } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
+import { SYMPTOMS } from '../../../core/symptom-text.js'
 import { type Mismatch, mismatchesIn, type Oracle } from '../../../core/verdict.js'
 import { listFirstOracleMismatches, type Trial } from '../../../execute/both-sides/trial.js'
 import { listStatementKinds, statementKind } from '../../../sql/statement-kind.js'
@@ -16,7 +16,6 @@ import {
   buildDifferencePattern,
   describeOutcomeKind,
   formatDifferencePattern,
-  normalizeFramingViolation,
 } from './difference-pattern.js'
 import { buildMessageTemplate, isSameTemplate } from './message-template.js'
 
@@ -43,6 +42,8 @@ export interface MismatchSignature {
   readonly answers: readonly [reference: string, subject: string]
   /** How the results differ, without names and values. */
   readonly pattern: string
+  /** Set for the violations that one wrong length field can cause. Which one occurs depends on the bytes that follow it. */
+  readonly isFraming?: boolean
   /** For a final state, whether it has missing, extra or changed rows. */
   readonly effect?: DataEffect
   /** Set if a row or object differs. A case in which only a digest does has another bug. */
@@ -79,7 +80,7 @@ export function buildMismatchSignature(
     mismatch: mismatch.mismatch,
     verbs: getMismatchStatementKinds(mismatch, evidence.plan),
     answers: summarizeOutcomes(mismatch, evidence),
-    pattern: formatMismatchPattern(mismatch, evidence, types),
+    ...summarizePattern(mismatch, evidence, types),
     effect: mismatch.facts?.effect,
     needsRow: !mismatch.facts?.isQueryOnly,
     needsLongValue:
@@ -133,8 +134,7 @@ function differsFromSignature(
     (signature.discardsWrite === true && findUnansweredWrite(evidence, mismatch) === undefined) ||
     !isKindSubset(getMismatchStatementKinds(mismatch, evidence.plan), signature.verbs) ||
     !isSameTemplate(summarizeOutcomes(mismatch, evidence).join(), signature.answers.join()) ||
-    normalizeFramingViolation(formatMismatchPattern(mismatch, evidence, signature.types)) !==
-      normalizeFramingViolation(signature.pattern) ||
+    !isSamePattern(summarizePattern(mismatch, evidence, signature.types), signature) ||
     findNewFailures(evidence.plan, evidence.reference, signature) !== undefined
   )
 }
@@ -253,10 +253,18 @@ function countFailures(plan: Plan, reference: History): ReadonlyMap<string, numb
   return counts
 }
 
-function formatMismatchPattern(
+type PatternSummary = Pick<MismatchSignature, 'pattern' | 'isFraming'>
+
+function summarizePattern(
   mismatch: Mismatch,
   evidence: Evidence,
   types: Profile['types'],
-): string {
-  return formatDifferencePattern(buildDifferencePattern(evidence, mismatch, types))
+): PatternSummary {
+  const whole = buildDifferencePattern(evidence, mismatch, types)
+  const isFraming = whole.violation === 'wrong-length' || whole.violation === 'unknown-message'
+  return { pattern: formatDifferencePattern(whole), ...(isFraming && { isFraming }) }
+}
+
+function isSamePattern(one: PatternSummary, other: PatternSummary): boolean {
+  return one.isFraming ? other.isFraming === true : one.pattern === other.pattern
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { generalizeDifference } from '../../../../src/commands/probe/contract/behaviour.js'
 import { buildContractDocument } from '../../../../src/commands/probe/contract/contract-document.js'
 import { probePage, probeText } from '../../../../src/commands/probe/document.js'
 import {
@@ -78,17 +79,22 @@ test('the JSON has the state of every cell, and the totals', () => {
 })
 
 test('a contract groups features by cause, and keeps wrong values apart from misformatted ones', () => {
+  const misread = { expected: 'true', actual: 'not BOOLEAN (psycopg reads False): true' }
   const differences = [
-    ['tag', 'UPDATE -1'],
-    ['tag', 'UPDATE'],
-    ['value', 'v BOOLEAN\nnot BOOLEAN (psycopg reads False): true'],
-    ['value', 'i INTEGER | v BOOLEAN\n1 | not BOOLEAN (psycopg reads False): true'],
-    ['value', 'v INTEGER\n7'],
+    { mismatch: 'tag', subject: 'UPDATE -1' },
+    { mismatch: 'tag', subject: 'UPDATE' },
+    { mismatch: 'value', subject: 'one column', facts: { type: 'BOOLEAN', cell: misread } },
+    { mismatch: 'value', subject: 'two columns', facts: { type: 'BOOLEAN', cell: misread } },
+    {
+      mismatch: 'value',
+      subject: '7',
+      facts: { type: 'INTEGER', cell: { expected: '6', actual: '7' } },
+    },
   ] as const
-  const features = differences.map(
-    ([differsIn, subject], at) =>
-      ({ kind: 'statement', name: `${at}`, behaviour: 'differs', differsIn, subject }) as const,
-  )
+  const features = differences.map((one, at) => {
+    const cause = generalizeDifference({ ...one, summary: '', reference: '' })
+    return { kind: 'statement', name: `${at}`, behaviour: 'differs', cause } as const
+  })
   const { findings } = buildContractDocument({
     ...REPORT,
     goldeneye: 'contract report 1',

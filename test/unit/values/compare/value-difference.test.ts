@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { parseValueChange, printValueChange } from '../../../../src/core/compat/value-changes.js'
+import { printValueChange } from '../../../../src/core/symptom-text.js'
+import { parseSymptom } from '../../../../src/stored/log-symptoms.js'
 import { classifyValueDifference } from '../../../../src/values/compare/value-difference.js'
 import { parseDuckType } from '../../../../src/values/types/duck-type.js'
 
@@ -84,7 +85,7 @@ test.each([
 ])('%s %s became %s', (type, reference, subject, innermost, how) => {
   const found = classifyValueDifference(reference, subject, parseDuckType(type))
   expect([found.type, printValueChange(found.change)]).toEqual([innermost, how])
-  expect(parseValueChange(how)).toEqual(found.change)
+  expect(parseSymptom({ shows: how }).change).toEqual(found.change)
 })
 
 test('reports the containers around the differing value', () => {

@@ -121,7 +121,7 @@ test('shows each statement, then the results of both sides', async () => {
             i INTEGER | n VARCHAR
             1 | 0
             NULL | 0
-      ✗ (1 | 5) became (1 | 0)
+      ✗ expected (1 | 5), got (1 | 0)
     x.sql:5: step 4 of 4, session b, simple
         SELECT 'the end' AS e
     > unknown command "x"

@@ -61,10 +61,10 @@ test('finds changes that an earlier change masks, and lists mere consequences se
   )
   expect(await findAllChanges(plan, await searchOn())).toEqual({
     changed: [
-      { stepIndex: 1, what: 'another number of changed rows' },
-      { stepIndex: 6, what: 'other values' },
-      { stepIndex: 3, what: 'another type: DOUBLE became INTEGER' },
-      { stepIndex: 5, what: 'other values' },
+      { stepIndex: 1, what: 'a different affected-row count' },
+      { stepIndex: 6, what: 'different values' },
+      { stepIndex: 3, what: 'a different type: DOUBLE became INTEGER' },
+      { stepIndex: 5, what: 'different values' },
     ],
     following: [2],
   })

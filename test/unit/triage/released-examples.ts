@@ -1,17 +1,17 @@
-import { differential } from '../../../../oracles/differential/differential.js'
-import { internalErrors } from '../../../../oracles/internal-errors/internal-errors.js'
-import { nodeAgreement } from '../../../../oracles/node-agreement/node-agreement.js'
-import { state } from '../../../../oracles/state/state.js'
-import { wire } from '../../../../oracles/wire/wire.js'
-import type { Evidence } from '../../../../src/core/history.js'
-import type { Cell, Failure, Outcome } from '../../../../src/core/outcome.js'
-import type { Mismatch, Oracle } from '../../../../src/core/verdict.js'
-import { lab } from '../../../../src/targets/profile/lab.js'
-import { computeResultsId } from '../../../../src/triage/group/identity/answers-id.js'
-import { buildDifferenceKey } from '../../../../src/triage/group/identity/difference-key.js'
-import { collectFindingFacts } from '../../../../src/triage/group/identity/finding-facts.js'
-import { computeFindingId } from '../../../../src/triage/group/identity/fingerprint.js'
-import { DONE, evidenceOf, integers, stateOf } from '../../oracles/evidence.js'
+import { differential } from '../../../oracles/differential/differential.js'
+import { internalErrors } from '../../../oracles/internal-errors/internal-errors.js'
+import { nodeAgreement } from '../../../oracles/node-agreement/node-agreement.js'
+import { state } from '../../../oracles/state/state.js'
+import { wire } from '../../../oracles/wire/wire.js'
+import type { Evidence } from '../../../src/core/history.js'
+import type { Cell, Failure, Outcome } from '../../../src/core/outcome.js'
+import type { Mismatch, Oracle } from '../../../src/core/verdict.js'
+import { lab } from '../../../src/targets/profile/lab.js'
+import { computeResultsId } from '../../../src/triage/group/identity/answers-id.js'
+import { buildDifferenceKey } from '../../../src/triage/group/identity/difference-key.js'
+import { collectFindingFacts } from '../../../src/triage/group/identity/finding-facts.js'
+import { computeFindingId } from '../../../src/triage/group/identity/fingerprint.js'
+import { DONE, evidenceOf, integers, stateOf } from '../oracles/evidence.js'
 
 export interface Example {
   readonly oracle: Oracle
@@ -58,6 +58,11 @@ const INTERNAL: Failure = {
 const VIOLATION: Outcome = {
   kind: 'violation',
   what: "a message of type 'Z' has no place here",
+  facts: {
+    code: 'unexpected-message',
+    messageType: 'Z',
+    text: "a message of type 'Z' is not allowed here",
+  },
   hex: '5a',
 }
 const BINARY: Outcome = {

@@ -1,28 +1,11 @@
-/**
- * Maps mismatch codes to the sentences that finding ids and known differences are computed from, and back. These sentences are a
- * stored format and must never change. The summaries that oracles print are independent of them.
- */
+/** The sentences from which finding ids and the symptoms of known differences are computed. They must not change, unlike the summaries of oracles. */
 import {
   type Anomaly,
-  MISMATCH_CODES,
+  type AnyMismatch,
+  isMismatchCode,
   type MismatchCode,
   type MismatchFacts,
-} from '../mismatch-code.js'
-
-/** A mismatch from an oracle or an event log. Custom oracles and older logs have no code; newer logs may have an unknown one. */
-export interface AnyMismatch {
-  readonly mismatch?: string
-  readonly summary: string
-  readonly reference?: string
-  readonly subject?: string
-  readonly code?: string
-  readonly facts?: MismatchFacts
-}
-
-export interface DecodedMismatch {
-  readonly code: MismatchCode | undefined
-  readonly facts: MismatchFacts
-}
+} from '../../../core/mismatch-code.js'
 
 const stateText = ({ variant, name, nodes = [] }: MismatchFacts): string =>
   `${[variant, name].filter((part) => part !== undefined).join(':')} differs between ${nodes.join(' and ')}`
@@ -122,7 +105,7 @@ type StoredSentences = Readonly<
 /** The sentence that stands for a mismatch in ids and known differences. A mismatch without a code is identified by its summary. */
 export function formatStoredSummary(mismatch: AnyMismatch): string {
   const { code, facts = {}, summary } = mismatch
-  const stored = isCode(code) ? formatStoredSentence({ code, facts }) : undefined
+  const stored = isMismatchCode(code) ? formatStoredSentence({ code, facts }) : undefined
   if (stored === undefined || !facts.divergence) return stored ?? summary
   const { snapshot, writer } = facts.divergence
   return `at snapshot ${snapshot}${writer ? ` (${writer})` : ''} it parts from its serial replay: ${stored}`
@@ -134,113 +117,3 @@ export function formatStoredSentence({ code, facts = {} }: Anomaly): string | un
   return typeof stored === 'function' ? stored(facts) : stored
 }
 
-/**
- * A stable name for the type of anomaly, without values, names or wording of the case: `lost-update`, `catalog-invariant:S1`. A
- * mismatch without a code is named by its kind.
- */
-export function getAnomalyName({
-  mismatch,
-  code,
-  facts,
-}: AnyMismatch & { readonly mismatch: string }): string {
-  if (!isCode(code)) return mismatch
-  return facts?.variant === undefined ? code : `${code}:${facts.variant}`
-}
-
-/** The code and facts of a mismatch. If it has no code, those that reports and triage need are recovered from its summary. */
-export function decodeMismatch(mismatch: AnyMismatch): DecodedMismatch {
-  const { code, facts = {} } = mismatch
-  if (isCode(code)) return { code, facts }
-  const [, snapshot, summary = mismatch.summary] = DIVERGENCE.exec(mismatch.summary) ?? []
-  const found = decodeSummary({ ...mismatch, summary })
-  const divergence = snapshot && { divergence: { snapshot: Number(snapshot), summary } }
-  return { code: found?.code, facts: { ...found?.facts, ...divergence } }
-}
-
-const CODES: ReadonlySet<unknown> = new Set(MISMATCH_CODES)
-
-function isCode(code: unknown): code is MismatchCode {
-  return CODES.has(code)
-}
-
-const DIVERGENCE = /^at snapshot (\d+).*? it parts from its serial replay: (.*)$/s
-
-/** Summaries of releases without codes, by kind of mismatch. Each named group is a fact. The first match wins. */
-const SUMMARIES: readonly (readonly [kind: string, code: MismatchCode, pattern: RegExp])[] = [
-  ['outcome', 'truncated-by-cancel', /^a cancelled query ends as if /],
-  ['error-class', 'sqlstate-unsupported', new RegExp(`^${STORED['sqlstate-unsupported']}`)],
-  ['error-class', 'sqlstate-shared', new RegExp(`^${STORED['sqlstate-shared']}`)],
-  ['error-class', 'sqlstate-internal', /^SQLSTATE /],
-  ['error-class', 'race-sqlstate', /has SQLSTATE (?<actual>\w+)/],
-  ['error-class', 'race-sqlstate', /SQLSTATE /],
-  ['error-class', 'unexpected-internal-error', /^(?<expected>\S+) became an internal error/],
-  ['error-class', 'wrong-error-class', /^(?<expected>\S+) became \S+(?: or \S+)*$/],
-  ['column-names', 'wrong-column-name', /^column /],
-  ['type', 'lost-precision', /lost its precision$/],
-  [
-    'row-count',
-    'wrong-row-count',
-    /^the reference has (?<expected>\S+) rows?, the subject (?<actual>\S+)$/,
-  ],
-  [
-    'status',
-    'wrong-status',
-    /^the transaction is (?<actual>\w+)(?:, where it should be (?<expected>\w+))?$/,
-  ],
-  ['lost-commit', 'lost-update', /^one of two transactions is overwritten /],
-  ['crash', 'connect-failed', /^no session /],
-  ['crash', 'outage-exit', new RegExp(`^${STORED['outage-exit']}`)],
-  ['crash', 'outage-disconnect', new RegExp(`^${STORED['outage-disconnect']}`)],
-  [
-    'crash',
-    'outage-invalidated',
-    /^an internal error invalidates the database under concurrent clients/,
-  ],
-  ['hang', 'outage-freeze', new RegExp(`^${STORED['outage-freeze']}`)],
-]
-
-function decodeSummary(mismatch: AnyMismatch): Anomaly | undefined {
-  const { mismatch: kind, summary } = mismatch
-  if (kind === 'value') return decodeValue(mismatch)
-  if (kind === 'protocol') return decodeProtocol(mismatch)
-  if (kind === 'state' || kind === 'nodes') return decodeState(mismatch)
-  for (const [ofKind, code, pattern] of SUMMARIES) {
-    const match = ofKind === (kind ?? ofKind) && pattern.exec(summary)
-    if (match) return { code, facts: { ...match.groups } }
-  }
-  return undefined
-}
-
-function decodeValue({ summary, reference = '', subject = '' }: AnyMismatch): Anomaly | undefined {
-  if (subject.startsWith('no result set')) return { code: 'missing-result-set' }
-  const [, twoWays, expected, actual] =
-    /^(sent in two ways, )?\((.*)\) became \((.*)\)$/s.exec(summary) ?? []
-  if (expected === undefined || actual === undefined) return undefined
-  const modes = [reference, subject].map((side) => /^(.+?), step \d/.exec(side)?.[1] ?? 'simple')
-  const rows = { expectedRow: expected.split(' | '), actualRow: actual.split(' | ') }
-  return { code: 'wrong-value', facts: { ...rows, ...(twoWays && { modes }) } }
-}
-
-function decodeProtocol({ summary, subject = '' }: AnyMismatch): Anomaly | undefined {
-  if (subject === 'text' || subject === 'binary') {
-    const isUnrequested = summary === STORED['unrequested-binary']
-    return {
-      code: isUnrequested ? 'unrequested-binary' : 'misdescribed-format',
-      facts: { actual: subject },
-    }
-  }
-  if (!subject.includes('bytes ')) return undefined
-  const detail = summary.replace(/^the endpoint broke the protocol: /, '')
-  const [, name] = /; (\w+) is not answered$/.exec(subject) ?? []
-  return { code: 'protocol-violation', facts: { detail, name } }
-}
-
-function decodeState({ mismatch, summary }: AnyMismatch): Anomaly | undefined {
-  const [, variant, name, ...nodes] =
-    /^([a-z ]+):(.*) differs between (\S+) and (\S+)$/s.exec(summary) ?? []
-  if (variant === undefined) return undefined
-  return {
-    code: mismatch === 'nodes' ? 'nodes-diverge' : 'wrong-final-state',
-    facts: { variant, name, nodes },
-  }
-}

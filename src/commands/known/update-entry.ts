@@ -1,0 +1,73 @@
+import { readFileSync } from 'node:fs'
+import { printMatch } from '../../cases/known-match-line.js'
+import type { KnownMatch } from '../../core/known.js'
+import type { Profile } from '../../core/profile.js'
+import { writeOrThrowUsageError } from '../../core/write-errors.js'
+import type { Trial } from '../../execute/both-sides/trial.js'
+import { writeFileAtomically } from '../../report/render.js'
+import { classifyDuckDBError } from '../../sql/duckdb-error.js'
+import { classifySqlstate } from '../../targets/postgres-protocol/sqlstate.js'
+import { coversDifference } from '../../triage/excuse/known/covers.js'
+import { expandSpellings, type KnownCase } from '../../triage/excuse/known/known-case.js'
+import type { CaseDifference } from '../../triage/group/case-difference.js'
+import { listCaseDifferences } from '../../triage/group/differences.js'
+import { collectFindingFacts } from '../../triage/group/identity/finding-facts.js'
+import { listIdStages } from '../../triage/group/identity/fingerprint.js'
+
+/** What an entry would say today. Only the server's response to its case shows that. */
+export interface EntryUpdate {
+  readonly match?: KnownMatch
+  readonly id?: string
+}
+
+/** Returns undefined if the entry is current, or if the trial of its case has a different mismatch. */
+export function findEntryUpdate(
+  entry: KnownCase,
+  trial: Trial,
+  profile: Profile,
+): EntryUpdate | undefined {
+  const { all } = listCaseDifferences(trial, profile)
+  const covered = all.filter(({ key }) =>
+    expandSpellings(entry).some(({ known }) => coversDifference(known.match, key)),
+  )
+  const [match] = covered.length > 0 ? [] : all.flatMap((one) => reclassifyError(entry, one) ?? [])
+  const [id] = covered.flatMap((one) => refineId(entry, one, profile) ?? [])
+  return match || id ? { match, id } : undefined
+}
+
+/** An entry may name an error by its SQLSTATE, although the server's message wraps DuckDB's, which now gives the class. */
+function reclassifyError(
+  { known: { match } }: KnownCase,
+  { key, mismatch, evidence }: CaseDifference,
+): KnownMatch | undefined {
+  const { outcomes = [] } = evidence.subject.records[mismatch.stepIndex ?? -1] ?? {}
+  const error = outcomes.find((one) => one.kind === 'error')
+  if (!error || classifyDuckDBError(error.message) !== 'other') return undefined
+  const bySqlstate = `error ${classifySqlstate(error.sqlstate)}`
+  const shows = key.shows.replace(`error ${error.errorClass}`, bySqlstate)
+  return coversDifference(match, { ...key, shows }) ? { ...match, shows: key.shows } : undefined
+}
+
+/** An entry for wrong data may have an id that ignores the effect or the form of its write. */
+function refineId(
+  { case: { header } }: KnownCase,
+  { oracle, mismatch, evidence }: CaseDifference,
+  { types }: Profile,
+): string | undefined {
+  const facts = collectFindingFacts(oracle, mismatch, { evidence, types })
+  const [id, ...coarser] = listIdStages(facts, true)
+  return id !== header.finding && coarser.includes(header.finding ?? '') ? id : undefined
+}
+
+/** Replaces only the lines that change, so that the user's comments stay. Returns whether the file changed. */
+export function writeEntryUpdate({ file }: KnownCase, { match, id }: EntryUpdate): boolean {
+  const before = readFileSync(file, 'utf8')
+  const after = before
+    .replace(/(?<=^-- match: ).*/m, (old) => (match ? printMatch(match) : old))
+    .replace(/(?<=^-- finding: )\S+/m, (old) => id ?? old)
+  if (after === before) return false
+  writeOrThrowUsageError(file, 'make the file writable, and try again', () =>
+    writeFileAtomically(file, after),
+  )
+  return true
+}
