@@ -24,6 +24,8 @@ const BROKEN = serializeMessage(
 )
 
 const KEY_DATA = Buffer.from('K\0\0\0\x0c')
+/** The length and code of a CancelRequest. As after `KEY_DATA`, the process id follows. */
+const CANCEL_REQUEST = Buffer.from('0000001004d2162e', 'hex')
 
 /**
  * Starts a compatibility layer in front of the server on `port`, and returns its URL. It rewrites
@@ -91,6 +93,9 @@ function forwardRequests(
       const end = lengthAt + pending.readInt32BE(lengthAt)
       if (pending.length < end) return
       const message = pending.subarray(0, end)
+      // If cancellation failed, each command's probe would execute a slow query to its end.
+      if (lengthAt === 0 && message.indexOf(CANCEL_REQUEST) === 0)
+        message[CANCEL_REQUEST.length] = 0
       const hasSql = types.includes(message.toString('latin1', 0, 1))
       server.write(hasSql ? rewriteMessage(message, rewrite) : message)
       pending = pending.subarray(end)
