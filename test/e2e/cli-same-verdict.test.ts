@@ -22,12 +22,15 @@ const RECORD = [
   '1',
   '--runs',
   '1',
+  '--reduce-budget',
+  '0',
 ]
-const COMMANDS = [
-  ['replay', 'files'],
+const REPLAY = ['replay', 'files']
+const OTHER_COMMANDS = [
   ['corpus', 'check', 'files'],
   ['check', 'files'],
 ]
+const COMMANDS = [REPLAY, ...OTHER_COMMANDS]
 /** DuckDB rejects this with "Not implemented Error", which the lab sends as 0A000. */
 const UNSUPPORTED = 'CREATE TABLE x (i INTEGER GENERATED ALWAYS AS IDENTITY)'
 
@@ -44,18 +47,37 @@ const record = (place: Place, flags: string[], code = 0) =>
 
 /** An update keeps the generated cases of the suite, of which there are none after `record`. */
 const update = (place: Place, flags: string[], code = 0) =>
-  expectExit(place, ['check', '--update', '--runs', '1', ...flags], code)
+  expectExit(place, ['check', '--update', '--runs', '1', '--reduce-budget', '0', ...flags], code)
 
 /** Returns the output of each command. The files must get the same verdict if they are streamed. */
-async function expectAll(place: Place, flags: string[], code: number, before = () => {}) {
-  const outputs: string[] = []
-  for (const command of COMMANDS) {
+function expectVerdictOf(commands: readonly string[][], { isStreamed = true } = {}) {
+  return async (place: Place, flags: string[], code: number, before = () => {}) => {
+    const outputs: string[] = []
+    for (const command of commands) {
+      before()
+      outputs.push(await expectExit(place, [...command, ...flags, '--reduce-budget', '0'], code))
+    }
     before()
-    outputs.push(await expectExit(place, [...command, ...flags, '--reduce-budget', '0'], code))
+    if (isStreamed) await replayStreamed(place, 'files', { subject: flags[1] }, code)
+    return outputs
   }
-  before()
-  await replayStreamed(place, 'files', { subject: flags[1] }, code)
-  return outputs
+}
+
+const expectAll = expectVerdictOf(COMMANDS)
+
+interface Commands {
+  /** Whether `check` is among them, which needs a suite. */
+  readonly hasCheck: boolean
+  readonly expectVerdict: typeof expectAll
+}
+
+/** Tests a rule of the code that all commands share: with `replay`, and in a slow test with the others. */
+function testSharedRule(name: string, body: (commands: Commands) => Promise<void>): void {
+  test(`${name}: replay`, () =>
+    body({ hasCheck: false, expectVerdict: expectVerdictOf([REPLAY], { isStreamed: false }) }))
+  test(`${name}: the other commands`, { tags: 'slow' }, () =>
+    body({ hasCheck: true, expectVerdict: expectVerdictOf(OTHER_COMMANDS) }),
+  )
 }
 
 /** Starts a relay in front of a lab node. Its behavior can be replaced at any time. */
@@ -74,18 +96,22 @@ SELECT id, balance FROM accounts;
 `
 
 describe('replay, corpus check and check find the same bugs', () => {
-  test('a case with @repeat runs until its rare bug occurs', async () => {
-    const text = '-- goldeneye case 1\n-- @repeat 5\nSELECT 12345 AS n;\n'
-    const place = createProject({ 'rare.case.sql': text })
-    const relay = await startRelay()
-    await record(place, relay.flags)
-    await expectAll(place, relay.flags, 0)
-    let seen = 0
-    relay.rewrite = (sql) => (sql.includes('12345') && ++seen % 4 === 0 ? 'SELECT 12346 AS n' : sql)
-    await expectAll(place, relay.flags, 1, () => {
-      seen = 0
-    })
-  })
+  testSharedRule(
+    'a case with @repeat runs until its rare bug occurs',
+    async ({ hasCheck, expectVerdict }) => {
+      const text = '-- goldeneye case 1\n-- @repeat 5\nSELECT 12345 AS n;\n'
+      const place = createProject({ 'rare.case.sql': text })
+      const relay = await startRelay()
+      if (hasCheck) await record(place, relay.flags)
+      await expectVerdict(place, relay.flags, 0)
+      let seen = 0
+      relay.rewrite = (sql) =>
+        sql.includes('12345') && ++seen % 4 === 0 ? 'SELECT 12346 AS n' : sql
+      await expectVerdict(place, relay.flags, 1, () => {
+        seen = 0
+      })
+    },
+  )
 
   test('a wrong result counts even if no confirmation run repeats it', async () => {
     const place = createProject({ 'a.sql': 'SELECT 12345 AS n;', 'b.sql': 'SELECT 1 AS n;' })
@@ -98,16 +124,21 @@ describe('replay, corpus check and check find the same bugs', () => {
     })
   })
 
-  test('a random default is also tested as it is, to compare the nodes', async () => {
-    const place = createProject({
-      'keys.sql': `CREATE TABLE t (id uuid DEFAULT gen_random_uuid(), n integer);
+  testSharedRule(
+    'a random default is also tested as it is, to compare the nodes',
+    async ({ hasCheck, expectVerdict }) => {
+      const place = createProject({
+        'keys.sql': `CREATE TABLE t (id uuid DEFAULT gen_random_uuid(), n integer);
 INSERT INTO t (n) VALUES (1), (2);
 SELECT n FROM t;`,
-    })
-    await record(place, LAB)
-    await update(place, ['--subject', 'lab:nodes=2'])
-    await expectAll(place, ['--subject', 'lab:nodes=2,mutant=volatile-per-node'], 1)
-  })
+      })
+      if (hasCheck) {
+        await record(place, LAB)
+        await update(place, ['--subject', 'lab:nodes=2'])
+      }
+      await expectVerdict(place, ['--subject', 'lab:nodes=2,mutant=volatile-per-node'], 1)
+    },
+  )
 
   test('a wrong write is found before the final DROP', async () => {
     const place = createProject({
@@ -117,16 +148,20 @@ SELECT n FROM t;`,
     await expectAll(place, lab('update-applied-twice'), 1)
   })
 
-  test('the tables that a file only loads are read back', async () => {
-    const place = createProject({
-      'load.sql': "CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES (''), ('a');",
-    })
-    await record(place, LAB)
-    await expectAll(place, lab('empty-text-as-null'), 1)
-  })
+  testSharedRule(
+    'the tables that a file only loads are read back',
+    async ({ hasCheck, expectVerdict }) => {
+      const place = createProject({
+        'load.sql': "CREATE TABLE t (v VARCHAR);\nINSERT INTO t VALUES (''), ('a');",
+      })
+      if (hasCheck) await record(place, LAB)
+      await expectVerdict(place, lab('empty-text-as-null'), 1)
+    },
+  )
 
   const extensions = findExtensions()
-  test.skipIf('missing' in extensions)('a DuckLake script runs through the client', async () => {
+  const testLake = test.skipIf('missing' in extensions)
+  testLake('a DuckLake script runs through the client', { tags: 'slow' }, async () => {
     const place = createProject({
       'lake.sql': `ATTACH 'ducklake:pier.ducklake' AS pier (DATA_PATH 'pier_files/');
 CREATE TABLE pier.boats (id INTEGER);
@@ -168,39 +203,48 @@ SELECT id FROM pier.boats;`,
     }
   })
 
-  test('a connection that is dropped at COMMIT is a finding, although both outcomes are valid', async () => {
-    const place = createProject({
-      'a.sql': 'CREATE TABLE t (i INTEGER);\nBEGIN;\nINSERT INTO t VALUES (12345);\nCOMMIT;',
-    })
-    const relay = await startRelay()
-    await record(place, relay.flags)
-    let hasWritten = false
-    relay.rewrite = (sql, { closeSession }) => {
-      if (hasWritten && sql.startsWith('COMMIT')) closeSession()
-      hasWritten = sql.includes('12345') || (hasWritten && !sql.startsWith('COMMIT'))
-      return sql
-    }
-    const [replayed] = await expectAll(place, relay.flags, 1)
-    expect(replayed).toContain('The server closes the connection at COMMIT')
-    expect(replayed).not.toMatch(/not reached|LOST OR CORRUPTED/)
-  })
+  testSharedRule(
+    'a connection that is dropped at COMMIT is a finding, although both outcomes are valid',
+    async ({ hasCheck, expectVerdict }) => {
+      const place = createProject({
+        'a.sql': 'CREATE TABLE t (i INTEGER);\nBEGIN;\nINSERT INTO t VALUES (12345);\nCOMMIT;',
+      })
+      const relay = await startRelay()
+      if (hasCheck) await record(place, relay.flags)
+      let hasWritten = false
+      relay.rewrite = (sql, { closeSession }) => {
+        if (hasWritten && sql.startsWith('COMMIT')) closeSession()
+        hasWritten = sql.includes('12345') || (hasWritten && !sql.startsWith('COMMIT'))
+        return sql
+      }
+      const [output] = await expectVerdict(place, relay.flags, 1)
+      expect(output).toContain('The server closes the connection at COMMIT')
+      expect(output).not.toMatch(/not reached|LOST OR CORRUPTED/)
+    },
+  )
 
-  test('a bug is found behind many statements that end the session', async () => {
-    const fatal = Array.from({ length: 10 }, (_, at) => `INSERT INTO t VALUES (${at}, 'fatal');`)
-    const place = createProject({
-      'masked.sql': `CREATE TABLE t (i INTEGER, v VARCHAR);\n${fatal.join('\n')}\nSELECT 12345 AS n FROM range(1);`,
-    })
-    const endSession: Rewrite = (sql, { closeSession }) => {
-      if (!sql.includes("'fatal'")) return sql
-      closeSession()
-      return 'SELECT 1'
-    }
-    const relay = await startRelay(endSession)
-    await record(place, relay.flags)
-    await expectExit(place, ['check', 'files', ...relay.flags], 0)
-    relay.rewrite = (sql, crash) => endSession(sql, crash).replace('12345', '12346')
-    for (const output of await expectAll(place, relay.flags, 1)) expect(output).toContain('12346')
-  })
+  testSharedRule(
+    'a bug is found behind many statements that end the session',
+    async ({ hasCheck, expectVerdict }) => {
+      const fatal = Array.from({ length: 10 }, (_, at) => `INSERT INTO t VALUES (${at}, 'fatal');`)
+      const place = createProject({
+        'masked.sql': `CREATE TABLE t (i INTEGER, v VARCHAR);\n${fatal.join('\n')}\nSELECT 12345 AS n FROM range(1);`,
+      })
+      const endSession: Rewrite = (sql, { closeSession }) => {
+        if (!sql.includes("'fatal'")) return sql
+        closeSession()
+        return 'SELECT 1'
+      }
+      const relay = await startRelay(endSession)
+      if (hasCheck) {
+        await record(place, relay.flags)
+        await expectExit(place, ['check', 'files', ...relay.flags], 0)
+      }
+      relay.rewrite = (sql, crash) => endSession(sql, crash).replace('12345', '12346')
+      for (const output of await expectVerdict(place, relay.flags, 1))
+        expect(output).toContain('12346')
+    },
+  )
 })
 
 describe('a file that lost its point is inconclusive in every command', () => {
@@ -230,11 +274,11 @@ describe('a file that lost its point is inconclusive in every command', () => {
     await expectExit(place, ['check', ...flags], 3)
   })
 
-  test('the server rejects its writes', async () => {
+  testSharedRule('the server rejects its writes', async ({ hasCheck, expectVerdict }) => {
     const place = createProject({ 'transfer.sql': TRANSFER })
     const relay = await startRelay((sql) => (/^(?:UPDATE|DELETE)/.test(sql) ? UNSUPPORTED : sql))
-    await record(place, relay.flags, 3)
-    for (const output of await expectAll(place, relay.flags, 3))
+    if (hasCheck) await record(place, relay.flags, 3)
+    for (const output of await expectVerdict(place, relay.flags, 3))
       expect(output).toContain('rejected a write or query that the file relies on')
   })
 
@@ -245,16 +289,20 @@ describe('a file that lost its point is inconclusive in every command', () => {
     await replayStreamed(place, 'files', { subject: relay.flags[1] }, 3)
   })
 
-  test("housekeeping and the file's own errors do not count, and a bug beside them still fails", async () => {
-    const place = createProject({
-      'dump.sql': `SET statement_timeout = 0;\n${TRANSFER}ANALYZE accounts;\nSELECT * FROM nowhere;\nGRANT ALL ON accounts TO me;`,
-    })
-    const relay = await startRelay((sql) => (sql.startsWith('ANALYZE') ? UNSUPPORTED : sql))
-    await record(place, relay.flags)
-    await expectAll(place, relay.flags, 0)
-    relay.rewrite = (sql) => (sql.startsWith('ANALYZE') ? UNSUPPORTED : sql.replace('- 30', '- 3'))
-    await expectAll(place, relay.flags, 1)
-  })
+  testSharedRule(
+    "housekeeping and the file's own errors do not count, and a bug beside them still fails",
+    async ({ hasCheck, expectVerdict }) => {
+      const place = createProject({
+        'dump.sql': `SET statement_timeout = 0;\n${TRANSFER}ANALYZE accounts;\nSELECT * FROM nowhere;\nGRANT ALL ON accounts TO me;`,
+      })
+      const relay = await startRelay((sql) => (sql.startsWith('ANALYZE') ? UNSUPPORTED : sql))
+      if (hasCheck) await record(place, relay.flags)
+      await expectVerdict(place, relay.flags, 0)
+      relay.rewrite = (sql) =>
+        sql.startsWith('ANALYZE') ? UNSUPPORTED : sql.replace('- 30', '- 3')
+      await expectVerdict(place, relay.flags, 1)
+    },
+  )
 })
 
 test('run is inconclusive if the server rejects every UPDATE and DELETE', async () => {

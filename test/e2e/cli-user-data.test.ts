@@ -123,35 +123,50 @@ const found = findPostgres({ path: process.env.PATH })
 const onPostgres = found.kind === 'found' ? test : test.skip
 if (found.kind === 'none') process.stderr.write(`SKIPPED: a user's PostgreSQL; ${found.reason}\n`)
 
-test.each([
-  { args: SEARCH, mutants: IGNORES_PLACES, codes: DONE },
+interface Row {
+  readonly args: readonly string[]
+  readonly mutants: readonly MutantName[]
+  readonly codes: readonly number[]
+}
+
+const NAME = 'goldeneye $args.0 leaves user data unchanged, $mutants'
+
+async function expectLeftAloneOnDuckDB({ args, mutants, codes }: Row): Promise<void> {
+  await expectLeftAlone({ args, url: await duckdbServer(mutants), dialect: DUCKDB, codes })
+}
+
+test.each<Row>([
   { args: SEARCH_IN_TRANSACTIONS, mutants: ['rollback-ignored'], codes: [1] },
   { args: SEARCH, mutants: ['create-schema-ignored'], codes: REFUSED },
   { args: REPLAY, mutants: [], codes: DONE },
   { args: REPLAY, mutants: IGNORES_PLACES, codes: DONE },
-  { args: REPLAY, mutants: ['rollback-ignored'], codes: DONE },
   { args: REDUCE, mutants: [...IGNORES_PLACES, 'duplicate-row-lost'], codes: DONE },
   { args: CLEAN, mutants: [], codes: DONE },
-] satisfies readonly {
-  readonly args: readonly string[]
-  readonly mutants: readonly MutantName[]
-  readonly codes: readonly number[]
-}[])('goldeneye $args.0 leaves user data unchanged, $mutants', PATIENT, async (row) => {
-  const { args, mutants, codes } = row
-  await expectLeftAlone({ args, url: await duckdbServer(mutants), dialect: DUCKDB, codes })
-})
+])(NAME, PATIENT, expectLeftAloneOnDuckDB)
 
-onPostgres('leaves user data in PostgreSQL unchanged', PATIENT, async () => {
+// The rows above have each of these commands, and each of these bugs.
+test.each<Row>([
+  { args: SEARCH, mutants: IGNORES_PLACES, codes: DONE },
+  { args: REPLAY, mutants: ['rollback-ignored'], codes: DONE },
+])(NAME, { ...PATIENT, tags: 'slow' }, expectLeftAloneOnDuckDB)
+
+async function expectLeftAloneOnPostgres(...commands: (readonly string[])[]): Promise<void> {
   const server = await startPostgres({ settings: () => ({ max_prepared_transactions: '10' }) })
   if ('reason' in server) throw new Error(server.reason)
   onTestFinished(server.stop)
   const { host, port, user, database } = server.settings
   const url = `postgres://${user}@${host}:${port}/${database}`
   await createUserData(url, POSTGRES)
-  for (const args of [SEARCH_ON_POSTGRES, REPLAY, CLEAN]) {
-    await expectLeftAlone({ args, url, dialect: POSTGRES })
-  }
-})
+  for (const args of commands) await expectLeftAlone({ args, url, dialect: POSTGRES })
+}
+
+onPostgres('replay and clean leave user data in PostgreSQL unchanged', PATIENT, () =>
+  expectLeftAloneOnPostgres(REPLAY, CLEAN),
+)
+
+onPostgres('run leaves user data in PostgreSQL unchanged', { ...PATIENT, tags: 'slow' }, () =>
+  expectLeftAloneOnPostgres(SEARCH_ON_POSTGRES),
+)
 
 test('goldeneye replay leaves local files unchanged', PATIENT, async () => {
   const place = newPlace()

@@ -76,9 +76,10 @@ if ('reason' in postgres) {
   const pooled = async (mode: string) =>
     urlOf(await startPgBouncer(postgres.settings, `pool_mode = ${mode}`))
 
-  test.each(['direct', 'session', 'transaction'])(
-    'a default run does not disturb another client: %s',
-    async (mode) => {
+  for (const mode of ['direct', 'session', 'transaction']) {
+    // Only in transaction mode do the two clients share server connections at the same time.
+    const tags = mode === 'transaction' ? [] : ['slow']
+    test(`a default run does not disturb another client: ${mode}`, { tags }, async () => {
       const url = mode === 'direct' ? urlOf(postgres.settings.port) : await pooled(mode)
       const place = newPlace()
       const args = ['run', '--subject', url, '--seed', '1', '--cases', String(WORKLOADS.length)]
@@ -92,8 +93,8 @@ if ('reason' in postgres) {
       expect(finished).toEqual(
         expect.arrayContaining(['typed-mutations', 'protocol-states', 'drivers']),
       )
-    },
-  )
+    })
+  }
 
   test.each(['transaction', 'session\nserver_reset_query ='])(
     'a replay leaves no session state in the pool: %j',
