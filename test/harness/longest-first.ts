@@ -1,4 +1,5 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
+import { LISTED_PATHS } from './levels.js'
 
 /**
  * The slowest tests, slowest first. If they started last, one worker would still be running after
@@ -21,7 +22,8 @@ export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => {
       const at = LONG.findIndex((folder) => moduleId.includes(folder))
-      return at < 0 ? LONG.length : at
+      if (at >= 0) return at
+      return LISTED_PATHS.some((path) => moduleId.includes(path)) ? LONG.length : LONG.length + 1
     }
     return [...(await super.sort(files))].sort((a, b) => rank(a) - rank(b))
   }
