@@ -16,10 +16,16 @@ export function storedText(name: string): string {
   return readFileSync(storedPath(name), 'utf8')
 }
 
-/** Requires that every event of a stored log is read with all its fields. Only the version and a second id of wrong data go. */
+/**
+ * Requires that every event of a stored log is read with all its fields.
+ * Only the version, a second id of wrong data, and a flag of the lab that no release read are dropped.
+ */
 export function expectLogReadWhole(name: string): void {
   const written = storedText(name).trimEnd().split('\n')
-  const events = written.map((line) => JSON.parse(line)).map(({ v, formerId, ...kept }) => kept)
+  const dropped = ['v', 'formerId', 'isDisposable']
+  const events = written.map((line) =>
+    JSON.parse(line, (key, value) => (dropped.includes(key) ? undefined : value)),
+  )
   expect(readEvents(storedPath(name))).toMatchObject(events)
 }
 

@@ -44,6 +44,7 @@ export async function useMisbehavingServer(one: Omit<ExcuseCase, 'name' | 'outsi
     url: server.url,
     run,
     runAsIs: project.run,
+    during,
     replay: (code: number, ...now: Misbehavior[]) => run(`replay ${file}`, code, ...now),
     record: (runs: number, ...now: Misbehavior[]) =>
       run(`check --update --workload none --corpus cases --runs ${runs}`, 0, ...now),

@@ -105,7 +105,9 @@ test('if the server is gone, one report names every statement in flight, and its
   const [only, ...more] = await losses.left([], two.settings, GONE)
   expect(more).toEqual([])
   for (const index of [0, 1, 2])
-    expect(only?.observed).toContain(`w #${index}: SELECT i + ${index} AS lost`)
+    expect(only?.waiting.difference.mismatch.facts?.inFlight?.join()).toContain(
+      `w #${index}: SELECT i + ${index} AS lost`,
+    )
   const outcomes = only?.waiting.trial.evidence.reference.records.flatMap((one) => one.outcomes)
   expect(outcomes?.filter(({ kind }) => kind === 'error')).toEqual([])
   const results = outcomes?.flatMap((one) =>

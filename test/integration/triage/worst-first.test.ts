@@ -106,7 +106,8 @@ test('accepting a CREATE TABLE that is not replicated does not accept CREATE TAB
   const file = join(server.place.folder, /\S+\.sql/.exec(added)?.[0] ?? '')
   const current = readFileSync(file, 'utf8')
   writeFileSync(file, current.replace(plain?.id ?? '', 'GE-8031efb0'))
-  expect(await server.run('known check', 0, losesPlain)).toContain('updated its finding id')
+  const checked = await server.during([losesPlain], () => server.runAsIs('known check', 0))
+  expect(checked).toContain('updated its finding id')
   expect(readFileSync(file, 'utf8')).toBe(current)
 })
 
