@@ -184,6 +184,8 @@ export const SLOW_FILES: readonly string[] = [
   'test/postgres/standbys.test.ts',
   'test/postgres/tenants.test.ts',
   'test/quack/quack.test.ts',
+  'test/unit/workloads/ducklake-metadata/plans.test.ts',
+  'test/unit/workloads/typed-mutations.test.ts',
 ]
 
 export const LISTED_PATHS = [...Object.values(ESSENTIAL_FILES).flat(), ...SLOW_FILES]
