@@ -11,7 +11,7 @@ export const SLOW_TAG = 'slow'
  * The slow files that the fast level runs anyway. Together they may take about 450 CPU seconds. A path
  * that ends with a slash stands for every file in that folder.
  */
-export const ESSENTIAL_FILES = {
+const ESSENTIAL_FILES = {
   /** goldeneye changes only what it created, and prints no secret. */
   safety: [
     'test/cluster/safety.test.ts',
