@@ -182,7 +182,7 @@ test('report regenerates reports from the event log, and rejects a damaged log',
   const damaged = await goldeneye(place, ['report', folder])
   expect(damaged.code).toBe(2)
   expect(damaged.stderr).toMatch(
-    /^goldeneye: [^\n]+ line \d+ is not a valid version \d+ event[^\n]+\n {2}next: [^\n]+\n$/,
+    /^goldeneye: [^\n]+ line \d+ is not a valid event[^\n]+\n {2}next: [^\n]+\n$/,
   )
   expect(readFileSync(join(folder, 'report.json'), 'utf8')).toBe(before)
   writeFileSync(join(folder, 'events.ndjson'), '')

@@ -24,7 +24,7 @@ function hasFinishedCase(out: string): boolean {
 }
 
 test('a campaign returns its verdict and writes its reports', async () => {
-  const result = await runCampaign({ ...search(), cases: 3, workers: 2, ...{ label: 'ignored' } })
+  const result = await runCampaign({ ...search(), cases: 3, workers: 2 })
   expect(result).toMatchObject({ verdict: 'agree', exitCode: 0, findings: [] })
   expect(result.conclusion).toMatch(/^0 findings after 3 cases/)
   expect(existsSync(join(result.folder, 'index.html'))).toBe(true)

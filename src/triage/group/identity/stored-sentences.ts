@@ -116,4 +116,3 @@ export function formatStoredSentence({ code, facts = {} }: Anomaly): string | un
   const stored = (STORED as StoredSentences)[code]
   return typeof stored === 'function' ? stored(facts) : stored
 }
-
