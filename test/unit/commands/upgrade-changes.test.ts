@@ -34,15 +34,15 @@ test('groups statements with the same change, even if their expressions differ',
   )
   expect(groupChangedSteps(steps, [1, 4, 9, 12])).toEqual([
     { because: `an error: ${division}; lines 4, 9`, count: 2 },
-    { because: 'other values; line 1', count: 1 },
+    { because: 'different values; line 1', count: 1 },
     {
-      because: 'no error any more: Parser Error: syntax error at or near ...; line 12',
+      because: 'no longer an error: Parser Error: syntax error at or near ...; line 12',
       count: 1,
     },
   ])
-  const others = [0, 1, 3, 4, 5, 7].map((stepIndex) => ({ what: 'other values', stepIndex }))
+  const others = [0, 1, 3, 4, 5, 7].map((stepIndex) => ({ what: 'different values', stepIndex }))
   expect(groupChangedSteps(others, undefined)).toEqual([
-    { because: 'other values; statements 1, 2, 4-6, 8', count: 6 },
+    { because: 'different values; statements 1, 2, 4-6, 8', count: 6 },
   ])
 })
 
