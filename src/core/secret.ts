@@ -29,10 +29,24 @@ export function maskEchoedSecret(
   return sentTexts.some((text) => text.search(word) >= 0) ? message : message.replace(word, MASK)
 }
 
-/** Matches the password in a URL, unless it is a `${...}` placeholder. */
-const URL_PASSWORD = /\b([a-z][a-z0-9+.-]*:\/\/[^\s:/?#@]*):(?!\$\{)([^\s/?#]+)@/gi
-const PARAMETER_PASSWORD =
-  /\b((?:ssl)?password|passwd|pwd)=(?!\$\{)(''(?:[^'\\]|\\.)+''|'(?:[^'\\]|\\.)*'|[^\s&;'"]+)/gi
+/** Masks each of the literal texts. A regular expression could not hold a very long one. */
+export function createLiteralMasker(secrets: readonly string[]): (text: string) => string {
+  const longestFirst = [...new Set(secrets)].sort((a, b) => b.length - a.length)
+  return (text) => longestFirst.reduce((left, secret) => left.replaceAll(secret, MASK), text)
+}
+
+/**
+ * Matches the password in a URL, unless it is a `${...}` placeholder. It starts at `://` and looks
+ * back for the scheme, because trying each word as a scheme takes quadratic time.
+ */
+const URL_PASSWORD = /(:\/\/(?<=\b[a-z][a-z0-9+.-]*:\/\/)[^\s:/?#@]*):(?!\$\{)([^\s/?#]+)@/gi
+/** The text up to a quote that no backslash escapes. `(?:[^'\\]|\\.)*` would use stack for each character. */
+const QUOTED = String.raw`[^]*?(?<!\\)(?:\\\\)*`
+/** Inside a SQL string, the quotes around the value are doubled. */
+const PARAMETER_PASSWORD = new RegExp(
+  String.raw`\b((?:ssl)?password|passwd|pwd)=(?!\$\{)(''(?!')(?=(${QUOTED})')\3''|'${QUOTED}'|[^\s&;'"]+)`,
+  'gi',
+)
 
 /** Replaces the passwords in URLs (`postgres://user:password@host`) and in connection strings (`password=...`). */
 export function replacePasswords(
@@ -53,15 +67,32 @@ export function maskPasswords(text: string): string {
   return replacePasswords(text, () => MASK)
 }
 
-/** A shell word that is not just a reference to a variable. */
-const SHELL_VALUE = String.raw`(?!"?\$\{?\w+\}?"?(?:\s|$))(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|[^\s;&|'"\\])+`
 const SECRET_WORD = '(?:password|passwd|pass|pwd|secret|token|key)'
-const COMMAND_SECRET = new RegExp(
-  String.raw`(${SECRET_WORD}(?:_id)?=|--[\w-]*${SECRET_WORD}\s+|\bsshpass\s+-p\s*|\bBearer\s+)${SHELL_VALUE}`,
+/** The text before a secret in a shell command. A mere reference to a variable is not a secret. */
+const BEFORE_COMMAND_SECRET = new RegExp(
+  String.raw`(?:${SECRET_WORD}(?:_id)?=|${SECRET_WORD}(?=\s)(?<=--[\w-]*)\s+|\bsshpass\s+-p\s*|\bBearer\s+)(?!"?\$\{?\w+\}?"?(?:\s|$))`,
   'gi',
 )
+const SHELL_WORD_PART = new RegExp(String.raw`'[^']*'|"${QUOTED}"|\\.|[^\s;&|'"\\]+`, 'y')
 
 /** Masks the secrets that a shell command passes in variables and flags, such as `PGPASSWORD=...`. */
 export function maskCommandSecrets(command: string): string {
-  return maskPasswords(command.replace(COMMAND_SECRET, `$1${MASK}`))
+  let masked = ''
+  let copied = 0
+  for (const { index, 0: before } of command.matchAll(BEFORE_COMMAND_SECRET)) {
+    if (index < copied) continue
+    const start = index + before.length
+    const end = findShellWordEnd(command, start)
+    if (end === start) continue
+    masked += command.slice(copied, start) + MASK
+    copied = end
+  }
+  return maskPasswords(masked + command.slice(copied))
+}
+
+function findShellWordEnd(command: string, start: number): number {
+  let end = start
+  SHELL_WORD_PART.lastIndex = start
+  while (SHELL_WORD_PART.test(command)) end = SHELL_WORD_PART.lastIndex
+  return end
 }

@@ -1,5 +1,11 @@
 import { listFileSecrets } from '../cases/file-secrets.js'
-import { isOrdinaryWord, MASK, replacePasswords, wholeWordPattern } from '../core/secret.js'
+import {
+  createLiteralMasker,
+  isOrdinaryWord,
+  MASK,
+  maskPasswords,
+  wholeWordPattern,
+} from '../core/secret.js'
 
 export type Masker = (text: string) => string
 
@@ -16,20 +22,10 @@ export function createMasker(secrets: readonly string[]): Masker {
   const words = given
     .filter(isOrdinaryWord)
     .map((word) => PASSWORD_CONTEXT + wholeWordPattern(word))
-  const byValue = anyOf(forms.sort((a, b) => b.length - a.length).map(RegExp.escape), 'g')
-  const inPlace = anyOf(words, 'giu')
-  return (text) =>
-    replacePasswords(
-      [byValue, inPlace].reduce(
-        (left, pattern) => (pattern ? left.replace(pattern, MASK) : left),
-        text,
-      ),
-      () => MASK,
-    )
-}
-
-function anyOf(patterns: readonly string[], flags: string): RegExp | undefined {
-  return patterns.length > 0 ? new RegExp(patterns.join('|'), flags) : undefined
+  const maskForms = createLiteralMasker(forms)
+  if (words.length === 0) return (text) => maskPasswords(maskForms(text))
+  const inPlace = new RegExp(words.join('|'), 'giu')
+  return (text) => maskPasswords(maskForms(text).replace(inPlace, MASK))
 }
 
 /**

@@ -42,11 +42,13 @@ const PARQUET_KEY = /^PRAGMA\s+add_parquet_key\b/i
  */
 const PARAMETER_KEY = /(?<=[?&;])([\w-]*(?:token|secret|key|signature|sig))=(?!\$\{)([^\s&;'"]+)/gi
 /** The credential in an HTTP header that is passed as text, such as `Authorization: Bearer ...`. */
-const HEADER = /(?<=\b(authorization): *(?:bearer|basic|token) +)(?!\$\{)([^\s"']+)/gi
+const HEADER = /\b((authorization): *(?:bearer|basic|token) +)(?!\$\{)([^\s"']+)/gi
 const BETWEEN = /^(?:=|=>|:|:=|to)$/i
 const VALUES = new Set(['string', 'number', 'word', 'quoted-identifier', 'unterminated'])
 /** The number of leading tokens used to determine a statement's kind. */
 const HEAD_TOKENS = 100
+/** Each level of dollar quotes is scanned again. A deeper body is scanned as a plain string. */
+const BODY_DEPTH_MAX = 16
 /**
  * Prefilters. A text can only contain a secret if it has both syntax that takes one and a word that
  * names one, which few statements do.
@@ -60,13 +62,17 @@ const MAY_HAVE = /pass|pwd|secret|token|credential|key|authorization|connection_
  * value, so a `password` column is data.
  */
 export function replaceSecrets(sql: string, replace: (secret: WrittenSecret) => string): string {
+  return replaceAtDepth(sql, replace, 0)
+}
+
+function replaceAtDepth(sql: string, replace: Replace, depth: number): string {
   if (!MAY_TAKE.test(sql) || !MAY_HAVE.test(sql)) return sql
   const statements: Token[][] = [[]]
   for (const token of tokenize(sql)) {
     statements.at(-1)?.push(token)
     if (token.text === ';') statements.push([])
   }
-  return statements.flatMap((tokens) => replaceInStatement(tokens, replace)).join('')
+  return statements.flatMap((tokens) => replaceInStatement(tokens, replace, depth)).join('')
 }
 
 /** Replaces the secrets in a SQL text with `***`. */
@@ -78,18 +84,23 @@ const NOT_PART = { isPart: false, isData: false } as const
 
 type Replace = (secret: WrittenSecret) => string
 
-function replaceInStatement(tokens: readonly Token[], replace: Replace): readonly string[] {
+function replaceInStatement(
+  tokens: readonly Token[],
+  replace: Replace,
+  depth: number,
+): readonly string[] {
   const significant = tokens.filter(isSignificant)
   const head = significant.slice(0, HEAD_TOKENS)
   const sql = head.map(({ text }) => text).join(' ')
   const kind = statementKind(sql)
-  const isSecret = chooseSecretDetector(kind, sql)
+  const isSecret = chooseSecretDetector(kind, sql, significant)
+  const isData = isDml(kind)
   const options = new Map<Token, string>()
   for (const [at, token] of significant.entries())
     if (isSecret(significant, at)) options.set(token, getPrecedingOptionName(significant, at))
   return tokens.map((token) => {
     const option = options.get(token)
-    if (option === undefined) return replaceSecretsInToken(token, kind, replace)
+    if (option === undefined) return replaceSecretsInToken(token, replace, { isData, depth })
     const { text, quotes } = splitQuotesFromText(token)
     return isRealSecret(text) ? replace({ ...NOT_PART, option, text, quotes }) : token.text
   })
@@ -99,8 +110,12 @@ function replaceInStatement(tokens: readonly Token[], replace: Replace): readonl
 function chooseSecretDetector(
   kind: string,
   sql: string,
+  statement: readonly Token[],
 ): (tokens: readonly Token[], at: number) => boolean {
-  if (CREDENTIAL_STATEMENT.test(kind) || PARQUET_KEY.test(sql)) return isCredential
+  if (CREDENTIAL_STATEMENT.test(kind) || PARQUET_KEY.test(sql)) {
+    const open = statement.findIndex(({ text }) => text === '(')
+    return (tokens, at) => isCredential(tokens, at, open >= 0 && at > open)
+  }
   if (kind === 'ATTACH')
     return (tokens, at) =>
       isSecretValue(tokens, at) && !NAME_OF_SECRET.test(getPrecedingOptionName(tokens, at))
@@ -121,13 +136,17 @@ function isNamedSecret(tokens: readonly Token[], at: number): boolean {
   return /^password$/i.test(before)
 }
 
-function replaceSecretsInToken({ kind, text }: Token, statement: string, replace: Replace): string {
+function replaceSecretsInToken(
+  { kind, text }: Token,
+  replace: Replace,
+  { isData, depth }: { readonly isData: boolean; readonly depth: number },
+): string {
   if (kind !== 'string' && kind !== 'unterminated') return text
   // The body of a DO block or function is itself SQL.
   const body = /^(\$\w*\$)([\s\S]*)\1$/.exec(text)
-  if (body) return `${body[1]}${replaceSecrets(body[2] ?? '', replace)}${body[1]}`
+  if (body && depth < BODY_DEPTH_MAX)
+    return `${body[1]}${replaceAtDepth(body[2] ?? '', replace, depth + 1)}${body[1]}`
   if (!/[=@]|authorization:/i.test(text)) return text
-  const isData = isDml(statement)
   const part = (option: string, value: string) =>
     isRealSecret(value)
       ? replace({ option, text: value, quotes: ['', ''], isPart: true, isData })
@@ -137,7 +156,10 @@ function replaceSecretsInToken({ kind, text }: Token, statement: string, replace
       PARAMETER_KEY,
       (_, option: string, value: string) => `${option}=${part(option, value)}`,
     )
-    .replace(HEADER, (_, option: string, value: string) => part(option, value))
+    .replace(
+      HEADER,
+      (_, before: string, option: string, value: string) => before + part(option, value),
+    )
 }
 
 /** Whether a value is a real secret: not empty, not a placeholder, and not already masked. */
@@ -145,7 +167,7 @@ function isRealSecret(text: string): boolean {
   return text !== '' && text !== MASK && !/^\$\{[^{}]*\}$/.test(text)
 }
 
-function isCredential(tokens: readonly Token[], at: number): boolean {
+function isCredential(tokens: readonly Token[], at: number, isInParentheses: boolean): boolean {
   const token = tokens[at]
   // The keys of a MAP are names.
   if (tokens[at + 1]?.text === ':') return false
@@ -153,7 +175,7 @@ function isCredential(tokens: readonly Token[], at: number): boolean {
     return !ORDINARY_OPTION.test(getPrecedingOptionName(tokens, at))
   // An unquoted value only counts inside the parentheses. Before them, the word after SECRET is the
   // secret's name.
-  return tokens.slice(0, at).some(({ text }) => text === '(') && isSecretValue(tokens, at)
+  return isInParentheses && isSecretValue(tokens, at)
 }
 
 function isSecretValue(tokens: readonly Token[], at: number): boolean {

@@ -4,7 +4,7 @@ import type { Config } from '../../../config/config.js'
 import { listKeyVariables } from '../../../config/lake-storage.js'
 import { listConfiguredLogins } from '../../../config/logins.js'
 import { clip } from '../../../core/clip.js'
-import { MASK, replacePasswords } from '../../../core/secret.js'
+import { createLiteralMasker, MASK, replacePasswords } from '../../../core/secret.js'
 import { createMasker, type Masker } from '../../../report/mask.js'
 import type { ShellCommand } from './definition.js'
 
@@ -61,13 +61,6 @@ function splitIntoLines(secret: string): readonly string[] {
     .split(/[\r\n]+/)
     .map((line) => line.trim())
     .filter(Boolean)
-}
-
-function createLiteralMasker(secrets: readonly string[]): Masker {
-  if (secrets.length === 0) return (text) => text
-  const longestFirst = secrets.toSorted((a, b) => b.length - a.length)
-  const pattern = new RegExp(longestFirst.map(RegExp.escape).join('|'), 'g')
-  return (text) => text.replace(pattern, MASK)
 }
 
 function extractPasswords(text: string): readonly string[] {
