@@ -33,7 +33,8 @@ const NO_LIMIT = 0
  * `channel_binding`. Does no I/O.
  */
 export class Authentication {
-  private isAsked = false
+  /** Whether the client has sent its password, or the server has proven that it knows it. */
+  private isFinished = false
   private scram: ScramSession | undefined
   private readonly channelSocket: Socket | undefined
 
@@ -41,7 +42,7 @@ export class Authentication {
     private readonly settings: ConnectionSettings,
     encrypted: Socket | undefined,
   ) {
-    const { channelBinding = 'disable' } = settings
+    const { channelBinding = 'prefer' } = settings
     this.channelSocket = channelBinding === 'disable' ? undefined : encrypted
   }
 
@@ -59,18 +60,21 @@ export class Authentication {
     const content = request.toString('utf8', 4)
     switch (kind) {
       case 0:
-        if (!this.isAsked) this.allow('none')
+        this.requireFinished()
         return undefined
       case 3:
         this.allow('password')
+        this.isFinished = true
         return serialize.password(password)
       case 5: {
         this.allow('md5')
+        this.isFinished = true
         const inner = Buffer.from(md5(Buffer.from(password + user)))
         return serialize.password(`md5${md5(Buffer.concat([inner, request.subarray(4, 8)]))}`)
       }
       case 10: {
         const mechanisms = content.split('\0').filter(Boolean)
+        if (this.scram) break
         this.allow('scram-sha-256', mechanisms)
         this.scram = loadScram().startSession(mechanisms, bound, NO_LIMIT)
         const { mechanism, response } = this.scram
@@ -83,24 +87,34 @@ export class Authentication {
       case 12:
         if (!this.scram) break
         loadScram().finalizeSession(this.scram, content)
+        this.isFinished = true
         return undefined
     }
     throw buildUnsupportedAuthFailure(settings, kind)
+  }
+
+  /** Call it when the server accepts the login. As in libpq, an unfinished exchange counts as no authentication. */
+  requireFinished(): void {
+    if (!this.isFinished) this.allow('none')
   }
 
   /** Throws ConnectFailure if the user's settings forbid the method. */
   private allow(method: string, mechanisms: readonly string[] = []): void {
     const { settings } = this
     const { requireAuth, channelBinding } = settings
-    this.isAsked = true
+    const skips = this.scram
+      ? 'accepts the login before SCRAM has finished'
+      : 'requests no password'
+    const action = method === 'none' ? skips : `requests ${method}`
     if (!isAllowed(method, requireAuth))
       throw new ConnectFailure(
-        `${formatAddress(settings)} requests ${method === 'none' ? 'no password' : method}, which require_auth=${requireAuth} does not allow.`,
+        `${formatAddress(settings)} ${action}, which require_auth=${requireAuth} does not allow.`,
         'Change the authentication method for this user on the server, or remove require_auth.',
       )
-    if (channelBinding === 'require' && !mechanisms.includes('SCRAM-SHA-256-PLUS'))
+    const canBind = this.channelSocket !== undefined && mechanisms.includes('SCRAM-SHA-256-PLUS')
+    if (channelBinding === 'require' && !canBind)
       throw new ConnectFailure(
-        `${formatAddress(settings)} does not offer channel binding, but channel_binding=require is set.`,
+        `${formatAddress(settings)} ${this.scram ? action : 'does not offer channel binding'}, but channel_binding=require is set.`,
         'Use TLS and a user with a scram-sha-256 password, or remove channel_binding.',
       )
   }

@@ -87,6 +87,8 @@ class LoginMessages {
         if (answer) socket.write(answer)
       }
       if (letter !== 'Z') continue
+      // A server may skip AuthenticationOk.
+      authentication.requireFinished()
       socket.off('data', this.receive).off('error', this.fail).off('close', this.fail)
       return { socket, reader, key, reported }
     }

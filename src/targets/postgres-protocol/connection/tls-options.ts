@@ -31,12 +31,17 @@ function buildVerificationOptions({
   sslRootCert,
   sslCrl,
 }: ConnectionSettings): ConnectionOptions {
+  if (sslMode === 'verify-ca' && sslRootCert === undefined)
+    throw new ConnectFailure(
+      'sslmode=verify-ca needs a root certificate file, and ~/.postgresql/root.crt does not exist.',
+      'Set sslrootcert to the certificate of your CA, or use sslmode=verify-full with sslrootcert=system.',
+    )
   const mustCheck = sslMode === 'verify-ca' || sslMode === 'verify-full'
   const canCheck = sslRootCert !== undefined && existsSync(sslRootCert)
   if (sslMode === 'no-verify' || !(mustCheck || canCheck)) return { rejectUnauthorized: false }
   return {
     rejectUnauthorized: true,
-    // Without a root certificate file, Node.js's bundled CAs are trusted.
+    // Without a root certificate file, verify-full trusts Node.js's bundled CAs.
     ...(sslRootCert !== undefined && { ca: readTlsFile(sslRootCert, 'sslrootcert') }),
     ...(sslCrl !== undefined && existsSync(sslCrl) && { crl: readTlsFile(sslCrl, 'sslcrl') }),
     // Only verify-full checks the host name.
