@@ -5,6 +5,7 @@ import { EXIT, StoppedBySignal } from '../core/exit-codes.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { isOutOfSpace } from '../core/write-errors.js'
 import { createMasker } from '../report/mask.js'
+import { listUrlSecrets } from '../targets/postgres-protocol/settings/url-secrets.js'
 
 /**
  * Prints the error in one sentence with a next step, and returns the exit code. `command` is a name
@@ -16,7 +17,7 @@ export function reportCommandError(
   command = 'goldeneye',
 ): number {
   // A message may echo a misplaced URL argument, so redact its secrets.
-  const mask = createMasker([process.env.PGPASSWORD ?? ''])
+  const mask = createMasker([process.env.PGPASSWORD ?? '', ...process.argv.flatMap(listUrlSecrets)])
   const write = (text: string) => print(mask(text))
   if (error instanceof CommanderError && error.exitCode === 0) return EXIT.agree // --help or --version.
   if (error instanceof StoppedBySignal) return error.exitCode

@@ -4,6 +4,7 @@ import { UsageError } from '../core/errors.js'
 import { findNearestWord } from '../core/nearest.js'
 import { DATABASE_SHARINGS } from '../core/server-facts.js'
 import { EVENTS_FILE } from '../report/event-log.js'
+import { stripUrlSecrets } from '../targets/postgres-protocol/settings/url-secrets.js'
 import { checkSpec } from './check-spec.js'
 import { toClusterSettings } from './cluster.js'
 import { type Config, loadConfig } from './config.js'
@@ -21,7 +22,6 @@ import {
   extractLakeCatalogTarget,
   isExternalServer,
   parseTargetSpec,
-  stripUrlPassword,
   type TargetSpec,
 } from './target-spec.js'
 
@@ -328,7 +328,7 @@ export function listTargetFlags(flags: TargetFlags, config?: Config): readonly s
     referenceCrashes: flags.referenceCrashes,
     serverLog: resolveSetting('serverLog', flags),
     config: flags.config,
-  }).map(stripUrlPassword)
+  }).map(stripUrlSecrets)
 }
 
 /** Converts `{ subjectFiles: 'x' }` to `--subject-files x`. Undefined values are omitted. */

@@ -1,7 +1,9 @@
+import { maskParameter } from '../core/connection-secrets.js'
 import { UsageError } from '../core/errors.js'
 import { LAUNCHER } from '../core/launcher.js'
 import type { ServerFacts } from '../core/server-facts.js'
 import type { ClusterSettings } from '../core/topology.js'
+import { stripUrlSecrets } from '../targets/postgres-protocol/settings/url-secrets.js'
 import {
   countOf,
   type ReadSettings,
@@ -136,7 +138,7 @@ export function parseTargetSpec(text: string, flag: string): TargetSpec {
   if (/^postgres(ql)?:\/\//i.test(text))
     return {
       kind: 'pg',
-      name: stripUrlPassword(text),
+      name: stripUrlSecrets(text),
       url: text,
       profile: undefined,
       files: undefined,
@@ -169,7 +171,7 @@ export function parseTargetSpec(text: string, flag: string): TargetSpec {
       return buildLakeSpec(rest === '' ? undefined : parseTargetSpec(rest, flag), flag)
     default:
       throw new UsageError(
-        `${flag} "${stripUrlPassword(text)}" is not a target${flag === '--baseline' ? ' or the folder of a run' : ''}`,
+        `${flag} "${maskParameter('dbname', stripUrlSecrets(text))}" is not a target${flag === '--baseline' ? ' or the folder of a run' : ''}`,
         `use duckdb, lab, lab:mutant=NAME, postgres, postgres:sync, duckdb@1.4.4, a URL such as postgres://user@host:5432/db, or a name from the config file`,
       )
   }
@@ -277,16 +279,4 @@ export function buildLakeSpec(catalog: TargetSpec | undefined, flag: string): La
         'use ducklake for a DuckDB file, ducklake:lab, ducklake:postgres or ducklake:postgres://...',
       )
   }
-}
-
-/** Removes any URL password from a target name, for messages and printed commands. */
-export function stripUrlPassword(text: string): string {
-  // A library path may contain an @, as scoped npm packages do.
-  if (text.startsWith('duckdb:')) return text
-  // Even a mistyped URL may hold a password.
-  if (!text.includes('://')) return text.replace(/:\S*@/, '@')
-  return text
-    .replace(/(\/\/[^\s:/?#@]*):\S*@/, '$1@')
-    .replace(/([?&])(?:ssl)?password=[^&#]*&?/gi, '$1')
-    .replace(/[?&]$/, '')
 }

@@ -19,6 +19,7 @@ const ESSENTIAL_FILES = {
     'test/e2e/cli-file-secrets.test.ts',
     'test/e2e/cli-own-machine.test.ts',
     'test/e2e/cli-secrets.test.ts',
+    'test/e2e/cli-url-secrets.test.ts',
     'test/e2e/cli-user-data.test.ts',
     'test/integration/targets/catalog-query-guard.test.ts',
     'test/integration/targets/containment/',

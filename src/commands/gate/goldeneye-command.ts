@@ -7,6 +7,7 @@ import { quoteShellWord } from '../../core/shell-word.js'
 import { type GateCommand, summarizeGateRun } from '../../report/gate/record.js'
 import { formatVerdict } from '../../report/gate/verdicts.js'
 import { createMasker } from '../../report/mask.js'
+import { listUrlSecrets } from '../../targets/postgres-protocol/settings/url-secrets.js'
 import type { GateContext, GateListener } from './context.js'
 import { runGoldeneyeProcess } from './goldeneye-process.js'
 import type { GoldeneyeCommand } from './subcommands.js'
@@ -20,7 +21,7 @@ export async function runGoldeneyeCommand(
   { out, inheritedArgs, env, onCommand, onOutput }: GateContext & GateListener,
 ): Promise<GateCommand> {
   const { words, supportedFlags } = command
-  const mask = createMasker([])
+  const mask = createMasker([...words, ...inheritedArgs].flatMap(listUrlSecrets))
   onCommand(group, mask(`goldeneye ${words.map(quoteShellWord).join(' ')}`))
   const startedMs = clock.nowMs()
   const again = mask(formatRerunCommand(command, inheritedArgs))

@@ -1,4 +1,5 @@
 import { isIPv6 } from 'node:net'
+import { isSecretParameter } from '../../core/connection-secrets.js'
 import type { ConnectionParameter } from '../../targets/postgres-protocol/settings/parameters.js'
 import { parseUrlParameters } from '../../targets/postgres-protocol/settings/url-parameters.js'
 
@@ -8,11 +9,6 @@ export interface StorableUrl {
   readonly omitted: readonly ConnectionParameter[]
 }
 
-/** `options` holds arbitrary session settings, and some servers take an access token there. */
-const SECRET_NAME = /password|secret|^scram_|^options$/
-/** A credential inside a different parameter, such as the database name `md:db?token=...`. */
-const SECRET_VALUE = /(?:token|secret|password|pwd|key)\w*\s*=/i
-
 /**
  * Rebuilds a URL without its secrets. It works on the parsed parameters instead of the text, so it
  * finds a password however the URL spells it. Throws UsageError for an invalid URL.
@@ -20,7 +16,7 @@ const SECRET_VALUE = /(?:token|secret|password|pwd|key)\w*\s*=/i
 export function toStorableUrl(text: string): StorableUrl {
   const parameters = new Map(parseUrlParameters(text))
   const omitted = [...parameters]
-    .filter(([name, value]) => SECRET_NAME.test(name) || SECRET_VALUE.test(value))
+    .filter(([name, value]) => isSecretParameter(name, value))
     .map(([name]) => name)
   for (const name of omitted) parameters.delete(name)
   const user = takeEncoded(parameters, 'user')

@@ -1,6 +1,5 @@
 import type { FlagsOf } from '../../config/options/commands.js'
 import { clock } from '../../config/surroundings.js'
-import { stripUrlPassword } from '../../config/target-spec.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { findUnusedPath, refuseToOverwrite } from '../../core/files/new-files.js'
 import { LAUNCHER } from '../../core/launcher.js'
@@ -11,6 +10,7 @@ import { pluralize } from '../../report/numbers.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { Interrupt } from '../../runner/lifecycle/interrupt.js'
 import { formatAddress } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import { stripUrlSecrets } from '../../targets/postgres-protocol/settings/url-secrets.js'
 import {
   buildListenError,
   isLoopback,
@@ -99,6 +99,6 @@ function summarizeRecording({ counts }: TraceLog, file: TraceFile, to: string): 
       : `${what} in ${file.path}`,
     rows: [['not recorded', [...new Set(abandoned)], 'info']],
     claims: [claim],
-    next: `${LAUNCHER} replay ${quoteShellWord(file.path)} --subject ${quoteShellWord(stripUrlPassword(to))}`,
+    next: `${LAUNCHER} replay ${quoteShellWord(file.path)} --subject ${quoteShellWord(stripUrlSecrets(to))}`,
   }
 }

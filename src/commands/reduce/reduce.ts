@@ -5,7 +5,7 @@ import { questionIn } from '../../compare/oracle-query-header.js'
 import { createOptionReader } from '../../config/options/resolve.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { clock } from '../../config/surroundings.js'
-import { stripUrlPassword, type TargetSpec } from '../../config/target-spec.js'
+import type { TargetSpec } from '../../config/target-spec.js'
 import type { Case } from '../../core/case.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
@@ -30,6 +30,7 @@ import type { OpenedSides } from '../../runner/open-targets/sides.js'
 import { selectOracles } from '../../runner/registry.js'
 import { getAgreementMessage } from '../../targets/absent.js'
 import { duckdbGrammar } from '../../targets/duckdb/grammar.js'
+import { stripUrlSecrets } from '../../targets/postgres-protocol/settings/url-secrets.js'
 import { FindingBudget, RESERVES } from '../../triage/confirm/budget.js'
 import { FLAKY_RUNS } from '../../triage/confirm/confirm.js'
 import { investigateMismatch } from '../../triage/confirm/investigate.js'
@@ -244,7 +245,7 @@ function openReduceJournal(opened: OpenedSides, request: ReduceRequest): ReduceJ
 }
 
 function stripSpecPassword(spec: TargetSpec): unknown {
-  if (spec.kind === 'pg') return { ...spec, url: stripUrlPassword(spec.url) }
+  if (spec.kind === 'pg') return { ...spec, url: stripUrlSecrets(spec.url) }
   if (spec.kind !== 'ducklake' || spec.catalog === undefined) return spec
   return { ...spec, catalog: stripSpecPassword(spec.catalog) }
 }

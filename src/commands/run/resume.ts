@@ -6,7 +6,7 @@ import { COMMANDS } from '../../config/options/commands.js'
 import { listFlags } from '../../config/options/flag.js'
 import { resolveSetting } from '../../config/options/resolve.js'
 import { resolveReportsFolder } from '../../config/settings.js'
-import { stripUrlPassword, type TargetSpec } from '../../config/target-spec.js'
+import type { TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { isSmokeCheck } from '../../report/case-tables.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
@@ -19,6 +19,7 @@ import { summarizeRun } from '../../report/summary.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import { listAllWorkloads, selectOracles } from '../../runner/registry.js'
 import { readRunProgress } from '../../runner/run-progress.js'
+import { stripUrlSecrets } from '../../targets/postgres-protocol/settings/url-secrets.js'
 import { parseTargetFlags } from '../shared/inputs/one-case.js'
 import type { SearchOptions } from '../shared/options.js'
 import type { ResumedRun } from './resumed-run.js'
@@ -80,8 +81,8 @@ export function buildResumeRequest(resumed: ResumedRun, given: SearchOptions): R
     'serverDatabase',
   ] as const) {
     const [other, before] = [given[name], had[name] ?? DEFAULT_TARGETS[name]]
-    if (other !== undefined && stripUrlPassword(other) !== before)
-      throw resumeConflictError(name, stripUrlPassword(other), before)
+    if (other !== undefined && stripUrlSecrets(other) !== stripUrlSecrets(before ?? ''))
+      throw resumeConflictError(name, stripUrlSecrets(other), before)
   }
   // Keep the original baseline run: a folder of runs would now resolve to the resumed run itself.
   const earlier = typeof started.config.baseline === 'string' && { baseline: had.baseline }
@@ -101,7 +102,7 @@ export function buildResumeRequest(resumed: ResumedRun, given: SearchOptions): R
 }
 
 /**
- * The log stores URLs without passwords. If the environment or the config file has the same URL,
+ * The log stores URLs without secrets. If the environment or the config file has the same URL,
  * uses that one.
  */
 function restorePasswords(had: SearchOptions, given: SearchOptions): SearchOptions {
@@ -112,7 +113,7 @@ function restorePasswords(had: SearchOptions, given: SearchOptions): SearchOptio
     baseline: resolveSetting('baseline', {}),
   }
   const names = (['reference', 'subject', 'baseline'] as const).filter(
-    (name) => stripUrlPassword(current[name] ?? '') === had[name],
+    (name) => stripUrlSecrets(current[name] ?? '') === (had[name] && stripUrlSecrets(had[name])),
   )
   return Object.fromEntries(names.map((name) => [name, current[name]]))
 }

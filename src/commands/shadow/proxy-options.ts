@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
-import { parseTargetSpec, stripUrlPassword } from '../../config/target-spec.js'
+import { parseTargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { resolveEndpoints } from '../../runner/open-targets/pg-side.js'
 import { ConnectFailure } from '../../targets/postgres-protocol/connection/connect-failure.js'
 import { closeSocketGracefully } from '../../targets/postgres-protocol/connection/limits.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import { stripUrlSecrets } from '../../targets/postgres-protocol/settings/url-secrets.js'
 import type { ProxyOptions } from '../record/proxy/session-proxy.js'
 import { connectUpstream } from '../record/proxy/upstream.js'
 
@@ -14,7 +15,7 @@ export function resolveUpstreamEndpoints(to: string): readonly ConnectionSetting
   const spec = /^postgres(?:ql)?:\/\//i.test(to) ? parseTargetSpec(to, '--to') : undefined
   if (spec?.kind !== 'pg')
     throw new UsageError(
-      `--to ${stripUrlPassword(to)} is not a server URL`,
+      `--to ${stripUrlSecrets(to)} is not a server URL`,
       `write it like --to postgres://host:5432; ${LAUNCHER} lab up prints the URL of a lab`,
     )
   return resolveEndpoints(spec, { passwords: new Map(), onSecret: () => undefined })

@@ -18,8 +18,10 @@ import type { PgTarget } from '../../targets/postgres-protocol/pg-target.js'
 import {
   type ConnectionDefaults,
   type ConnectionSettings,
+  listEndpointSecrets,
   parsePgUrl,
 } from '../../targets/postgres-protocol/settings/connection-settings.js'
+import { listUrlSecrets } from '../../targets/postgres-protocol/settings/url-secrets.js'
 import { generic } from '../../targets/profile/generic.js'
 import { resolveProfile } from '../../targets/profile/named.js'
 import { FaultJournal } from './fault-journal.js'
@@ -168,8 +170,8 @@ export function resolveEndpoints(
     awayMsMax: around.care?.awayMsMax ?? awayMsMax,
   })
   const endpoints = parsePgUrl(spec.url, surroundings).map(complete)
-  for (const { password, sslPassword } of endpoints)
-    for (const secret of [password, sslPassword]) if (secret) around.onSecret(secret)
+  for (const secret of [...listUrlSecrets(spec.url), ...endpoints.flatMap(listEndpointSecrets)])
+    around.onSecret(secret)
   return endpoints
 }
 

@@ -1,7 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { lateAnswer, type Outcome, readLeniently, type Unknown } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
-import { maskEchoedSecret } from '../../core/secret.js'
 import type { Limits } from '../../core/target.js'
 import { splitStatements } from '../../sql/split.js'
 import { requestCancel } from './connection/cancel.js'
@@ -12,7 +11,7 @@ import {
   type WireStatement,
 } from './connection/message-batch.js'
 import { runProtocolTest } from './connection/protocol-tests/run-test.js'
-import { redactPassword } from './connection/redact-password.js'
+import { maskEchoes, redactEchoes } from './connection/redact-echoes.js'
 import { openMatchingHost } from './connection/session-attributes.js'
 import { type StartedConnection, startUp } from './connection/start-up.js'
 import { isSimpleCommand, toCommandReply } from './extended-commands.js'
@@ -124,8 +123,7 @@ export class PgLink {
   }
 
   get notices(): readonly string[] {
-    const { password } = this.settings
-    return this.started.connection.notices.map((notice) => maskEchoedSecret(notice, password, []))
+    return this.started.connection.notices.map((notice) => maskEchoes(notice, this.settings))
   }
 
   /**
@@ -134,7 +132,7 @@ export class PgLink {
    */
   run(statement: WireStatement, limits: RunLimits): Promise<WireReply> {
     const reply = this.last.then(async () =>
-      redactPassword(await this.runAlone(statement, limits), statement, this.settings),
+      redactEchoes(await this.runAlone(statement, limits), statement, this.settings),
     )
     this.last = reply.catch(() => undefined)
     return reply

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { parseTargetSpec, stripUrlPassword } from '../../../src/config/target-spec.js'
+import { parseTargetSpec } from '../../../src/config/target-spec.js'
 import { UsageError } from '../../../src/core/errors.js'
+import { stripUrlSecrets } from '../../../src/targets/postgres-protocol/settings/url-secrets.js'
 
 const POSTGRES = { kind: 'postgres', name: 'postgres', directory: undefined }
 
@@ -124,7 +125,7 @@ test.each([
   ['postgres://u@h/db?sslpassword=hunter2', 'postgres://u@h/db'],
   ['lab:mutant=m', 'lab:mutant=m'],
 ])('removes the password from %s', (text, expected) => {
-  expect(stripUrlPassword(text)).toBe(expected)
+  expect(stripUrlSecrets(text)).toBe(expected)
 })
 
 test.each([

@@ -4,8 +4,10 @@ import type { Config } from '../../../config/config.js'
 import { listKeyVariables } from '../../../config/lake-storage.js'
 import { listConfiguredLogins } from '../../../config/logins.js'
 import { clip } from '../../../core/clip.js'
+import { listParameterSecrets } from '../../../core/connection-secrets.js'
 import { createLiteralMasker, MASK, replacePasswords } from '../../../core/secret.js'
 import { createMasker, type Masker } from '../../../report/mask.js'
+import { listUrlSecrets } from '../../../targets/postgres-protocol/settings/url-secrets.js'
 import type { ShellCommand } from './definition.js'
 
 const SECRET_NAME = String.raw`GOLDENEYE_SECRET_\w+|\w*(?:PASSWORD|PASSWD|SECRET|TOKEN|_KEY|CREDENTIALS)`
@@ -15,6 +17,8 @@ const SECRET_ASSIGNMENT = new RegExp(
   String.raw`\b(${SECRET_NAME})=(?!"?\$)(?:"([^"]+)"|'([^']+)'|([^\s"';]+))`,
   'g',
 )
+/** A URL may contain spaces if it is quoted, or is the whole value of a variable. */
+const POSTGRES_URL = /(?<=^|["'])postgres(?:ql)?:\/\/[^"'\n]*|postgres(?:ql)?:\/\/[^\s"']*/gi
 /** A shorter Base64 text could occur by chance. */
 const BASE64_LENGTH_MIN = 8
 
@@ -41,6 +45,8 @@ export function createShellMasker(
     ...Object.entries(env).flatMap(([name, value = '']) =>
       SECRET_VARIABLE.test(name) ? value : extractPasswords(value),
     ),
+    ...listParameterSecrets('options', env.PGOPTIONS),
+    ...listParameterSecrets('dbname', env.PGDATABASE),
     ...extractPasswords(script),
     ...[...script.matchAll(SECRET_ASSIGNMENT)].map(
       (match) => match[2] ?? match[3] ?? match[4] ?? '',
@@ -64,7 +70,7 @@ function splitIntoLines(secret: string): readonly string[] {
 }
 
 function extractPasswords(text: string): readonly string[] {
-  const found: string[] = []
+  const found = (text.match(POSTGRES_URL) ?? []).flatMap(listUrlSecrets)
   replacePasswords(text, (_, password) => {
     found.push(password, unescapeUrlPart(password))
     return MASK

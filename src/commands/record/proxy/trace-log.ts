@@ -3,6 +3,7 @@ import type {
   StatementLine,
   TraceLine,
 } from '../../../cases/import/trace/trace-lines.js'
+import { maskParameter } from '../../../core/connection-secrets.js'
 import { maskPasswords } from '../../../core/secret.js'
 import { redactSecrets } from '../../../sql/secrets.js'
 import { maskSecretParameters } from './secret-parameters.js'
@@ -54,7 +55,10 @@ export class TraceLog {
     this.sessions += 1
     const timeUs = this.nowUs()
     const session = `${Math.floor(timeUs / 1e6).toString(16)}.${this.sessions.toString(16)}`
-    const masked = Object.entries(startup).map(([name, value]) => [name, maskPasswords(value)])
+    const masked = Object.entries(startup).map(([name, value]) => [
+      name,
+      maskPasswords(maskParameter(name, value)),
+    ])
     this.client(session, { ts_us: timeUs, startup: Object.fromEntries(masked) })
     return session
   }

@@ -7,6 +7,7 @@ import { PgLink } from '../../../targets/postgres-protocol/pg-link.js'
 import {
   type ConnectionSettings,
   formatAddress,
+  formatLogin,
 } from '../../../targets/postgres-protocol/settings/connection-settings.js'
 
 export type Proof =
@@ -49,7 +50,7 @@ export async function proveDistinct(
 }
 
 export function describeDatabase(settings: ConnectionSettings): string {
-  return `${formatAddress(settings)}/${settings.database}`
+  return `${formatAddress(settings)}/${formatLogin(settings).database}`
 }
 
 /** Returns undefined unless both servers are PostgreSQL. */

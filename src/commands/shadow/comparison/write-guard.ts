@@ -1,3 +1,4 @@
+import { maskParameter } from '../../../core/connection-secrets.js'
 import {
   type ConnectionSettings,
   formatAddress,
@@ -62,7 +63,7 @@ export class WriteGuard {
       proof.kind === 'unproven'
         ? `the candidate is not proven to be a different database (${proof.because})`
         : 'the candidate is a database that the application uses'
-    return `sessions of database ${route.database} are not replayed: ${reason}`
+    return `sessions of database ${maskParameter('dbname', String(route.database))} are not replayed: ${reason}`
   }
 }
 

@@ -1,9 +1,11 @@
+import { maskParameter } from '../../../core/connection-secrets.js'
 import { quoteShellWord } from '../../../core/shell-word.js'
 import type { Shell } from '../../../core/target.js'
 import { quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import {
   type ConnectionSettings,
   formatAddress,
+  formatLogin,
   getUnixSocketPath,
 } from '../settings/connection-settings.js'
 import { toLibpqParameters } from '../settings/libpq-parameters.js'
@@ -41,8 +43,9 @@ function buildPsqlCommand(settings: ConnectionSettings): string {
   )
   // Not URLSearchParams: it writes a space as `+`, which libpq reads as a plus sign.
   const query = Object.entries(more).flatMap(([name, value]) =>
-    value === undefined ? [] : [`${name}=${encodeURIComponent(value)}`],
+    value === undefined ? [] : [`${name}=${encodeURIComponent(maskParameter(name, value))}`],
   )
-  const path = `${places.join(',')}/${encodeURIComponent(settings.database)}?${query.join('&')}`
-  return `psql ${quoteShellWord(`postgres://${encodeURIComponent(settings.user)}@${path}`)}`
+  const { user, database } = formatLogin(settings)
+  const path = `${places.join(',')}/${encodeURIComponent(database)}?${query.join('&')}`
+  return `psql ${quoteShellWord(`postgres://${encodeURIComponent(user)}@${path}`)}`
 }

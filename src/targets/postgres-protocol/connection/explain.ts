@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs'
 import { NOT_LISTENING } from '../../../core/outcome.js'
-import { maskEchoedSecret } from '../../../core/secret.js'
 import {
   type ConnectionSettings,
   formatAddress,
+  formatLogin,
   getUnixSocketPath,
 } from '../settings/connection-settings.js'
 import { ConnectFailure, type ConnectFailureReason } from './connect-failure.js'
 import { NoAnswer } from './limits.js'
+import { maskEchoes } from './redact-echoes.js'
 
 // User-facing explanations of connection failures. None of them contains a password.
 
@@ -196,7 +197,7 @@ export function buildUnsupportedAuthFailure(
 ): ConnectFailure {
   return new ConnectFailure(
     `${formatAddress(settings)} asks for ${METHODS[method] ?? 'an unknown authentication method'}, which goldeneye does not support.`,
-    `Let user "${settings.user}" log in with a password (in PostgreSQL: scram-sha-256 in pg_hba.conf).`,
+    `Let user "${formatLogin(settings).user}" log in with a password (in PostgreSQL: scram-sha-256 in pg_hba.conf).`,
   )
 }
 
@@ -228,13 +229,9 @@ export function buildLoginFailure(
   settings: ConnectionSettings,
   error: SocketError,
 ): ConnectFailure {
-  const { user, database } = settings
+  const { user, database } = formatLogin(settings)
   const address = formatAddress(settings)
-  const message = maskEchoedSecret(formatSocketError(error), settings.password, [
-    user,
-    database,
-    settings.host,
-  ])
+  const message = maskEchoes(formatSocketError(error), settings)
   const ban = findBan(settings, message)
   if (ban) return ban
   if (error.code === '28P01' || /password authentication failed/i.test(message))
@@ -273,7 +270,7 @@ export function buildLoginFailure(
  * rejected.
  */
 function buildNoHbaEntryFailure(settings: ConnectionSettings, message: string): ConnectFailure {
-  const { user, database } = settings
+  const { user, database } = formatLogin(settings)
   const how = /no encryption|SSL off/i.test(message) ? 'without TLS' : 'with TLS'
   return new ConnectFailure(
     `The pg_hba.conf of ${formatAddress(settings)} has no entry for user "${user}" and database "${database}" from this host ${how}.`,

@@ -1,10 +1,17 @@
 import { join } from 'node:path'
+import {
+  isSecretParameter,
+  listParameterSecrets,
+  maskParameter,
+} from '../../../core/connection-secrets.js'
 import { UsageError } from '../../../core/errors.js'
+import { MASK } from '../../../core/secret.js'
 import type { EndpointHooks } from '../endpoint-hooks.js'
 import type { Overrides } from '../overrides.js'
 import { type HostPort, parseHostList } from './host-list.js'
 import {
   type ConnectionParameters,
+  getVariableName,
   readEnvironmentParameters,
   rejectUnsupportedValues,
 } from './parameters.js'
@@ -68,6 +75,22 @@ export function formatAddress({
   return [first, ...others].map(formatHostPort).join(',')
 }
 
+/** The texts that no output may contain, longest first. */
+export function listEndpointSecrets(settings: ConnectionSettings): readonly string[] {
+  const { password, sslPassword, user, database, options, applicationName } = settings
+  return Object.entries({ password, sslPassword, user, database, options, applicationName })
+    .flatMap(([name, value]) => listParameterSecrets(name, value))
+    .sort((a, b) => b.length - a.length)
+}
+
+/** The user and the database, for display. */
+export function formatLogin({
+  user,
+  database,
+}: ConnectionSettings): Pick<ConnectionSettings, 'user' | 'database'> {
+  return { user: maskParameter('user', user), database: maskParameter('dbname', database) }
+}
+
 function formatHostPort(place: HostPort): string {
   const { host, port, standsFor } = place
   return (
@@ -128,13 +151,33 @@ function mergeParameters(
   const [service, named] = (['service', 'servicefile'] as const).map(
     (name) => urlParameters.get(name) || envParameters.get(name),
   )
-  if (!service) return new Map([...envParameters, ...urlParameters])
+  if (!service) return overrideParameters(envParameters, urlParameters)
   const { PGSYSCONFDIR } = environment
   const files = [
     named || (home && join(home, '.pg_service.conf')),
     join(PGSYSCONFDIR || SYSTEM_FOLDER, 'pg_service.conf'),
   ].flatMap((file) => file || [])
-  return new Map([...envParameters, ...readServiceParameters(service, files), ...urlParameters])
+  const defaults = new Map([...envParameters, ...readServiceParameters(service, files)])
+  return overrideParameters(defaults, urlParameters)
+}
+
+/** A URL that goldeneye printed has `***` for a secret. The defaults must supply that value. */
+function overrideParameters(
+  defaults: ConnectionParameters,
+  urlParameters: ConnectionParameters,
+): ConnectionParameters {
+  const given = [...urlParameters].filter(([name, value]) => {
+    const isMasked =
+      !name.endsWith('password') && value.endsWith(MASK) && isSecretParameter(name, value)
+    if (!isMasked) return true
+    const other = defaults.get(name)
+    if (other !== undefined && maskParameter(name, other) === value) return false
+    throw new UsageError(
+      `The URL has ${MASK} in place of the secret in ${name}.`,
+      `Pass the whole URL, or set ${name} in ${getVariableName(name) ?? 'a service file'}.`,
+    )
+  })
+  return new Map([...defaults, ...given])
 }
 
 function createPasswordLookup(
@@ -160,9 +203,23 @@ function parseSessionSettings(
     applicationName:
       given.get('application_name') || given.get('fallback_application_name') || undefined,
     connectTimeoutMs: parseConnectTimeoutMs(given.get('connect_timeout')),
-    requireAuth: given.get('require_auth') || undefined,
+    requireAuth: checkRequireAuth(given.get('require_auth') || undefined),
     sessionAttributes: attributes === 'any' ? undefined : attributes,
   }
+}
+
+const AUTH_METHOD = /^!?(?:none|password|md5|scram-sha-256|gss|sspi|oauth)$/
+
+/** Rejects what libpq rejects: a misspelled `!method` would allow that method. */
+function checkRequireAuth(text: string | undefined): string | undefined {
+  const methods = text?.split(',').map((one) => one.trim()) ?? []
+  const isMixed = new Set(methods.map((one) => one.startsWith('!'))).size > 1
+  const isRepeated = new Set(methods).size < methods.length
+  if (!isMixed && !isRepeated && methods.every((one) => AUTH_METHOD.test(one))) return text
+  throw new UsageError(
+    `"${text}" is not a valid require_auth.`,
+    'List none, password, md5 or scram-sha-256 once each, with ! before all of them or before none.',
+  )
 }
 
 /** In libpq, 0 means no timeout. goldeneye then uses its default timeout. */

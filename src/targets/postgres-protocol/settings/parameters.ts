@@ -124,7 +124,12 @@ export function rejectUnsupportedValues(given: ConnectionParameters): void {
   }
 }
 
-function formatEnvVariableHint(name: ConnectionParameter): string {
+export function getVariableName(name: ConnectionParameter): string | undefined {
   const { variable }: ParameterSupport = KNOWN[name]
+  return variable
+}
+
+function formatEnvVariableHint(name: ConnectionParameter): string {
+  const variable = getVariableName(name)
   return variable === undefined ? '' : ` (it may come from ${variable})`
 }

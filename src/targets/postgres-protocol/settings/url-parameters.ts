@@ -32,7 +32,10 @@ export function parseUrlParameters(url: string): ConnectionParameters {
  * Splits off user and password at the last `@`, ignoring any `@` in a query value such as
  * `h?user=me@corp.example`.
  */
-function splitOffUserInfo(rest: string): { readonly userInfo: string; readonly place: string } {
+export function splitOffUserInfo(rest: string): {
+  readonly userInfo: string
+  readonly place: string
+} {
   const first = [...rest.matchAll(/\?(\w+)=/g)].find(([, name = '']) => isParameter(name))
   const [, userInfo] = /^([^/]*)@/.exec(rest.slice(0, first?.index)) ?? []
   if (userInfo === undefined) return { userInfo: '', place: rest }

@@ -1,21 +1,33 @@
 import type { Outcome } from '../../../core/outcome.js'
 import { maskEchoedSecret } from '../../../core/secret.js'
-import type { ConnectionSettings } from '../settings/connection-settings.js'
+import {
+  type ConnectionSettings,
+  formatLogin,
+  listEndpointSecrets,
+} from '../settings/connection-settings.js'
 import type { WireReply, WireStatement } from './message-batch.js'
 
-/**
- * Redacts the password if the server echoes it in an error or notice. Text that comes from the
- * statement itself is kept.
- */
-export function redactPassword(
+/** Masks the endpoint's secrets in a message from the server. Ordinary words from `sentTexts` are kept. */
+export function maskEchoes(
+  message: string,
+  settings: ConnectionSettings,
+  sentTexts: readonly string[] = [],
+): string {
+  const known = [...sentTexts, ...Object.values(formatLogin(settings)), settings.host]
+  return listEndpointSecrets(settings).reduce(
+    (left, secret) => maskEchoedSecret(left, secret, known),
+    message,
+  )
+}
+
+/** Masks the secrets that the server echoes in an error or notice. */
+export function redactEchoes(
   reply: WireReply,
   { text, parameters }: WireStatement,
-  { password, user, database, host }: ConnectionSettings,
+  settings: ConnectionSettings,
 ): WireReply {
-  if (!password) return reply
-  const knownTexts = () => [text, user, database, host, ...parameters.map(({ text }) => text ?? '')]
   const clean = (words: string) =>
-    words.includes(password) ? maskEchoedSecret(words, password, knownTexts()) : words
+    maskEchoes(words, settings, [text, ...parameters.map(({ text }) => text ?? '')])
   return {
     ...reply,
     outcomes: reply.outcomes.map((outcome) => redactOutcome(outcome, clean)),
