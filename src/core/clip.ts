@@ -31,6 +31,19 @@ export function sliceWholeCharacters(text: string, from: number, to: number): st
   return text.slice(from, to).replaceAll(/^[\udc00-\udfff]|[\ud800-\udbff]$/g, '')
 }
 
+/** The number of UTF-16 units that two texts share at their start. */
+export function countCommonPrefix(left: string, right: string): number {
+  let at = 0
+  while (at < left.length && left.charCodeAt(at) === right.charCodeAt(at)) at += 1
+  return at
+}
+
+function countCodePoints(text: string): number {
+  let count = 0
+  for (let at = 0; at < text.length; count += 1) at += (text.codePointAt(at) ?? 0) > 0xffff ? 2 : 1
+  return count
+}
+
 const BEFORE_CHANGE = 10
 
 /**
@@ -38,13 +51,12 @@ const BEFORE_CHANGE = 10
  * `same` is the length of the common prefix.
  */
 export function excerptFirstDifference(left: string, right: string, max: number) {
-  let at = 0
-  while (at < left.length && left[at] === right[at]) at += 1
+  const at = countCommonPrefix(left, right)
   const from = Math.max(0, at - BEFORE_CHANGE)
   const part = (text: string) =>
     `${from > 0 ? '…' : ''}${sliceWholeCharacters(text, from, from + max)}${text.length > from + max ? '…' : ''}`
   return {
-    same: Array.from(sliceWholeCharacters(left, 0, at)).length,
+    same: countCodePoints(sliceWholeCharacters(left, 0, at)),
     left: part(left),
     right: part(right),
   }

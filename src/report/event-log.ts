@@ -7,13 +7,13 @@ import {
   openSync,
   renameSync,
   rmSync,
-  writeFileSync,
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { assert, UsageError } from '../core/errors.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { describeWriteError, writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENT_VERSION, type EventBody, eventSchema, type RunEvent } from './events.js'
+import { excerptStoredCases, storeLongTexts } from './long-texts.js'
 import { type Masker, maskDeep } from './mask.js'
 
 export const EVENTS_FILE = 'events.ndjson'
@@ -56,11 +56,10 @@ export class EventLog {
    */
   static reopen(folder: string, events: readonly RunEvent[], options: EventLogOptions): EventLog {
     const file = join(folder, EVENTS_FILE)
-    const lines = events.map((event) => `${JSON.stringify(event)}\n`)
     const next = 'make the folder writable, and try again'
     const descriptor = writeOrThrowUsageError(`the event log in ${folder}`, next, () => {
       const draft = openSync(`${file}.tmp`, 'w')
-      writeFileSync(draft, lines.join(''))
+      for (const event of events) appendFileSync(draft, formatLine(event))
       fsyncSync(draft)
       renameSync(`${file}.tmp`, file)
       return draft
@@ -80,21 +79,23 @@ export class EventLog {
     assert(!this.#closed, 'an event was appended to a closed log')
     const t = Math.max(0, Math.round(this.options.now() - this.startedAtMs))
     const event = { v: EVENT_VERSION, seq: this.#seq, t, ...body }
-    const line = JSON.stringify(maskDeep(event, this.options.mask))
+    const masked = maskDeep(event, this.options.mask) as RunEvent
     const mustSync =
       body.type.startsWith('finding-') || body.type === 'run-finished' || 'fault' in body
-    this.#write(`${line}\n`, mustSync)
+    const stored = this.#write(masked, mustSync)
     this.#seq += 1
-    const written = eventSchema.parse(JSON.parse(line))
+    const written = eventSchema.parse(JSON.parse(JSON.stringify(stored)))
     for (const listener of this.#listeners) listener(written)
     return written
   }
 
-  #write(line: string, shouldSync: boolean): void {
+  #write(event: RunEvent, shouldSync: boolean): RunEvent {
     const next = `free up disk space; to see the findings so far: ${LAUNCHER} report ${this.folder}`
-    writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
-      appendFileSync(this.descriptor, line)
+    return writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
+      const stored = storeLongTexts(event, this.folder)
+      appendFileSync(this.descriptor, formatLine(stored))
       if (shouldSync) fsyncSync(this.descriptor)
+      return stored
     })
   }
 
@@ -103,6 +104,10 @@ export class EventLog {
     this.#closed = true
     closeSync(this.descriptor)
   }
+}
+
+function formatLine(event: RunEvent): string {
+  return `${JSON.stringify(excerptStoredCases(event))}\n`
 }
 
 /** Example: `2026-11-22T102407Z-nightly-a1b2`. Such names sort by time and are valid file names on every system. */

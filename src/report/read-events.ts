@@ -1,28 +1,46 @@
-import { readFileSync } from 'node:fs'
+import { closeSync, openSync, readSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { StringDecoder } from 'node:string_decoder'
 import * as z from 'zod'
 import { UsageError } from '../core/errors.js'
 import { migrateEvent } from '../stored/event-log.js'
 import { EVENT_TYPES, EVENT_VERSION, eventSchema, type RunEvent } from './events.js'
+import { loadStoredCases } from './long-texts.js'
+
+const CHUNK_BYTES = 1024 * 1024
 
 const versioned = z.looseObject({ v: z.number().int().positive(), type: z.string() })
 
 /** Reads an event log, ignoring an incomplete last line and unknown event types. Throws UsageError. */
 export function readEvents(file: string): readonly RunEvent[] {
-  const lines = readText(file).split('\n')
-  // The text after the last line feed is incomplete, or empty if the log is complete.
-  lines.pop()
-  return lines.flatMap((line, index) => parseLine(line, `${file} line ${index + 1}`))
+  return readLines(file)
+    .flatMap((line, index) => parseLine(line, `${file} line ${index + 1}`))
+    .map((event) => loadStoredCases(event, dirname(file)))
+    .toArray()
 }
 
-function readText(file: string): string {
+/** Yields the lines that end with a line feed. A whole log may exceed the maximum length of a string. */
+function* readLines(file: string): Generator<string, void> {
+  let descriptor: number | undefined
   try {
-    return readFileSync(file, 'utf8')
+    descriptor = openSync(file, 'r')
+    const chunk = Buffer.allocUnsafe(CHUNK_BYTES)
+    const decoder = new StringDecoder()
+    let rest = ''
+    for (let size = readSync(descriptor, chunk); size > 0; size = readSync(descriptor, chunk)) {
+      const lines = decoder.write(chunk.subarray(0, size)).split('\n')
+      lines[0] = rest + lines[0]
+      rest = lines.pop() ?? ''
+      yield* lines
+    }
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code ?? String(error)
     throw new UsageError(
       `the event log ${file} cannot be read (${code})`,
       'pass the folder of a run, such as reports/latest',
     )
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor)
   }
 }
 

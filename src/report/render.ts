@@ -6,6 +6,7 @@ import { EVENTS_FILE } from './event-log.js'
 import { type FindingSummary, isCounted } from './findings.js'
 import { replayLines } from './format.js'
 import { renderReportPage } from './html/page.js'
+import { excerptStoredCases } from './long-texts.js'
 import { readEvents } from './read-events.js'
 import { type RunSummary, summarizeRun } from './summary.js'
 import { formatCodeQualityReport } from './writers/codequality.js'
@@ -86,9 +87,9 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
   writeFileAtomically(join(directory, 'case.sql'), finding.case)
   writeFileAtomically(join(directory, 'original.case.sql'), finding.originalCase)
   if (finding.test !== undefined) writeFileAtomically(join(directory, 'repro.test'), finding.test)
-  const { mismatch, oracle, status, attribution, seen, steps } = finding
+  const { mismatch, oracle, status, attribution, seen, steps, files } = finding
   const record = { schema: 'goldeneye.mismatch/1', id: finding.id, oracle, status }
-  const rest = { attribution: attribution ?? null, mismatch, steps, seen }
+  const rest = { attribution: attribution ?? null, mismatch, files, steps, seen }
   writeFileAtomically(
     join(directory, 'mismatch.json'),
     stringifyWithBigInts({ ...record, ...rest }),
@@ -171,7 +172,7 @@ export function reportJson(summary: RunSummary, folder: string) {
     ...(summary.input.groups.length > 0 && { input: summary.input }),
     ...(summary.checks && { checks: summary.checks }),
     findings: findings.map((one) => ({
-      ...one,
+      ...excerptStoredCases(one),
       isCounted: isCounted(one),
       replay: replayLines(started, one, folder),
     })),

@@ -3,8 +3,10 @@ import { basename, join } from 'node:path'
 import { loadConfig } from '../../config/config.js'
 import { getConfigPathFromEnv } from '../../config/find-config.js'
 import { clock } from '../../config/surroundings.js'
+import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import { decideExitCode } from '../../report/decide.js'
 import { EVENTS_FILE, EventLog } from '../../report/event-log.js'
+import { copyStoredTexts } from '../../report/long-texts.js'
 import { createMasker } from '../../report/mask.js'
 import { readEvents } from '../../report/read-events.js'
 import { readRun } from '../../report/render.js'
@@ -22,9 +24,8 @@ import { resolveOutput } from '../shared/output.js'
 export function mergeShards(folders: readonly string[], flags: RunOptions): RunOutcome {
   const output = resolveOutput(flags, loadConfig(flags.config ?? getConfigPathFromEnv()))
   const runs = new Map(folders.flatMap(findRunFolders).map((folder) => [basename(folder), folder]))
-  const { started, events, missing } = mergeShardLogs(
-    [...runs.values()].map((folder) => readEvents(join(folder, EVENTS_FILE))),
-  )
+  const logs = new Map([...runs.values()].map((run) => [run, readEvents(join(run, EVENTS_FILE))]))
+  const { started, events, missing } = mergeShardLogs([...logs.values()])
   const startedMs = clock.nowMs()
   let t = 0
   const log = EventLog.open({
@@ -33,6 +34,9 @@ export function mergeShards(folders: readonly string[], flags: RunOptions): RunO
     id: randomBytes(2).toString('hex'),
     now: () => startedMs + t,
     mask: createMasker([]),
+  })
+  writeOrThrowUsageError(`the report in ${log.folder}`, 'free up disk space', () => {
+    for (const [run, own] of logs) for (const event of own) copyStoredTexts(event, run, log.folder)
   })
   const written = [{ ...started, run: basename(log.folder) }, ...events].map((event) => {
     const { v: _v, seq: _seq, ...body } = event

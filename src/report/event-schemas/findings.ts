@@ -63,6 +63,8 @@ export const findingReduced = z.object({
   mattered: listOf(z.object({ what: z.string(), instead: z.string() })).default([]),
 })
 
+const textFile = z.string().regex(/^[a-z]+-[0-9a-f]+\.txt$/)
+
 export const findingClosed = z.object({
   type: z.literal('finding-closed'),
   finding: z.string(),
@@ -84,6 +86,11 @@ export const findingClosed = z.object({
   isRecurring: z.boolean().optional(),
   case: z.string(),
   originalCase: z.string(),
+  /** The files in the finding's folder with the whole texts, where the log has only excerpts. */
+  files: z
+    .object({ expected: textFile, actual: textFile, case: textFile, originalCase: textFile })
+    .partial()
+    .optional(),
   /** The listed combinations that have the mismatch, starting with that of the reduced case. */
   combinations: listOf(z.string()).optional(),
   /** The variations without which the case passes, each with the kinds of statement that had it. */

@@ -105,11 +105,17 @@ export function renderFindingMarkdown(
     `# ${finding.id}: ${escapeMarkdown(buildTitle(finding))}`,
     renderFencedCode(listTargets(finding, summary).join('\n'), 'text'),
     ...renderResultsAndReplay(finding, summary, folder),
+    ...listWholeResults(finding),
     finding.reduced ? 'Minimal case:' : 'Case:',
     renderFencedCode(clip(finding.case, CASE_LENGTH_MAX), 'sql'),
     ...(votes ? [renderMarkdownTable(votes)] : []),
     ...buildFindingRemarks(finding, summary).map(renderRemarkList),
   ].join('\n\n')}\n`
+}
+
+function listWholeResults({ files }: FindingSummary): readonly string[] {
+  const names = [files?.expected, files?.actual].flatMap((name) => (name ? `\`${name}\`` : []))
+  return names.length > 0 ? [`Whole results, in the finding's folder: ${names.join(', ')}`] : []
 }
 
 /** An upstream bug is a wrong result of the reference, and does not involve the subject. */

@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { type DestinationStream, type Logger, pino } from 'pino'
 import { clip } from '../../core/clip.js'
 import { MASK } from '../../core/secret.js'
+import { excerptDeep } from '../../report/excerpts.js'
 import { createMasker, type Masker, maskDeep } from '../../report/mask.js'
 
 const SQL_LENGTH_MAX = 2_000
@@ -36,7 +37,7 @@ export class DebugLog {
         timestamp: pino.stdTimeFunctions.isoTime,
         formatters: {
           level: (label) => ({ level: label }),
-          log: (fields) => maskDeep(fields, mask) as Record<string, unknown>,
+          log: (fields) => excerptDeep(maskDeep(fields, mask)) as Record<string, unknown>,
         },
         // pino formats before it serializes, so clipping cannot split a secret.
         serializers: { sql: (sql: string) => clip(sql, SQL_LENGTH_MAX) },

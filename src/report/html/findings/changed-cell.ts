@@ -1,3 +1,4 @@
+import { excerptDeep } from '../../excerpts.js'
 import { splitAtInvisibleChars, type VisiblePart } from '../../visible.js'
 import { renderEscapedLine, renderVisiblePart } from '../parts.js'
 import { type Html, html } from '../template.js'
@@ -13,10 +14,12 @@ const CHANGED_MAX = 240
  * differing characters and shortens the rest, so that a difference deep in a value stays visible.
  */
 export function renderChangedCell(text: string, opposite = ''): Html {
-  const [own, other] = [splitCharacters(text), splitCharacters(opposite)]
+  // The logs of earlier versions hold whole values.
+  const { actual, expected } = excerptDeep({ actual: text, expected: opposite })
+  const [own, other] = [splitCharacters(actual), splitCharacters(expected)]
   const start = countShared(own, other)
   const tail = countShared(own.slice(start).reverse(), other.slice(start).reverse())
-  if (start + tail < SHARED_MIN) return renderEscapedLine(text)
+  if (start + tail < SHARED_MIN) return renderEscapedLine(actual)
   const end = own.length - tail
   const before = own.slice(Math.max(0, start - CONTEXT_MAX), start).map(renderVisiblePart)
   const changed = renderClipped(own.slice(start, end), CHANGED_MAX)
