@@ -1,10 +1,10 @@
 /** Keeps the event log small: the long texts of a finding are files in its folder, which its event names. */
-import { cpSync, existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../core/errors.js'
+import { createFileIfAbsent, writeWholeFile } from '../core/files/write-file.js'
 import type { EventOf, RunEvent } from './events.js'
 import { excerptDeep, hashText } from './excerpts.js'
-import { writeFileAtomically } from './render.js'
 
 /** A longer case is not in the log, and gets no `repro.test`. */
 const CASE_LENGTH_MAX = 256 * 1024
@@ -35,8 +35,7 @@ export function storeLongTexts(event: RunEvent, runFolder: string): RunEvent {
   const store = (key: keyof typeof files, text: string): void => {
     // The name has the hash, because a run may log several cases under one id.
     files[key] = `${key === 'originalCase' ? 'case' : key}-${hashText(text)}.txt`
-    const file = join(runFolder, 'findings', event.id, files[key])
-    if (!existsSync(file)) writeFileAtomically(file, text)
+    createFileIfAbsent(join(runFolder, 'findings', event.id, files[key]), text)
   }
   const { reference, subject } = event.mismatch
   if (short.mismatch.reference !== reference) store('expected', reference)
@@ -50,7 +49,8 @@ export function copyStoredTexts(event: RunEvent, fromRun: string, toRun: string)
   if (event.type !== 'finding-closed') return
   for (const name of Object.values(event.files ?? {})) {
     const file = join('findings', event.id, name)
-    if (existsSync(join(fromRun, file))) cpSync(join(fromRun, file), join(toRun, file))
+    const copyOf = join(fromRun, file)
+    if (existsSync(copyOf)) writeWholeFile(join(toRun, file), { copyOf }, 'replace')
   }
 }
 
