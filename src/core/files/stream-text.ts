@@ -33,6 +33,7 @@ export async function* streamText(
   let linesBefore = 0
   let parts: string[] = []
   let length = 0
+  let lineLength = 0
   const countLines = () => linesBefore + countSubstring('\n', parts.join(''))
   const cut = (text: string, at: number): string => {
     const whole = text.slice(0, at)
@@ -43,12 +44,13 @@ export async function* streamText(
   }
   for await (const chunk of source.chunks) {
     const decoded = decode(chunk, countLines)
+    const lineEnd = decoded.indexOf('\n')
+    lineLength += lineEnd < 0 ? decoded.length : lineEnd
+    if (lineLength > TEXT_LENGTH_MAX) throw recordTooLongError(`${path}:${countLines() + 1}`)
     parts.push(decoded)
     length += decoded.length
-    if (length < pieceLength || !decoded.includes('\n')) {
-      if (length > TEXT_LENGTH_MAX) throw recordTooLongError(`${path}:${countLines() + 1}`)
-      continue
-    }
+    if (lineEnd >= 0) lineLength = decoded.length - decoded.lastIndexOf('\n') - 1
+    if (length < pieceLength || lineEnd < 0) continue
     const text = parts.join('')
     const piece = cut(text, text.lastIndexOf('\n') + 1)
     linesBefore += countSubstring('\n', piece)
