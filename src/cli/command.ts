@@ -1,10 +1,12 @@
+import { setImmediate } from 'node:timers/promises'
 import { Command, CommanderError } from 'commander'
 import { forgetImportedConfigs } from '../config/find-config.js'
 import { formatBuild } from '../core/build.js'
 import { UsageError } from '../core/errors.js'
 import { EXIT } from '../core/exit-codes.js'
 import { LAUNCHER } from '../core/launcher.js'
-import { escapeStreamWrites } from '../report/terminal/guard.js'
+import { describeWriteError } from '../core/write-errors.js'
+import { escapeStreamWrites, summaryStreams } from '../report/terminal/guard.js'
 import { readOwnBuild } from '../targets/processes/own-build.js'
 import { addSubcommands } from './definitions/commands.js'
 import { expandBareAnonymize } from './definitions/flags.js'
@@ -28,7 +30,7 @@ Exit codes:
 
 /** Runs the command line, prints an error as one sentence, and sets the exit code of this process. */
 export async function runCommandLine(argv: readonly string[]): Promise<void> {
-  guardOutput()
+  const stdout = guardOutput()
   forgetImportedConfigs()
   process.on('beforeExit', exitOnStall)
   const top = createProgram()
@@ -44,6 +46,15 @@ export async function runCommandLine(argv: readonly string[]): Promise<void> {
   } finally {
     process.off('beforeExit', exitOnStall)
   }
+  await setImmediate() // A stream reports a failed write later.
+  if (stdout.error) reportLostStdout(stdout.error)
+}
+
+/** A lost summary leaves the verdict as it is. Other output, such as an export, is the command's result. */
+function reportLostStdout(error: Error): void {
+  process.stderr.write(`warning: stdout cannot be written: ${describeWriteError(error)}\n`)
+  if (process.exitCode === EXIT.agree && !summaryStreams.has(process.stdout))
+    process.exitCode = EXIT.inconclusive
 }
 
 /** The full name of the subcommand that the arguments start with, such as `goldeneye corpus add`. */
@@ -53,17 +64,20 @@ function findCommandName(top: Command, [word, ...others]: readonly string[]): st
 }
 
 /**
- * Ignores a closed pipe, as in `goldeneye run | head`, so that the command continues and cleans up
- * the server.
+ * Lets the command continue and clean up the server if its output fails. Returns where the error of
+ * stdout is kept. A closed pipe, as in `goldeneye run | head`, is not an error.
  */
-function guardOutput(): void {
+function guardOutput(): { readonly error?: Error } {
+  const stdout: { error?: Error } = {}
+  summaryStreams.clear()
   for (const stream of [process.stdout, process.stderr]) {
     escapeStreamWrites(stream)
     stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EPIPE') throw error
+      if (stream === process.stdout && error.code !== 'EPIPE') stdout.error ??= error
     })
   }
   process.on('uncaughtException', exitOnInternalError)
+  return stdout
 }
 
 function exitOnInternalError(error: Error): never {

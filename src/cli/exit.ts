@@ -3,7 +3,7 @@ import { CommanderError } from 'commander'
 import { TargetLost, UsageError } from '../core/errors.js'
 import { EXIT, StoppedBySignal } from '../core/exit-codes.js'
 import { LAUNCHER } from '../core/launcher.js'
-import { isOutOfSpace } from '../core/write-errors.js'
+import { DiskFull, isOutOfSpace } from '../core/write-errors.js'
 import { createMasker } from '../report/mask.js'
 import { listUrlSecrets } from '../targets/postgres-protocol/settings/url-secrets.js'
 
@@ -24,7 +24,7 @@ export function reportCommandError(
   const mistake = error instanceof CommanderError ? toUsageError(error, command) : error
   if (mistake instanceof UsageError) {
     write(formatErrorWithHint(mistake.message, mistake.hint))
-    return EXIT.usage
+    return mistake instanceof DiskFull ? EXIT.inconclusive : EXIT.usage
   }
   if (mistake instanceof TargetLost) {
     write(

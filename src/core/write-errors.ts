@@ -5,6 +5,8 @@ const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'the folder cannot be created',
   EACCES: 'permission denied',
   EPERM: 'permission denied',
+  EFBIG: 'it exceeds the limit on file sizes',
+  EISDIR: 'it is a folder',
   ENOTDIR: 'a part of the path is a file',
   EROFS: 'the file system is read-only',
 }
@@ -21,8 +23,17 @@ export function writeOrThrowUsageError<T>(what: string, next: string, write: () 
     return write()
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error
-    throw new UsageError(`${what} cannot be written: ${describeWriteError(error)}`, next)
+    throw explainWriteError(what, next, error)
   }
+}
+
+/** A write failed for lack of space. It is reported like a usage error, but with exit code 3. */
+export class DiskFull extends UsageError {}
+
+export function explainWriteError(what: string, next: string, error: unknown): UsageError {
+  const message = `${what} cannot be written: ${describeWriteError(error)}`
+  if (!isOutOfSpace(error)) return new UsageError(message, next)
+  return new DiskFull(message, next.startsWith('free up') ? next : `free up disk space, or ${next}`)
 }
 
 /** Whether a system call failed because the disk is full or a quota is exceeded. */

@@ -9,9 +9,9 @@ import {
   rmSync,
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { assert, UsageError } from '../core/errors.js'
+import { assert } from '../core/errors.js'
 import { LAUNCHER } from '../core/launcher.js'
-import { describeWriteError, writeOrThrowUsageError } from '../core/write-errors.js'
+import { explainWriteError, writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENT_VERSION, type EventBody, eventSchema, type RunEvent } from './events.js'
 import { excerptStoredCases, storeLongTexts } from './long-texts.js'
 import { type Masker, maskDeep } from './mask.js'
@@ -129,10 +129,8 @@ function openInNewFolder(out: string, folder: string): number {
     return openSync(join(folder, EVENTS_FILE), 'ax')
   } catch (error) {
     if (made !== undefined) rmSync(made, { recursive: true, force: true })
-    throw new UsageError(
-      `the report folder ${folder} cannot be written: ${describeWriteError(error)}`,
-      'choose a different folder with --out',
-    )
+    const next = 'choose a different folder with --out'
+    throw explainWriteError(`the report folder ${folder}`, next, error)
   }
 }
 

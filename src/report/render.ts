@@ -1,5 +1,6 @@
-import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { renameSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
+import { writeWholeFile } from '../core/files/write-file.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENTS_FILE } from './event-log.js'
@@ -9,6 +10,7 @@ import { renderReportPage } from './html/page.js'
 import { excerptStoredCases } from './long-texts.js'
 import { readEvents } from './read-events.js'
 import { type RunSummary, summarizeRun } from './summary.js'
+import { writeOptionalOutput } from './terminal/optional-output.js'
 import { formatCodeQualityReport } from './writers/codequality.js'
 import { formatJunitXml } from './writers/junit.js'
 import { renderFindingMarkdown, renderSummaryMarkdown } from './writers/markdown.js'
@@ -56,18 +58,18 @@ export function writeReports(
 ): void {
   const shown = formatDisplayPath(folder)
   writeOrThrowUsageError(`the report in ${folder}`, formatFreeSpaceHint(folder), () => {
-    writeFileAtomically(join(folder, 'run.json'), stringifyWithBigInts(runJson(summary)))
+    writeWholeFile(join(folder, 'run.json'), stringifyWithBigInts(runJson(summary)), 'replace')
     for (const finding of summary.findings) writeFinding(finding, summary, folder)
     for (const { file, text } of reporters.map((name) => FILES[name]))
-      writeFileAtomically(join(folder, file), text(summary, shown))
+      writeWholeFile(join(folder, file), text(summary, shown), 'replace')
   })
 }
 
 export function writeLastRunFile(folder: string, summary: RunSummary): void {
-  writeOrThrowUsageError(`the report in ${dirname(folder)}`, formatFreeSpaceHint(folder), () => {
+  writeOptionalOutput(`.last-run.json in ${dirname(folder)}`, () => {
     const { started, exitCode: exit, findings } = summary
     const last = { run: started.run, exit, findings: findings.map(({ id }) => id) }
-    writeFileAtomically(join(dirname(folder), '.last-run.json'), stringifyWithBigInts(last))
+    writeWholeFile(join(dirname(folder), '.last-run.json'), stringifyWithBigInts(last), 'replace')
     updateSymlink(join(dirname(folder), 'latest'), basename(folder))
   })
 }
@@ -80,19 +82,22 @@ export function formatDisplayPath(folder: string): string {
 
 function writeFinding(finding: FindingSummary, summary: RunSummary, folder: string): void {
   const directory = join(folder, 'findings', finding.id)
-  writeFileAtomically(
+  writeWholeFile(
     join(directory, 'finding.md'),
     renderFindingMarkdown(finding, summary, formatDisplayPath(folder)),
+    'replace',
   )
-  writeFileAtomically(join(directory, 'case.sql'), finding.case)
-  writeFileAtomically(join(directory, 'original.case.sql'), finding.originalCase)
-  if (finding.test !== undefined) writeFileAtomically(join(directory, 'repro.test'), finding.test)
+  writeWholeFile(join(directory, 'case.sql'), finding.case, 'replace')
+  writeWholeFile(join(directory, 'original.case.sql'), finding.originalCase, 'replace')
+  if (finding.test !== undefined)
+    writeWholeFile(join(directory, 'repro.test'), finding.test, 'replace')
   const { mismatch, oracle, status, attribution, seen, steps, files } = finding
   const record = { schema: 'goldeneye.mismatch/1', id: finding.id, oracle, status }
   const rest = { attribution: attribution ?? null, mismatch, files, steps, seen }
-  writeFileAtomically(
+  writeWholeFile(
     join(directory, 'mismatch.json'),
     stringifyWithBigInts({ ...record, ...rest }),
+    'replace',
   )
 }
 
@@ -104,19 +109,6 @@ function runJson({ started, elapsedMs, finished, exitCode, reason, ...summary }:
   const targets = { reference: summary.reference ?? null, subject: summary.subject ?? null }
   const end = { elapsedMs, finished, exitCode, reason }
   return { schema: 'goldeneye.run/1', ...started, targets, ...end }
-}
-
-/** Writes a file atomically, and creates its folder if needed. */
-export function writeFileAtomically(file: string, text: string): void {
-  mkdirSync(dirname(file), { recursive: true })
-  const draft = `${file}.${process.pid}.tmp`
-  try {
-    writeFileSync(draft, text)
-    renameSync(draft, file)
-  } catch (error) {
-    rmSync(draft, { force: true })
-    throw error
-  }
 }
 
 function updateSymlink(link: string, target: string): void {

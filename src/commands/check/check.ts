@@ -36,11 +36,11 @@ export async function checkExpectations(given: CheckFlags): Promise<RunOutcome> 
   const { expected, update } = given
   if (expected.trim() === '')
     throw new UsageError('--expected is empty', 'name the folder of the suite')
-  completeStagedSuite(expected)
+  await completeStagedSuite(expected)
   if (!update) return executeCheck(given)
   assertSuiteFolder(expected)
   // The manifest is read under the lock, or this job could undo another one's update.
-  const unlock = lockSuite(expected)
+  const unlock = await lockSuite(expected)
   return executeCheck(given).finally(unlock)
 }
 
@@ -99,7 +99,7 @@ async function runJob(job: CheckJob, request: CheckRequest, run: OpenRun): Promi
     opening ??= openClients().catch(explainMissingClients)
     return opening
   }
-  const context = buildContext(run, request)
+  const context = { ...buildContext(run, request), listMutantClaims: opened.listMutantClaims }
   const { subject, profile } = context.sides
   const hasClients = profile.capabilities.has('ducklake-client')
   try {

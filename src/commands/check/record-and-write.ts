@@ -42,8 +42,13 @@ export async function recordAndWrite(
   const note = (detail: string): void => emit(buildNote(flags.expected, detail))
   const mask = createMasker(secrets)
   const file = join(output.out, 'recordings', `${shortHash(resolve(flags.expected), 12)}.ndjson`)
-  const options = { settings: hashSettings(context), resumes: flags.resume === true }
+  const options = {
+    settings: hashSettings(context),
+    resumes: flags.resume === true,
+    listMutantClaims: context.listMutantClaims,
+  }
   const journal = new RecordingJournal(file, options, mask)
+  for (const claim of journal.acted.values()) emit({ type: 'claim', ...claim })
   if (flags.resume)
     note(
       journal.size > 0

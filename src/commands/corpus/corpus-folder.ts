@@ -1,8 +1,9 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import { findArchive, isFolder } from '../../core/files/file-tree.js'
 import { findUnusedPath } from '../../core/files/new-files.js'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import { slugify } from '../../triage/group/identity/case-name.js'
@@ -81,9 +82,8 @@ export function writeCase(
     const next = 'choose a different name with --name'
     throw new UsageError(`${wanted} already exists`, next)
   }
-  writeOrThrowUsageError(file, `choose a different folder with ${flag}`, () => {
-    mkdirSync(folder, { recursive: true })
-    writeFileSync(file, text, { flag: 'wx' })
-  })
+  writeOrThrowUsageError(file, `choose a different folder with ${flag}`, () =>
+    writeWholeFile(file, text, 'create'),
+  )
   return file
 }

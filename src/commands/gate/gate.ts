@@ -1,6 +1,7 @@
 import { join } from 'node:path'
 import type { FlagsOf } from '../../config/options/commands.js'
 import { resolveSides } from '../../config/settings.js'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { mapExitCodeToVerdict, VERDICT_STYLES } from '../../report/conclusion.js'
 import { compareGates } from '../../report/gate/compare.js'
@@ -8,7 +9,7 @@ import { type ChangesSince, renderGatePage } from '../../report/gate/page.js'
 import type { GateRecord } from '../../report/gate/record.js'
 import { listTestLines } from '../../report/gate/shell-text.js'
 import { formatGateConclusion } from '../../report/gate/verdicts.js'
-import { formatDisplayPath, writeFileAtomically } from '../../report/render.js'
+import { formatDisplayPath } from '../../report/render.js'
 import { buildGateContext, type GateListener } from './context.js'
 import { selectGroups } from './groups.js'
 import { runImageCommands } from './images.js'
@@ -35,8 +36,8 @@ export async function runReleaseGate(
     claims: [buildCommandsClaim(groups, record)],
     report: formatDisplayPath(page),
   })
-  writeFileAtomically(join(context.out, 'gate.json'), `${JSON.stringify(record, null, 1)}\n`)
-  writeFileAtomically(page, renderGatePage(record, result.exitCode, since))
+  writeWholeFile(join(context.out, 'gate.json'), `${JSON.stringify(record, null, 1)}\n`, 'replace')
+  writeWholeFile(page, renderGatePage(record, result.exitCode, since), 'replace')
   return result
 }
 

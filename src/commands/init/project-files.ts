@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { buildConfigJsonSchema } from '../../config/config.js'
 import { findNearestConfigFile } from '../../config/find-config.js'
+import { createFileIfAbsent } from '../../core/files/write-file.js'
 import { PACKAGE_MANAGER } from '../../core/launcher.js'
 import { DEFAULT_MAX_LAG_MS } from '../../core/topology.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
@@ -61,16 +62,7 @@ function createFile(path: string, text: string): boolean {
   const isNew = writeOrThrowUsageError(
     path,
     'fix that and run init again; it skips the files that exist',
-    () => {
-      mkdirSync(dirname(path), { recursive: true })
-      try {
-        writeFileSync(path, text, { flag: 'wx' })
-        return true
-      } catch (error) {
-        if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false
-        throw error
-      }
-    },
+    () => createFileIfAbsent(path, text),
   )
   if (isNew) printLine(`Created ${path}`)
   else reportSkipped(path, 'it already exists')

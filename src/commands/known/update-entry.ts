@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { printMatch } from '../../cases/known-match-line.js'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import type { KnownMatch } from '../../core/known.js'
 import type { Profile } from '../../core/profile.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
-import { writeFileAtomically } from '../../report/render.js'
 import { classifyDuckDBError } from '../../sql/duckdb-error.js'
 import { classifySqlstate } from '../../targets/postgres-protocol/sqlstate.js'
 import { coversDifference } from '../../triage/excuse/known/covers.js'
@@ -67,7 +67,7 @@ export function writeEntryUpdate({ file }: KnownCase, { match, id }: EntryUpdate
     .replace(/(?<=^-- finding: )\S+/m, (old) => id ?? old)
   if (after === before) return false
   writeOrThrowUsageError(file, 'make the file writable, and try again', () =>
-    writeFileAtomically(file, after),
+    writeWholeFile(file, after, 'replace'),
   )
   return true
 }

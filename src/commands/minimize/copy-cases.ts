@@ -1,8 +1,9 @@
-import { constants, copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { UsageError } from '../../core/errors.js'
 import { findArchive, isBelow, isFile, isFolder } from '../../core/files/file-tree.js'
 import { findUnusedPath } from '../../core/files/new-files.js'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import { writeOrThrowUsageError } from '../../core/write-errors.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import type { MinimizedFile } from './minimize-files.js'
@@ -84,9 +85,8 @@ function planCopy(
 }
 
 function copyToNewFile(from: string, to: string): string {
-  writeOrThrowUsageError(to, 'name a writable folder', () => {
-    mkdirSync(dirname(to), { recursive: true })
-    copyFileSync(from, to, constants.COPYFILE_EXCL)
-  })
+  writeOrThrowUsageError(to, 'name a writable folder', () =>
+    writeWholeFile(to, { copyOf: from }, 'create'),
+  )
   return to
 }

@@ -1,10 +1,12 @@
-import { readFileSync, statSync } from 'node:fs'
-import { basename, dirname, resolve } from 'node:path'
+import { lstatSync, readFileSync, readlinkSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
 import type { FolderEntry } from '../../cases/import/folder.js'
 import {
   findArchive,
   isBelow,
   isFile,
+  isFolder,
+  listFiles,
   readTreeFile,
   resolveRealPath,
 } from '../../core/files/file-tree.js'
@@ -33,6 +35,7 @@ export function describeCases(
   roots: readonly string[],
 ): readonly MinimizedFile[] {
   const filesByCase = new Map(cases.map(({ file, files }) => [file, files]))
+  const linked = new Set(roots.flatMap(listLinkTargets))
   return cases.map((one) => {
     const setupFiles = one.loaded?.setup?.files.flatMap((file) => filesByCase.get(file) ?? []) ?? []
     const used = one.loaded ? listUsedFiles(one.file, one.loaded) : findMentioned(one, cases)
@@ -44,6 +47,9 @@ export function describeCases(
     const reasons = [
       ...one.files.map((path) => findPinReason(path, readOrEmpty(path).toString('utf8'))),
       explainUndeletable(files, roots),
+      files.some((file) => linked.has(locateEntry(file)))
+        ? 'a symbolic link points to it'
+        : undefined,
       others[0] && `its folder also has ${basename(others[0])}`,
     ]
     const key = one.loaded
@@ -59,6 +65,23 @@ export function describeCases(
       pinned: reasons.find(Boolean),
     }
   })
+}
+
+/** The files that the symbolic links in a corpus point to, directly or in the end. */
+function listLinkTargets(root: string): readonly string[] {
+  const paths = isFolder(root) ? (listFiles(root) ?? []).map((name) => join(root, name)) : [root]
+  return paths
+    .filter((path) => isFile(path) && lstatSync(path).isSymbolicLink())
+    .map(locateEntry)
+    .flatMap((link) => [
+      locateEntry(resolve(dirname(link), readlinkSync(link))),
+      resolveRealPath(link),
+    ])
+}
+
+/** Resolves the links in a path, except for its last part. */
+function locateEntry(path: string): string {
+  return join(resolveRealPath(dirname(path)), basename(path))
 }
 
 /** The schema and data of an `EXPORT DATABASE` folder are part of its load.sql. */

@@ -1,12 +1,13 @@
 import { join, relative } from 'node:path'
 import { resolveReportsFolder } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import { LAUNCHER } from '../../core/launcher.js'
 import { EVENTS_FILE } from '../../report/event-log.js'
 import { type PastRun, toPastRun } from '../../report/history/past-run.js'
 import { formatHistorySummary, renderHistoryPage } from '../../report/html/history-page.js'
 import { readEvents } from '../../report/read-events.js'
-import { formatDisplayPath, writeFileAtomically } from '../../report/render.js'
+import { formatDisplayPath } from '../../report/render.js'
 import { findRunFolders } from '../../report/runs.js'
 import { summarizeRun } from '../../report/summary.js'
 import { printLine, printStderrLine } from '../../report/terminal/lines.js'
@@ -24,7 +25,7 @@ export async function reportHistory(named: string | undefined, flags: RunOptions
       `pass the reports folder; shards must be merged first: ${LAUNCHER} report merge`,
     )
   const file = join(folder, 'history.html')
-  writeFileAtomically(file, renderHistoryPage(runs))
+  writeWholeFile(file, renderHistoryPage(runs), 'replace')
   printLine(`${formatHistorySummary(runs)}\n${formatDisplayPath(file)}`)
   return 0
 }

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { attachStorm } from '../../../workloads/attach-storm/attach-storm.js'
 import { corpusWorkload } from '../../../workloads/corpus/corpus.js'
@@ -12,6 +11,7 @@ import { resolveSearch, type SearchSettings } from '../../config/search-settings
 import { requireSecondLogin } from '../../config/second-login.js'
 import { resolveSides, toCommandLineArgs } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import type { Plan } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { Workload } from '../../core/workload.js'
@@ -19,6 +19,7 @@ import { takeInTurn } from '../../generate/combinations/case-list.js'
 import { getCaseList } from '../../generate/combinations/sequence.js'
 import { isRepeatable, STEP_SCENARIOS } from '../../generate/faults/scenarios.js'
 import { acceptsFaultSteps, withFaults } from '../../generate/faults/with-faults.js'
+import { writeOptionalOutput } from '../../report/terminal/optional-output.js'
 import {
   type Guidance,
   NO_GUIDANCE,
@@ -262,5 +263,11 @@ export function saveGuidance(
   record: RunRecord,
 ): void {
   record.emit(learned.event(workloads))
-  writeFileSync(join(record.folder, LEARNED_GUIDANCE), printGuidance(learned.guidance))
+  writeOptionalOutput(LEARNED_GUIDANCE, () =>
+    writeWholeFile(
+      join(record.folder, LEARNED_GUIDANCE),
+      printGuidance(learned.guidance),
+      'replace',
+    ),
+  )
 }

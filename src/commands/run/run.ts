@@ -1,10 +1,11 @@
-import { realpathSync, writeFileSync } from 'node:fs'
+import { realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { getCustomWorkloadsAndOracles } from '../../config/find-config.js'
 import { findBaselineRun, isByUrl } from '../../config/settings.js'
 import { clock, nextScope } from '../../config/surroundings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import type { Profile } from '../../core/profile.js'
 import { listFaultActions } from '../../core/target.js'
@@ -17,6 +18,7 @@ import { buildNote, buildSkipNote } from '../../report/note.js'
 import { pluralize } from '../../report/numbers.js'
 import { readEvents } from '../../report/read-events.js'
 import { formatDisplayPath } from '../../report/render.js'
+import { writeOptionalOutput } from '../../report/terminal/optional-output.js'
 import { createBaselineStateMatcher } from '../../runner/baseline-state.js'
 import { buildTrialSettings } from '../../runner/build-trial-settings.js'
 import { runCampaign } from '../../runner/campaign.js'
@@ -88,7 +90,13 @@ function saveLearnedProfile(
     ? readProfileFile(spec.profile as string)
     : toProfileFile(profile, { endpoint: subject.facts.version, types: {} })
   const entries = refused.map(({ needs, because }) => ({ needs: [...needs], because }))
-  writeFileSync(join(folder, LEARNED_PROFILE), printProfileFile({ ...known, refused: entries }))
+  writeOptionalOutput(LEARNED_PROFILE, () =>
+    writeWholeFile(
+      join(folder, LEARNED_PROFILE),
+      printProfileFile({ ...known, refused: entries }),
+      'replace',
+    ),
+  )
 }
 
 export const STEPS_MAX = 80

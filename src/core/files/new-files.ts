@@ -1,7 +1,9 @@
-import { existsSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { UsageError } from '../errors.js'
 import { writeOrThrowUsageError } from '../write-errors.js'
+import { isFile, resolveRealPath } from './file-tree.js'
+import { writeWholeFile } from './write-file.js'
 
 export interface NewFile {
   readonly path: string
@@ -46,6 +48,8 @@ export function findUnusedPath(path: string): string {
 
 export function writeNewFile({ path, flag }: NewFile, text: string, isForced: boolean): void {
   writeOrThrowUsageError(path, `choose a different file with ${flag}`, () =>
-    writeFileSync(path, text, { flag: isForced ? 'w' : 'wx' }),
+    isForced
+      ? writeWholeFile(isFile(path) ? resolveRealPath(path) : path, text, 'replace')
+      : writeWholeFile(path, text, 'create'),
   )
 }

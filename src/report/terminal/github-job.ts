@@ -3,6 +3,7 @@ import { formatAnnotations, listProblems } from '../annotations.js'
 import type { RunSummary } from '../summary.js'
 import { renderSummaryMarkdown } from '../writers/markdown.js'
 import { writeOwn } from './guard.js'
+import { writeOptionalOutput } from './optional-output.js'
 
 /** In GitHub Actions, publishes the findings as annotations and in the job summary. */
 export function publishToGitHubJob(summary: RunSummary, folder: string): void {
@@ -11,5 +12,7 @@ export function publishToGitHubJob(summary: RunSummary, folder: string): void {
   for (const line of formatAnnotations(listProblems(summary, folder)))
     writeOwn(process.stdout, `${line}\n`, 'commands')
   if (GITHUB_STEP_SUMMARY)
-    appendFileSync(GITHUB_STEP_SUMMARY, renderSummaryMarkdown(summary, folder))
+    writeOptionalOutput(`the job summary ${GITHUB_STEP_SUMMARY}`, () =>
+      appendFileSync(GITHUB_STEP_SUMMARY, renderSummaryMarkdown(summary, folder)),
+    )
 }

@@ -55,7 +55,11 @@ export function escapeStreamWrites(stream: NodeJS.WriteStream): void {
     write(typeof chunk === 'string' ? escapeForTerminal(chunk) : chunk, ...rest)) as Write
 }
 
+/** The streams that got a summary, which only repeats the exit code and the reports. */
+export const summaryStreams = new Set<NodeJS.WriteStream>()
+
 export function writeOwn(stream: NodeJS.WriteStream, text: string, own: OwnPart): void {
+  summaryStreams.add(stream)
   writeUnescaped(stream, escapeForTerminal(text, own))
 }
 

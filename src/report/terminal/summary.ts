@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { writeWholeFile } from '../../core/files/write-file.js'
 import { formatClaim } from '../claims.js'
 import type { CommandResult } from '../command-result.js'
 import { mapExitCodeToVerdict } from '../conclusion.js'
@@ -6,6 +6,7 @@ import { createPainter } from '../console/paint.js'
 import { formatSummary } from '../console/summary-layout.js'
 import { detectTerminal } from '../console/terminal.js'
 import { writeOwn } from './guard.js'
+import { writeOptionalOutput } from './optional-output.js'
 
 /** A gate sets this variable to the file from which it reads a command's conclusion. */
 export const RESULT_FILE_VARIABLE = 'GOLDENEYE_GATE_RESULT'
@@ -19,6 +20,6 @@ export function printSummary(result: CommandResult, to: 'stdout' | 'stderr' = 's
   )
   writeOwn(process[to], `\n${lines.join('\n')}\n`, 'colours')
   const file = process.env[RESULT_FILE_VARIABLE]
-  if (file) writeFileSync(file, result.conclusion)
+  if (file) writeOptionalOutput(file, () => writeWholeFile(file, result.conclusion, 'replace'))
   return exitCode
 }

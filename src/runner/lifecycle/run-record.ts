@@ -14,6 +14,7 @@ import { buildNote } from '../../report/note.js'
 import { type FileReporter, writeLastRunFile, writeReports } from '../../report/render.js'
 import type { RunObserver } from '../../report/run-observer.js'
 import { type RunSummary, summarizeRun } from '../../report/summary.js'
+import { writeOptionalOutput } from '../../report/terminal/optional-output.js'
 import { readOwnBuild } from '../../targets/processes/own-build.js'
 import { Redactor } from '../events/redact-events.js'
 import type { RunEnd } from '../loop/pipeline.js'
@@ -156,7 +157,10 @@ export function reportRun(
   summary: RunSummary,
   { reporters, observer }: Pick<RunOutput, 'reporters' | 'observer'>,
 ): RunOutcome {
-  writeReports(folder, summary, reporters)
+  const write = (): void => writeReports(folder, summary, reporters)
+  // A failure ranks above a full disk, and the event log has its evidence.
+  if (summary.exitCode === EXIT.findings) writeOptionalOutput(`the report in ${folder}`, write)
+  else write()
   writeLastRunFile(folder, summary)
   observer?.onReport(summary, folder)
   return { exitCode: summary.exitCode, report: { folder, summary } }

@@ -1,10 +1,10 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs'
 import { parseCase, printCase } from '../../../cases/case-file.js'
 import { UsageError } from '../../../core/errors.js'
+import { writeWholeFile } from '../../../core/files/write-file.js'
 import { writeOrThrowUsageError } from '../../../core/write-errors.js'
-import type { EventBody } from '../../../report/events.js'
+import type { Claim, EventBody } from '../../../report/events.js'
 import { type Masker, maskDeep } from '../../../report/mask.js'
-import { writeFileAtomically } from '../../../report/render.js'
 import type { ListedChange } from './case-event.js'
 import { maskNotes } from './expectation.js'
 import type { RecordedRun } from './record-case.js'
@@ -29,24 +29,35 @@ type StoredPart = Omit<StartedPart, 'plan' | 'runs'> & { plan: string; runs: Sto
 type StoredCase = { readonly parts: readonly StoredPart[]; readonly events: readonly EventBody[] }
 
 /** A line of the file: the first run of a case, or a further run of one of its parts. */
-type Line =
-  (StoredCase & { readonly key: string }) | { readonly part: string; readonly run: StoredRun }
+type Line = (
+  | (StoredCase & { readonly key: string })
+  | { readonly part: string; readonly run: StoredRun }
+) & { readonly acted?: readonly Claim[] }
+
+interface JournalOptions {
+  readonly settings: string
+  readonly resumes: boolean
+  readonly listMutantClaims?: () => readonly Claim[]
+}
 
 /** Stores each finished run of a recording, so that `--resume` can continue after an interruption. */
 export class RecordingJournal {
   private readonly cases = new Map<string, StoredCase>()
+  /** The claims of the mutants that acted in the runs of an earlier process. */
+  readonly acted = new Map<string, Claim>()
 
   /** A journal with other `settings` is replaced. Throws UsageError. */
   constructor(
     private readonly file: string,
-    { settings, resumes }: { readonly settings: string; readonly resumes: boolean },
+    private readonly options: JournalOptions,
     private readonly mask: Masker,
   ) {
+    const { settings, resumes } = options
     // The text after the last line break is from a process that was killed while it wrote.
     const [header, ...lines] =
       resumes && existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : []
     const kept = header === settings && this.restore(lines) ? lines : []
-    this.write(() => writeFileAtomically(file, `${[settings, ...kept].join('\n')}\n`))
+    this.write(() => writeWholeFile(file, `${[settings, ...kept].join('\n')}\n`, 'replace'))
   }
 
   /** The number of cases that an earlier process had started. */
@@ -108,10 +119,12 @@ export class RecordingJournal {
         if ('run' in line) parts.get(line.part)?.runs.push(line.run)
         else for (const part of line.parts) parts.set(part.name, part)
         if ('key' in line) this.cases.set(line.key, line)
+        for (const claim of line.acted ?? []) this.acted.set(claim.what, claim)
       }
       return true
     } catch {
       this.cases.clear()
+      this.acted.clear()
       return false
     }
   }
@@ -128,7 +141,8 @@ export class RecordingJournal {
   }
 
   private append(line: Line): void {
-    this.write(() => appendFileSync(this.file, `${JSON.stringify(line)}\n`))
+    const acted = this.options.listMutantClaims?.().filter(({ verified }) => verified > 0)
+    this.write(() => appendFileSync(this.file, `${JSON.stringify({ ...line, acted })}\n`))
   }
 
   private write(act: () => void): void {

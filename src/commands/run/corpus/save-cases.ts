@@ -1,5 +1,6 @@
-import { accessSync, constants, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { accessSync, constants, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { createFileIfAbsent } from '../../../core/files/write-file.js'
 import { shortHash } from '../../../core/short-hash.js'
 import { writeOrThrowUsageError } from '../../../core/write-errors.js'
 import type { Sides } from '../../../execute/both-sides/trial-settings.js'
@@ -40,8 +41,7 @@ export async function openCaseSaver(
   // The hash keeps a repeated run from adding copies, and a different case from taking the same name.
   const write = (name: string, text: string): void => {
     const file = join(folder, `${name}-${shortHash(text, 6)}.case.sql`)
-    if (!existsSync(file))
-      writeOrThrowUsageError(file, HINT, () => writeFileSync(file, text, { flag: 'wx' }))
+    writeOrThrowUsageError(file, HINT, () => createFileIfAbsent(file, text))
   }
   const functions = await queryFunctionNames(
     isAbsent(reference.facts) ? subject : reference,

@@ -13,10 +13,11 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { decodeText } from '../../../../src/cases/blob.js'
 import { UsageError } from '../../../../src/core/errors.js'
+import { writeWholeFile } from '../../../../src/core/files/write-file.js'
 import { EventLog } from '../../../../src/report/event-log.js'
 import type { RunEvent } from '../../../../src/report/events.js'
 import { createMasker } from '../../../../src/report/mask.js'
-import { renderRun, writeFileAtomically, writeLastRunFile } from '../../../../src/report/render.js'
+import { renderRun, writeLastRunFile } from '../../../../src/report/render.js'
 import { summarizeRun } from '../../../../src/report/summary.js'
 import { formatJunitXml } from '../../../../src/report/writers/junit.js'
 import {
@@ -322,7 +323,7 @@ describe('Markdown', () => {
 
 test('a failed write leaves no temporary file behind', () => {
   mkdirSync(join(out, 'taken'))
-  expect(() => writeFileAtomically(join(out, 'taken'), 'x')).toThrow()
+  expect(() => writeWholeFile(join(out, 'taken'), 'x', 'replace')).toThrow()
   expect(readdirSync(out)).toEqual(['taken'])
   expect(existsSync(join(out, 'taken'))).toBe(true)
 })

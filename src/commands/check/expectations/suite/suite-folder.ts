@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseCase, printCase } from '../../../../cases/case-file.js'
 import type { LoadedCase } from '../../../../cases/import/loaded-case.js'
@@ -25,7 +25,7 @@ import {
   readManifest,
   type SuiteSettings,
 } from './manifest.js'
-import { replaceSuiteFiles, writeToSuite } from './suite-lock.js'
+import { replaceSuiteFiles } from './suite-lock.js'
 
 export interface SuiteCase {
   /** The path in the suite without an extension: `typed-mutations/003`. */
@@ -198,15 +198,11 @@ export function writeSuite(
     isSameRecording({ ...settings, cases: entries }, previous) &&
     [...files].every(([name, text]) => hasText(join(folder, name), text))
   files.set(SUITE_MANIFEST, printManifest(isUnchanged ? previous : settings, entries))
-  replaceSuiteFiles(folder, files)
-  writeToSuite(folder, () => {
-    for (const name of Object.keys(previous?.cases ?? {}).filter((old) => !entries[old]))
-      for (const suffix of [CASE_SUFFIX, EXPECTED_SUFFIX, MASKED_SUFFIX])
-        rmSync(join(folder, name + suffix), { force: true })
-    for (const { name } of cases)
-      if (previous?.cases[name]?.maskingSteps && !files.has(name + MASKED_SUFFIX))
-        rmSync(join(folder, name + MASKED_SUFFIX), { force: true })
-  })
+  const removed = Object.keys(previous?.cases ?? {})
+    .filter((name) => !entries[name] || files.has(name + CASE_SUFFIX))
+    .flatMap((name) => [CASE_SUFFIX, EXPECTED_SUFFIX, MASKED_SUFFIX].map((suffix) => name + suffix))
+    .filter((file) => !files.has(file))
+  replaceSuiteFiles(folder, files, removed)
 }
 
 function hasText(file: string, text: string): boolean {
