@@ -4,7 +4,7 @@ import { forgetImportedConfigs } from '../config/find-config.js'
 import { formatBuild } from '../core/build.js'
 import { UsageError } from '../core/errors.js'
 import { EXIT } from '../core/exit-codes.js'
-import { LAUNCHER } from '../core/launcher.js'
+import { formatCommand, LAUNCHER } from '../core/launcher.js'
 import { describeWriteError } from '../core/write-errors.js'
 import { escapeStreamWrites, summaryStreams } from '../report/terminal/guard.js'
 import { readOwnBuild } from '../targets/processes/own-build.js'
@@ -146,5 +146,5 @@ async function suggestRunCommand(error: unknown, [word = '']: readonly string[])
     )
   const { WORKLOADS } = await import('../runner/registry.js')
   const isWorkload = WORKLOADS.some(({ name }) => name === word)
-  return isWorkload ? new UsageError(message, `${LAUNCHER} run ${word}`) : error
+  return isWorkload ? new UsageError(message, formatCommand('run', word)) : error
 }

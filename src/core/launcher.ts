@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { quoteShellWord } from './shell-word.js'
 
 /** The commands that start a project's own installation of goldeneye. */
 export const LAUNCHERS = {
@@ -30,3 +31,8 @@ export const PACKAGE_MANAGER: PackageManager = detectPackageManager(getWorkingFo
 
 /** The start of every command that goldeneye prints. */
 export const LAUNCHER: string = LAUNCHERS[PACKAGE_MANAGER]
+
+/** Formats a goldeneye command that can be pasted into a POSIX shell. Use it for any command with a variable part. */
+export function formatCommand(...words: readonly string[]): string {
+  return [LAUNCHER, ...words.map(quoteShellWord)].join(' ')
+}

@@ -1,5 +1,5 @@
 import { UsageError } from '../core/errors.js'
-import { LAUNCHER } from '../core/launcher.js'
+import { formatCommand } from '../core/launcher.js'
 import { countSmokeChecks } from './case-tables.js'
 import { formatCheckCounts, suggestNextStep } from './checks/check-format.js'
 import { hasFailed } from './checks/check-summary.js'
@@ -86,7 +86,7 @@ function suggestKnownAddCommand(findings: readonly FindingSummary[]): string | u
   const all = listFailingWithDuplicates(findings).filter(({ status }) => status !== 'unconfirmed')
   if (all.length === 0) return undefined
   const ids = all.map(({ id }) => id)
-  const command = `${LAUNCHER} known add ${ids.join(' ')} --issue URL --reason "..."`
+  const command = `${formatCommand('known', 'add', ...ids)} --issue URL --reason "..."`
   const counted = findings.filter(isCounted)
   const what = counted.length === 1 ? 'it' : 'them'
   const isPartial = counted.some(({ status }) => status === 'unconfirmed')

@@ -10,7 +10,7 @@ import {
 } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { assert } from '../core/errors.js'
-import { LAUNCHER } from '../core/launcher.js'
+import { formatCommand } from '../core/launcher.js'
 import { explainWriteError, writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENT_VERSION, type EventBody, eventSchema, type RunEvent } from './events.js'
 import { excerptStoredCases, storeLongTexts } from './long-texts.js'
@@ -90,7 +90,7 @@ export class EventLog {
   }
 
   #write(event: RunEvent, shouldSync: boolean): RunEvent {
-    const next = `free up disk space; to see the findings so far: ${LAUNCHER} report ${this.folder}`
+    const next = `free up disk space; to see the findings so far: ${formatCommand('report', this.folder)}`
     return writeOrThrowUsageError(`the event log in ${this.folder}`, next, () => {
       const stored = storeLongTexts(event, this.folder)
       appendFileSync(this.descriptor, formatLine(stored))

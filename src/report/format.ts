@@ -1,7 +1,7 @@
 import { dirname } from 'node:path'
 import { BLOB_SHOWN_MAX, encodeText } from '../cases/blob.js'
 import { clip } from '../core/clip.js'
-import { LAUNCHER } from '../core/launcher.js'
+import { formatCommand } from '../core/launcher.js'
 import { quoteShellWord } from '../core/shell-word.js'
 import { OUTAGE_ORACLE } from '../core/verdict.js'
 import { createLookupTable } from '../core/word-table.js'
@@ -276,9 +276,7 @@ export function replayLines(
 ): readonly string[] {
   // A replay of a regression would keep failing after its fix, because of the server's old bugs.
   if (finding.recheck && command === 'replay')
-    return [
-      [`${LAUNCHER} check`, ...[...finding.recheck, ...targetFlags].map(quoteShellWord)].join(' '),
-    ]
+    return [formatCommand('check', ...finding.recheck, ...targetFlags)]
   // Encodes the case as it is in the log, so that masked secrets stay masked here.
   const blob = encodeText(finding.case)
   const isShort = blob.length <= BLOB_SHOWN_MAX
@@ -288,7 +286,7 @@ export function replayLines(
   ]
   const isElsewhere = words.length === 0
   const lines = (isElsewhere ? ['case.sql'] : words).map((word) =>
-    [LAUNCHER, command, ...[word, ...targetFlags].map(quoteShellWord)].join(' '),
+    formatCommand(command, word, ...targetFlags),
   )
   return isElsewhere ? ['# with the case below in case.sql', ...lines] : lines
 }

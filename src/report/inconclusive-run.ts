@@ -1,6 +1,6 @@
 import { clip } from '../core/clip.js'
 import { blocksPass } from '../core/gap.js'
-import { LAUNCHER } from '../core/launcher.js'
+import { formatCommand, LAUNCHER } from '../core/launcher.js'
 import { type CaseTables, isSmokeCheck, UNSENT_STATEMENT } from './case-tables.js'
 import { explainUnrecorded } from './checks/check-format.js'
 import { findMissingEvidence, type MissingEvidence } from './claims.js'
@@ -72,7 +72,7 @@ function suggestMissingTablesFix(files: readonly string[]): string {
   if (files.length > 1 && files.every((file) => file.endsWith('.sql')))
     return `add the file that creates the missing objects, or join the files with that one first: cat FILES | ${LAUNCHER} replay -`
   if (files.length === 1 && /\.(?:csv|jsonl?|log)$/.test(first))
-    return `create the missing tables first: (cat schema.sql; ${LAUNCHER} export ${first}) | ${LAUNCHER} replay -`
+    return `create the missing tables first: (cat schema.sql; ${formatCommand('export', first)}) | ${LAUNCHER} replay -`
   return 'create the missing objects in the file, or put -- @expect catalog above each statement that should fail'
 }
 

@@ -1,7 +1,7 @@
 import { renameSync, rmSync, symlinkSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { writeWholeFile } from '../core/files/write-file.js'
-import { LAUNCHER } from '../core/launcher.js'
+import { formatCommand } from '../core/launcher.js'
 import { writeOrThrowUsageError } from '../core/write-errors.js'
 import { EVENTS_FILE } from './event-log.js'
 import { type FindingSummary, isCounted } from './findings.js'
@@ -102,7 +102,7 @@ function writeFinding(finding: FindingSummary, summary: RunSummary, folder: stri
 }
 
 function formatFreeSpaceHint(folder: string): string {
-  return `free up disk space, then run: ${LAUNCHER} report ${folder}`
+  return `free up disk space, then run: ${formatCommand('report', folder)}`
 }
 
 function runJson({ started, elapsedMs, finished, exitCode, reason, ...summary }: RunSummary) {

@@ -1,5 +1,5 @@
 import type { Command } from 'commander'
-import { LAUNCHER } from '../../core/launcher.js'
+import { formatCommand } from '../../core/launcher.js'
 
 /** What `-h` prints. Each entry is one line, and the whole text fits 24 lines of 80 columns. */
 interface ShortHelp {
@@ -88,6 +88,7 @@ export function addShortHelp(command: Command, name: string): void {
 
 function formatShortHelp(name: string, usage: string, help: ShortHelp): string {
   const width = Math.max(...Object.keys(help.flags).map(({ length }) => length))
+  const command = formatCommand(...name.split(' '))
   const lines = [
     `Usage: ${usage}`,
     help.summary,
@@ -95,13 +96,13 @@ function formatShortHelp(name: string, usage: string, help: ShortHelp): string {
     'Examples:',
     ...Object.entries(help.examples).flatMap(([words, purpose]) => [
       `  # ${purpose}`,
-      `  ${LAUNCHER} ${name} ${words}`,
+      `  ${command} ${words}`,
     ]),
     '',
     'Common flags:',
     ...Object.entries(help.flags).map(([syntax, text]) => `  ${syntax.padEnd(width)}  ${text}`),
     '',
-    `${LAUNCHER} ${name} --help lists all flags.`,
+    `${command} --help lists all flags.`,
   ]
   return `${lines.join('\n')}\n`
 }

@@ -4,8 +4,7 @@ import { resolveReportsFolder } from '../../config/settings.js'
 import { parseTargetSpec, type TargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
-import { LAUNCHER } from '../../core/launcher.js'
-import { quoteShellWord } from '../../core/shell-word.js'
+import { formatCommand } from '../../core/launcher.js'
 import { mismatchesIn } from '../../core/verdict.js'
 import type { Trial } from '../../execute/both-sides/trial.js'
 import { explainUnparsableCase } from '../../execute/both-sides/unreadable.js'
@@ -83,7 +82,7 @@ export async function bisectVersions(word: string, flags: BisectFlags): Promise<
       ['changes', changes.map(({ because }) => because)],
       ['final state', listFinalStateMismatches(trial).map(({ summary }) => summary)],
     ],
-    next: `${LAUNCHER} replay ${quoteShellWord(name)} --reference ${before.name} --subject ${first.name}`,
+    next: formatCommand('replay', name, '--reference', before.name, '--subject', first.name),
   }
 }
 

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { clock } from '../../config/surroundings.js'
-import { LAUNCHER } from '../../core/launcher.js'
+import { formatCommand } from '../../core/launcher.js'
 import { quoteShellWord } from '../../core/shell-word.js'
 import { type GateCommand, summarizeGateRun } from '../../report/gate/record.js'
 import { formatVerdict } from '../../report/gate/verdicts.js'
@@ -53,5 +53,5 @@ function formatRerunCommand(
     if (flag === '--seed' && subcommand === 'check') return false
     return supportedFlags.has(flag) && !words.some((word) => word.split('=')[0] === flag)
   })
-  return [LAUNCHER, ...[...words, ...added].map(quoteShellWord)].join(' ')
+  return formatCommand(...words, ...added)
 }

@@ -3,8 +3,7 @@ import { resolveSetting } from '../../config/options/resolve.js'
 import { parseTargetSpec, type TargetSpec } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
 import { EXIT } from '../../core/exit-codes.js'
-import { LAUNCHER } from '../../core/launcher.js'
-import { quoteShellWord } from '../../core/shell-word.js'
+import { formatCommand, LAUNCHER } from '../../core/launcher.js'
 import { printLine } from '../../report/terminal/lines.js'
 import { awaitEndpoints } from '../../runner/open-targets/await-endpoints.js'
 import { resolveEndpoints } from '../../runner/open-targets/pg-side.js'
@@ -44,13 +43,13 @@ export async function runInitCommand(flags: RunOptions): Promise<number> {
   const workflow = createWorkflow(needsPassword)
 
   // An existing config file may name a different subject, or none.
-  const target = isConfigNew ? '' : ` --subject ${quoteShellWord(url)}`
+  const target = isConfigNew ? [] : ['--subject', url]
   const steps = [
     ...omitted.map(describeOmitted),
     ...(isUnshared ? [`${DECLARE_PER_CONNECTION}\n${LIST_SERVERS}`] : []),
     ...(isConfigNew && endpoints.length > 1 ? [REVIEW_CLUSTER] : []),
-    `Search for bugs for one minute:\n${LAUNCHER} run${target}`,
-    `Record the server's current behavior in corpus/expected/:\n${LAUNCHER} check${target} --update`,
+    `Search for bugs for one minute:\n${formatCommand('run', ...target)}`,
+    `Record the server's current behavior in corpus/expected/:\n${formatCommand('check', ...target, '--update')}`,
     ...(workflow ? listWorkflowSteps(workflow, { needsPassword, isConfigNew }) : []),
     'Commit the new files and corpus/expected/, and add reports/ and .goldeneye/ to .gitignore.',
   ]

@@ -3,7 +3,7 @@ import type { FlagsOf } from '../../config/options/commands.js'
 import { createOptionReader } from '../../config/options/resolve.js'
 import { parseTargetSpec, toDuckDBTargetName } from '../../config/target-spec.js'
 import { UsageError } from '../../core/errors.js'
-import { LAUNCHER } from '../../core/launcher.js'
+import { formatCommand } from '../../core/launcher.js'
 import { unknownNameError } from '../../core/nearest.js'
 import {
   fetchLabStatus,
@@ -83,7 +83,10 @@ function parseLabAction(name: string): LabAction {
 
 function requireNodeArgument(action: string, node: string | undefined): string {
   if (node !== undefined) return node
-  throw new UsageError(`lab ${action} needs a node`, `for example ${LAUNCHER} lab ${action} n2`)
+  throw new UsageError(
+    `lab ${action} needs a node`,
+    `for example ${formatCommand('lab', action, 'n2')}`,
+  )
 }
 
 function printLabState(state: LabState, { json }: LabFlags): void {
@@ -107,6 +110,6 @@ function formatLabState({
       const applied = appliedIndex === undefined ? '' : `  applied ${appliedIndex}`
       return `${name}  ${state.padEnd(7)} ${endpoint?.host}:${endpoint?.port}${applied}${version > 1 ? `  version ${version}, DuckDB ${duckdb}` : ''}${reason ? `  ${reason}` : ''}`
     }),
-    `${LAUNCHER} run --profile lab --subject 'postgres://goldeneye@${hosts}/lab'`,
+    formatCommand('run', '--profile', 'lab', '--subject', `postgres://goldeneye@${hosts}/lab`),
   ]
 }

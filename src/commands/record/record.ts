@@ -2,8 +2,7 @@ import type { FlagsOf } from '../../config/options/commands.js'
 import { clock } from '../../config/surroundings.js'
 import { EXIT } from '../../core/exit-codes.js'
 import { findUnusedPath, refuseToOverwrite } from '../../core/files/new-files.js'
-import { LAUNCHER } from '../../core/launcher.js'
-import { quoteShellWord } from '../../core/shell-word.js'
+import { formatCommand } from '../../core/launcher.js'
 import { describeWriteError, writeOrThrowUsageError } from '../../core/write-errors.js'
 import { type CommandResult, requireEvidence } from '../../report/command-result.js'
 import { pluralize } from '../../report/numbers.js'
@@ -99,6 +98,6 @@ function summarizeRecording({ counts }: TraceLog, file: TraceFile, to: string): 
       : `${what} in ${file.path}`,
     rows: [['not recorded', [...new Set(abandoned)], 'info']],
     claims: [claim],
-    next: `${LAUNCHER} replay ${quoteShellWord(file.path)} --subject ${quoteShellWord(stripUrlSecrets(to))}`,
+    next: formatCommand('replay', file.path, '--subject', stripUrlSecrets(to)),
   }
 }

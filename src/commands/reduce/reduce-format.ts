@@ -1,9 +1,8 @@
 import { listTargetFlags, toCommandLineArgs } from '../../config/settings.js'
 import type { Case } from '../../core/case.js'
 import { findUnusedPath } from '../../core/files/new-files.js'
-import { LAUNCHER } from '../../core/launcher.js'
+import { formatCommand } from '../../core/launcher.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
-import { quoteShellWord } from '../../core/shell-word.js'
 import type { CommandResult } from '../../report/command-result.js'
 import type { RunEvent } from '../../report/events.js'
 import { EVENT_VERSION } from '../../report/events.js'
@@ -105,8 +104,7 @@ export function formatCaseCommand(
   flags: CommandOptions<'reduce'>,
   more = {},
 ): string {
-  const words = [name, ...listTargetFlags(flags), ...toCommandLineArgs(more)].map(quoteShellWord)
-  return [LAUNCHER, verb, ...words].join(' ')
+  return formatCommand(verb, name, ...listTargetFlags(flags), ...toCommandLineArgs(more))
 }
 
 export function measurePlanSize(plan: Plan) {

@@ -6,10 +6,9 @@ import { getLoginTarget, listTargetFlags, toCommandLineArgs } from '../../config
 import { nextScope } from '../../config/surroundings.js'
 import { clip } from '../../core/clip.js'
 import { EXIT } from '../../core/exit-codes.js'
-import { LAUNCHER } from '../../core/launcher.js'
+import { formatCommand } from '../../core/launcher.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import { type CaseId, type Plan, statementsOf } from '../../core/plan.js'
-import { quoteShellWord } from '../../core/shell-word.js'
 import type { Oracle } from '../../core/verdict.js'
 import { addSecondLoginCapability } from '../../execute/both-sides/tenants.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
@@ -131,9 +130,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     ...listTargetFlags(asked),
   ]
   const names = flags.workload ?? []
-  printLine(
-    `-- nothing was sent; to run these cases: ${LAUNCHER} run ${[...names, ...again].map(quoteShellWord).join(' ')}`,
-  )
+  printLine(`-- nothing was sent; to run these cases: ${formatCommand('run', ...names, ...again)}`)
   return EXIT.agree
 }
 

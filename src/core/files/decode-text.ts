@@ -1,5 +1,6 @@
 import { isAscii, isUtf8 } from 'node:buffer'
 import { UsageError } from '../errors.js'
+import { quoteShellWord } from '../shell-word.js'
 import { createLookupTable } from '../word-table.js'
 import { decompressIfPacked } from './unpack.js'
 
@@ -71,7 +72,7 @@ function rejectBinary(start: string, name: string, hint: string): void {
   if (start.startsWith('PGDMP'))
     throw new UsageError(
       `${name}: this is a PostgreSQL custom-format dump, not SQL.`,
-      `Convert it to SQL: pg_restore -f dump.sql ${name}`,
+      `Convert it to SQL: pg_restore -f dump.sql ${quoteShellWord(name)}`,
     )
   if (/^\0?[^\0][^\0\n]*\0[^\0]?\0/.test(start))
     throw new UsageError(

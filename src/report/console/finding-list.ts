@@ -13,7 +13,7 @@ import { describeConditions, listNotes, quoteOmitted } from '../headline/notes.j
 import type { RunSummary } from '../summary.js'
 import { wrapText } from '../wrap-text.js'
 import { type Layout, TEXT_COLUMNS } from './layout.js'
-import { formatCommand } from './next-commands.js'
+import { formatFindingCommand } from './next-commands.js'
 
 const LEGEND = '    ✗ reproduced  ? seen, but not confirmed'
 const INDENT = '    '
@@ -140,7 +140,9 @@ function formatEvidence(
   ]
     .filter(Boolean)
     .flatMap((note) => wrapText(note, columns))
-  const commands = isVerbose ? [formatCommand('replay', finding, summary, layout.folder)] : []
+  const commands = isVerbose
+    ? [formatFindingCommand('replay', finding, summary, layout.folder)]
+    : []
   const below = [
     ...formatResults(finding, limits),
     ...notes.map((note) => paint('soft', note)),

@@ -1,5 +1,4 @@
-import { LAUNCHER } from '../../core/launcher.js'
-import { quoteShellWord } from '../../core/shell-word.js'
+import { formatCommand } from '../../core/launcher.js'
 import { type FindingSummary, NOT_TRIAGED } from '../findings.js'
 import { replayLines } from '../format.js'
 import type { RunSummary } from '../summary.js'
@@ -15,9 +14,9 @@ export function listCommandRows(
   if (!first) return []
   const hasMore = !isVerbose && summary.findings.length > 1
   return [
-    ['reproduce', [formatCommand('replay', first, summary, folder)]],
+    ['reproduce', [formatFindingCommand('replay', first, summary, folder)]],
     ['reduce', folder ? listReduceCommands(first, summary, folder) : []],
-    ['show all', hasMore ? [`${LAUNCHER} report ${quoteShellWord(folder)} --verbose`] : []],
+    ['show all', hasMore ? [formatCommand('report', folder, '--verbose')] : []],
   ]
 }
 
@@ -30,15 +29,15 @@ function listReduceCommands(
   const { reduced, observed } = finding
   if (/^-- @client .*"series":/m.test(finding.case) && observed !== undefined)
     return [
-      `${formatCommand('replay', { ...finding, recheck: undefined }, summary, folder)} --reduce-budget 20m`,
+      `${formatFindingCommand('replay', { ...finding, recheck: undefined }, summary, folder)} --reduce-budget 20m`,
     ]
   const isUnfinished = reduced?.minimal === false || observed === NOT_TRIAGED
   return isUnfinished && !/^-- @client /m.test(finding.case)
-    ? [formatCommand('reduce', finding, summary, folder)]
+    ? [formatFindingCommand('reduce', finding, summary, folder)]
     : []
 }
 
-export function formatCommand(
+export function formatFindingCommand(
   command: 'replay' | 'reduce',
   finding: FindingSummary,
   summary: RunSummary,

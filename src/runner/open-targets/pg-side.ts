@@ -4,9 +4,8 @@ import { parseUrlMutants } from '../../config/mutant.js'
 import { nextScope } from '../../config/surroundings.js'
 import type { TargetSpec } from '../../config/target-spec.js'
 import { homeDirectory } from '../../core/files/home-directory.js'
-import { LAUNCHER } from '../../core/launcher.js'
+import { formatCommand } from '../../core/launcher.js'
 import type { Profile } from '../../core/profile.js'
-import { quoteShellWord } from '../../core/shell-word.js'
 import { buildNote } from '../../report/note.js'
 import { printStderrLine } from '../../report/terminal/lines.js'
 import type { FilesDirectory } from '../../targets/binder.js'
@@ -41,7 +40,7 @@ export function openUrlSide(spec: PgSpec, around: SideEnvironment): Promise<Open
     return ({ isClean }) => {
       end({ isClean })
       // An endpoint may refuse to drop the run's objects, or stop accepting connections before cleanup.
-      const command = `${LAUNCHER} clean --subject ${quoteShellWord(spec.name)}`
+      const command = formatCommand('clean', '--subject', spec.name)
       if (!isClean)
         warnOnce(
           `this run could not check or finish its cleanup. To remove what is left: ${command}`,

@@ -2,6 +2,7 @@ import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
 import { StringDecoder } from 'node:string_decoder'
 import { UsageError } from '../../core/errors.js'
 import { describeReadError } from '../../core/files/read-bytes.js'
+import { quoteShellWord } from '../../core/shell-word.js'
 
 const CHUNK_BYTES = 1_048_576
 
@@ -18,7 +19,7 @@ export class FollowedFile {
     if (now && !now.isFile())
       throw new UsageError(
         `--server-log: ${path} is not a file`,
-        `give a file, or a command that prints the log, such as 'cat ${path}'`,
+        `give a file, or a command that prints the log, such as ${quoteShellWord(`cat ${quoteShellWord(path)}`)}`,
       )
     this.open()
     this.at = now?.size ?? 0

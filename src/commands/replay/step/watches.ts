@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { SideSpecs } from '../../../config/side-specs.js'
 import { UsageError } from '../../../core/errors.js'
-import { LAUNCHER } from '../../../core/launcher.js'
+import { formatCommand, LAUNCHER } from '../../../core/launcher.js'
 import type { Kept } from '../../../core/target.js'
 import type { ExecutionObserver } from '../../../execute/execute.js'
 import { Dialogue } from '../../../report/terminal/dialogue.js'
@@ -109,7 +109,7 @@ export function validateInspectionFlags(
   if (place.cases.length > 1)
     throw new UsageError(
       `${flag} requires a single case, got ${place.cases.length}`,
-      `name one file: ${LAUNCHER} replay ${place.cases[0]?.name} ${flag}`,
+      `name one file: ${formatCommand('replay', place.cases[0]?.name ?? 'FILE', flag)}`,
     )
   const [one] = place.cases
   if (one?.loaded.case.plan.clients)

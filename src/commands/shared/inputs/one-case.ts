@@ -10,7 +10,7 @@ import { resolveSearch } from '../../../config/search-settings.js'
 import { lookUpSecret } from '../../../config/secret.js'
 import { resolveReportsFolder, resolveSides, type TargetFlags } from '../../../config/settings.js'
 import { UsageError } from '../../../core/errors.js'
-import { LAUNCHER } from '../../../core/launcher.js'
+import { formatCommand, LAUNCHER } from '../../../core/launcher.js'
 import type { Step } from '../../../core/plan.js'
 import { EVENTS_FILE } from '../../../report/event-log.js'
 import { readRun } from '../../../report/render.js'
@@ -53,7 +53,7 @@ export function readConfirmedMismatch(file: string): z.output<typeof mismatchFil
   if (record.status !== 'unconfirmed') return record
   throw new UsageError(
     `${basename(dirname(file))}: this mismatch occurred once and did not reproduce`,
-    `run it again first, with the --subject of its run: ${LAUNCHER} replay ${file}`,
+    `run it again first, with the --subject of its run: ${formatCommand('replay', file)}`,
   )
 }
 
@@ -101,7 +101,7 @@ function readRunTargetFlags(file: string): TargetFlags | undefined {
   } catch {
     throw new UsageError(
       `${run} is damaged, so the targets of this finding are unknown`,
-      `name them with --subject, or regenerate the file: ${LAUNCHER} report ${dirname(run)}`,
+      `name them with --subject, or regenerate the file: ${formatCommand('report', dirname(run))}`,
     )
   }
 }
