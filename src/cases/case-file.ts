@@ -1,5 +1,6 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Case, CaseHeader } from '../core/case.js'
-import { assert } from '../core/errors.js'
+import { assert, UsageError } from '../core/errors.js'
 import { printFault } from '../core/fault-step.js'
 import type { Known } from '../core/known.js'
 import type { Plan, SessionSpec, Step } from '../core/plan.js'
@@ -73,6 +74,30 @@ export function printCase({ header, plan }: Case): string {
   }
   lines.push(...(clients.get(plan.steps.length) ?? []))
   return abbreviateRepeats(`${lines.join('\n')}\n`)
+}
+
+/** Like printCase, for a case that goes into a file. Throws UsageError unless it reads back the same. */
+export function printVerifiedCase(whole: Case): string {
+  const text = printCase(whole)
+  if (
+    !isDeepStrictEqual(listContents(parseCase(text, 'the case to be stored')), listContents(whole))
+  )
+    throw new UsageError(
+      'the case cannot be stored, because its file would be read as a different case',
+      'report this as a bug in goldeneye, with the input',
+    )
+  return text
+}
+
+/** The parts of a case that hold arbitrary text, and the kind and session of each step. */
+function listContents({ header: { known }, plan }: Case): readonly unknown[] {
+  const steps = plan.steps.map((step) => {
+    if (step.kind !== 'statement') return [step.kind, step.session]
+    const { sql, postgres, params, copyData, delivery, expect } = step.statement
+    const values = params.map(({ type, text }) => [type, text])
+    return [step.session, sql, postgres, values, copyData && printData(copyData), delivery, expect]
+  })
+  return [known?.issue, known?.reason, known?.owner, steps, printClientLines(plan)]
 }
 
 function assertPrintable(plan: Plan): void {

@@ -5,7 +5,7 @@ export type ClientLine = Omit<ClientSpec, 'at'>
 
 /** Parses `a ducklake-writer {"seed":7}`: session, program and JSON arguments, which default to `{}`. */
 export function readClient(value: string): ClientLine | undefined {
-  const found = /^([^\s,]+)[ \t]+([^\s,]+)(?:[ \t]+(.+))?$/.exec(value)
+  const found = /^([^\s,]+)[ \t]+([^\s,]+)(?:[ \t]+(.+))?$/s.exec(value)
   const [, session, program, json = '{}'] = found ?? []
   if (session === undefined || program === undefined) return undefined
   try {

@@ -86,9 +86,9 @@ export interface DirectiveText {
   readonly value: string
 }
 
-/** Reads `-- @name value`; undefined for any other comment. */
+/** Reads `-- @name value`, whatever the value contains. Returns undefined for any other comment. */
 export function readDirective(comment: string): DirectiveText | undefined {
-  const found = /^--[ \t]*@([\w-]+)[ \t]*(.*)$/.exec(comment)
+  const found = /^--[ \t]*@([\w-]+)[ \t]*(.*)$/s.exec(comment)
   return found ? { name: found[1] ?? '', value: (found[2] ?? '').trimEnd() } : undefined
 }
 
@@ -110,7 +110,7 @@ export function readNode(value: string): NodeChoice | undefined {
 
 /** Parses `pgjdbc 42.7.15 {"DateStyle":"ISO"}`: a driver's name, version and startup parameters. */
 export function readDriver(value: string): Driver | undefined {
-  const [, name, json] = /^([^{]+?)[ \t]+(\{.*\})$/.exec(value) ?? []
+  const [, name, json] = /^([^{]+?)[ \t]+(\{.*\})$/s.exec(value) ?? []
   if (name === undefined || json === undefined) return undefined
   try {
     const startup = parseJson(json) as Driver['startup']
@@ -133,7 +133,7 @@ export function readExpect(value: string): ErrorClass | 'ok' | undefined {
 /** Reads `rows=bag columns=2:ulps=64 because no ORDER BY`. */
 export function readCompare(value: string): Comparison | undefined {
   const found =
-    /^rows=(ordered|bag|count|none)(?:[ \t]+columns=(\S+))?(?:[ \t]+because[ \t]+(.*))?$/.exec(
+    /^rows=(ordered|bag|count|none)(?:[ \t]+columns=(\S+))?(?:[ \t]+because[ \t]+(.*))?$/s.exec(
       value,
     )
   if (!found) return undefined
@@ -241,7 +241,7 @@ export function readHeaderLine(comment: string): HeaderLine | MalformedLine | un
   if (known) return known
   const { name, value: times = '' } = readDirective(comment) ?? {}
   if (name === 'repeat') return /^[1-9]\d{0,8}$/.test(times) ? { repeat: Number(times) } : NO_REPEAT
-  const found = /^--[ \t]*(finding|oracle|kind|from|features):[ \t]*(.*)$/.exec(comment)
+  const found = /^--[ \t]*(finding|oracle|kind|from|features):[ \t]*(.*)$/s.exec(comment)
   if (!found) return undefined
   const value = (found[2] ?? '').trim()
   if (found[1] === 'from') {
@@ -263,7 +263,7 @@ function readFacts(text: string): HeaderLine | MalformedLine {
 }
 
 function readCaseId(text: string): CaseId | undefined {
-  const found = /^(\S+)[ \t]+seed=(\S+)[ \t]+index=(\d{1,15})(?:[ \t]+source=(.+))?$/.exec(text)
+  const found = /^(\S+)[ \t]+seed=(\S+)[ \t]+index=(\d{1,15})(?:[ \t]+source=(.+))?$/s.exec(text)
   if (!found) return undefined
   const source = readOneLine(found[4] ?? '')
   const id = { workload: found[1] ?? '', seed: found[2] ?? '', index: Number(found[3]) }

@@ -91,11 +91,11 @@ function keepText(text: string): string {
 }
 
 /** Maps the SQL texts and parameter values of a statement step. Other steps are returned unchanged. */
-function mapStepTexts(
+export function mapStepTexts(
   step: Step,
   ofSql: (sql: string) => string,
   ofValue: (text: string) => string,
-) {
+): Step {
   if (step.kind !== 'statement') return step
   const { sql, postgres, params } = step.statement
   const ofParameter = (one: Parameter) =>

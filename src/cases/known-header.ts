@@ -15,7 +15,7 @@ const LINES = [
   'also',
 ] as const
 
-const LINE = new RegExp(`^--[ \\t]*(${LINES.join('|')}):[ \\t]*(.*)$`)
+const LINE = new RegExp(`^--[ \\t]*(${LINES.join('|')}):[ \\t]*(.*)$`, 's')
 
 type LineName = (typeof LINES)[number]
 
@@ -52,7 +52,7 @@ export function readKnownLine(
   const isComment = name === 'answers' || (name === 'also' && !found[2]?.startsWith('["'))
   if (isComment && value === undefined) return undefined
   const isOnlyCause =
-    name === 'match' && !value && readMatch((found[2] ?? '').replace(/ cause=.*/, ''))
+    name === 'match' && !value && readMatch((found[2] ?? '').replace(/ cause=.*/s, ''))
   if (isOnlyCause) return { write: CAUSE_HINT }
   return value === undefined
     ? { write: HINTS[name] }

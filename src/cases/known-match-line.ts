@@ -39,7 +39,7 @@ export function readMatch(text: string): KnownMatch | undefined {
 }
 
 function isCause(text: string): boolean {
-  const [, repeated, kind] = /^(?:an earlier|(a second)) (.*) has no effect$/.exec(text) ?? []
+  const [, repeated, kind] = /^(?:an earlier|(a second)) (.*) has no effect$/s.exec(text) ?? []
   return (
     findRootCause(kind ? diagnoseNoEffect(kind, Boolean(repeated)) : { diagnosis: text }) === text
   )

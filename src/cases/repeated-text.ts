@@ -8,14 +8,25 @@ const COUNT = /\$\{count:(\d+):([1-9]\d{1,3})\}/g
 /** The first two of a series of numbers that are padded with dots. */
 const COUNT_START = /0(\.{9,999})1\1/g
 
+/** UTF-8 has no bytes for half of a surrogate pair, so a file has `${surrogate:d800}`. */
+const SURROGATE = /\$\{surrogate:(d[89a-f][\da-f]{2})\}/g
+
+/** Text that looks like one of these forms is written with the prefix `literal:`. */
+const LOOKALIKE = String.raw`(?=(?:literal:)*(?:repeat:\d+:[\w.]+|count:\d+:[1-9]\d{1,3}|surrogate:d[89a-f][\da-f]{2})\})`
+const UNESCAPED = new RegExp(String.raw`\$\{${LOOKALIKE}`, 'g')
+const ESCAPED = new RegExp(String.raw`\$\{literal:${LOOKALIKE}`, 'g')
+
 /** The most characters that the repeats of one file may add. */
 const EXPANDED_LENGTH_MAX = 64 << 20
 
-/** Replaces each run of the filler, also in hexadecimal, and each series of numbered blocks. */
+/** Replaces each run of the filler, also in hexadecimal, and each series of numbered blocks. `expandRepeats` undoes it. */
 export function abbreviateRepeats(text: string): string {
+  const escaped = text
+    .replaceAll(UNESCAPED, '$&literal:')
+    .replaceAll(/\p{Surrogate}/gu, (half) => `\${surrogate:${half.charCodeAt(0).toString(16)}}`)
   return [FILLER, Buffer.from(FILLER).toString('hex')].reduce(
     abbreviateRuns,
-    abbreviateCounts(text),
+    abbreviateCounts(escaped),
   )
 }
 
@@ -47,11 +58,13 @@ function abbreviateRuns(text: string, unit: string): string {
   return result + text.slice(from)
 }
 
-/** Writes each count out again. Earlier releases printed a case in this way, and suites store its hash. */
+/** Writes each count and surrogate out again. Earlier releases printed a case in this way, and suites store its hash. */
 export function expandCounts(text: string): string {
-  return text.replaceAll(COUNT, (_, count: string, width: string) =>
-    Array.from({ length: Number(count) }, (_, at) => printBlock(at, Number(width))).join(''),
-  )
+  return text
+    .replaceAll(COUNT, (_, count: string, width: string) =>
+      Array.from({ length: Number(count) }, (_, at) => printBlock(at, Number(width))).join(''),
+    )
+    .replaceAll(SURROGATE, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
 }
 
 /** Throws UsageError if the result would be too long. */
@@ -64,7 +77,7 @@ export function expandRepeats(text: string, fileName: string): string {
       `${fileName}: its \${repeat:...} and \${count:...} values have more than ${EXPANDED_LENGTH_MAX >> 20} MiB.`,
       'Lower their counts, or split the case.',
     )
-  return expandCounts(text).replaceAll(REPEAT, (_, count: string, unit: string) =>
-    unit.repeat(Number(count)),
-  )
+  return expandCounts(text)
+    .replaceAll(REPEAT, (_, count: string, unit: string) => unit.repeat(Number(count)))
+    .replaceAll(ESCAPED, '${')
 }

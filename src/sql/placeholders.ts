@@ -8,17 +8,40 @@ export interface Placeholder {
 
 const PLACEHOLDER = /\$\{(?:(schema)|(schema|db|dir|secret):([a-z][a-z0-9_]*))\}/g
 
+/** `${literal:schema}` is the text `${schema}`, and `${literal:literal:schema}` is the text `${literal:schema}`. */
+const LOOKALIKE = String.raw`(?=(?:literal:)*(?:schema|(?:schema|db|dir|secret):[a-z][a-z0-9_]*)\})`
+const UNESCAPED = new RegExp(String.raw`\$\{${LOOKALIKE}`, 'g')
+const ESCAPED_OR_PLACEHOLDER = new RegExp(
+  String.raw`\$\{literal:${LOOKALIKE}|${PLACEHOLDER.source}`,
+  'g',
+)
+
+/** Protects a user's text, so that `bindPlaceholders` returns it unchanged. */
+export function escapePlaceholders(text: string): string {
+  return text.includes('${') ? text.replace(UNESCAPED, '$&literal:') : text
+}
+
 /**
- * Replaces the placeholders in a text. Lookalikes such as `${x}` or `${dir:Lake}` stay, because
- * they may be part of a string.
+ * Produces the text to send: replaces its placeholders and removes its escapes. Lookalikes such as
+ * `${x}` or `${dir:Lake}` stay, because they may be part of a string.
  */
 export function bindPlaceholders(
   text: string,
   resolve: (placeholder: Placeholder) => string,
 ): string {
   if (!text.includes('${')) return text
+  return text.replace(ESCAPED_OR_PLACEHOLDER, (_, bare, kind, name) =>
+    bare || kind ? resolve(createPlaceholder(bare, kind, name)) : '${',
+  )
+}
+
+/** Replaces placeholders with other placeholders, and keeps the escapes. */
+export function mapPlaceholders(
+  text: string,
+  change: (placeholder: Placeholder) => Placeholder,
+): string {
   return text.replace(PLACEHOLDER, (_, bare, kind, name) =>
-    resolve(createPlaceholder(bare, kind, name)),
+    formatPlaceholder(change(createPlaceholder(bare, kind, name))),
   )
 }
 

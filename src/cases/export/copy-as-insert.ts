@@ -5,6 +5,7 @@ import { copyBytes } from '../../sql/copy-data.js'
 import { type CopyFromStdin, knownCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { normalizeIdentifier, quoteString } from '../../sql/identifiers.js'
 import { significantTokens, type Token } from '../../sql/lexer.js'
+import { escapePlaceholders } from '../../sql/placeholders.js'
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { createTextFieldReader } from '../../targets/duckdb/copy-in/cell-readers.js'
@@ -45,7 +46,7 @@ export class CopyRewriter {
       const values = rows.map((row) =>
         row.map((cell, at) => printLiteral(cell, columns[at]?.type ?? '', isDuckDB)).join(', '),
       )
-      return `INSERT INTO ${copy.table}${list && ` (${list})`} VALUES\n  (${values.join('),\n  (')})`
+      return `INSERT INTO ${copy.table}${list && ` (${list})`} VALUES\n  (${escapePlaceholders(values.join('),\n  ('))})`
     }
     const [sql, postgres] = [print(true), print(false)]
     return { ...rest, sql, postgres: postgres === sql ? undefined : postgres }

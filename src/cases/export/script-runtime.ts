@@ -107,8 +107,9 @@ class Side {
 
   /** Puts the schema, folders and secrets of this run in the place of placeholders. */
   bind(text) {
-    const placeholder = /\$\{(?:schema|(schema|db|dir|secret):([a-z][a-z0-9_]*))\}/g
-    return text.replace(placeholder, (_, kind, name) => {
+    const placeholder = /\$\{(literal:)*(?:schema|(schema|db|dir|secret):([a-z][a-z0-9_]*))\}/g
+    return text.replace(placeholder, (whole, literal, kind, name) => {
+      if (literal) return whole.replace(literal, '')
       if (kind === undefined) return SCHEMA
       if (kind === 'secret') return env[secretVariable(name)]
       const path = join(this.folder, name)

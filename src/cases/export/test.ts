@@ -5,7 +5,7 @@ import type { Plan, Step } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
 import { hasCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { inlineParametersAsLiterals } from '../../sql/parameters.js'
-import type { Placeholder } from '../../sql/placeholders.js'
+import { escapePlaceholders, type Placeholder } from '../../sql/placeholders.js'
 import { applySpellings } from '../../sql/spelling.js'
 import { splitStatements } from '../../sql/split.js'
 import { isDml } from '../../sql/statement-classes.js'
@@ -36,7 +36,7 @@ export function exportTest(whole: Case, options: TestOptions): string {
   const plan = makeStandalone(applySpellings(whole.plan))
   const setup = findLakeSetup(plan)
   const main = chooseMainSession(plan, options.answers)
-  const writer = new TestWriter(main, listPlanPlaceholders(plan, setup))
+  const writer = new TestWriter(main, listPlanPlaceholders(plan, setup), listLiterals(plan))
   const records = plan.steps.flatMap((step, index) => {
     const answers = options.answers[index] ?? []
     // An INSERT would not fail in the same way as the COPY that it replaces.
@@ -48,6 +48,12 @@ export function exportTest(whole: Case, options: TestOptions): string {
     return writer.step(isFailedCopy ? original : step, answers)
   })
   return `${[...printTestHeader(whole, options.name), ...writer.lakeSetup(setup), ...writer.places(plan), ...records].join('\n\n')}\n`
+}
+
+/** The texts of a case that only look like placeholders, and may come back in its results. */
+function listLiterals({ steps }: Plan): ReadonlySet<string> {
+  const found = JSON.stringify(steps).matchAll(/\$\{literal:([\w:]+\})/g)
+  return new Set(found.map(([, rest]) => `\${${rest}`))
 }
 
 function printTestHeader(whole: Case, name: string): readonly string[] {
@@ -85,6 +91,7 @@ class TestWriter {
   constructor(
     private readonly main: string | undefined,
     private readonly placeholders: readonly Placeholder[],
+    private readonly literals: ReadonlySet<string>,
   ) {
     this.folders = placeholders.flatMap(({ kind, name }) => (kind === 'dir' ? [name ?? ''] : []))
   }
@@ -213,7 +220,9 @@ class TestWriter {
   }
 
   private bindCells(rows: Rows): Rows {
-    const bind = (cell: string | null) => (cell === null ? null : this.withPlaces(cell))
+    const protect = (text: string) => (this.literals.has(text) ? escapePlaceholders(text) : text)
+    const bind = (cell: string | null) =>
+      cell === null ? null : this.withPlaces(cell.replaceAll(/\$\{[\w:]+\}/g, protect))
     return this.placeholders.length === 0
       ? rows
       : { ...rows, rows: rows.rows.map((row) => row.map(bind)) }

@@ -9,7 +9,7 @@ import { rejectUnsendable } from './reject-unsendable.js'
 import { markSetup } from './setup/prepend.js'
 import { ScriptSteps } from './stream/script-steps.js'
 
-export interface ScriptPart extends Pick<ScriptFile, 'path' | 'isDownMigration'> {
+export interface ScriptPart extends Pick<ScriptFile, 'path' | 'isMigration' | 'isDownMigration'> {
   /** It belongs to another case, which this one needs. */
   readonly isSetup?: boolean
 }

@@ -95,7 +95,7 @@ async function listMigrationScripts(folder: string): Promise<readonly ScriptPart
   const migrations = files && (await findMigrations(folder, files))
   if (!migrations) return undefined
   return [
-    ...migrations.up.map((file) => ({ path: join(folder, file) })),
+    ...migrations.up.map((file) => ({ path: join(folder, file), isMigration: true })),
     ...migrations.down.map((file) => ({ path: join(folder, file), isDownMigration: true })),
   ]
 }

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { printCase } from '../../cases/case-file.js'
+import { printVerifiedCase } from '../../cases/case-file.js'
 import { addExpectations } from '../../cases/expectations.js'
 import { resolveReportsFolder } from '../../config/settings.js'
 import type { Case } from '../../core/case.js'
@@ -29,7 +29,7 @@ export async function runCorpusAddCommand(word: string, flags: CorpusAddFlags): 
     printLine(`${kept.header.finding} is already in the corpus: ${there}`)
     return EXIT.agree
   }
-  const text = source.text ?? printCase(kept)
+  const text = source.text ?? printVerifiedCase(kept)
   const file = writeCase(folder, text, { name: flags.name, otherwise: source.name, flag: '--to' })
   printLine(file)
   for (const note of warnAboutAbsolutePaths(text)) printStderrLine(`${file}: ${note}`)

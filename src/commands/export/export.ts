@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { encodeBlob } from '../../cases/blob.js'
-import { printCase } from '../../cases/case-file.js'
+import { printVerifiedCase } from '../../cases/case-file.js'
 import { exportScript } from '../../cases/export/script.js'
 import type { ReferenceAnswers } from '../../cases/export/shared.js'
 import { exportSql } from '../../cases/export/sql.js'
@@ -109,7 +109,7 @@ async function renderExport(request: ExportRequest): Promise<string | undefined>
   const answers = () => runOnReferenceOnly(request)
   switch (format) {
     case 'case':
-      return printCase(whole)
+      return printVerifiedCase(whole)
     case 'blob':
       return `${encodeBlob(whole)}\n`
     case 'sql':

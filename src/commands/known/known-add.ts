@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs'
-import { printCase } from '../../cases/case-file.js'
+import { printVerifiedCase } from '../../cases/case-file.js'
 import { getCaseDisplayName } from '../../cases/import/load.js'
 import { readConditions } from '../../cases/known-conditions.js'
 import { isDay } from '../../cases/known-header.js'
@@ -100,7 +100,7 @@ export async function addKnownDifference(word: string, flags: KnownAddFlags): Pr
     (cause && slugify(cause)) ||
     buildCaseSlug(known, { kind: found.sighting.kind, stepIndex: found.stepIndex })
   const names = { name: flags.name, otherwise, flag: '--known' } as const
-  printLine(writeCase(folder, printCase(known), names))
+  printLine(writeCase(folder, printVerifiedCase(known), names))
   if (after !== undefined)
     printStderrLine(
       `this known difference accepts ${effect ?? 'wrong'} rows after every write like ${after}`,

@@ -63,8 +63,8 @@ function refineId(
 export function writeEntryUpdate({ file }: KnownCase, { match, id }: EntryUpdate): boolean {
   const before = readFileSync(file, 'utf8')
   const after = before
-    .replace(/(?<=^-- match: ).*/m, (old) => (match ? printMatch(match) : old))
-    .replace(/(?<=^-- finding: )\S+/m, (old) => id ?? old)
+    .replace(/(?<=(?:^|\n)-- match: )[^\r\n]*/, (old) => (match ? printMatch(match) : old))
+    .replace(/(?<=(?:^|\n)-- finding: )\S+/, (old) => id ?? old)
   if (after === before) return false
   writeOrThrowUsageError(file, 'make the file writable, and try again', () =>
     writeWholeFile(file, after, 'replace'),

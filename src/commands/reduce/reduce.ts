@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { printCase } from '../../cases/case-file.js'
+import { printVerifiedCase } from '../../cases/case-file.js'
 import { questionIn } from '../../compare/oracle-query-header.js'
 import { createOptionReader } from '../../config/options/resolve.js'
 import { resolveReportsFolder } from '../../config/settings.js'
@@ -269,7 +269,7 @@ function saveReduction(
     return notReduced(
       `${name}: ${result.status === 'confirmed' ? NOT_STARTED : formatUnconfirmedReason(result)}`,
     )
-  const text = printCase(result.case)
+  const text = printVerifiedCase(result.case)
   if (flags.output !== undefined)
     writeNewFile({ path: flags.output, flag: '--output' }, text, false)
   else if (!flags.isSilent) writeCaseText(text)

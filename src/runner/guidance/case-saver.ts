@@ -1,4 +1,4 @@
-import { printCase } from '../../cases/case-file.js'
+import { printVerifiedCase } from '../../cases/case-file.js'
 import { listCaseFeatures } from '../../cases/features/case-features.js'
 import type { FunctionNames } from '../../cases/features/reading.js'
 import type { Case } from '../../core/case.js'
@@ -49,7 +49,10 @@ export class CaseSaver {
       ...one,
       expect: toExpectation(records[at]?.outcomes.at(-1)),
     }))
-    write(`mutated-${id.seed}-${id.index}`, printCase({ header: { from: id }, plan: recorded }))
+    write(
+      `mutated-${id.seed}-${id.index}`,
+      printVerifiedCase({ header: { from: id }, plan: recorded }),
+    )
     this.count += 1
   }
 }

@@ -20,7 +20,7 @@ import { findLostOutcome } from '../../execute/ends-connection.js'
 import type { LostConnection, PlanProgress } from '../../execute/execute.js'
 import { formatWorkloadName, PROBE_WORKLOAD } from '../../report/case-tables.js'
 import type { EventBody } from '../../report/events.js'
-import { bindPlaceholders, formatPlaceholder } from '../../sql/placeholders.js'
+import { formatPlaceholder, mapPlaceholders } from '../../sql/placeholders.js'
 import { parseOwnName } from '../../targets/own-names.js'
 import { buildFinding, type Observation } from '../group/finding.js'
 import { buildFindingEvents } from '../group/finding-events.js'
@@ -280,12 +280,10 @@ function moveStep(step: Step, prefix: string): Step {
   const session = `${prefix}_${step.session}`
   if (step.kind !== 'statement') return { ...step, session }
   const move = (text: string): string =>
-    bindPlaceholders(text, ({ kind, name }) =>
-      formatPlaceholder({
-        kind,
-        name: kind === 'secret' ? name : [prefix, name].filter(Boolean).join('_'),
-      }),
-    )
+    mapPlaceholders(text, ({ kind, name }) => ({
+      kind,
+      name: kind === 'secret' ? name : [prefix, name].filter(Boolean).join('_'),
+    }))
   const { sql, postgres } = step.statement
   const texts = { sql: move(sql), ...(postgres !== undefined && { postgres: move(postgres) }) }
   return { ...step, session, statement: { ...step.statement, ...texts } }

@@ -6,6 +6,7 @@ export interface ScriptFile {
   readonly head: string
   /** The migration folder, if the file is only a part of its case. */
   readonly caseName?: string
+  readonly isMigration?: boolean
   readonly isDownMigration?: boolean
 }
 

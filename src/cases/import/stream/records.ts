@@ -4,6 +4,7 @@ import { recordTooLongError } from '../../../core/files/stream-text.js'
 import { TEXT_LENGTH_MAX } from '../../../core/limits.js'
 import type { Environment } from '../../file-secrets.js'
 import type { LogFormatReader } from '../format.js'
+import { escapeRecord } from '../literal-text.js'
 import type { RecordSource } from '../record-source.js'
 import { findEndOfWholeLines, isContainerLog, unwrapContainerLog } from '../server-log/container.js'
 import { CSVLOG } from '../server-log/entries.js'
@@ -65,7 +66,7 @@ export async function openRecords(format: LogFormatReader, source: RecordSource)
     const whole = text.slice(0, end)
     lines += countSubstring('\n', whole)
     if (end > 0) reader.read(whole)
-    return end > 0 || isLast ? reader.take(isLast).map(copyName) : []
+    return end > 0 || isLast ? reader.take(isLast).map(escapeRecord).map(copyName) : []
   }
   return { read, remarks: (): readonly string[] => (reader.hasOneSession ? [ONE_SESSION] : []) }
 }

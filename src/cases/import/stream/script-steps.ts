@@ -5,6 +5,7 @@ import { hasSqlcAnnotation, numberPlaceholders } from '../../../sql/named-parame
 import { dropOriginal } from '../../../sql/original.js'
 import { type Place, PlanBuilder } from '../../plan-builder.js'
 import { DatabaseChoice } from '../databases.js'
+import { createScriptEscaper } from '../literal-text.js'
 import type { InputReading, OmittedForeignKey } from '../loaded-case.js'
 import { type BoundForm, findOriginalForm } from '../original-form.js'
 import { translateForPlanner } from '../paste/planner-statements.js'
@@ -30,6 +31,7 @@ export class ScriptSteps {
   /** The number of input statements so far, including skipped ones. */
   found = 0
   private script: ScriptReader
+  private escapeSteps: ReturnType<typeof createScriptEscaper>
   private readonly translator: Translator
   private skips = new SkipCount()
   private readonly plan = new PlanBuilder()
@@ -49,6 +51,7 @@ export class ScriptSteps {
     this.isFuzzed = isFuzzed === true
     this.isSqlc = this.isFuzzed && hasSqlcAnnotation(head)
     this.script = new ScriptReader({ path, head }, this.plan, this.skips)
+    this.escapeSteps = createScriptEscaper({ path })
     this.translator = new Translator({
       ...detectOrigin(head),
       isScript: true,
@@ -61,6 +64,7 @@ export class ScriptSteps {
   /** Continues with another file, in the same session and with the same tables. */
   openFile(file: ScriptFile): void {
     this.script = new ScriptReader({ ...file, caseName: this.path }, this.plan, this.skips)
+    this.escapeSteps = createScriptEscaper(file)
   }
 
   /** Forgets how many statements were found and skipped. Call it before `openFile`. */
@@ -79,7 +83,7 @@ export class ScriptSteps {
       skippedBefore +
       plan.steps.filter(({ kind }) => kind === 'statement').length
     if (isLast) plan.end()
-    const read = plan.steps.map((given, index) => {
+    const read = this.escapeSteps(plan.steps).map((given, index) => {
       const place = plan.places[index] as Place
       const { inlined, bound } = separateBinding(given)
       const step = this.isFuzzed ? this.numberParameters(inlined) : inlined

@@ -4,6 +4,7 @@ import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
 import { executeWithRejections } from '../../../execute/both-sides/permitted-rejections.js'
 import { judgeWithOracles, type Trial } from '../../../execute/both-sides/trial.js'
 import { retryAfterTargetLoss } from '../../../execute/both-sides/until-reached.js'
+import type { Claim } from '../../../report/events.js'
 import { type CaseContext, runCase } from '../../../runner/cases/run-case.js'
 import type { Investigation } from '../../../triage/confirm/investigation.js'
 import { judgeDeterministicResults } from '../../../triage/excuse/reference-stability.js'
@@ -13,6 +14,7 @@ import { checkTrial } from './check-trial.js'
 export interface CheckContext
   extends CaseContext,
     Pick<Investigation, 'perturbed' | 'nowMs' | 'grammar' | 'reduceBudgetMs' | 'tell'> {
+  readonly listMutantClaims?: () => readonly Claim[]
   /** Returns the same context with DuckLake clients as its sides. Unset if these sides are clients. */
   readonly openLake?: () => Promise<CheckContext | { readonly because: string }>
   readonly ledger?: Ledger

@@ -43,6 +43,29 @@ const PIECES = [
   '\ufeff',
 ]
 
+const AWKWARD = [
+  ...'\u2028\u2029\u0085\r\n\v\f\0\ufeff\u00a0\u202e😀"\'\\ a}',
+  '\ud800',
+  '\udfff',
+  '${',
+  'literal:',
+  '${schema}',
+  '${repeat:2:ab}',
+  '${literal:count:2:10}',
+  '${surrogate:d800}',
+  '-- @end',
+  '\\.',
+]
+
+/** Generates text with line separators, lone surrogates and lookalikes of placeholders. */
+export const anyUnicode = () =>
+  fc.string({
+    unit: fc.oneof(
+      { weight: 4, arbitrary: fc.constantFrom(...AWKWARD) },
+      fc.nat(0x10ffff).map((code) => String.fromCodePoint(code)),
+    ),
+  })
+
 /** Generates arbitrary text, often containing fragments of case file syntax. */
 export const anySql = () =>
   fc.oneof(

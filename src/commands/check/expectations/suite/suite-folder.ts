@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseCase, printCase } from '../../../../cases/case-file.js'
+import { parseCase, printCase, printVerifiedCase } from '../../../../cases/case-file.js'
 import type { LoadedCase } from '../../../../cases/import/loaded-case.js'
 import { expandCounts } from '../../../../cases/repeated-text.js'
 import { SUITE_MANIFEST, SUITE_WORK_FOLDER } from '../../../../core/case.js'
@@ -175,7 +175,7 @@ export function writeSuite(
   const entries: Manifest['cases'] = { ...kept }
   for (const one of cases) {
     const { name, id, plan, repeat, source, slowSteps, expectations, masked, timedRuns } = one
-    const text = printCase({ header: { repeat }, plan })
+    const text = printVerifiedCase({ header: { repeat }, plan })
     files.set(name + CASE_SUFFIX, text)
     files.set(name + EXPECTED_SUFFIX, printExpectations(expectations, plan))
     if (masked?.expectations.size)
