@@ -161,7 +161,7 @@ test('reduce exits 3 for a case that agrees, and does not overwrite existing fil
 
 test('reduce names a missing secret and its line', async () => {
   const place = newPlace()
-  writeFileSync(join(place.folder, 'secret.sql'), "SELECT 1;\nSELECT '${secret:key}';\n")
+  writeFileSync(join(place.folder, 'secret.sql'), "-- goldeneye case 1\nSELECT '${secret:key}';\n")
   const ended = await goldeneye(place, ['reduce', 'secret.sql'])
   const next = 'export GOLDENEYE_SECRET_KEY'
   expectUsageError(place, ended, { says: 'secret.sql:2: the secret key is not set', next })

@@ -1,3 +1,5 @@
+import { mkdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { openBoth } from '../../bench/sides.js'
 import { parseCase } from '../../src/cases/case-file.js'
@@ -26,6 +28,32 @@ test('a mutant in front of a URL finds quoted names, and a run in which it never
   const record = ['check', '--update', '--workload', 'pages', '--cases', '1', '--runs', '1']
   const subject = ['--subject', toUrl(hosts), '--mutant', 'merge-deletes-nothing']
   expect(await expectExit(place, [...record, ...subject], 3)).toContain('never acted')
+})
+
+test('a resumed recording knows that its mutant acted before', async () => {
+  const place = newPlace()
+  writeFixedWorkloads(place, { pages: counter('"views" + 1') })
+  const subject = ['--subject', toUrl((await useLab()).hosts), '--mutant', 'update-applied-twice']
+  const record = [
+    'check',
+    '--update',
+    '--regenerate',
+    '--workload',
+    'pages',
+    '--cases',
+    '1',
+    '--runs',
+    '1',
+    ...subject,
+  ]
+  await expectExit(place, record, 0)
+  // A folder in the place of a suite's file stops the command after it has recorded every case.
+  const obstacle = join(place.folder, 'corpus/expected/.gitattributes')
+  rmSync(obstacle)
+  mkdirSync(obstacle)
+  await expectExit(place, record, 2)
+  rmSync(obstacle, { recursive: true })
+  expect(await expectExit(place, [...record, '--resume'], 0)).toContain('resuming the recording')
 })
 
 test.each([
