@@ -48,7 +48,7 @@ test.each([
 ])('no token is in the output of %s', expectNoLeak)
 
 test.each([
-  ['run reads --cases 1 --subject URL', 1],
+  ['run reads --cases 1 --subject URL --reduce-budget 0s', 1],
   ['replay a.sql --subject duckdb --reference URL', 1],
   ['replay a.sql --subject URL --baseline URL', 0],
   ['check --update --workload reads --cases 1 --subject URL', 0],
