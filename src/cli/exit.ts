@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os'
 import { CommanderError } from 'commander'
-import { TargetLost, UsageError } from '../core/errors.js'
+import { ConsentMissing, TargetLost, UsageError } from '../core/errors.js'
 import { EXIT, StoppedBySignal } from '../core/exit-codes.js'
 import { LAUNCHER } from '../core/launcher.js'
 import { DiskFull, isOutOfSpace } from '../core/write-errors.js'
@@ -24,7 +24,8 @@ export function reportCommandError(
   const mistake = error instanceof CommanderError ? toUsageError(error, command) : error
   if (mistake instanceof UsageError) {
     write(formatErrorWithHint(mistake.message, mistake.hint))
-    return mistake instanceof DiskFull ? EXIT.inconclusive : EXIT.usage
+    const isInconclusive = mistake instanceof DiskFull || mistake instanceof ConsentMissing
+    return isInconclusive ? EXIT.inconclusive : EXIT.usage
   }
   if (mistake instanceof TargetLost) {
     write(

@@ -78,7 +78,7 @@ const targetSchema = z.discriminatedUnion('kind', [
       .string()
       .optional()
       .describe(
-        'A shell command that restarts the server after a crash, a hang or a stop of replication. Same as `--restart`.',
+        'A shell command that restarts the server if it is down or serves no query. Same as `--restart`.',
       ),
     log: z
       .string()

@@ -1,5 +1,6 @@
 import * as z from 'zod'
 import { UsageError } from '../core/errors.js'
+import { destroysData, SCENARIO_ACTIONS } from '../core/fault-consent.js'
 import {
   DAMAGES,
   type FaultAction,
@@ -43,7 +44,9 @@ const acts = {
   ),
   pause: command.describe("Suspends the node's processes, leaving their connections open."),
   continue: command.describe('Resumes the node after `pause`.'),
-  wipe: command.describe("Deletes the node's data. goldeneye kills the node first."),
+  wipe: command.describe(
+    "Deletes the node's data. goldeneye kills the node first. Runs only if `--faults` names a rebuild.",
+  ),
   drain: command.describe('Shuts the node down gracefully.'),
   isolate: command.describe('Cuts the node off from the other nodes, but not from clients.'),
   reconnect: command.describe('Reconnects the node after `isolate`.'),
@@ -103,6 +106,12 @@ export const faultsSchema = z
       .refine((nodes) => Object.keys(nodes).length > 0, 'must list at least one node')
       .describe('The address of each node by name, such as `{ "db-0": "db-0.example:5432" }`.'),
     ...acts,
+    allow: z
+      .array(z.enum([...SCENARIO_ACTIONS.keys()].filter((name) => !destroysData(name))))
+      .optional()
+      .describe(
+        'Scenarios whose commands may run without `--faults`, also in default runs. Rebuilds and corruption always need the flag. Default: none.',
+      ),
     damages: z
       .array(z.enum(DAMAGES))
       .min(1)

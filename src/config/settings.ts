@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { UsageError } from '../core/errors.js'
+import { splitScenarios } from '../core/fault-consent.js'
 import { findNearestWord } from '../core/nearest.js'
 import { DATABASE_SHARINGS } from '../core/server-facts.js'
 import { EVENTS_FILE } from '../report/event-log.js'
@@ -58,8 +59,10 @@ export function findNewestRun(folder: string): string | undefined {
 export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config: Config } {
   const config = loadConfig(flags.config ?? getConfigPathFromEnv())
   const passwords = new Map<TargetSpec, string>()
+  const lookUp = (name = '') =>
+    Object.hasOwn(config.targets, name) ? config.targets[name] : undefined
   const resolve = (text: string, flag: string): TargetSpec => {
-    const target = config.targets[text]
+    const target = lookUp(text)
     const catalog = target ? undefined : extractLakeCatalogTarget(text)
     if (catalog) return buildLakeSpec(resolve(catalog, flag), flag)
     if (!target) return parseSpecWithSuggestion(text, flag, Object.keys(config.targets))
@@ -76,8 +79,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const reference = applyPostgresDir(resolve(referenceText ?? 'duckdb', '--reference'), flags)
   const subjectText = chooseSubject(flags, config)
   const subject = resolve(subjectText, '--subject')
-  const findTarget = (name = '') =>
-    config.targets[name] ?? config.targets[extractLakeCatalogTarget(name) ?? '']
+  const findTarget = (name = '') => lookUp(name) ?? lookUp(extractLakeCatalogTarget(name))
   const configured = findTarget(subjectText)
   const { wait, restart: command, log, faults } = configured?.kind === 'pg' ? configured : {}
   const refined = applyPostgresDir(applyTargetFlags(subject, flags), flags)
@@ -105,7 +107,7 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
   const also = baseline ? { baseline } : {}
   const sides = { reference, subject: refined, ...also, passwords, extensionDirectory, unprotected }
   const scratchOf = (name = '') => {
-    const target = config.targets[name]
+    const target = lookUp(name)
     return target && 'scratch' in target ? target.scratch : undefined
   }
   const scratch = {
@@ -118,9 +120,9 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     return target?.kind === 'pg' ? target.hooks : undefined
   }
   const crashes = readReferenceCrashes(flags)
-  const named = flags.faults?.split(',').map((one) => one.trim())
-  const allowsCorruption = named?.includes('corrupt-follower')
-  const allowsRebuild = named?.some((one) => one.startsWith('rebuild-'))
+  const requested = splitScenarios(flags.faults)
+  const addRequest = <T extends object>(commands?: T) => commands && { ...commands, requested }
+  const { lakeStorage } = config
   return {
     ...sides,
     ...crashes,
@@ -129,8 +131,8 @@ export function resolveSides(flags: TargetFlags): SideSpecs & { readonly config:
     waitMs,
     restart,
     serverLog,
-    faults: faults && { ...faults, allowsCorruption, allowsRebuild },
-    lakeStorage: config.lakeStorage,
+    faults: addRequest(faults),
+    lakeStorage: lakeStorage && { ...lakeStorage, faults: addRequest(lakeStorage.faults) },
     hooks: { subject: hooksOf(subjectText), baseline: hooksOf(baselineText) },
     config,
   }

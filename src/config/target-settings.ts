@@ -22,7 +22,10 @@ export type ReadSettings = ReturnType<typeof readSettings>
 export function readSettings(text: string, flag: string, of: TargetSettings) {
   const given: Record<string, string | undefined> = {}
   for (const part of text === '' ? [] : text.split(',')) {
-    const [key, value] = splitOnce(of.short?.[part] ?? part, '=')
+    const [key, value] = splitOnce(
+      (Object.hasOwn(of.short ?? {}, part) && of.short?.[part]) || part,
+      '=',
+    )
     const setting = Object.hasOwn(of.settings, key) ? of.settings[key] : undefined
     if (setting === undefined)
       throw new UsageError(

@@ -17,6 +17,13 @@ export class UsageError extends Error {
   }
 }
 
+/** A case needs fault commands that the user has not requested. The command exits with code 3. */
+export class ConsentMissing extends UsageError {
+  constructor(reason: string) {
+    super(`the case did not run: ${reason}`, 'add that flag if the cluster is disposable')
+  }
+}
+
 /** A target is unusable for the rest of the run. The command exits with code 3. */
 export class TargetLost extends Error {
   override readonly name = 'TargetLost'

@@ -79,10 +79,8 @@ export interface NodeControl {
   readonly damages: readonly Damage[]
   /** Set if goldeneye started the nodes, so that they hold no user data. */
   readonly ownsNodes?: true
-  /** Whether the user has passed `--faults corrupt-follower`. */
-  readonly allowsCorruption?: boolean
-  /** Whether `--faults` names a rebuild, and so shows that the user can spare a node's data. */
-  readonly allowsRebuild?: boolean
+  /** The actions that the user has consented to. Absent if goldeneye started the nodes. */
+  readonly allowed?: ReadonlySet<NodeAction>
   /** Returns the client address of a node, or of `RESTORED_NODE`. */
   readonly addressOf: (node: string) => string | undefined
   /** Returns the name of the node that clients reach at this address. */
@@ -130,10 +128,13 @@ export function findUndo(action: string): NodeAction | undefined {
   return Object.hasOwn(UNDONE_BY, action) ? UNDONE_BY[action as FaultAction] : undefined
 }
 
-/** A server that does not notice damaged files may replicate them, so a user's node needs an opt-in. */
-export function explainForbiddenAction(action: string, control: NodeControl): string | undefined {
-  return action === 'corrupt' && !control.ownsNodes && !control.allowsCorruption
-    ? 'damages the files of a node, so it runs only in run, replay or check with --faults corrupt-follower'
+/** Returns why a user's command must not run. `act` enforces this, and others ask in order to plan. */
+export function explainForbiddenAction(
+  action: NodeAction,
+  { allowed }: Pick<NodeControl, 'allowed'> = {},
+): string | undefined {
+  return allowed?.has(action) === false
+    ? `the "${action}" command runs only if --faults names a scenario that needs it`
     : undefined
 }
 

@@ -83,7 +83,9 @@ export class NodeFaults {
   }
 
   listActions(): Outcome {
-    const rows = [...(this.control?.actions ?? [])].map((action) => [action])
+    const rows = [...(this.control?.actions ?? [])]
+      .filter((action) => explainForbiddenAction(action, this.control) === undefined)
+      .map((action) => [action])
     return { kind: 'rows', columns: ACTION_COLUMNS, rows }
   }
 
@@ -166,7 +168,7 @@ export class NodeFaults {
     if (!control.actions.has(action))
       return buildErrorOutcome(`no "${action}" command is configured`)
     const forbidden = explainForbiddenAction(action, control)
-    if (forbidden !== undefined) return buildErrorOutcome(`"${action}" ${forbidden}`)
+    if (forbidden !== undefined) return buildErrorOutcome(forbidden)
     const unsafe = await control.whyUnsafe?.(action)
     if (unsafe !== undefined) return buildErrorOutcome(unsafe)
     this.hasAny = true

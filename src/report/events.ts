@@ -90,7 +90,14 @@ const incident = z.object({
   type: z.literal('incident'),
   /** The DuckDB version that could not be installed as the reference. */
   unavailableDuckDB: z.string().optional(),
-  kind: z.enum(['target-died', 'target-replaced', 'node-killed', 'node-restarted', 'other']),
+  kind: z.enum([
+    'target-died',
+    'target-replaced',
+    'node-killed',
+    'node-restarted',
+    'crashed',
+    'other',
+  ]),
   target: z.string(),
   detail: z.string(),
   /** Logged before a fault command runs, and again after its repair. The command is not logged, because it may hold secrets. */

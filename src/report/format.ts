@@ -17,6 +17,7 @@ import type {
   FactsOf,
   TargetFactsOfRun,
 } from './events.js'
+import { listFaultFlags } from './fault-flags.js'
 import {
   describeExternalBlame,
   type FindingGroup,
@@ -143,12 +144,20 @@ export function formatOtherAffectedFiles(
 
 /** What to do next. `known add` needs `--out` to find a run that is not in the folder `reports`. */
 export function formatNextStep(
-  { next, verdict, checks }: RunSummary,
+  { next, verdict, checks, findings, started }: RunSummary,
   folder: string,
 ): string | undefined {
   const out = dirname(folder)
-  const isElsewhere = next !== undefined && verdict === 'findings' && !checks && out !== 'reports'
-  return isElsewhere ? `${next} --out ${quoteShellWord(out)}` : next
+  if (next === undefined || verdict !== 'findings' || checks) return next
+  const faults = listFaultFlags(
+    findings.map((one) => one.case),
+    started.targetFlags,
+  )
+  const flags = [
+    ...(out === 'reports' ? [] : ['--out', out]),
+    ...(next.includes(' known add ') ? faults : []),
+  ]
+  return [next, ...flags.map(quoteShellWord)].join(' ')
 }
 
 /**
@@ -284,9 +293,10 @@ export function replayLines(
     ...(folder === undefined ? [] : [`${folder}/findings/${finding.id}/case.sql`]),
     ...(isShort ? [blob] : []),
   ]
+  const flags = [...targetFlags, ...listFaultFlags([finding.case], targetFlags)]
   const isElsewhere = words.length === 0
   const lines = (isElsewhere ? ['case.sql'] : words).map((word) =>
-    formatCommand(command, word, ...targetFlags),
+    formatCommand(command, word, ...flags),
   )
   return isElsewhere ? ['# with the case below in case.sql', ...lines] : lines
 }

@@ -1,7 +1,7 @@
+import { isRepeatable } from '../core/fault-scenarios.js'
 import type { CaseId, Plan } from '../core/plan.js'
 import type { Workload } from '../core/workload.js'
 import { getCaseList } from '../generate/combinations/sequence.js'
-import { isRepeatable } from '../generate/faults/scenarios.js'
 import { SMOKE_CHECK_WORKLOAD } from '../report/case-tables.js'
 import {
   type Budget,

@@ -37,7 +37,7 @@ test('a workload and a migration pass through faults by plain URL, and leave not
     await project.replay(
       'CREATE VIEW v AS SELECT 1;\n-- @fault kill n3\n',
       3,
-      '--oracle differential',
+      '--oracle differential --faults kill-follower',
     ),
   ).toContain('did not compare the nodes')
   expect(await listLeftovers(hosts)).toEqual([])

@@ -47,6 +47,7 @@ async function openCluster(compactionAfter = 30) {
     verify: { kill: 'true', pause: `test -e '${log}.held'` },
     verifyWithin: { pause: 600_000 },
     compactionAfter,
+    requested: ['rebuild-follower', 'pause-follower'],
     takeoverWithin: 1_000,
     restartWithin: 600_000,
   }

@@ -16,6 +16,8 @@ import {
 /** Enough for one run on a busy machine. */
 const TIMEOUT = { timeout: 600_000 }
 
+const SCRATCH = ['--scratch', 'memory']
+
 const MANNERS: readonly ErrorManner[] = ['reports errors', 'closes at errors']
 
 async function ask({ url }: SharedServer, sql: string): Promise<readonly unknown[]> {
@@ -55,7 +57,13 @@ test.each(MANNERS)(
     const place = newPlace()
     writeFixedWorkloads(place, { unended: TRANSACTIONS })
     const limits = ['--cases', '3', '--confirm', '1', '--reduce-budget', '0']
-    const { code, stderr } = await goldeneye(place, ['run', ...limits, '--subject', server.url])
+    const { code, stderr } = await goldeneye(place, [
+      'run',
+      ...limits,
+      '--subject',
+      server.url,
+      ...SCRATCH,
+    ])
     expect(stderr).not.toMatch(/\n\s+at /)
     expect([0, 1, 3]).toContain(code)
     expect(server.sent.map(({ sql }) => sql)).toContainEqual(expect.stringContaining('(1), (1)'))
@@ -63,8 +71,8 @@ test.each(MANNERS)(
   },
 )
 
-function clean({ url }: SharedServer) {
-  return goldeneye(newPlace(), ['clean', '--subject', url, '--older-than', '0'])
+function clean({ url }: SharedServer, flags: readonly string[] = []) {
+  return goldeneye(newPlace(), ['clean', '--subject', url, '--older-than', '0', ...flags])
 }
 
 /** Sessions that disconnect mid-transaction: one transaction has failed, and the other could still commit. */
@@ -81,7 +89,7 @@ test.each([...MANNERS, 'has a status for each client'] as const)(
     for (const [name, sql] of Object.entries(UNENDED)) {
       const place = newPlace()
       writeFileSync(join(place.folder, name), sql)
-      const { code } = await goldeneye(place, ['replay', name, '--subject', server.url])
+      const { code } = await goldeneye(place, ['replay', name, '--subject', server.url, ...SCRATCH])
       expect([0, 1, 3]).toContain(code)
       await expectUsable(server)
     }
@@ -117,7 +125,14 @@ test.each(MANNERS)(
     // The ROLLBACK detaches the current database of all clients.
     const text = "BEGIN;\nATTACH ':memory:' AS crm;\nUSE crm;\nROLLBACK;\n"
     writeFileSync(join(place.folder, 'use.sql'), text)
-    const { stdout } = await goldeneye(place, ['replay', 'use.sql', '--subject', server.url])
+    const { stdout } = await goldeneye(place, [
+      'replay',
+      'use.sql',
+      '--subject',
+      server.url,
+      '--scratch',
+      'shop',
+    ])
     expect(
       server.sent.filter(({ sql }) => /^USE goldeneye_/.test(sql)),
       stdout,
@@ -139,7 +154,9 @@ test('each run in one process restores the settings that it started with', TIMEO
   ]) {
     await ask(server, setup)
     const before = await ask(server, SETTINGS)
-    await goldeneye(place, ['replay', 'one.sql', '--subject', server.url])
+    const scratch = setup.includes('shop') ? 'shop' : 'memory'
+    const args = ['replay', 'one.sql', '--subject', server.url, '--scratch', scratch]
+    expect((await goldeneye(place, args)).code).not.toBe(2)
     expect.soft(await ask(server, SETTINGS), setup).toEqual(before)
   }
 })
@@ -184,12 +201,14 @@ INSERT INTO t VALUES (12345);
 -- @delivery simple idle=600000
 COMMIT;`
     writeFixedWorkloads(place, { waiting })
-    const killed = start(place, ['run', '--duration', '1h', '--subject', server.url])
+    const killed = start(place, ['run', '--duration', '1h', '--subject', server.url, ...SCRATCH])
     await until(killed, () => server.sent.find(({ sql }) => sql.includes('12345')))
     killed.kill('SIGKILL')
     await killed.ended
     expect(server.isInTransaction()).toBe(true)
-    const { code, stdout, stderr } = await clean(server)
+    expect((await clean(server)).code).toBe(2)
+    expect(server.isInTransaction()).toBe(true)
+    const { code, stdout, stderr } = await clean(server, SCRATCH)
     expect([code, stderr], stdout).toEqual([0, ''])
     await expectUsable(server)
   },
@@ -208,5 +227,32 @@ test(
     expect(code, stdout + stderr).toBe(3)
     expect(stdout).toContain('0 findings after 1 case')
     expect(stdout + stderr).toMatch(/transactions.* concurrent sessions are not supported/)
+  },
+)
+
+test.each([...MANNERS, 'has a status for each client'] as const)(
+  'without --scratch, a server that %s is only read, and then refused',
+  async (manner) => {
+    const server = await sharedServer(manner)
+    const place = newPlace()
+    writeFileSync(join(place.folder, 'one.sql'), 'BEGIN;\nROLLBACK;\n')
+    for (const setup of [
+      'CREATE TABLE theirs (i INTEGER)',
+      'BEGIN',
+      'INSERT INTO theirs VALUES (1)',
+    ]) {
+      await ask(server, setup)
+      const { length } = server.sent
+      const { code, stderr } = await goldeneye(place, [
+        'replay',
+        'one.sql',
+        '--subject',
+        server.url,
+      ])
+      expect([code, stderr]).toEqual([2, expect.stringContaining('--scratch')])
+      expect(server.sent.slice(length).filter(({ sql }) => !sql.startsWith('SELECT'))).toEqual([])
+    }
+    await ask(server, 'COMMIT')
+    expect(await ask(server, 'FROM theirs')).toEqual([{ i: 1 }])
   },
 )

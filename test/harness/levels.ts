@@ -92,6 +92,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/e2e/cli-run-corpus.test.ts',
   'test/e2e/cli-shadow.test.ts',
   'test/e2e/cli-shared-session.test.ts',
+  'test/cluster/consent.test.ts',
   'test/e2e/cli-signals.test.ts',
   'test/e2e/cli-snapshots.test.ts',
   'test/e2e/cli-stalled-responses.test.ts',

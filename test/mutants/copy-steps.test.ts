@@ -92,6 +92,10 @@ test("a step upgrades only the node that it names, because a user's upgrade may 
     },
   })
   project.write('upgraded', '')
-  await project.replay(`-- goldeneye case 1\n${OBJECTS}-- @fault upgrade n2\nFROM t;\n`, 0)
+  await project.replay(
+    `-- goldeneye case 1\n${OBJECTS}-- @fault upgrade n2\nFROM t;\n`,
+    0,
+    '--faults rolling-upgrade',
+  )
   expect(project.read('upgraded')).toBe('n2\n')
 })

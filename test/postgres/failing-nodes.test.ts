@@ -50,6 +50,7 @@ if (found.kind === 'none') {
       nodes: { n1: formatAddress(first), n2: formatAddress(second) },
       pause: signal('STOP'),
       continue: signal('CONT'),
+      requested: ['pause-leader'],
     }
     const target = await openPgTarget({
       name: 'subject',

@@ -2,6 +2,7 @@ import { execSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { SCENARIO_ACTIONS } from '../../src/core/fault-consent.js'
 import type { NodeAction } from '../../src/core/node-control.js'
 import { NodeFaults } from '../../src/execute/node-faults.js'
 import { getFirstCell } from '../../src/targets/first-cell.js'
@@ -66,7 +67,11 @@ async function inject({ endpoints, nodes }: Cluster, action: NodeAction, command
     files: undefined,
     containment: OWN_SERVER,
     endpoints,
-    control: (all) => createCommandControl({ nodes, healed: 'true', ...commands }, all),
+    control: (all) =>
+      createCommandControl(
+        { nodes, healed: 'true', requested: [...SCENARIO_ACTIONS.keys()], ...commands },
+        all,
+      ),
   })
   const faults = new NodeFaults(target.control)
   const outcome = await faults.act(action, 'n1')
@@ -89,7 +94,12 @@ ${buildTableSetupSql({ hasKeys: false }).join(';\n')};
 
 function configure(place: Place, { last, nodes }: Cluster, commands: Commands): void {
   const url = `postgres://${last.user}@${formatAddress(last)}/postgres`
-  const db = { kind: 'pg', url, profile: 'postgres', faults: { nodes, ...commands } }
+  const db = {
+    kind: 'pg',
+    url,
+    profile: 'postgres',
+    faults: { nodes, allow: ['kill-leader', 'pause-leader'], ...commands },
+  }
   const writes = buildFaultCase(commands.kill ? 'kill-leader' : 'pause-leader')
   writeFixedWorkloads(place, { writes }, { subject: 'db', targets: { db } })
 }

@@ -1,5 +1,6 @@
 import { relative, sep } from 'node:path'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
+import { explainMissingConsent } from '../../core/target.js'
 import type { EventBody } from '../../report/events.js'
 import {
   explainSecondConnection,
@@ -48,6 +49,8 @@ export interface RunnableCases<Case> {
   readonly cases: readonly Case[]
   /** The files that are meant for other servers, with the reason. */
   readonly skipped: Readonly<Record<string, string>>
+  /** The names of the cases that need fault commands which were not requested. */
+  readonly unrequested: readonly string[]
 }
 
 /**
@@ -67,6 +70,7 @@ export async function prepareSuiteCases<Case extends SuiteCase>(
   })
   const cases: Case[] = []
   const skipped: Record<string, string> = {}
+  const unrequested: string[] = []
   for (const prepared of await prepareCases(files, {
     ...context,
     reading: { environment: process.env },
@@ -76,14 +80,20 @@ export async function prepareSuiteCases<Case extends SuiteCase>(
     const isAsRecorded = !one.isUnrecorded && notRun?.isLeftOut
     const lake = usesLake ? await context.openLake?.() : undefined
     const because = isAsRecorded && explainSecondConnection(prepared.loaded, context.sides)
-    if (because) emit({ type: 'case-not-run', ...one.id, because, isLeftOut: true })
+    const { subject } = (lake && 'sides' in lake ? lake : context).sides
+    const lack = notRun && !notRun.isLeftOut && explainMissingConsent(one.plan, subject)
+    if (lack) {
+      unrequested.push(one.name)
+      const isGenerated = !one.name.startsWith(CORPUS_PREFIX)
+      emit({ type: 'case-not-run', ...one.id, because: lack, isLeftOut: isGenerated })
+    } else if (because) emit({ type: 'case-not-run', ...one.id, because, isLeftOut: true })
     else if (isAsRecorded) cases.push(one)
     else if (notRun?.isLeftOut) skipped[file.name] = notRun.because
     else if (notRun) emit({ type: 'case-not-run', ...one.id, ...notRun })
     else
       cases.push({ ...applyPreparation(one, prepared), ...(lake && 'sides' in lake && { lake }) })
   }
-  return { cases, skipped }
+  return { cases, skipped, unrequested }
 }
 
 function applyPreparation<Case extends SuiteCase>(

@@ -2,12 +2,13 @@ import { failover } from '../../../workloads/failover/failover.js'
 import { listLastingObjects } from '../../../workloads/typed-mutations/list/lasting-objects.js'
 import { typedMutations } from '../../../workloads/typed-mutations/typed-mutations.js'
 import { UsageError } from '../../core/errors.js'
+import { listPlanScenarios, listScenarioActions } from '../../core/fault-consent.js'
+import { isRepeatable, resolveScenario, STEP_SCENARIOS } from '../../core/fault-scenarios.js'
 import type { Plan, Step } from '../../core/plan.js'
 import { listFaultActions, type Target } from '../../core/target.js'
 import type { Workload, WorkloadContext } from '../../core/workload.js'
 import { findCarrier } from '../../generate/faults/fault-list.js'
 import { attachesLake } from '../../generate/faults/lake-faults.js'
-import { isRepeatable, resolveScenario, STEP_SCENARIOS } from '../../generate/faults/scenarios.js'
 import { acceptsFaultSteps, withFaults } from '../../generate/faults/with-faults.js'
 import { planOf } from '../../generate/sample.js'
 import { caseSeed } from '../../generate/seed.js'
@@ -146,13 +147,18 @@ export function listRecordedFaults(manifest: Manifest | undefined): readonly str
 export function selectByFaults<Case extends SuiteCase>(
   cases: readonly Case[],
   named: readonly string[],
-  manifest: Manifest,
+  { manifest, all }: { readonly manifest: Manifest; readonly all: readonly SuiteCase[] },
 ): readonly Case[] {
   const mayRun = (faults: readonly string[]): boolean => faults.every((one) => named.includes(one))
   const used = Object.values(manifest.faults ?? {})
     .filter(mayRun)
     .flat()
-  const unused = named.find((name) => !used.includes(name))
+  // The user's files, and a failover case outside `faults/`, need only consent to their commands.
+  const needed = all
+    .filter(({ name }) => listCaseFaults(name, manifest).length === 0)
+    .flatMap(({ plan }) => listPlanScenarios(plan).flatMap(listScenarioActions))
+  const isNeeded = (name: string) => listScenarioActions(name).some((one) => needed.includes(one))
+  const unused = named.find((name) => !used.includes(name) && !isNeeded(name))
   const recorded = listRecordedFaults(manifest).join()
   if (unused !== undefined)
     throw new UsageError(

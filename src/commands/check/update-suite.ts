@@ -3,6 +3,7 @@ import { buildSmokeChecks } from '../../../workloads/smoke/smoke-checks.js'
 import { getLoginTarget } from '../../config/settings.js'
 import { UsageError } from '../../core/errors.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
+import { listUsableActions } from '../../core/target.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import type { WorkloadContext } from '../../core/workload.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
@@ -90,6 +91,9 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
     if (untouchedCount > 0) emit(describeSkippedFaultCases(untouchedCount, kept))
     const own = corpus.map((one): CaseToRecord => ({ ...one, origin: 'fixed' }))
     const runnable = await prepareSuiteCases([...selected, ...own], context, emit)
+    const unrequested = Object.entries(kept?.cases ?? {}).filter(([name]) =>
+      runnable.unrequested.includes(name),
+    )
     const skipped = { ...generated.skipped, ...runnable.skipped }
     const missing = (flags.workload ?? []).filter((name) => name in skipped)
     for (const [workload, because] of Object.entries(skipped))
@@ -129,7 +133,7 @@ export async function prepareUpdate(request: CheckRequest): Promise<CheckJob> {
               faults,
               unsupported,
             },
-            kept: untouched,
+            kept: { ...untouched, ...Object.fromEntries(unrequested) },
             profileText,
             cases,
           },
@@ -230,7 +234,7 @@ async function selectGenerated(
   // With --faults, only the cases that need that flag touch the nodes.
   const context = {
     ...(await buildWorkloadContext(on)),
-    ...(!faults && describeNodes(subject)),
+    ...(!faults && { ...describeNodes(subject), nodeActions: listUsableActions(subject) }),
     hasExtremeSizes: allowsExtremeSizes(flags.workload),
   }
   const hasSmoke = flags.workload?.includes(SMOKE) ?? true

@@ -36,7 +36,7 @@ export async function prepareVerification(
   const { part = 1, of = 1 } = search.shard ?? {}
   const { faults = [] } = search
   const named = selectCases(all, request)
-  const allowed = selectByFaults(named, faults, manifest)
+  const allowed = selectByFaults(named, faults, { manifest, all })
   const wanted = allowed.filter((_, at) => (at + 1) % of === part % of)
   for (const { name, plan } of wanted) requireSecrets(name, plan.steps)
   return async (opened, { emit, secrets }) => {

@@ -147,7 +147,13 @@ async function cleanEndpoint(flags: TargetFlags, options: CleanOptions): Promise
 }
 
 async function cleanLogin(
-  { spec, passwords, extensionDirectory, hooks }: ReturnType<typeof resolveEndpointToClean>,
+  {
+    spec,
+    passwords,
+    extensionDirectory,
+    hooks,
+    scratch,
+  }: ReturnType<typeof resolveEndpointToClean>,
   { rules, isDry, print, owners }: CleanOptions,
 ): Promise<number> {
   const secrets: string[] = []
@@ -158,7 +164,9 @@ async function cleanLogin(
     (await connectForQuackCleanup(spec, { passwords, onSecret, extensionDirectory }))
   const mask = createMasker(secrets)
   const say = (line: string) => print(mask(line))
-  if (!owners) for (const one of endpoints) await endAbandonedTransaction(one, { isDry, say })
+  if (!owners)
+    for (const one of endpoints)
+      await endAbandonedTransaction(one, { isDry, say }, scratch?.subject !== undefined)
   const endpoint =
     others ||
     (await OwnNamesOnEndpoint.open(endpoints, {
@@ -187,8 +195,8 @@ type CleanedSpec = Extract<TargetSpec, { kind: 'pg' | 'quack' }>
  */
 function resolveEndpointToClean(flags: TargetFlags): {
   readonly spec: CleanedSpec
-} & Pick<SideSpecs, 'passwords' | 'extensionDirectory' | 'hooks'> {
-  const { subject, passwords, extensionDirectory, hooks, config } = resolveSides({
+} & Pick<SideSpecs, 'passwords' | 'extensionDirectory' | 'hooks' | 'scratch'> {
+  const { subject, passwords, extensionDirectory, hooks, scratch, config } = resolveSides({
     ...flags,
     reference: 'none',
   })
@@ -197,7 +205,7 @@ function resolveEndpointToClean(flags: TargetFlags): {
     throw new UsageError('no server to clean was given', next)
   const spec = subject.kind === 'ducklake' ? (subject.catalog ?? subject) : subject
   if (spec.kind === 'pg' || spec.kind === 'quack')
-    return { spec, passwords, extensionDirectory, hooks }
+    return { spec, passwords, extensionDirectory, hooks, scratch }
   throw new UsageError(
     `${subject.name} is started and removed with each run, so there is nothing to clean`,
     next,
@@ -211,11 +219,17 @@ function resolveEndpointToClean(flags: TargetFlags): {
 async function endAbandonedTransaction(
   endpoint: ConnectionSettings,
   { isDry, say }: Pick<RemovalOptions, 'isDry' | 'say'>,
+  isDisposable: boolean,
 ): Promise<void> {
   const kind = await detectAbandonedTransaction(endpoint)
   if (kind === 'none' || kind === 'unknown') return
   // A failed transaction blocks even reads and can only be rolled back, so a dry run ends it too.
   const isKept = isDry && kind === 'open'
+  if (kind === 'open' && !isDry && !isDisposable)
+    throw new UsageError(
+      `all clients of ${formatAddress(endpoint)} share an open transaction, and a ROLLBACK would undo their writes`,
+      'end it yourself, or name the database with --scratch if it is disposable',
+    )
   const verb = isKept ? 'would end' : describeRollback(await rollBackSharedSession(endpoint))
   say(`${verb}  an abandoned transaction that all clients of ${formatAddress(endpoint)} share`)
 }

@@ -55,7 +55,7 @@ function buildDefaultGroups({ subject, faults }: GroupSources['specs']): Record<
     !isShownOnce && name !== 'drivers' && name !== 'ducklake-client' && name !== 'tenants'
   const workloads = WORKLOADS.filter(isOwn).map(({ name }) => name)
   const cases = ROUNDS * workloads.length
-  const canFail = faults !== undefined || subject.kind === 'lab' || subject.kind === 'postgres'
+  const canFail = faults?.allow?.length || subject.kind === 'lab' || subject.kind === 'postgres'
   return {
     workloads: [{ run: workloads, cases }],
     drivers: ['run drivers --cases 10'],

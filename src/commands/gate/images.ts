@@ -17,7 +17,7 @@ export async function runImageCommands(
   }
   const images: Record<string, string> = {}
   for (const [side, name = ''] of Object.entries(sides)) {
-    const target = config.targets[name]
+    const target = Object.hasOwn(config.targets, name) ? config.targets[name] : undefined
     if (target?.kind !== 'pg' || target.image === undefined) continue
     images[side] = await runCommand(target.image).catch((error: Error) => error.message)
   }

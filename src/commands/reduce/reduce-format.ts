@@ -104,7 +104,8 @@ export function formatCaseCommand(
   flags: CommandOptions<'reduce'>,
   more = {},
 ): string {
-  return formatCommand(verb, name, ...listTargetFlags(flags), ...toCommandLineArgs(more))
+  const others = toCommandLineArgs({ faults: flags.faults, ...more })
+  return formatCommand(verb, name, ...listTargetFlags(flags), ...others)
 }
 
 export function measurePlanSize(plan: Plan) {

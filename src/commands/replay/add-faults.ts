@@ -1,7 +1,9 @@
 import { findFinalDrops } from '../../compare/required/table-reads.js'
 import { UsageError } from '../../core/errors.js'
+import { listPlanScenarios, requireScenarios, splitScenarios } from '../../core/fault-consent.js'
 import type { Fault } from '../../core/fault-kinds.js'
-import { findFaultClient, listNeededActions } from '../../core/fault-step.js'
+import { resolveScenario } from '../../core/fault-scenarios.js'
+import { findFaultClient } from '../../core/fault-step.js'
 import type { Plan } from '../../core/plan.js'
 import { listFaultActions, type Target } from '../../core/target.js'
 import { usesSecondLogin } from '../../core/tenants.js'
@@ -9,7 +11,6 @@ import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.j
 import { insertFaults } from '../../generate/faults/insert-faults.js'
 import { attachesLake, insertLakeFaults } from '../../generate/faults/lake-faults.js'
 import { spreadPositions } from '../../generate/faults/positions.js'
-import { resolveScenario } from '../../generate/faults/scenarios.js'
 import type { NamedCase } from '../../runner/cases/prepare-cases.js'
 
 /**
@@ -21,24 +22,28 @@ export function addFaultsToCases(
   names: string | undefined,
   subject: Target,
 ): readonly NamedCase[] {
+  const scenarios = splitScenarios(names)
+  if (cases.every(({ loaded }) => hasOwnFaults(loaded.case.plan))) {
+    requireScenarios(scenarios)
+    return cases
+  }
   const nodes = { nodeActions: listFaultActions(subject), nodeCount: subject.control?.nodes.length }
-  const faults = [...new Set(names?.split(',').map((name) => name.trim()))].flatMap((name) =>
-    resolveScenario(name, nodes),
-  )
+  const faults = scenarios.flatMap((name) => resolveScenario(name, nodes))
   const [reason] = faults.flatMap((fault) => explainImpossibleFault(fault, subject) ?? [])
   if (reason) throw new UsageError(`The fault ${reason}.`, 'See docs/reference/faults.md.')
   return cases.map((one) => (faults.length > 0 ? addFaults(one, faults) : one))
+}
+
+function hasOwnFaults(plan: Plan): boolean {
+  return findFaultClient(plan) !== undefined || listPlanScenarios(plan).length > 0
 }
 
 function addFaults(one: NamedCase, faults: readonly Fault[]): NamedCase {
   const { loaded } = one
   const { plan: given, header } = loaded.case
   if (given.steps.length === 0) return one
-  if (
-    findFaultClient(given) ||
-    given.steps.some((step) => step.kind === 'fault' && listNeededActions(step.fault).length > 0)
-  ) {
-    const remark = 'skipping --faults, because the file has its own faults'
+  if (hasOwnFaults(given)) {
+    const remark = '--faults adds no steps, because the file has its own faults'
     return { ...one, loaded: { ...loaded, remarks: [...(loaded.remarks ?? []), remark] } }
   }
   if (given.clients || usesSecondLogin(given))

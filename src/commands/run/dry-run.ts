@@ -28,7 +28,10 @@ import { countOpeningCases, numberSmokeChecks, Schedule } from '../../runner/sch
 import { splitStatements } from '../../sql/split.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { getSharedStatementReader } from '../../targets/containment/reader.js'
-import { listConfiguredActions } from '../../targets/postgres-protocol/command-control.js'
+import {
+  createCommandRunner,
+  type NodeCommands,
+} from '../../targets/postgres-protocol/command-control.js'
 import { KnownDifferences } from '../../triage/excuse/known/known-differences.js'
 import { selectApplicableKnown } from '../../triage/excuse/known/known-events.js'
 import { getTodayIsoDate, type KnownFolder, readKnownFolder } from '../known/known-folder.js'
@@ -62,8 +65,11 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
   const known = selectKnownDifferences(read, oracles, subject)
   const server = getLoginTarget(specs.subject)
   const storage = specs.subject.kind === 'ducklake' && toStorageCommands(specs.lakeStorage)
-  const actions =
-    server.kind === 'lab' ? LAB_ACTIONS : specs.faults && listConfiguredActions(specs.faults)
+  const listActions = (commands: NodeCommands) => {
+    const { actions, allowed } = createCommandRunner(commands)
+    return new Set([...actions].filter((action) => search.faults || allowed.has(action)))
+  }
+  const actions = server.kind === 'lab' ? LAB_ACTIONS : specs.faults && listActions(specs.faults)
   const context = {
     supports: supports.has,
     corpus: corpus?.sources,
@@ -75,9 +81,7 @@ export async function printDryRun(asked: SearchOptions): Promise<number> {
     faults: search.faults,
     hasQuorum: server.kind === 'lab' || specs.faults?.quorum,
     ownsNodes: server.kind === 'lab',
-    nodeActions: storage
-      ? new Set([...(actions ?? []), ...listConfiguredActions(storage)])
-      : actions,
+    nodeActions: storage ? new Set([...(actions ?? []), ...listActions(storage)]) : actions,
     nodeCount:
       server.kind === 'lab' ? server.nodes : specs.faults && Object.keys(specs.faults.nodes).length,
     wanted: guidance && createStatementScorer(guidance),

@@ -8,7 +8,7 @@ import type { TargetSpec } from '../../config/target-spec.js'
 import { writeWholeFile } from '../../core/files/write-file.js'
 import { describeMissingCapabilities } from '../../core/missing-capabilities.js'
 import type { Profile } from '../../core/profile.js'
-import { listFaultActions } from '../../core/target.js'
+import { listFaultActions, listUsableActions } from '../../core/target.js'
 import type { Workload } from '../../core/workload.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { dropUselessLists } from '../../generate/combinations/sequence.js'
@@ -262,7 +262,7 @@ async function executeCampaign(parts: Parts): Promise<RunEnd> {
         isDisposable: areSidesDisposable(specs),
         ducklake: search.ducklake,
         faults: search.faults,
-        nodeActions: listFaultActions(sides.subject),
+        nodeActions: (search.faults ? listFaultActions : listUsableActions)(sides.subject),
         hasQuorum: sides.subject.control?.guarantees.hasQuorum,
         ownsNodes: sides.subject.control?.ownsNodes,
         nodeCount: sides.subject.control?.nodes.length,

@@ -7,6 +7,7 @@ import {
   KNOWN,
   ORACLE,
   OUTPUT,
+  OWN_FAULTS,
   QUIET,
   READING,
   REDUCE_BUDGET,
@@ -138,6 +139,7 @@ export const CASES = {
     flags: {
       ...READING,
       ...TARGETS,
+      ...OWN_FAULTS,
       Execution: '',
       ...override(ORACLE, {
         description:
@@ -205,6 +207,7 @@ export const CASES = {
       ...READING,
       ...ANONYMIZE,
       ...TARGETS,
+      ...OWN_FAULTS,
     },
   },
 } satisfies Commands

@@ -9,6 +9,7 @@ import {
   KNOWN,
   KNOWN_FOLDER,
   OUTPUT,
+  OWN_FAULTS,
   QUIET,
   REPORTS,
   TARGETS,
@@ -42,6 +43,7 @@ export const COLLECTIONS = {
     takes: CORPUS,
     flags: {
       ...TARGETS,
+      ...OWN_FAULTS,
       ...EXECUTION,
       '--workers <n>': {
         description: 'run this many cases concurrently (default: one per core, at most 4)',
@@ -155,6 +157,7 @@ export const COLLECTIONS = {
       ...REPORTS,
       ...QUIET,
       ...TARGETS,
+      ...OWN_FAULTS,
       ...TIMEOUT,
     },
   },
@@ -181,6 +184,7 @@ export const COLLECTIONS = {
       ...JSON_TEXT,
       ...QUIET,
       ...TARGETS,
+      ...OWN_FAULTS,
       ...TIMEOUT,
     },
   },

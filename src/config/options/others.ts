@@ -91,6 +91,8 @@ export const OTHERS = {
           'include objects from runs that this machine does not know, if they are older than this, such as 2h; 0 means any age',
         type: durationType(0),
       },
+      '--scratch <database>':
+        'declare the database disposable: allows rolling back a transaction that all clients share',
       '--dry-run': 'show what would be removed, without removing it',
       '--subject-files <folder>':
         'remove leftover folders from this folder too; pass the same value as to run',

@@ -1,6 +1,6 @@
 import { DATABASE_SHARINGS } from '../../core/server-facts.js'
 import { type Flags, override } from './flag.js'
-import { durationType, LIST } from './value-types.js'
+import { COMMA_LIST, durationType, LIST } from './value-types.js'
 
 export const CASE_OR_ID =
   'a finding id (GE-...), a case file, a .sql file, a trace or a case token (ge1:...)'
@@ -116,7 +116,7 @@ export const TARGETS = {
   },
   ...EXTENSIONS,
   '--scratch <database>':
-    "declare the subject's database disposable: allows a DuckLake, and DDL that can break WAL replay of a DuckDB file",
+    "declare the subject's database disposable: allows a DuckLake, a server that shares one connection, and DDL that can break WAL replay of a DuckDB file",
   '--unprotected <database>':
     "send statements unchanged, even if they modify tables that goldeneye did not create; name the subject's database to confirm",
   '--reference-crashes <skip|send>':
@@ -126,10 +126,22 @@ export const TARGETS = {
       "report sanitizer errors, panics and failed assertions in the server's log: a file, or a command such as 'docker logs -f --tail 0 db'",
     hasVariable: true,
   },
-  '--restart <command>':
-    'run this shell command to restart the server after a crash, a hang or a stop of replication',
+  '--restart <command>': 'run this shell command if the server is down or serves no query',
   ...CONFIG,
   ...WAIT,
+} satisfies Flags
+
+/** For commands that only run the faults which a case already has. */
+export const OWN_FAULTS = {
+  '--faults <names>': {
+    description:
+      "let a case's own faults of these kinds run your fault commands, such as kill-leader",
+    type: COMMA_LIST,
+    api: {
+      /** Lets a case's own faults of these kinds run your fault commands, like `--faults`. */
+      faults: true,
+    },
+  },
 } satisfies Flags
 
 export const REDUCE_BUDGET = {

@@ -1,6 +1,7 @@
 import { createAllowedRowsFinder } from '../../compare/determined/allowed/allowed-rows.js'
 import { findFinalDrops, listRequiredReads } from '../../compare/required/table-reads.js'
 import type { Check } from '../../core/check.js'
+import { ConsentMissing } from '../../core/errors.js'
 import { findFaultClient, hasFaultSteps } from '../../core/fault-step.js'
 import type { History } from '../../core/history.js'
 import { isTimeout } from '../../core/outcome.js'
@@ -8,7 +9,7 @@ import { type Plan, statementsOf, WALK } from '../../core/plan.js'
 import type { Prediction } from '../../core/prediction.js'
 import type { Profile } from '../../core/profile.js'
 import { comparesOnlyNodes } from '../../core/replicas.js'
-import { IN_PROCESS, type Scope, type Target } from '../../core/target.js'
+import { explainMissingConsent, IN_PROCESS, type Scope, type Target } from '../../core/target.js'
 import { FAILOVER_ORACLE, NODE_ORACLE, type Oracle } from '../../core/verdict.js'
 import { isAbsent } from '../../targets/absent.js'
 import { getEvaluator } from '../../targets/duckdb/evaluate.js'
@@ -103,6 +104,8 @@ export function describeBothSides(
  */
 export async function executeOnTarget(plan: Plan, on: Target, asked: OneSide): Promise<History> {
   const target = selectTargetForLogins(plan, on, asked.profile !== undefined)
+  const lack = explainMissingConsent(plan, on)
+  if (lack !== undefined) throw new ConsentMissing(lack)
   const side = { ...asked, oracles: selectOraclesForPlan(plan, asked.oracles) }
   const screened = side.screened ?? (await runOnCrashScreen(plan, target, side))
   if (target.crashScreen && screened && hasCrashed(screened)) {

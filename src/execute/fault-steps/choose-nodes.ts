@@ -5,7 +5,6 @@ import {
   listNeededActions,
   printFault,
 } from '../../core/fault-step.js'
-import { explainForbiddenAction } from '../../core/node-control.js'
 import { listFaultActions, type Target, type TargetFacts } from '../../core/target.js'
 
 const ROLES: readonly string[] = ['leader', 'follower']
@@ -23,7 +22,7 @@ export function countNodes(target: Target): number {
   return Math.max(control?.nodes.length ?? 0, facts.topology?.hasEntry ? 0 : facts.nodes.length)
 }
 
-/** Returns why a target cannot take a fault, why the fault could destroy the only copy of its data, or which opt-in it lacks. */
+/** Returns why a target cannot take a fault, or why the fault could destroy the only copy of its data. */
 export function explainImpossibleFault(fault: Fault, target: Target): string | undefined {
   const { control } = target
   const facts = getClusterFacts(target)
@@ -32,8 +31,6 @@ export function explainImpossibleFault(fault: Fault, target: Target): string | u
   const name = `"${printFault(fault)}"`
   if (missing) return `${name} needs the command "${missing}" in ${describeCommandSetting(missing)}`
   if (!control || !('node' in fault)) return undefined
-  const forbidden = explainForbiddenAction(fault.action, control)
-  if (forbidden !== undefined) return `${name} ${forbidden}`
   const { node } = fault
   if (!ROLES.includes(node) && chooseNodes(node, control.nodes, undefined).length === 0)
     return `${name} names no node: choose from ${[...ROLES, ...GROUPS, ...control.nodes].join(', ')}`

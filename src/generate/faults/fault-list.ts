@@ -1,3 +1,4 @@
+import { isRepeatable, resolveScenario, SERIES_FAULTS } from '../../core/fault-scenarios.js'
 import type { Plan } from '../../core/plan.js'
 import type { CaseList, WorkloadContext } from '../../core/workload.js'
 import { type FamilyList, splitEvenly } from '../combinations/case-list.js'
@@ -9,7 +10,6 @@ import { filterBasics, listCarried, removeRepeats } from './choose-carried.js'
 import { insertFaults } from './insert-faults.js'
 import { buildListedFaultPlan } from './listed-fault-plan.js'
 import { spreadPositions } from './positions.js'
-import { isRepeatable, resolveScenario, SERIES_FAULTS } from './scenarios.js'
 import { insertWalkFaults } from './walk-faults.js'
 
 /** The first of these that the user has named carries the basics. A rebuild copies every kind of object. */

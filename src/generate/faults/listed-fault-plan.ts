@@ -1,4 +1,5 @@
 import type { Fault } from '../../core/fault-kinds.js'
+import { isRepeatable, resolveScenario } from '../../core/fault-scenarios.js'
 import { FAULT_SESSION } from '../../core/fault-step.js'
 import type { Plan, Step } from '../../core/plan.js'
 import type { WorkloadContext } from '../../core/workload.js'
@@ -13,7 +14,6 @@ import {
   openTemporaryObjects,
   openTransactions,
 } from './open-across.js'
-import { isRepeatable, resolveScenario } from './scenarios.js'
 import { readSql } from './split-script.js'
 
 /** After each fault, every shared table gets this many of its combinations again. The first are the most common writes. */

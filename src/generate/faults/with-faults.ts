@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import type { Fault } from '../../core/fault-kinds.js'
+import { isRepeatable, resolveScenario, SERIES_FAULTS } from '../../core/fault-scenarios.js'
 import { DAMAGES } from '../../core/node-control.js'
 import type { Plan, Step } from '../../core/plan.js'
 import type { Capability } from '../../core/profile.js'
@@ -14,7 +15,6 @@ import { buildFaultList } from './fault-list.js'
 import { type AroundFault, insertFaults } from './insert-faults.js'
 import { attachesLake, insertLakeFaults } from './lake-faults.js'
 import { drawPositions } from './positions.js'
-import { isRepeatable, resolveScenario, SERIES_FAULTS } from './scenarios.js'
 
 /** Whether a workload's plans run one step at a time, with one login. */
 export function acceptsFaultSteps({ programs = [], requires }: Workload): boolean {

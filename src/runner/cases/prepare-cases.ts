@@ -7,6 +7,7 @@ import { lookUpSecret } from '../../config/secret.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
 import { usesOneConnection } from '../../core/plan.js'
 import { hasDatabasePerConnection } from '../../core/server-facts.js'
+import { explainMissingConsent } from '../../core/target.js'
 import { NODE_ORACLE, type Oracle } from '../../core/verdict.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
 import { explainImpossibleFault } from '../../execute/fault-steps/choose-nodes.js'
@@ -160,5 +161,6 @@ function findUnusableStep(
     const reason = step.kind === 'fault' && explainImpossibleFault(step.fault, sides.subject)
     if (reason) return { isLeftOut: false, line: lines?.[at], because: `the fault ${reason}` }
   }
-  return undefined
+  const because = explainMissingConsent(plan, sides.subject)
+  return because === undefined ? undefined : { isLeftOut: false, because }
 }

@@ -12,7 +12,13 @@ import type { PgTargetOptions } from '../../targets/postgres-protocol/pg-target-
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 
 export interface TargetIncident {
-  readonly kind: 'target-died' | 'target-replaced' | 'node-killed' | 'node-restarted' | 'other'
+  readonly kind:
+    | 'target-died'
+    | 'target-replaced'
+    | 'node-killed'
+    | 'node-restarted'
+    | 'crashed'
+    | 'other'
   readonly target: string
   readonly detail: string
   /** The DuckDB version that could not be installed as the reference. */

@@ -1,28 +1,20 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { pingEndpoint } from '../../targets/postgres-protocol/connection/ping.js'
+import { checkLiveness } from '../../targets/postgres-protocol/liveness.js'
 import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { startCommand } from '../../targets/processes/user-command.js'
 import type { RestartReason } from '../../targets/retry-until-back.js'
-
-type Endpoint = Pick<ConnectionSettings, 'host' | 'port' | 'over' | 'awayMsMax'>
 
 /** How long a server may take to respond after the command. A larger `awayMsMax` overrides this. */
 const START_MS_MAX = 60_000
 /** How long a server that is still listening gets to stop, unless the command exits sooner. */
 const STOP_MS = 2_000
-/** The same for a cluster, whose command may still be setting up replication when the nodes respond. */
-const REPAIR_MS = 20_000
-const KNOCK_TIMEOUT_MS = 2_000
 const PAUSE_MS = 100
 
-/** Runs the `--restart` command if a server is down, or if it is listening but unresponsive. */
+/** Runs the `--restart` command if a server is down, or if it keeps serving no query. */
 export class Restarter {
   /** Whether the server has been stuck before. If so, the next failure restarts it without waiting. */
   private wasStuck = false
-  /**
-   * Whether the command failed to bring the server back in time. If so, it is not rerun while the
-   * server stays down.
-   */
+  /** Whether the command failed to bring the server back in time. If so, it is rerun only after the full wait. */
   private hasGivenUp = false
 
   constructor(
@@ -30,31 +22,31 @@ export class Restarter {
     private readonly say: (detail: string, kind?: 'node-restarted') => void,
   ) {}
 
-  async restart(endpoints: readonly Endpoint[], trouble: RestartReason): Promise<boolean> {
+  async restart(
+    endpoints: readonly ConnectionSettings[],
+    trouble: RestartReason,
+  ): Promise<boolean> {
     let isRun = false
+    let stuck: ConnectionSettings | undefined
     for (const endpoint of endpoints) {
-      if (await isUp(endpoint)) continue
-      if (this.hasGivenUp) return isRun
+      const liveness = await checkLiveness(endpoint)
+      if (liveness === 'listening') stuck ??= endpoint
+      if (liveness !== 'down') continue
+      if (this.hasGivenUp && (isRun || trouble !== 'stays')) return isRun
       await this.start(endpoint)
       isRun = true
     }
-    if (!isRun) this.hasGivenUp = false
-    const [first] = endpoints
-    const isStuck = trouble === 'stays' || (trouble === 'fails' && this.wasStuck)
-    if (isRun || !isStuck || !first) return isRun
+    if (isRun) return true
+    this.hasGivenUp = false
+    if (!stuck || !(trouble === 'stays' || (trouble === 'fails' && this.wasStuck))) return false
     if (!this.wasStuck) this.say('the server is listening but does not respond')
     this.wasStuck = true
-    await this.start(first, STOP_MS)
+    await this.start(stuck, STOP_MS)
     return true
   }
 
-  /** Restarts a cluster whose nodes respond, but no longer replicate. */
-  async repair([first]: readonly Endpoint[]): Promise<void> {
-    if (first) await this.start(first, REPAIR_MS)
-  }
-
   /** Runs the command, and waits until the server responds, the command fails, or the timeout expires. */
-  private async start(endpoint: Endpoint, stopMs = 0): Promise<void> {
+  private async start(endpoint: ConnectionSettings, stopMs = 0): Promise<void> {
     const state: { code?: number } = { code: 0 }
     const ended = startCommand(this.command).ended.then((code) => {
       state.code = code
@@ -67,7 +59,7 @@ export class Restarter {
     over.abort()
     const startedMs = performance.now()
     const msMax = Math.max(START_MS_MAX, endpoint.awayMsMax ?? 0)
-    while (!(await isUp(endpoint))) {
+    while ((await checkLiveness(endpoint)) === 'down') {
       if (endpoint.over?.aborted) return
       if (state.code !== 0) return this.say(failed())
       this.hasGivenUp = performance.now() - startedMs > msMax
@@ -76,8 +68,4 @@ export class Restarter {
     }
     if (state.code !== 0 && stopMs > 0) this.say(failed())
   }
-}
-
-async function isUp(endpoint: Endpoint): Promise<boolean> {
-  return (await pingEndpoint(endpoint, KNOCK_TIMEOUT_MS)) === 'there'
 }

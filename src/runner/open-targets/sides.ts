@@ -222,7 +222,7 @@ class Opener {
 
   async openLogged(spec: TargetSpec, side: SideEnvironment['role']): Promise<OpenedSide> {
     const plain = this.addLibrary(await this.open(spec, side), spec)
-    const opened = side === 'reference' ? plain : this.addWatch(plain, side === 'subject')
+    const opened = side === 'reference' ? plain : this.addWatch(plain)
     const log = this.care.logger?.child({ side })
     if (!log || opened === ABSENT) return opened
     const { address, version } = opened.target.facts
@@ -237,13 +237,10 @@ class Opener {
   }
 
   /** Sets `Target.health` for a server. */
-  private addWatch(opened: OpenedSide, isSubject: boolean): OpenedSide {
-    const { target, endpoints } = opened
+  private addWatch(opened: OpenedSide): OpenedSide {
+    const { target } = opened
     if (isAbsent(target.facts) || isStandalone({ target: target.facts })) return opened
-    const { restarter } = this
-    const restart =
-      isSubject && restarter && endpoints ? () => restarter.repair(endpoints) : undefined
-    const health = new ServerWatch({ nextScope, nowNs: clock.nowNs, restart })
+    const health = new ServerWatch({ nextScope, nowNs: clock.nowNs })
     const wrap = (one: Pick<OpenedSide, 'target'>) => ({
       target: wrapWithOverrides(one.target, { health }),
     })
@@ -302,6 +299,8 @@ class Opener {
     const { restarter } = this
     const restart: EndpointHooks['restart'] =
       restarter && ((endpoint, trouble) => restarter.restart([endpoint], trouble))
+    const detail = 'the server also closed an idle connection, so it has crashed'
+    const onCrash = () => this.report({ kind: 'crashed', target: this.specs.subject.name, detail })
     return {
       role,
       directory: this.folder.path,
@@ -323,7 +322,7 @@ class Opener {
       onIncident: this.onIncident,
       onActed: (name) => void (role === 'subject' && this.acted.add(name)),
       care: {
-        ...(role === 'subject' ? { ...this.care, restart } : { over: this.care.over }),
+        ...(role === 'subject' ? { ...this.care, restart, onCrash } : { over: this.care.over }),
         awayMsMax: this.specs.waitMs,
       },
       onSecret: (secret) => {

@@ -1,6 +1,8 @@
+import { listAllowedActions } from '../../core/fault-consent.js'
 import {
   DAMAGES,
   type Damage,
+  explainForbiddenAction,
   type Guarantees,
   type NodeAction,
   type NodeControl,
@@ -29,10 +31,10 @@ export interface NodeCommands extends Readonly<Partial<Record<NodeAction, string
   /** For each fault, a command that succeeds once it is in effect. It replaces goldeneye's own check. */
   readonly verify?: Readonly<Partial<Record<VerifiedAction, string>>>
   readonly damages?: readonly Damage[]
-  /** Set by `--faults corrupt-follower`, never by the config file. */
-  readonly allowsCorruption?: boolean
-  /** Set if `--faults` names a rebuild, never by the config file. */
-  readonly allowsRebuild?: boolean
+  /** The scenarios that the config file allows. */
+  readonly allow?: readonly string[]
+  /** The scenarios of `--faults`. */
+  readonly requested?: readonly string[]
   /** The address of the separate server that `restore` creates. */
   readonly restoreAddress?: string
   readonly quorum?: boolean
@@ -99,6 +101,21 @@ function getCommandTimeoutMs(action: NodeAction): number | undefined {
   return COPYING_ACTIONS.includes(action) ? COPY_TIMEOUT_MS : undefined
 }
 
+/** Every fault is injected here, and only with the user's consent. Configuring a command is not consent. */
+export function createCommandRunner(
+  commands: NodeCommands,
+): Required<Pick<NodeControl, 'actions' | 'allowed' | 'act'>> {
+  const allowed = listAllowedActions([...(commands.allow ?? []), ...(commands.requested ?? [])])
+  const act = async (action: NodeAction, node: string, damage?: Damage): Promise<void> => {
+    const forbidden = explainForbiddenAction(action, { allowed })
+    if (forbidden !== undefined) throw new Error(forbidden)
+    const [command, address] = [commands[action], mapNodeAddresses(commands).get(node)]
+    if (command === undefined || address === undefined) return
+    await runCommand(expandNodeCommand(command, node, address, damage), getCommandTimeoutMs(action))
+  }
+  return { actions: listConfiguredActions(commands), allowed, act }
+}
+
 export function readGuarantees({
   quorum = false,
   resumeWithin,
@@ -149,18 +166,14 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
     node === RESTORED_NODE && restoreAddress !== undefined
       ? cluster.findNodeAt(restoreAddress).settings
       : cluster.all.find(({ address }) => address === nodes.get(node))?.settings
-  const run = async (action: NodeAction, node: string, damage?: Damage) => {
-    const [command, address] = [commands[action], addresses.get(node)]
-    if (command === undefined || address === undefined) return
-    await runCommand(expandNodeCommand(command, node, address, damage), getCommandTimeoutMs(action))
-  }
+  const runner = createCommandRunner(commands)
   const findLeader = () =>
     leader === undefined ? leaderBySql() : runLeaderCommand(leader).catch(() => undefined)
   if (leader !== undefined)
     cluster.leaders.useCommand(async () => nodes.get((await findLeader()) ?? ''))
   return {
     nodes: [...nodes.keys()],
-    actions: listConfiguredActions(commands),
+    ...runner,
     guarantees: readGuarantees(commands),
     waitLimitsMs: {
       takeover:
@@ -169,8 +182,6 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
     },
     compactionAfter: commands.compactionAfter,
     damages: commands.damages ?? DAMAGES,
-    allowsCorruption: commands.allowsCorruption,
-    allowsRebuild: commands.allowsRebuild,
     nameAt,
     addressOf: (node) => addresses.get(node),
     leader: findLeader,
@@ -189,7 +200,6 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
         withinMs: commands.verifyWithin?.[action as VerifiedAction],
       })
     },
-    act: run,
     readVersion: async (node) => {
       const address = addresses.get(node) ?? ''
       if (commands.version === undefined)
@@ -199,7 +209,7 @@ export function createCommandControl(commands: NodeCommands, cluster: ClusterNod
       return printed
     },
     isReady: (node) =>
-      run('ready', node).then(
+      runner.act('ready', node).then(
         () => commands.ready !== undefined,
         () => false,
       ),

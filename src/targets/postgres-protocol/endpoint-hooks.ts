@@ -1,6 +1,7 @@
 import type { Failure, Unknown, Violation } from '../../core/outcome.js'
 import type { Statement } from '../../core/statement.js'
 import type { RestartReason } from '../retry-until-back.js'
+import type { ConnectionSettings } from './settings/connection-settings.js'
 
 /**
  * Internal statements of goldeneye. The last one got no response, a response that violated the
@@ -21,15 +22,14 @@ export interface EndpointHooks {
   readonly over: AbortSignal | undefined
   /** Called as soon as a response is missing, because the endpoint may never come back. */
   readonly onUnanswered: ((asked: UnansweredStatements) => void) | undefined
+  /** Called if an idle connection has ended together with a session's. */
+  readonly onCrash: (() => void) | undefined
   /** The user's statements for every new connection. */
   readonly afterConnect: readonly string[] | undefined
   /** How long an endpoint that was reachable before may stay unreachable. */
   readonly awayMsMax: number | undefined
   /** Restarts the endpoint if the problem requires it. Returns whether it restarted. */
   readonly restart:
-    | ((
-        endpoint: { readonly host: string; readonly port: number },
-        trouble: RestartReason,
-      ) => Promise<boolean>)
+    | ((endpoint: ConnectionSettings, trouble: RestartReason) => Promise<boolean>)
     | undefined
 }

@@ -60,6 +60,9 @@ export async function openPgTarget(options: PgTargetOptions): Promise<PgTarget> 
     await verifyDistinctNodes(some)
   const retries = nodes.length > 1 ? new RetryPolicy(options.cluster) : undefined
   for (const node of nodes) node.retries = retries
+  const isOthers = options.check && !options.containment?.isOwnServer && !isPerConnection
+  const isDisposable = (options.scratch ?? options.check?.unprotected) !== undefined
+  for (const node of nodes) node.needsOwnSession = Boolean(isOthers) && !isDisposable
   try {
     const [first] = await Promise.all(nodes.map((node) => node.connected()))
     const isUnknown = options.profile === generic || options.profile === generic.name

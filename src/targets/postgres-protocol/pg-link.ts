@@ -113,6 +113,10 @@ export class PgLink {
     return this.started.connection.death
   }
 
+  get diedAtMs(): number | undefined {
+    return this.started.connection.diedAtMs
+  }
+
   /** The process id in the cancel key. */
   get processId(): number | undefined {
     return this.started.key?.processId

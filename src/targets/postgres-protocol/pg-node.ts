@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events'
+import { setTimeout as pause } from 'node:timers/promises'
 import {
   type Failure,
   isSuccess,
@@ -26,6 +27,7 @@ import {
   restoreSettings,
   rollBackSharedSession,
   saveOriginalSettings,
+  sharesConnection,
 } from './shared-session.js'
 
 /** The timeout for goldeneye's internal statements. */
@@ -47,6 +49,13 @@ export const SET_ZONE = "SET TimeZone = 'UTC'"
 
 /** The connections for goldeneye's internal statements, by endpoint address. */
 const ownLinks = new Map<string, readonly PgLink[]>()
+
+export function listOwnLinks(address: string): readonly PgLink[] {
+  return (ownLinks.get(address) ?? []).filter((one) => one.death === undefined && !one.isReleased)
+}
+
+/** A crash closes all connections within this time. */
+const CRASH_WINDOW_MS = 200
 
 /** One endpoint, with a connection for goldeneye's internal statements that is reopened if it is lost. */
 export class PgNode {
@@ -79,6 +88,8 @@ export class PgNode {
   probe: ProbeRetries | undefined
   /** Set by close() if the server no longer accepted a new client. */
   hasFailedLastLogin = false
+  /** Set if the first connection must show that clients do not share a session, before it changes anything. */
+  needsOwnSession = false
   /** Known after the first connection. */
   pooler: Pooler | undefined
   private detection: Promise<Pooler | undefined> | undefined
@@ -109,8 +120,7 @@ export class PgNode {
   private async reconnect(): Promise<PgLink> {
     this.link = await this.connect()
     this.issued.delete(this.link)
-    const others = (ownLinks.get(this.address) ?? []).filter(({ death }) => death === undefined)
-    ownLinks.set(this.address, [...others, this.link])
+    ownLinks.set(this.address, [...listOwnLinks(this.address), this.link])
     return this.link
   }
 
@@ -156,6 +166,7 @@ export class PgNode {
           return this.runSetupQuery(link, sql, SECOND_CONNECTION_TIMEOUT_MS)
         }),
       )
+      await this.verifyOwnSession(link)
       return this.setUp(link, startup)
     }
     if (!this.isNarrow_) {
@@ -171,6 +182,17 @@ export class PgNode {
     }
     await this.link?.release()
     return this.setUp(await this.openThrottled({ startup }), startup)
+  }
+
+  private async verifyOwnSession(link: PgLink): Promise<void> {
+    if (!this.needsOwnSession) return
+    this.needsOwnSession = false
+    if (!(await sharesConnection(this, link))) return
+    await link.close()
+    throw new ConnectFailure(
+      `${this.address} runs all clients on one connection, so goldeneye's ROLLBACK would undo their writes.`,
+      'If its database is disposable, name it with --scratch. If this is a connection pool, declare "server.pooler" in the config file.',
+    )
   }
 
   /** A server may close the connection when a query calls a function that it lacks. */
@@ -439,6 +461,25 @@ export class PgNode {
       if (!(error instanceof ConnectFailure)) throw error
       return error.obstacle !== 'crowded'
     }
+  }
+
+  /**
+   * Call it when a session has lost its connection. Reports a crash if the idle internal connection ends
+   * at the same moment, which shows even if the server is back at once. Without that connection, or
+   * behind a pooler, nothing is known.
+   */
+  async detectCrash(): Promise<void> {
+    const { link, settings } = this
+    if (!link || link.isLost || this.pooler || this.mayFail || !settings.onCrash) return
+    const lostMs = performance.now()
+    if (link.death === undefined && !link.isReleased) {
+      const asked = link.query('SELECT 1', this.limits)
+      await Promise.race([asked, pause(CRASH_WINDOW_MS)])
+    }
+    const isTogether = Math.abs((link.diedAtMs ?? Infinity) - lostMs) <= CRASH_WINDOW_MS
+    const isExplained =
+      link.isReleased || this.over.aborted || /idle|time-?out/i.test(link.death ?? '')
+    if (isTogether && !isExplained) settings.onCrash()
   }
 
   private async isDown(): Promise<boolean> {

@@ -57,6 +57,8 @@ export interface PgSessionHost {
   readonly resetSql?: readonly string[]
   readonly onClose: () => void
   readonly isServing?: ResponseWait['isServing']
+  /** Called if the server closes the connection during a statement. */
+  readonly onLost?: () => Promise<void>
   /** Called if a statement got no response in time, and may still be running. */
   readonly onTimeout?: () => void
   /** Called with the final SQL of each statement, before it is sent. */
@@ -116,6 +118,7 @@ const NO_SCHEMA = {
  * `unknown` outcome.
  */
 export class PgSession implements Session {
+  private isCut = false
   private readonly names = new Map<string, Pick<PreparedName, 'name' | 'columns'>>()
   private nameCount = 0
   private readonly guard: SessionGuard
@@ -229,12 +232,16 @@ export class PgSession implements Session {
     const wire = this.bind(this.host.isPooled ? toUnnamedStatement(statement) : statement)
     this.host.onSend?.(wire.text)
     const within = { timeoutMs, cancelGraceMs: Math.min(cancelGraceMs, timeoutMs), signal }
+    const wasOpen = link.death === undefined
     const response = link.run({ ...wire, rowsMax }, { ...within, isNodePaused })
     const reply = await (awaitResponse && isServing
       ? awaitResponse(response, { statement, isServing })
       : response)
     if (reply.outcomes.some(isTimeout)) this.host.onTimeout?.()
-    const crash = await detectInvalidation(reply.outcomes.at(-1), (sql) => link.query(sql, within))
+    const last = reply.outcomes.at(-1)
+    if (wasOpen && last?.kind === 'unknown' && last.reason === 'connection-lost' && !this.isCut)
+      await this.host.onLost?.()
+    const crash = await detectInvalidation(last, (sql) => link.query(sql, within))
     if (crash) return { outcomes: [...reply.outcomes.slice(0, -1), crash], status: undefined }
     this.remember(wire, reply)
     // These also remove the prepared statements of this session.
@@ -260,6 +267,7 @@ export class PgSession implements Session {
   }
 
   cut(): void {
+    this.isCut = true
     if (typeof this.host.link !== 'string') this.host.link.cut()
   }
 

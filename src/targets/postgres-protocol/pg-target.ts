@@ -36,7 +36,7 @@ import { connectFailureToOutcome, DEADLINE_OUTCOME } from './connection/connect-
 import type { EmbeddedDuckDB } from './embedded-duckdb.js'
 import { GlobalSettings } from './global-settings.js'
 import type { ObjectHooks } from './hooks/object-hooks.js'
-import { isServing } from './is-serving.js'
+import { isServing } from './liveness.js'
 import type { PgLink } from './pg-link.js'
 import { describeFailureReason, isFull, type PgNode } from './pg-node.js'
 import { type DiskSpace, PgSession, type PgSessionHost } from './pg-session.js'
@@ -313,6 +313,7 @@ export class PgTarget implements Target {
       cancelGraceMs: this.options.cancelGraceMs ?? graceOf(this.profile),
       onClose: () => open.sessions.delete(session),
       isServing: () => isServing(node),
+      onLost: () => node.detectCrash(),
       onTimeout: () => this.dropped.markLocked(scope.schema),
       onSend: (sql) => {
         open.hasOtherNames ||= sql.includes(`${scope.schema}_`)

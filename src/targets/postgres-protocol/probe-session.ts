@@ -4,8 +4,8 @@ import { type Statement, statement } from '../../core/statement.js'
 import type { Session } from '../../core/target.js'
 import { type RetryPolicy, retryUntilBack } from '../retry-until-back.js'
 import { ConnectFailure } from './connection/connect-failure.js'
-import type { EndpointHooks } from './endpoint-hooks.js'
 import { isFull } from './pg-node.js'
+import type { ConnectionSettings } from './settings/connection-settings.js'
 
 /** A short timeout is enough: an endpoint responds to a probe statement either immediately or never. */
 const ASK_TIMEOUT_MS = 10_000
@@ -27,10 +27,7 @@ export class ProbeSession {
 
   constructor(
     private readonly connect: () => Promise<Session>,
-    private readonly hooks: Partial<EndpointHooks> & {
-      readonly host: string
-      readonly port: number
-    },
+    private readonly hooks: ConnectionSettings,
   ) {}
 
   /** Throws ConnectFailure if the endpoint does not come back. */

@@ -1,7 +1,7 @@
 import { isSuccess, isTimeout, type Outcome } from '../../core/outcome.js'
 import { quoteString } from '../../sql/identifiers.js'
 import { parseOwnName } from '../own-names.js'
-import { ANY_CELL, INTEGER_CELL, readShapedValue } from '../result-shape.js'
+import { ANY_CELL, INTEGER_CELL, readShapedRows, readShapedValue } from '../result-shape.js'
 import { ConnectFailure } from './connection/connect-failure.js'
 import { PgLink } from './pg-link.js'
 import { pollUntil } from './poll.js'
@@ -12,6 +12,9 @@ import type { ConnectionSettings } from './settings/connection-settings.js'
  * have passed.
  */
 const CHECK_TIMEOUT_MS = 2_000
+/** Another client's statement may occupy a shared connection. */
+const IDENTIFY_TIMEOUT_MS = 30_000
+const SECOND_LOGIN_MS = 5_000
 
 /**
  * Outside a transaction, each statement gets a new id, in both DuckDB and PostgreSQL. The cast is
@@ -45,6 +48,49 @@ export async function detectSharedTransaction(
     return status === 'T' || isSame ? { kind: 'open', number } : { kind: 'none' }
   })
   return seen ?? { kind: 'none' }
+}
+
+/**
+ * Each DuckDB connection has its own temporary database. Two instances may number theirs alike, but
+ * they do not count their transactions together.
+ */
+const CONNECTION_SQL =
+  "SELECT database_oid::VARCHAR, txid_current()::VARCHAR FROM duckdb_databases() WHERE database_name = 'temp'"
+/** A pool may give two clients the same connection in turn, but not whenever they ask concurrently. */
+const CONCURRENT_ROUNDS = 3
+
+/** Whether a new client gets the DuckDB connection of `first`. It only reads, and opens no transaction. */
+export async function sharesConnection(node: Node, first: PgLink): Promise<boolean> {
+  if (ORIGINAL_SETTINGS.get(node)?.path === undefined) {
+    const outcome = await first.query('SELECT 1', LIMITS)
+    return outcome.kind === 'error' && /transaction is aborted/i.test(outcome.message)
+  }
+  const identify = async (link: PgLink) => {
+    const outcome = await link.query(CONNECTION_SQL, { ...LIMITS, timeoutMs: IDENTIFY_TIMEOUT_MS })
+    const [connection, transaction] =
+      readShapedRows(outcome, [INTEGER_CELL, INTEGER_CELL])?.[0] ?? []
+    return { connection, transaction: Number(transaction) }
+  }
+  const before = await identify(first)
+  if (!before.connection) return false
+  const opening = PgLink.open({
+    ...node.settings,
+    connectTimeoutMs: node.settings.connectTimeoutMs ?? SECOND_LOGIN_MS,
+  })
+  const isShared = await withPgLink(opening, async (second) => {
+    const other = await identify(second)
+    if (other.connection !== before.connection) return false
+    const after = await identify(first)
+    const steps = [other.transaction - before.transaction, after.transaction - other.transaction]
+    // Inside a client's open transaction, the id does not change.
+    if (!steps.every((step) => step > 0) && !steps.every((step) => step === 0)) return false
+    for (let round = 0; round < CONCURRENT_ROUNDS; round += 1) {
+      const [one, two] = await Promise.all([identify(first), identify(second)])
+      if (one.connection !== two.connection) return false
+    }
+    return true
+  })
+  return isShared === true
 }
 
 /** Returns the ROLLBACK's outcome, or undefined if the connection fails. */

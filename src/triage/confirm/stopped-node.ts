@@ -1,7 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { Interrupted } from '../../core/errors.js'
 import { hasFaultSteps } from '../../core/fault-step.js'
-import { type NodeAction, type NodeControl, WAIT_LIMITS_MS } from '../../core/node-control.js'
+import {
+  explainForbiddenAction,
+  type NodeAction,
+  type NodeControl,
+  WAIT_LIMITS_MS,
+} from '../../core/node-control.js'
 import type { CaseId, Plan } from '../../core/plan.js'
 import type { Limits, Target } from '../../core/target.js'
 import { type NodeStop, ServerWatch } from '../../execute/both-sides/controls/server-watch.js'
@@ -18,7 +23,7 @@ import type { Investigation } from './investigation.js'
 import { appendWrite } from './only-lag.js'
 
 const NOT_REPAIRED =
-  'these are the statements since the nodes last agreed; to narrow them down, configure --restart or fault commands that repair the node'
+  'these are the statements since the nodes last agreed; to narrow them down, configure fault commands that repair the node, and request them with --faults'
 const NOT_REPEATED =
   'these are the statements since the nodes last agreed; they did not stop the repaired node again'
 const NOT_NARROWED = 'these are the statements since the nodes last agreed'
@@ -88,20 +93,15 @@ const RESTART: readonly NodeAction[] = ['kill', 'start']
 const REBUILD: readonly NodeAction[] = ['kill', 'wipe', 'start']
 
 /**
- * Lists the fault commands that may bring nodes back, the least destructive first. A rebuild deletes
- * data, so a user's node needs an opt-in. If several nodes have stopped, their data may be the majority's.
+ * Lists the allowed fault commands that may bring nodes back, the least destructive first. If several
+ * nodes have stopped, their data may be the majority's.
  */
 export function listRepairs(
-  {
-    actions,
-    ownsNodes,
-    allowsRebuild,
-  }: Pick<NodeControl, 'actions' | 'ownsNodes' | 'allowsRebuild'>,
+  control: Pick<NodeControl, 'actions' | 'allowed'>,
   stoppedCount: number,
 ): readonly (readonly NodeAction[])[] {
-  const mayRebuild = stoppedCount === 1 && (ownsNodes || allowsRebuild)
-  return [RESTART, ...(mayRebuild ? [REBUILD] : [])].filter((all) =>
-    all.every((one) => actions.has(one)),
+  return [RESTART, ...(stoppedCount === 1 ? [REBUILD] : [])].filter((all) =>
+    all.every((one) => control.actions.has(one) && !explainForbiddenAction(one, control)),
   )
 }
 
@@ -128,12 +128,8 @@ class StopExperiment {
     this.limits = { timeoutMs, signal }
     const { control } = on.subject
     const isNamed = stop.nodes.every((address) => control?.nameAt(address) !== undefined)
-    const { restart } = on.watch.options
     const commands = control && isNamed ? listRepairs(control, stop.nodes.length) : []
-    this.repairs = [
-      ...commands.map((actions) => () => this.act(actions)),
-      ...(restart ? [restart] : []),
-    ]
+    this.repairs = commands.map((actions) => () => this.act(actions))
   }
 
   /** Returns whether the control passes. */

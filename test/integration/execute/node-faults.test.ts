@@ -38,7 +38,7 @@ async function setUp(overrides: Partial<NodeCommands> = {}) {
     start: log('start'),
     corrupt: log('{damage}'),
     reseed: log('reseed'),
-    allowsCorruption: true,
+    requested: ['corrupt-follower', 'backup-restore'],
     restore: log('restore'),
     'discard-restore': log('discard'),
     ...overrides,
@@ -67,31 +67,30 @@ test('a corrupted node gets a supported damage, and the repair reseeds it withou
 })
 
 test('the corrupt command never runs without its opt-in, whoever asks for it', async () => {
-  const { faults, listCalls } = await setUp({ allowsCorruption: undefined })
+  const { faults, listCalls } = await setUp({ requested: ['kill-leader'] })
   expect((await faults.perform('corrupt', 'n1', {})).outcome).toMatchObject({
-    message: expect.stringContaining('--faults corrupt-follower'),
+    message: expect.stringContaining('--faults'),
   })
   await faults.repair()
   expect(listCalls()).toEqual([])
 })
 
 test.each([
-  [undefined, false],
-  ['kill-leader,corrupt-follower', false],
-  ['rebuild-follower', true],
-  ['kill-leader, rebuild-follower', true],
-])('with --faults %s, a stopped node may be wiped: %s', async (named, isAllowed) => {
+  [undefined, []],
+  ['pause-leader', []],
+  ['kill-leader,corrupt-follower', ['kill', 'start']],
+  ['rebuild-follower', ['kill', 'start', 'wipe']],
+  ['kill-leader, rebuild-follower', ['kill', 'start', 'wipe']],
+])('with --faults %s, a stopped node may get %j', async (named, allowed) => {
   const config = join(newPlace().folder, 'config.json')
   const verify = { kill: 'true', wipe: 'true' }
   const commands = { ...verify, start: 'true', verify }
   const faults = { nodes: { n1: '127.0.0.1:1' }, healed: 'true', ...commands }
   const targets = { mine: { kind: 'pg', url: 'postgres://me@127.0.0.1:1/db', faults } }
   writeFileSync(config, JSON.stringify({ targets, subject: 'mine' }))
-  const { allowsRebuild } = resolveSides({ config, faults: named }).faults ?? {}
-  const { control } = await setUp({ ...commands, allowsRebuild })
-  const actions = listRepairs(control, 1).flat()
-  expect(actions).toContain('start')
-  expect(actions.includes('wipe')).toBe(isAllowed)
+  const { requested } = resolveSides({ config, faults: named }).faults ?? {}
+  const { control } = await setUp({ ...commands, requested })
+  expect([...new Set(listRepairs(control, 1).flat())]).toEqual(allowed)
 })
 
 test('a failed start is a refusal only after corruption', async () => {

@@ -19,7 +19,11 @@ test('substitutes the node name and address as quoted shell words', () => {
 
 test("runs an action's command and reports why it failed", async () => {
   const control = createCommandControl(
-    { nodes: NODES, kill: 'test {node} = n1 || echo {node} stays >&2; test {node} = n1' },
+    {
+      nodes: NODES,
+      requested: ['kill-leader'],
+      kill: 'test {node} = n1 || echo {node} stays >&2; test {node} = n1',
+    },
     NOBODY,
   )
   expect([...control.actions]).toEqual(['kill'])
@@ -44,3 +48,13 @@ test.each([
   expect(await control.leader()).toBeUndefined()
   expect(await control.whyUnhealthy()).toContain(says)
 })
+
+test.each(['kill', 'start', 'wipe', 'reseed'] as const)(
+  'a configured %s command does not run without a request for its kind of fault',
+  async (action) => {
+    const commands = { nodes: NODES, [action]: 'true', requested: ['pause-leader'] }
+    await expect(createCommandControl(commands, NOBODY).act(action, 'n1')).rejects.toThrow(
+      '--faults',
+    )
+  },
+)

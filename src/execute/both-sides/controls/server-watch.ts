@@ -30,8 +30,6 @@ export interface NodeStop {
 interface WatchOptions {
   readonly nextScope: () => Scope
   readonly nowNs: () => bigint
-  /** Runs the user's `--restart` command. */
-  readonly restart?: () => Promise<void>
 }
 
 /** A node counts as stopped after this many times the declared lag, but not sooner than `PATIENCE_MS_MIN`. */

@@ -1,12 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { type NodeControl, STORAGE_NODE } from '../../../core/node-control.js'
 import {
-  expandNodeCommand,
-  listConfiguredActions,
+  createCommandRunner,
   type NodeCommands,
   readGuarantees,
 } from '../../postgres-protocol/command-control.js'
-import { runCommand } from '../../processes/user-command.js'
 
 const EFFECT_WITHIN_MS = 10_000
 const POLL_MS = 200
@@ -30,14 +28,11 @@ export function createStorageControl(
   }
   return {
     nodes: [STORAGE_NODE],
-    actions: listConfiguredActions(commands),
+    ...createCommandRunner(commands),
     guarantees: readGuarantees(commands),
     damages: [],
     addressOf: () => address,
     nameAt: (one) => (one === address ? STORAGE_NODE : undefined),
-    act: async (action, node) => {
-      await runCommand(expandNodeCommand(commands[action] ?? '', node, address))
-    },
     isReady: isUp,
     leader: async () => STORAGE_NODE,
     observe: async (action) => ({

@@ -46,6 +46,7 @@ interface Exchange {
 export class WireConnection {
   /** Why the connection ended; undefined while it is open. */
   death: string | undefined
+  diedAtMs: number | undefined
   /** The last warnings and notices, oldest first. */
   readonly notices: string[] = []
   /** Statements to send without waiting for results, if a protocol violation ends the connection. */
@@ -240,6 +241,7 @@ export class WireConnection {
   }
 
   private markDead(last: Outcome, death: string): void {
+    this.diedAtMs ??= performance.now()
     this.death ??= death
     clearTimeout(this.pause)
     this.settle(last)

@@ -1,7 +1,7 @@
-import { UsageError } from '../../core/errors.js'
-import type { Fault, NodeFaultName } from '../../core/fault-kinds.js'
-import { describeCommandSetting, listNeededActions } from '../../core/fault-step.js'
-import type { WorkloadContext } from '../../core/workload.js'
+import { UsageError } from './errors.js'
+import type { Fault, NodeFaultName } from './fault-kinds.js'
+import { describeCommandSetting, listNeededActions } from './fault-step.js'
+import type { WorkloadContext } from './workload.js'
 
 /** Lists the faults of a scenario in order. Each ends before the next begins. */
 type Scenario = (nodeCount: number) => readonly Fault[]
