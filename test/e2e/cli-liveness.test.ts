@@ -6,7 +6,8 @@ import { parsePgUrl } from '../../src/targets/postgres-protocol/settings/connect
 import { goldeneye, newPlace } from './cli.js'
 import { unrulyServer } from './unruly-server.js'
 
-const SSL_REQUEST = /^.{4}\x04\xd2\x16\x2f/s
+/** Its code is 04 d2 16 2f, and nothing follows it. */
+const SSL_REQUEST = /^.{5}\xd2.\/$/s
 
 test('a server that hangs up at an SSLRequest, but serves queries, is never restarted', async () => {
   const file = join(newPlace().folder, 'restarted')
