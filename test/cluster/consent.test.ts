@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync } from 'node:fs'
+import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { nameNodes } from './fault-commands.js'
@@ -36,3 +36,21 @@ test.each(['constructor', 'toString', '__proto__', 'lab:constructor'])(
     await createProject('postgres://me@127.0.0.1:1/db').run(`run --subject ${name}`, 2)
   },
 )
+
+test('a suite skips and keeps a generated case whose fault is no longer allowed', async () => {
+  const { hosts } = await useLab()
+  const touch = 'touch ran #{node}'
+  const faults = { nodes: nameNodes(hosts), kill: touch, start: touch, verify: { kill: 'true' } }
+  const project = createProject(toUrl(hosts), { faults: { ...faults, allow: ['kill-follower'] } })
+  const text = 'CREATE VIEW v AS SELECT 1;\n-- @fault kill n3\n'
+  mkdirSync(join(project.place.folder, 'corpus'))
+  project.write('corpus/plain.sql', 'SELECT 1;')
+  const record = 'check --update --runs 1'
+  await project.run(`${record} --workload fixed --cases 1 ${project.addFixedWorkload(text)}`, 0)
+  rmSync(join(project.place.folder, 'ran'))
+  project.configure({ faults })
+  const config = project.addFixedWorkload(text)
+  for (const command of [record, 'check'])
+    expect(await project.run(`${command} ${config}`, 0)).toContain('--faults kill-follower')
+  expect(existsSync(join(project.place.folder, 'ran'))).toBe(false)
+})
