@@ -1,7 +1,7 @@
 import type { Parameter, Statement } from '../../src/building-blocks.js'
 
 /** Qualifiers before a table name: `"schema".` or `"database"."schema".` */
-const QUALIFIED = '((?:(?:"(?:[^"]|"")*"|\\w+)\\.)*)'
+const QUALIFIED = '((?:(?:"[^"]*(?:""[^"]*)*"|\\w+)\\.)*)'
 const SNAPSHOT_TABLE = `${QUALIFIED}"?ducklake_snapshot"?`
 
 const CLAIM = new RegExp(`^\\s*insert\\s+into\\s+${SNAPSHOT_TABLE}(?![\\w"])`, 'i')
@@ -58,5 +58,5 @@ export function isCatalogCopy({ sql, delivery }: Statement): boolean {
 }
 
 export function isProbe(sql: string): boolean {
-  return /^\s*select\s+null\b[^;]*\bfrom\s+\S*ducklake_\w+"?\s+limit\s+1\s*;?\s*$/i.test(sql)
+  return /^\s*select\s+null\b[^;]*\bfrom\s+\S*ducklake_\w+"?\s+limit\s+1\s*(?:;\s*)?$/i.test(sql)
 }

@@ -86,5 +86,7 @@ function drawSortedReads(table: string, column: string, dice: Dice): readonly Re
 
 /** Returns the column that a statement of `printComparison` reads. */
 export function findScannedColumn(sql: string): string | undefined {
-  return /\bunnest\(array_agg\("((?:[^"]|"")+)"\)\)/.exec(sql)?.[1]?.replaceAll('""', '"')
+  return /\bunnest\(array_agg\("((?:[^"]|"")[^"]*(?:""[^"]*)*)"\)\)/
+    .exec(sql)?.[1]
+    ?.replaceAll('""', '"')
 }

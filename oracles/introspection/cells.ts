@@ -12,7 +12,7 @@ export function readBoolean(cell: Cell | undefined): boolean {
 
 /** Reads a one-dimensional array of strings in PostgreSQL's text format. */
 export function readArray(cell: Cell | undefined): readonly string[] {
-  const elements = (cell ?? '').slice(1, -1).matchAll(/"((?:[^"\\]|\\.)*)"|[^,]+/g)
+  const elements = (cell ?? '').slice(1, -1).matchAll(/"([^"\\]*(?:\\.[^"\\]*)*)"|[^,]+/g)
   return [...elements].map(([bare, quoted]) => quoted?.replaceAll(/\\(.)/g, '$1') ?? bare)
 }
 

@@ -43,6 +43,6 @@ export function isSameType(declared: string, listed: string): boolean {
 }
 
 function parseType(text: string): { readonly name?: string; readonly sizes?: string } {
-  const [, bare = '', sizes] = /^(.*?)\s*(?:\((.*)\))?$/s.exec(text.toLowerCase()) ?? []
+  const [, bare = '', sizes] = /^(.*?)(?<!\s)\s*(?:\((.*)\))?$/s.exec(text.toLowerCase()) ?? []
   return { name: TYPES.find((type) => type.includes(bare))?.[1], sizes: sizes?.replaceAll(' ', '') }
 }

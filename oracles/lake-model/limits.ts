@@ -81,7 +81,7 @@ function listDefaults({ columns, alteration }: Ddl): readonly string[] {
 
 /** DuckDB's parser reads `true` and `DATE '2024-01-01'` as casts. */
 function isLiteral(value: string): boolean {
-  return /^(?:-?[\d.]+|'(?:[^']|'')*'|NULL)$/i.test(value)
+  return /^(?:-?[\d.]+|'[^']*(?:''[^']*)*'|NULL)$/i.test(value)
 }
 
 function hasNestedDefault({ ddl, column }: Rejection): boolean {

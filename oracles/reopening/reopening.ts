@@ -40,7 +40,7 @@ interface Observation {
   readonly before?: Rows
 }
 
-const READ = /^SELECT \* FROM \$\{db:\w+\}(?:\.(?:\w+|"(?:[^"]|"")+"))+$/
+const READ = /^SELECT \* FROM \$\{db:\w+\}(?:\.(?:\w+|"(?:[^"]|"")[^"]*(?:""[^"]*)*"))+$/
 
 function listObservations({ plan, subject, concurrent }: Evidence): readonly Observation[] {
   if (concurrent) return []

@@ -181,7 +181,7 @@ export function parseColumnDefinition(command: Command, element: SyntaxNode): Ta
   const fallback = constraints.find(({ rule }) => rule === 'DefaultValue')?.children[0]
   // The grammar reads `DEFAULT 1 NOT NULL` as one expression, unlike DuckDB's parser.
   const written = fallback && printNodeSql(command, fallback)
-  const value = written?.replace(/(?<!\bIS)\s+NOT\s+NULL$/i, '')
+  const value = written?.replace(/(?<!\bIS|\s)\s+NOT\s+NULL$/i, '')
   const formula = generated && findChildByRule(generated, 'Expression')
   return {
     column: {

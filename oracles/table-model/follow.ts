@@ -87,7 +87,7 @@ const DEFINITIONS = new Set(['CreateStatement', 'AlterStatement', 'DropStatement
 const TARGETS = ['InsertTarget', 'UpdateTarget', 'TargetOptAlias']
 /** The model follows a sequence only through column defaults and `inlineSequenceValue`. */
 const MOVES_SEQUENCE = /\bsetval\b|(?<!\bDEFAULT\s+\(?)\bnextval\b/i
-const DROPS_DEPENDENTS = /^\s*DROP\s+(?!TABLE|INDEX|VIEW).*\bCASCADE\b/is
+const DROPS_DEPENDENTS = /^\s*DROP\s+(?!\s|TABLE|INDEX|VIEW).*\bCASCADE\b/is
 const EXPLAIN_ANALYZE = /^\s*EXPLAIN\s+ANALYZE\s+/i
 const OTHER_SETTINGS = 'a session has changed its settings'
 const NOT_RUN = 'the server rejected it before execution'

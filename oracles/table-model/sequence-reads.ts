@@ -16,5 +16,5 @@ export function inlineSequenceValue(sql: string, sequences: Sequences): string |
   const name = spelled.toLowerCase()
   if (sequences.get(name)?.next === undefined) return undefined
   const values = Array.from({ length: Number(count) }, () => advanceSequence(sequences, name))
-  return sql.replaceAll(/\w+\('\w+'\)/g, `CAST(${values.at(-1)} AS BIGINT)`)
+  return sql.replaceAll(/\b\w+\('\w+'\)/g, `CAST(${values.at(-1)} AS BIGINT)`)
 }

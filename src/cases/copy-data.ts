@@ -36,7 +36,7 @@ export function findLastRowEnd(text: string): number {
   let end = text.lastIndexOf('\n')
   while (
     end > 0 &&
-    (/\\*$/.exec(text.slice(Math.max(0, end - 100), end))?.[0].length ?? 0) % 2 === 1
+    (/(?<!\\)\\*$/.exec(text.slice(Math.max(0, end - 100), end))?.[0].length ?? 0) % 2 === 1
   )
     end = text.lastIndexOf('\n', end - 1)
   return end

@@ -248,7 +248,8 @@ export function readHeaderLine(comment: string): HeaderLine | MalformedLine | un
     const from = readCaseId(value)
     return from ? { from } : MALFORMED
   }
-  if (found[1] === 'features') return { features: value.split(/\s*,\s*/).filter(Boolean) }
+  if (found[1] === 'features')
+    return { features: value.split(/(?:(?<!\s)\s+)?,\s*/).filter(Boolean) }
   return readFacts(comment.replace(/^--\s*/, ''))
 }
 

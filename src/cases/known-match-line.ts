@@ -9,7 +9,7 @@ import { readOneLine } from './one-line-text.js'
 
 /** One pair such as `oracle=differential` or `skeleton="SELECT ..."`. A quoted value is a JSON string. */
 const PAIR =
-  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause)=("(?:[^"\\]|\\.)*"|[^\s"]+)(?:[ \t]+|$)/y
+  /(oracle|kind|skeleton|types|shows|edge|format|limit|missing|change|uses|after|effect|cause)=("[^"\\]*(?:\\.[^"\\]*)*"|[^\s"]+)(?:[ \t]+|$)/y
 
 export const ANY_STATEMENT = 'any'
 

@@ -52,7 +52,7 @@ export function reportCommandError(
 }
 
 function formatErrorWithHint(message: string, hint: string): string {
-  const sentence = stripTrailingPeriod(message.replace(/\s*\n\s*/g, ' '))
+  const sentence = stripTrailingPeriod(message.replace(/(?<!\s)\s*\n\s*/g, ' '))
   return `goldeneye: ${sentence}\n  next: ${stripTrailingPeriod(hint)}\n`
 }
 

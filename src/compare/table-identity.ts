@@ -48,7 +48,7 @@ export function identifyTarget(
 }
 
 /** Also finds the names within a string, as in `SET search_path = 's1'`. */
-const NAME = /\$\{[^}]*\}|"(?:[^"]|"")+"|[\p{L}\p{N}_]+/gu
+const NAME = /\$\{[^{}]*\}|"(?:[^"]|"")[^"]*(?:""[^"]*)*"|[\p{L}\p{N}_]+/gu
 /** These name the case's own schema. */
 const HOME_SCHEMAS = ['main', 'public']
 

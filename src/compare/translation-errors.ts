@@ -3,7 +3,7 @@ import type { Profile } from '../core/profile.js'
 import type { Statement } from '../core/statement.js'
 
 /** An array as PostgreSQL writes it, in a string literal. */
-const ARRAY_LITERAL = /'\{(?:[^']|'')*\}'/
+const ARRAY_LITERAL = /'\{[^']*(?:''[^']*)*\}'/
 
 /** DuckDB's errors for a name that does not exist, which no translation causes. */
 const MISSING_NAME = /\bnot found\b|\bdoes not (?:exist|have a column)\b/i

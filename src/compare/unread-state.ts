@@ -39,6 +39,6 @@ export function explainUnreadState(
   const isUnsupported =
     outcome?.kind === 'error' &&
     (listPossibleErrorClasses(outcome).some((one) => LACKS_FEATURE.includes(one)) ||
-      /\bfunction\b.*\bnot exist/i.test(outcome.message))
+      /\bfunction\b.{0,1000}\bnot exist/i.test(outcome.message))
   return { reason: isUnsupported ? 'unsupported' : 'unchecked', because }
 }

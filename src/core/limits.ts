@@ -23,6 +23,9 @@ export const COLUMNS_MAX = 10_000
 /** The maximum nesting depth of loops, file includes and JSON brackets. */
 export const NESTING_MAX = 100
 
+/** The deepest nesting of grammar rules in a statement. More could overflow the parser's stack. */
+export const GRAMMAR_DEPTH_MAX = 1_200
+
 export const INCLUDED_FILES_MAX = 1_000
 
 /** A larger result is not read: it would exhaust goldeneye's memory, and no oracle needs it. */

@@ -1,4 +1,5 @@
 import type { Check, CheckRecord } from '../core/check.js'
+import { appendAll } from '../core/long-lists.js'
 import type { Limits } from '../core/target.js'
 import type { DialectSession, PostgresEmulation } from './dialect-session.js'
 
@@ -40,7 +41,7 @@ export class Checks {
       // Announced statements must be sent in order.
       if (stepIndex <= this.announcedUntil) await all.at(-1)
     }
-    for (const records of await Promise.all(all)) this.records.push(...records)
+    for (const records of await Promise.all(all)) appendAll(this.records, records)
   }
 
   private groupBySession(stepIndex: number): ReadonlyMap<string, readonly Check[]> {
@@ -63,7 +64,7 @@ export class Checks {
       const outcome = outcomes.at(-1)
       records.push({ check, outcome, ...earlier })
       const next = outcome && [followUps, controls].flatMap((build) => build?.(outcome) ?? [])
-      if (next?.length) records.push(...(await this.askIn(session, next)))
+      if (next?.length) appendAll(records, await this.askIn(session, next))
     }
     return records
   }

@@ -1,3 +1,4 @@
+import { appendAll } from '../core/long-lists.js'
 import type { Outcome, Reply, TransactionStatus } from '../core/outcome.js'
 import { isNotSent, isSuccess } from '../core/outcome.js'
 import { type Statement, statement } from '../core/statement.js'
@@ -149,7 +150,7 @@ async function sendEach(batch: Statement, send: StatementSender): Promise<Reply>
   let status: TransactionStatus | undefined
   for (const one of splitBatch(batch)) {
     const reply = await send(one)
-    outcomes.push(...reply.outcomes)
+    appendAll(outcomes, reply.outcomes)
     status = reply.status
     if (status === undefined) break // The connection was lost.
   }
@@ -223,7 +224,7 @@ class Batch {
     }
     if (this.block === 'none' && !controlsTransaction(kind)) await this.open()
     const reply = await this.send(one)
-    this.outcomes.push(...reply.outcomes)
+    appendAll(this.outcomes, reply.outcomes)
     this.status = reply.status
     if (kind === 'BEGIN') this.block = 'explicit'
     if (isCommitOrRollback(kind)) this.block = 'none'

@@ -41,5 +41,5 @@ export function maskOtherNames(reply: Reply, plan: Plan): Reply {
 }
 
 function removeSuggestions(message: string): string {
-  return firstLine(message).replace(/\s*(?:Did you mean|Candidate \w+:).*/i, '')
+  return firstLine(message).replace(/(?<!\s)\s*(?:Did you mean|Candidate \w+:).*/i, '')
 }

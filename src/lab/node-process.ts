@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
+import { appendAll } from '../core/long-lists.js'
 import type { MutantName } from '../mutants/mutants.js'
 import { readBundledDuckDBVersion } from '../targets/duckdb/installed.js'
 import { prepareLibraryEnvironment } from '../targets/duckdb/other-versions.js'
@@ -123,7 +124,7 @@ export class NodeProcess {
   /** Sends log entries to the node, or keeps them until it is reconnected. */
   replicate(entries: readonly Entry[]): void {
     if (entries.some(isAltered)) this.lab.acted()
-    if (this.withheld) this.withheld.push(...entries)
+    if (this.withheld) appendAll(this.withheld, entries)
     else this.notify('execute', entries)
   }
 

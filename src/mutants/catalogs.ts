@@ -119,7 +119,7 @@ export const CATALOGS = {
     'the changes since a snapshot lack the last one',
     /string_agg\s*\(\s*changes_made\b/i,
     // A quoted name in an entry may contain commas.
-    (text) => (text.match(/(?:"(?:[^"]|"")*"|[^,"])+/g) ?? []).slice(0, -1).join(','),
+    (text) => (text.match(/(?:"[^"]*(?:""[^"]*)*"|[^,"])+/g) ?? []).slice(0, -1).join(','),
     /^changes$/,
   ),
   'snapshot-moves': defineRequestMutant(
@@ -205,7 +205,7 @@ function exposeUncommittedSnapshots(): () => Interceptor {
   }
 }
 
-const SNAPSHOT = /^\s*insert\s+into\s+(\S*ducklake_snapshot"?)\s+values\s*(\(.*\))\s*;?\s*$/is
+const SNAPSHOT = /^\s*insert\s+into\s+(\S*ducklake_snapshot"?)\s+values\s*(\(.*\))\s*(?:;\s*)?$/is
 
 /** Matches the query inside a COPY, which is how DuckDB's postgres extension reads. */
 const COPIED = /^\s*copy\s*\(([\s\S]*)\)\s*to\s+stdout\b/i

@@ -1,3 +1,4 @@
+import { appendAll } from '../core/long-lists.js'
 import { statementKind } from '../sql/statement-kind.js'
 import { findPgTypeByOid, OID } from '../values/types/sql-types.js'
 import type { WireMessage } from '../wire/server/frame-reader.js'
@@ -80,7 +81,7 @@ export const MESSAGES = {
         const done = countBeforeError(answer, 'CI')
         left = left.slice(done + 1)
         if (left.length === 0) return [...before, ...answer]
-        before.push(...answer.slice(0, -1))
+        appendAll(before, answer.slice(0, -1))
         answer = await connection.ask(left.map(({ sql }) => sql).join(';\n'))
       }
     },
@@ -94,7 +95,7 @@ export const MESSAGES = {
       for (;;) {
         frames = frames.slice(countBeforeError(answer, '123nTCsI') + 1)
         if (frames.every(({ type }) => type === 'S')) return [...before, ...answer]
-        before.push(...answer.slice(0, -1))
+        appendAll(before, answer.slice(0, -1))
         answer = await connection.exchange(frames)
       }
     },

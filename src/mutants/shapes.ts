@@ -1,7 +1,7 @@
 import { statementKind } from '../sql/statement-kind.js'
 
 /** Matches the qualifiers before a table name: `"schema".` or `"database"."schema".` */
-const QUALIFIED = '(?:"(?:[^"]|"")*"\\.|\\w+\\.)*'
+const QUALIFIED = '(?:"[^"]*(?:""[^"]*)*"\\.|\\w+\\.)*'
 const METADATA_TABLE = `${QUALIFIED}"?(ducklake_\\w+)"?`
 
 const INSERTED = new RegExp(`^\\s*insert\\s+into\\s+${METADATA_TABLE}`, 'i')

@@ -40,7 +40,7 @@ export const VALUES = {
     'timestamps and times lose their microseconds on the wire',
     ['time', 'timetz', ...TIMESTAMPS],
     {
-      text: (text) => text.replace(/(\.\d{3})\d+/, (_, kept) => kept.replace(/\.?0+$/, '')),
+      text: (text) => text.replace(/(\.\d{3})\d+/, (_, kept) => kept.replace(/\.?(?<!0)0+$/, '')),
       binary: (bytes) => {
         if (/^(?:7f(?:ff){7}|80(?:00){7})$/.test(bytes.toString('hex'))) return bytes // Infinite.
         const changed = Buffer.from(bytes)
@@ -195,13 +195,17 @@ export const VALUES = {
   'struct-fields-reversed': defineValueMutant(
     'the fields of a STRUCT are sent in a different order than its type declares',
     ['text'],
-    { text: (text) => reorderEntries(text, /^'(?:[^'\\]|\\.|'')*': /, (all) => all.toReversed()) },
+    {
+      text: (text) =>
+        reorderEntries(text, /^'[^'\\]*(?:(?:\\.|'')[^'\\]*)*': /, (all) => all.toReversed()),
+    },
   ),
   'map-entries-sorted': defineValueMutant(
     'the entries of a MAP are sorted by the text of their keys',
     ['text'],
     {
-      text: (text) => reorderEntries(text, /^[^']*=|^'(?:[^'\\]|\\.)*'=/, (all) => all.toSorted()),
+      text: (text) =>
+        reorderEntries(text, /^[^']*=|^'[^'\\]*(?:\\.[^'\\]*)*'=/, (all) => all.toSorted()),
     },
   ),
   'boolean-array-bit-packed': defineResultMutant(
@@ -369,7 +373,7 @@ function reorderEntries(
 export function splitAtTopLevelCommas(text: string): readonly string[] {
   const parts: string[] = []
   let [start, depth] = [0, 0]
-  for (const { 0: word, index } of text.matchAll(/'(?:[^'\\]|\\.)*'|[[{(]|[\]})]|, /g)) {
+  for (const { 0: word, index } of text.matchAll(/'[^'\\]*(?:\\.[^'\\]*)*'|[[{(]|[\]})]|, /g)) {
     if ('[{('.includes(word)) depth += 1
     else if (']})'.includes(word)) depth -= 1
     else if (word === ', ' && depth === 0) {

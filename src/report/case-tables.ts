@@ -26,7 +26,7 @@ export function formatWorkloadName(workload: string): string {
 
 /** Replaces the stored workload names in a text such as `questions #3: running`. */
 export function formatActivityText(text: string): string {
-  return text.replaceAll(/\S+(?= #\d)/g, formatWorkloadName)
+  return text.replaceAll(/(?<!\S)\S+(?= #\d)/g, formatWorkloadName)
 }
 
 /** Smoke checks and probes are the same in every run, so they do not count as cases. */

@@ -276,7 +276,7 @@ function maskNamesAndValues(message: string, sql: string): string {
   return (
     firstLine(message)
       .slice(0, MESSAGE_LENGTH_MAX)
-      .replaceAll(/"[^"]*"|'[^']*'|\$\{[^}]*\}/g, '_')
+      .replaceAll(/"[^"]*"|'[^']*'|\$\{[^{}]*\}/g, '_')
       // What follows a whole clause and a colon is usually the offending value or type.
       .replace(/((?: [^ :]+){3})(?<![Ee]rror): (?!.*Error).*/, '$1')
       .replaceAll(/[\p{L}\p{N}_]+/gu, (word) => (isName(word) ? '_' : word))

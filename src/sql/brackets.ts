@@ -6,13 +6,31 @@ export function getBracketDepthChange({ kind, text }: Pick<Token, 'kind' | 'text
   return '([{'.includes(text) ? 1 : -1
 }
 
+/** A bracket that closes later is looked up, because scanning for each level of nesting is quadratic. */
+const SCAN_LENGTH_MAX = 64
+const closingBrackets = new WeakMap<readonly Token[], ReadonlyMap<number, number>>()
+
+function pairBrackets(tokens: readonly Token[]): ReadonlyMap<number, number> {
+  const pairs = new Map<number, number>()
+  const opened: number[] = []
+  for (const [at, token] of tokens.entries()) {
+    const change = getBracketDepthChange(token)
+    if (change === 1) opened.push(at)
+    const open = change === -1 ? opened.pop() : undefined
+    if (open !== undefined && at - open >= SCAN_LENGTH_MAX) pairs.set(open, at)
+  }
+  return pairs
+}
+
 /**
  * Returns the index of the bracket that closes the one at `open`, or `tokens.length` if it is never
- * closed.
+ * closed. The array must not change afterwards.
  */
 export function findClosingBracket(tokens: readonly Token[], open: number): number {
   let depth = 0
   for (let at = open; at < tokens.length; at += 1) {
+    if (at === open + SCAN_LENGTH_MAX && getBracketDepthChange(tokens[open] as Token) === 1)
+      return closingBrackets.getOrInsertComputed(tokens, pairBrackets).get(open) ?? tokens.length
     depth += getBracketDepthChange(tokens[at] as Token)
     if (depth === 0) return at
   }

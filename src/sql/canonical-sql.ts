@@ -1,3 +1,4 @@
+import { appendAll } from '../core/long-lists.js'
 import { identifierName } from './identifiers.js'
 import type { Token } from './lexer.js'
 
@@ -10,17 +11,20 @@ type Group = readonly Item[]
  * printing every binary operation in its own parentheses.
  */
 export function toCanonicalSql(tokens: readonly Token[]): string {
-  return JSON.stringify(readItems(tokens.values(), false))
+  return JSON.stringify(readItems(tokens.values(), 0))
 }
 
+/** DuckDB's limit on the depth of an expression. Deeper parentheses are read as plain tokens. */
+const DEPTH_MAX = 1_000
+
 /** Reads up to a closing parenthesis, and rewrites each item as soon as it is complete. */
-function readItems(tokens: Iterator<Token>, isNested: boolean): Group {
+function readItems(tokens: Iterator<Token>, depth: number): Group {
   const items: Item[] = []
   let end = 0
   for (let next = tokens.next(); !next.done; next = tokens.next()) {
     const { text, start } = next.value
-    if (text === ')' && isNested) break
-    const item = text === '(' ? readItems(tokens, true) : text
+    if (text === ')' && depth > 0) break
+    const item = text === '(' && depth < DEPTH_MAX ? readItems(tokens, depth + 1) : text
     const before = items.at(-1) ?? ''
     // Unlike a binary operator, a sign has no space after it.
     if (start === end && SIGNS.includes(before)) items.splice(-1, 1, applySign(before, item))
@@ -63,7 +67,7 @@ function addGroup(items: Item[], group: Group): void {
     items.push(group.with(0, String(group[0]).toLowerCase()))
   else if (/^not_i?like_escape$/.test(name))
     items.splice(-1, 1, ['NOT', name.slice('not_'.length), group])
-  else if (isRedundantJoinGroup(group, items)) items.push(...group)
+  else if (isRedundantJoinGroup(group, items)) appendAll(items, group)
   else items.push(unwrapSigned(rewriteNegation(group)))
 }
 

@@ -247,8 +247,8 @@ function scanOperator(text: string, start: number): Token {
   if (!(classifyCharacter(code) & OPERATOR))
     return { kind: 'operator', text: String.fromCodePoint(text.codePointAt(start) ?? 0), start }
   if (text.startsWith('=>', start)) return createToken('operator', text, start, start + 2)
-  const end = Math.min(findCharClassEnd(OPERATOR, text, start), start + OPERATOR_LENGTH_MAX)
-  let found = text.slice(start, end)
+  const longest = text.slice(start, start + OPERATOR_LENGTH_MAX)
+  let found = longest.slice(0, findCharClassEnd(OPERATOR, longest, 0))
   const comment = found.slice(1).search(/--|\/\*/)
   if (comment >= 0) found = found.slice(0, comment + 1)
   // `#2` is DuckDB's reference to a column by position.

@@ -1,3 +1,4 @@
+import { NESTING_MAX } from '../core/limits.js'
 import {
   findClosingBracket,
   getBracketDepthChange,
@@ -21,24 +22,24 @@ export function normalizeTokens(tokens: readonly Token[], mask: TokenMask): read
 }
 
 function dropTrailingSemicolons(tokens: readonly Token[]): readonly Token[] {
-  return tokens.at(-1)?.text === ';' ? dropTrailingSemicolons(tokens.slice(0, -1)) : tokens
+  return tokens.slice(0, tokens.findLastIndex(({ text }) => text !== ';') + 1)
 }
 
 /** Rewrites `CAST(x AS T)` to `x::T`, or to `(x)::T` if x has more than one token. */
 function rewriteCastsAsOperators(tokens: readonly Token[]): readonly Token[] {
-  const at = tokens.findIndex(
-    (token, index) => /^cast$/i.test(token.text) && tokens[index + 1]?.text === '(',
-  )
-  if (at < 0) return tokens
-  const end = findClosingBracket(tokens, at + 1)
-  const as = findCastAsKeyword(tokens, at + 2, end)
-  if (as === undefined) return tokens
-  const value = tokens.slice(at + 2, as)
-  const opened =
-    value.length > 1 ? [tokens[at + 1] as Token, ...value, tokens[end] as Token] : value
-  const cast: Token = { kind: 'operator', text: '::', start: tokens[as]?.start ?? 0 }
-  const inside = [...tokens.slice(0, at), ...opened, cast, ...tokens.slice(as + 1, end)]
-  return rewriteCastsAsOperators([...inside, ...tokens.slice(end + 1)])
+  const replacements = new Map<number, readonly Token[]>()
+  for (const [at, { text }] of tokens.entries()) {
+    if (!/^cast$/i.test(text) || tokens[at + 1]?.text !== '(') continue
+    const end = findClosingBracket(tokens, at + 1)
+    const as = findCastAsKeyword(tokens, at + 2, end)
+    if (as === undefined) break
+    const cast: Token = { kind: 'operator', text: '::', start: tokens[as]?.start ?? 0 }
+    const keepsBrackets = as > at + 3
+    replacements.set(at, []).set(end, [])
+    replacements.set(as, keepsBrackets ? [...tokens.slice(end, end + 1), cast] : [cast])
+    if (!keepsBrackets) replacements.set(at + 1, [])
+  }
+  return tokens.flatMap((token, at) => replacements.get(at) ?? token)
 }
 
 function findCastAsKeyword(
@@ -115,8 +116,9 @@ function isLead({ kind, text }: Token): boolean {
   return text === ';' || (kind === 'word' && CLAUSE_WORDS.has(text.toUpperCase()))
 }
 
-/** Shortens each clause, starting with those inside brackets. */
-function shortenClauses(tokens: readonly Token[], mask: TokenMask): readonly Token[] {
+/** Shortens each clause, starting with those inside brackets. Very deep ones stay as they are. */
+function shortenClauses(tokens: readonly Token[], mask: TokenMask, depth = 0): readonly Token[] {
+  if (depth > NESTING_MAX) return tokens
   const clauses: Token[][] = [[]]
   for (let at = 0; at < tokens.length; at += 1) {
     const token = tokens[at] as Token
@@ -124,8 +126,8 @@ function shortenClauses(tokens: readonly Token[], mask: TokenMask): readonly Tok
     clauses.at(-1)?.push(token)
     if (getBracketDepthChange(token) !== 1) continue
     const end = findClosingBracket(tokens, at)
-    const inside = shortenClauses(tokens.slice(at + 1, end), mask)
-    clauses.at(-1)?.push(...inside, ...tokens.slice(end, end + 1))
+    const inside = shortenClauses(tokens.slice(at + 1, end), mask, depth + 1)
+    for (const one of inside.concat(tokens.slice(end, end + 1))) clauses.at(-1)?.push(one)
     at = end
   }
   return clauses.flatMap((clause) => deduplicateClauseItems(clause, mask))
@@ -134,7 +136,9 @@ function shortenClauses(tokens: readonly Token[], mask: TokenMask): readonly Tok
 /** Removes items that have the same shape as the item before them, and sorts the items of a SELECT by their shapes. */
 function deduplicateClauseItems(clause: readonly Token[], mask: TokenMask): readonly Token[] {
   const lead = clause.slice(0, clause[0] && isLead(clause[0]) ? 1 : 0)
-  const items = splitAtCommas(clause.slice(lead.length)).map((item) => ({
+  const parts = splitAtCommas(clause.slice(lead.length))
+  if (parts.length === 1) return clause
+  const items = parts.map((item) => ({
     item,
     shape: item.map((_, at) => mask(item, at)).join(' '),
   }))

@@ -1,3 +1,4 @@
+import { findMax } from '../core/long-lists.js'
 import { type Parameter, type Statement, UNTYPED } from '../core/statement.js'
 import { quoteString } from './identifiers.js'
 import { type Token, tokenize } from './lexer.js'
@@ -13,7 +14,7 @@ export function takeRequiredParameters<P>(
   const numbers = [...tokenize(statement)]
     .filter(({ text }) => /^\$\d+$/.test(text))
     .map(({ text }) => Number(text.slice(1)))
-  return parameters.slice(0, Math.max(0, ...numbers))
+  return parameters.slice(0, findMax(numbers, 0))
 }
 
 /**

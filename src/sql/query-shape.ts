@@ -84,8 +84,14 @@ function parseQueryShape(sql: string): QueryShape {
 }
 
 function stripOuterParentheses(tokens: Tokens): Tokens {
-  const isEnclosed = tokens[0]?.text === '(' && findClosingBracket(tokens, 0) === tokens.length - 1
-  return isEnclosed && tokens.length > 2 ? stripOuterParentheses(tokens.slice(1, -1)) : tokens
+  let [first, last] = [0, tokens.length - 1]
+  while (
+    last > first + 1 &&
+    tokens[first]?.text === '(' &&
+    findClosingBracket(tokens, first) === last
+  )
+    [first, last] = [first + 1, last - 1]
+  return tokens.slice(first, last + 1)
 }
 
 /** Finds the ORDER BY and LIMIT outside all parentheses, which apply to the whole statement. */

@@ -17,12 +17,12 @@ const HAS_SQL = /^(?:"|unique=|CREATE |(?:table_)?macro |CHECK|FOREIGN KEY )|CAS
 /** An index's expressions, which are quoted as the elements of a list. */
 const INDEX_EXPRESSIONS = /^unique=.*?\] (?=CREATE )/s
 /** 1.5 does not print the options of an ART index, which have no effect. */
-const ART_OPTIONS = /(?<=^unique=(?:(?! USING ).)*\)) WITH \([^()]*\)(?=;)/s
+const ART_OPTIONS = /(?= WITH \()(?<=^unique=(?:(?! USING ).)*\)) WITH \([^()]*\)(?=;)/s
 /** Repeats the fields around it. 1.5 omits it if a table references itself. */
 const FOREIGN_KEY_TEXT =
-  /(?<=FOREIGN KEY \[[^\]]*\] )FOREIGN KEY \([^()]*\) REFERENCES [^()]*\([^()]*\)(?= [^()]+? \[)/g
+  /(?=FOREIGN)(?<=FOREIGN KEY \[[^\]]*\] )FOREIGN KEY \([^()]*\) REFERENCES [^()]*\([^()]*\)(?= [^()]+? \[)/g
 const NEXT_CONSTRAINT = /(?<=\]), (?=(?:CHECK|FOREIGN KEY|NOT NULL|PRIMARY KEY|UNIQUE) \[)/
-const NEXT_COLUMN = /, (?="(?:[^"]|"")*" [A-Z])/
+const NEXT_COLUMN = /, (?="[^"]*(?:""[^"]*)*" [A-Z])/
 
 function normalize(definition: string): string {
   const text = definition

@@ -1,7 +1,7 @@
 import { type Catalog, listLiveRows } from '../ducklake-metadata/catalog/catalog.js'
 import type { SnapshotChange } from '../ducklake-metadata/catalog/change.js'
 
-const NAME = /"(?:[^"]|"")*"/g
+const NAME = /"[^"]*(?:""[^"]*)*"/g
 const ENTRY = new RegExp(
   String.raw`([a-z_]+):(?:(\d+)|(${NAME.source}(?:\.${NAME.source})*))(?:,|$)`,
   'y',

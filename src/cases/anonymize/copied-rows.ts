@@ -50,7 +50,7 @@ function copyIn(sql: string): CopyFromStdin | undefined {
  * multibyte characters.
  */
 function hasBytes(field: string, { format }: CopyFromStdin): boolean {
-  return format === 'text' && /^(?:[^\\]|\\[^\dx])*\\[\dx]/.test(field)
+  return format === 'text' && /(?<!\\)(?:\\\\)*\\[\dx]/.test(field)
 }
 
 function transformCopyField(

@@ -47,7 +47,9 @@ export function anonymizeValue(swap: NumberReplacer, text: string): string {
 /** Replaces the parts between brackets, commas, equals signs and quotes. Names before a colon are kept. */
 function anonymizeNested(swap: NumberReplacer, text: string): string {
   const pieces =
-    text.match(/"(?:\\.|[^"\\])*"|'(?:\\.|''|[^'\\])*'|[[\]{}(),=]|[^[\]{}(),="']+/g) ?? []
+    text.match(
+      /"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:(?:\\.|'')[^'\\]*)*'|[[\]{}(),=]|[^[\]{}(),="']+/g,
+    ) ?? []
   return pieces
     .map((piece, at) => (isName(piece, pieces[at + 1]) ? piece : anonymizePiece(swap, piece)))
     .join('')

@@ -1,5 +1,6 @@
 import type { Case } from '../../core/case.js'
 import { printFault } from '../../core/fault-step.js'
+import { appendAll } from '../../core/long-lists.js'
 import { type Plan, type Step, statementAt, statementsOf } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
 import { hasCopyFromStdin } from '../../sql/copy-from-stdin.js'
@@ -38,7 +39,7 @@ export function exportSql(whole: Case): string {
     if (step.session !== current) lines.push(`-- session ${step.session}`)
     current = step.session
     if (statementAt(whole.plan, index)?.copyData) lines.push('-- sent as: COPY FROM STDIN')
-    lines.push(...printStepLines(step))
+    appendAll(lines, printStepLines(step))
   }
   return `${lines.join('\n')}\n`
 }

@@ -244,7 +244,7 @@ export function toMessageTemplate(message: string, tokens: readonly Token[]): st
     .replace(/ with expression .*$/, '')
     .replaceAll(/\$\{[^{}]*\}/g, '_')
     .replaceAll(/\b\w+(?:\.\w+)+\b/g, '_')
-    .replaceAll(/"(?:[^"]|"")*"|'(?:[^']|'')*'|`[^`]*`/g, '_')
+    .replaceAll(/"[^"]*(?:""[^"]*)*"|'[^']*(?:''[^']*)*'|`[^`]*`/g, '_')
   const plain = listQuotedTexts(tokens).reduce(
     (text, quoted) => text.replaceAll(quoted, '_'),
     sentence,
@@ -258,7 +258,7 @@ export function toMessageTemplate(message: string, tokens: readonly Token[]): st
       '$1 _',
     )
     .replaceAll(/\b\w*\d\w*\b/g, (word) => (isTypeLike(word) ? word : '_'))
-    .replaceAll(/[_\s.,:(){}[\]-]*_[_\s.,:(){}[\]-]*/g, ' _ ')
+    .replaceAll(/(?<![\s.,:(){}[\]-])[\s.,:(){}[\]-]*_[_\s.,:(){}[\]-]*/g, ' _ ')
     .replaceAll(/\s+/g, ' ')
     .trim()
     .slice(0, TEMPLATE_LENGTH_MAX)

@@ -40,8 +40,9 @@ const BEFORE_TABLE = new Set(['TABLE', 'VIEW', 'EXISTS', 'INTO', 'REFERENCES', '
  * (...) AS t(a)`.
  */
 function isTableWithColumns(tokens: readonly Token[], at: number, kind: string): boolean {
-  if (tokens[at - 1]?.text === '.') return isTableWithColumns(tokens, at - 2, kind)
-  const before = wordOf(tokens[at - 1])
+  let start = at
+  while (tokens[start - 1]?.text === '.') start -= 2
+  const before = wordOf(tokens[start - 1])
   if (BEFORE_TABLE.has(before)) return true
   if (before === 'ON') return kind === 'CREATE INDEX'
   // The body of a macro follows AS, too.

@@ -115,7 +115,7 @@ export const READERS: readonly Reader[] = [
     // The session id and line number distinguish a csvlog from other CSV files that start with a timestamp.
     matches: (head) =>
       CSVLOG.test(head) &&
-      /[,;\t]"?[\da-f]+\.[\da-f]+"?[,;\t]"?\d+"?[,;\t].*[,;\t]"?\p{L}+"?[,;\t]"?[\dA-Z]{1,5}"?[,;\t]/u.test(
+      /[,;\t]"?[\da-f]+\.[\da-f]+"?[,;\t]"?\d+"?[,;\t].{0,1000}[,;\t]"?\p{L}+"?[,;\t]"?[\dA-Z]{1,5}"?[,;\t]/u.test(
         head,
       ),
     open: async (source) => (await loadServerLogs()).openCsvLog(source),
@@ -130,7 +130,7 @@ function isSqlLogicTest(head: string): boolean {
     /^[a-z][a-z_-]*(?:\s[^;(]*)?$/.test(first) || /^(?:statement|query) /.test(first)
   return (
     isDirective &&
-    /^(?:statement (?:ok|error|maybe|count \d+)|query (?:error|[TIRBDP?]+))(?:\s|$)|^query\r?\n(?:.+\r?\n)+?----/m.test(
+    /^(?:statement (?:ok|error|maybe|count \d+)|query (?:error|[TIRBDP?]+))(?:\s|$)|^query\r?\n(?:(?!query\r?\n).+\r?\n)+?----/m.test(
       head,
     )
   )

@@ -80,7 +80,7 @@ function hasSameQuery(declare: string, translation: string): boolean {
 
 /** `= ANY('{1,2}')`, and the IN list that DuckDB gets for it. */
 const ARRAY_TEST =
-  /(?:=|<>|!=)\s*(?:ANY|SOME|ALL)\s*\(\s*(?:'(?:[^']|'')*'|\[\])\s*\)|\b(?:NOT )?IN \((?:(?:'(?:[^']|'')*'|NULL),?)+\)/gi
+  /(?:=|<>|!=)\s*(?:ANY|SOME|ALL)\s*\(\s*(?:'[^']*(?:''[^']*)*'|\[\])\s*\)|\b(?:NOT )?IN \((?:(?:'[^']*'|NULL),?)+\)/gi
 
 function onlySpellsOutArrays(written: string, { sql, postgres }: DialectTexts): boolean {
   const [before = '', after = ''] = [written, sql].map((text) => text.replace(ARRAY_TEST, ' '))

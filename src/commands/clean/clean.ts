@@ -306,7 +306,7 @@ function formatLeftover(
 ): string {
   const age = ageMs === undefined ? '' : `, ${formatDuration(ageMs)} old`
   if (refusal !== undefined)
-    return `not removed  ${kind} ${name}${age}: ${refusal.replace(/\s*\n\s*/g, ' ')}`
+    return `not removed  ${kind} ${name}${age}: ${refusal.replace(/(?<!\s)\s*\n\s*/g, ' ')}`
   const [goesText, staysText] = isDry ? ['would remove', 'would leave '] : ['removed', 'left   ']
   return `${goes ? goesText : staysText}  ${kind} ${name}${age}: ${because}`
 }

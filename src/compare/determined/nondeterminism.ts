@@ -1,3 +1,4 @@
+import { findMax } from '../../core/long-lists.js'
 import type { Column, Rows } from '../../core/outcome.js'
 import type { UnstableFunctions } from '../../core/profile.js'
 import type { CellRule } from '../../core/statement.js'
@@ -168,7 +169,7 @@ function pickWidestTolerance(calls: readonly UnorderedCall[], otherwise: CellRul
   const ulps = calls.flatMap(({ rule }) =>
     typeof rule === 'object' && 'ulps' in rule ? [rule.ulps] : [],
   )
-  return otherwise === 'presence' || ulps.length === 0 ? otherwise : { ulps: Math.max(...ulps) }
+  return otherwise === 'presence' || ulps.length === 0 ? otherwise : { ulps: findMax(ulps) }
 }
 
 /** Types that can hold a sum of floats, also nested, or cast to VARCHAR. */

@@ -16,7 +16,7 @@ export function toName(sql = ''): string {
 }
 
 export function toType(sql = ''): string {
-  const type = sql.toLowerCase().replaceAll(/\s*([(,)])\s*/g, '$1')
+  const type = sql.toLowerCase().replaceAll(/(?:(?<!\s)\s+)?([(,)])\s*/g, '$1')
   if (!/^(?:double precision|\w+(?:\([\d,]+\))?)$/.test(type)) throw new UnknownDdl()
   return type
 }

@@ -148,7 +148,7 @@ export class TableReadPlanner {
 
 /** After USE, a name does not say where its table is. */
 const ANYWHERE = ''
-const PLACEHOLDER = /\$\{[^}]*\}/g
+const PLACEHOLDER = /\$\{[^{}]*\}/g
 
 function listNameParts(sql: string): readonly string[] {
   return [...(sql.match(PLACEHOLDER) ?? []), ...listIdentifiers(sql.replaceAll(PLACEHOLDER, ' '))]

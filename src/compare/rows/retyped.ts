@@ -98,13 +98,13 @@ function normalizeNumberOrTimestamp(cell: string): string {
   if (/^-?\d+(?:\.\d+)?e[+-]?\d+$/i.test(cell)) return trimTrailingZeros(expandExponent(cell))
   const moment = cell.replace(/([+-]00)(?::00)*$/, '')
   return moment
-    .replace(/(:\d\d\.\d*?)0+(?= BC|$)/, '$1')
+    .replace(/(:\d\d\.\d*?)(?<!0)0+(?= BC|$)/, '$1')
     .replace(/\.(?= BC|$)/, '')
     .replace(/ 00:00:00(?= BC|$)/, '')
 }
 
 function trimTrailingZeros(number: string): string {
-  return number.includes('.') ? number.replace(/\.?0+$/, '') : number
+  return number.includes('.') ? number.replace(/\.?(?<!0)0+$/, '') : number
 }
 
 function expandExponent(number: string): string {

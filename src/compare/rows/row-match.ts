@@ -1,3 +1,4 @@
+import { appendAll } from '../../core/long-lists.js'
 import type { Row } from '../../core/outcome.js'
 import { isNear, type RuledRows } from './cell-rule.js'
 import { diffRows, type RowDiff, serializeRow } from './row-diff.js'
@@ -60,8 +61,8 @@ function findUnpairedRows(reference: readonly Row[], subject: readonly Row[], to
   const onlySubject: Row[] = []
   for (const key of new Set([...left.keys(), ...right.keys()])) {
     const rest = unpairedInGroup(left.get(key) ?? [], right.get(key) ?? [], tolerant)
-    onlyReference.push(...rest.onlyReference)
-    onlySubject.push(...rest.onlySubject)
+    appendAll(onlyReference, rest.onlyReference)
+    appendAll(onlySubject, rest.onlySubject)
   }
   return { onlyReference, onlySubject }
 }

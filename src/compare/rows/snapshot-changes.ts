@@ -6,7 +6,7 @@
 import type { Cell, Column, Row } from '../../core/outcome.js'
 
 const CREATED = /created_(?:table|view|scalar_macro|table_macro):(?:"[^"]*"|\.)+/g
-const STRING = /"(?:[^"\\]|\\.)*"/gs
+const STRING = /"[^"\\]*(?:\\.[^"\\]*)*"/gs
 
 interface ChangesColumn {
   readonly name: string

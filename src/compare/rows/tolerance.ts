@@ -19,7 +19,7 @@ function isSamePart(one: string, other: string, tolerance: Tolerance): boolean {
 
 /** Splits a nested value into its numbers and the text between them; numbers in quotes count as text. */
 function splitNested(nested: string): readonly string[] {
-  return nested.match(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|[^"\d-]+|-/g) ?? []
+  return nested.match(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|[^"\d-]+|-/g) ?? []
 }
 
 function isNearNumber(one: string, other: string, tolerance: Tolerance): boolean {

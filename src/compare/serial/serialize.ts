@@ -1,6 +1,7 @@
 import type { ClientEvent, ClientStatement } from '../../core/client.js'
 import { isToldToRetry, RACE_SQLSTATES } from '../../core/error-class.js'
 import type { History, StepRecord } from '../../core/history.js'
+import { appendAll } from '../../core/long-lists.js'
 import type { Outcome, Reply } from '../../core/outcome.js'
 import { isNoAnswer } from '../../core/outcome.js'
 import type { Plan, Step } from '../../core/plan.js'
@@ -35,8 +36,9 @@ export function serializeClients(plan: Plan, { records, clients = [] }: History)
   const all: SerialStep[] = []
   for (const [index, at] of [0, ...starts].entries()) {
     if (index > 0 && (faults.length > 0 || !order)) break
-    if (index > 0 && order) all.push(...serializeAttempts(groups[index - 1] ?? [], order, leftOut))
-    all.push(...pairStepsWithRecords(plan, records.slice(at, starts[index])))
+    if (index > 0 && order)
+      appendAll(all, serializeAttempts(groups[index - 1] ?? [], order, leftOut))
+    appendAll(all, pairStepsWithRecords(plan, records.slice(at, starts[index])))
   }
   const { clients: _, ...rest } = plan
   const features = [...new Set([...plan.features, ...clients.flatMap(collectFactNotes)])]

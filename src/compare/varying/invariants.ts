@@ -1,4 +1,5 @@
 import type { Evidence, History } from '../../core/history.js'
+import { findMax, findMin } from '../../core/long-lists.js'
 import type { Cell, Row } from '../../core/outcome.js'
 import { type Plan, statementsOf } from '../../core/plan.js'
 import { type ClockValue, isNearClock, parseClockValue } from './clock-values.js'
@@ -207,7 +208,7 @@ export function getClockRules({
       records.findLast(({ completedNs }) => completedNs > 0n)?.completedNs,
     ])
     .flatMap((ns) => (ns === undefined ? [] : Number(ns / NS_PER_MS)))
-  const elapsedMs = times.length > 0 ? Math.max(...times) - Math.min(...times) : 0
+  const elapsedMs = times.length > 0 ? findMax(times) - findMin(times) : 0
   return { elapsedMs, hasEpochs: mentionsEpoch(plan) }
 }
 

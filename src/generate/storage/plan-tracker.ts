@@ -3,7 +3,7 @@ import { identifierName } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
 import { isCommitOrRollback, statementKind } from '../../sql/statement-kind.js'
 
-export const NAME = String.raw`(\w+|"(?:[^"]|"")+")(?![\w."])`
+export const NAME = String.raw`(\w+|"(?:[^"]|"")[^"]*(?:""[^"]*)*")(?![\w."])`
 const CREATED = new RegExp(`^CREATE (?:OR REPLACE )?TABLE (?:IF NOT EXISTS )?${NAME}`, 'i')
 const DROPPED = new RegExp(`^DROP TABLE (?:IF EXISTS )?${NAME}`, 'i')
 const RENAMED = new RegExp(`^ALTER TABLE (?:IF EXISTS )?${NAME} RENAME TO ${NAME}`, 'i')

@@ -86,5 +86,5 @@ function inferNumberType(text: string | null): string | undefined {
   if (text === null) return undefined
   if (/^[+-]?\d{1,9}$/.test(text)) return 'INTEGER'
   if (/^[+-]?\d{1,18}$/.test(text)) return 'BIGINT'
-  return /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? 'DOUBLE' : undefined
+  return /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? 'DOUBLE' : undefined
 }

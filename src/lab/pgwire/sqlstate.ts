@@ -26,10 +26,10 @@ const BY_CLASS: Readonly<Record<ErrorClass, string>> = {
 const BY_TEXT: Readonly<Partial<Record<ErrorClass, readonly (readonly [RegExp, string])[]>>> = {
   binder: [
     [
-      /column .*(?:not found|does not (?:exist|have a column))|no column|Referenced column/i,
+      /column .{0,1000}(?:not found|does not (?:exist|have a column))|no column|Referenced column/i,
       '42703',
     ],
-    [/Referenced table|table .* not found/i, '42P01'],
+    [/Referenced table|table .{0,1000} not found/i, '42P01'],
     [/No function matches|Could not choose a best candidate function/i, '42883'],
     [/Ambiguous reference/i, '42702'],
     [/must appear in the GROUP BY|aggregate|GROUP BY/i, '42803'],
@@ -37,17 +37,17 @@ const BY_TEXT: Readonly<Partial<Record<ErrorClass, readonly (readonly [RegExp, s
     [/Cannot (?:compare|mix|cast)|type/i, '42804'],
   ],
   catalog: [
-    [/^Catalog Error: (?:Table|View) .*already exists/i, '42P07'],
-    [/Schema .*already exists/i, '42P06'],
-    [/(?:Function|Macro).*already exists/i, '42723'],
+    [/^Catalog Error: (?:Table|View) .{0,1000}already exists/i, '42P07'],
+    [/Schema .{0,1000}already exists/i, '42P06'],
+    [/(?:Function|Macro).{0,1000}already exists/i, '42723'],
     [/already exists/i, '42710'],
-    [/(?:Table|View) with name .*does not exist/i, '42P01'],
-    [/Schema with name .*does not exist|No catalog \+ schema/i, '3F000'],
-    [/Function with name .*does not exist/i, '42883'],
-    [/Catalog .*does not exist/i, '3D000'],
+    [/(?:Table|View) with name .{0,1000}does not exist/i, '42P01'],
+    [/Schema with name .{0,1000}does not exist|No catalog \+ schema/i, '3F000'],
+    [/Function with name .{0,1000}does not exist/i, '42883'],
+    [/Catalog .{0,1000}does not exist/i, '3D000'],
   ],
   conversion: [
-    [/(?:date|time|timestamp|interval).*(?:field|format|value)/i, '22007'],
+    [/(?:date|time|timestamp|interval).{0,1000}(?:field|format|value)/i, '22007'],
     [/out of range|overflow|can't be cast because the value/i, '22003'],
     [/division by zero/i, '22012'],
   ],

@@ -1,3 +1,4 @@
+import { appendAll } from '../../core/long-lists.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { findInsertRowRanges } from '../../sql/values-rows.js'
 import type { WireMessage } from '../../wire/server/frame-reader.js'
@@ -77,7 +78,7 @@ export function defineLostStatementMutant(
       const alreadySent = lost[at]
         ? [buildCommandComplete(fakeTag(sql))]
         : (await connection.ask(sql)).slice(0, -1)
-      answer.push(...alreadySent)
+      appendAll(answer, alreadySent)
       if (alreadySent.some(isError)) break
     }
     return [...answer, buildReadyForQuery(connection.status)]

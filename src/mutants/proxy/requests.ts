@@ -1,3 +1,4 @@
+import { appendAll } from '../../core/long-lists.js'
 import type { TransactionStatus } from '../../core/outcome.js'
 import { splitStatements } from '../../sql/split.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
@@ -54,7 +55,10 @@ export class RequestReader {
     for (const frame of frames) {
       const message = readFrontendMessage(frame)
       if (message.kind === 'query')
-        statements.push(...splitStatements(message.sql).map(({ text }) => ({ sql: text })))
+        appendAll(
+          statements,
+          splitStatements(message.sql).map(({ text }) => ({ sql: text })),
+        )
       else if (message.kind === 'parse')
         this.statements.set(message.name, { ...message, columns: undefined })
       else if (message.kind === 'bind') {

@@ -4,7 +4,7 @@ import type { TargetFacts } from '../../core/target.js'
 import type { FindingSummary } from '../findings.js'
 
 const ROUTING_ERROR = /\bleader|\bquorum|wrong node|read-only (?:transaction|replica|node)/i
-const MISSING_TABLE = /\b(?:table|relation|schema)\b.* does not exist/i
+const MISSING_TABLE = /\b(?:table|relation|schema)\b.{0,1000} does not exist/i
 const STALE_KINDS = ['row-count', 'value', 'state', 'nodes']
 
 type Symptoms = Pick<FindingSummary, 'id' | 'mismatch' | 'diagnosis' | 'status' | 'missesLastWrite'>

@@ -15,7 +15,7 @@ export function formatExpected(expected: string, actual: string): string {
 /** Formats a cell in canonical text, so that NULL, the string `'NULL'` and the empty string differ. */
 function formatCell(cell: Cell): string {
   if (cell === null) return 'NULL'
-  const opaque = /^\?"((?:[^"\\]|\\.)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1')
+  const opaque = /^\?"([^"\\]*(?:\\.[^"\\]*)*)"$/s.exec(cell)?.[1]?.replaceAll(/\\(["\\])/g, '$1')
   const text = opaque ?? cell.replace(/^\?"NULL"/, NULL_TEXT)
   return text === 'NULL' ? NULL_TEXT : text || 'an empty string'
 }

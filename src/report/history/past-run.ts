@@ -12,7 +12,7 @@ import type { RunSummary } from '../summary.js'
 export type PastRun = Readonly<ReturnType<typeof toPastRun>>
 
 /** Matches the finding id and the result digests in the header of a case file. */
-const NAMES = /(?<=^-- finding: )\S+|(?<=^-- answers: .*)\w+/gm
+const NAMES = /(?<=^-- finding: )\S+|\b(?=\w)(?<=^-- answers: .*)\w+/gm
 
 export function toPastRun(summary: RunSummary, link: string) {
   const { started, reference, subject, verdict, finished, elapsedMs, totals } = summary

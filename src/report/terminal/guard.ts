@@ -12,7 +12,7 @@ const OWN_SEQUENCE = new RegExp(
   'g',
 )
 /** GitHub Actions workflow commands: `::error` at the start of a line, or `##[error]` anywhere. */
-const COMMAND = /^(\s*):(?=:)|#(?=#\[)/gm
+const COMMAND = /^([^\S\n\r\u2028\u2029]*):(?=:)|#(?=#\[)/gm
 
 export type OwnPart = 'colours' | 'commands'
 

@@ -1,5 +1,6 @@
 import { formatBuild } from '../../core/build.js'
 import { clip } from '../../core/clip.js'
+import { findMax } from '../../core/long-lists.js'
 import { formatBasics } from '../basics/basics-summary.js'
 import { formatScript } from '../evidence/script.js'
 import { buildFaultTable } from '../faults.js'
@@ -159,8 +160,13 @@ function escapeMarkdown(text: string): string {
  */
 function renderFencedCode(text: string, language: string): string {
   const runs = (text.match(/`+/g) ?? []).map((run) => run.length)
-  const ticks = '`'.repeat(Math.max(3, ...runs.map((length) => length + 1)))
-  const shown = text.replace(/\n+$/, '').replaceAll(/[^\P{Cc}\n\t]/gu, escapeInvisible)
+  const ticks = '`'.repeat(
+    findMax(
+      runs.map((length) => length + 1),
+      3,
+    ),
+  )
+  const shown = text.replace(/(?<!\n)\n+$/, '').replaceAll(/[^\P{Cc}\n\t]/gu, escapeInvisible)
   return `${ticks}${language}\n${shown}\n${ticks}`
 }
 

@@ -1,5 +1,6 @@
 import type { ExcuseReason } from '../../core/excuse.js'
 import { type Evidence, isUnfinished, type StepRecord } from '../../core/history.js'
+import { findMin } from '../../core/long-lists.js'
 import { isInternalError, isSuccess } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
 import { isFatalMismatch } from '../../core/severity.js'
@@ -69,7 +70,7 @@ async function judgeRun(
   const followed = await followSubject(evidence, sides, { settings, oracles })
   const judged = judgeWithOracles(followed.evidence, sides, oracles)
   // The other oracles assume that every statement ran, so only what they found earlier is certain.
-  const first = Math.min(...excused)
+  const first = findMin(excused)
   const earlier = trial.verdicts.flatMap(({ oracle, verdict }) => {
     const own = mismatchesIn(verdict).filter(
       (one) => (one.stepIndex ?? Infinity) < first || (!lost && isFatalMismatch(one)),
@@ -89,7 +90,7 @@ function markRejections({ evidence, verdicts }: Trial, excused: readonly number[
         reason === 'masked' || reason === 'unsupported' ? stepIndex : [],
       ),
   )
-  const first = Math.min(...excused)
+  const first = findMin(excused)
   const mark = (record: StepRecord): StepRecord => {
     const { stepIndex, outcomes } = record
     const last = outcomes.at(-1)

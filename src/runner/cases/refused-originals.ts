@@ -23,7 +23,7 @@ const ERROR_LENGTH_MAX = 120
 
 /** The errors of PostgreSQL and DuckDB for a table method or option that they lack. */
 const UNKNOWN_STORAGE =
-  /access method .* does not exist|unrecognized parameter|WITH clause is not supported/i
+  /access method .{0,1000} does not exist|unrecognized parameter|WITH clause is not supported/i
 
 interface Refusal {
   /** The guard did not send the original. Otherwise the server said that it does not support it. */

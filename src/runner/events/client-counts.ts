@@ -98,7 +98,7 @@ export function summarizeFailure(outcome: Outcome): string {
   const sqlstate = outcome.kind === 'error' ? `${outcome.sqlstate ?? 'no SQLSTATE'}: ` : ''
   const message = outcome.kind === 'unknown' ? outcome.detail : formatOutcomeMessage(outcome)
   const numbers = outcome.kind === 'unknown' ? /(?<![\w.:-])\d+(?![\w.:-]*\w)/g : /\b\d+\b/g
-  const template = message.replaceAll(/\$\{[^}]*\}/g, '_').replaceAll(numbers, 'n')
+  const template = message.replaceAll(/\$\{[^{}]*\}/g, '_').replaceAll(numbers, 'n')
   return clip(`${sqlstate}${template}`.replace(/\.$/, ''), SHOWN_MAX)
 }
 

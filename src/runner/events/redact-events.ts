@@ -247,7 +247,7 @@ function redactErrorMessage(text: string): string {
 
 /** Masks the quoted parts of a reason, because an error message or statement may contain a value. */
 function redactQuotedText(text: string): string {
-  return text.replaceAll(/'(?:[^']|'')*'|"(?:[^"]|"")*"/g, "'...'")
+  return text.replaceAll(/'[^']*(?:''[^']*)*'|"[^"]*(?:""[^"]*)*"/g, "'...'")
 }
 
 const VALUE_FREE_RESULT =

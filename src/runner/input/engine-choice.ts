@@ -3,7 +3,7 @@ import { findExtensionSetting } from '../../sql/setting.js'
 
 /** With these, pg_duckdb runs a query in DuckDB instead of PostgreSQL. */
 const ENGINE_SETTING = /^duckdb\.(?:force_)?execution$/
-const TURNS_ON = /(?:=|\bto\b)\s*'?(?:true|on|yes|1)'?\s*;?\s*$/i
+const TURNS_ON = /(?:=|\bto\b)\s*'?(?:true|on|yes|1)'?\s*(?:;\s*)?$/i
 /** Only DuckDB's messages start with these classes. */
 const REJECTED_BY_DUCKDB = /^the server rejects the setting: (?:Catalog|Parser) Error: /
 

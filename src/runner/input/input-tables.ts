@@ -10,7 +10,7 @@ const TABLES_MAX = 10_000
 export function copiesRows(sql: string): boolean {
   return (
     statementKind(sql) === 'CREATE TABLE' &&
-    /\bAS\s*\(?\s*(?:select|from|values|with|table)\b/i.test(sql)
+    /\bAS\s*(?:\(\s*)?(?:select|from|values|with|table)\b/i.test(sql)
   )
 }
 

@@ -15,7 +15,7 @@ import { splitStatements } from '../../sql/split.js'
 import { mayChangeRows } from '../../sql/statement-classes.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { findWrittenObject } from '../../sql/written-object.js'
-import { UNPARSED } from '../../targets/containment/containment.js'
+import { isUnparsedReason } from '../../targets/containment/containment.js'
 import { Dependencies } from './dependencies.js'
 import { EngineChoice } from './engine-choice.js'
 import { InputTables } from './input-tables.js'
@@ -185,7 +185,7 @@ export class PassEvidence {
       if (isMeantToRun && lost && !lost.query) this.addLost(lost)
       return
     }
-    const isUnparsed = reason.startsWith(UNPARSED) && !(lost && this.isHarmless(lost))
+    const isUnparsed = isUnparsedReason(reason) && !(lost && this.isHarmless(lost))
     const isTested = lost?.query === 'table' || mayChangeRows(kind)
     if (gap === 'unsupported' && (isWriteOrQuery(kind) || controlsTransaction(kind)))
       this.addUntested('rejected', shown)

@@ -1,7 +1,7 @@
 import { type LostStatement, rankQuery } from '../../cases/import/lost/lost-statement.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
 
-const PING = /^\s*select\s+(?:1|version\s*\(\s*\))\s*;?\s*$/i
+const PING = /^\s*select\s+(?:1|version\s*\(\s*\))\s*(?:;\s*)?$/i
 
 /** A statement of a report that both sides got. */
 export interface SentStatement {

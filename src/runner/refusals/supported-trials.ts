@@ -1,5 +1,6 @@
 import { findCatalogRejection } from '../../core/catalog-query.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
+import { appendAll } from '../../core/long-lists.js'
 import { listCombinations, type Plan } from '../../core/plan.js'
 import { usesSecondLogin } from '../../core/tenants.js'
 import { executeOnTarget } from '../../execute/both-sides/one-side.js'
@@ -98,14 +99,23 @@ export class SupportedTrials {
     for (let reruns = 0; ; reruns += 1) {
       const stored = await this.withStoredColumns(plan)
       plan = stored.plan
-      refused.push(...stored.because.map((because) => ({ what: 'column', because, count: 1 })))
+      appendAll(
+        refused,
+        stored.because.map((because) => ({ what: 'column', because, count: 1 })),
+      )
       const supported = refusals.supportedPart(
         plan,
         await budget.charge(() => this.readReferenceRecords(plan)),
         reruns > 0,
       )
-      refused.push(...supported.refused.map((one) => ({ what: 'statement', ...one })))
-      simplified.push(...supported.simplified.map((one) => ({ what: 'statement', ...one })))
+      appendAll(
+        refused,
+        supported.refused.map((one) => ({ what: 'statement', ...one })),
+      )
+      appendAll(
+        simplified,
+        supported.simplified.map((one) => ({ what: 'statement', ...one })),
+      )
       plan = supported.plan
       const trial = await (reruns > 0 ? budget : UNLIMITED).charge(() => this.tryOnce(plan))
       if (hasCrashed(trial.evidence.reference)) return { trial, refused, simplified }
@@ -134,7 +144,7 @@ export class SupportedTrials {
         plan,
         unsupported,
       )
-      refused.push(...rest.skipped)
+      appendAll(refused, rest.skipped)
       plan = { ...plan, steps: rest.steps }
     }
   }

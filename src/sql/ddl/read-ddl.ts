@@ -1,3 +1,4 @@
+import { matchesInOrder } from '../../core/matches-in-order.js'
 import { splitStatements } from '../split.js'
 import { SqlText } from '../sql-text.js'
 import { changesSchema } from '../statement-classes.js'
@@ -58,7 +59,7 @@ export function mayBuildIndex(sql: string): boolean {
   const kinds = listStatementKinds(sql)
   return (
     kinds.includes('CREATE INDEX') ||
-    (kinds.includes('ALTER TABLE') && /\bADD\b.*\b(?:PRIMARY|UNIQUE)\b/is.test(sql))
+    (kinds.includes('ALTER TABLE') && matchesInOrder(sql, /\bADD\b/i, /\b(?:PRIMARY|UNIQUE)\b/i))
   )
 }
 

@@ -1,7 +1,7 @@
 import { memoizeByText, TextCache } from '../cached-by-text.js'
 import { significantTokens, type Token } from '../lexer.js'
 import type { Grammar } from '../peg/grammar.js'
-import { parseText, type SyntaxNode } from '../peg/parse.js'
+import { type ParseFailure, parseOrExplain, type SyntaxNode } from '../peg/parse.js'
 import { findObjectNames, NAMING_RULES, type ObjectName } from './object-names.js'
 
 /** A syntax node without its children. The full trees of a few thousand statements would take a gigabyte. */
@@ -18,6 +18,8 @@ export interface StatementFacts {
 export interface ParsedStatement {
   readonly tokens: readonly Token[]
   readonly facts: StatementFacts | undefined
+  /** Whether the limit on nesting is why it does not parse. */
+  readonly isTooDeep?: boolean
 }
 
 /** The total length of the cached shapes. A limit on their number would keep thousands of long INSERTs. */
@@ -28,7 +30,7 @@ const SHAPE_CHARACTERS_KEPT = 2_000_000
  * sending the same shapes.
  */
 export class StatementReader {
-  private readonly known = new TextCache<StatementFacts | null>(SHAPE_CHARACTERS_KEPT)
+  private readonly known = new TextCache<StatementFacts | ParseFailure>(SHAPE_CHARACTERS_KEPT)
 
   private readonly kinds: ReadonlySet<string>
   private readonly rules: ReadonlySet<string>
@@ -43,16 +45,17 @@ export class StatementReader {
     const tokens = significantTokens(sql)
     const shape = tokens.map(maskLiteralToken).join('\n')
     const known = this.known.get(shape)
-    if (known !== undefined) return { tokens, facts: known ?? undefined }
-    const facts = this.parse(sql)
-    this.known.add(shape, facts ?? null)
-    return { tokens, facts }
+    const facts = known ?? this.parse(sql)
+    if (known === undefined) this.known.add(shape, facts)
+    if (typeof facts === 'object') return { tokens, facts }
+    return { tokens, facts: undefined, isTooDeep: facts === 'too-deep' }
   })
 
-  private parse(sql: string): StatementFacts | undefined {
-    const tree = parseText(sql, this.grammar, this.rules)
-    const [statement] = tree?.statements ?? []
-    if (!tree || !statement || tree.tokens.some(isBacktick)) return undefined
+  private parse(sql: string): StatementFacts | ParseFailure {
+    const tree = parseOrExplain(sql, this.grammar, this.rules)
+    if (typeof tree === 'string') return tree
+    const [statement] = tree.statements
+    if (!statement || tree.tokens.some(isBacktick)) return 'syntax'
     return {
       names: findObjectNames(statement, tree.tokens),
       statements: collectNodesByRule(statement, this.kinds),

@@ -1,3 +1,4 @@
+import { GRAMMAR_DEPTH_MAX } from '../../core/limits.js'
 import { significantTokens, type Token } from '../lexer.js'
 import { splitStatements } from '../split.js'
 import type { Grammar } from './grammar.js'
@@ -21,9 +22,6 @@ export interface SyntaxTree {
   readonly statements: readonly SyntaxNode[]
 }
 
-/** The deepest nesting of rules that is parsed. Deeper texts are rejected, because they could overflow the stack. */
-const DEPTH_MAX = 1_200
-
 /**
  * Parses a text, or returns undefined if the grammar rejects any of it. With `rules`, the tree
  * keeps only nodes of those rules.
@@ -33,6 +31,18 @@ export function parseText(
   grammar: Grammar,
   rules?: ReadonlySet<string>,
 ): SyntaxTree | undefined {
+  const tree = parseOrExplain(sql, grammar, rules)
+  return typeof tree === 'string' ? undefined : tree
+}
+
+export type ParseFailure = 'syntax' | 'too-deep'
+
+/** Like `parseText`, but says why a text is rejected. */
+export function parseOrExplain(
+  sql: string,
+  grammar: Grammar,
+  rules?: ReadonlySet<string>,
+): SyntaxTree | ParseFailure {
   const tokens = significantTokens(sql)
   const parser = new Parser(tokens, grammar, rules)
   const statements: SyntaxNode[] = []
@@ -42,10 +52,11 @@ export function parseText(
     const from = at
     while (at < tokens.length && (tokens[at]?.start ?? end) < end) at += 1
     const node = parser.parse('Statement', from)
-    if (node?.end !== at) return undefined
+    if (parser.isTooDeep) return 'too-deep'
+    if (node?.end !== at) return 'syntax'
     statements.push(node)
   }
-  return statements.length === 0 ? undefined : { sql, tokens, statements }
+  return statements.length === 0 ? 'syntax' : { sql, tokens, statements }
 }
 
 /**
@@ -67,6 +78,8 @@ function shiftNode({ kind, rule, start, end, children }: SyntaxNode, by: number)
 
 /** A packrat parser, which memoizes the result of a rule at a position. */
 class Parser {
+  /** Once set, no rule matches: another alternative would misread the text. */
+  isTooDeep = false
   private readonly terminals: Int32Array
   private readonly known = new Map<number, MemoEntry>()
   private depth = 0
@@ -99,7 +112,8 @@ class Parser {
       return before.node
     }
     const body = this.grammar.bodies[number]
-    if (!body || this.depth > DEPTH_MAX) return null
+    this.isTooDeep ||= this.depth > GRAMMAR_DEPTH_MAX
+    if (!body || this.isTooDeep) return null
     this.depth += 1
     const attemptsBefore = this.attempts
     const children: SyntaxNode[] = []

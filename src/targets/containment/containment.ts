@@ -1,3 +1,4 @@
+import { formatLimit, GRAMMAR_DEPTH_MAX } from '../../core/limits.js'
 import { type Token, wordOf } from '../../sql/lexer.js'
 import {
   getUnqualifiedName,
@@ -113,10 +114,11 @@ export class Containment {
   }
 
   private statement(
-    { tokens, facts }: ParsedStatement,
+    { tokens, facts, isTooDeep }: ParsedStatement,
     session: SessionNamespace,
     { temporarySchema, keepsBare, paths }: StatementNaming,
   ): StatementEdits | ContainmentRefusal {
+    if (isTooDeep) return buildRejection(TOO_DEEP)
     if (!facts) return checkUnparsed(tokens, session)
     const { traits } = this.rules
     if (traits?.has('transaction-pool') && usesSessionState(tokens, facts))
@@ -277,7 +279,14 @@ function buildRejection(because: string): ContainmentRefusal {
 const POOLED = 'it uses session state, which a pooler in transaction mode shares with other clients'
 
 /** Begins the reason for not sending a statement that the guard cannot parse. */
-export const UNPARSED = "DuckDB's grammar does not take this"
+const UNPARSED = "DuckDB's grammar does not take this"
+
+const TOO_DEEP = `it exceeds the limit on nesting: ${formatLimit(GRAMMAR_DEPTH_MAX)} grammar rules, which is about 50 function calls or 30 subqueries`
+
+/** Whether the guard gave this reason because it could not parse the statement. */
+export function isUnparsedReason(reason: string): boolean {
+  return reason.startsWith(UNPARSED) || reason.startsWith(TOO_DEEP)
+}
 
 const EMPTY_CATALOG = new FunctionCatalog()
 

@@ -133,7 +133,9 @@ function mapPathEntry(
  * quotes.
  */
 function quoteIfNeeded({ text, isOwn }: NamePart): string {
-  return isOwn || /^(?:\w+|"(?:[^"]|"")+")$/.test(text) ? text : quoteIdentifier(text)
+  return isOwn || /^(?:\w+|"(?:[^"]|"")[^"]*(?:""[^"]*)*")$/.test(text)
+    ? text
+    : quoteIdentifier(text)
 }
 
 function mapSchemaName(

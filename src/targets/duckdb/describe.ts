@@ -116,7 +116,7 @@ function isResolved(prepared: DuckDBPreparedStatement): boolean {
 }
 
 /** `CAST($1 AS "DATE")`, as DuckDB writes it in the name of a column. */
-const CAST_PARAMETER = /CAST\((\$\d+) AS (?:"(?:[^"]|"")*"|[^()]*(?:\([^()]*\))?[^()]*)\)/g
+const CAST_PARAMETER = /CAST\((\$\d+) AS (?:"[^"]*(?:""[^"]*)*"|[^()]*(?:\([^()]*\)[^()]*)?)\)/g
 
 /** Treats untyped parameters as VARCHAR, or as INTEGER if that fails, as the lab does when it executes. */
 async function describeWithGuessedTypes(

@@ -5,6 +5,7 @@ import {
   DuckDBTypeId,
   type DuckDBValue,
 } from '@duckdb/node-api'
+import { appendAll } from '../../core/long-lists.js'
 import { hasFunction } from './library-functions.js'
 import { prepareDisposable } from './prepare.js'
 import { formatDuckDBType } from './type-spelling.js'
@@ -65,7 +66,7 @@ export async function castTexts(
   const values: TypedValue[] = []
   for (let at = 0; at < texts.length; at += CASTS_PER_STATEMENT_MAX) {
     const part = texts.slice(at, at + CASTS_PER_STATEMENT_MAX)
-    values.push(...(await castInOneStatement(connection, part)))
+    appendAll(values, await castInOneStatement(connection, part))
   }
   return values
 }

@@ -42,7 +42,7 @@ function normalizeOutcome(outcome: Outcome, storage: LakeStorage | undefined): O
 }
 
 /** DuckDB appends a native stack trace to some errors. */
-const STACK = /\n+Stack Trace:[\s\S]*$/
+const STACK = /(?<!\n)\n+Stack Trace:[\s\S]*$/
 
 /**
  * Formats an error as `Invalid Error: the endpoint says "no such type": Failed to ...`. It uses one
@@ -52,9 +52,9 @@ export function moveCauseFirst(message: string): string {
   const [, kind = '', body = message] = /^([A-Za-z ]+ Error: )?([\s\S]*)$/.exec(message) ?? []
   const text = body
     .replace(STACK, '')
-    .replaceAll(/\s*\n\s*/g, ' ')
+    .replaceAll(/(?<!\s)\s*\n\s*/g, ' ')
     .trim()
-  const cause = /ERROR:\s+(.+?)(?:\s+(?:LINE \d+:|CONTEXT:|DETAIL:|HINT:).*)?$/m.exec(
+  const cause = /ERROR:\s+(.+?)(?:(?<!\s)\s+(?:LINE \d+:|CONTEXT:|DETAIL:|HINT:).*)?$/m.exec(
     body.replace(STACK, ''),
   )?.[1]
   return cause === undefined ? `${kind}${text}` : `${kind}the endpoint says "${cause}": ${text}`

@@ -45,7 +45,7 @@ export async function detectDuckDBVersion(
   query: Query,
   versionText: string,
 ): Promise<string | undefined> {
-  const library = readShapedValue(await query(LIBRARY), /^v?\d+\.\d+\.\d+\S*$/, ANY_CELL)
+  const library = readShapedValue(await query(LIBRARY), /^v?\d+\.\d+\.\d\S*$/, ANY_CELL)
   return extractDuckDBVersion(library ?? versionText)
 }
 

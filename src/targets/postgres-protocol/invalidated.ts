@@ -7,7 +7,7 @@ const INVALIDATED = /database has been invalidated/
 const INTERNAL = /\b(?:INTERNAL|FATAL) Error: /
 
 /** Extracts the original error, which later errors quote after an invalidation. */
-const ORIGINAL = /Original error: "?([^\n]+?)"?\s*$/m
+const ORIGINAL = /Original error: "?([^\n]+?)"?(?<![ \t])\s*$/m
 
 const CRASH = { kind: 'unknown', reason: 'crash', isInvalidated: true } as const
 

@@ -36,7 +36,7 @@ function describeNoSchema(
   { address, user, isCreated }: EndpointRestrictions,
   refusal: Failure,
 ): string {
-  const reason = refusal.message.replace(/\s*\n.*/s, '').replace(/\.$/, '')
+  const reason = refusal.message.replace(/(?<!\s)\s*\n.*/s, '').replace(/\.$/, '')
   if (isCreated)
     return `${address} creates the schema but returns an error for CREATE SCHEMA (${reason}), so only statements that create nothing are run; fix the error to run the rest`
   const [what, help] = isDiskFull(refusal)

@@ -16,9 +16,9 @@ export function buildQuackCall(connection: string, sql: string): string {
 /** The prefix that the client adds to every server error, regardless of its class. */
 const SERVER_ERROR_PREFIX = /^Invalid Input Error: /
 /** The client's excerpt of its own call, which follows the excerpt of the statement. */
-const CALL = /\n+LINE \d+: FROM quack_query_by_name\([\s\S]*$/
+const CALL = /(?<!\n)\n+LINE \d+: FROM quack_query_by_name\([\s\S]*$/
 /** Only internal errors have a stack trace. */
-const STACK = /\n+Stack Trace:[\s\S]*$/
+const STACK = /(?<!\n)\n+Stack Trace:[\s\S]*$/
 const LOST = /^IO Error: Failed to send message|^Invalid Input Error: Invalid connection id/
 
 /** Recovers the server's outcome for a statement from the outcome of the client's call. */

@@ -31,7 +31,7 @@ const REPORT_PATTERNS: readonly ReportPattern[] = [
   { kind: 'data race in Go', says: /\bWARNING: DATA RACE()/, hasEnd: true },
   {
     kind: 'undefined behaviour',
-    says: /(?<file>[^\s/]+):\d+:\d+: runtime error: ([^:]+)/,
+    says: /(?<![^\s/])(?<file>[^\s/]+):\d+:\d+: runtime error: ([^:]+)/,
     isNamed: true,
   },
   {
@@ -210,7 +210,7 @@ function extractFunctionName(frame: string): string {
   const [name = ''] = frame
     .replaceAll('(anonymous namespace)', '{anonymous}')
     .split(/(?<!operator|\.)\(| \/| <null>| \S+:\d+/)
-  return name.trim() || (/([^/(]+)\+0x/.exec(frame)?.[1] ?? 'unknown')
+  return name.trim() || (/(?<![^/(])([^/(]+)\+0x/.exec(frame)?.[1] ?? 'unknown')
 }
 
 /** Masks secrets, because a panic may quote the statement that caused it. */

@@ -112,7 +112,7 @@ export class OwnLosses {
 
 /** Matches names that goldeneye may have generated. In a case they are replaced with placeholders. */
 const OWN_NAME = /"?\b(goldeneye_\w+)"?/g
-const LITERAL = /('(?:[^']|'')*')/
+const LITERAL = /('[^']*(?:''[^']*)*')/
 
 /**
  * Turns unanswered internal statements into a plan that can be rerun. Generated names become

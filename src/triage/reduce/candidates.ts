@@ -1,5 +1,6 @@
 import type { Case } from '../../core/case.js'
 import { type History, hasAnswer } from '../../core/history.js'
+import { matchesInOrder } from '../../core/matches-in-order.js'
 import { type Plan, type Step, statementsOf } from '../../core/plan.js'
 import { isDataMismatch, severityRank } from '../../core/severity.js'
 import type { Statement } from '../../core/statement.js'
@@ -128,7 +129,9 @@ const MAY_DIFFER: Readonly<Record<string, (plan: Plan, kind: MismatchKind) => bo
   // Any two servers have different databases, schemas and tables.
   'it lists what else the server has': (plan, kind) =>
     severityRank(kind) === severityRank('value') &&
-    statementsOf(plan).some(({ sql }) => LISTS.test(sql) && !/\bWHERE\b.*\$\{/is.test(sql)),
+    statementsOf(plan).some(
+      ({ sql }) => LISTS.test(sql) && !matchesInOrder(sql, /\bWHERE\b/i, /\$\{/),
+    ),
   // DuckDB accepts a DEALLOCATE without a PREPARE, and PostgreSQL does not.
   'nothing is prepared': (plan) => {
     const kinds = statementsOf(plan).map(({ sql }) => statementKind(sql))

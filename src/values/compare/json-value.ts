@@ -88,7 +88,7 @@ function normalizeJsonNumber(text: string): string {
   const sign = mantissa.startsWith('-') ? '-' : ''
   const [whole = '', fraction = ''] = mantissa.slice(sign.length).split('.')
   const digits = (whole + fraction).replace(/^0+/, '')
-  const significant = digits.replace(/0+$/, '')
+  const significant = digits.replace(/(?<!0)0+$/, '')
   if (significant === '') return '0'
   const exponent =
     BigInt(power) - BigInt(fraction.length) + BigInt(digits.length - significant.length)

@@ -99,7 +99,7 @@ function truncateFraction(text: string, type: DuckType, digits: number): string 
   const key = getBaseTypeName(type)
   if (CLOCKED.test(key)) return text.replace(/(\.\d+)/, (all) => all.slice(0, digits + 1))
   if (key !== 'INTERVAL' || digits > 3) return text
-  return text.replace(/(-?\d+) microseconds$/, (_, micros: string) => {
+  return text.replace(/(-?(?<!\d)\d+) microseconds$/, (_, micros: string) => {
     const whole = BigInt(micros)
     return `${whole - (whole % 1000n)} microseconds`
   })

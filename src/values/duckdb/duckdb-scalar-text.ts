@@ -34,7 +34,7 @@ const WRITERS: Readonly<Record<string, (cell: string) => string>> = {
 
 /** DuckDB writes `44-03-15 BC` as `44-03-15 (BC)`; in a timestamp the era comes after the date, not at the end. */
 function moveEraAfterDate(cell: string): string {
-  return cell.replace(/^(\S+)(.*) BC$/, '$1 (BC)$2')
+  return cell.replace(/^(\S+)(?!\S)(.*) BC$/, '$1 (BC)$2')
 }
 
 /** Removes trailing zeros from a second's fraction. */
@@ -123,7 +123,7 @@ function splitDigitsAndExponent(text: string): {
   const [whole = '', fraction = ''] = number.split('.')
   const all = whole + fraction
   const leading = /^0*/.exec(all)?.[0].length ?? 0
-  const digits = all.slice(leading).replace(/0+$/, '')
+  const digits = all.slice(leading).replace(/(?<!0)0+$/, '')
   if (digits === '') return { sign, digits: '0', exponent: 0 }
   return { sign, digits, exponent: whole.length - 1 - leading + Number(power) }
 }

@@ -52,7 +52,7 @@ function placeDecimalPoint(digits: string, { weight, scale, sign }: NumericHeade
   const fraction =
     wholeDigits < 0 ? '0'.repeat(-wholeDigits) + digits : digits.slice(Math.max(wholeDigits, 0))
   const shown = fraction.padEnd(scale, '0')
-  const rest = shown.slice(scale).replace(/0+$/, '')
+  const rest = shown.slice(scale).replace(/(?<!0)0+$/, '')
   const after = shown.slice(0, scale) + rest
   const text = `${whole.replace(/^0+/, '') || '0'}${after === '' ? '' : `.${after}`}`
   return sign === NEGATIVE && /[1-9]/.test(text) ? `-${text}` : text

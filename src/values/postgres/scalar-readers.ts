@@ -90,7 +90,7 @@ export function createDecimalReader(scale: number): TextReader {
   }
 }
 
-const FLOAT_TEXT = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i
+const FLOAT_TEXT = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i
 
 function readBlob(text: string): string | undefined {
   return text.length % 2 === 0 ? hexadecimal(text) : undefined

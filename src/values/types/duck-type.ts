@@ -1,4 +1,5 @@
 import { AssertionFailure } from '../../core/errors.js'
+import { findQuotedTokenEnd } from '../../sql/lexer.js'
 
 /** A DuckDB type as a tree. `name` is the full type as DuckDB prints it. */
 export type DuckType =
@@ -80,9 +81,10 @@ class TypeReader {
   }
 
   private base(start: number): DuckType {
-    const word = /^(?:"(?:[^"]|"")*"|[A-Za-z_][A-Za-z0-9_]*(?: WITH TIME ZONE| PRECISION)?)/i.exec(
-      this.text.slice(this.at),
-    )?.[0]
+    const word =
+      /^(?:"[^"]*(?:""[^"]*)*"|[A-Za-z_][A-Za-z0-9_]*(?: WITH TIME ZONE| PRECISION)?)/i.exec(
+        this.text.slice(this.at),
+      )?.[0]
     if (word === undefined) this.fail()
     this.at += word.length
     if (this.text[this.at] !== '(') return { id: 'SCALAR', name: word }
@@ -122,7 +124,7 @@ class TypeReader {
       }
       default: {
         // An unknown type with parameters, such as GEOMETRY('OGC:CRS84'), is treated as an opaque scalar.
-        const rest = /^(?:'(?:[^']|'')*'|[^()'])*/.exec(this.text.slice(this.at))?.[0] ?? ''
+        const rest = /^(?:'[^']*(?:''[^']*)*'|[^()']+)*/.exec(this.text.slice(this.at))?.[0] ?? ''
         this.at += rest.length
         return named((name) => ({ id: 'SCALAR', name }))
       }
@@ -159,12 +161,11 @@ class TypeReader {
   }
 
   private quoted(quote: string): string {
-    const match = new RegExp(`^${quote}((?:[^${quote}]|${quote}${quote})*)${quote}`).exec(
-      this.text.slice(this.at),
-    )
-    if (!match) this.fail()
-    this.at += match[0].length
-    return (match[1] ?? '').replaceAll(quote + quote, quote)
+    const start = this.at
+    const end = this.text[start] === quote ? findQuotedTokenEnd(this.text, start, quote) : undefined
+    if (end === undefined) this.fail()
+    this.at = end
+    return this.text.slice(start + 1, end - 1).replaceAll(quote + quote, quote)
   }
 
   private fail(): never {

@@ -122,7 +122,7 @@ function translateLiteral(value: string, type: string): string {
  * such as numbers and lists.
  */
 function extractStringLiteral(value: string): string | undefined {
-  const found = /^(?:CAST\(|[A-Z][A-Z_ ]* )?'((?:[^']|'')*)'(?: AS [^']*\))?$/s.exec(value)
+  const found = /^(?:CAST\(|[A-Z][A-Z_ ]* )?'([^']*(?:''[^']*)*)'(?: AS [^']*\))?$/s.exec(value)
   return found?.[1]?.replaceAll("''", "'")
 }
 

@@ -3,7 +3,7 @@ import type { CreatedTables } from './changes.js'
 import type { Scan } from './scan.js'
 
 const TABLE = /"\$\{schema:lake\}"\."?(\w+)"?(?:\s+(?:AS\s+)?(\w+))?/g
-const MATERIALIZED_CTE = /\w+ AS MATERIALIZED \(([^()]*)\)/g
+const MATERIALIZED_CTE = /\b\w+ AS MATERIALIZED \(([^()]*)\)/g
 
 /** The common table expressions that the client sends to the server as a whole. */
 export function listMaterializedCtes(sql: string): readonly string[] {
@@ -42,8 +42,8 @@ interface ColumnComparison {
 }
 
 const COMPARISON =
-  /(?:(\w+)\.)?"?([a-z_]\w*)"?(?:::\w+)? ?(<=|>=|=|<|>|IN) ?(\d+|'(?:[^']|'')*'|\[[\d', ]+\])/gi
-const EXCHANGED = /(\d+|'(?:[^']|'')*') ?(<=|>=|<|>) ?((?:\w+\.)?[a-z_]\w*)/gi
+  /(?:(\w+)\.)?"?([a-z_]\w*)"?(?:::\w+)? ?(<=|>=|=|<|>|IN) ?(\d+|'[^']*(?:''[^']*)*'|\[[\d', ]+\])/gi
+const EXCHANGED = /((?<!\d)\d+|'[^']*(?:''[^']*)*') ?(<=|>=|<|>) ?((?:\w+\.)?[a-z_]\w*)/gi
 const OPPOSITE: Readonly<Record<string, string>> = { '<': '>', '>': '<', '<=': '>=', '>=': '<=' }
 
 /** Finds `column < constant`, `constant >= column` and `column IN (constants)`, except inside an OR. */

@@ -123,7 +123,7 @@ function* listOrderProbes(sql: SqlText, at: number): Generator<Probe> {
   const name = sql.listTopLevel().includes(at) ? 'ORDER BY' : 'inner ORDER BY'
   for (const [index, key] of keys.entries()) {
     const [suffix = '', ...words] =
-      /(?:\s(ASC|DESC))?(?:\s+NULLS\s+(FIRST|LAST))?$/i.exec(key) ?? []
+      /(?:\s(ASC|DESC))?(?:(?<!\s)\s+NULLS\s+(FIRST|LAST))?$/i.exec(key) ?? []
     const [direction = 'ASC', nulls] = words.map((word) => word?.toUpperCase())
     const sortBy = (effect: string, order: string): Probe => {
       const changed = keys.with(index, `${key.slice(0, key.length - suffix.length)} ${order}`)

@@ -55,7 +55,7 @@ function parseFileLoad(sql: string, root: string): FileLoad | undefined {
   const file = read && findMovedFile(read.path, root)
   if (!read || file === undefined) return undefined
   const [, table, columns] =
-    /\bCOPY\s+((?:"[^"]*"|[^\s"(])+)\s*(?:\((.*)\))?\s*FROM\s*$/is.exec(sql.slice(0, read.start)) ??
+    /\bCOPY\s+((?:"[^"]*"|[^\s"(])+)\s*(?:\((.*)\)\s*)?FROM\s*$/is.exec(sql.slice(0, read.start)) ??
     []
   return table === undefined ? undefined : { table, columns, file, options: sql.slice(read.end) }
 }

@@ -18,7 +18,7 @@ export function listImportedScripts(
   script: { readonly path: string; readonly head: string },
 ): readonly string[] {
   const [read] = statementKind(sql) === 'IMPORT' ? readPaths(sql) : []
-  if (!read || script.head.split(sql, 1)[0]?.match(/^\s*EXPORT\s+DATABASE\b/im)) return []
+  if (!read || script.head.split(sql, 1)[0]?.match(/^[ \t]*EXPORT\s+DATABASE\b/im)) return []
   const root = dirname(script.path)
   const folder = [resolve(read.path), resolve(root, read.path)].find(
     (one) => !isOutsideFolder(relative(root, one)) && isExportScript(join(one, 'load.sql')),

@@ -1,3 +1,4 @@
+import { matchesInOrder } from '../../../core/matches-in-order.js'
 import { readAttach } from '../../../sql/attach.js'
 import { listIdentifiers, normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
@@ -33,7 +34,8 @@ export type Effect =
 const ANYTHING: Effect = { kind: 'anything' }
 const WRITES =
   /\b(?:insert\s+into|update\s+(?:\S+\s+){1,3}set|delete\s+from|merge\s+into|truncate|execute|perform|call|copy|set_config|nextval|create\s+(?:trigger|rule))\b/i
-const IMPORTS = /^\.import\s.*\s"?(\w+)"?\s*$|\bducklake_add_data_files\s*\([^,]*,\s*'([^']*)'/i
+const IMPORTS =
+  /^\.import\s.*\s"?(\w+)"?\s*$|\bducklake_add_data_files\s*\([^,]{0,1000},\s*'([^']*)'/i
 const WORDS_MAX = 1_000
 
 /** Returns undefined for a statement that only reads, or only defines what fails loudly if it is missing. */
@@ -77,7 +79,8 @@ function readCalls(sql: string): Effect | undefined {
   const sequence = /\b(?:set|next)val\s*\(\s*'(?:[^']*\.)?"?([^'"]*)/i.exec(sql)?.[1]
   if (sequence) return { kind: 'change', object: sequence.toLowerCase() }
   if (
-    /\bselect\b[^']*\binto\b|\bexplain\b.*\banalyze\b/is.test(sql) &&
+    (sql.split("'").some((part) => matchesInOrder(part, /\bselect\b/i, /\binto\b/i)) ||
+      matchesInOrder(sql, /\bexplain\b/i, /\banalyze\b/i)) &&
     /\b(?:into|update|delete)\b/i.test(sql)
   )
     return describeCode(sql)

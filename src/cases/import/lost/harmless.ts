@@ -15,7 +15,7 @@ function oneOf(alternatives: string): RegExp {
   return new RegExp(
     `^(?:${alternatives
       .trim()
-      .split(/\s*\n\s*/)
+      .split(/(?<!\s)\s*\n\s*/)
       .join('|')})(?!\\w)`,
     'i',
   )

@@ -41,7 +41,7 @@ export function printInputSql(sql: string): string {
 const HOUSEKEEPING =
   /^\s*select\s+(?:\*\s+from\s+)?(?:pg_catalog\.)?(?:setval|set_config|version|pg_(?:backend_pid|restore_\w+|\w*advisory_\w+))\s*\(/i
 const EXPLAIN_ANALYZE =
-  /^\s*explain\s+(?:analy[sz]e\s|\([^)]*\banaly[sz]e\b(?!\s+(?:false|off|0))[^)]*\))\s*(?:verbose\s)?/i
+  /^\s*explain\s+(?:analy[sz]e\s|\((?=[^)]*\))[^)]*\banaly[sz]e\b(?!\s+(?:false|off|0))[^)]*\))\s*(?:verbose\s)?/i
 const CATALOG = /\b(?:pg_(?!typeof)\w+|information_schema|duckdb_\w+|ctid)\b/i
 
 /** Undefined if the statement is not a query, or only does housekeeping. */

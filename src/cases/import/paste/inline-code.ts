@@ -1,9 +1,10 @@
+import { appendAll } from '../../../core/long-lists.js'
 import { isRead, statementKind } from '../../../sql/statement-kind.js'
 import { printInputSql, type ReaderDoubt } from '../lost/lost-statement.js'
 import { isCompleteStatement, squeeze } from './prose.js'
 import { PLAIN_KEYWORD } from './sql-start.js'
 
-const SPAN = /(`+) *([^`]+?) *\1/g
+const SPAN = /(?<!`)(`+) *([^` ](?:[^`]*[^` ])?| ) *\1/g
 const STARTS_PLAINLY = new RegExp(`^${PLAIN_KEYWORD}`)
 const NUMBERED = /^\d+[.)] /
 const CONTROL = /^(?:begin|start transaction|commit|rollback|checkpoint)$/i
@@ -46,7 +47,7 @@ export class InlineCode {
   /** Call it for every statement of the report. */
   followStatement(sql: string): void {
     if (this.queries.length === 0 || isRead(sql) || statementKind(sql).startsWith('DROP')) return
-    this.earlyQueries.push(...this.queries)
+    appendAll(this.earlyQueries, this.queries)
     this.queries = []
   }
 
@@ -65,7 +66,10 @@ export class InlineCode {
         !later.includes(squeeze(sql)),
     )
     const reason = 'the sentence may be about the state after the statements that follow it'
-    this.queries.push(...queries.map((sql) => toDoubt(sql, line, reason)))
+    appendAll(
+      this.queries,
+      queries.map((sql) => toDoubt(sql, line, reason)),
+    )
     return queries
   }
 }

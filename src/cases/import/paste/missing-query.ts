@@ -1,7 +1,7 @@
 import { printInputSql, type ReaderDoubt, rankQuery } from '../lost/lost-statement.js'
 
 const FAILURE = /\b(?:error|exception|fatal|fail(?:s|ed)?|crash(?:es|ed)?|hangs?)\b/i
-const IMAGE = /<img\s|!\[[^\]]*\]\(/
+const IMAGE = /<img\s|!\[[^[\]]*\]\(/
 
 /** Notices a report that has only its setup, because its query is in a screenshot or was cut off. */
 export class MissingQuery {

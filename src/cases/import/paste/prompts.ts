@@ -14,7 +14,7 @@ const PREFIX = new RegExp(
 )
 /** The labels of a server's messages, which quote statements. */
 const MESSAGE = /\p{Lu}{3}: |: {2}|\bLINE \d|\b(?:statement|SQL): $|[|│] *$/u
-const ENDS_LIKE_PROMPT = /\S.*[#>❯»] *$/
+const ENDS_LIKE_PROMPT = /^\s*\S.*[#>❯»] *$/
 const ENDS_LIKE_PSQL = /=[*!?]?[#>] *$/
 const CLOCK = /(?:\d{4}-\d\d-\d\d[ T])?\d\d?:\d\d(?::\d\d(?:\.\d+)?)?/g
 const SHAPES_MAX = 20

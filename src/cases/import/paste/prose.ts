@@ -14,7 +14,7 @@ const COMPLETE = new RegExp(
     (?:alter|drop|truncate)\s+(?:table|view|schema)\s+(?:if\s+exists\s+)?${NAME}(?:\s*;|\s+(?:add|drop|alter|rename|set)\s+\S)
     copy\s+\S.*\s(?:from|to)\s+(?:'|std)|set\s+[\w.]+\s*(?:=|to\s)\s*\S|call\s+[\w.]+\(.*\)|attach\s+'`
     .trim()
-    .split(/\s*\n\s*/)
+    .split(/(?<!\s)\s*\n\s*/)
     .join('|')})`,
   'is',
 )

@@ -43,7 +43,7 @@ export class InferredSessions {
     private readonly plan: PlanBuilder,
   ) {
     this.head = head.slice(0, LOOKAHEAD_LENGTH)
-    this.isOff = /^\s*--\s*@session\b/m.test(head)
+    this.isOff = /^[ \t]*--\s*@session\b/m.test(head)
   }
 
   /** `isProse`: the line is not part of a program or of a shell's output. */
@@ -128,7 +128,7 @@ export class InferredSessions {
     const kind = statementKind(sql)
     const reason = this.isOff ? undefined : this.explainDoubt(sql, isReport)
     if (reason) this.doubt ??= { kind: 'session', line, sql: printInputSql(sql), reason }
-    if (kind === 'BEGIN' && !/;.*\b(?:commit|rollback|end)\b/is.test(sql))
+    if (kind === 'BEGIN' && !/^[^;]*;.*\b(?:commit|rollback|end)\b/is.test(sql))
       this.inTransaction.add(session)
     if (endsTransaction(sql, kind)) this.inTransaction.delete(session)
     if (!this.inTransaction.has(session) && this.starred === session) this.starred = undefined

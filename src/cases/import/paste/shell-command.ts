@@ -18,9 +18,10 @@ interface ShellWord {
 const CLIENT = /(?<=^|[\s`/$])(psql|duckdb)(?:\.exe)?(?=\s|$)/
 const ECHO = /(?<=^|[\s`$])echo\s+(?:-[ne]+\s+)?(?=['"])/
 const WORD =
-  /(?:\$'(?:[^'\\]|\\[\s\S])*'|'[^']*'|"(?:[^"\\]|\\[\s\S])*"|\\[^\r\n]|[^\s'"\\|;&<>`])+/y
-const PART = /\$'((?:[^'\\]|\\[\s\S])*)'|'([^']*)'|"((?:[^"\\]|\\[\s\S])*)"|(\\.|[^'"\\$]+|\$)/g
-const BLANKS = /(?:[ \t]|\\\r?\n(?:> )?)*/y
+  /(?:\$'[^'\\]*(?:\\[\s\S][^'\\]*)*'|'[^']*'|"[^"\\]*(?:\\[\s\S][^"\\]*)*"|\\[^\r\n]|[^\s'"\\|;&<>`]+)+/y
+const PART =
+  /\$'([^'\\]*(?:\\[\s\S][^'\\]*)*)'|'([^']*)'|"([^"\\]*(?:\\[\s\S][^"\\]*)*)"|(\\.|[^'"\\$]+|\$)/g
+const BLANKS = /(?:[ \t]+|\\\r?\n(?:> )?)*/y
 const EXPANSION = /(?<!\\)(?:\\\\)*(?:\$[\w{($]|`)/
 /** In "a single psql -c command", the next word is not SQL. Few statements consist of one word. */
 const PROSE_WORD =

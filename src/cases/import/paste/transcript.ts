@@ -11,7 +11,7 @@ const PROGRAM_LANGUAGE = /^(?:[jt]sx?|(?:java|type)script|java|py|python|rust|go
 const BOX = /^[\u2500-\u257f]/
 /** The shell line that starts a client. */
 const SHELL_LINE =
-  /^(?:\(\S+\) )?(?:\S*[$%#❯➜]|\[[^\]]*\][$#]|(?:PS )?[A-Z]:\\[^>]*>) ?.*\b(?:psql|pgcli|duckdb)\b/
+  /^(?:\(\S+\) )?(?:[^\s$%#❯➜]*[$%#❯➜]|\[[^\]]*\][$#]|(?:PS )?[A-Z]:\\[^>]*>) ?.*\b(?:psql|pgcli|duckdb)\b/
 const TABLE_ROW = /^\|.*\|$/
 /** What follows the header of one of psql's tables. */
 const TABLE_BODY = /^ *\r?\n-[-+]{2,}\r?\n(?: .*\r?\n)*\(\d+ rows?\)/
@@ -32,7 +32,7 @@ const OUTPUT = [
   /^(?:INFO|WARNI\w*) +\[alembic/,
   // The client's banner.
   /^(?:psql \(\d.*\)|Type "help" for help\.|SSL connection \(.*\)|Password(?: for user .*)?:)$/,
-  /^(?:DuckDB )?v\d+\.\d+\.\d+\S* (?:\(.*\) ?)?[0-9a-f]*$/,
+  /^(?:DuckDB )?v\d+\.\d+\.\d\S* (?:\(.*\) ?)?[0-9a-f]*$/,
   /^(?:Enter "\.help" for usage hints|Connected to a transient in-memory database|Use "\.open FILENAME" .*)\.$/,
 ]
 const COMMAND_TAG =

@@ -47,7 +47,8 @@ export function translateAlterEnum(node: AlterEnumStmt, context: Context): Trans
       ? old.labels.length
       : old.labels.indexOf(newValNeighbor) + (newValIsAfter ? 1 : 0)
   const { written, labels } = defineVersion(names, old.labels.toSpliced(at, 0, newVal), context)
-  const usesType = ({ type }: Column): boolean => type.replace(/\s*\[\]$/, '') === old.written
+  const usesType = ({ type }: Column): boolean =>
+    type.replace(/(?<!\s)\s*\[\]$/, '') === old.written
   const retype = (column: Column): Column => ({
     ...column,
     type: column.isList ? `${written}[]` : written,

@@ -1,7 +1,15 @@
-import type { A_Const, A_Expr, Node, RangeFunction, SelectStmt, TypeCast } from 'libpg-query'
+import type {
+  A_Const,
+  A_Expr,
+  Node,
+  RangeFunction,
+  SelectStmt,
+  TypeCast,
+  TypeName,
+} from 'libpg-query'
 import { quoteString } from '../../../sql/identifiers.js'
 import { extractNameParts } from './names.js'
-import { hasMatchingProperty, type Source, unwrapNode } from './source.js'
+import { hasMatchingProperty, type Source, unwrapNode, walkTree } from './source.js'
 import type { Types } from './types.js'
 
 /** Rewrites types, array and bytea literals, `unnest(a, b)` and `FOR UPDATE` so that DuckDB accepts them. */
@@ -10,9 +18,10 @@ export function rewriteExpressions(
   types: Types,
   tree: unknown = source.tree,
 ): void {
-  if (typeof tree !== 'object' || tree === null) return
-  for (const [name, value] of Object.entries(tree)) {
-    if (name === 'TypeCast' && removeRegclassCast(source, value)) continue
+  walkTree(tree, (name, node) => {
+    // The name says which type of node it is.
+    const value = node as TypeCast & TypeName & A_Const & A_Expr & RangeFunction & SelectStmt
+    if (name === 'TypeCast' && removeRegclassCast(source, value)) return 'skip'
     if (name === 'TypeCast') rewriteCastLiteral(source, value)
     if (name === 'typeName' || name === 'TypeName')
       if (!Array.isArray(value)) types.edit(source, value)
@@ -21,8 +30,8 @@ export function rewriteExpressions(
     if (name === 'RangeFunction') rewriteMultiUnnest(source, value)
     if (name === 'lockingClause') removeLockingClauses(source)
     if (name === 'SelectStmt' && types.isPostgres) extendGroupBy(source, value)
-    rewriteExpressions(source, types, value)
-  }
+    return undefined
+  })
 }
 
 /**
@@ -99,7 +108,8 @@ export function toArrayConstructor(text: string): string | undefined {
   const inside = /^\{([\s\S]*)\}$/.exec(text)?.[1]
   if (inside === undefined) return undefined
   const elements: string[] = []
-  const element = /\s*(?:"((?:\\[\s\S]|[^"\\])*)"|((?:\\[\s\S]|[^",{}\\])+))\s*(,|$)/y
+  const element =
+    /(?:\s*"([^"\\]*(?:\\[\s\S][^"\\]*)*)"\s*|(?=[^,])([^",{}\\]*(?:\\[\s\S][^",{}\\]*)*))(,|$)/y
   while (element.lastIndex < inside.length) {
     const [, quoted, plain = '', comma] = element.exec(inside) ?? []
     if (comma === undefined) return undefined

@@ -62,7 +62,15 @@ function unnestSeries(source: Source, { targetList = [] }: SelectStmt): void {
 
 /** Looks through operators and casts, but not into the arguments of a function. */
 function listOperands(node: Node | undefined): readonly Node[] {
-  const { lexpr, rexpr } = unwrapNode('A_Expr', node) ?? {}
-  const inner = [lexpr, rexpr, unwrapNode('TypeCast', node)?.arg].filter((one) => one !== undefined)
-  return inner.length > 0 ? inner.flatMap(listOperands) : node ? [node] : []
+  const operands: Node[] = []
+  const pending = [node]
+  for (let next = pending.pop(); next; next = pending.pop()) {
+    const { lexpr, rexpr } = unwrapNode('A_Expr', next) ?? {}
+    const inner = [unwrapNode('TypeCast', next)?.arg, rexpr, lexpr].filter(
+      (one) => one !== undefined,
+    )
+    if (inner.length === 0) operands.push(next)
+    pending.push(...inner)
+  }
+  return operands
 }

@@ -69,20 +69,24 @@ function keepIntegerDivision(source: Source, tables: Tables): void {
 const INTEGER_TYPE = /^(?:(?:small|big)?int|integer|int[248])$/i
 
 function isInteger(node: Node | undefined, columns: readonly Column[]): boolean {
+  // The loop also visits the operands that it appends.
+  const nodes = [node]
+  for (const one of nodes) {
+    const { name, rexpr, lexpr } = unwrapNode('A_Expr', one) ?? {}
+    if (/^[-+*/%]$/.test(extractNameParts(name)[0] ?? ''))
+      nodes.push(rexpr, ...(lexpr ? [lexpr] : []))
+    else if (!isIntegerOperand(one, columns)) return false
+  }
+  return true
+}
+
+function isIntegerOperand(node: Node | undefined, columns: readonly Column[]): boolean {
   if (!node) return false
   if ('A_Const' in node) return node.A_Const.ival !== undefined
   if ('TypeCast' in node)
     return INTEGER_TYPE.test(extractNameParts(node.TypeCast.typeName?.names).at(-1) ?? '')
   if ('FuncCall' in node)
     return /^(?:count|length)$/.test(extractNameParts(node.FuncCall.funcname).at(-1) ?? '')
-  if ('A_Expr' in node) {
-    const { name, rexpr, lexpr = rexpr } = node.A_Expr
-    return (
-      /^[-+*/%]$/.test(extractNameParts(name)[0] ?? '') &&
-      isInteger(lexpr, columns) &&
-      isInteger(rexpr, columns)
-    )
-  }
   const name = extractNameParts(unwrapNode('ColumnRef', node)?.fields).at(-1)
   const named = columns.filter((column) => column.name === name)
   return named.length > 0 && named.every(({ type }) => INTEGER_TYPE.test(type))

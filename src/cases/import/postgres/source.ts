@@ -1,4 +1,5 @@
 import { loadModule, type Node, parseSync } from 'libpg-query'
+import { appendAll } from '../../../core/long-lists.js'
 import { findClosingBracket, iterateTopLevelIndexes } from '../../../sql/brackets.js'
 import { getTokenEnd, significantTokens, type Token } from '../../../sql/lexer.js'
 import { applyTextEdits, type TextEdit } from '../../../sql/text-edits.js'
@@ -174,12 +175,29 @@ export function joinTexts(
   )
 }
 
+/**
+ * Visits each property of a tree before those of its value, which are left out if `visit` returns
+ * `skip`. It does not recurse, because `1 + 1 + ...` is as deep as it is long.
+ */
+export function walkTree(
+  tree: unknown,
+  visit: (name: string, value: unknown) => 'skip' | undefined,
+): void {
+  const pending: [string, unknown][] = []
+  const addProperties = (node: unknown) => {
+    if (typeof node === 'object' && node !== null)
+      appendAll(pending, Object.entries(node).reverse())
+  }
+  addProperties(tree)
+  for (let next = pending.pop(); next; next = pending.pop())
+    if (visit(next[0], next[1]) !== 'skip') addProperties(next[1])
+}
+
 /** All nodes of one kind in a tree. */
 export function findNodes<T extends Tag>(tag: T, tree: unknown): readonly NodeOf<T>[] {
   const found: NodeOf<T>[] = []
-  hasMatchingProperty(tree, (name, value) => {
+  walkTree(tree, (name, value) => {
     if (name === tag) found.push(value as NodeOf<T>)
-    return false
   })
   return found
 }
@@ -189,8 +207,10 @@ export function hasMatchingProperty(
   tree: unknown,
   predicate: (name: string, value: unknown) => boolean,
 ): boolean {
-  if (typeof tree !== 'object' || tree === null) return false
-  return Object.entries(tree).some(
-    ([name, value]) => predicate(name, value) || hasMatchingProperty(value, predicate),
-  )
+  let isFound = false
+  walkTree(tree, (name, value) => {
+    isFound ||= predicate(name, value)
+    return isFound ? 'skip' : undefined
+  })
+  return isFound
 }

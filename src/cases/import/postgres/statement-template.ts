@@ -3,7 +3,7 @@
  * are left alone.
  */
 const LITERAL_OR_SKIPPED =
-  /"[^"]*"|--[^\n]*|\/\*[\s\S]*?\*\/|'(?:[^']|'')*'|(?<![\w.$]|\w\()\d+(?:\.\d+)?(?!\w)/g
+  /"[^"]*"|--[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|'[^']*(?:''[^']*)*'|(?<![\w.$]|\w\()\d+(?:\.\d+)?(?!\w)/g
 
 const QUERY_OR_WRITE = /^\s*(?:select|insert|update|delete|with|begin|commit|rollback)\b/i
 /**

@@ -137,7 +137,7 @@ export class Tables {
 
 /** Returns a table's qualifier with its trailing dot, or an empty string. */
 export function getTableQualifier({ written }: Pick<Table, 'written'>): string {
-  return /^(?:(?:"(?:[^"]|"")*"|[^."]+)\.)*/.exec(written)?.[0] ?? ''
+  return /^(?:(?:"[^"]*(?:""[^"]*)*"|[^."]+)\.)*/.exec(written)?.[0] ?? ''
 }
 
 export function hasKey({ constraints, indexes }: Table): boolean {

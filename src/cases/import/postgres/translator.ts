@@ -313,7 +313,7 @@ export class Translator {
     const values = args.map((one) => unwrapNode('A_Const', one)?.sval?.sval ?? '')
     const schemas = values.filter((schema) => schema !== '' && schema !== 'pg_catalog')
     if (/^(?:search_path|schema)$/.test(name))
-      this.context.session.searchPath = schemas.flatMap((list) => list.split(/\s*,\s*/))
+      this.context.session.searchPath = schemas.flatMap((list) => list.split(/(?:(?<!\s)\s+)?,\s*/))
     // DuckDB takes a list of schemas only as one string.
     if (name !== 'search_path' || !(this.origin.isPostgres || args.length > 1))
       return [source.written()]

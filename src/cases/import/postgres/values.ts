@@ -86,8 +86,9 @@ export function nameLeadingColumns(source: Source, node: InsertStmt, tables: Tab
 
 /** Undefined if a `*` hides the number. */
 function countResultColumns(select: SelectStmt = {}): number | undefined {
-  const { larg, valuesLists, targetList } = select
-  if (larg) return countResultColumns(larg)
+  let first = select
+  while (first.larg) first = first.larg
+  const { valuesLists, targetList } = first
   if (valuesLists) return unwrapNode('List', valuesLists[0])?.items?.length
   return findNodes('A_Star', targetList).length > 0 ? undefined : targetList?.length
 }

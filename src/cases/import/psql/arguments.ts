@@ -40,7 +40,7 @@ function readWord(text: string, start: number, variables: Variables) {
 function readQuotedText(text: string, start: number): string {
   const rule =
     text[start] === "'"
-      ? /'(?:''|\\[^\n]|[^'\\\n])*'?/y
+      ? /'[^'\\\n]*(?:(?:''|\\[^\n])[^'\\\n]*)*'?/y
       : text[start] === '"'
         ? /"[^"\n]*"?/y
         : /`[^`\n]*`?/y

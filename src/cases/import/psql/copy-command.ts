@@ -20,7 +20,7 @@ export function readCopyCommand(
   if (!direction || !source) return { because: 'is a malformed \\copy' }
   if (/^to$/i.test(direction.text) && /^p?stdout$/i.test(source.text))
     return {
-      query: `COPY ${line.slice(0, source.start).trim()} STDOUT${line.slice(source.start + source.text.length).replace(/;?\s*$/, '')}`,
+      query: `COPY ${line.slice(0, source.start).trim()} STDOUT${line.slice(source.start + source.text.length).replace(/;?(?<!\s)\s*$/, '')}`,
     }
   if (!/^from$/i.test(direction.text)) return { because: 'writes a file on the client' }
   if (/^program$/i.test(source.text)) return { because: 'reads the output of a shell command' }

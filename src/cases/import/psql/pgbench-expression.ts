@@ -9,7 +9,7 @@ type Operator = readonly [precedence: number, apply: (a: Value, b: Value) => Val
 /** Operands are evaluated lazily, because a CASE branch that is not taken may divide by zero. */
 type Expression = () => Value
 
-const TOKENS = /(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?|\w+|<<|>>|[<>!]=|<>|\S/g
+const TOKENS = /(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?|\w+|<<|>>|[<>!]=|<>|\S/g
 const TOKENS_MAX = 1_000
 
 const toInteger = (value: Value): bigint =>

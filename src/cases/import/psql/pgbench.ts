@@ -4,7 +4,7 @@ import type { Substitute, Variables } from './variables.js'
 
 /** Commands, functions and variables that only pgbench has. */
 const ONLY_PGBENCH =
-  /^[ \t]*\\(?:setrandom\b|sleep\s|(?:set\s+\w+|if)\s(?:\\\n|[^'\n])*?\b(?:random(?:_\w+)?|permute|hash_\w+)\s*\(\s*[^\s)])/m
+  /^[ \t]*\\(?:setrandom\b|sleep\s|(?:set\s+\w+|if)\s(?:\\\n|[^'\n]){0,1000}?\b(?:random(?:_\w+)?|permute|hash_\w+)\s*\(\s*[^\s)])/m
 
 export function isPgbenchScript(head: string): boolean {
   const usesBuiltIn = /^\\set\s+\w+\s.*(?<!:):(?:scale|client_id)\b/m.test(head)

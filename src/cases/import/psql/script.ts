@@ -337,7 +337,7 @@ export class ScriptReader {
   private dotCommand(source: Source): void {
     const place = this.writer.placeAt(source, source.at)
     const written = readRestOfLine(source)
-    const [, name] = /^\.read\s+(['"]?.*?['"]?)\s*;?\s*$/i.exec(written) ?? []
+    const [, name] = /^\.read\s+(['"]?.*?['"]?)\s*(?:;\s*)?$/i.exec(written) ?? []
     const isRead = name !== undefined && this.writer.explainSkip() === undefined
     if (!isRead) this.paste.skipCommand(written, place)
     else
@@ -415,7 +415,7 @@ export class ScriptReader {
     this.bound = undefined
     if (reason === undefined && !bound && this.paste.readLines(written, place)) return
     const sql = reason === undefined && !bound ? this.paste.rename(written) : written
-    const comment = /^(?:[^\n']|'[^\n']*')*?(--.*)/.exec(
+    const comment = /^[^\n']*?(?:'[^\n']*'[^\n']*?)*?(--.*)/.exec(
       source.text.slice(source.at, source.at + COMMENT_LENGTH_MAX),
     )?.[1]
     if (reason === undefined) this.paste.followStatement(written, place, comment)

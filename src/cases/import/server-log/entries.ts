@@ -50,7 +50,7 @@ export function startOfLog(): LogPosition {
 
 /** Matches the start of a csvlog record: a timestamp, then more fields than any stderr log prefix has. */
 export const CSVLOG =
-  /^"?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:[.,]\d+)?(?: ?[^\s",;]+)?"?([,;\t])(?:[^\n]*?\1){8}/m
+  /^"?\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?: ?[^\s",;]+)?"?([,;\t])(?:(?:(?!\1)[^\n])*\1){8}/m
 
 /** The number of columns in PostgreSQL up to 12, in 13 (which added the backend type), and from 14 on (two more). */
 const COLUMN_COUNTS = [23, 24, 26]

@@ -52,7 +52,7 @@ const CLOCK_CHANGE_MS_MAX = 3 * 60 * MINUTE_MS
 const DISORDER_MS_MAX = 5 * MINUTE_MS
 
 const TIME =
-  /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[.,](\d+))? ?(?:([+-]\d\d)(?::?(\d\d))?|(\S*))$/
+  /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:[.,](\d+)(?!\d))? ?(?:([+-]\d\d)(?::?(\d\d))?|(\S*))$/
 
 /** Parses log timestamps. For an unknown time zone, it infers clock changes from the order of the entries. */
 export class LogClock {

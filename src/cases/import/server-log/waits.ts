@@ -1,3 +1,4 @@
+import { findMax } from '../../../core/long-lists.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens, type Token } from '../../../sql/lexer.js'
 import { changesRows } from '../../../sql/statement-classes.js'
@@ -56,8 +57,8 @@ function findLockReleases(texts: readonly TimedText[]): ReadonlyMap<number, numb
       return other !== connection && written.has(table)
     })
     const blockers = others.map(([, { end }]) => end).filter((end) => end > index)
-    const end = Math.max(
-      ...blockers.filter((one) => wasBlockedUntil(texts, { index, next, kind }, one)),
+    const end = findMax(
+      blockers.filter((one) => wasBlockedUntil(texts, { index, next, kind }, one)),
     )
     if (Number.isFinite(end)) found.set(index, end)
     open.get(connection)?.written.add(table)

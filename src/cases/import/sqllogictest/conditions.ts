@@ -1,8 +1,9 @@
+import { appendAll } from '../../../core/long-lists.js'
 import { createLookupTable } from '../../../core/word-table.js'
 
 export type LoopVariables = ReadonlyMap<string, string>
 
-const COMPARISON = /^\s*([^<>=]+?)\s*(<>|>=|>|<=|<|=)\s*(\S(?:.*\S)?)\s*$/
+const COMPARISON = /^\s*([^<>=\s](?:[^<>=]*[^<>=\s])?)\s*(<>|>=|>|<=|<|=)\s*(\S(?:.*\S)?)\s*$/
 
 /** `=` and `<>` compare text; the other operators compare integers. */
 const COMPARE = createLookupTable<(current: string | undefined, value: string) => boolean>({
@@ -71,7 +72,7 @@ export function expandForeachValues(words: readonly string[]): readonly string[]
   for (const word of words) {
     const collection = COLLECTIONS[word.toLowerCase()]
     const excepted = word.startsWith('!') ? all.indexOf(word.slice(1)) : -1
-    if (collection) all.push(...collection)
+    if (collection) appendAll(all, collection)
     else if (excepted >= 0) all.splice(excepted, 1)
     else all.push(word)
   }

@@ -35,7 +35,7 @@ export class RustSettings {
   substituted(sql: string): string {
     if (!this.substitutes) return sql
     return sql.replaceAll(
-      /\\([$\\])|\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?::([^}]*))?\})/g,
+      /\\([$\\])|\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(?::([^}]{0,1000}))?\})/g,
       (whole, escaped?: string, name?: string, inBraces?: string, preset?: string) => {
         if (escaped !== undefined) return escaped
         const variable = name ?? inBraces ?? ''

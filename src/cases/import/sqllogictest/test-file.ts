@@ -1,6 +1,7 @@
 import { UsageError } from '../../../core/errors.js'
 import type { SourceStatement } from '../../../core/input.js'
 import { NESTING_MAX } from '../../../core/limits.js'
+import { appendAll } from '../../../core/long-lists.js'
 import { createLookupTable } from '../../../core/word-table.js'
 import { classifyDuckDBError } from '../../../sql/duckdb-error.js'
 import type { IncludedFiles, IncludeSearchPath } from '../psql/included-files.js'
@@ -257,7 +258,7 @@ export class TestFile {
     // Files in DuckDB's dialect are named .slt too, and have only one empty line before the next record.
     while (hasParagraphs && this.lineAt(this.at + 1) !== '' && !this.beginsRecord(this.at + 1)) {
       this.at += 1
-      lines.push('', ...this.block())
+      appendAll(lines, ['', ...this.block()])
     }
     return lines.join('\n')
   }
@@ -347,7 +348,7 @@ export class TestFile {
       } finally {
         run.steps = steps
       }
-      steps.push(...interleaveSteps(lanes))
+      appendAll(steps, interleaveSteps(lanes))
       for (const session of sessions) run.close(session)
     }
   }

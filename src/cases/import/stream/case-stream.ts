@@ -28,7 +28,9 @@ export async function isLargeFile(
     return false
   const head = await readHead(path, options)
   const { format } = chooseReader(head, path, options)
-  return format !== 'case' && format !== 'test' && !/^\s*ATTACH\b[^;]{0,40}'ducklake:/im.test(head)
+  return (
+    format !== 'case' && format !== 'test' && !/^[ \t]*ATTACH\b[^;]{0,40}'ducklake:/im.test(head)
+  )
 }
 
 export interface StepsPart {

@@ -1,4 +1,5 @@
 import type { SourceStatement } from '../../../core/input.js'
+import { appendAll } from '../../../core/long-lists.js'
 import type { Plan, SessionSpec, Step } from '../../../core/plan.js'
 import { statement } from '../../../core/statement.js'
 import { parseCopyToStdout } from '../../../sql/copy-to-stdout.js'
@@ -190,7 +191,10 @@ export class TraceConverter {
     const fails = record.failed !== undefined
     const all = whole === '' ? [] : this.translator.translate(whole, connection, { fails })
     const texts = all.filter((one) => typeof one !== 'string')
-    reasons.push(...all.filter((one) => typeof one === 'string'))
+    appendAll(
+      reasons,
+      all.filter((one) => typeof one === 'string'),
+    )
     this.skips.addRemoved(reasons, record.sql, {
       line,
       isIdle: fails,

@@ -44,7 +44,7 @@ const FLOATS = `SELECT DISTINCT 'float', table_name, '' FROM information_schema.
 const KEEPS_ROWS =
   /^(?:VACUUM|ANALYZE|CHECKPOINT|LOCK|NOTIFY|COMMENT|REINDEX|(?:CREATE|DROP) INDEX)$/
 const UNCOMMITTED = /\b(?:skip\s+locked|nowait|nextval|currval|lastval|pg_\w*lock\w*)\b/i
-const RANDOM = /\b(?:\w*random\w*|\w*uuid\w*|nextval)\s*\(/i
+const RANDOM = /\b(?=\w*(?:random|uuid)|nextval\b)\w+\s*\(/i
 
 /** Computes footprints from a statement's text and the catalog. */
 export class Footprints {

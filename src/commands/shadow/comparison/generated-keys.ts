@@ -2,8 +2,9 @@ import type { Column, Outcome } from '../../../core/outcome.js'
 import { identifierName, quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import type { Ask } from './user-tables.js'
 
-const INSERT = /^\s*insert\s+into\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\s\S]*\breturning\b/i
-const NEXT = /^\s*select\s+nextval\s*\(\s*('(?:[^']|'')+')(?:::\w+)?\s*\)\s*;?\s*$/i
+const INSERT = /^\s*insert\s+into\s+((?:"[^"]*"|[\w$.])+)(?!["\w$.])[\s\S]*\breturning\b/i
+const NEXT =
+  /^\s*select\s+nextval\s*\(\s*('(?:[^']|'')[^']*(?:''[^']*)*')(?:::\w+)?\s*\)\s*(?:;\s*)?$/i
 
 /** The start of temporary key values: higher than almost any table's keys, but within a 4-byte integer. */
 const SPARE_FROM = 2_000_000_000

@@ -1,4 +1,5 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
+import { matchesInOrder } from '../../../core/matches-in-order.js'
 import type { Outcome, Row, Rows } from '../../../core/outcome.js'
 import { normalizeIdentifier, quoteIdentifier, quoteString } from '../../../sql/identifiers.js'
 import { placedTokens } from '../../../sql/query-tokens.js'
@@ -13,8 +14,8 @@ import { type Ask, IN_USER_SCHEMAS } from './user-tables.js'
 
 export const GENERATED_VALUES_DIFFER =
   'each server generated its own timestamps, random values or ids'
-const RETURNING = /^\s*(?:insert\s+into|update)\s+((?:"(?:[^"]|"")+"|[\w$.])+)[\s\S]*\breturning\b/i
-const FILLS = /\btable\b.*\b(?:add|select)\b/is
+const RETURNING =
+  /^\s*(?:insert\s+into|update)\s+((?:"[^"]*"|[\w$.])+)(?!["\w$.])[\s\S]*\breturning\b/i
 const ASK_AGAIN_MS = 1_000
 /** Integer and UUID types, which are likely to be indexed keys. */
 const KEY_OIDS = new Set([20, 21, 23, 2950])
@@ -59,7 +60,10 @@ export class GeneratedValues {
       if (changesSchema(statementKind(sql))) {
         this.columns.clear()
         this.views = undefined
-        if (FILLS.test(sql) && isUnstable(placedTokens(sql)))
+        if (
+          matchesInOrder(sql, /\btable\b/i, /\b(?:add|select)\b/i) &&
+          isUnstable(placedTokens(sql))
+        )
           this.doubts.add(GENERATED_VALUES_DIFFER, [sql])
         continue
       }

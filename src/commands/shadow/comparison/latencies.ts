@@ -63,7 +63,7 @@ export class Latencies {
  */
 export function buildStatementTemplate(sql: string): string {
   return sql
-    .replaceAll(/'(?:[^']|'')*'|(?<![\w$."])-?\d+(?:\.\d+)?(?![\w"])/g, '?')
+    .replaceAll(/'[^']*(?:''[^']*)*'|(?<![\w$."])-?\d+(?:\.\d+)?(?![\w"])/g, '?')
     .replaceAll(/\?(?:\s*,\s*\?)+/g, '?, ...')
     .replaceAll(/(\(\?(?:, \.\.\.)?\))(?:\s*,\s*\1)+/g, '$1, ...')
     .replaceAll(/\s+/g, ' ')

@@ -1,5 +1,6 @@
 import { listStepIdentifiers } from '../../../compare/affected-objects.js'
 import type { StepRecord } from '../../../core/history.js'
+import { appendAll } from '../../../core/long-lists.js'
 import { mapStatements, type Plan, type Step, statementAt } from '../../../core/plan.js'
 import { listReplicas } from '../../../core/replicas.js'
 import { getObjectName, type NodeState } from '../../../core/state.js'
@@ -96,7 +97,7 @@ function listWrites({ plan, records }: Sent): readonly number[] {
     const own = open.get(step.session) ?? { steps: [], hasWrite: false }
     if (!isRead(sql)) own.steps.push(at)
     own.hasWrite ||= !isRead(sql) && !listStatementKinds(sql).every(controlsTransaction)
-    if (own.hasWrite) writes.push(...own.steps.splice(0))
+    if (own.hasWrite) appendAll(writes, own.steps.splice(0))
     if ((records[at]?.status ?? 'I') === 'I') open.delete(step.session)
     else open.set(step.session, own)
   }

@@ -37,7 +37,7 @@ const HUGEINT_MAX = 1n << 127n
 
 /** The narrowest type that holds a numeric exactly: HUGEINT, UHUGEINT, BIGNUM or DECIMAL; DOUBLE if none does. */
 export function chooseNumericType(text: string): string {
-  const [, whole = '', fraction] = /^\s*[+-]?(\d*)(?:\.(\d*))?\s*$/.exec(text) ?? []
+  const [, whole = '', fraction] = /^\s*(?!\s)[+-]?(\d*)(?:\.(\d*))?\s*$/.exec(text) ?? []
   if (whole === '' && !fraction) return 'DOUBLE'
   if (fraction === undefined) return chooseIntegerType(BigInt(text.trim()))
   const width = whole.replace(/^0+/, '').length + fraction.length

@@ -220,5 +220,5 @@ function extractErrorMessage(record: StepRecord | undefined): string | undefined
   const outcome = record?.outcomes.at(-1)
   if (outcome?.kind !== 'error') return undefined
   const [line = ''] = outcome.message.split('\n', 1)
-  return line.replace(/^[\w ]+ Error: /, '').replace(/"?(\w+)"?( does not exist).*/, '$1$2')
+  return line.replace(/^[\w ]+ Error: /, '').replace(/"?\b(\w+)"?( does not exist).*/, '$1$2')
 }

@@ -69,7 +69,7 @@ export function normalizeErrorSentence(message: string): string {
     : sentence.replaceAll(/"[^"]*"|'[^']*'/g, '...').replaceAll(/(?<=\bwith name )[^\s!]+/g, '...')
   for (let before = ''; before !== text;) {
     before = text
-    text = text.replaceAll(/ \((?!->\))[^()]*\)|\([^()]*[^()\s][^()]*\)(?=[^()]*\))/g, '')
+    text = text.replaceAll(/ \((?!->\))[^()]*\)|\(\s*[^()\s][^()]*\)(?=[^()]*\))/g, '')
   }
   return clip(text, MESSAGE_SHOWN_MAX)
 }

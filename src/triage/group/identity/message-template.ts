@@ -16,7 +16,7 @@ export function buildMessageTemplate(message: string, plan: Plan): string {
   return (
     line
       .replaceAll(/"[^"]*"|'[^']*'/g, '_')
-      .replaceAll(/\$\{[^}]*\}|\b0x[\da-f]{8,}/g, '_')
+      .replaceAll(/\$\{[^{}]*\}|\b0x[\da-f]{8,}/g, '_')
       // The lookbehind keeps the s in "DuckDB's" from matching a column named s.
       .replaceAll(/(?<!\p{L}')[\p{L}_][\p{L}\p{N}_]*/gu, (word) =>
         names.has(word.toLowerCase()) ? '_' : word,

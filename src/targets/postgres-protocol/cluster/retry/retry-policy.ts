@@ -34,7 +34,7 @@ export class RetryPolicy {
 
   /** Repeats `retry` until it returns true. Returns false if the error persists. */
   repeat(failure: Failure, retry: () => Promise<boolean>, signal?: AbortSignal): Promise<boolean> {
-    const key = `${failure.sqlstate} ${failure.message.replaceAll(/\w*\d\w*/g, '')}`
+    const key = `${failure.sqlstate} ${failure.message.replaceAll(/\b\w*\d\w*/g, '')}`
     const limit =
       this.limits.get(key) ?? new WaitLimit(this.settings.retryForMs ?? DEFAULT_RETRY_MS)
     this.limits.set(key, limit)

@@ -209,7 +209,7 @@ export async function shortenStrings(search: Search): Promise<void> {
   })
   await shrinkEachToken(search, findTextLiterals, async ({ text }, planWith) => {
     // A doubled quote and a placeholder such as `${x}` each count as one character.
-    const characters = text.slice(1, -1).match(/''|\$\{[^}]*\}|[\s\S]/gu) ?? []
+    const characters = text.slice(1, -1).match(/''|\$\{[^{}]*\}|[\s\S]/gu) ?? []
     if (characters.length < 2 || characters.length > LENGTH_MAX) return
     await minimizeByChunks(search, characters, (kept) => planWith(`'${kept.join('')}'`))
   })
@@ -219,7 +219,7 @@ export async function shortenStrings(search: Search): Promise<void> {
  * Matches a list element with at most one level of brackets. If it splits wrongly, DuckDB just
  * rejects the candidate.
  */
-const ELEMENT = /(?:\[[^[\]]*\]|\{[^{}]*\}|[^,])+/g
+const ELEMENT = /(?:\[[^[\]]*\]|\{[^{}]*\}|[^,[{]+|[[{])+/g
 
 function findListLiterals(sql: string): readonly Token[] {
   return tokenize(sql).filter(({ text }) => text.startsWith("'[") && text.endsWith("]'"))

@@ -1,3 +1,4 @@
+import { appendAll } from '../../../../core/long-lists.js'
 import type { SyntaxNode, SyntaxTree } from '../../../../sql/peg/parse.js'
 import { getCharacterRange, lastName, type TokenRange } from '../../../../sql/peg/tree.js'
 import type { TextEdit } from '../../../../sql/text-edits.js'
@@ -49,7 +50,7 @@ class Pruner {
     const edits: TextEdit[] = []
     for (const child of node.children) {
       const inner = this.prune(child, inside)
-      if (inner !== 'gone') edits.push(...inner)
+      if (inner !== 'gone') appendAll(edits, inner)
       else if (!inside.inExpression && isRemovable(node, child)) edits.push(this.cut(child))
       else return 'gone'
     }
