@@ -19,7 +19,7 @@ export function mayFollowWrite({ kind, symptom, oracle, change = '' }: Differenc
     isDataMismatch(kind) ||
     hasErrorClass(symptom, ['constraint']) ||
     symptom.violation === 'wrong-row-count' ||
-    /Failed to commit: .{0,1000}constraint/.test(change) ||
+    /Failed to commit: .*constraint/.test(change) ||
     (kind === 'outcome' && hasErrorClass(symptom, ['conversion']))
   )
 }

@@ -150,7 +150,7 @@ function readCopy(reader: MessageReader): { isBinary: boolean; columns: number }
   return { isBinary, columns }
 }
 
-const COUNTS = /(?<! \d+)(?: \d+)+$/
+const COUNTS = /(?= )(?<! \d+)(?: \d+)+$/
 const CHANGING = /^(?:INSERT \d+|UPDATE|DELETE|MERGE|COPY) (\d+)$/
 
 /**
