@@ -78,8 +78,9 @@ describe.skipIf('missing' in extensions)('a lake on S3', () => {
     directory = mkdtempSync(join(tmpdir(), 'goldeneye-s3-config-'))
     for (const key of FOREIGN) await server.bucket.request('PUT', key, 'x')
     for (const [name, value] of Object.entries(ENV)) vi.stubEnv(name, value)
-    opened = await openSides(resolveSides({ faults: 'storage-outage', config: writeConfig(directory) }), ({ detail }) =>
-      incidents.push(detail),
+    opened = await openSides(
+      resolveSides({ faults: 'storage-outage', config: writeConfig(directory) }),
+      ({ detail }) => incidents.push(detail),
     )
   })
   afterAll(async () => {
