@@ -1,11 +1,13 @@
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { DuckDBInstance } from '@duckdb/node-api'
 import pg from 'pg'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { startServer } from '../unit/targets/lab-server.js'
-import { eventsOf, goldeneye, newPlace, type Place } from './cli.js'
+import { eventsOf, goldeneye, newPlace, type Place, runFolder, start } from './cli.js'
 import { writeFixedWorkloads } from './fixed-workloads.js'
 import { narrowServer } from './narrow-server.js'
+import { MUTANT, STATED_LIMITS, writeFiles } from './stated-limits.js'
 import { unrulyServer } from './unruly-server.js'
 
 const ONE = ['--cases', '1']
@@ -166,4 +168,34 @@ test('runs on a server with many user tables, and leaves them in place', async (
   const { rows } = await client.query('SELECT count(*) AS n FROM duckdb_tables()')
   await client.end()
   expect(rows.map(({ n }) => Number(n))).toEqual([2_000])
+})
+
+const HEAP_CAP = { NODE_OPTIONS: '--max-old-space-size=2048' }
+/** The command is killed when its test ends. */
+const LIMIT_TESTS = { tags: 'slow', timeout: 900_000 }
+const REPORTS = ['events.ndjson', 'goldeneye.log', 'index.html', 'junit.xml', 'report.json']
+
+describe.each(STATED_LIMITS)('the limit on $name', LIMIT_TESTS, (limit) => {
+  async function replay(size: number, subject: string, expected: number) {
+    const place = newPlace()
+    const file = writeFiles(place.folder, limit.build(size))
+    const args = ['replay', file, '--subject', subject, '--reduce-budget', '0s', '--timeout', '10m']
+    const { code, stdout, stderr } = await start(place, args, HEAP_CAP).ended
+    expect(code, stdout + stderr).toBe(expected)
+    return { output: stdout + stderr, folder: runFolder(place) ?? '' }
+  }
+
+  test('just below it, a matching result passes', async () => {
+    await replay(limit.below, 'lab:nodes=1', 0)
+  })
+
+  test('just below it, a wrong result is a finding with small reports', async () => {
+    const { folder } = await replay(limit.below, `lab:nodes=1,mutant=${MUTANT}`, 1)
+    for (const name of REPORTS) expect(statSync(join(folder, name)).size, name).toBeLessThan(2e6)
+  })
+
+  test('just above it, the output names the limit', async () => {
+    const { output } = await replay(limit.above, 'lab:nodes=1', limit.code)
+    expect(output).toMatch(limit.says)
+  })
 })
