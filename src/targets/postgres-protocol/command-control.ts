@@ -80,7 +80,7 @@ export function expandNodeCommand(
   })
 }
 
-export function listConfiguredActions(commands: NodeCommands): ReadonlySet<NodeAction> {
+function listConfiguredActions(commands: NodeCommands): ReadonlySet<NodeAction> {
   const given = Object.keys(commands).filter((key): key is NodeAction => ACTIONS.has(key))
   return new Set(given.filter((action) => commands[action] !== undefined))
 }
