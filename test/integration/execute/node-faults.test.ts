@@ -38,7 +38,7 @@ async function setUp(overrides: Partial<NodeCommands> = {}) {
     start: log('start'),
     corrupt: log('{damage}'),
     reseed: log('reseed'),
-    requested: ['corrupt-follower', 'backup-restore'],
+    requested: ['corrupt-follower', 'backup-restore', 'rolling-upgrade', 'isolate-leader'],
     restore: log('restore'),
     'discard-restore': log('discard'),
     ...overrides,
