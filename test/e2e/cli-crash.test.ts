@@ -187,7 +187,7 @@ test('a delayed crash has the same id whichever statement it hits, and accepting
   const late = { does: 'answers and ends', at: /DELETE FROM/, endsAfterMs: 20 } as const
   const first = await replayed(late, SLOW_READ)
   expect(first.stdout).toMatch(
-    /\nCRASHES AND HANGS .*\n[✗?] The server closes the connection after DELETE FROM t +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:2 /,
+    /\nCRASHES AND HANGS .*\n[✗?] The server crashes after DELETE FROM t +GE-\w+\n(?: {4}.*\n|\n)+? {4}a\.sql:2 /,
   )
   const id = String(ofType(place, 'finding-closed')[0]?.id)
   const second = await replayed(late, 'INSERT INTO t VALUES (sleep_ms(300))')
