@@ -194,7 +194,10 @@ async function diagnosed(text: string, lie: Lie) {
   const trial = await tryPlan(parseCase(text, 'a.sql').plan, sides, [differential], two.settings)
   const found = findFirstMismatch(trial)
   expect(found).toBeDefined()
-  return found && diagnoseMismatch({ trial, ...found }, sides, two.settings, () => true)
+  return (
+    found &&
+    (await diagnoseMismatch({ trial, ...found }, sides, two.settings, () => true))?.diagnosis
+  )
 }
 
 test('a BEGIN that is ignored only within a transaction is diagnosed as a second BEGIN', {
@@ -212,9 +215,10 @@ test('a BEGIN that is ignored only within a transaction is diagnosed as a second
   const masked = { ...evidence, subject: { ...evidence.subject, records } }
   const trial = judgeWithOracles(masked, sides, [differential])
   const found = findFirstMismatch(trial)
-  expect(found && (await diagnoseMismatch({ trial, ...found }, sides, two.settings))).toBe(
-    'a second BEGIN has no effect',
-  )
+  expect(found && (await diagnoseMismatch({ trial, ...found }, sides, two.settings))).toEqual({
+    diagnosis: 'a second BEGIN has no effect',
+    noEffect: { kind: 'BEGIN', isRepeated: true },
+  })
 })
 
 test('a conflict that is not reported is not blamed on a BEGIN that has opened its transaction', async () => {
@@ -245,7 +249,7 @@ test('an error at ROLLBACK is blamed on BEGIN only if it reports a missing trans
     const trial = await tryPlan(plan, sides, [differential], two.settings)
     const found = findFirstMismatch(trial)
     expect(found?.mismatch).toMatchObject({ mismatch: 'outcome', stepIndex: 1 })
-    return found && diagnoseMismatch({ trial, ...found }, sides, two.settings)
+    return found && (await diagnoseMismatch({ trial, ...found }, sides, two.settings))?.diagnosis
   }
   expect(await diagnosesWith('')).toBe('an earlier BEGIN has no effect')
   expect(await diagnosesWith('Current transaction is aborted')).toBeUndefined()

@@ -166,8 +166,9 @@ test('counts linked paths as one case, survives link cycles, and reports danglin
   expect(existsSync(join(corpus, 'z.sql'))).toBe(true)
   unlinkSync(join(corpus, 'dangling.sql'))
   expect((await minimize(folder, { delete: true, yes: true })).code).toBe(0)
-  expect(readFileSync(join(corpus, 'folder.sql/in.case.sql'), 'utf8')).toBe(WRITES)
-  expect(existsSync(join(corpus, 'z.sql'))).toBe(false)
+  // Of the two equal cases, the one to which a link points stays.
+  expect(readFileSync(join(corpus, 'a.sql'), 'utf8')).toBe(WRITES)
+  expect(existsSync(join(corpus, 'folder.sql/in.case.sql'))).toBe(false)
 })
 
 test('--merge adds only cases with new features, and skips duplicates and known differences without overwriting', async () => {
