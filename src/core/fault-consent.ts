@@ -4,6 +4,7 @@ import { STEP_SCENARIOS } from './fault-scenarios.js'
 import { FAULT_PROGRAM, listNeededActions } from './fault-step.js'
 import { findUndo, type NodeAction } from './node-control.js'
 import type { Plan } from './plan.js'
+import { isForbidden, type Target } from './target.js'
 
 /** The commands that each value of `--faults` needs. */
 export const SCENARIO_ACTIONS: ReadonlyMap<string, readonly NodeAction[]> = new Map<
@@ -72,4 +73,12 @@ function nameFault(fault: Fault): readonly string[] {
   )
   const find = (role: string) => names.filter((name) => name.endsWith(`-${role}`))
   return [...find(node), ...find('follower'), ...names].slice(0, 1)
+}
+
+/** Returns why a plan must not run, if it needs fault commands that the user has not requested. */
+export function explainMissingConsent(plan: Plan, target: Target): string | undefined {
+  const scenarios = listPlanScenarios(plan)
+  return scenarios.flatMap(listScenarioActions).some((action) => isForbidden(action, target))
+    ? `it runs your fault commands, which needs --faults ${scenarios.join()}`
+    : undefined
 }

@@ -1,9 +1,8 @@
-import { listPlanScenarios, listScenarioActions } from './fault-consent.js'
 import type { LakeRead } from './lake-audit.js'
 import type { NodeAction, NodeControl } from './node-control.js'
 import { explainForbiddenAction } from './node-control.js'
 import type { Outcome, Reply } from './outcome.js'
-import type { Driver, NodeChoice, Plan } from './plan.js'
+import type { Driver, NodeChoice } from './plan.js'
 import type { Profile } from './profile.js'
 import type { ProtocolTest, ProtocolTestResult } from './protocol-test.js'
 import type { ResolvedServerFacts } from './server-facts.js'
@@ -270,15 +269,7 @@ export function listUsableActions(target: Target): ReadonlySet<NodeAction> | und
   return actions && new Set([...actions].filter((action) => !isForbidden(action, target)))
 }
 
-function isForbidden(action: NodeAction, { control, lake }: Target): boolean {
+export function isForbidden(action: NodeAction, { control, lake }: Target): boolean {
   const owner = lake?.storage?.actions.has(action) ? lake.storage : control
   return owner?.actions.has(action) === true && explainForbiddenAction(action, owner) !== undefined
-}
-
-/** Returns why a plan must not run, if it needs fault commands that the user has not requested. */
-export function explainMissingConsent(plan: Plan, target: Target): string | undefined {
-  const scenarios = listPlanScenarios(plan)
-  return scenarios.flatMap(listScenarioActions).some((action) => isForbidden(action, target))
-    ? `it runs your fault commands, which needs --faults ${scenarios.join()}`
-    : undefined
 }

@@ -10,7 +10,6 @@ import { renderReportPage } from './html/page.js'
 import { excerptStoredCases } from './long-texts.js'
 import { readEvents } from './read-events.js'
 import { type RunSummary, summarizeRun } from './summary.js'
-import { writeOptionalOutput } from './terminal/optional-output.js'
 import { formatCodeQualityReport } from './writers/codequality.js'
 import { formatJunitXml } from './writers/junit.js'
 import { renderFindingMarkdown, renderSummaryMarkdown } from './writers/markdown.js'
@@ -66,12 +65,10 @@ export function writeReports(
 }
 
 export function writeLastRunFile(folder: string, summary: RunSummary): void {
-  writeOptionalOutput(`.last-run.json in ${dirname(folder)}`, () => {
-    const { started, exitCode: exit, findings } = summary
-    const last = { run: started.run, exit, findings: findings.map(({ id }) => id) }
-    writeWholeFile(join(dirname(folder), '.last-run.json'), stringifyWithBigInts(last), 'replace')
-    updateSymlink(join(dirname(folder), 'latest'), basename(folder))
-  })
+  const { started, exitCode: exit, findings } = summary
+  const last = { run: started.run, exit, findings: findings.map(({ id }) => id) }
+  writeWholeFile(join(dirname(folder), '.last-run.json'), stringifyWithBigInts(last), 'replace')
+  updateSymlink(join(dirname(folder), 'latest'), basename(folder))
 }
 
 /** Shortens a folder for display: relative to the working directory if it is inside it. */

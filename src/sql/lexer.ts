@@ -1,3 +1,4 @@
+import { findQuotedTokenEnd } from '../core/quoted-end.js'
 import { memoizeByText } from './cached-by-text.js'
 
 /** DuckDB's lexical rules, which are PostgreSQL's, with `?` as a parameter and placeholders `${kind:name}`. */
@@ -180,16 +181,6 @@ function scanQuotedToken(text: string, start: number): Token | undefined {
   const hasEscapes = first === 'e' || first === 'E'
   const end = hasEscapes ? findEscapeStringEnd(text, at) : findQuotedTokenEnd(text, at, "'")
   return createDelimitedToken(end, 'string', text, start)
-}
-
-/**
- * Finds the end of a quoted token, in which a doubled quote is an escaped quote. A regular
- * expression would overflow the stack on multi-megabyte values.
- */
-export function findQuotedTokenEnd(text: string, start: number, quote: string): number | undefined {
-  let at = text.indexOf(quote, start + 1)
-  while (at >= 0 && text[at + 1] === quote) at = text.indexOf(quote, at + 2)
-  return at < 0 ? undefined : at + 1
 }
 
 function findEscapeStringEnd(text: string, start: number): number | undefined {

@@ -82,6 +82,7 @@ export const SLOW_FILES: readonly string[] = [
   'test/e2e/cli-excuses.test.ts',
   'test/e2e/cli-gate.test.ts',
   'test/e2e/cli-generated-runs.test.ts',
+  'test/e2e/cli-large-result.test.ts',
   'test/e2e/cli-ledger.test.ts',
   'test/e2e/cli-limits.test.ts',
   'test/e2e/cli-mishandled-batches.test.ts',

@@ -236,9 +236,12 @@ const TEMPLATE_LENGTH_MAX = 100
 const BEFORE_NAME =
   '(?:name|column|table|view|schema|type|function|macro|catalog|database|alias|sequence|index|key)'
 
+/** Patterns can overflow the stack on a word of millions of characters. */
+const MESSAGE_READ_MAX = 100_000
+
 /** Replaces names, numbers, quoted text and strings from the statement with `_`. */
 export function toMessageTemplate(message: string, tokens: readonly Token[]): string {
-  const [line = ''] = message.split(/\r?\n/)
+  const [line = ''] = message.slice(0, MESSAGE_READ_MAX).split(/\r?\n/)
   const sentence = line
     .replace(/^[A-Za-z ]+ Error: ?/, '')
     .replace(/ with expression .*$/, '')

@@ -1,6 +1,6 @@
 import { relative, sep } from 'node:path'
 import type { LoadedCase } from '../../cases/import/loaded-case.js'
-import { explainMissingConsent } from '../../core/target.js'
+import { explainMissingConsent } from '../../core/fault-consent.js'
 import type { EventBody } from '../../report/events.js'
 import {
   explainSecondConnection,

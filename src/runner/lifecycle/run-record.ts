@@ -161,7 +161,7 @@ export function reportRun(
   // A failure ranks above a full disk, and the event log has its evidence.
   if (summary.exitCode === EXIT.findings) writeOptionalOutput(`the report in ${folder}`, write)
   else write()
-  writeLastRunFile(folder, summary)
+  writeOptionalOutput(`.last-run.json beside ${folder}`, () => writeLastRunFile(folder, summary))
   observer?.onReport(summary, folder)
   return { exitCode: summary.exitCode, report: { folder, summary } }
 }

@@ -67,6 +67,6 @@ export interface SideEnvironment {
   /** Runs work, such as a download, with the run's time limit paused. */
   readonly untimed: <T>(work: () => Promise<T>) => Promise<T>
   /** Settings and callbacks for endpoint trouble, such as an endpoint that stops responding. */
-  readonly care?: Partial<EndpointHooks>
+  readonly care?: Partial<EndpointHooks<ConnectionSettings>>
   readonly onSecret: (secret: string) => void
 }

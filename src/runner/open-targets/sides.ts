@@ -27,6 +27,7 @@ import { absentProfile, absentTarget, isAbsent } from '../../targets/absent.js'
 import type { ContainmentRules } from '../../targets/containment/rules.js'
 import { isSinceDuckDB2 } from '../../targets/duckdb/version.js'
 import type { EndpointHooks } from '../../targets/postgres-protocol/endpoint-hooks.js'
+import type { ConnectionSettings } from '../../targets/postgres-protocol/settings/connection-settings.js'
 import { createManagedFolder } from '../../targets/processes/managed-folder.js'
 import type { RetryPolicy } from '../../targets/retry-until-back.js'
 import type { ReferenceVariant } from '../../triage/confirm/investigation.js'
@@ -60,7 +61,8 @@ type DuckDBSpec = Extract<TargetSpec, { kind: 'duckdb' }>
 type OnIncident = (incident: TargetIncident) => void
 
 /** `onUnanswered` is for the subject only. */
-export interface SidesCallbacks extends Partial<Pick<EndpointHooks, 'over' | 'onUnanswered'>> {
+export interface SidesCallbacks
+  extends Partial<Pick<EndpointHooks<ConnectionSettings>, 'over' | 'onUnanswered'>> {
   readonly onSecret?: (secret: string) => void
   readonly untimed?: SideEnvironment['untimed']
   /** Receives the connections, statements, retries and fault commands of every side. */
@@ -297,7 +299,7 @@ class Opener {
 
   private around(role: SideEnvironment['role']): SideEnvironment {
     const { restarter } = this
-    const restart: EndpointHooks['restart'] =
+    const restart: EndpointHooks<ConnectionSettings>['restart'] =
       restarter && ((endpoint, trouble) => restarter.restart([endpoint], trouble))
     const detail = 'the server also closed an idle connection, so it has crashed'
     const onCrash = () => this.report({ kind: 'crashed', target: this.specs.subject.name, detail })

@@ -1,7 +1,6 @@
 import type { Failure, Unknown, Violation } from '../../core/outcome.js'
 import type { Statement } from '../../core/statement.js'
 import type { RestartReason } from '../retry-until-back.js'
-import type { ConnectionSettings } from './settings/connection-settings.js'
 
 /**
  * Internal statements of goldeneye. The last one got no response, a response that violated the
@@ -14,7 +13,7 @@ interface UnansweredStatements {
 }
 
 /** Deadline, failure reporting and restart hooks for an endpoint in use. */
-export interface EndpointHooks {
+export interface EndpointHooks<Endpoint> {
   /**
    * The run's deadline. Once aborted, all connections to the endpoint are closed and no new ones
    * are opened.
@@ -29,7 +28,5 @@ export interface EndpointHooks {
   /** How long an endpoint that was reachable before may stay unreachable. */
   readonly awayMsMax: number | undefined
   /** Restarts the endpoint if the problem requires it. Returns whether it restarted. */
-  readonly restart:
-    | ((endpoint: ConnectionSettings, trouble: RestartReason) => Promise<boolean>)
-    | undefined
+  readonly restart: ((endpoint: Endpoint, trouble: RestartReason) => Promise<boolean>) | undefined
 }

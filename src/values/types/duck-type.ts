@@ -1,5 +1,5 @@
 import { AssertionFailure } from '../../core/errors.js'
-import { findQuotedTokenEnd } from '../../sql/lexer.js'
+import { findQuotedTokenEnd } from '../../core/quoted-end.js'
 
 /** A DuckDB type as a tree. `name` is the full type as DuckDB prints it. */
 export type DuckType =

@@ -1,4 +1,4 @@
-import { findQuotedTokenEnd } from '../../../sql/lexer.js'
+import { findQuotedTokenEnd } from '../../../core/quoted-end.js'
 import { replaceNumbered } from '../../../sql/parameters.js'
 import { printUntypedLiteral } from '../untyped-value.js'
 

@@ -20,7 +20,10 @@ import { readServiceParameters } from './service-file.js'
 import { parseTlsSettings, readEnumParameter, type TlsSettings } from './tls-settings.js'
 import { parseUrlParameters } from './url-parameters.js'
 
-export interface ConnectionSettings extends HostPort, TlsSettings, Partial<EndpointHooks> {
+export interface ConnectionSettings
+  extends HostPort,
+    TlsSettings,
+    Partial<EndpointHooks<ConnectionSettings>> {
   readonly user: string
   readonly database: string
   readonly password?: string
