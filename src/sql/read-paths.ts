@@ -16,7 +16,7 @@ export interface ReadPath {
 type ReadKind = 'data' | 'database' | 'folder'
 
 /** A cheap prefilter that avoids tokenizing most texts. */
-const MAY_HAVE_PATH = /['"][^'"]*[./][^'"]*['"]|\b(?:copy|import|read_|parquet_)/i
+const MAY_HAVE_PATH = /['"][^'"./]*[./][^'"]*['"]|\b(?:copy|import|read_|parquet_)/i
 const READS_FILES = /^(?:READ_\w+|PARQUET_\w+|SNIFF_CSV|GLOB|ST_READ\w*)$/
 /** DuckDB treats a table name as a file only if it has one of these extensions. */
 const DATA_FILE = /\.(?:csv|tsv|parquet|json|ndjson|jsonl|txt|xlsx|arrow|db|duckdb)(?:\.\w+)?$/i
