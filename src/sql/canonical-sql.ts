@@ -83,7 +83,12 @@ function rewriteCast(verb: string, group: Group): Group {
 /** 1.5 quotes most type names, and gives BIT a length that has no effect. */
 function rewriteType(type: Group): Group {
   return type.flatMap((item, at): Group => {
-    if (typeof item !== 'string') return type[at - 1] === 'BIT' ? [] : [rewriteType(item)]
+    const before = type[at - 1]
+    if (typeof item !== 'string') {
+      // A nested cast is already rewritten.
+      if (before === 'CAST' || before === 'TRY_CAST') return [item]
+      return before === 'BIT' ? [] : [rewriteType(item)]
+    }
     const name = item.startsWith('"') ? identifierName(item) : item
     return item.startsWith("'")
       ? [item]

@@ -26,6 +26,7 @@ export const LONG_TOKENS: readonly Shape[] = [
 /** Long statements and scripts, as programs write them. */
 export const LONG_SQL: readonly Shape[] = [
   ["SELECT '", 'a/b.', ''],
+  ['SELECT ', 'CAST(1 AS ', ''],
   ['SELECT 1;', '\n', 'SELECT 2;'],
   ['SELECT 1', ' ', 'AS a;'],
   ['SELECT 1', ' + 1', ';'],
