@@ -1,7 +1,7 @@
 import { clock } from '../config/surroundings.js'
 import type { Oracle } from '../core/verdict.js'
-import { CONFIRMATION_RUNS } from '../triage/confirm/confirmation-rule.js'
 import type { Investigation } from '../triage/confirm/investigation.js'
+import { CONFIRMATION_RUNS } from '../triage/confirm/reruns.js'
 import { buildTrialSettings } from './build-trial-settings.js'
 import type { OpenedSides } from './open-targets/sides.js'
 

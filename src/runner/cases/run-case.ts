@@ -4,7 +4,7 @@ import type { Oracle } from '../../core/verdict.js'
 import { findFirstMismatch, type Trial, tryPlan } from '../../execute/both-sides/trial.js'
 import type { Sides, TrialSettings } from '../../execute/both-sides/trial-settings.js'
 import { retryAfterTargetLoss } from '../../execute/both-sides/until-reached.js'
-import { rerunUntil } from '../../triage/confirm/confirmation-rule.js'
+import { rerun } from '../../triage/confirm/reruns.js'
 import { abandonAttempt } from './abandoned-attempt.js'
 
 const LOGIN_RETRIES_MAX = 2
@@ -35,13 +35,14 @@ export async function runCase(
 ): Promise<Trial> {
   const run = (): Promise<Trial> => runWithLoginRetries(plan, context)
   let trial = await run()
-  const reruns = await rerunUntil(
+  const reruns = await rerun(
     async () => {
       trial = await run()
+      return true
     },
     { runsMax: repeat - 1, isDecided: () => context.signal.aborted || isFinal(trial) },
   )
-  return { ...trial, runs: reruns + 1 }
+  return { ...trial, runs: reruns.length + 1 }
 }
 
 /** Whether the trial, or another execution of its case, has a mismatch that awaits triage. */

@@ -13,8 +13,8 @@ import {
   findReproducedMismatch,
   type MismatchSignature,
 } from '../group/identity/signature.js'
-import { rerunUntil } from './confirmation-rule.js'
 import { findFailedControl } from './control.js'
+import { rerun } from './reruns.js'
 
 /** How often a finding reproduced in reruns, and what the other reruns showed. */
 export interface ReproductionCounts {
@@ -52,18 +52,16 @@ export async function countRuns(
   const instead = new Set<string>()
   let [seen, of, hung] = [0, 0, 0]
   let last: ReproductionCounts['last']
-  let isCutShort = false
   const run = async (): Promise<Trial> => {
     const trial = await tryPlan(plan, sides, oracles, settings)
     // A rerun whose response the time limit cut off does not show that the bug is gone.
     if (wasCutOff(trial) && !findReproducedMismatch(trial, signature)) throw new Interrupted()
     return trial
   }
-  const count = async (): Promise<void> => {
+  const count = async (): Promise<true | undefined> => {
     // If time runs out or the target is lost, the earlier runs still count.
     const trial = of === 0 ? await run() : await ignoreLossOrInterrupt(run)
-    isCutShort = !trial
-    if (!trial) return
+    if (!trial) return undefined
     of += 1
     const mismatch = findReproducedMismatch(trial, signature)
     if (mismatch) {
@@ -71,12 +69,13 @@ export async function countRuns(
       last = { trial, mismatch }
     } else instead.add(describeOutcomeOf(trial))
     if (!mismatch && hasOtherHang(trial, signature)) hung += 1
+    return true
   }
-  await rerunUntil(count, {
+  await rerun(count, {
     runsMax: times,
     // Stop after the first reproduced hang, because each one costs a full timeout.
     isDecided: () =>
-      isCutShort || (signature.mismatch === 'hang' && seen > 0) || (of >= RUNS_MIN && shouldStop()),
+      (signature.mismatch === 'hang' && seen > 0) || (of >= RUNS_MIN && shouldStop()),
   })
   const shown = last
   const failedControl =

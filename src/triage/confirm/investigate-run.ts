@@ -11,9 +11,9 @@ import { buildMismatchSignature, type FoundMismatch } from '../group/identity/si
 import { extractConcurrentExcerpt } from '../reduce/concurrent-excerpt.js'
 import { listRounds, reduceSeries } from '../reduce/plans/fault-series.js'
 import { countRuns, mergeCounts, type ReproductionCounts } from './confirm.js'
-import { findDoubt, isConfirmed } from './confirmation-rule.js'
 import type { Investigation, InvestigationResult } from './investigation.js'
 import { buildObserved } from './observed.js'
+import { findDoubt, isConfirmed } from './reruns.js'
 
 const NOT_REPEATED = 'no rerun finished'
 

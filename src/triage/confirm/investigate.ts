@@ -36,7 +36,6 @@ import {
   mergeCounts,
   type ReproductionCounts,
 } from './confirm.js'
-import { findDoubt, isConfirmed } from './confirmation-rule.js'
 import { explainStoppedNode } from './control.js'
 import { investigateConcurrentRun } from './investigate-run.js'
 import type {
@@ -47,6 +46,7 @@ import type {
 } from './investigation.js'
 import { buildObserved } from './observed.js'
 import { isOnlyLag } from './only-lag.js'
+import { findDoubt, isConfirmed } from './reruns.js'
 import { investigateStop } from './stopped-node.js'
 import { embedChecksOfEarlierOracles, embedTriggeringChecks } from './triggering-checks.js'
 

@@ -7,8 +7,8 @@ import {
   type Doubt,
   findDoubt,
   isConfirmed,
-  rerunUntil,
-} from '../../../triage/confirm/confirmation-rule.js'
+  rerun as rerunUntil,
+} from '../../../triage/confirm/reruns.js'
 import { formatCheckId, hasWrongData, isAnomaly, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import { type CaseVerdict, compareEveryRun } from './compare-run.js'
@@ -130,7 +130,7 @@ async function confirmRegressions(
     attempts.find((attempt) =>
       attempt.suspects.some((one) => isRecurring(one, listOthers(attempt))),
     )
-  await rerunUntil(async () => judge(await runOnSubject(expected, context)), {
+  await rerunUntil(async () => judge(await runOnSubject(expected, context)).then(() => true), {
     runsMax: CONFIRMATION_RUNS,
     isDecided: () => !needsReruns || findConfirmed() !== undefined,
   })

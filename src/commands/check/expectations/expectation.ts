@@ -3,6 +3,7 @@ import type { MissingValue } from '../../../core/assertion.js'
 import { shortHash } from '../../../core/short-hash.js'
 import { describeMismatch } from '../../../report/headline/describe-mismatch.js'
 import type { Masker } from '../../../report/mask.js'
+import type { FailureRate } from '../../../triage/confirm/reruns.js'
 import {
   type CheckFailure,
   type CheckLocation,
@@ -10,7 +11,6 @@ import {
   type CheckResults,
   isDependent,
 } from './check-result.js'
-import type { FailureRate } from './failure-rate.js'
 
 /** The recorded result of one check. */
 export interface Expectation extends CheckLocation {

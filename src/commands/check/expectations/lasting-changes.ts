@@ -1,4 +1,4 @@
-import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
+import { rerun as rerunUntil } from '../../../triage/confirm/reruns.js'
 import { formatCheckId } from './check-result.js'
 import { type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -32,9 +32,9 @@ export async function keepLastingChanges(
     const again = new Set(later.changes.map(identify))
     left = left.filter((one) => again.has(identify(one)))
   }
-  await rerunUntil(run, {
+  await rerunUntil(() => run().then(() => true), {
     runsMax: DOUBTFUL_RERUNS,
-    isDecided: (runs) =>
+    isDecided: ({ length: runs }) =>
       regressed !== undefined || left.length === 0 || (runs >= RERUNS && !left.every(isDoubtful)),
   })
   const passing = new Set(all.filter((one) => !left.includes(one)))

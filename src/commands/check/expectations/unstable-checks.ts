@@ -1,11 +1,17 @@
-import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
+import {
+  type FailureRate,
+  isConfirmed,
+  judgeReruns,
+  rerun as rerunUntil,
+} from '../../../triage/confirm/reruns.js'
 import { formatCheckId } from './check-result.js'
 import { addPrevious, type Change, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import type { ExpectedCase } from './expected-case.js'
-import { type FailureRate, hasRisen, needsMoreRuns, RATE_RERUNS_MAX } from './failure-rate.js'
 import { isTimingFault } from './timing.js'
 
+/** Enough to tell "always" from a recorded rate of 4 in 9. */
+const RATE_RERUNS_MAX = 24
 /** For a line without a rate: the lowest that a default recording can have seen. A rise above it is only `unrecorded`. */
 const ASSUMED_RATE: FailureRate = { failed: 1, runs: 9 }
 
@@ -28,29 +34,32 @@ export async function measureUnstableChecks(
     const isNew = flaky.has(id) && isTimingFault(result, expected)
     const rate = isNew ? { failed: 0, runs: expected.timedRuns ?? 0 } : recorded?.rate
     return failure && (isNew || recorded?.status === 'unstable')
-      ? { id, result, failure, rate, isNew, now: { failed: 0, runs: 0 } }
+      ? { id, result, failure, rate, isNew, now: { seen: 0, of: 0 } }
       : []
   })
   let regressed: CaseVerdict | undefined
-  const listOpen = () => measured.filter(({ rate = ASSUMED_RATE, now }) => needsMoreRuns(rate, now))
+  const listOpen = () =>
+    measured.filter(
+      ({ rate = ASSUMED_RATE, now }) => judgeReruns(rate, now, RATE_RERUNS_MAX) === 'open',
+    )
   const run = async (): Promise<void> => {
     const later = await rerun()
     if (later.changes.some(isRegression)) regressed = later
     const again = listFlaky(later)
     for (const { id, isNew, now } of listOpen()) {
-      now.runs += 1
-      if (isNew ? again.has(id) : later.run.results.get(id)?.failure) now.failed += 1
+      now.of += 1
+      if (isNew ? again.has(id) : later.run.results.get(id)?.failure) now.seen += 1
     }
   }
-  await rerunUntil(run, {
+  await rerunUntil(() => run().then(() => true), {
     runsMax: RATE_RERUNS_MAX,
     isDecided: () => regressed !== undefined || listOpen().length === 0,
   })
   const risen = measured
-    .filter(({ rate = ASSUMED_RATE, now }) => hasRisen(rate, now))
+    .filter(({ rate = ASSUMED_RATE, now }) => isConfirmed(rate, now))
     .map(({ result, failure, rate, now }): Change => {
       const previous =
-        rate && `in ${rate.failed} of ${rate.runs} runs, now in ${now.failed} of ${now.runs}`
+        rate && `in ${rate.failed} of ${rate.runs} runs, now in ${now.seen} of ${now.of}`
       return {
         kind: rate ? 'regression' : 'unrecorded',
         section: result.section,

@@ -1,6 +1,6 @@
 import { volatileCall } from '../../../compare/determined/volatile.js'
 import { statementsOf } from '../../../core/plan.js'
-import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
+import { rerun as rerunUntil } from '../../../triage/confirm/reruns.js'
 import { formatCheckId, isFatal } from './check-result.js'
 import { compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -43,7 +43,10 @@ export async function dropSharedVariants(
         (!one.section.startsWith('oracle') && !results.has(formatCheckId(one))),
     )
   }
-  await rerunUntil(run, { runsMax: RERUNS_MAX, isDecided: () => left.length === 0 })
+  await rerunUntil(() => run().then(() => true), {
+    runsMax: RERUNS_MAX,
+    isDecided: () => left.length === 0,
+  })
   const shared = new Set(candidates.filter((one) => !left.includes(one)))
   return {
     ...verdict,

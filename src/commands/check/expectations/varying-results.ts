@@ -1,4 +1,4 @@
-import { rerunUntil } from '../../../triage/confirm/confirmation-rule.js'
+import { rerun as rerunUntil } from '../../../triage/confirm/reruns.js'
 import { formatCheckId, hasWrongData, isFatal } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
@@ -44,9 +44,10 @@ export async function markVaryingResults(
   const isVariant = (one: Change) => recurred.has(one) && differed.has(one)
   const isOpen = (one: Change, runs: number) =>
     !isVariant(one) && (runs < RERUNS_MAX || varying.has(one))
-  await rerunUntil(run, {
+  await rerunUntil(() => run().then(() => true), {
     runsMax: VARYING_RERUNS_MAX,
-    isDecided: (runs) => fatal !== undefined || !candidates.some((one) => isOpen(one, runs)),
+    isDecided: ({ length: runs }) =>
+      fatal !== undefined || !candidates.some((one) => isOpen(one, runs)),
   })
   const changes = verdict.changes.map(
     (one): Change => (isVariant(one) ? { ...one, kind: 'flaky' } : one),
