@@ -14,6 +14,8 @@ const WRITING_FUNCTIONS = [
   'add_data_files',
   'set_option',
   'set_commit_message',
+  ...['dbgen', 'dsdgen', 'postgres_execute', 'mysql_execute', 'dblink_exec'],
+  'json_execute_serialized_sql',
 ]
 /** These patterns also match within strings, because `query('...')` runs a string as SQL. */
 const WRITING_CALL = new RegExp(

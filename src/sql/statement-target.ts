@@ -2,20 +2,27 @@ import { iterateTopLevelIndexes } from './brackets.js'
 import { normalizeIdentifier } from './identifiers.js'
 import { scanSignificantTokens, significantTokens, type Token, wordOf } from './lexer.js'
 import { statementKind } from './statement-kind.js'
+import { parseStringLiteral } from './string-value.js'
 
-/** The object that a DDL statement or a write names. */
-export interface StatementTarget {
-  /** The keywords before the name, in upper case, such as `INSERT OR REPLACE INTO`. */
-  readonly head: string
+export interface Name {
   /** The name as written, with its qualifiers. */
   readonly text: string
   /** Its last part, as written. */
   readonly last: string
   /** Its last part, in lower case and without quotes. */
   readonly name: string
-  /** The range of its significant tokens. */
+}
+
+/** A name with the range of its significant tokens. */
+export interface PlacedName extends Name {
   readonly start: number
   readonly end: number
+}
+
+/** The object that a DDL statement or a write names. */
+export interface StatementTarget extends PlacedName {
+  /** The keywords before the name, in upper case, such as `INSERT OR REPLACE INTO`. */
+  readonly head: string
 }
 
 const MODIFIER =
@@ -36,13 +43,18 @@ export function readHeadTokens(sql: string): readonly Token[] {
 export function readTarget(sql: string): StatementTarget | undefined {
   const first = readHeadTokens(sql)
   if (wordOf(first[0]) !== 'WITH') return readTargetAt(first, 0)
-  const [tokens, kind] = [significantTokens(sql), statementKind(sql)]
-  const verbAt = [...iterateTopLevelIndexes(tokens)].find((at) => wordOf(tokens[at]) === kind)
-  const target = readTargetAt(tokens, verbAt ?? 0)
+  const tokens = significantTokens(sql)
+  const target = readTargetAt(tokens, findVerb(tokens, statementKind(sql)))
   return target && { ...target, head: `WITH ${target.head}` }
 }
 
-function readTargetAt(tokens: readonly Token[], at: number): StatementTarget | undefined {
+/** The position of a statement's verb, which may follow a WITH clause. */
+export function findVerb(tokens: readonly Token[], kind: string): number {
+  if (wordOf(tokens[0]) !== 'WITH') return 0
+  return iterateTopLevelIndexes(tokens).find((at) => wordOf(tokens[at]) === kind) ?? 0
+}
+
+export function readTargetAt(tokens: readonly Token[], at: number): StatementTarget | undefined {
   const head = HEAD.exec(
     tokens
       .slice(at, at + HEAD_TOKENS)
@@ -50,7 +62,12 @@ function readTargetAt(tokens: readonly Token[], at: number): StatementTarget | u
       .join(' '),
   )?.[0]
   if (head === undefined) return undefined
-  const start = at + head.split(' ').length
+  const name = readNameAt(tokens, at + head.split(' ').length)
+  return name && { head, ...name }
+}
+
+/** Reads `a.b.c`. DuckDB also takes a string as a name. */
+export function readNameAt(tokens: readonly Token[], start: number): PlacedName | undefined {
   let end = start + 1
   while (tokens[end]?.text === '.') end += 2
   const last = tokens[end - 1]
@@ -59,5 +76,9 @@ function readTargetAt(tokens: readonly Token[], at: number): StatementTarget | u
     .slice(start, end)
     .map((token) => token.text)
     .join('')
-  return { head, text, last: last.text, name: normalizeIdentifier(last.text), start, end }
+  const name =
+    last.kind === 'string'
+      ? parseStringLiteral(last.text).toLowerCase()
+      : normalizeIdentifier(last.text)
+  return { text, last: last.text, name, start, end }
 }

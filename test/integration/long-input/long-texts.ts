@@ -42,6 +42,9 @@ export const LONG_SQL: readonly Shape[] = [
   ['CREATE TABLE t (a INT', ', b serial', ');'],
   ['', '-- a\n', 'SELECT 1;'],
   ['', 'SELECT 1;\n'],
+  ['TRUNCATE a', ', a', ';'],
+  ['', 'EXPLAIN ANALYZE ', 'SELECT 1;'],
+  ['WITH a AS ', '(COPY a ', ''],
 ]
 
 /** Long values, as servers print them. */

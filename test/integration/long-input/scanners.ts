@@ -14,6 +14,7 @@ import { parseCursorStatement } from '../../../src/sql/cursor-statement.js'
 import { findAlterHazard } from '../../../src/sql/ddl/catalog-lookups.js'
 import { listDdl, mayBuildIndex } from '../../../src/sql/ddl/read-ddl.js'
 import { classifyDuckDBError, classifyForwardedError } from '../../../src/sql/duckdb-error.js'
+import { readEffects } from '../../../src/sql/effects.js'
 import { tokenize } from '../../../src/sql/lexer.js'
 import { numberPositionalParameters } from '../../../src/sql/parameters.js'
 import { findPlaceholders } from '../../../src/sql/placeholders.js'
@@ -81,6 +82,7 @@ export const SQL_SCANNERS: Readonly<Record<string, Scanner>> = {
   skeleton,
   queryShape,
   statementKind,
+  readEffects,
   tablesChanged,
   hasSideEffects,
   isDestructiveMaintenance,
