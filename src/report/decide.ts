@@ -1,4 +1,4 @@
-import { mayExcuse, type ObservedKind } from '../core/excuse.js'
+import { covers, type ObservedKind, type ObservedResult } from '../core/excuse.js'
 import { formatCheckVerdict } from './checks/check-format.js'
 import { hasFailed } from './checks/check-summary.js'
 import { type ConclusionFacts, countInconclusive, type LedgerBalance } from './conclusion-facts.js'
@@ -46,7 +46,7 @@ export function decideExitCode(
 /** Sets a log's excuses against its observations. A log of an earlier release has neither. */
 export function balanceLedger(events: readonly EventBody[]): LedgerBalance {
   const unjudged = new Set<string>()
-  const observed = new Map<string, ObservedKind>()
+  const observed = new Map<string, ObservedKind & ObservedResult>()
   const excused = new Map<string, string>()
   let cutSteps = 0
   for (const event of events) {
@@ -60,11 +60,10 @@ export function balanceLedger(events: readonly EventBody[]): LedgerBalance {
     const one = observed.get(event.observation)
     // A cause must have been excused earlier, so two mismatches cannot excuse each other.
     const cause = event.cause && excused.has(event.cause) ? observed.get(event.cause) : undefined
-    if (one && mayExcuse(event.reason, one, cause)) excused.set(event.observation, event.reason)
+    if (one && covers(event, one, cause)) excused.set(event.observation, event.reason)
   }
   return {
     unexcused: [...observed.keys()].filter((id) => !excused.has(id)),
-
     undecidedCount:
       unjudged.size + [...excused.values()].filter((one) => one === 'undecided').length,
     cutSteps,

@@ -3,7 +3,7 @@ import { dirname } from 'node:path'
 import { StringDecoder } from 'node:string_decoder'
 import * as z from 'zod'
 import { UsageError } from '../core/errors.js'
-import { migrateEvent } from '../stored/event-log.js'
+import { migrateEvent, migrateExcuse } from '../stored/event-log.js'
 import { EVENT_TYPES, EVENT_VERSION, eventSchema, type RunEvent } from './events.js'
 import { loadStoredCases } from './long-texts.js'
 
@@ -54,7 +54,8 @@ function parseLine(line: string, where: string): readonly RunEvent[] {
       'update goldeneye to the version that wrote the run (see "tool" in its run.json)',
     )
   if (!EVENT_TYPES.has(type)) return []
-  const parsed = eventSchema.safeParse(version === 1 ? migrate(raw.data, where) : raw.data)
+  const stored = migrateExcuse(raw.data)
+  const parsed = eventSchema.safeParse(version === 1 ? migrate(stored, where) : stored)
   if (!parsed.success) throw buildInvalidEventError(where, z.prettifyError(parsed.error))
   return [parsed.data]
 }

@@ -37,6 +37,11 @@ export function migrateEvent<T extends { readonly type: string }>(event: T): T {
   return { ...event, ...listNewFields(event) }
 }
 
+/** An excuse without a prediction covered every mismatch that its reason allows. The log keeps that exit code. */
+export function migrateExcuse<T extends { readonly type: string }>(event: T): T {
+  return event.type === 'mismatch-excused' ? { predicts: { kind: 'unstated' }, ...event } : event
+}
+
 function listNewFields(event: StoredEvent): object {
   const { mismatch, basics = [], shows, detail = '', isSkip = SKIP.test(detail) } = event
   switch (event.type) {

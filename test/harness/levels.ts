@@ -33,6 +33,7 @@ const ESSENTIAL_FILES = {
     'test/e2e/cli-same-verdict.test.ts',
     'test/integration/commands/check/expectations/excuse-checks.test.ts',
     'test/integration/commands/check/expectations/false-alarms.test.ts',
+    'test/integration/commands/check/expectations/predicted-damage.test.ts',
     'test/integration/commands/replay/pass-evidence.test.ts',
     'test/integration/runner/ledger.test.ts',
     'test/integration/triage/excuses.test.ts',

@@ -1,4 +1,5 @@
-import { type Excuse, mayExcuse, type ObservedKind } from '../../core/excuse.js'
+import { listWrongObjects } from '../../compare/damage.js'
+import { covers, type Excuse, type ObservedKind, type ObservedResult } from '../../core/excuse.js'
 import type { Gap } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
 import { type CaseId, statementAt } from '../../core/plan.js'
@@ -35,6 +36,8 @@ export interface Observation extends ObservedKind, PlacedMismatch {
   /** The latest judgement of the execution that has this mismatch. */
   trial: Trial
   mismatch: Mismatch
+  /** What the event log says about it. */
+  readonly result: ObservedResult
   excuse?: Excuse
 }
 
@@ -152,13 +155,12 @@ export class LoggedExecution {
     if (this.openCount > 0) this.ledger.open.add(this)
     const observations = this.observations
       .slice(length)
-      .map(({ id, oracle, kind, isFatal, mismatch }) => ({
+      .map(({ id, oracle, kind, isFatal, result }) => ({
         id,
         oracle: oracle.name,
         kind,
         ...(isFatal && { isFatal }),
-        stepIndex: mismatch.stepIndex,
-        ...hashMismatch({ trial, oracle, mismatch }),
+        ...result,
       }))
     this.ledger.emit({ type: 'execution-judged', execution: this.id, observations, cutSteps })
     return trial
@@ -167,20 +169,26 @@ export class LoggedExecution {
   private createObservation({ oracle, mismatch }: PlacedMismatch, trial: Trial): Observation {
     const id = `${this.id}.${this.observations.length + 1}`
     const kind = { kind: mismatch.mismatch, isFatal: isFatalMismatch(mismatch) }
-    const observation = { id, execution: this, trial, oracle, mismatch, ...kind }
+    const objects = listWrongObjects(mismatch)
+    const result = {
+      stepIndex: mismatch.stepIndex,
+      ...hashMismatch({ trial, oracle, mismatch }),
+      ...(objects.length > 0 && { objects }),
+    }
+    const observation = { id, execution: this, trial, oracle, mismatch, result, ...kind }
     this.observations.push(observation)
     return observation
   }
 
-  /** Only src/triage/excuse/ calls this. An excuse that the table does not allow is ignored. */
+  /** Only src/triage/excuse/ calls this. An excuse that does not cover the mismatch is ignored. */
   addExcuse(observation: Observation, excuse: Omit<Excuse, 'cause'>, cause?: Observation): void {
-    if (observation.excuse || !mayExcuse(excuse.reason, observation, cause?.excuse && cause)) return
-    observation.excuse = { ...excuse, cause: cause?.id }
-    this.ledger.emit({
-      type: 'mismatch-excused',
-      observation: observation.id,
-      ...observation.excuse,
-    })
+    const { place, digest } = observation.result
+    const { predicts = { kind: 'result', place, digest } } = excuse
+    const stated = { ...excuse, predicts, cause: cause?.id }
+    const one = { ...observation, ...observation.result }
+    if (observation.excuse || !covers(stated, one, cause?.excuse && cause)) return
+    observation.excuse = stated
+    this.ledger.emit({ type: 'mismatch-excused', observation: observation.id, ...stated })
     this.ledger.onExcuse?.(observation)
     this.openCount -= 1
     if (this.openCount === 0) this.release()

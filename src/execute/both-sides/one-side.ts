@@ -35,11 +35,17 @@ import {
 export async function runOnCrashScreen(
   plan: Plan,
   { crashScreen }: Target,
-  { settings, oracles }: OneSide,
+  { settings, oracles, readsLike }: OneSide,
 ): Promise<History | undefined> {
   if (!crashScreen || plan.clients) return undefined
   const { reference, profile } = crashScreen
-  return executeOnTarget(plan, reference, { settings, oracles, profile, isOnlyCompared: true })
+  return executeOnTarget(plan, reference, {
+    settings,
+    oracles,
+    profile,
+    readsLike,
+    isOnlyCompared: true,
+  })
 }
 
 export function selectOraclesForPlan(plan: Plan, oracles: readonly Oracle[]): readonly Oracle[] {
@@ -71,6 +77,8 @@ export interface OneSide {
   readonly isAlone?: boolean
   /** Set for the serial replay of concurrent clients, which has no earlier states to compare with. */
   readonly readsOnlyAtEnd?: boolean
+  /** The plan with whose history this one is compared, if some steps differ. It decides when tables are read. */
+  readonly readsLike?: Plan
   /**
    * The history is only a baseline for comparison, so only oracles that report upstream bugs make
    * predictions for it.
@@ -202,7 +210,7 @@ export function buildExecutionOptions(plan: Plan, target: Target, side: OneSide)
     earlierReads: side.readsOnlyAtEnd
       ? undefined
       : {
-          tables: listRequiredReads(plan, target.facts),
+          tables: listRequiredReads(side.readsLike ?? plan, target.facts),
           finalDrops: findFinalDrops(plan),
           reference: screened?.state[0]?.kind === 'state' ? screened : undefined,
         },

@@ -20,9 +20,11 @@ export const executionJudged = z.object({
       kind: z.string(),
       isFatal: z.boolean().optional(),
       stepIndex: count.optional(),
-      /** Hashes of the place and of the wrong result, by which a resumed run recognizes the mismatch. */
+      /** Hashes of the place and of the wrong result, which an excuse must predict. */
       place: z.string().optional(),
       digest: z.string().optional(),
+      /** For a state, a hash of each object that differs. */
+      objects: listOf(z.string()).optional(),
     }),
   ),
   /** The number of steps that were not compared, because the run ended first. */
@@ -39,6 +41,19 @@ export const mismatchExcused = z.object({
   observation: z.string(),
   reason: z.string(),
   evidence: z.string(),
+  predicts: z.discriminatedUnion('kind', [
+    z.object({
+      kind: z.literal('result'),
+      place: z.string().optional(),
+      digest: z.string().optional(),
+    }),
+    z.object({
+      kind: z.literal('damage'),
+      steps: listOf(count).optional(),
+      objects: listOf(z.string()).optional(),
+    }),
+    z.object({ kind: z.literal('unstated') }),
+  ]),
   cause: z.string().optional(),
 })
 

@@ -1,6 +1,5 @@
-import { mayExcuse } from '../../core/excuse.js'
+import { covers } from '../../core/excuse.js'
 import type { Ledger } from '../../execute/both-sides/ledger.js'
-import { hashMismatch } from '../../execute/both-sides/recurrence.js'
 import type { LoggedObservation } from '../../report/event-schemas/ledger.js'
 
 /**
@@ -15,20 +14,18 @@ export function excuseEarlierRecurrences(
   const open = new Set(earlier)
   ledger.onExcuse = (cause) => {
     const { workload, index } = cause.execution.from
+    const { place, digest } = cause.result
+    const varies = cause.excuse?.reason === 'reference-varies'
+    const excuse = {
+      reason: 'follows',
+      evidence: 'it recurred after the run was resumed',
+      predicts: { kind: 'result', place, digest: varies ? undefined : digest },
+      cause: cause.id,
+    } as const
     for (const one of open) {
-      if (one.workload !== workload || one.index !== index) continue
-      const { place, digest } = hashMismatch(cause)
-      const varies = cause.excuse?.reason === 'reference-varies'
-      const isSame = one.place === place && (varies || one.digest === digest)
-      if (!isSame || !mayExcuse('follows', one, cause)) continue
+      if (one.workload !== workload || one.index !== index || !covers(excuse, one, cause)) continue
       open.delete(one)
-      ledger.emit({
-        type: 'mismatch-excused',
-        observation: one.id,
-        reason: 'follows',
-        evidence: 'it recurred after the run was resumed',
-        cause: cause.id,
-      })
+      ledger.emit({ type: 'mismatch-excused', observation: one.id, ...excuse })
     }
   }
 }

@@ -12,6 +12,8 @@ export interface CheckFailure {
   readonly symptoms: readonly string[]
   /** The wrong result without names, addresses and other details that vary between runs. */
   readonly observed: string
+  /** The class of the error that the server should not have sent. */
+  readonly errorClass?: string
   readonly isSecondary?: boolean
   readonly missing?: readonly MissingValue[]
   readonly parts?: ReadonlyMap<string, string>

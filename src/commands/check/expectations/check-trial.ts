@@ -43,6 +43,7 @@ export function checkTrial(
         parts,
         columns: assertion.columns,
         isSecondary: assertion.isSecondary,
+        errorClass: findErrorClass(mismatch, evidence),
         observed: assertion.observed ?? mismatch.mismatch,
         symptoms: [
           ...all.map((one) => nameSymptom(one, judged.oracle.judgeEachStep && evidence, profile)),
@@ -64,6 +65,15 @@ export function checkTrial(
   for (const check of [...held, ...listStartupChecks(evidence.plan, profile)])
     results.set(formatCheckId(check), check)
   return results
+}
+
+function findErrorClass(
+  { mismatch, facts, stepIndex = -1 }: Mismatch,
+  { subject }: Evidence,
+): string | undefined {
+  if (mismatch !== 'outcome' && mismatch !== 'error-class') return undefined
+  const outcomes = [facts?.outcomes?.actual, ...(subject.records[stepIndex]?.outcomes ?? [])]
+  return outcomes.find((one) => one?.kind === 'error')?.errorClass
 }
 
 /** This check is listed only if it fails. */

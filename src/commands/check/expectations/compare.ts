@@ -1,6 +1,7 @@
 import { buildMissingValue } from '../../../compare/rows/row-differences.js'
 import { isShapePart } from '../../../compare/table-columns.js'
 import type { MissingValue } from '../../../core/assertion.js'
+import type { Damage } from '../../../core/excuse.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
 import { isDataMismatch, severityRank } from '../../../core/severity.js'
 import type { MismatchKind } from '../../../core/verdict.js'
@@ -41,6 +42,8 @@ export interface Change extends CheckLocation {
   readonly lacksRecord?: true
   /** The experiment or recording that shows why it is no regression. */
   readonly evidence?: string
+  /** For flaky wrong data: where the recorded bug that explains it can cause any. */
+  readonly damage?: Damage
 }
 
 /** The regression rule. It is a pure function of the expectations and the results. */

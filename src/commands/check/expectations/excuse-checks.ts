@@ -1,11 +1,12 @@
-import { type Excuse, type ExcuseReason, mayExcuse } from '../../../core/excuse.js'
+import { locateDamage } from '../../../compare/damage.js'
+import { type Excuse, type ExcuseReason, mayExcuse, type Prediction } from '../../../core/excuse.js'
 import { endsSession } from '../../../core/history.js'
 import { isDataMismatch } from '../../../core/severity.js'
 import { STATE_ORACLE } from '../../../core/verdict.js'
 import { listPlacedMismatches, type Observation } from '../../../execute/both-sides/ledger.js'
 import { excuseObservation } from '../../../triage/excuse/excuses.js'
 import { renameFailures } from './broken-responses.js'
-import { formatCheckId } from './check-result.js'
+import { type CheckResult, formatCheckId, hasWrongData } from './check-result.js'
 import type { Change } from './compare.js'
 import { compareResults } from './compare.js'
 
@@ -43,15 +44,19 @@ export function excuseChecked(
     execution?.ledger.listOpen(execution.from).filter((one) => (one.parent ?? one) === execution) ??
     []
   for (const one of own.flatMap(({ unexcused }) => unexcused)) {
-    const ids =
-      failed.get(locate(one.oracle.name, one.mismatch.stepIndex))?.map(formatCheckId) ?? []
+    const checks = failed.get(locate(one.oracle.name, one.mismatch.stepIndex)) ?? []
+    const ids = checks.map(formatCheckId)
     if (ids.some((id) => byId.get(id)?.kind === 'regression')) continue
     const reasons = ids.flatMap((id): readonly Excuse[] => {
-      const { kind, evidence } = byId.get(id) ?? {}
+      const { kind, evidence, damage } = byId.get(id) ?? {}
       const reason = compared.shared?.has(id)
         ? 'reference-varies'
         : chooseReason(kind, expectations.get(id))
-      return reason ? [{ reason, evidence: evidence ? `${id}: ${evidence}` : id }] : []
+      if (!reason) return []
+      const named = { reason, evidence: evidence ? `${id}: ${evidence}` : id }
+      if (reason !== 'flaky' || !isDataMismatch(one.kind)) return [named]
+      const isData = hasWrongData(run.results.get(id)?.failure)
+      return damage && isData ? [{ ...named, predicts: predictDamage(checks, byId) }] : []
     })
     const found =
       excuse ??
@@ -59,6 +64,23 @@ export function excuseChecked(
       reasons.find(({ reason }) => reason === 'recorded') ??
       explainUnchecked(one, compared, expectations)
     if (found) excuseObservation(one, found)
+  }
+}
+
+/** One state can have the damage of several flaky bugs, beside objects that are wrong as recorded. */
+function predictDamage(
+  checks: readonly CheckResult[],
+  changes: ReadonlyMap<string, Change>,
+): Prediction {
+  const all = checks
+    .filter(({ failure }) => hasWrongData(failure))
+    .map((one) => changes.get(formatCheckId(one))?.damage ?? locateDamage(one.failure?.all ?? []))
+  const join = <T>(lists: readonly (readonly T[] | undefined)[]): T[] | undefined =>
+    lists.includes(undefined) ? undefined : [...new Set(lists.flatMap((one) => one ?? []))]
+  return {
+    kind: 'damage',
+    steps: join(all.map(({ steps }) => steps)),
+    objects: join(all.map(({ objects }) => objects)),
   }
 }
 

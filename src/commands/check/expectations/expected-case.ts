@@ -11,4 +11,6 @@ export interface ExpectedCase extends WatchedRecording {
   readonly masked?: MaskedFailures
   /** For a case that depends on timing: how often it was recorded. */
   readonly timedRuns?: number
+  /** Whether the changes for which the user is told to record again need reruns too. */
+  readonly confirmsFixes?: boolean
 }

@@ -7,7 +7,7 @@ const RANDOM_STEPS_MIN = 3
 /** The symptoms with which the recorded server failed intermittently in sequential cases. */
 export class Instability {
   private readonly symptoms = new Set<string>()
-  private readonly random = new Set<string>()
+  private readonly random = new Map<string, readonly number[]>()
   private readonly varying = new Set<string>()
   private readonly randomTables = new Set<string>()
 
@@ -30,7 +30,8 @@ export class Instability {
     )
     for (const [symptom, same] of Map.groupBy(occurrences, (one) => one.symptom)) {
       this.symptoms.add(symptom)
-      if (new Set(same.map(({ step }) => step)).size >= RANDOM_STEPS_MIN) this.random.add(symptom)
+      const steps = [...new Set(same.flatMap(({ step }) => step ?? []))]
+      if (steps.length >= RANDOM_STEPS_MIN) this.random.set(symptom, steps)
     }
   }
 
@@ -63,8 +64,12 @@ export class Instability {
     )
   }
 
-  strikesAtRandom(result: CheckResult): boolean {
+  /** The steps that a bug with the symptoms of this failure has struck at random. Empty if there is no such bug. */
+  listRandomSteps(result: CheckResult): readonly number[] {
+    const symptoms = [getAspect(result), ...(result.failure?.symptoms ?? [])]
     return hasSymptoms(this.random, result)
+      ? symptoms.flatMap((one) => this.random.get(one) ?? [])
+      : []
   }
 }
 
@@ -84,7 +89,7 @@ function listSymptoms(expectation: Expectation): readonly string[] {
   return expectation.symptoms ?? [getAspect(expectation)]
 }
 
-function hasSymptoms(recorded: ReadonlySet<string>, result: CheckResult): boolean {
+function hasSymptoms(recorded: Pick<ReadonlySet<string>, 'has'>, result: CheckResult): boolean {
   const { failure } = result
   return (
     failure !== undefined &&

@@ -1,15 +1,23 @@
 import { hasConsequences } from '../../../compare/consequences.js'
 import { hasFaultSteps } from '../../../core/fault-step.js'
 import type { Plan, Step } from '../../../core/plan.js'
-import { parseKey } from '../../../core/state.js'
+import { statement } from '../../../core/statement.js'
 import { listPlacedMismatches } from '../../../execute/both-sides/ledger.js'
+import { executeOnTarget } from '../../../execute/both-sides/one-side.js'
+import { judgeWithOracles } from '../../../execute/both-sides/trial.js'
+import { rerun } from '../../../triage/confirm/reruns.js'
 import { splitIntoSimpleQueries } from '../../../triage/reduce/plans/delivery.js'
 import { formatCheckId, isFatal, parseStepIndex } from './check-result.js'
 import { type Change, compareResults, isRegression } from './compare.js'
 import type { CaseVerdict } from './compare-run.js'
 import { replaceSteps, runEdited, startEditing } from './edited-plan.js'
-import { type Expectation, type Expectations, recordExpectations } from './expectation.js'
-import type { CheckContext, CheckedRun } from './run-checks.js'
+import {
+  type Expectation,
+  type Expectations,
+  recordExpectations,
+  summarizeResults,
+} from './expectation.js'
+import { type CheckContext, type CheckedRun, toCheckedRun } from './run-checks.js'
 
 /** Each round removes the statements that the previous one had masked. */
 const ROUNDS_MAX = 3
@@ -122,40 +130,84 @@ interface FixedCase {
 }
 
 /**
- * If two old bugs shape one wrong result, the fix of one leaves a result that no recording had. It is
- * exposed if the check passes without the statements of the other. Throws TargetLost and Interrupted.
+ * If two old bugs shape one wrong result, the fix of one leaves a result that no recording had. It is exposed if
+ * the check passes without the statements of the other, and if these still do exactly what the recording showed.
+ * Throws TargetLost and Interrupted.
  */
 export async function markRemainingBug(
   verdict: CaseVerdict,
   { plan, expectations, masked }: FixedCase,
   context: CheckContext,
 ): Promise<CaseVerdict> {
-  const fixed = listFixedSteps(verdict)
+  const allFixed = listFixedSteps(verdict)
   const masking = masked?.steps.map((number) => number - 1) ?? []
-  const remaining = masking.filter((at) => !fixed.has(at))
-  const from = Math.max(masking.find((at) => fixed.has(at)) ?? Infinity, remaining[0] ?? Infinity)
+  const fixed = masking.filter((at) => allFixed.has(at))
+  const remaining = masking.filter((at) => !allFixed.has(at))
+  const from = Math.max(fixed[0] ?? Infinity, remaining[0] ?? Infinity)
   const candidates = verdict.changes.filter(
-    (one) =>
-      isRegression(one) &&
-      !isFatal(one.result?.failure) &&
-      expectations.get(formatCheckId(one))?.status === 'fail' &&
-      locate(one) > from,
+    (one) => isRegression(one) && one.result && !isFatal(one.result.failure) && locate(one) > from,
   )
   if (candidates.length === 0) return verdict
   const edited = replaceSteps(startEditing(plan), (step, at) =>
     remaining.includes(at) ? avoid(step) : [step],
   )
   const { asRecorded } = await runEdited(edited, context)
-  const evidence = `it passes without step ${remaining.map((at) => at + 1).join(', ')}, whose old failure remains`
-  const passes = (one: Change): boolean => {
-    const result = asRecorded.get(formatCheckId(one))
-    if (result) return !result.failure
-    // The read of a table before a step is listed only if it differs.
-    return parseKey(one.name).point !== undefined && asRecorded.has('state no-extra-objects')
-  }
+  // Some checks are listed only if they fail.
+  const executed = new Set([...asRecorded.values()].map(({ section }) => section))
+  const passing = candidates.filter(
+    (one) => executed.has(one.section) && !asRecorded.get(formatCheckId(one))?.failure,
+  )
+  const keepPredicted = (among: readonly Change[], idle: readonly number[], as: Expectations) =>
+    listPredicted(among, { run: verdict.run, idle, as }, context)
+  const old = await keepPredicted(passing, fixed, expectations)
+  // If the recording shows no effect of the other statements, they must have none on the rows of the fix either.
+  const untouched = await keepPredicted(old, masking, expectations)
+  const same = await keepPredicted(untouched, remaining, summarizeResults(verdict.run.results))
+  const exposed = new Set(old.filter((one) => same.includes(one) || !untouched.includes(one)))
+  const print = (steps: readonly number[]): string => steps.map((at) => at + 1).join(', ')
+  const evidence = `it passes without step ${print(remaining)}, and is as recorded without step ${print(fixed)}`
   const mark = (one: Change): Change =>
-    candidates.includes(one) && passes(one) ? { ...one, kind: 'exposed', evidence } : one
+    exposed.has(one) ? { ...one, kind: 'exposed', evidence } : one
   return { ...verdict, changes: verdict.changes.map(mark) }
+}
+
+/** What a failing statement may do in place of its work: nothing, or abort its transaction. */
+const STAND_INS = ['SELECT 0', "SELECT error('left out')"] as const
+
+interface Hypothesis {
+  readonly run: CheckedRun
+  /** The steps that the server does not get. The reference keeps them. */
+  readonly idle: readonly number[]
+  readonly as: Expectations
+}
+
+/** Lists the changes whose step or state is exactly as expected if some steps have no effect on the server. */
+async function listPredicted(
+  changes: readonly Change[],
+  { run, idle, as }: Hypothesis,
+  context: CheckContext,
+): Promise<readonly Change[]> {
+  const { sides, oracles, settings } = context
+  const { evidence } = run.trial
+  const standIns = STAND_INS.map((sql) => statement(sql))
+  const tryNext = async (): Promise<readonly Change[] | undefined> => {
+    const standIn = standIns.shift()
+    if (!standIn) return undefined
+    const steps = evidence.plan.steps.map(
+      (step, at): Step =>
+        idle.includes(at) ? { kind: 'statement', session: step.session, statement: standIn } : step,
+    )
+    const side = { settings, oracles, profile: undefined, readsLike: evidence.plan }
+    const subject = await executeOnTarget({ ...evidence.plan, steps }, sides.subject, side)
+    const trial = judgeWithOracles({ ...evidence, subject }, sides, oracles)
+    const differing = compareResults(as, toCheckedRun(trial, context).results)
+    return changes.filter(({ section }) => !differing.some((one) => one.section === section))
+  }
+  const runs = await rerun(tryNext, {
+    runsMax: STAND_INS.length,
+    isDecided: (all) => new Set(all.flat()).size === changes.length,
+  })
+  return [...new Set(runs.flat())]
 }
 
 /** The index of a check's step, or Infinity for the final state. */

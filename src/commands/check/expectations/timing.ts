@@ -2,6 +2,7 @@ import { findFaultClient, hasFaultSteps } from '../../../core/fault-step.js'
 import type { Plan } from '../../../core/plan.js'
 import { ALL_SUCCEED, type Mismatch, type MismatchKind } from '../../../core/verdict.js'
 import { type CheckResult, isFatal } from './check-result.js'
+import type { ExpectedCase } from './expected-case.js'
 
 /** The index of the first step that depends on timing: 0 with concurrent clients, and Infinity if there is none. */
 function findFirstTimedStep({ clients, steps }: Plan): number {
@@ -30,20 +31,31 @@ const ERROR_CODES: readonly Mismatch['code'][] = [
   'missing-results',
 ]
 
-interface TimedCase {
-  readonly plan: Plan
-  /** For a case that depends on timing: how often it was recorded. */
-  readonly timedRuns?: number
+/** A cancel request interrupts a statement, and aborts its transaction. */
+const CANCEL_ERRORS: readonly string[] = ['interrupt', 'transaction', 'not-sent']
+/** Concurrent clients also compete for keys and names. */
+const RACE_ERRORS = [...CANCEL_ERRORS, 'constraint', 'catalog', 'binder', 'dependency']
+
+/** Whether timing cannot cause the error of a failure, and the recording had none of its class. */
+export function isUnforeseenError(
+  result: CheckResult,
+  { plan, expectations, instability }: ExpectedCase,
+): boolean {
+  const { errorClass } = result.failure ?? {}
+  if (!errorClass || (plan.clients ? RACE_ERRORS : CANCEL_ERRORS).includes(errorClass)) return false
+  const isRecorded = [...expectations.values()].some(({ symptoms }) =>
+    symptoms?.some((one) => one.includes(`/error-${errorClass}-`)),
+  )
+  return !isRecorded && !instability.includes(result)
 }
 
 /** Whether a failure is an error or a protocol fault that timing may cause, so that only its frequency is evidence. */
-export function isTimingFault(
-  { failure, stepIndex = Infinity }: CheckResult,
-  { plan, timedRuns }: TimedCase,
-): boolean {
-  if (!failure || timedRuns === undefined || isFatal(failure)) return false
+export function isTimingFault(result: CheckResult, expected: ExpectedCase): boolean {
+  const { failure, stepIndex = Infinity } = result
+  if (!failure || expected.timedRuns === undefined || isFatal(failure)) return false
   const isFault = failure.all.every((one) => FAULT_KINDS.includes(one.mismatch) || isNewError(one))
-  return isFault && stepIndex >= findFirstTimedStep(plan)
+  const isAffected = stepIndex >= findFirstTimedStep(expected.plan)
+  return isFault && isAffected && !isUnforeseenError(result, expected)
 }
 
 /** Whether a statement failed that should have succeeded. A missing error is a wrong result. */

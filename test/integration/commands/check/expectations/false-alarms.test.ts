@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { parseCase } from '../../../../../src/cases/case-file.js'
+import type { ErrorClass } from '../../../../../src/core/error-class.js'
 import type { Outcome } from '../../../../../src/core/outcome.js'
 import type { Plan } from '../../../../../src/core/plan.js'
 import type { Target } from '../../../../../src/core/target.js'
@@ -78,16 +79,43 @@ describe('a case that depends on timing', () => {
   const atFirst = () => atCalls((count) => count <= 3)
   const once = () => atCalls((count) => count === 1)
 
+  const failing = (part: string, errorClass: ErrorClass, isDue = always): Target =>
+    lyingTarget(two.honest, (sql) =>
+      sql.includes(part) && isDue() ? { kind: 'error', errorClass, message: 'no' } : undefined,
+    )
+
   test('may have a new error at times, unlike other cases and its earlier steps', async () => {
-    const { fails, excuses } = await check(replacing('200', REJECT, atFirst()))
+    const { fails, excuses } = await check(failing('200', 'interrupt', atFirst()))
     expect(fails).toBe(false)
     expect(excuses.join()).toContain('not clearly more frequent than in the 6 recorded runs')
-    expect((await check(replacing('200', REJECT, atFirst()), untimed)).fails).toBe(true)
-    expect((await check(replacing('100', REJECT, atFirst()))).fails).toBe(true)
+    expect((await check(failing('200', 'interrupt', atFirst()), untimed)).fails).toBe(true)
+    expect((await check(failing('100', 'interrupt', atFirst()))).fails).toBe(true)
   })
 
   test('fails if the error is frequent', async () => {
-    expect((await check(replacing('200', REJECT))).changes).toContain('regression step 3 succeeds')
+    expect((await check(failing('200', 'interrupt'))).changes).toContain(
+      'regression step 3 succeeds',
+    )
+  })
+
+  test.each(['io', 'other', 'constraint'] as const)(
+    'fails for a single error of the class %s, which timing cannot cause',
+    async (errorClass) => {
+      const { changes } = await check(failing('200', errorClass, once()))
+      expect(changes).toContain('regression step 3 succeeds')
+    },
+  )
+
+  test('may have such an error at times only if the recording had its class', async () => {
+    const failingOnce = (errorClass: ErrorClass) => {
+      const isDue = once()
+      const now = lyingTarget(failing('100', 'io'), (sql) =>
+        sql.includes('200') && isDue() ? { kind: 'error', errorClass, message: 'no' } : undefined,
+      )
+      return recordAndCheck(two, plan, [failing('100', 'io'), now])
+    }
+    expect((await failingOnce('io')).fails).toBe(false)
+    expect((await failingOnce('other')).fails).toBe(true)
   })
 
   test('fails for a single wrong result, crash or internal error', async () => {

@@ -1,9 +1,16 @@
 import { expect, test } from 'vitest'
 import type { CheckResult } from '../../../../../src/commands/check/expectations/check-result.js'
+import { Instability } from '../../../../../src/commands/check/expectations/instability.js'
 import { isTimed, isTimingFault } from '../../../../../src/commands/check/expectations/timing.js'
 import type { Plan } from '../../../../../src/core/plan.js'
 
 const CONCURRENT: Plan = { sessions: [], steps: [], features: [], clients: [] }
+const TIMED = {
+  plan: CONCURRENT,
+  timedRuns: 6,
+  expectations: new Map(),
+  instability: new Instability(),
+}
 
 test.each([
   ['an error of ATTACH IF NOT EXISTS', 'all succeed', true],
@@ -11,7 +18,7 @@ test.each([
 ])('in a race, %s needs evidence that it is more frequent: %j, %s', (_, reference, isFault) => {
   const mismatch = { mismatch: 'outcome', code: 'pooled-statements-race', reference, subject: '' }
   const result = { failure: { mismatch, all: [mismatch] } } as unknown as CheckResult
-  expect(isTimingFault(result, { plan: CONCURRENT, timedRuns: 6 })).toBe(isFault)
+  expect(isTimingFault(result, TIMED)).toBe(isFault)
 })
 
 test.each([
@@ -20,7 +27,7 @@ test.each([
 ])('in a race, %s needs such evidence: %s', (code, isFault) => {
   const mismatch = { mismatch: 'outcome', code, reference: '', subject: '' }
   const result = { failure: { mismatch, all: [mismatch] } } as unknown as CheckResult
-  expect(isTimingFault(result, { plan: CONCURRENT, timedRuns: 6 })).toBe(isFault)
+  expect(isTimingFault(result, TIMED)).toBe(isFault)
 })
 
 test.each([
@@ -29,4 +36,16 @@ test.each([
 ])('a case with the fault %s is recorded more often: %s', (schedule, isRepeated) => {
   const clients = [{ session: 'f1', program: 'faults', args: { schedule }, at: 0 }]
   expect(isTimed({ ...CONCURRENT, clients })).toBe(isRepeated)
+})
+
+test.each([
+  ['transaction', true],
+  ['constraint', true],
+  ['io', false],
+  ['other', false],
+])('a race can cause an error of the class %s: %s', (errorClass, isFault) => {
+  const mismatch = { mismatch: 'outcome', code: 'unexpected-error', reference: '', subject: '' }
+  const failure = { mismatch, all: [mismatch], errorClass, symptoms: ['unexpected-error'] }
+  const result = { name: 'outcome/unexpected-error', failure } as unknown as CheckResult
+  expect(isTimingFault(result, TIMED)).toBe(isFault)
 })

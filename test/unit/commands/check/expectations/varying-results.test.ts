@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { compareResults } from '../../../../../src/commands/check/expectations/compare.js'
+import type { CaseVerdict } from '../../../../../src/commands/check/expectations/compare-run.js'
+import { confirmChanges } from '../../../../../src/commands/check/expectations/confirm-changes.js'
 import { recordExpectations } from '../../../../../src/commands/check/expectations/expectation.js'
+import type { ExpectedCase } from '../../../../../src/commands/check/expectations/expected-case.js'
 import { Instability } from '../../../../../src/commands/check/expectations/instability.js'
-import { markVaryingResults } from '../../../../../src/commands/check/expectations/varying-results.js'
 import { checkStatement, table } from './results.js'
 
 const column = (...values: number[]) =>
@@ -21,6 +23,15 @@ const judge = (one: ReturnType<typeof run>) => ({
   nondeterministic: 0,
 })
 
+function confirm(
+  first: CaseVerdict,
+  recording: Omit<ExpectedCase, 'plan'>,
+  again: () => Promise<CaseVerdict>,
+) {
+  const expected = { ...recording, plan: first.run.trial.evidence.plan }
+  return confirmChanges([first], expected, { runAgain: async () => [await again()], oracles: [] })
+}
+
 test.each([
   ['a result that varies', [57, 58], run(58), run(57), 'flaky'],
   ['a result that varies, but never is the recorded one', [57, 58], run(58), run(59), 'regression'],
@@ -29,7 +40,7 @@ test.each([
   ['a result that never varied in the recording', [57, 57], run(58), run(57), 'regression'],
 ])('%s', async (_, elsewhere, now, later, kind) => {
   const reruns = [now, now, now]
-  const verdict = await markVaryingResults(
+  const verdict = await confirm(
     judge(now),
     { expectations, instability: Instability.of(record(...elsewhere)) },
     async () => judge(reruns.pop() ?? later),
@@ -38,7 +49,7 @@ test.each([
 })
 
 test('a different result that no rerun has is a regression, although others vary', async () => {
-  const verdict = await markVaryingResults(
+  const verdict = await confirm(
     judge(run(58)),
     { expectations, instability: Instability.of(record(57, 58)) },
     async () => judge(run(57)),
@@ -50,7 +61,7 @@ test('a crash in a rerun is a regression, although the result varies', async () 
   const reruns = [
     checkStatement(column(1, 2), { kind: 'unknown', reason: 'connection-lost', detail: 'closed' }),
   ]
-  const verdict = await markVaryingResults(
+  const verdict = await confirm(
     judge(run(58)),
     { expectations, instability: Instability.of(record(57, 58)) },
     async () => judge(reruns.pop() ?? run(57)),
@@ -81,7 +92,7 @@ test.each([
     changes: compareResults(recorded, one.results),
   })
   const reruns = [withParts(run(58), hashes)]
-  const verdict = await markVaryingResults(
+  const verdict = await confirm(
     judgeTable(withParts(run(58), hashes)),
     { expectations: recorded, instability: Instability.of(record(57, 58)) },
     async () => judgeTable(reruns.pop() ?? before),
