@@ -1,10 +1,7 @@
 import type { StepRecord } from '../core/history.js'
 import { isNotSent, isSuccess, type Reply } from '../core/outcome.js'
-import { type Plan, type Step, statementAt } from '../core/plan.js'
-import { listIdentifiers } from '../sql/identifiers.js'
-import { splitStatements } from '../sql/split.js'
-import { statementKind } from '../sql/statement-kind.js'
-import { readTarget } from '../sql/statement-target.js'
+import { type Plan, statementAt } from '../core/plan.js'
+import { Dependents, listStepEffects } from '../sql/dependence.js'
 
 export const SETUP_SKIPPED = 'it needs a table that the server could not create'
 
@@ -17,20 +14,19 @@ export function listDependentSteps(
   isSkipped: (stepIndex: number) => boolean,
 ): readonly number[] {
   if (!steps.some((_, index) => isSkipped(index))) return []
-  const [existing, missing] = [new Set<string>(), new Set<string>()]
+  const [existing, missing] = [new Set<string>(), new Dependents<true>()]
   const dependents: number[] = []
   for (const [index, step] of steps.entries()) {
-    const { names, created } = readNames(step)
-    const isDependent =
-      !isSkipped(index) &&
-      missing.size > 0 &&
-      names.some((name) => missing.has(name) && !created.includes(name))
+    const statements = listStepEffects(step)
+    const created = statements.flatMap(({ kind, writes }) =>
+      /^CREATE (?:TABLE|VIEW)$/.test(kind) ? (writes[0]?.name ?? []) : [],
+    )
+    missing.set(created, undefined)
+    const isDependent = !isSkipped(index) && statements.some((one) => missing.find(one).length > 0)
     if (isDependent) dependents.push(index)
-    for (const name of created) {
+    for (const name of created)
       if (!isDependent && !isSkipped(index)) existing.add(name)
-      if (existing.has(name)) missing.delete(name)
-      else missing.add(name)
-    }
+      else if (!existing.has(name)) missing.set([name], true)
   }
   return dependents
 }
@@ -55,21 +51,4 @@ export function withholdAfterFailedSetup(
     outcomes: [{ kind: 'error', errorClass: 'not-sent', message: SETUP_SKIPPED }],
     status: records.findLast(({ session }) => session === steps[stepIndex]?.session)?.status,
   }
-}
-
-type StepNames = Readonly<Record<'names' | 'created', readonly string[]>>
-
-const NAMES = new WeakMap<Step, StepNames>()
-
-/** Returns all identifiers of a step, and the tables and views that it creates. */
-function readNames(step: Step): StepNames {
-  const sql = step.kind === 'statement' ? step.statement.sql : ''
-  const found = NAMES.get(step) ?? {
-    names: listIdentifiers(sql),
-    created: splitStatements(sql).flatMap(({ text }) =>
-      /^CREATE (?:TABLE|VIEW)$/.test(statementKind(text)) ? (readTarget(text)?.name ?? []) : [],
-    ),
-  }
-  NAMES.set(step, found)
-  return found
 }

@@ -10,8 +10,8 @@ import { parseStringLiteral } from './string-value.js'
 import { readNames } from './used-names.js'
 
 /**
- * What a text reads and writes, as far as it says so itself. It does not follow views, macros,
- * defaults or renames. Names are unqualified and in lower case.
+ * What a text reads and writes, as far as it says so itself. `dependence.ts` follows views,
+ * macros, defaults and renames. Names are unqualified and in lower case.
  *
  * The two "anything" flags mean that the text does not say. They are a reason to wait, to keep a
  * step or to compare more, and never evidence that one difference explains another.
@@ -27,7 +27,7 @@ export interface Effects {
   readonly writesAnything: boolean
   /** What is written whenever the object that it defines is used. */
   readonly deferred: readonly Write[]
-  /** It changes a setting, a lock, or the state of the transaction. */
+  /** It changes a setting, the transaction, or other state of its session. */
   readonly changesSession: boolean
   /** It exports data, or reorganizes storage. */
   readonly writesFiles: boolean
@@ -56,7 +56,7 @@ export function changesNothing(sql: string): boolean {
 
 const QUERY = /^(?:SELECT|SHOW|DESCRIBE|SUMMARIZE)$/
 const SESSION =
-  /^(?:BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|RESET|USE|LOCK|LISTEN|UNLISTEN|NOTIFY|FETCH|MOVE|CLOSE)$/
+  /^(?:BEGIN|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|RESET|USE|DISCARD|DEALLOCATE|LISTEN|UNLISTEN|FETCH|MOVE|CLOSE)$/
 const FILES = /^(?:CHECKPOINT|FORCE|VACUUM|ANALYZE|REINDEX|EXPORT)$/
 /** These store their SQL for later. */
 const DEFERS = /^(?:PREPARE|CREATE (?:VIEW|MACRO|FUNCTION|PROCEDURE|TRIGGER|RULE))$/
@@ -78,7 +78,9 @@ function readStatement(sql: string): Effects {
   const { names, advanced, hidden } = readNames(tokens)
   const verbAt = findVerb(tokens, kind)
   const own = readWritesAt(tokens, verbAt)
-  const nested = tokens.flatMap((_, at) => (at === verbAt ? [] : readNestedWritesAt(tokens, at)))
+  const nested = tokens.flatMap((token, at) =>
+    at === verbAt || token.kind !== 'word' ? [] : readNestedWritesAt(tokens, at),
+  )
   const indirect = [...nested, ...advanced]
   const isExport =
     kind === 'COPY' && own.length === 0 && wordOf(tokens[1]) !== 'FROM' && names.has('to')

@@ -86,7 +86,9 @@ export function readNestedWritesAt(tokens: Tokens, at: number): readonly Write[]
     const table = readNameAt(tokens, start)
     return table ? [toWrite(table, 'create', 'TABLE')] : []
   }
-  if (!/^(?:[();]|AS|BEGIN|ATOMIC|THEN|ELSE|LOOP|ROW|STATEMENT|INSTEAD|ALSO)$/.test(before))
+  if (
+    !/^(?:[();]|AS|BEGIN|ATOMIC|THEN|ELSE|LOOP|IN|QUERY|ROW|STATEMENT|INSTEAD|ALSO)$/.test(before)
+  )
     return []
   // A column may have the name of a verb, and the UPDATE of a MERGE names no table.
   const following = tokens.slice(at + 1, at + UPDATE_HEAD_TOKENS).map(wordOf)

@@ -25,6 +25,7 @@ export function readNames(tokens: readonly Token[]): UsedNames {
   /** For each open bracket, whether a comma in it is followed by a table. */
   const listsTables = [false]
   for (const [at, token] of tokens.entries()) {
+    if (token.kind === 'number' || token.text === ',') continue
     const [word, before] = [wordOf(token), tokens[at - 1]]
     const change = getBracketDepthChange(token)
     if (change === 1) listsTables.push(false)

@@ -1,8 +1,9 @@
 import type { Evidence, History } from '../../core/history.js'
 import { isSuccess, type Outcome, readLeniently } from '../../core/outcome.js'
-import { mapStatements, type Plan, statementAt, statementsOf } from '../../core/plan.js'
+import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
+import { listStepEffects } from '../../sql/dependence.js'
 import { hasSideEffects } from '../../sql/side-effects.js'
 import { splitStatements } from '../../sql/split.js'
 import {
@@ -11,7 +12,6 @@ import {
   isRead,
   statementKind,
 } from '../../sql/statement-kind.js'
-import { listSequences } from '../affected-objects.js'
 import { hasDivergedStatus } from '../consequences.js'
 import { Excuse } from '../excuse.js'
 import { groupByTransaction, hasSameEnds, readEnd } from './ends.js'
@@ -108,7 +108,12 @@ export function listUndeterminedObjects(
   const asWritten = { plan, reference: { ...run, records }, subject: { ...run, records } }
   // A statement that fails may have advanced a sequence, which no rollback undoes.
   const failed = answered.diverged.filter((at) => isReplaced(at) || !isFollowed(at))
-  const sequences = new Set(statementsOf(plan).flatMap(({ sql }) => listSequences(sql)))
+  const sequences = new Set(
+    plan.steps
+      .flatMap(listStepEffects)
+      .flatMap(({ writes, deferred }) => [...writes, ...deferred])
+      .flatMap(({ type, action, name }) => (type === 'SEQUENCE' && action === 'rows' ? name : [])),
+  )
   const objects = [...sequences].filter((name) => {
     const users = new Excuse(asWritten, profile, { objects: [name] })
     return failed.some((at) => !isControl(getSql(plan, at)) && users.coversStep(at))

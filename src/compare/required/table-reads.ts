@@ -2,12 +2,12 @@ import { hasFaultSteps } from '../../core/fault-step.js'
 import type { RequiredRead } from '../../core/history.js'
 import { type Plan, type Step, statementAt, WALK } from '../../core/plan.js'
 import type { TargetFacts } from '../../core/target.js'
+import { readEffects } from '../../sql/effects.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
 import { splitStatements } from '../../sql/split.js'
 import { changesSchema, mayChangeRows } from '../../sql/statement-classes.js'
-import { endsTransaction, statementKind, writesInCte } from '../../sql/statement-kind.js'
+import { endsTransaction, statementKind } from '../../sql/statement-kind.js'
 import { readTarget } from '../../sql/statement-target.js'
-import { findWrittenObject } from '../../sql/written-object.js'
 
 /** The writes to a table that were committed since its last read. */
 interface UnreadWrites {
@@ -80,20 +80,23 @@ export class TableReadPlanner {
     const kind = statementKind(sql)
     const isReplacing = /^(?:ATTACH|CREATE SCHEMA)$/.test(kind) && /\bOR\s+REPLACE\b/i.test(sql)
     if (kind === 'DETACH' || kind === 'DROP SCHEMA' || isReplacing) return this.listInside(sql)
-    const { name = '', head = '' } = readTarget(sql) ?? {}
-    const writes = this.unread.get(name)
+    const unread = readEffects(sql).writes.filter(
+      ({ type, name }) => type === 'TABLE' && this.unread.has(name),
+    )
+    const names = unread.map(({ name }) => name)
+    const writes = this.unread.get(names[0] ?? '')
     if (!writes) return []
     if (kind === 'DELETE' && /\bWHERE\b(?!\s+(?:true|1\s*=\s*1)\s*$)/i.test(sql)) {
       const isDue = isSampled && writes.lastAt < this.idleAt
-      return isDue && this.filteredDeletes++ < FILTERED_DELETES_MAX ? [name] : []
+      return isDue && this.filteredDeletes++ < FILTERED_DELETES_MAX ? names : []
     }
     const isErased =
       ['DROP TABLE', 'TRUNCATE', 'DELETE'].includes(kind) ||
-      (kind === 'CREATE TABLE' && head.includes('REPLACE')) ||
+      (kind === 'CREATE TABLE' && readTarget(sql)?.head.includes('REPLACE')) ||
       (kind === 'ALTER TABLE' && /\bDROP\b(?!\s+(?:DEFAULT|NOT|CONSTRAINT)\b)/i.test(sql)) ||
       // The transaction may go on to drop the table under its new name, as dbt does.
-      (kind === 'ALTER TABLE' && this.open.has(session) && findWrittenObject(sql)?.renamed)
-    return isErased ? [name] : []
+      (kind === 'ALTER TABLE' && this.open.has(session) && unread[0]?.renamed)
+    return isErased ? names : []
   }
 
   /** The unread tables that may be in the schema or database which a statement names. */
@@ -120,23 +123,23 @@ export class TableReadPlanner {
   }
 
   private listWritten(sql: string, kind: string): readonly string[] {
-    const target = readTarget(sql)
+    const { writes } = readEffects(sql)
     const isUnnamed = kind === 'EXECUTE' || (kind === 'COPY' && /\bFROM\s+DATABASE\b/i.test(sql))
-    if (isUnnamed || writesInCte(sql)) return [...this.qualifiers.keys()]
-    if (!target || !(mayChangeRows(kind) || kind.endsWith(' TABLE'))) return []
-    const object = findWrittenObject(sql)
-    const { name, text } = object?.renamed ?? target
-    // Only its own session can read a temporary table.
-    if (target.head.includes(' TEMP') && !this.qualifiers.has(name)) this.temporary.add(name)
-    else if (kind === 'CREATE TABLE') this.temporary.delete(name)
-    if (this.temporary.has(name) || (kind === 'COPY' && !object)) return []
-    const own = this.qualifiers.get(name) ?? new Set()
-    for (const part of listNameParts(text)) own.add(part)
-    if (this.hasMovedSession) own.add(ANYWHERE)
-    this.qualifiers.set(name, own)
-    const hasRows = kind === 'CREATE TABLE' && /\b(?:select|from|values|pivot)\b/i.test(sql)
-    const isMoved = object?.renamed && this.unread.has(target.name)
-    return mayChangeRows(kind) || hasRows || isMoved ? [name] : []
+    if (isUnnamed) return [...this.qualifiers.keys()]
+    const isMoved = writes[0]?.renamed !== undefined && this.unread.has(writes[0].name)
+    const isFilled =
+      isMoved || (!writes[0]?.renamed && /\b(?:select|from|values|pivot)\b/i.test(sql))
+    return writes.flatMap(({ type, action, name, text, isTemporary, renamed }) => {
+      if (type !== 'TABLE' || renamed) return []
+      // Only its own session can read a temporary table.
+      if (isTemporary && !this.qualifiers.has(name)) this.temporary.add(name)
+      else if (kind === 'CREATE TABLE') this.temporary.delete(name)
+      if (this.temporary.has(name)) return []
+      const own = this.qualifiers.getOrInsert(name, new Set())
+      for (const part of listNameParts(text)) own.add(part)
+      if (this.hasMovedSession) own.add(ANYWHERE)
+      return action === 'rows' || (action === 'create' && isFilled) ? name : []
+    })
   }
 
   private commit(table: string): void {

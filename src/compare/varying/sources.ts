@@ -1,11 +1,6 @@
 import type { Plan } from '../../core/plan.js'
-import { listIdentifiers, normalizeIdentifier } from '../../sql/identifiers.js'
+import { Dependents, listStepEffects, type StatementEffects } from '../../sql/dependence.js'
 import { placedTokens } from '../../sql/query-tokens.js'
-import { splitStatements } from '../../sql/split.js'
-import { statementKind } from '../../sql/statement-kind.js'
-import { readTarget } from '../../sql/statement-target.js'
-import { findWrittenObject } from '../../sql/written-object.js'
-import { tablesChanged } from '../../sql/written-tables.js'
 import { isClockAt, isRandomAt } from '../determined/volatile.js'
 import type { Invariant } from './invariants.js'
 import { findRandomUse } from './random-uses.js'
@@ -26,47 +21,27 @@ export interface VolatileFlow {
  * and on to whatever names these objects. `randomColumns` names the stored columns with random values.
  */
 export function followVolatileValues(plan: Plan, randomColumns: readonly string[]): VolatileFlow {
-  const objects = new Map<string, Waived>()
+  const objects = new Dependents<ReadonlySet<Invariant>>()
   const names = new Set(randomColumns.map((name) => name.toLowerCase()))
-  const follow = (sql: string): Waived => {
-    const tokens = placedTokens(sql)
-    const inputs = listNamedObjects(sql)
-      .map((name) => objects.get(name))
-      .filter((one) => one !== undefined)
+  const follow = (statement: StatementEffects): Waived => {
+    const { text, kind } = statement
+    const tokens = placedTokens(text)
+    const inputs = objects.find(statement)
     const hasRandom = tokens.some((_, at) => isRandomAt(tokens, at))
     if (inputs.length === 0 && !hasRandom && !tokens.some((_, at) => isClockAt(tokens, at)))
       return undefined
     const use = findRandomUse(tokens, inputs.length > 0 ? names : new Set())
     const waived = new Set([...use.waived, ...inputs.flatMap((one) => [...one])])
-    const written = listWrittenObjects(sql)
-    for (const name of written) objects.set(name, waived)
-    const kind = statementKind(sql)
+    // A sequence holds none of the values that are stored beside its own.
+    const written = [...statement.writes, ...statement.deferred].flatMap(({ type, name }) =>
+      type === 'SEQUENCE' ? [] : name,
+    )
+    objects.set(written, waived)
     if (kind === 'CREATE VIEW') for (const name of use.aliases) names.add(name)
     if (hasRandom && /^CREATE (?:MACRO|FUNCTION)/.test(kind))
       for (const name of written) names.add(name)
     return waived
   }
-  const steps = plan.steps.map((step) =>
-    step.kind === 'statement'
-      ? splitStatements(step.statement.sql).map(({ text }) => follow(text))
-      : [],
-  )
-  return { objects, steps }
-}
-
-function listNamedObjects(sql: string): readonly string[] {
-  const variables = [...sql.matchAll(/\bgetvariable\s*\(\s*'([^']*)'/gi)]
-  return [...listIdentifiers(sql), ...variables.map(([, name]) => normalizeIdentifier(name))]
-}
-
-function listWrittenObjects(sql: string): readonly string[] {
-  const [first, second, third] = placedTokens(sql)
-  const defined =
-    first?.word === 'PREPARE' ? second : second?.word === 'VARIABLE' ? third : undefined
-  return [
-    defined && normalizeIdentifier(defined.text),
-    readTarget(sql)?.name,
-    findWrittenObject(sql)?.renamed?.name,
-    ...(tablesChanged(sql) ?? []),
-  ].filter((name) => name !== undefined)
+  const steps = plan.steps.map((step) => listStepEffects(step).map(follow))
+  return { objects: objects.marks, steps }
 }

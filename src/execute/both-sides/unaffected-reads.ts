@@ -1,15 +1,17 @@
 import { type Evidence, findTransactionSteps } from '../../core/history.js'
-import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
-import { listIdentifiers } from '../../sql/identifiers.js'
-import { hasSideEffects } from '../../sql/side-effects.js'
-import { splitStatements } from '../../sql/split.js'
+import {
+  linkObjects,
+  listStepEffects,
+  listWrittenNames,
+  Sources,
+  type StatementEffects,
+} from '../../sql/dependence.js'
+import { changesNothing } from '../../sql/effects.js'
 import { changesRows } from '../../sql/statement-classes.js'
-import { controlsTransaction, isRead, statementKind } from '../../sql/statement-kind.js'
-import { readTarget } from '../../sql/statement-target.js'
-import { tablesChanged } from '../../sql/written-tables.js'
+import { controlsTransaction, isRead } from '../../sql/statement-kind.js'
 
-/** These can show a table's rows or a sequence's value without naming it. */
-const READS_INDIRECTLY = /^(?:duckdb_|ducklake_|pragma_|pg_|(?:query|query_table|currval|nextval)$)/
+/** These make one name stand for the rows of another. */
+const LINKS = /^(?:ALTER|CREATE (?:VIEW|MACRO|FUNCTION|TRIGGER))/
 
 /** Whether a step returned rows that are the same however much of an earlier, rejected step took effect. */
 export function isUnaffectedRead(
@@ -20,8 +22,8 @@ export function isUnaffectedRead(
     const { outcomes = [], status } = records[readAt] ?? {}
     return status === 'I' && outcomes.length === 1 && outcomes[0]?.kind === 'rows'
   })
-  const sql = statementAt(plan, readAt)?.sql ?? ''
-  if (!hasRows || statementKind(sql) !== 'SELECT' || !isRead(sql)) return false
+  const [read] = listStepEffects(plan.steps[readAt])
+  if (!hasRows || read?.kind !== 'SELECT' || !isRead(read.text)) return false
   // The rejection may also decide whether any transaction that was open commits.
   const starts = plan.sessions.flatMap(({ name }) => {
     const last = plan.steps
@@ -30,33 +32,17 @@ export function isUnaffectedRead(
     const [start = last] = findTransactionSteps(reference, last)
     return last === rejectedAt || (reference.records[last]?.status ?? 'I') !== 'I' ? start : []
   })
-  const doubtful = listTexts({ ...plan, steps: plan.steps.slice(Math.min(...starts), readAt) })
+  const doubtful = plan.steps.slice(Math.min(...starts), readAt).flatMap(listStepEffects)
   if (!doubtful.every(changesOnlyRows)) return false
-  const affected = new Set(doubtful.flatMap((text) => tablesChanged(text) ?? []))
-  return !listReadNames(sql, plan).some((name) => affected.has(name) || READS_INDIRECTLY.test(name))
+  const links = linkObjects(plan.steps.flatMap(listStepEffects), (one) =>
+    LINKS.test(one.kind) ? listWrittenNames(one) : [],
+  )
+  const { names, readsAnything } = new Sources(links).add(read.names)
+  // A default advances a sequence that the write does not name.
+  const affected = ['nextval', 'currval', ...doubtful.flatMap(listWrittenNames)]
+  return !read.readsAnything && !readsAnything && !affected.some((name) => names.has(name))
 }
 
-function changesOnlyRows(sql: string): boolean {
-  const kind = statementKind(sql)
-  if (changesRows(kind)) return tablesChanged(sql) !== undefined
-  return controlsTransaction(kind) || (isRead(sql) && !hasSideEffects(sql))
-}
-
-/** The names in a query, and in the views, macros, triggers and renames that involve them. */
-function listReadNames(sql: string, plan: Plan): readonly string[] {
-  const names = new Set(listIdentifiers(sql))
-  const texts = listTexts(plan)
-  const isLink = (text: string, name: string): boolean =>
-    /^CREATE (?:VIEW|MACRO|FUNCTION)$/.test(statementKind(text))
-      ? readTarget(text)?.name === name
-      : /^(?:ALTER|CREATE TRIGGER)/.test(statementKind(text)) &&
-        listIdentifiers(text).includes(name)
-  for (const name of names)
-    for (const other of texts.filter((text) => isLink(text, name)).flatMap(listIdentifiers))
-      names.add(other)
-  return [...names]
-}
-
-function listTexts(plan: Plan): readonly string[] {
-  return statementsOf(plan).flatMap(({ sql }) => splitStatements(sql).map(({ text }) => text))
+function changesOnlyRows({ kind, text, writesAnything }: StatementEffects): boolean {
+  return !writesAnything && (changesRows(kind) || controlsTransaction(kind) || changesNothing(text))
 }

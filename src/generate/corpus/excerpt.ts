@@ -1,7 +1,7 @@
 import type { Step } from '../../core/plan.js'
+import { readEffects } from '../../sql/effects.js'
 import { mayChangeRows } from '../../sql/statement-classes.js'
 import { isCommitOrRollback } from '../../sql/statement-kind.js'
-import { findWrittenObject } from '../../sql/written-object.js'
 import type { Dice } from '../dice.js'
 import {
   getSql,
@@ -38,7 +38,7 @@ function dropSuperseded(steps: Steps): Steps {
   const kept = steps.toReversed().filter((step) => {
     const sql = getSql(step)
     if (listKinds(step).length !== 1) return true
-    const key = hasKind(step, /^SET$/) ? `${step.session} ${sql}` : findWrittenObject(sql)?.text
+    const key = hasKind(step, /^SET$/) ? `${step.session} ${sql}` : readEffects(sql).writes[0]?.text
     if (key === undefined) return true
     if (superseded.has(key)) return false
     if (hasKind(step, /^(?:SET|CREATE TABLE)$/) && !/\bIF\s+NOT\s+EXISTS\b/i.test(sql))

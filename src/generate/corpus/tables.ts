@@ -1,14 +1,15 @@
 import { splitAtCommas } from '../../sql/brackets.js'
 import { memoizeByText } from '../../sql/cached-by-text.js'
 import { readTableElement } from '../../sql/ddl/definitions.js'
+import { readEffects } from '../../sql/effects.js'
 import { normalizeIdentifier } from '../../sql/identifiers.js'
 import { isKeyword } from '../../sql/keywords.js'
 import { isIdentifier, significantTokens, type Token, wordOf } from '../../sql/lexer.js'
 import { splitStatements } from '../../sql/split.js'
 import { SqlText } from '../../sql/sql-text.js'
 import { statementKind } from '../../sql/statement-kind.js'
+import type { Name } from '../../sql/statement-target.js'
 import { tokenizeWithDepth } from '../../sql/token-depth.js'
-import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
 import type { Dice } from '../dice.js'
 import { pickAny } from '../swarm.js'
 import { getSql, isExpectedToFail, listIdlePositions, type Steps } from './steps.js'
@@ -21,7 +22,7 @@ interface DeclaredColumn {
 }
 
 /** A table as its CREATE statement suggests. A wrong guess only makes a statement fail on both sides. */
-export interface DeclaredTable extends WrittenObject {
+export interface DeclaredTable extends Pick<Name, 'name' | 'text'> {
   readonly columns: readonly DeclaredColumn[]
   readonly session: string
   /** The first and last positions in the case at which its name is valid. */
@@ -43,12 +44,17 @@ export function listDeclaredTables(steps: Steps): readonly DeclaredTable[] {
     for (const { text } of isExpectedToFail(step) ? [] : splitStatements(getSql(step))) {
       const kind = statementKind(text)
       if (/^(?:USE|DETACH|DROP SCHEMA)$/.test(kind)) live.forEach(end)
-      const object = kind.endsWith(' TABLE') ? findWrittenObject(text) : undefined
+      const object = kind.endsWith(' TABLE') ? readEffects(text).writes[0] : undefined
       if (!object || (kind === 'ALTER TABLE' && !/\b(?:RENAME|DROP)\b/i.test(text))) continue
       end(live.get(object.name))
       const place = { session: step.session, from: at + 1, to: steps.length }
       if (kind === 'CREATE TABLE')
-        live.set(object.name, { ...object, ...place, columns: readColumns(text) })
+        live.set(object.name, {
+          name: object.name,
+          text: object.text,
+          ...place,
+          columns: readColumns(text),
+        })
     }
   }
   return [...ended, ...live.values()]

@@ -2,10 +2,9 @@ import type { Effect } from '../../cases/import/lost/effect.js'
 import { findHarmlessness } from '../../cases/import/lost/harmless.js'
 import type { LostStatement } from '../../cases/import/lost/lost-statement.js'
 import type { InputStatus, SourcePlace } from '../../core/input.js'
-import { listIdentifiers } from '../../sql/identifiers.js'
+import { readEffects } from '../../sql/effects.js'
 import { changesSchema } from '../../sql/statement-classes.js'
 import { changesSetting, controlsTransaction, statementKind } from '../../sql/statement-kind.js'
-import { findWrittenObject } from '../../sql/written-object.js'
 import { copiesRows, type InputTables } from './input-tables.js'
 
 /** More objects than this are not followed, so that memory stays bounded. */
@@ -56,8 +55,8 @@ export class Dependencies {
     const { sql, place } = later
     const kind = statementKind(sql)
     if (/^(?:DROP|DETACH|ATTACH)/.test(kind) || controlsTransaction(kind)) return undefined
-    const written = findWrittenObject(sql)
-    const names = new Set([...listIdentifiers(sql), ...listSequences(sql)])
+    const effects = readEffects(sql)
+    const [written, names] = [effects.writes[0], new Set(effects.names)]
     if (written && kind.startsWith('CREATE')) names.delete(written.name)
     const candidates = [
       ...[...names].flatMap((name) => this.byObject.get(name) ?? []),
@@ -67,11 +66,9 @@ export class Dependencies {
     const cause = candidates.find(({ effect }) => this.needs(later, effect, names)) ?? this.used
     if (cause) this.dependents.set(cause, (this.dependents.get(cause) ?? 0) + 1)
     // A view reads nothing yet, but passes on what its tables lack.
-    const isDerived = written?.renamed || /^CREATE (?:VIEW|MACRO|FUNCTION)$/.test(kind)
+    const isDerived = written?.renamed || /^(?:PREPARE|CREATE (?:VIEW|MACRO|FUNCTION))$/.test(kind)
     const inherited = cause ?? (isDerived ? candidates[0] : undefined)
     if (written && inherited) this.attach((written.renamed ?? written).name, inherited)
-    const prepared = kind === 'PREPARE' && candidates[0]
-    if (prepared) this.attach(listIdentifiers(sql)[1] ?? '', prepared)
     return cause
   }
 
@@ -126,11 +123,6 @@ export class Dependencies {
         return isExecuted && usesRows
     }
   }
-}
-
-function listSequences(sql: string): readonly string[] {
-  const calls = sql.matchAll(/\b(?:next|curr)val\s*\(\s*'(?:[^']*\.)?"?([^'"]*)/gi)
-  return [...calls].map(([, name = '']) => name.toLowerCase())
 }
 
 /** A dump gives every column a value, with or without a list of columns. */

@@ -1,8 +1,8 @@
 import type { LostStatement } from '../../cases/import/lost/lost-statement.js'
+import { readEffects } from '../../sql/effects.js'
 import { listIdentifiers } from '../../sql/identifiers.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { readTarget } from '../../sql/statement-target.js'
-import { findWrittenObject } from '../../sql/written-object.js'
 
 /** More tables than this are not followed, so that memory stays bounded. */
 const TABLES_MAX = 10_000
@@ -42,7 +42,7 @@ export class InputTables {
     const kind = statementKind(sql)
     if (kind === 'SELECT' && this.unfilled.size > 0)
       for (const name of listIdentifiers(sql)) if (this.unfilled.has(name)) this.readEmpty.add(name)
-    const table = findWrittenObject(sql)
+    const table = readEffects(sql).writes[0]
     if (!table || this.filled.size >= TABLES_MAX) return
     const { name, renamed } = table
     if (kind === 'CREATE TABLE' && this.created.size < TABLES_MAX) this.created.add(name)
@@ -54,7 +54,7 @@ export class InputTables {
   }
 
   addFailedInsert(sql: string, insert: LostStatement): void {
-    const name = findWrittenObject(sql)?.name
+    const name = readEffects(sql).writes[0]?.name
     if (name === undefined || this.filled.has(name) || this.unfilled.has(name)) return
     if (Math.max(this.filled.size, this.unfilled.size) < TABLES_MAX) this.unfilled.set(name, insert)
   }

@@ -11,10 +11,10 @@ import {
 import { LIMITATION, type SourcePlace, type SourceStatement } from '../../core/input.js'
 import { REFERENCE_CRASHED } from '../../execute/both-sides/reference-crash.js'
 import type { InputGap } from '../../report/input/input-event.js'
+import { readEffects } from '../../sql/effects.js'
 import { splitStatements } from '../../sql/split.js'
 import { mayChangeRows } from '../../sql/statement-classes.js'
 import { controlsTransaction, statementKind } from '../../sql/statement-kind.js'
-import { findWrittenObject } from '../../sql/written-object.js'
 import { isUnparsedReason } from '../../targets/containment/containment.js'
 import { Dependencies } from './dependencies.js'
 import { EngineChoice } from './engine-choice.js'
@@ -246,7 +246,7 @@ export class PassEvidence {
   private followStorage({ sql, source, result }: ObservedStatement): void {
     const { line, file, original, written = sql } = source
     if (result.status !== 'compared' || statementKind(sql) !== 'CREATE TABLE') return
-    const name = findWrittenObject(sql)?.name ?? ''
+    const name = readEffects(sql).writes[0]?.name ?? ''
     const add = (reason: string): void =>
       this.addUntested('storage', { line, file, sql: printInputSql(written), reason })
     if (statementKind(written) !== 'CREATE TABLE') {

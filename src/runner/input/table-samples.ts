@@ -4,10 +4,11 @@ import type { SourceStatement } from '../../core/input.js'
 import type { Step } from '../../core/plan.js'
 import { statement } from '../../core/statement.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
+import { readEffects } from '../../sql/effects.js'
 import { listIdentifiers, normalizeQualifiedName } from '../../sql/identifiers.js'
 import { changesSearchPath } from '../../sql/setting.js'
 import { statementKind } from '../../sql/statement-kind.js'
-import { findWrittenObject, type WrittenObject } from '../../sql/written-object.js'
+import type { Name } from '../../sql/statement-target.js'
 
 const SAMPLE_ROWS = 1_000
 const TABLES_MAX = 1_000
@@ -20,7 +21,7 @@ interface PlacedStep {
   readonly source?: SourceStatement
 }
 
-interface LoadedTable extends WrittenObject {
+interface LoadedTable extends Name {
   readonly session: string
   readonly line: number
 }
@@ -100,10 +101,10 @@ class TableSampler {
 
   private follow(sql: string, place: Pick<LoadedTable, 'session' | 'line'>): void {
     if (this.hasFinalState && this.tables.size > 0 && readsRows(sql)) this.followQuery(sql)
-    const table = findWrittenObject(sql)
+    const table = readEffects(sql).writes[0]
     if (!table) return
     const kind = statementKind(sql)
-    const keyOf = ({ text }: WrittenObject): string => normalizeQualifiedName(text)
+    const keyOf = ({ text }: Name): string => normalizeQualifiedName(text)
     const wasLoaded = (kind === 'DROP TABLE' || table.renamed) && this.tables.delete(keyOf(table))
     const isFilled =
       /^(?:INSERT|COPY|MERGE)$/.test(kind) ||

@@ -42,8 +42,6 @@ import { splitStorageClause } from '../../../src/sql/storage-clause.js'
 import { listLiterals } from '../../../src/sql/string-value.js'
 import { isUnsupportedError } from '../../../src/sql/unsupported.js'
 import { findInsertRowRanges } from '../../../src/sql/values-rows.js'
-import { findWrittenObject } from '../../../src/sql/written-object.js'
-import { tablesChanged } from '../../../src/sql/written-tables.js'
 import {
   type ContainedStatement,
   Containment,
@@ -54,7 +52,7 @@ import { getSharedStatementReader } from '../../../src/targets/containment/reade
 import { NEW_SESSION } from '../../../src/targets/containment/session-namespace.js'
 import { mayChangeInstance } from '../../../src/targets/duckdb/instance-changes.js'
 import { moveCauseFirst } from '../../../src/targets/ducklake/lake-session.js'
-import { listWrittenObjects } from '../../../src/targets/postgres-protocol/cluster/barrier/written-objects.js'
+import { listAwaitedObjects } from '../../../src/targets/postgres-protocol/cluster/barrier/written-objects.js'
 import { parseEarlierInvalidation } from '../../../src/targets/postgres-protocol/invalidated.js'
 import { parseRowText } from '../../../src/targets/row-text.js'
 import { normalizeJsonText } from '../../../src/values/compare/json-value.js'
@@ -83,12 +81,10 @@ export const SQL_SCANNERS: Readonly<Record<string, Scanner>> = {
   queryShape,
   statementKind,
   readEffects,
-  tablesChanged,
   hasSideEffects,
   isDestructiveMaintenance,
   parseCopyToStdout,
   parseCopyFromStdin,
-  findWrittenObject,
   leavesSessionState,
   redactSecrets,
   findPlaceholders,
@@ -117,7 +113,7 @@ export const SQL_SCANNERS: Readonly<Record<string, Scanner>> = {
   countWidestColumnList,
   volatileCall,
   hasOneRow,
-  listWrittenObjects,
+  listAwaitedObjects,
   mayChangeInstance,
   readEffect,
   toStatementTemplate,

@@ -1,5 +1,5 @@
-import { matchesInOrder } from '../../../core/matches-in-order.js'
 import { readAttach } from '../../../sql/attach.js'
+import { readEffects } from '../../../sql/effects.js'
 import { listIdentifiers, normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { readsExternalData } from '../../../sql/read-paths.js'
@@ -53,7 +53,7 @@ export function readEffect(written: string): Effect | undefined {
   if (kind === 'DO') return WRITES.test(sql) ? describeCode(sql) : undefined
   if (kind === 'CALL' || kind === 'EXECUTE') return describeCode(sql)
   if (kind === 'PREPARE' || kind === 'DECLARE')
-    return { kind: 'definition', object: listIdentifiers(sql)[1] ?? '', isRelation: false }
+    return { kind: 'definition', object: readEffects(sql).writes[0]?.name ?? '', isRelation: false }
   if (mayChangeRows(kind)) return readWrite(sql, kind)
   if (isQuery(sql) && kind !== 'PRAGMA') return readCalls(sql)
   return /^(?:FETCH|EXPORT)$/.test(kind) ? undefined : readSchemaChange(sql, kind)
@@ -65,9 +65,10 @@ export function describeCode(sql: string): Effect {
 }
 
 function readWrite(sql: string, kind: string): Effect | undefined {
-  if (kind === 'COPY' && /^copy\s*\(|\bto\s+(?:'|stdout|program)/i.test(sql)) return undefined
-  const object = readTarget(sql)?.name
-  if (object === undefined || (kind === 'TRUNCATE' && /,|\bcascade\b/i.test(sql)))
+  const { writes, writesAnything } = readEffects(sql)
+  const [object, ...others] = writes.flatMap(({ type, name }) => (type === 'TABLE' ? name : []))
+  if (object === undefined && !writesAnything) return undefined
+  if (object === undefined || others.length > 0 || (kind === 'TRUNCATE' && writesAnything))
     return describeCode(sql)
   // dbt inserts the rows of a seed as parameters, and ends the logged statement with three dots.
   const isLoad = kind === 'COPY' || readsExternalData(sql) || sql.endsWith('...')
@@ -76,14 +77,11 @@ function readWrite(sql: string, kind: string): Effect | undefined {
 
 function readCalls(sql: string): Effect | undefined {
   if (/\bset_config\s*\(/i.test(sql)) return ANYTHING
-  const sequence = /\b(?:set|next)val\s*\(\s*'(?:[^']*\.)?"?([^'"]*)/i.exec(sql)?.[1]
-  if (sequence) return { kind: 'change', object: sequence.toLowerCase() }
-  if (
-    (sql.split("'").some((part) => matchesInOrder(part, /\bselect\b/i, /\binto\b/i)) ||
-      matchesInOrder(sql, /\bexplain\b/i, /\banalyze\b/i)) &&
-    /\b(?:into|update|delete)\b/i.test(sql)
-  )
-    return describeCode(sql)
+  const [written] = readEffects(sql).writes
+  if (written)
+    return written.type === 'SEQUENCE'
+      ? { kind: 'change', object: written.name }
+      : describeCode(sql)
   const functions = significantTokens(sql).flatMap(({ kind, text }, at, all) =>
     kind !== 'operator' && all[at + 1]?.text === '(' ? normalizeIdentifier(text) : [],
   )
@@ -111,12 +109,9 @@ function readSchemaChange(sql: string, kind: string): Effect {
 
 function readTrigger(sql: string): Effect {
   const words = listIdentifiers(sql)
-  const tokens = significantTokens(sql)
   const marker = statementKind(sql) === 'CREATE RULE' ? 'to' : 'on'
-  let at = tokens.findIndex(({ text }) => text.toLowerCase() === marker) + 1
-  while (tokens[at + 1]?.text === '.') at += 2
   const events = words.slice(0, words.indexOf(marker)).map((word) => word.toUpperCase())
-  return { kind: 'trigger', object: normalizeIdentifier(tokens[at]?.text), events }
+  return { kind: 'trigger', object: readEffects(sql).writes[1]?.name ?? '', events }
 }
 
 function findAlias(sql: string): string {

@@ -1,9 +1,9 @@
+import { readEffects } from '../../../sql/effects.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens, type Token, wordOf } from '../../../sql/lexer.js'
 import type { ObjectKind } from '../../../sql/names/object-names.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import { readHeadTokens, readTarget } from '../../../sql/statement-target.js'
-import { findWrittenObject } from '../../../sql/written-object.js'
+import { readTarget } from '../../../sql/statement-target.js'
 import { getSharedStatementReader } from '../../../targets/containment/reader.js'
 
 /** The ways in which a script can add to another script's table, in the order in which they run. */
@@ -137,7 +137,7 @@ function endsLoad(words: readonly string[]): boolean {
 function classifyAddition(kind: string, sql: string): Addition | undefined {
   if (kind === 'CREATE INDEX') return 'index'
   if (kind.startsWith('ALTER')) return 'columns'
-  return /^(?:INSERT|COPY)$/.test(kind) && findWrittenObject(sql) ? 'rows' : undefined
+  return /^(?:INSERT|COPY)$/.test(kind) && readEffects(sql).writes.length > 0 ? 'rows' : undefined
 }
 
 /** The object that a statement defines or writes. Each list has one object's names, as from `readNamesAt`. */
@@ -151,26 +151,28 @@ interface Change {
 }
 
 function readChange(sql: string): Change {
-  const { head = '', end = 0 } = readTarget(sql) ?? {}
-  const names = readNamesAt(readHeadTokens(sql), end - 1)
-  const [verb = '', ...rest] = head.split(' ')
-  const [kind] = /^(?:CREATE|ALTER|DROP)$/.test(verb) ? rest.flatMap((one) => KINDS[one] ?? []) : []
+  const [write] = readEffects(sql).writes
+  const head = readTarget(sql)?.head ?? ''
+  const names = head && write ? listSpellings(write.text) : []
+  const kind = /^(?:CREATE|ALTER|DROP)/.test(head) ? KINDS[write?.type ?? ''] : undefined
   const change = { head, kind, names, created: [], removed: [] }
   if (!kind) return change
-  if (verb === 'CREATE') return { ...change, created: names }
-  if (verb === 'DROP') return { ...change, removed: names }
-  const renamed = significantTokens(findWrittenObject(sql)?.renamed?.text ?? '')
-  const created = readNamesAt(renamed, renamed.length - 1)
-  return created.length > 0 ? { ...change, created, removed: names } : change
+  if (write?.renamed)
+    return { ...change, created: listSpellings(write.renamed.text), removed: names }
+  if (write?.action === 'create') return { ...change, created: names }
+  return write?.action === 'drop' ? { ...change, removed: names } : change
+}
+
+function listSpellings(name: string): readonly string[] {
+  const tokens = significantTokens(name)
+  return readNamesAt(tokens, tokens.length - 1)
 }
 
 /** The name that ends at a token, first with its schema if it has one, and then without. */
 function readNamesAt(tokens: readonly Token[], at: number): readonly string[] {
   const token = tokens[at]
-  if (token?.kind === 'string' && /^(?:NEXT|CURR|SET)VAL$/.test(wordOf(tokens[at - 2]))) {
-    const inner = significantTokens(token.text.slice(1, -1))
-    return readNamesAt(inner, inner.length - 1)
-  }
+  if (token?.kind === 'string' && /^(?:NEXT|CURR|SET)VAL$/.test(wordOf(tokens[at - 2])))
+    return listSpellings(token.text.slice(1, -1))
   if (token?.kind !== 'word' && token?.kind !== 'quoted-identifier') return []
   const name = normalizeIdentifier(token.text)
   const schema = tokens[at - 1]?.text === '.' ? normalizeIdentifier(tokens[at - 2]?.text) : 'main'

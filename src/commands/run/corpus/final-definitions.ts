@@ -2,6 +2,7 @@ import type { Step } from '../../../core/plan.js'
 import { type Definition, findParent, listMentionedNames } from '../../../generate/corpus/schema.js'
 import { getSql, type Steps, toStep } from '../../../generate/corpus/steps.js'
 import { readDdl } from '../../../sql/ddl/read-ddl.js'
+import { readEffects } from '../../../sql/effects.js'
 import {
   listIdentifiers,
   normalizeIdentifier,
@@ -10,7 +11,6 @@ import {
 } from '../../../sql/identifiers.js'
 import { tokenize } from '../../../sql/lexer.js'
 import { SqlText } from '../../../sql/sql-text.js'
-import { findWrittenObject } from '../../../sql/written-object.js'
 import type { Catalog, ObjectEntry } from './catalog.js'
 import { type LinkedTable, printForeignKey } from './foreign-keys.js'
 import { toPortableSql } from './portable-sql.js'
@@ -64,7 +64,7 @@ function listUnchanged({ applied, catalog, session }: HistoryResult): readonly C
       `${kind} ${normalizeQualifiedName(name).replace(/^(?:public|main)\./, '')}`
     const [key, name] = [toKey(ddl.name), listIdentifiers(ddl.name).at(-1)]
     if (verb === 'ALTER')
-      altered.add(toKey(findWrittenObject(getSql(step))?.renamed?.text ?? ddl.name))
+      altered.add(toKey(readEffects(getSql(step)).writes[0]?.renamed?.text ?? ddl.name))
     if (verb === 'DROP' || (verb === 'ALTER' && kind === 'TABLE')) live.delete(key)
     // A dropped table takes its indexes with it.
     if (ddl.kind === 'DROP TABLE')

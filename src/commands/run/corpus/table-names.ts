@@ -1,10 +1,10 @@
 import type { Step } from '../../../core/plan.js'
 import { getSql } from '../../../generate/corpus/steps.js'
+import { readEffects } from '../../../sql/effects.js'
 import { type Token, wordOf } from '../../../sql/lexer.js'
 import { getUnqualifiedName, type ObjectName } from '../../../sql/names/object-names.js'
 import type { StatementReader } from '../../../sql/names/statement-facts.js'
 import { splitStatements } from '../../../sql/split.js'
-import { findWrittenObject } from '../../../sql/written-object.js'
 import { toNamePart } from '../../../targets/containment/case-names.js'
 import { FILE_AS_TABLE, SYSTEM_VIEW } from '../../../targets/containment/map-names.js'
 
@@ -27,7 +27,7 @@ export function readTableNames(steps: readonly Step[], reader: StatementReader):
       if (isRequired(table, tokens)) required.add(name)
     }
     // A migration that drops a table and gives its name to a copy still needs the original.
-    const newName = findWrittenObject(text)?.renamed?.name
+    const newName = readEffects(text).writes[0]?.renamed?.name
     if (newName !== undefined && !used.has(newName)) created.add(newName)
   }
   return { created, required }

@@ -1,5 +1,5 @@
 import { listIdentifiers } from '../../../sql/identifiers.js'
-import { tablesChanged } from '../../../sql/written-tables.js'
+import { listWrittenTables } from './written-tables.js'
 
 /**
  * Records why a table may legitimately differ between production and the candidate. A difference in
@@ -11,7 +11,7 @@ export class Doubts {
 
   /** Records a reason for the tables that these statements write, or for all tables if `texts` is omitted. */
   add(because: string, texts?: readonly string[]): void {
-    for (const names of texts?.map(tablesChanged) ?? [undefined]) this.addTables(names, because)
+    for (const names of texts?.map(listWrittenTables) ?? [undefined]) this.addTables(names, because)
   }
 
   /** `names` is undefined for all tables. */

@@ -1,7 +1,7 @@
 import type { TransactionStatus } from '../../../core/outcome.js'
+import { changesNothing, readEffects } from '../../../sql/effects.js'
 import { leavesSessionState } from '../../../sql/session-state.js'
 import { isRead } from '../../../sql/statement-kind.js'
-import { tablesChanged } from '../../../sql/written-tables.js'
 import { readFrontendMessage } from '../../../wire/server/frontend-message.js'
 import { ProtocolError } from '../../../wire/server/protocol-error.js'
 
@@ -136,21 +136,11 @@ function readKeyValues(body: Buffer): readonly string[] {
   }
 }
 
-const LOCKS_OR_CALLS =
-  /\bfor\s+(?:no\s+key\s+)?(?:update|share|key\s+share)\b|\b(?:nextval|setval|pg_\w*lock\w*)\b/i
-
-/** Matches `SELECT set_config(...)`, which Django uses to set the time zone. */
-const SETS = /^\s*select\s+(?:pg_catalog\.)?set_config\b/i
+const LOCKS = /\bfor\s+(?:no\s+key\s+)?(?:update|share|key\s+share)\b|\bpg_\w*lock\w*\b/i
 
 /** Whether the exchange changes nothing, so that its order relative to other reads does not matter. */
 export function isReadOnlyExchange({ texts }: Pick<Exchange, 'texts'>): boolean {
-  return texts.every(
-    (sql) =>
-      isRead(sql) &&
-      tablesChanged(sql)?.length === 0 &&
-      !LOCKS_OR_CALLS.test(sql) &&
-      !SETS.test(sql),
-  )
+  return texts.every((sql) => isRead(sql) && changesNothing(sql) && !LOCKS.test(sql))
 }
 
 const ABOUT_SERVER =
@@ -163,7 +153,11 @@ export function isAboutServer(sql: string): boolean {
 
 /** Whether it is safe to send to an externally replicated copy. This includes transaction control. */
 export function changesNoTable({ texts }: Pick<Exchange, 'texts'>): boolean {
-  return texts.every((sql) => tablesChanged(sql)?.length === 0 && !LOCKS_OR_CALLS.test(sql))
+  return texts.every((sql) => {
+    const { writes, writesAnything, writesFiles } = readEffects(sql)
+    const isOwn = writes.every(({ type }) => /^(?:STATEMENT|CURSOR|VARIABLE)$/.test(type))
+    return isOwn && !writesAnything && !writesFiles && !LOCKS.test(sql)
+  })
 }
 
 /** This exceeds the size of a driver's prepared statement cache. */

@@ -1,12 +1,13 @@
 import { memoizeByText } from '../../../sql/cached-by-text.js'
+import { readEffects } from '../../../sql/effects.js'
 import { listIdentifiers } from '../../../sql/identifiers.js'
 import { placedTokens } from '../../../sql/query-tokens.js'
 import { splitStatements } from '../../../sql/split.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import { tablesChanged } from '../../../sql/written-tables.js'
 import { isUnstable } from './generated-columns.js'
 import { type KeyedStatement, parseKeyed } from './keyed-statement.js'
 import { type Ask, IN_USER_SCHEMAS } from './user-tables.js'
+import { listWrittenTables } from './written-tables.js'
 
 /** The tables that one statement may read and write, also through views, functions, triggers and foreign keys. */
 export interface Footprint {
@@ -68,11 +69,14 @@ export class Footprints {
   private compute(sql: string): Footprint {
     const kind = statementKind(sql)
     const keyed = parseKeyed(sql)
-    const direct = KEEPS_ROWS.test(kind) ? [] : tablesChanged(sql)
+    const direct = KEEPS_ROWS.test(kind) ? [] : listWrittenTables(sql)
     const hidden = this.expand(sql, kind !== 'INSERT' && keyed?.verb !== 'UPDATE')
     const hiddenNames = hidden.flatMap(listIdentifiers)
     const isOpaque = direct === undefined || hiddenNames.includes('execute')
-    const indirectWrites = hidden.flatMap((text) => tablesChanged(text) ?? [])
+    // In procedural code, SELECT INTO sets a variable.
+    const indirectWrites = hidden
+      .flatMap((text) => readEffects(text).writes)
+      .flatMap(({ type, action, name }) => (type === 'TABLE' && action !== 'create' ? name : []))
     const reads = new Set([...listIdentifiers(sql), ...hiddenNames])
     const isLocal = !isOpaque && indirectWrites.length === 0 && !hiddenNames.includes('from')
     const isExact = hidden.length === 0 && !this.effects.has(`float ${keyed?.table}`)
@@ -101,8 +105,8 @@ export class Footprints {
     }
     for (const text of texts) {
       add('use', listIdentifiers(text))
-      add('write', tablesChanged(text))
-      if (cascades || text !== sql) add('cascade', tablesChanged(text))
+      add('write', listWrittenTables(text))
+      if (cascades || text !== sql) add('cascade', listWrittenTables(text))
     }
     return [...texts].slice(1)
   }

@@ -6,11 +6,11 @@ import { placedTokens } from '../../../sql/query-tokens.js'
 import { splitStatements } from '../../../sql/split.js'
 import { changesSchema } from '../../../sql/statement-classes.js'
 import { statementKind } from '../../../sql/statement-kind.js'
-import { tablesChanged } from '../../../sql/written-tables.js'
 import type { Doubts } from './doubts.js'
 import { findGeneratedColumns, isUnstable, type TableColumn } from './generated-columns.js'
 import { FIRST_USER_OID } from './same-response.js'
 import { type Ask, IN_USER_SCHEMAS } from './user-tables.js'
+import { listWrittenTables } from './written-tables.js'
 
 export const GENERATED_VALUES_DIFFER =
   'each server generated its own timestamps, random values or ids'
@@ -67,7 +67,7 @@ export class GeneratedValues {
           this.doubts.add(GENERATED_VALUES_DIFFER, [sql])
         continue
       }
-      for (const table of tablesChanged(sql) ?? []) {
+      for (const table of listWrittenTables(sql) ?? []) {
         const { made, isElsewhere } = findGeneratedColumns(sql, await this.columnsOf(table))
         if (isElsewhere || this.readsGenerated(sql))
           this.doubts.addTable(table, GENERATED_VALUES_DIFFER)
@@ -103,7 +103,7 @@ export class GeneratedValues {
       for (const name of listTokenNames(text)) texts.add(views.get(name) ?? sql)
     const text = [...texts].join('\n;')
     const made = this.storedIn(text)
-    for (const table of RETURNING.test(sql) ? (tablesChanged(sql) ?? []) : [])
+    for (const table of RETURNING.test(sql) ? (listWrittenTables(sql) ?? []) : [])
       for (const { name } of findGeneratedColumns(sql, await this.columnsOf(table)).made)
         made.add(name.toLowerCase())
     return { text, made }

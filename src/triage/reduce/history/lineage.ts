@@ -2,10 +2,10 @@ import type { Evidence } from '../../../core/history.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
 import type { Step } from '../../../core/plan.js'
 import type { Mismatch } from '../../../core/verdict.js'
+import { listStepEffects } from '../../../sql/dependence.js'
+import { readEffects } from '../../../sql/effects.js'
 import { listIdentifiers } from '../../../sql/identifiers.js'
-import { splitStatements } from '../../../sql/split.js'
 import { isRead, listStatementKinds, statementKind } from '../../../sql/statement-kind.js'
-import { findWrittenObject } from '../../../sql/written-object.js'
 import { dropEmptyTransactions, getStepSql, groupByTransaction } from '../plans/transactions.js'
 
 /**
@@ -81,10 +81,11 @@ function traceStatement(sql: string, tables: ReadonlySet<string>, needed: Set<st
 
 /** Lists the name under which a statement creates a table, or to which it renames one. */
 function listNewNames(sql: string): readonly string[] {
-  const written = findWrittenObject(sql)
-  if (written?.renamed) return [written.renamed.name]
-  const creates = /^CREATE .*TABLE/.test(statementKind(sql)) && !/\bIF\s+NOT\s+EXISTS\b/i.test(sql)
-  return written && creates ? [written.name] : []
+  if (/\bIF\s+NOT\s+EXISTS\b/i.test(sql)) return []
+  const { writes } = readEffects(sql)
+  return writes.flatMap(({ action, type, name }, at) =>
+    action === 'create' && (type === 'TABLE' || at > 0) ? name : [],
+  )
 }
 
 /** A table that was only copied must still be dropped, because a later one may take its name. */
@@ -92,11 +93,10 @@ function addDrops(steps: readonly Step[], kept: ReadonlySet<Step>): ReadonlySet<
   const existing = new Set<string>()
   return new Set(
     steps.filter((step) => {
-      const freed = listTexts(step).flatMap((sql) => {
-        const written = findWrittenObject(sql)
-        return written?.renamed || statementKind(sql) === 'DROP TABLE' ? (written?.name ?? []) : []
-      })
-      const frees = freed.filter((name) => existing.delete(name)).length > 0
+      const freed = listStepEffects(step)
+        .flatMap(({ writes }) => writes)
+        .filter(({ renamed, action }) => renamed || action === 'drop')
+      const frees = freed.filter(({ name }) => existing.delete(name)).length > 0
       if (!kept.has(step) && !frees) return false
       for (const name of listTexts(step).flatMap(listNewNames)) existing.add(name)
       return true
@@ -118,5 +118,5 @@ function dropOrphans(steps: readonly Step[], kept: ReadonlySet<Step>): readonly 
 }
 
 function listTexts(step: Step): readonly string[] {
-  return splitStatements(getStepSql(step)).map(({ text }) => text)
+  return listStepEffects(step).map(({ text }) => text)
 }

@@ -1,7 +1,7 @@
 import type { Step } from '../../../core/plan.js'
+import { readEffects } from '../../../sql/effects.js'
 import { splitStatements } from '../../../sql/split.js'
 import { controlsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
-import { findWrittenObject } from '../../../sql/written-object.js'
 import type { Search } from '../plans/search.js'
 import { getStepSql } from '../plans/transactions.js'
 
@@ -26,5 +26,5 @@ function nameKind(step: Step): string {
   const kind = statementKind(sql)
   if (controlsTransaction(kind)) return 'BEGIN'
   if (kind === 'EXECUTE' || kind === 'DEALLOCATE') return 'PREPARE'
-  return findWrittenObject(sql)?.renamed ? 'RENAME' : kind
+  return readEffects(sql).writes[0]?.renamed ? 'RENAME' : kind
 }

@@ -1,12 +1,12 @@
 import type { Step } from '../../../core/plan.js'
 import { isCopyFromStdin } from '../../../sql/copy-from-stdin.js'
+import { readEffects } from '../../../sql/effects.js'
 import { normalizeIdentifier } from '../../../sql/identifiers.js'
 import { significantTokens } from '../../../sql/lexer.js'
 import { splitStatements } from '../../../sql/split.js'
 import { changesRows } from '../../../sql/statement-classes.js'
 import { controlsTransaction, isRead, statementKind } from '../../../sql/statement-kind.js'
 import { readTarget } from '../../../sql/statement-target.js'
-import { tablesChanged } from '../../../sql/written-tables.js'
 import { getStepSql, groupByTransaction } from '../plans/transactions.js'
 
 /** A statement's change to a table. */
@@ -94,9 +94,10 @@ function listWrites(step: Step, staging: ReadonlySet<string>): readonly TableWri
   const writes: TableWrite[] = []
   for (const text of texts) {
     const kind = statementKind(text)
-    if (controlsTransaction(kind) || (isRead(text) && tablesChanged(text)?.length === 0)) continue
-    const table = readTarget(text)?.text
-    if (table === undefined || new Set(tablesChanged(text)).size !== 1) return undefined
+    if (controlsTransaction(kind) || isRead(text)) continue
+    const tables = readEffects(text).writes.filter(({ type }) => type === 'TABLE')
+    const table = tables[0]?.text
+    if (table === undefined || new Set(tables.map(({ name }) => name)).size > 1) return undefined
     const key = toTableKey(table)
     const isStaging = isDefinition(kind) && texts.length === 1 && staging.has(key)
     if (!isStaging && !changesRows(kind) && !isCopyFromStdin(text)) return undefined

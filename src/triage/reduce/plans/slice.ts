@@ -1,12 +1,14 @@
 import { hasFaultSteps } from '../../../core/fault-step.js'
 import type { Step } from '../../../core/plan.js'
 import { statement } from '../../../core/statement.js'
-import { normalizeIdentifier } from '../../../sql/identifiers.js'
-import { isKeyword } from '../../../sql/keywords.js'
-import { significantTokens } from '../../../sql/lexer.js'
+import {
+  linkObjects,
+  listStepEffects,
+  Sources,
+  type StatementEffects,
+} from '../../../sql/dependence.js'
 import { splitStatements } from '../../../sql/split.js'
-import { controlsTransaction, statementKind } from '../../../sql/statement-kind.js'
-import { readTarget } from '../../../sql/statement-target.js'
+import { controlsTransaction } from '../../../sql/statement-kind.js'
 import { dropEmptyTransactions } from './transactions.js'
 import { replaceSqlAndPruneParams } from './with-text.js'
 
@@ -15,10 +17,10 @@ interface StepInfo {
   readonly step: Step
   readonly kind: string
   readonly names: ReadonlySet<string>
-  readonly defines: string | undefined
+  readonly statements: readonly StatementEffects[]
 }
 
-const CREATES_IN_SCHEMA = /^CREATE (?:TABLE|VIEW|MACRO|SEQUENCE|TYPE|INDEX|FUNCTION)$/
+const IN_SCHEMA = /^(?:TABLE|VIEW|MACRO|SEQUENCE|TYPE|INDEX|FUNCTION)$/
 const SURROUNDING_KINDS = new Set(['ATTACH', 'USE', 'SET', 'CREATE SCHEMA', 'fault'])
 
 /**
@@ -77,8 +79,8 @@ export function* generateStatementSlices(
     ? new Set(used({ names: new Set(about.toLowerCase().split(/\W+/)) }))
     : findLastUsedObjects(steps.map(analyzeStep), created)
   if (sought.size === 0) return
-  const names = addDependencies(readings, sought, (one) =>
-    isSelect(one) ? undefined : used(one)[0],
+  const names = addDependencies(readings, sought, ({ writes }) =>
+    writes.slice(0, 1).map(({ name }) => name),
   )
   const ofLast = new Set(about ? [] : batches.at(-1)?.map(textOf))
   const isNeeded = (one: StepInfo) => used(one).every((name) => names.has(name))
@@ -122,7 +124,7 @@ function keepNonEmptyTransactions(readings: readonly StepInfo[]): readonly StepI
 }
 
 function collectCreatedNames(readings: readonly StepInfo[]): ReadonlySet<string> {
-  return new Set(readings.flatMap(({ defines }) => defines ?? []))
+  return new Set(readings.flatMap(({ statements }) => statements.flatMap(listCreated)))
 }
 
 const textsIn = (sql: string) => splitStatements(sql).map(({ text }) => text)
@@ -178,32 +180,23 @@ function findLastUsedObjects(readings: readonly StepInfo[], created: ReadonlySet
 function addDependencies(
   readings: readonly StepInfo[],
   seed: ReadonlySet<string>,
-  targetOf = (one: StepInfo) => one.defines,
+  listTargets = listCreated,
 ): ReadonlySet<string> {
-  const names = new Set(seed)
-  const created = collectCreatedNames(readings)
-  for (let size = -1; size !== names.size;) {
-    size = names.size
-    for (const one of readings) {
-      if (!names.has(targetOf(one) ?? '')) continue
-      for (const name of one.names) if (created.has(name)) names.add(name)
-    }
-  }
-  return names
+  const links = linkObjects(
+    readings.flatMap(({ statements }) => statements),
+    listTargets,
+  )
+  return new Sources(links).add(seed).names.intersection(collectCreatedNames(readings))
+}
+
+function listCreated({ writes }: StatementEffects): readonly string[] {
+  return writes.flatMap(({ action, type, name }) =>
+    action === 'create' && IN_SCHEMA.test(type) ? name : [],
+  )
 }
 
 function analyzeStep(step: Step): StepInfo {
-  if (step.kind !== 'statement')
-    return { step, kind: step.kind, names: new Set(), defines: undefined }
-  const tokens = significantTokens(step.statement.sql)
-  const named = tokens.filter(
-    ({ kind, text }) =>
-      kind === 'quoted-identifier' ||
-      kind === 'placeholder' ||
-      (kind === 'word' && !isKeyword(text)),
-  )
-  const names = named.map(({ text }) => normalizeIdentifier(text))
-  const kind = statementKind(step.statement.sql)
-  const defines = CREATES_IN_SCHEMA.test(kind) ? readTarget(step.statement.sql)?.name : undefined
-  return { step, kind, names: new Set(names), defines }
+  const statements = listStepEffects(step)
+  const kind = step.kind === 'statement' ? (statements[0]?.kind ?? '') : step.kind
+  return { step, kind, statements, names: new Set(statements.flatMap(({ names }) => [...names])) }
 }

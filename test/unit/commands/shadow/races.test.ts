@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Footprints } from '../../../../src/commands/shadow/comparison/footprints.js'
 import { Overlaps } from '../../../../src/commands/shadow/comparison/overlaps.js'
 import { Races } from '../../../../src/commands/shadow/comparison/races.js'
-import { tablesChanged } from '../../../../src/sql/written-tables.js'
+import { listWrittenTables } from '../../../../src/commands/shadow/comparison/written-tables.js'
 
 /** `sql` runs with $1 = 1, and another session commits `committed` with $1 = 2. */
 function race(sql: string, committed: string, timing = 'concurrent'): Races {
@@ -60,8 +60,10 @@ test.each([
   ['INSERT INTO job VALUES (1) ON CONFLICT (id) DO UPDATE SET n = 1', ['job']],
   ['WITH gone AS (DELETE FROM job RETURNING id) SELECT * FROM gone', ['job']],
   ['TRUNCATE a, s."B"', ['a', 'b']],
+  ['TRUNCATE a CASCADE', ['a']],
+  ['SELECT nextval($1)', []],
 ])('%s writes %j', (sql, tables) => {
-  expect(tablesChanged(sql)).toEqual(tables)
+  expect(listWrittenTables(sql)).toEqual(tables)
 })
 
 test('malformed statements never race without an overlap', async () => {

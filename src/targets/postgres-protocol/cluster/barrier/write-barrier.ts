@@ -3,7 +3,7 @@ import type { Limits, Scope } from '../../../../core/target.js'
 import { splitStatements } from '../../../../sql/split.js'
 import { isDml } from '../../../../sql/statement-classes.js'
 import { hasTransactionKeyword, statementKind } from '../../../../sql/statement-kind.js'
-import { EVERYTHING, listWrittenObjects, type WrittenObject } from './written-objects.js'
+import { EVERYTHING, listAwaitedObjects, type WrittenObject } from './written-objects.js'
 
 /** Makes the writes that an address has acknowledged visible to its next statement. */
 export interface WriteBarrier {
@@ -45,7 +45,7 @@ export class SessionBarrier {
     const waits = !isConcurrent || options.clientsWait || barrier.hasLagged
     if (waits) await barrier.wait()
     if (!mayWrite) return send()
-    const own = waits ? listWrittenObjects(sql) : [EVERYTHING]
+    const own = waits ? listAwaitedObjects(sql) : [EVERYTHING]
     const earlier = [...(this.uncommitted?.values() ?? [])]
     if (!isConcurrent && (!this.uncommitted || hasTransactionKeyword(sql)))
       await barrier.prepare?.([...earlier, ...own])
