@@ -32,6 +32,8 @@ export interface TargetFacts {
   readonly server?: ResolvedServerFacts
   /** Set for a server if every side is one that goldeneye started, or whose database `--scratch` names. */
   readonly isDisposable?: true
+  /** Set on the reference if both sides have confirmed that their sessions start in UTC. */
+  readonly isUtc?: true
   /** Set if the target has a second login. */
   readonly tenants?: TenantFacts
 }

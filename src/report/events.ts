@@ -258,7 +258,7 @@ export function buildTargetDescribedEvent(
   role: 'reference' | 'subject',
   facts: TargetFacts,
 ): EventBody {
-  const { isDisposable: _, ...logged } = facts
+  const { isDisposable: _, isUtc: __, ...logged } = facts
   return { type: 'target-described', role, facts: { ...logged, nodes: [...facts.nodes] } }
 }
 

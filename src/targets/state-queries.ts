@@ -42,9 +42,6 @@ export const SMALL_TABLE_ROWS_MAX = 1_000
 
 const NEWER_CATALOG = /parent_schema_oid|duckdb_triggers/
 
-/** Limits the cost of the checksums of a table's columns. */
-const SUMMED_CELLS_MAX = 2_000_000
-
 /** Reads a scope's state on a single node, with the rows of those small tables that are not as expected. */
 export async function readState(
   node: string,
@@ -144,10 +141,6 @@ function countRows({ definition }: StoredTable): number {
   return Number.parseInt(definition, 10)
 }
 
-function canSummarize(table: StoredTable): boolean {
-  return table.columns.length > 0 && countRows(table) * table.columns.length <= SUMMED_CELLS_MAX
-}
-
 async function readVolatileTables(
   all: readonly StoredTable[],
   { schema, columnBounds = new Map() }: StateContents & { readonly schema: string },
@@ -155,7 +148,7 @@ async function readVolatileTables(
 ): Promise<Pick<StateContents, 'volatileTables' | 'columnBounds'>> {
   if (all.length === 0) return {}
   const small = all.filter((one) => countRows(one) > 0 && countRows(one) <= SMALL_TABLE_ROWS_MAX)
-  const large = all.filter((one) => countRows(one) > SMALL_TABLE_ROWS_MAX && canSummarize(one))
+  const large = all.filter((one) => countRows(one) > SMALL_TABLE_ROWS_MAX && one.columns.length > 0)
   const summaries = [...(await readByKey(readColumnSummaries, large, { schema, run }))]
   return {
     volatileTables: await readByKey(readShortCells, small, { schema, run }),
@@ -178,7 +171,7 @@ async function readWantedRows(
   const large = wanted.filter((table) => {
     const rows = tables.get(toKey(table))
     const isLarge = countRows(table) > SMALL_TABLE_ROWS_MAX || (rows && hasCutRow(rows))
-    return isLarge && canSummarize(table)
+    return isLarge && table.columns.length > 0
   })
   if (large.length === 0) return { tables }
   const summaries = [...(await readByKey(readColumnSummaries, large, { schema, run }))]

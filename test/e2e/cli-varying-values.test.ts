@@ -17,6 +17,12 @@ test.each<[string, string, Rewrite, RegExp]>([
     /got table t \(k, made\): NULL, including \(1 \| NULL\)/,
   ],
   [
+    'a local time that is stored eight hours early',
+    '-- goldeneye case 1\nCREATE TABLE t (k INTEGER, made TIMESTAMP);\nINSERT INTO t VALUES (1, now());\n',
+    (sql) => sql.replace('(1, now())', '(1, now() - INTERVAL 8 HOUR)'),
+    /table t \(k, made\)/,
+  ],
+  [
     'a USE that does nothing',
     "ATTACH ':memory:' AS other;\nUSE other;\nSELECT current_database() AS name;\n",
     (sql) => (/^USE \S*_other\b/.test(sql) ? 'SET VARIABLE unused = 1' : sql),

@@ -6,7 +6,7 @@ const DAY_MS = 24 * HOUR_MS
 const TOLERANCE_MS = {
   /** The clocks of two machines differ by minutes. */
   instant: HOUR_MS,
-  /** The server may be in another time zone. */
+  /** A server that has not confirmed UTC may be in any time zone. */
   local: 23 * HOUR_MS,
   /** If a value was truncated, those few minutes or hours can move it by a whole unit. */
   day: 2 * DAY_MS,
@@ -15,7 +15,7 @@ const TOLERANCE_MS = {
 
 /** A value that may come from a clock. */
 export interface ClockValue {
-  /** Values of different forms cannot be compared. A time of day can be anything in another time zone. */
+  /** Values of different forms cannot be compared. */
   readonly form: 'timestamp' | 'time of day' | 'epoch'
   readonly ms: number
   readonly toleranceMs: number
@@ -28,16 +28,25 @@ const TIME_OF_DAY = new RegExp(`^${TIME}$`)
 const EPOCH = /^((?:1[5-9]|2\d)\d{8})(?:\d{3}){0,3}(?:\.\d+)?$/
 
 /** Reads a value of any type from its text. A number counts only with `hasEpochs`. */
-export function parseClockValue(cell: string, hasEpochs: boolean): ClockValue | undefined {
+export function parseClockValue(
+  cell: string,
+  hasEpochs: boolean,
+  isUtc = false,
+): ClockValue | undefined {
   // A time that has the wrong type is still a time. The comparison of types reports that.
   const text = cell.replace(/^not [A-Z_ ]+: /, '')
-  if (TIME_OF_DAY.test(text)) return { form: 'time of day', ms: 0, toleranceMs: 0 }
+  const unzoned = isUtc ? 'instant' : 'local'
+  const [, timeOfDay, offset] = TIME_OF_DAY.exec(text) ?? []
+  if (timeOfDay) {
+    const ms = (Date.parse(`1970-01-02T${timeOfDay}Z`) - parseOffsetMs(offset)) % DAY_MS
+    return { form: 'time of day', ms: ms || 0, toleranceMs: TOLERANCE_MS[unzoned] }
+  }
   const seconds = hasEpochs ? EPOCH.exec(text)?.[1] : undefined
-  if (seconds) return buildValue('epoch', Number(seconds) * 1_000, 'local')
+  if (seconds) return buildValue('epoch', Number(seconds) * 1_000, unzoned)
   const [, date, time = '00:00:00', zone] = TIMESTAMP.exec(text) ?? []
   const localMs = Date.parse(`${date}T${time}Z`)
   if (Number.isNaN(localMs)) return undefined
-  return buildValue('timestamp', localMs - parseOffsetMs(zone), zone ? 'instant' : 'local')
+  return buildValue('timestamp', localMs - parseOffsetMs(zone), zone ? 'instant' : unzoned)
 }
 
 function buildValue(form: ClockValue['form'], ms: number, kind: 'instant' | 'local'): ClockValue {
@@ -53,8 +62,7 @@ function parseOffsetMs(zone = ''): number {
 
 /** `elapsedMs` is how much later one side may have read its clock. */
 export function isNearClock(expected: ClockValue, actual: ClockValue, elapsedMs: number): boolean {
-  return (
-    expected.form === actual.form &&
-    Math.abs(expected.ms - actual.ms) <= expected.toleranceMs + elapsedMs
-  )
+  const apartMs = Math.abs(expected.ms - actual.ms)
+  const shortestMs = expected.form === 'time of day' ? Math.min(apartMs, DAY_MS - apartMs) : apartMs
+  return expected.form === actual.form && shortestMs <= expected.toleranceMs + elapsedMs
 }

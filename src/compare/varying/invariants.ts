@@ -34,6 +34,8 @@ export interface ClockRules {
   readonly elapsedMs: number
   /** Whether the case converts a time to a number. Otherwise a number is never taken for a time. */
   readonly hasEpochs: boolean
+  /** Both sides are in the same time zone, so a local time is as exact as one with a zone. */
+  readonly isUtc?: boolean
 }
 
 export interface VaryingRules extends ClockRules {
@@ -107,20 +109,28 @@ function findWrongClocks(group: RowSides, index: number, rules: ClockRules): rea
     }
     return true
   })
+  // A time of day that has passed midnight on one side sorts at the other end.
+  const left = actual.filter(({ row }) => !matched.has(row))
+  const ends = [left[0], left.at(-1)].flatMap((one) =>
+    one?.value.form === 'time of day' ? one : [],
+  )
+  const wrong = unmatched.filter(
+    ({ value }) => !ends.some((end) => isNearClock(value, end.value, rules.elapsedMs)),
+  )
   const known = new Set(group[0].map((row) => row[index]))
   const others = group[1]
     .filter((row) => !matched.has(row))
     .sort((one, other) => Number(known.has(one[index])) - Number(known.has(other[index])))
   return zip(
-    unmatched.map(({ row }) => row),
+    wrong.map(({ row }) => row),
     others,
   )
 }
 
-function sortClocks(rows: readonly Row[], index: number, { hasEpochs }: ClockRules) {
+function sortClocks(rows: readonly Row[], index: number, { hasEpochs, isUtc }: ClockRules) {
   return rows
     .flatMap((row) => {
-      const value = parseClockValue(row[index] ?? '', hasEpochs)
+      const value = parseClockValue(row[index] ?? '', hasEpochs, isUtc)
       return value ? { row, value } : []
     })
     .sort((one, other) => compareClocks(one.value, other.value))
@@ -209,14 +219,19 @@ export function getClockRules({
     ])
     .flatMap((ns) => (ns === undefined ? [] : Number(ns / NS_PER_MS)))
   const elapsedMs = times.length > 0 ? findMax(times) - findMin(times) : 0
-  return { elapsedMs, hasEpochs: mentionsEpoch(plan) }
+  const { hasEpochs, mayResetZone } = CLOCK_USES.getOrInsertComputed(plan.steps, () =>
+    readClockUses(plan),
+  )
+  return { elapsedMs, hasEpochs, isUtc: reference.target.isUtc && !mayResetZone }
 }
 
-const epochCache = new WeakMap<Plan['steps'], boolean>()
+/** These return a session to the server's own time zone, which need not be UTC. */
+const RESETS_ZONE =
+  /\b(?:reset|discard)\s+(?:\w+\s+)?"?(?:all|time)|\bset\s+(?:\w+\s+)?"?time\s*zone"?[\s=]+(?:to\s+)?(?:default|local)/i
 
-function mentionsEpoch(plan: Plan): boolean {
-  const found =
-    epochCache.get(plan.steps) ?? statementsOf(plan).some(({ sql }) => /\bepoch/i.test(sql))
-  epochCache.set(plan.steps, found)
-  return found
+const CLOCK_USES = new WeakMap<Plan['steps'], ReturnType<typeof readClockUses>>()
+
+function readClockUses(plan: Plan): Readonly<Record<'hasEpochs' | 'mayResetZone', boolean>> {
+  const mentions = (pattern: RegExp) => statementsOf(plan).some(({ sql }) => pattern.test(sql))
+  return { hasEpochs: mentions(/\bepoch/i), mayResetZone: mentions(RESETS_ZONE) }
 }

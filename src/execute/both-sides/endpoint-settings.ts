@@ -114,6 +114,10 @@ export function describeSettingDifferences(
   })
 }
 
+export function usesUtc(side: EndpointSettings | undefined): boolean {
+  return normalizeSettingValue(side?.settings?.get('timezone') ?? '') === 'utc'
+}
+
 /** Normalizes a setting's value for comparison: ignores case and unifies the aliases of UTC. */
 function normalizeSettingValue(value: string): string {
   const text = toLowercase(value)

@@ -15,6 +15,7 @@ import {
   describeSettingDifferences,
   mergeFunctions,
   readEndpointSettings,
+  usesUtc,
 } from '../../execute/both-sides/endpoint-settings.js'
 import { isStandalone } from '../../execute/both-sides/reference-crash.js'
 import type { Sides } from '../../execute/both-sides/trial-settings.js'
@@ -100,7 +101,7 @@ export async function openSides(
     )
     const aborts = isSince2 && { statusAfterError: 'postgres' as const }
     const profile = { ...right.profile, capabilities: intersectCapabilities(left, right) }
-    const sides = opener.addCrashScreen({
+    const sides = opener.pairSides({
       reference,
       subject,
       profile: { ...profile, unstable, ...aborts },
@@ -119,7 +120,7 @@ export async function openSides(
       sides,
       baseline:
         before &&
-        opener.addCrashScreen({
+        opener.pairSides({
           reference,
           subject: before.target,
           profile: {
@@ -150,6 +151,14 @@ export async function openSides(
   }
 }
 
+function markUtc(target: Target): Target {
+  return wrapWithOverrides(target, {
+    get facts() {
+      return { ...target.facts, isUtc: true as const }
+    },
+  })
+}
+
 interface BothOpened {
   readonly left: OpenedSide
   readonly right: OpenedSide
@@ -161,6 +170,7 @@ class Opener {
   /** The subject's mutants that have acted. */
   readonly acted = new Set<string>()
   readonly disturbedAtNs: bigint[] = []
+  private isUtc = false
   private readonly closers: (() => Promise<void>)[] = []
   /** A set, because every worker reports the same warning. */
   private readonly warnings = new Set<string>()
@@ -352,12 +362,14 @@ class Opener {
       left.again(`reference-lane-${lane}`),
       right.again(`subject-lane-${lane}`),
     ])
-    return this.addCrashScreen({ reference: reference.target, subject: subject.target, profile })
+    return this.pairSides({ reference: reference.target, subject: subject.target, profile })
   }
 
-  /** Protects a server from the cases that crash standalone DuckDB. */
-  addCrashScreen(sides: Sides): Sides {
-    const { reference, subject, profile } = sides
+  /** Notes a shared time zone, and protects a server from the cases that crash standalone DuckDB. */
+  pairSides(opened: Sides): Sides {
+    const { subject, profile } = opened
+    const reference = this.isUtc ? markUtc(opened.reference) : opened.reference
+    const sides = { ...opened, reference }
     const isScreened =
       isStandalone({ target: reference.facts }) && subject.facts.address !== IN_PROCESS
     if (!isScreened || this.specs.sendsCrashes) return sides
@@ -384,6 +396,7 @@ class Opener {
     const [left, right] = facts
     for (const detail of left && right ? describeSettingDifferences(left, right) : [])
       this.report(buildNote(subject.facts.name, detail))
+    this.isUtc = usesUtc(left) && usesUtc(right)
     return mergeFunctions(facts)
   }
 

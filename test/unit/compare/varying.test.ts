@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { determinedBy } from '../../../src/compare/determined/determine.js'
-import { findViolations, INVARIANTS } from '../../../src/compare/varying/invariants.js'
+import {
+  findViolations,
+  getClockRules,
+  INVARIANTS,
+} from '../../../src/compare/varying/invariants.js'
 import { followVolatileValues } from '../../../src/compare/varying/sources.js'
 import type { Cell, Rows } from '../../../src/core/outcome.js'
 import { statement } from '../../../src/core/statement.js'
@@ -11,10 +15,14 @@ const [U1, U2] = ['2abd7da0-604d-4e3a-988d-b687311314ff', '0cc175b9-c0f1-b6a8-31
 const HOUR_MS = 3_600_000
 
 /** Compares one column. With `hasKey`, the position of a value identifies its row. */
-function compare(expected: Cell[], actual: Cell[], { hasKey = true, elapsedMs = 0 } = {}): string {
+function compare(
+  expected: Cell[],
+  actual: Cell[],
+  { hasKey = true, elapsedMs = 0, isUtc = false } = {},
+): string {
   const toRows = (cells: Cell[]) => cells.map((cell, at) => [`${at}`, cell])
   const varying = [{ index: 1, invariants: INVARIANTS }]
-  const rules = { varying, stable: hasKey ? [0] : [], elapsedMs, hasEpochs: true }
+  const rules = { varying, stable: hasKey ? [0] : [], elapsedMs, hasEpochs: true, isUtc }
   const all = findViolations([toRows(expected), toRows(actual)], rules)
   return [...new Set(all.map(({ invariant }) => invariant))].join()
 }
@@ -43,6 +51,32 @@ describe('a varying value', () => {
     ['a repeated UUID', [U1, U2], [U1, U1], 'distinct'],
   ])('%s', (_, expected, actual, broken) => {
     expect(compare(expected, actual)).toBe(broken)
+  })
+
+  test.each<[Cell[], Cell[], string]>([
+    [['2027-03-04 12:34:56.7'], ['2027-03-04 12:27:01.5'], ''],
+    [['2027-03-04 12:34:56.7'], ['2027-03-04 04:34:56.7'], 'clock'],
+    [['1804163696789000'], ['1804134896789000'], 'clock'],
+    [['12:34:56.7'], ['04:34:56.7'], 'clock'],
+    [['12:34:56.7+00'], ['21:35:00.1+09'], ''],
+    [['12:00:00', '23:59:58.1'], ['12:00:00', '00:00:01.2'], ''],
+    [['2027-03-04'], ['2027-03-05'], ''],
+  ])('%j and %j in UTC break: %s', (expected, actual, broken) => {
+    expect(compare(expected, actual, { isUtc: true, hasKey: false })).toBe(broken)
+    expect(compare(expected, actual, { hasKey: false })).toBe('')
+  })
+
+  test.each([
+    ['CREATE TABLE t (made TIMESTAMP WITH TIME ZONE DEFAULT now())', true],
+    ["SET TimeZone = 'Asia/Tokyo'", true],
+    ['RESET TimeZone', false],
+    ['SET TIME ZONE LOCAL', false],
+    ['SET SESSION timezone TO DEFAULT', false],
+  ])('is in the same zone on both sides after %s: %s', (sql, isSame) => {
+    const steps = [{ kind: 'statement', session: 'a', statement: statement(sql) } as const]
+    const reference = { target: { isUtc: true }, records: [] } as never
+    const { isUtc } = getClockRules({ plan: { sessions: [], steps, features: [] }, reference })
+    expect(isUtc).toBe(isSame)
   })
 
   test('may be as late as the case was slow', () => {
