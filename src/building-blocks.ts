@@ -165,7 +165,12 @@ export {
   wholeReads,
   writesIn,
 } from './compare/answered-writes.js'
-export { assertOutcomes, compareOutcomes, type OutcomeVerdict } from './compare/compare-outcomes.js'
+export {
+  addModeRejection,
+  assertOutcomes,
+  compareOutcomes,
+  type OutcomeVerdict,
+} from './compare/compare-outcomes.js'
 export { hasConsequences } from './compare/consequences.js'
 export { distinctIgnored } from './compare/define.js'
 export {
@@ -209,6 +214,7 @@ export { hasLaggingWriters, mayLeaderBeOld } from './compare/old-leader.js'
 export { hasOneSidedEffect, isSkippedSetting } from './compare/one-sided-effect.js'
 export { type Question, questionIn, questionText } from './compare/oracle-query-header.js'
 export { outageIn } from './compare/outage.js'
+export { listToleratedViolations } from './compare/outcome-kinds.js'
 export { addPostgresRule } from './compare/postgres-rule.js'
 export { sendsPrecisions } from './compare/rows/cells.js'
 export { assertCursorPages } from './compare/rows/cursor-pages.js'
@@ -250,7 +256,7 @@ export * from './compare/read-pairs.js'
 export * from './core/catalog-query.js'
 export * from './core/check.js'
 export * from './core/client.js'
-export { clip } from './core/clip.js'
+export { clip, firstLine } from './core/clip.js'
 export { DecisiveStatements } from './core/decisive-statements.js'
 export { distinctAnomalies, distinctBy } from './core/distinct.js'
 export * from './core/error-class.js'

@@ -1,5 +1,6 @@
 import {
   type Assertion,
+  addModeRejection,
   addPostgresRule,
   type assertCursorPages,
   assertOutcomes,
@@ -9,6 +10,8 @@ import {
   comparisonAt,
   type Determined,
   type Evidence,
+  type Failure,
+  firstLine,
   type Gap,
   isInternalError,
   isNotSent,
@@ -18,6 +21,8 @@ import {
   type Outcome,
   type OutcomeVerdict,
   type Profile,
+  printDelivery,
+  statementAt,
   waitsForAnother,
 } from '../../src/building-blocks.js'
 
@@ -44,6 +49,7 @@ export function compareAnswers(
   const [expected = [], actual = []] = [evidence.reference, evidence.subject].map(
     ({ records }) => records[stepIndex]?.outcomes,
   )
+  const rejection = evidence.subject.records[stepIndex]?.modeRejection
   const answers = Math.max(expected.length, actual.length)
   return Array.from({ length: answers }, (_, answer): ComparedAnswer => {
     const [left, right] = [expected[answer], actual[answer]]
@@ -60,29 +66,43 @@ export function compareAnswers(
     const due = left ?? (right && isTimeout(right) ? expected.at(-1) : undefined)
     const compared = assertOutcomes(due, right, { ...rules, comparison })
     const ofCursor = (answer === 0 && rules.ofCursors.get(stepIndex)) || []
-    const assertions = compared.assertions.concat(ofCursor).map((one) => ({
-      ...one,
-      answer: expected.length > 1 ? answer : undefined,
-      failures: one.failures.map((difference) => {
-        const location = answer > 0 && { [LOCATION]: { ...difference[LOCATION], answer } }
-        return addPostgresRule(
-          { kind: 'mismatch', ...difference, ...location, stepIndex, ignored: [] },
-          evidence,
-          rules.profile,
-        )
-      }),
-    }))
+    const assertions = addModeRejection(compared.assertions, due, rejection)
+      .concat(ofCursor)
+      .map((one) => ({
+        ...one,
+        answer: expected.length > 1 ? answer : undefined,
+        failures: one.failures.map((difference) => {
+          const location = answer > 0 && { [LOCATION]: { ...difference[LOCATION], answer } }
+          return addPostgresRule(
+            { kind: 'mismatch', ...difference, ...location, stepIndex, ignored: [] },
+            evidence,
+            rules.profile,
+          )
+        }),
+      }))
     if (isUndetermined(evidence, stepIndex, answer)) {
       const gap = buildStepGap('nondeterministic', stepIndex, comparison.because)
       return { assertions, ignored: [gap], isUndetermined: true }
     }
+    const ofMode = rejection ? [buildModeGap(evidence, stepIndex, rejection)] : []
     const place = { evidence, stepIndex, answer, profile: rules.profile }
     return applyContext(
-      { assertions, ignored: listIgnoredParts(comparison, left) },
+      { assertions, ignored: [...listIgnoredParts(comparison, left), ...ofMode] },
       compared.verdict,
       place,
     )
   })
+}
+
+function buildModeGap({ plan }: Evidence, stepIndex: number, { message }: Failure): Gap {
+  const planned = statementAt(plan, stepIndex)
+  const because = `the server rejects it, so a plainer mode was compared: ${firstLine(message)}`
+  return buildGap(
+    'unsupported',
+    'cell',
+    `protocol mode ${planned && printDelivery(planned)}`,
+    because,
+  )
 }
 
 interface AnswerPlace {

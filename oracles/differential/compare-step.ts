@@ -17,11 +17,11 @@ import {
   isSuccess,
   listGaps,
   listPrimaryFailures,
+  listToleratedViolations,
   type Mismatch,
   mismatchesIn,
   type Profile,
   questionIn,
-  readLeniently,
   type StepRecord,
   statementAt,
   type Verdict,
@@ -41,6 +41,8 @@ export interface ComparedStep {
   readonly isExempt?: boolean
   /** The subject's crash, hang or internal error, which no rule for this step excuses. */
   readonly fatal?: Mismatch
+  /** The violations that a lenient driver reads past. They are not in `verdict`, because they mask nothing and nothing masks them. */
+  readonly tolerated?: readonly Mismatch[]
   /** Undefined if the transaction status is not compared. */
   readonly status?: Assertion<Mismatch>
 }
@@ -62,6 +64,9 @@ export function compareStep(evidence: Evidence, stepIndex: number, rules: CaseRu
   const parts = {
     answers: compareAnswers(evidence, stepIndex, rules),
     status: assertStatus(evidence, stepIndex, profile),
+    tolerated: listToleratedViolations(evidence, stepIndex).map((one) =>
+      addPostgresRule(one, evidence, profile),
+    ),
   }
   const asked = ignoreOracleQuery(evidence, stepIndex)
   const broken =
@@ -111,8 +116,8 @@ function combineAnswers(
     if (undecided !== undefined || answer.isUndetermined) return verdictOf(mismatches, ignored)
     const found = listPrimaryFailures(answer.assertions)
     mismatches.push(...found)
-    const pair = [evidence.reference, evidence.subject].map(({ records }) =>
-      readLeniently(records[stepIndex]?.outcomes[at]),
+    const pair = [evidence.reference, evidence.subject].map(
+      ({ records }) => records[stepIndex]?.outcomes[at],
     )
     const isSameEnd = pair.every(isSuccess) || pair.every((one) => one?.kind === 'error')
     if (found.length > 0 && !isSameEnd) return verdictOf(mismatches, ignored)

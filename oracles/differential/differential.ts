@@ -28,7 +28,11 @@ export const differential = defineOracle({
     'The reference and the subject return the same columns, types, rows, counts, error class and transaction status for every statement.',
   judge: (evidence, profile) => judgeSteps(evidence, profile),
   judgeEachStep: (evidence, profile) =>
-    compareSteps(evidence, profile).map(({ verdict }) => verdict),
+    compareSteps(evidence, profile).map(({ verdict, tolerated = [] }) =>
+      tolerated.length > 0
+        ? verdictOf([...tolerated, ...mismatchesIn(verdict)], listGaps(verdict))
+        : verdict,
+    ),
   listAssertions: (evidence, profile) =>
     compareSteps(evidence, profile).flatMap((step, at) => listStepAssertions(evidence, at, step)),
 })
@@ -63,7 +67,9 @@ function judgeSteps(evidence: Evidence, profile: Profile): Verdict {
   let causeOfAll: number | undefined
   // Once the subject has lost a session, further losses are only consequences.
   const firstLoss = evidence.subject.records.find(endsSession)?.stepIndex ?? Infinity
-  for (const [stepIndex, { verdict, fatal }] of compareSteps(evidence, profile).entries()) {
+  for (const [stepIndex, step] of compareSteps(evidence, profile).entries()) {
+    const { verdict, fatal, tolerated = [] } = step
+    mismatches.push(...tolerated)
     // The run reports such a query as not executed. Its assertion fails, so `check` sees a regression.
     if (findCatalogRejection(evidence, stepIndex)) {
       ignored.push(buildStepGap('unsupported', stepIndex, 'the subject rejects this catalog query'))

@@ -14,7 +14,6 @@ import {
   type Mismatch,
   mismatchesIn,
   type Outcome,
-  readLeniently,
   type StepRecord,
   statementAt,
   statementKind,
@@ -52,11 +51,12 @@ function assertStep(
   if (!statement || !reference || !subject || !isUsableReference(reference)) return []
   if (subject.outcomes.some(isNotSent)) return []
   const mismatches = mismatchesIn(step.verdict)
-  const all = assertConnection(reference, subject, mismatches)
+  const connection = assertConnection(reference, subject, mismatches)
   // A response with a status was read to its end, even if a part of it was invalid.
-  const isAnswered = all.every(
+  const isAnswered = connection.every(
     ({ name, failures }) => failures.length === 0 || (name === 'protocol' && subject.status),
   )
+  const all = addTolerated(connection, step)
   // A cancel request races with its statement, so only the verdict says whether the result is wrong.
   if (isAnswered && statement.wire?.cancelAfterMs === undefined) {
     // Only the first missing result of a batch fails. The statements after it did not execute.
@@ -87,9 +87,24 @@ function assertStep(
   }))
 }
 
+/** A second violation has a check of its own, so that a recorded one does not hide it. */
+function addTolerated(
+  connection: readonly Assertion<Mismatch>[],
+  { tolerated: [first, ...others] = [] }: ComparedStep,
+): Assertion<Mismatch>[] {
+  return connection.flatMap((one): Assertion<Mismatch>[] => {
+    if (one.name !== 'protocol' || one.failures.length > 0 || !first) return [one]
+    const more = others.map((other, at) => ({
+      name: `other:protocol-${at + 2}`,
+      failures: [other],
+    }))
+    return [{ ...one, failures: [first] }, ...more]
+  })
+}
+
 /** No tag is the only right one for such a statement, so a search reports none. A suite still notices a change for the worse. */
 function assertOwnTag(kind: string, { outcomes, stepIndex }: StepRecord): Assertion<Mismatch>[] {
-  const outcome = readLeniently(outcomes[0])
+  const outcome = outcomes[0]
   const actual = isSuccess(outcome) ? outcome.tag : undefined
   if (actual === undefined || !isTagOfOtherCommand(kind, actual)) return []
   const failure: Mismatch = {

@@ -1,4 +1,5 @@
 import {
+  asPlanned,
   type Evidence,
   type History,
   type NodeChoice,
@@ -52,7 +53,7 @@ export function getDeliveredStatement(
   const place = `session ${session} on ${typeof node === 'number' ? `node ${node}` : node}`
   const form = printDelivery(statement) ?? 'simple'
   const label = `${form}, step ${stepIndex + 1}, ${place}`
-  return { stepIndex, statement, record, node, form, label }
+  return { stepIndex, statement, record: asPlanned(record), node, form, label }
 }
 
 function returnsFullResult({ statement: { delivery, wire } }: DeliveredStatement): boolean {

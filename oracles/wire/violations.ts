@@ -1,6 +1,8 @@
 import {
   describeOutcome,
+  distinctBy,
   type Evidence,
+  listViolations,
   type Mismatch,
   type StepRecord,
   splitStatements,
@@ -9,18 +11,18 @@ import {
   summarizeSides,
 } from '../../src/building-blocks.js'
 
-export function findProtocolViolation({ stepIndex, outcomes }: StepRecord): Mismatch | undefined {
-  const violation = outcomes.find((outcome) => outcome.kind === 'violation')
-  if (!violation) return undefined
-  const { what, hex, facts } = violation
-  return buildProtocolMismatch({
-    code: 'protocol-violation',
-    facts: { detail: what, violation: facts, postgresRule: 'message-flow' },
-    stepIndex,
-    summary: facts?.text ?? what,
-    reference: 'a valid protocol message',
-    subject: `${what}\nbytes ${hex}`,
-  })
+export function listProtocolViolations({ stepIndex, outcomes }: StepRecord): readonly Mismatch[] {
+  return distinctBy(outcomes.flatMap(listViolations), ({ what }) => what).map(
+    ({ what, hex, facts }) =>
+      buildProtocolMismatch({
+        code: 'protocol-violation',
+        facts: { detail: what, violation: facts, postgresRule: 'message-flow' },
+        stepIndex,
+        summary: facts?.text ?? what,
+        reference: 'a valid protocol message',
+        subject: `${what}\nbytes ${hex}`,
+      }),
+  )
 }
 
 /** An error without SQLSTATE is a violation, because clients use it to distinguish errors. */
@@ -41,7 +43,7 @@ export function findErrorWithoutSqlstate({
 }
 
 /**
- * Lists the steps whose results a protocol violation may explain: its own, the rest of its session
+ * Lists the steps whose results an unreadable response may explain: its own, the rest of its session
  * unless that was reopened, and every later step once one of those is not a query.
  */
 export function listUnreliableSteps({ plan, subject }: Evidence): ReadonlySet<number> {

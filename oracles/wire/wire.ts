@@ -18,7 +18,7 @@ import { explainAllowedDifference } from './same-state.js'
 import { judgeValidTests } from './valid-tests.js'
 import {
   findErrorWithoutSqlstate,
-  findProtocolViolation,
+  listProtocolViolations,
   listUnreliableSteps,
 } from './violations.js'
 
@@ -35,7 +35,7 @@ export const wire = defineOracle({
 /** Protocol violations come first, because responses after one are unreliable. */
 function judgeWire(evidence: Evidence, profile: Profile): Verdict {
   const { records } = evidence.subject
-  const violations = [findProtocolViolation, findErrorWithoutSqlstate].flatMap((find) =>
+  const violations = [listProtocolViolations, findErrorWithoutSqlstate].flatMap((find) =>
     records.flatMap((record) => find(record) ?? []),
   )
   const unreliable = listUnreliableSteps(evidence)

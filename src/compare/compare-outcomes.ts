@@ -45,12 +45,6 @@ export function assertOutcomes(
 ): OutcomeComparison {
   const ofKinds = compareOutcomeKinds(reference, subject)
   const kinds = assertKinds(reference, subject, ofKinds)
-  const tolerated = subject?.kind === 'violation' && subject[TOLERATED]
-  if (tolerated)
-    return {
-      verdict: ofKinds,
-      assertions: [...kinds, ...assertTolerated(reference, tolerated, rules)],
-    }
   if (!isSuccess(reference) || !isSuccess(subject)) return { verdict: ofKinds, assertions: kinds }
   const body = compareBodies(reference, subject, rules)
   const assertions = [...kinds, ...body.assertions, ...assertTag(reference, subject)]
@@ -62,22 +56,19 @@ export function assertOutcomes(
   }
 }
 
-/** Compares the outcome that a lenient driver reads behind a protocol violation. */
-function assertTolerated(
+/** A step that was sent again in another protocol mode keeps the failure of its planned one, unless it has its own. */
+export function addModeRejection(
+  assertions: readonly Assertion<Difference>[],
   reference: Outcome | undefined,
-  subject: Rows | Done | Failure,
-  rules: RowRules,
+  rejection: Failure | undefined,
 ): readonly Assertion<Difference>[] {
-  const isMiscounted =
-    subject.kind === 'rows' && (subject.count ?? subject.rows.length) !== subject.rows.length
-  if (!isMiscounted) return assertOutcomes(reference, subject, rules).assertions
-  if (reference?.kind !== 'rows') return []
-  // If rows are missing, that is why the count is wrong.
-  const isSameBug = subject.rows.length !== reference.rows.length
-  return [
-    ...compareRows(reference, subject, rules).assertions,
-    ...assertTag(reference, subject),
-  ].map((one) => (isSameBug ? { ...one, isSecondary: true } : one))
+  if (!rejection) return assertions
+  const verdict = { kind: 'undecided', reason: 'unsupported', because: rejection.message } as const
+  const failed = assertKinds(reference, rejection, verdict).find(({ failures }) => failures[0])
+  const own = assertions.find(({ name }) => name === failed?.name)
+  return !failed || own?.failures[0]
+    ? assertions
+    : [failed, ...assertions.filter((one) => one !== own)]
 }
 
 /** A clean rejection is no mismatch, but its assertion fails, because the feature may have worked before. */
@@ -130,13 +121,15 @@ function compareBodies(
 ): RowComparison {
   if (reference.kind === 'rows' && subject.kind === 'rows') {
     const { assertions, ignored } = compareRows(reference, subject, rules)
+    const all = [...assertions, ...assertVaryingColumns([reference, subject], rules, assertions)]
     // Where the protocol requires these two numbers to be equal, the client reports a violation.
-    const counts = assertTagCount(subject.rows.length, subject.count).map((one) => ({
-      ...one,
-      isSecondary: true,
-    }))
-    const varying = assertVaryingColumns([reference, subject], rules, assertions)
-    return { assertions: [...assertions, ...varying, ...counts], ignored }
+    if (!subject[TOLERATED]?.some(({ facts }) => facts?.code === 'wrong-row-count')) {
+      const counts = assertTagCount(subject.rows.length, subject.count)
+      return { assertions: [...all, ...counts.map(toSecondary)], ignored }
+    }
+    // If the tag counts the rows that should have come, the violation already says that some did not.
+    const isSameBug = subject.count === reference.rows.length
+    return { assertions: isSameBug ? all.map(toSecondary) : all, ignored }
   }
   // With the rule `columns`, the count depends on a volatile function.
   if (reference.kind !== 'done' || rules.comparison.rows === 'columns')
@@ -145,7 +138,11 @@ function compareBodies(
     return { assertions: assertTagCount(reference.affected, subject.affected), ignored: [] }
   // A surplus result set must not mask the count in its tag.
   const counts = assertTagCount(reference.affected, subject.count)
-  return { assertions: counts.map((one) => ({ ...one, isSecondary: true })), ignored: [] }
+  return { assertions: counts.map(toSecondary), ignored: [] }
+}
+
+function toSecondary(assertion: Assertion<Difference>): Assertion<Difference> {
+  return { ...assertion, isSecondary: true }
 }
 
 function assertTagCount(

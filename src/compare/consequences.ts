@@ -1,5 +1,5 @@
 import { type Evidence, isUnfinished } from '../core/history.js'
-import { isNotSent, isSuccess, readLeniently } from '../core/outcome.js'
+import { isNotSent, isSuccess, TOLERATED } from '../core/outcome.js'
 import { statementAt } from '../core/plan.js'
 import type { Profile } from '../core/profile.js'
 import { isProtocolTestCode } from '../core/protocol-test.js'
@@ -25,6 +25,9 @@ export function hasConsequences(
 ): boolean {
   const { mismatch, stepIndex } = found
   if (stepIndex === undefined || RESPONSE_ONLY_KINDS.includes(mismatch)) return false
+  const outcomes = evidence.subject.records[stepIndex]?.outcomes ?? []
+  if (outcomes.some((one) => one[TOLERATED]?.some(({ what }) => what === found.facts?.detail)))
+    return false
   // A protocol test has its own connection.
   if (isProtocolTestCode(found.code)) return mismatch === 'crash'
   if (mismatch === 'status' && findUnreportedBegin(evidence, stepIndex) !== undefined) return false
@@ -65,7 +68,7 @@ function hasSameEnd(
     right.outcomes.some((one) => one.kind === 'violation' || findErrorInRows(one)) &&
     right.outcomes.length === left.outcomes.length &&
     right.outcomes.every((one, at) => {
-      const hasFailed = readLeniently(one).kind === 'error' || findErrorInRows(one) !== undefined
+      const hasFailed = one.kind === 'error' || findErrorInRows(one) !== undefined
       return hasFailed === (left.outcomes[at]?.kind === 'error')
     })
   )

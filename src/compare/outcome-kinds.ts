@@ -1,4 +1,7 @@
+import { distinctBy } from '../core/distinct.js'
 import { buildGap, type Gap, type GapReason } from '../core/gap.js'
+import type { Evidence } from '../core/history.js'
+import { LOCATION } from '../core/mismatch-location.js'
 import {
   type Failure,
   isDiskFull,
@@ -6,7 +9,10 @@ import {
   isNotSent,
   isOversized,
   type Outcome,
+  TOLERATED,
+  type Violation,
 } from '../core/outcome.js'
+import type { Mismatch } from '../core/verdict.js'
 import { extractErrorPrefix } from '../sql/duckdb-error.js'
 import { listPossibleErrorClasses } from '../sql/sqlstate-classes.js'
 import {
@@ -42,16 +48,8 @@ export function compareOutcomeKinds(
   subject: Outcome | undefined,
 ): OutcomeVerdict {
   const violation = [reference, subject].find((outcome) => outcome?.kind === 'violation')
-  if (violation) {
-    const summary = `the endpoint broke the protocol: ${violation.facts?.text ?? violation.what}`
-    const facts = { detail: violation.what, name: violation.unanswered }
-    return buildDifferentVerdict(
-      'protocol',
-      { code: 'protocol-violation', facts, summary },
-      reference,
-      subject,
-    )
-  }
+  if (violation)
+    return { kind: 'different', difference: describeViolation(violation, [reference, subject]) }
   const isUpstream =
     isInternalError(reference) || (reference?.kind === 'unknown' && reference.reason === 'crash')
   if (subject?.kind === 'error' && isInternalError(subject) && !isUpstream) {
@@ -65,6 +63,14 @@ export function compareOutcomeKinds(
   if (reference?.kind === 'unknown' || subject?.kind === 'unknown') {
     return compareUnknownOutcomes(reference, subject)
   }
+  // The reference executed the statement, whatever it returned.
+  if (
+    isNotSent(reference) &&
+    reference.isUnread &&
+    subject?.kind === 'error' &&
+    !isNotSent(subject)
+  )
+    return compareOutcomeKinds({ kind: 'done', affected: undefined }, subject)
   const kept = [reference, subject].find(isNotSent)
   if (kept) return compareUnsent(kept, { reference, subject })
   if (isInternal(reference) && !isInternal(subject)) {
@@ -98,6 +104,37 @@ export function compareOutcomeKinds(
     }
   }
   return { kind: 'different', difference: buildWrongOutcome(reference, subject) }
+}
+
+function describeViolation(
+  { what, facts, unanswered }: Violation,
+  sides: readonly [Outcome | undefined, Outcome | undefined],
+): Difference {
+  const summary = `the endpoint broke the protocol: ${facts?.text ?? what}`
+  const named = { detail: what, name: unanswered }
+  return buildOutcomeDifference(
+    'protocol',
+    { code: 'protocol-violation', facts: named, summary },
+    sides,
+  )
+}
+
+/** Lists the violations of a step that a lenient driver reads past, each once. No comparison of outcomes sees them. */
+export function listToleratedViolations(
+  { reference, subject }: Evidence,
+  stepIndex: number,
+): readonly Mismatch[] {
+  const expected = reference.records[stepIndex]?.outcomes ?? []
+  const found = (subject.records[stepIndex]?.outcomes ?? []).flatMap((outcome, answer) =>
+    (outcome[TOLERATED] ?? []).map((violation) => ({ violation, answer })),
+  )
+  return distinctBy(found, ({ violation }) => violation.what).map(({ violation, answer }) => ({
+    kind: 'mismatch',
+    ...describeViolation(violation, [expected[answer], violation]),
+    ...(answer > 0 && { [LOCATION]: { answer } }),
+    stepIndex,
+    ignored: [],
+  }))
 }
 
 /** DuckDB executes CHECKPOINT as a table function, whose only column is `Success`. */

@@ -233,6 +233,11 @@ export function isUsableReference({ outcomes }: StepRecord): boolean {
   })
 }
 
+/** Returns the response to the planned protocol mode of a step that was sent again in another one. */
+export function asPlanned(record: StepRecord): StepRecord {
+  return record.modeRejection ? { ...record, outcomes: [record.modeRejection] } : record
+}
+
 export function endsSession(record: StepRecord): boolean {
   return !record.isReopened && isUnfinished(record)
 }

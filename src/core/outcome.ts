@@ -21,6 +21,8 @@ export type DeclaredType =
 export interface Column {
   readonly name: string
   readonly type: DeclaredType
+  /** goldeneye cannot read this column. Its type and its cells are placeholders. */
+  readonly isUnread?: true
 }
 
 /**
@@ -34,7 +36,15 @@ export type Row = readonly Cell[]
 /** Every possible response to one statement. Errors are data, not exceptions. */
 export type Outcome = Rows | Done | Failure | Violation | Unknown
 
-export interface Rows {
+/** A symbol, because stored ids hash the other properties of an outcome. */
+export const TOLERATED = Symbol('tolerated violations')
+
+interface Response {
+  /** The violations that a lenient driver reads past. The outcome is what that driver gets. */
+  readonly [TOLERATED]?: readonly Violation[]
+}
+
+export interface Rows extends Response {
   readonly kind: 'rows'
   readonly columns: readonly Column[]
   readonly rows: readonly Row[]
@@ -44,14 +54,14 @@ export interface Rows {
   readonly count?: number
 }
 
-export interface Done {
+export interface Done extends Response {
   readonly kind: 'done'
   /** The number of rows changed. Undefined if the statement does not report one. */
   readonly affected: number | undefined
   readonly tag?: string
 }
 
-export interface Failure {
+export interface Failure extends Response {
   readonly kind: 'error'
   readonly errorClass: ErrorClass
   /** Five characters. Absent if the endpoint sends none. */
@@ -61,13 +71,15 @@ export interface Failure {
   readonly lacksSqlstate?: true
   /** The statement ran, but goldeneye cannot read its result. This is not evidence against the other side. */
   readonly isUnread?: true
+  /** With `isUnread`: the result, if only some of its columns are unreadable. */
+  readonly readable?: Rows
 }
 
 /**
  * The endpoint violated the protocol, for example with a wrong length, invalid UTF-8, or more
  * columns than it described.
  */
-export interface Violation {
+export interface Violation extends Response {
   readonly kind: 'violation'
   /** Part of finding ids and recorded suites, so its wording must not change. */
   readonly what: string
@@ -76,8 +88,6 @@ export interface Violation {
   readonly hex: string
   /** The client message whose response was expected instead, such as `Describe`. */
   readonly unanswered?: string
-  /** The outcome that a lenient driver reads from this response, if the violation leaves it readable. */
-  readonly [TOLERATED]?: Rows | Done | Failure
 }
 
 export const VIOLATION_CODES = [
@@ -101,30 +111,22 @@ export interface ViolationFacts {
   readonly text?: string
 }
 
-/** A symbol, because stored ids hash the other properties of an outcome. */
-export const TOLERATED = Symbol('tolerated outcome')
+/** Lists the violations in a response, in order, whether or not they left it readable. */
+export function listViolations(outcome: Outcome | undefined): readonly Violation[] {
+  const tolerated = outcome?.[TOLERATED] ?? []
+  return outcome?.kind === 'violation' ? [...tolerated, outcome] : tolerated
+}
 
-/** Returns the outcome behind a violation that a driver can tolerate. Other outcomes are returned unchanged. */
-export function readLeniently<T extends Outcome | undefined>(
+/** Returns the tolerated violation with this sentence in place of its outcome, as a mismatch about it sees the response. */
+export function showViolation<T extends Outcome | undefined>(
   outcome: T,
-): T | Rows | Done | Failure {
-  return (outcome?.kind === 'violation' && outcome[TOLERATED]) || outcome
-}
-
-/** Converts the outcome that a violation holds, if any. Other outcomes are returned unchanged. */
-export function mapTolerated(outcome: Outcome, convert: (held: Outcome) => Outcome): Outcome {
-  const held = outcome.kind === 'violation' && outcome[TOLERATED] && convert(outcome[TOLERATED])
-  if (!held || held.kind === 'violation' || held.kind === 'unknown') return outcome
-  return { ...outcome, [TOLERATED]: held } as Violation
-}
-
-/** Whether the response is missing or cannot be read, even by a lenient driver. */
-export function isUnreadable(outcome: Outcome): boolean {
-  return isNoAnswer(readLeniently(outcome))
+  what?: string,
+): T | Violation {
+  return outcome?.[TOLERATED]?.find((one) => one.what === what) ?? outcome
 }
 
 /** The statement may or may not have been executed. Code must not assume either. */
-export interface Unknown {
+export interface Unknown extends Response {
   readonly kind: 'unknown'
   readonly reason: 'timeout' | 'connection-lost' | 'crash'
   readonly detail: string
@@ -193,6 +195,10 @@ export interface Reply {
   readonly status: TransactionStatus | undefined
   /** The first few warnings and notices of the response. Absent if there were none. */
   readonly notices?: readonly Notice[]
+  /** The server rejected the statement as not supported before it came to its Execute. */
+  readonly isUnexecuted?: true
+  /** The server's error for the planned protocol mode. `outcomes` are those of a plainer mode. */
+  readonly modeRejection?: Failure
   /** How often a cluster's retryable error made the session send the statement again. */
   readonly retries?: number
   /**

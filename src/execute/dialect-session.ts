@@ -36,7 +36,7 @@ const FAIL_TRANSACTION = statement("SELECT error('this transaction has failed')"
  * for closing it.
  */
 export class DialectSession {
-  private status: TransactionStatus | undefined = 'I'
+  status: TransactionStatus | undefined = 'I'
 
   constructor(readonly session: Session) {}
 

@@ -1,5 +1,5 @@
 import type { StepRecord } from '../core/history.js'
-import { isNotSent, type Reply, readLeniently, type Unknown } from '../core/outcome.js'
+import { isNotSent, type Reply, type Unknown } from '../core/outcome.js'
 import type { Plan, Step } from '../core/plan.js'
 import { isRead, statementKind } from '../sql/statement-kind.js'
 
@@ -23,7 +23,7 @@ export function endsConnection({ steps }: Plan, records: readonly StepRecord[]):
   if (before && steps[before.stepIndex]?.kind === 'cancel') return false
   // If the connection closed between two statements, the previous one may be the cause, provided
   // that it was answered.
-  const answer = readLeniently(before?.outcomes.at(-1))?.kind
+  const answer = before?.outcomes.at(-1)?.kind
   return unknown.isSent !== false || answer === 'rows' || answer === 'done' || answer === 'error'
 }
 
@@ -45,7 +45,7 @@ export function isLostRead(step: Step, reply: Reply): boolean {
   const lost = findLostOutcome(reply)
   const isLost = lost
     ? lost.reason === 'connection-lost' && lost.isSent !== false
-    : readLeniently(reply.outcomes.at(-1))?.kind === 'violation'
+    : reply.outcomes.at(-1)?.kind === 'violation'
   if (!isLost || step.kind !== 'statement') return false
   return isRead(step.statement.sql) && !/nextval/i.test(step.statement.sql)
 }

@@ -11,6 +11,7 @@ import { aloneIn, type Plan, type Step } from '../core/plan.js'
 import type { StateOptions } from '../core/state.js'
 import type { Statement } from '../core/statement.js'
 import { IN_PROCESS, type Limits, type Scope, type Session, type Target } from '../core/target.js'
+import { splitStatements } from '../sql/split.js'
 import { isAbsent } from '../targets/absent.js'
 import { type AllowedRowsOptions, findAllowedRows } from './allowed-rows.js'
 import { BlockedWriters, listWaitersAfter } from './blocked-writers.js'
@@ -32,6 +33,7 @@ import { dropRows, usesSecrets } from './secret-rows.js'
 import { Silence } from './silence.js'
 import { limitStep } from './step-limits.js'
 import { attachesDatabases, pickNodeNumber } from './turn.js'
+import { sendInWorkingMode } from './working-mode.js'
 
 export interface Execution extends PostgresEmulation, AllowedRowsOptions {
   readonly scope: Scope
@@ -315,12 +317,24 @@ async function executeStep(
       if (!session) return CLOSED
       const test = execution.runsProtocolTests && step.statement.protocolTest
       const protocolTest = test && (await session.session.testProtocol?.(test, execution.limits))
-      const reply = await session.send(spell(step.statement), execution)
+      const reply = keepReadableColumns(
+        step.statement,
+        await sendInWorkingMode(session, spell(step.statement), execution),
+      )
       return protocolTest ? { ...reply, protocolTest } : reply
     }
     default:
       return unreachable(step)
   }
+}
+
+/** A statement that ran must be compared, even if goldeneye cannot read one of its columns. */
+function keepReadableColumns({ sql }: Statement, reply: Reply): Reply {
+  const last = reply.outcomes.at(-1)
+  if (last?.kind !== 'error' || !last.readable) return reply
+  // The statements after it were not executed.
+  if (reply.outcomes.length < splitStatements(sql).length) return reply
+  return { ...reply, outcomes: reply.outcomes.with(-1, last.readable) }
 }
 
 function isCut({ outcomes }: Reply, { signal }: Limits): boolean {

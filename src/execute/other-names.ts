@@ -1,6 +1,5 @@
 import { firstLine } from '../core/clip.js'
 import type { Outcome, Reply } from '../core/outcome.js'
-import { mapTolerated } from '../core/outcome.js'
 import { type Plan, statementsOf } from '../core/plan.js'
 
 /** The words that a catalog uses to describe a case's tables: keywords, type names, parts of generated names, and setting values. */
@@ -33,7 +32,7 @@ export function maskOtherNames(reply: Reply, plan: Plan): Reply {
   const mask = (outcome: Outcome): Outcome => {
     // DuckDB suggests similar table names after the first line.
     if (outcome.kind === 'error') return { ...outcome, message: removeSuggestions(outcome.message) }
-    if (outcome.kind !== 'rows') return mapTolerated(outcome, mask)
+    if (outcome.kind !== 'rows') return outcome
     const rows = outcome.rows.map((row) => row.map((cell) => cell?.replace(WORD, maskWord) ?? null))
     return { ...outcome, rows }
   }

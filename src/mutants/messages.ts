@@ -100,6 +100,21 @@ export const MESSAGES = {
       }
     },
   ),
+  'parse-unconfirmed': defineOmission('Parse gets no ParseComplete', '1'),
+  'bind-unconfirmed': defineOmission('Bind gets no BindComplete', '2'),
+  'no-data-missing': defineOmission('Describe gets no NoData if there is no result set', 'n'),
+  'parameters-undescribed': defineOmission('Describe gets no ParameterDescription', 't'),
+  'empty-query-unconfirmed': defineOmission('an empty statement gets no EmptyQueryResponse', 'I'),
+  'select-uncompleted': defineResponseMutant(
+    'no CommandComplete follows the rows of a single SELECT',
+    (answer, { statements, isFlushed }) =>
+      statements.length === 1 && !isFlushed
+        ? answer.filter(({ type, body }) => type !== 'C' || !body.includes('SELECT '))
+        : answer,
+  ),
+  'bind-confirmed-twice': defineResponseMutant('Bind gets two BindComplete', (answer) =>
+    answer.flatMap((one) => (one.type === '2' ? [one, one] : [one])),
+  ),
   'date-told-as-timestamp': defineColumnMutant(
     'Describe reports a DATE column as a timestamp',
     (column, isDescribed) =>
@@ -194,6 +209,13 @@ export const MESSAGES = {
 } satisfies Readonly<Record<string, ProxyMutant>>
 
 const isError = ({ type }: WireMessage) => type === 'E'
+
+/** Keeps a message that ends its response, because the client would hang without it. */
+function defineOmission(summary: string, type: string): ProxyMutant {
+  return defineResponseMutant(summary, (answer) =>
+    answer.filter((one, at) => one.type !== type || at === answer.length - 1),
+  )
+}
 
 function mapTransactionStatus(
   answer: readonly WireMessage[],

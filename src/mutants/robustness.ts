@@ -28,15 +28,23 @@ export const ROBUSTNESS = {
   'severity-missing': defineErrorMutant('errors have no severity fields', (error) =>
     removeErrorFields(error, ['S', 'V']),
   ),
-  'backend-key-missing': {
-    summary: 'the login ends without BackendKeyData',
-    fault: () => () =>
-      Object.assign<Interceptor, Pick<Interceptor, 'forwards'>>(
-        (request, connection) => pass(request, connection),
-        { forwards: ({ type }) => type !== 'K' },
-      ),
-  },
+  'backend-key-missing': defineLoginOmission(
+    'the login ends without BackendKeyData',
+    ({ type }) => type === 'K',
+  ),
+  'login-unconfirmed': defineLoginOmission(
+    'the login goes on without AuthenticationOk',
+    ({ type, body }) => type === 'R' && body.readInt32BE() === 0,
+  ),
 } satisfies Readonly<Record<string, ProxyMutant>>
+
+function defineLoginOmission(summary: string, omits: (one: WireMessage) => boolean): ProxyMutant {
+  const intercept = Object.assign<Interceptor, Pick<Interceptor, 'forwards'>>(
+    (request, connection) => pass(request, connection),
+    { forwards: (one) => !omits(one) },
+  )
+  return { summary, fault: () => () => intercept }
+}
 
 function replaceUnknownFormats(frame: WireMessage): WireMessage {
   const message = readFrontendMessage(frame)

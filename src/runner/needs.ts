@@ -1,5 +1,4 @@
 import type { FileNeeds } from '../cases/import/sqllogictest/convert.js'
-import { readLeniently } from '../core/outcome.js'
 import { statement } from '../core/statement.js'
 import type { Scope, Target } from '../core/target.js'
 import type { Sides } from '../execute/both-sides/trial-settings.js'
@@ -32,7 +31,7 @@ export async function queryLoadedExtensions(
       timeoutMs: QUERY_TIMEOUT_MS,
     })
     await session.close()
-    const outcome = readLeniently(outcomes[0])
+    const outcome = outcomes[0]
     return outcome?.kind === 'rows' ? new Set(outcome.rows.map(([name]) => name ?? '')) : undefined
   } finally {
     await target.clean(scope)

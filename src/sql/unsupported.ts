@@ -21,7 +21,26 @@ const NOT_ALLOWED = /\b(?:cannot|can't|must not|not allowed|not permitted|not po
 
 /** Whether both the SQLSTATE and the message say that the endpoint lacks a feature. */
 export function isUnsupportedError(failure: Failure): boolean {
-  return hasUnsupportedSqlstate(failure) && UNSUPPORTED.test(failure.message)
+  return (
+    hasUnsupportedSqlstate(failure) && UNSUPPORTED.test(failure.message) && !isMalfunction(failure)
+  )
+}
+
+const MALFUNCTIONS: readonly ErrorClass[] = ['io', 'out-of-memory', 'internal']
+
+/** PostgreSQL gives this error of the operating system the SQLSTATE of a missing privilege. */
+const FILE_ACCESS_DENIED = /": Permission denied/
+
+/** Whether an error reports a broken disk, memory or engine. Its other words then mean nothing. */
+function isMalfunction(failure: Failure): boolean {
+  const { message, sqlstate = '' } = failure
+  const classes = [classifyForwardedError(message), ...listPossibleErrorClasses(failure)]
+  return (
+    classes.some((one) => MALFUNCTIONS.includes(one)) ||
+    /^XX00[12]$/.test(sqlstate) ||
+    FILE_ACCESS_DENIED.test(message) ||
+    isInternalError(failure)
+  )
 }
 
 /**
@@ -67,6 +86,21 @@ const FORBIDDEN = /\b(?:permission denied|configuration has been locked|in read-
 /** A server that has no specific SQLSTATE must say so in these words. An "unsupported type" may be a bug of its encoder. */
 const PLAINLY_UNSUPPORTED = /\b(?:is|are) not (?:yet )?(?:supported|implemented)\b/i
 
+/** Whether an error says "not supported" in so many words, rather than as a syntax, name or permission error. */
+export function saysNotSupported(failure: Failure): boolean {
+  if (hasUnsupportedSqlstate(failure)) return isUnsupportedValidSql(failure)
+  const classes = listPossibleErrorClasses(failure)
+  const isUnspecific = classes.length === 0 || classes.includes('invalid-input')
+  return (
+    isUnspecific && PLAINLY_UNSUPPORTED.test(firstLine(failure.message)) && !isMalfunction(failure)
+  )
+}
+
+/** Whether the error comes from DuckDB's own parser, rather than from one in front of it. */
+export function isDuckDBSyntaxError(outcome: Outcome | undefined): outcome is Failure {
+  return outcome?.kind === 'error' && classifyForwardedError(outcome.message) === 'parser'
+}
+
 /** DuckDB's error for a type or function whose extension is not loaded. */
 const MISSING_EXTENSION = /is not in the catalog, but it exists in the \w+ extension/
 
@@ -81,13 +115,12 @@ export function saysUnsupported(
   answer: Outcome | undefined,
   ownPrefix?: string,
 ): answer is Failure {
-  if (answer?.kind !== 'error' || isInternalError(answer)) return false
+  if (answer?.kind !== 'error' || isMalfunction(answer)) return false
   if (FORBIDDEN.test(answer.message) || MISSING_EXTENSION.test(answer.message)) return true
-  if (hasUnsupportedSqlstate(answer)) return isUnsupportedValidSql(answer)
+  if (saysNotSupported(answer)) return true
+  if (hasUnsupportedSqlstate(answer)) return false
   const classes = listPossibleErrorClasses(answer)
   if (classes.some((one) => DENIAL_CLASSES.has(one))) return true
-  const isUnspecific = classes.length === 0 || classes.includes('invalid-input')
-  if (isUnspecific && PLAINLY_UNSUPPORTED.test(firstLine(answer.message))) return true
   // The part after a prefix such as `Catalog Error: `.
   const bareMessage = firstLine(answer.message).replace(/^.*?\bError: /, '')
   const isOwnObject = ownPrefix

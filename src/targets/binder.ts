@@ -1,7 +1,6 @@
 import { mkdirSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import type { Outcome, Reply } from '../core/outcome.js'
-import { mapTolerated } from '../core/outcome.js'
+import { type Outcome, type Reply, type Rows, TOLERATED } from '../core/outcome.js'
 import { isOrdinaryWord, wholeWordPattern } from '../core/secret.js'
 import { mayCreateMacro } from '../sql/macros.js'
 import {
@@ -162,16 +161,20 @@ export class Binder {
     }
   }
 
-  redactOutcome(outcome: Outcome): Outcome {
-    if (outcome.kind === 'error')
-      return { ...outcome, message: this.redactMessage(outcome.message) }
+  redactOutcome(given: Outcome): Outcome {
+    const tolerated = given[TOLERATED]?.map((one) => ({ ...one, hex: this.redactHex(one.hex) }))
+    const outcome = tolerated ? { ...given, [TOLERATED]: tolerated } : given
+    if (outcome.kind === 'error') {
+      const readable = outcome.readable && { readable: this.redactRows(outcome.readable) }
+      return { ...outcome, message: this.redactMessage(outcome.message), ...readable }
+    }
     if (outcome.kind === 'unknown')
       return { ...outcome, detail: this.redactMessage(outcome.detail) }
-    if (outcome.kind === 'violation') {
-      const redacted = { ...outcome, hex: this.redactHex(outcome.hex) }
-      return mapTolerated(redacted, (held) => this.redactOutcome(held))
-    }
-    if (outcome.kind !== 'rows') return outcome
+    if (outcome.kind === 'violation') return { ...outcome, hex: this.redactHex(outcome.hex) }
+    return outcome.kind === 'rows' ? this.redactRows(outcome) : outcome
+  }
+
+  private redactRows(outcome: Rows): Rows {
     const isBinary = outcome.columns.map(
       ({ type }) => type.kind === 'pg' && type.format !== undefined,
     )

@@ -17,7 +17,11 @@ export type Reaction =
   | 'close after executing'
   | undefined
 
-export type React = (sql: string, isSimple: boolean) => Reaction | Promise<Reaction>
+export type React = (
+  sql: string,
+  isSimple: boolean,
+  isNamed: boolean,
+) => Reaction | Promise<Reaction>
 
 /** Starts a healthy server behind a relay that answers some statements itself. Both stop when the test ends. */
 export async function useAnsweringRelay(react: React) {
@@ -56,7 +60,7 @@ function serve(client: Socket, port: number, react: React): void {
     if (type !== 'Q' && type !== 'P') return server.write(message)
     const start = type === 'P' ? message.indexOf(0, 5) + 1 : 5
     const end = message.indexOf(0, start)
-    const reaction = await react(message.toString('utf8', start, end), type === 'Q')
+    const reaction = await react(message.toString('utf8', start, end), type === 'Q', start > 6)
     closesAtResponse = reaction === 'close after executing'
     if (reaction === 'close') return client.destroy()
     if (typeof reaction !== 'object') return server.write(message)

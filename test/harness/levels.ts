@@ -37,6 +37,7 @@ const ESSENTIAL_FILES = {
     'test/integration/commands/replay/pass-evidence.test.ts',
     'test/integration/runner/ledger.test.ts',
     'test/integration/triage/excuses.test.ts',
+    'test/integration/wire/harmless-faults.test.ts',
     'test/mutants/stored-cases.test.ts',
   ],
   /** The files of earlier releases still open, and no command damages a stored file. */

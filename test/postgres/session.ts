@@ -1,3 +1,4 @@
+import { listViolations } from '../../src/core/outcome.js'
 import { afterAll, beforeAll, onTestFinished } from 'vitest'
 import type { Outcome, Reply } from '../../src/core/outcome.js'
 import { type Statement, statement } from '../../src/core/statement.js'
@@ -78,7 +79,7 @@ export function send(
  * successes as tag and count, and errors as their SQLSTATE.
  */
 export function lineOf({ outcomes, status }: Reply): string {
-  return [...outcomes.map(wordOf), status ?? '?'].join(', ')
+  return [...outcomes.map((one) => wordOf(listViolations(one)[0] ?? one)), status ?? '?'].join(', ')
 }
 
 function wordOf(outcome: Outcome): string {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { wire } from '../../oracles/wire/wire.js'
 import type { History, StepRecord } from '../../src/core/history.js'
 import type { Outcome } from '../../src/core/outcome.js'
+import { listViolations } from '../../src/core/outcome.js'
 import type { Plan, Step } from '../../src/core/plan.js'
 import { type Parameter, type Statement, statement } from '../../src/core/statement.js'
 import type { Verdict } from '../../src/core/verdict.js'
@@ -132,7 +133,8 @@ export function wireOracle(postgres: Postgres): void {
     expect(kind, JSON.stringify(more)).toBe('agree')
     // Missing responses are not judged, so they would also count as agreement.
     const outcomes = history.records.flatMap((record) => record.outcomes)
-    expect(outcomes.filter(({ kind }) => kind === 'unknown' || kind === 'violation')).toEqual([])
+    expect(outcomes.filter(({ kind }) => kind === 'unknown')).toEqual([])
+    expect(outcomes.flatMap(listViolations)).toEqual([])
   })
 
   test('detects one wrong byte in one cell', async () => {

@@ -1,5 +1,5 @@
 import type { Evidence, History } from '../../core/history.js'
-import { isSuccess, type Outcome, readLeniently } from '../../core/outcome.js'
+import { isSuccess, type Outcome } from '../../core/outcome.js'
 import { mapStatements, type Plan, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { statement } from '../../core/statement.js'
@@ -72,7 +72,7 @@ function findFate(evidence: Evidence, steps: readonly number[]): Unit['fate'] {
   const { outcomes = [], status = 'I' } = subject.records[last] ?? {}
   if (!endsTransaction(getSql(plan, last)) || status !== 'I' || ends.at(-1) === 'unclear')
     return 'unclear'
-  const answer = readLeniently(outcomes[0])
+  const answer = outcomes[0]
   const isCommitted =
     statementKind(getSql(plan, last)) === 'COMMIT' && isSuccess(answer) && answer.tag !== 'ROLLBACK'
   if (!isCommitted || subject.records[beforeLast]?.status === 'E') return 'undone'

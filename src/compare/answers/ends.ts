@@ -1,5 +1,5 @@
 import type { Evidence, History } from '../../core/history.js'
-import { hasUnknownCommit, isSuccess, type Outcome, readLeniently } from '../../core/outcome.js'
+import { hasUnknownCommit, isSuccess, type Outcome } from '../../core/outcome.js'
 import { type Plan, statementAt } from '../../core/plan.js'
 import { splitStatements } from '../../sql/split.js'
 import { endsTransaction, statementKind } from '../../sql/statement-kind.js'
@@ -11,7 +11,7 @@ export type End = 'success' | 'failure' | 'unclear'
 export function readEnd(plan: Plan, { records }: History, stepIndex: number): End {
   const sent = statementAt(plan, stepIndex)
   if (!sent) return 'success'
-  const outcomes = records[stepIndex]?.outcomes.map(readLeniently) ?? []
+  const outcomes = records[stepIndex]?.outcomes ?? []
   const { length } = splitStatements(sent.sql)
   const isDone = (one: Outcome): boolean => isSuccess(one) && findErrorInRows(one) === undefined
   if (outcomes.length >= length && outcomes.every(isDone)) return 'success'
@@ -35,7 +35,7 @@ function isCleanFailure(outcome: Outcome | undefined): boolean {
 /** Whether the same statements of a step succeeded on both sides. */
 export function hasSameEnds({ plan, reference, subject }: Evidence, stepIndex: number): boolean {
   const [left, right] = [reference, subject].map((side) => {
-    const outcomes = side.records[stepIndex]?.outcomes.map(readLeniently) ?? []
+    const outcomes = side.records[stepIndex]?.outcomes ?? []
     const isDone = readEnd(plan, side, stepIndex) === 'success'
     return isDone || outcomes.filter(isSuccess).length
   })
@@ -53,7 +53,7 @@ export function groupByTransaction({ plan, subject }: Evidence): readonly (reado
     if (group.push(stepIndex) === 1) groups.push(group)
     const outcomes = subject.records[stepIndex]?.outcomes ?? []
     for (const [at, { text }] of splitStatements(step.statement.sql).entries()) {
-      const isBegun = statementKind(text) === 'BEGIN' && isSuccess(readLeniently(outcomes[at]))
+      const isBegun = statementKind(text) === 'BEGIN' && isSuccess(outcomes[at])
       if (isBegun) open.set(step.session, group)
       else if (endsTransaction(text) && outcomes[at]) open.delete(step.session)
     }

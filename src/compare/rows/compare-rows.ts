@@ -1,5 +1,5 @@
 import type { Assertion } from '../../core/assertion.js'
-import type { Gap } from '../../core/gap.js'
+import { buildGap, type Gap } from '../../core/gap.js'
 import type { Column, Rows } from '../../core/outcome.js'
 import { buildAssertion, type Difference } from '../describe.js'
 import { compareAllowed } from './allowed-rows.js'
@@ -27,10 +27,30 @@ export interface RowComparison {
 export function compareRows(reference: Rows, subject: Rows, rules: RowRules): RowComparison {
   if (rules.comparison.rows === 'none') return { assertions: [], ignored: [] }
   const width = assertColumnCount(reference, subject)
-  const compare = width.failures.length === 0 ? compareAligned : compareSharedColumns
+  const compare = width.failures.length === 0 ? compareReadable : compareSharedColumns
   const { assertions, ignored } = compare(reference, subject, rules)
   return { assertions: [width, ...assertCopyHeader(reference, subject), ...assertions], ignored }
 }
+
+/** A column that one side cannot read gets the same placeholders on both. */
+function compareReadable(reference: Rows, subject: Rows, rules: RowRules): RowComparison {
+  const unread = reference.columns.map((one, at) =>
+    [one, subject.columns[at]].find((column) => column?.isUnread),
+  )
+  if (!unread.some(Boolean)) return compareAligned(reference, subject, rules)
+  const blank = (result: Rows): Rows => ({
+    ...result,
+    columns: result.columns.map((one, at) => unread[at] ?? one),
+    rows: result.rows.map((row) => row.map((cell, at) => (unread[at] ? null : cell))),
+  })
+  const { assertions, ignored } = compareAligned(blank(reference), blank(subject), rules)
+  const gaps = unread.flatMap((one) =>
+    one ? buildGap('tolerated', 'column', `column ${one.name}`, UNREAD) : [],
+  )
+  return { assertions, ignored: [...ignored, ...gaps] }
+}
+
+const UNREAD = 'the library of DuckDB for Node cannot read its type'
 
 function compareSharedColumns(reference: Rows, subject: Rows, rules: RowRules): RowComparison {
   const indices = alignColumns(reference, subject)
@@ -40,7 +60,7 @@ function compareSharedColumns(reference: Rows, subject: Rows, rules: RowRules): 
     rows: subject.rows.map((row) => indices.map((at = -1) => row[at] ?? null)),
   }
   const absent = indices.flatMap((at, index) =>
-    at === undefined ? [{ index, rule: 'any' as const }] : [],
+    at === undefined || reference.columns[index]?.isUnread ? [{ index, rule: 'any' as const }] : [],
   )
   const comparison = {
     ...rules.comparison,

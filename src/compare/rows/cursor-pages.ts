@@ -2,7 +2,7 @@ import type { AllowedPart } from '../../core/allowed-rows.js'
 import type { Assertion } from '../../core/assertion.js'
 import type { Evidence } from '../../core/history.js'
 import { LOCATION } from '../../core/mismatch-location.js'
-import { type Column, type Row, readLeniently } from '../../core/outcome.js'
+import type { Column, Row } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import { buildAssertion, type Difference, describeRow, describeRows } from '../describe.js'
 import { comparisonAt } from '../unrepeated.js'
@@ -60,8 +60,8 @@ export function assertCursorPages(
 
 /** Returns undefined unless both sides returned a page, and its valid rows are known. */
 function readPage(evidence: Evidence, stepIndex: number, profile: Profile) {
-  const [left, right] = [evidence.reference, evidence.subject].map(({ records }) =>
-    readLeniently(records[stepIndex]?.outcomes[0]),
+  const [left, right] = [evidence.reference, evidence.subject].map(
+    ({ records }) => records[stepIndex]?.outcomes[0],
   )
   if (left?.kind !== 'rows' || right?.kind !== 'rows') return undefined
   // Standalone DuckDB has no cursors. It runs a query for each page, which may order ties anew.

@@ -1,13 +1,6 @@
 import type { Evidence } from '../../core/history.js'
 import { type DifferingCell, LOCATION } from '../../core/mismatch-location.js'
-import {
-  type Cell,
-  type Column,
-  type Outcome,
-  type Row,
-  type Rows,
-  readLeniently,
-} from '../../core/outcome.js'
+import type { Cell, Column, Outcome, Row, Rows } from '../../core/outcome.js'
 import type { Profile } from '../../core/profile.js'
 import type { Mismatch } from '../../core/verdict.js'
 import { classifyValueDifference } from '../../values/compare/value-difference.js'
@@ -33,7 +26,7 @@ export function findWrongCell(
   return (
     location?.cell ??
     reference.records[stepIndex]?.outcomes.flatMap((one, at) =>
-      findDifferingCells(one, readLeniently(actual[at]), types),
+      findDifferingCells(one, actual[at], types),
     )[0]
   )
 }

@@ -1,5 +1,5 @@
 import { TargetLost } from '../../core/errors.js'
-import { type Outcome, readLeniently, type Unknown } from '../../core/outcome.js'
+import type { Outcome, Unknown } from '../../core/outcome.js'
 import { type Statement, statement } from '../../core/statement.js'
 import type { Scope, Target } from '../../core/target.js'
 import { ProbeRetries } from '../../targets/profile/probe-retries.js'
@@ -36,7 +36,7 @@ export async function probeInScope<T>(
         session = await target.open('any', scope)
       }
       const { outcomes } = await session.send(statement(sql), { timeoutMs: TIMEOUT_MS })
-      const outcome = readLeniently(outcomes[0]) ?? { kind: 'done', affected: undefined }
+      const outcome = outcomes[0] ?? { kind: 'done', affected: undefined }
       if (outcome.kind === 'unknown' && outcome.isSent === false && lost) isDown = true
       else lost = outcome.kind === 'unknown' ? outcome : undefined
       return outcome

@@ -1,6 +1,7 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { defineOracle } from '../../compare/define.js'
 import { type Difference, describeOutcome, summarizeSides } from '../../compare/describe.js'
+import { listToleratedViolations } from '../../compare/outcome-kinds.js'
 import { waitsForAnother } from '../../compare/waits.js'
 import { type Evidence, endsSession, type StepRecord } from '../../core/history.js'
 import { isNoAnswer, type Outcome } from '../../core/outcome.js'
@@ -45,9 +46,10 @@ function judgeEach(evidence: Evidence, profile: Profile): Verdict {
   const silent = records.filter(({ outcomes }) => outcomes.some(isNoAnswer))
   const last = silent.findIndex(endsSession)
   const independent = last < 0 ? silent : silent.slice(0, last + 1)
-  return verdictOf(
-    independent.flatMap((record) => findUnansweredMismatch(record, evidence, profile) ?? []),
-  )
+  return verdictOf([
+    ...independent.flatMap((record) => findUnansweredMismatch(record, evidence, profile) ?? []),
+    ...records.flatMap((_, at) => listToleratedViolations(evidence, at)),
+  ])
 }
 
 function findUnansweredMismatch(

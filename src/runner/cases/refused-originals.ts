@@ -1,13 +1,7 @@
 import { compareOutcomes } from '../../compare/compare-outcomes.js'
 import { clipLine, firstLine } from '../../core/clip.js'
 import type { Evidence } from '../../core/history.js'
-import {
-  type Failure,
-  isInternalError,
-  isSuccess,
-  type Outcome,
-  readLeniently,
-} from '../../core/outcome.js'
+import { type Failure, isInternalError, isSuccess, type Outcome } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import type { Statement } from '../../core/statement.js'
@@ -61,7 +55,7 @@ function listRefusals(evidence: Evidence, profile: Profile): ReadonlyMap<number,
   for (const { stepIndex, outcomes } of evidence.subject.records) {
     const one = statementAt(evidence.plan, stepIndex)
     if (!one?.isOriginal) continue
-    const actual = readLeniently(outcomes.at(-1))
+    const actual = outcomes.at(-1)
     const form = describeForm(one)
     if (isSuccess(actual)) worked.add(form)
     if (actual?.kind !== 'error' || isInternalError(actual)) continue

@@ -1,5 +1,5 @@
 import type { Evidence, StepRecord } from '../../core/history.js'
-import { isSuccess, readLeniently } from '../../core/outcome.js'
+import { isSuccess } from '../../core/outcome.js'
 import { listCombinations, mapStatements, type Plan } from '../../core/plan.js'
 import type { Statement } from '../../core/statement.js'
 import { recountCombinations } from '../../generate/combinations/listed-plan.js'
@@ -56,7 +56,7 @@ function isAlike(expected: StepRecord | undefined, actual: StepRecord | undefine
 }
 
 function countSuccesses(record: StepRecord | undefined): number {
-  return record?.outcomes.map(readLeniently).filter(isSuccess).length ?? 0
+  return record?.outcomes.filter(isSuccess).length ?? 0
 }
 
 /** A batch that is meant to fail ends with the statement that failed on the reference, as it would for a client. */

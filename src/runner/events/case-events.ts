@@ -4,7 +4,7 @@ import type { ErrorClass } from '../../core/error-class.js'
 import type { Gap, GapReason } from '../../core/gap.js'
 import { blocksPass } from '../../core/gap.js'
 import type { Evidence } from '../../core/history.js'
-import { isNotSent, isSuccess, readLeniently } from '../../core/outcome.js'
+import { isNotSent, isSuccess } from '../../core/outcome.js'
 import { type CaseId, statementAt } from '../../core/plan.js'
 import { isDataMismatch } from '../../core/severity.js'
 import { listGaps, mismatchesIn } from '../../core/verdict.js'
@@ -31,7 +31,7 @@ export function countStatements(evidence: Evidence, steps?: ReadonlySet<number>)
     if (statementAt(evidence.plan, record.stepIndex)?.isSample) continue
     const subject = other.records[record.stepIndex]
     for (const [index, outcome] of record.outcomes.entries()) {
-      const answer = readLeniently(subject?.outcomes[index])
+      const answer = subject?.outcomes[index]
       statements += 1
       if (isSuccess(outcome) && isSuccess(answer)) executedOnBoth += 1
       if (outcome.kind === 'error' && answer?.kind === 'error' && !isNotSent(answer))

@@ -3,7 +3,7 @@ import { compareNodes, compareWithReference } from '../../compare/state-mismatch
 import type { CombinationLabel, CombinationResult } from '../../core/combination.js'
 import { MINOR_MISMATCHES } from '../../core/combination.js'
 import type { Evidence } from '../../core/history.js'
-import { isNotSent, isSuccess, readLeniently } from '../../core/outcome.js'
+import { isNotSent, isSuccess } from '../../core/outcome.js'
 import { listCombinations, statementAt } from '../../core/plan.js'
 import type { Profile } from '../../core/profile.js'
 import { listReplicas } from '../../core/replicas.js'
@@ -103,7 +103,7 @@ function isShared({ plan }: Evidence, stepIndex: number): boolean {
 
 function isAnswered({ reference, subject }: Evidence, stepIndex: number): boolean {
   return [reference, subject].every(({ records }) => {
-    const last = readLeniently(records[stepIndex]?.outcomes.at(-1))
+    const last = records[stepIndex]?.outcomes.at(-1)
     return isSuccess(last) || (last?.kind === 'error' && !isNotSent(last))
   })
 }

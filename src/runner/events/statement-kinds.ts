@@ -1,5 +1,5 @@
 import type { Evidence, StepRecord } from '../../core/history.js'
-import { isSuccess, readLeniently } from '../../core/outcome.js'
+import { isSuccess } from '../../core/outcome.js'
 import { type Plan, statementAt, statementsOf } from '../../core/plan.js'
 import { isSelectOrDml } from '../../sql/statement-classes.js'
 import { statementKind } from '../../sql/statement-kind.js'
@@ -38,6 +38,6 @@ function isRequired(kind: string): boolean {
 
 function listSucceededKinds({ plan, subject }: Evidence): readonly string[] {
   return subject.records
-    .filter(({ outcomes }) => isSuccess(readLeniently(outcomes[0])))
+    .filter(({ outcomes }) => isSuccess(outcomes[0]))
     .map(({ stepIndex }) => statementKind(statementAt(plan, stepIndex)?.sql ?? ''))
 }

@@ -1,5 +1,5 @@
 import { findCatalogRejection } from '../../core/catalog-query.js'
-import type { Evidence } from '../../core/history.js'
+import { asPlanned, type Evidence } from '../../core/history.js'
 import { isSuccess } from '../../core/outcome.js'
 import { mapStatements, type Plan, type Step, statementAt } from '../../core/plan.js'
 import { isVariedBasic } from '../../generate/variations/variation.js'
@@ -107,7 +107,9 @@ export class Learner {
     this.probesLeft -= 1
     // No feature stands for a spelling. If only that is rejected, the error is a mismatch.
     const plain = mapStatements(plan, ({ spelling, ...one }) => one.varied && spelling && one)
-    const evidence = await this.context.execute(plain)
+    const { subject, ...rest } = await this.context.execute(plain)
+    // A rejected mode may have an effect in the case, such as aborting its transaction, and none here.
+    const evidence = { ...rest, subject: { ...subject, records: subject.records.map(asPlanned) } }
     this.context.refusals.recordSuccesses(evidence)
     const outcomes = evidence.subject.records.flatMap((record) => record.outcomes)
     // Each further probe might wait for the timeout again.

@@ -172,6 +172,7 @@ export class Refusals {
       } else if (
         reference.records[stepIndex]?.outcomes.every(isSuccess) &&
         !hasWorkedAt(evidence, stepIndex) &&
+        !record.modeRejection &&
         !record.outcomes.some(isNotSent) &&
         !findRejection(evidence, stepIndex)
       )

@@ -1,16 +1,10 @@
 import { findErrorInRows } from '../../compare/error-in-rows.js'
 import type { Evidence, StepRecord } from '../../core/history.js'
-import {
-  type Failure,
-  isSuccess,
-  isUnreadable,
-  type Outcome,
-  readLeniently,
-} from '../../core/outcome.js'
+import { type Failure, isNoAnswer, isSuccess, type Outcome } from '../../core/outcome.js'
 import { statementAt } from '../../core/plan.js'
-import { classifyForwardedError } from '../../sql/duckdb-error.js'
+import { hasCopyFromStdin } from '../../sql/copy-from-stdin.js'
 import { hasTransactionKeyword, isRead } from '../../sql/statement-kind.js'
-import { saysUnsupported } from '../../sql/unsupported.js'
+import { isDuckDBSyntaxError, saysUnsupported } from '../../sql/unsupported.js'
 
 /** Whether the reference executed a whole step and the subject did not. */
 export function isRefusedAt(evidence: Evidence, stepIndex: number): boolean {
@@ -39,23 +33,36 @@ function isMisreadAt({ plan, reference, subject }: Evidence, stepIndex: number):
 export function findRejection(evidence: Evidence, stepIndex: number): Failure | undefined {
   const answer = findSubjectOnlyFailure(evidence, stepIndex)
   if (!answer || !saysUnsupported(answer)) return undefined
-  // Servers rewrite the volatile calls in these statements. If DuckDB's parser then fails, the rewrite is wrong.
-  const isRewritten = statementAt(evidence.plan, stepIndex)?.mayReject
-  return isRewritten && classifyForwardedError(answer.message) === 'parser' ? undefined : answer
+  return isDuckDBSyntaxError(answer) && wasGarbled(evidence, stepIndex, answer) ? undefined : answer
 }
 
-/** Whether the subject executed a whole step, even if its response had a fault that drivers tolerate. */
+/** Whether the server's DuckDB would have parsed the statement as it was sent. */
+function wasGarbled({ plan, reference, subject }: Evidence, at: number, error: Failure): boolean {
+  const sent = statementAt(plan, at)
+  // Servers rewrite the volatile calls in these statements.
+  if (!sent || sent.mayReject) return true
+  // The reference got a translation, or goldeneye emulated the statement for it.
+  if (sent.postgres || sent.delivery === 'copy' || hasCopyFromStdin(sent.sql)) return false
+  const [ours, theirs] = [reference, subject].map(
+    ({ target }) => target.duckdb?.match(/^\d+\.\d+/)?.[0],
+  )
+  const word = /at or near "(\w+)"/.exec(error.message)?.[1]?.toLowerCase() ?? ''
+  return (theirs !== undefined && theirs === ours) || !sent.sql.toLowerCase().includes(word)
+}
+
+/** Whether the subject executed a whole step in its planned protocol mode. */
 export function hasWorkedAt(evidence: Evidence, stepIndex: number): boolean {
-  const outcomes = evidence.subject.records[stepIndex]?.outcomes ?? []
+  const { outcomes = [], modeRejection } = evidence.subject.records[stepIndex] ?? {}
   return (
-    outcomes.map(readLeniently).every((one) => isSuccess(one) && !findErrorInRows(one)) &&
+    !modeRejection &&
+    outcomes.every((one) => isSuccess(one) && !findErrorInRows(one)) &&
     !isMisreadAt(evidence, stepIndex)
   )
 }
 
 /** Whether the step got no valid response, so that its connection was closed. */
 export function isLost({ outcomes }: StepRecord): boolean {
-  return outcomes.some(isUnreadable)
+  return outcomes.some(isNoAnswer)
 }
 
 /**
@@ -69,7 +76,7 @@ function findSubjectOnlyFailure(
   const ours = reference.records[stepIndex]?.outcomes
   const isExpectedToFail = (statementAt(plan, stepIndex)?.expect ?? 'ok') !== 'ok'
   if (!ours?.every(isSuccess) || (ours.length === 0 && isExpectedToFail)) return undefined
-  const last = readLeniently(subject.records[stepIndex]?.outcomes.at(-1))
+  const last = subject.records[stepIndex]?.outcomes.at(-1)
   return last && !isSuccess(last) ? last : undefined
 }
 

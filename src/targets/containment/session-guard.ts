@@ -1,4 +1,4 @@
-import { isSuccess, type Reply, readLeniently, type TransactionStatus } from '../../core/outcome.js'
+import { isSuccess, type Reply, type TransactionStatus } from '../../core/outcome.js'
 import { HOME } from './case-names.js'
 import type { ContainedStatement, Containment, ContainmentRefusal } from './containment.js'
 import { NEW_SESSION, type SessionNamespace } from './session-namespace.js'
@@ -59,7 +59,7 @@ export class SessionGuard {
   /** Only statements that succeeded change the session's default schema and temporary names. */
   answered({ after }: ContainedStatement, { outcomes, status }: Reply): void {
     this.status = status
-    const done = outcomes.findIndex((outcome) => !isSuccess(readLeniently(outcome)))
+    const done = outcomes.findIndex((outcome) => !isSuccess(outcome))
     this.place = after[(done < 0 ? after.length : done) - 1] ?? this.place
   }
 }

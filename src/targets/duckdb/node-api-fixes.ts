@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module'
 import * as nodeApi from '@duckdb/node-api'
 import { DuckDBSQLNullType, DuckDBVector } from '@duckdb/node-api'
+import type { Rows } from '../../core/outcome.js'
 
 interface VectorRegistry {
   create: typeof DuckDBVector.create
@@ -57,6 +58,7 @@ export function keepByteOrderMarks(): void {
 /** DuckDB returned a result that node-api cannot read, for example because a type is newer than node-api. */
 export class UnreadAnswer extends Error {
   override name = 'UnreadAnswer'
+  readable?: Rows
 }
 
 export function readByLibrary<T>(read: () => T): T {

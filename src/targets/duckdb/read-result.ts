@@ -8,9 +8,10 @@ import type { Cell, Column, Outcome } from '../../core/outcome.js'
 import { isQuery, writesInCte } from '../../sql/statement-kind.js'
 import { canonicalizeDuckDBValue } from '../../values/duckdb/from-duckdb.js'
 import { type DuckType, parseDuckType } from '../../values/types/duck-type.js'
-import { readByLibrary } from './node-api-fixes.js'
+import { readByLibrary, UnreadAnswer } from './node-api-fixes.js'
 import { createItemReader, type ItemReader } from './read-items.js'
 import { type ResultColumn, readResultColumns } from './result-columns.js'
+import { formatDuckDBType } from './type-spelling.js'
 
 /** Converts a result to an outcome with canonical cell values. */
 export function readResult(result: DuckDBMaterializedResult, sql = ''): Outcome {
@@ -18,7 +19,26 @@ export function readResult(result: DuckDBMaterializedResult, sql = ''): Outcome 
     return { kind: 'done', affected: result.rowsChanged }
   if (result.returnType === ResultReturnType.NOTHING || result.columnCount === 0)
     return { kind: 'done', affected: undefined }
-  return readRows(result)
+  try {
+    return readRows(result, readResultColumns(result))
+  } catch (error) {
+    if (!(error instanceof UnreadAnswer)) throw error
+    const columns = Array.from({ length: result.columnCount }, (_, at) => probeColumn(result, at))
+    const readable = readRows(result, columns)
+    throw Object.assign(error, readable.kind === 'rows' && { readable })
+  }
+}
+
+/** Marks a column whose type or values node-api cannot read. */
+function probeColumn(result: DuckDBMaterializedResult, at: number): ResultColumn {
+  const unread = { name: result.columnName(at), type: 'VARCHAR', isUnread: true } as const
+  try {
+    const column = { name: unread.name, type: formatDuckDBType(result.columnType(at)) }
+    readRows(result, [...Array.from({ length: at }, () => unread), column])
+    return column
+  } catch {
+    return unread
+  }
 }
 
 /** The same outcome as for a server's oversized result, so that both are judged alike. */
@@ -32,8 +52,7 @@ const TOO_LARGE: Outcome = {
 /** Beyond this size, the rest of a result is measured before any more of it is kept. */
 const MEASURED_FROM_BYTES = RESULT_BYTES_MAX / 8
 
-function readRows(result: DuckDBMaterializedResult): Outcome {
-  const columns = readResultColumns(result)
+function readRows(result: DuckDBMaterializedResult, columns: readonly ResultColumn[]): Outcome {
   const read = createChunkReader(columns, canonicalizeDuckDBValue)
   const chunks: Cell[][][] = []
   let bytes = result.rowCount * (ROW_BYTES + CELL_BYTES * columns.length)
@@ -51,7 +70,11 @@ function readRows(result: DuckDBMaterializedResult): Outcome {
 }
 
 export function toOutcomeColumns(columns: readonly ResultColumn[]): readonly Column[] {
-  return columns.map(({ name, type }) => ({ name, type: { kind: 'duckdb', name: type } }))
+  return columns.map(({ name, type, isUnread }) => ({
+    name,
+    type: { kind: 'duckdb', name: type },
+    ...(isUnread && { isUnread }),
+  }))
 }
 
 /** The rows of a result. `cellOf` gets each value as node-api has it, or as itemReader describes. */
@@ -75,10 +98,10 @@ function createChunkReader<C>(
     // An exception here must not be taken for an error of DuckDB, which the server would have to match.
     readByLibrary(() =>
       types.forEach((type, column) => {
-        const vector = chunk.getColumnVector(column)
+        const vector = columns[column]?.isUnread ? undefined : chunk.getColumnVector(column)
         const read = readers[column] as ItemReader
         for (let i = 0; i < rows.length; i += 1)
-          (rows[i] as C[])[column] = cellOf(read(vector, i), type)
+          (rows[i] as C[])[column] = cellOf(vector ? read(vector, i) : null, type)
       }),
     )
     return rows

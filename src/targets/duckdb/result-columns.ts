@@ -6,6 +6,8 @@ export interface ResultColumn {
   readonly name: string
   /** The type as DuckDB writes it; src/values/types/duck-type.ts reads it. */
   readonly type: string
+  /** See `Column.isUnread`. */
+  readonly isUnread?: true
 }
 
 /** The names and types of the columns of a result or of a prepared statement. Throws UnreadAnswer. */

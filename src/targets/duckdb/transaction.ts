@@ -33,8 +33,10 @@ export class Transaction {
     error: unknown,
     how = { isExecuted: true },
   ): Promise<Extract<Outcome, { kind: 'error' }>> {
-    if (error instanceof UnreadAnswer)
-      return { kind: 'error', errorClass: 'not-sent', message: error.message, isUnread: true }
+    if (error instanceof UnreadAnswer) {
+      const { message, readable } = error
+      return { kind: 'error', errorClass: 'not-sent', message, isUnread: true, readable }
+    }
     const original = extractDuckDBMessage(error)
     const outside = explainConfinementError(original)
     const message = outside ?? original

@@ -1,4 +1,4 @@
-import { type Outcome, readLeniently } from '../../core/outcome.js'
+import { type Outcome, TOLERATED } from '../../core/outcome.js'
 import { splitStatements } from '../../sql/split.js'
 import { mayChangeRows } from '../../sql/statement-classes.js'
 import { isQuery, statementKind } from '../../sql/statement-kind.js'
@@ -16,8 +16,7 @@ export function isSimpleCommand({ delivery, text, wire }: WireStatement): boolea
 
 /** The plan did not ask for the extended protocol, so only the success or the error of the command counts. */
 export function toCommandReply(reply: WireReply): WireReply {
-  const simplify = (given: Outcome): Outcome => {
-    const outcome = readLeniently(given)
+  const simplify = ({ [TOLERATED]: _, ...outcome }: Outcome): Outcome => {
     if (outcome.kind === 'rows') return { kind: 'done', affected: undefined, tag: outcome.tag }
     const isComplete = outcome.kind === 'violation' && reply.status !== undefined
     return isComplete ? { kind: 'done', affected: undefined } : outcome

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { lateAnswer, type Outcome, readLeniently, type Unknown } from '../../core/outcome.js'
+import { lateAnswer, type Outcome, type Unknown, type Violation } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import type { Limits } from '../../core/target.js'
 import { splitStatements } from '../../sql/split.js'
@@ -126,6 +126,10 @@ export class PgLink {
     return this.started.reported
   }
 
+  get loginViolations(): readonly Violation[] {
+    return this.started.violations
+  }
+
   get notices(): readonly string[] {
     return this.started.connection.notices.map((notice) => maskEchoes(notice, this.settings))
   }
@@ -204,7 +208,7 @@ export class PgLink {
   /** Sends one of goldeneye's internal statements as a simple query, and returns its last outcome. */
   async query(text: string, limits: RunLimits): Promise<Outcome> {
     const reply = await this.run({ text, delivery: 'simple', parameters: [] }, limits)
-    return readLeniently(reply.outcomes.at(-1)) ?? { kind: 'done', affected: undefined }
+    return reply.outcomes.at(-1) ?? { kind: 'done', affected: undefined }
   }
 
   /** Runs a protocol test on other connections to the same server. This connection must survive it. */

@@ -4,7 +4,7 @@ import {
   isTimeout,
   type Outcome,
   type Reply,
-  readLeniently,
+  TOLERATED,
 } from '../../core/outcome.js'
 import type { ProtocolTest, ProtocolTestResult } from '../../core/protocol-test.js'
 import { type Delivery, type Statement, statement } from '../../core/statement.js'
@@ -119,6 +119,7 @@ const NO_SCHEMA = {
  */
 export class PgSession implements Session {
   private isCut = false
+  private hasAnswered = false
   private readonly names = new Map<string, Pick<PreparedName, 'name' | 'columns'>>()
   private nameCount = 0
   private readonly guard: SessionGuard
@@ -179,9 +180,20 @@ export class PgSession implements Session {
     await barrier?.beforeClients(limits)
     const mayLackFile = !reply.outcomes.every(isSuccess) && readPaths(contained.sql).length > 0
     const outcomes = mayLackFile ? reply.outcomes.map(excuseMissingFile) : reply.outcomes
-    const returned = this.guard.asWritten(sql, binder.redactReply({ ...reply, outcomes }))
+    const redacted = binder.redactReply({ ...reply, outcomes: this.addLoginViolations(outcomes) })
+    const returned = this.guard.asWritten(sql, redacted)
     this.host.retries?.remember(returned)
     return returned
+  }
+
+  /** The session's first response carries the faults of its login, so that they are judged like any others. */
+  private addLoginViolations(outcomes: readonly Outcome[]): readonly Outcome[] {
+    const { link } = this.host
+    const [first] = outcomes
+    if (this.hasAnswered || typeof link === 'string' || !first) return outcomes
+    this.hasAnswered = true
+    const all = [...link.loginViolations, ...(first[TOLERATED] ?? [])]
+    return all.length > 0 ? outcomes.with(0, { ...first, [TOLERATED]: all }) : outcomes
   }
 
   private async sendContained(
@@ -215,8 +227,7 @@ export class PgSession implements Session {
     if (unqualified === sql) return sql
     if (changes || this.seenIn !== database) {
       const asked = statement('SELECT current_database()')
-      const { outcomes } = await this.sendText(asked, limits)
-      const answer = readLeniently(outcomes[0])
+      const [answer] = (await this.sendText(asked, limits)).outcomes
       const isThere =
         answer?.kind === 'rows' && answer.rows[0]?.[0] === this.host.binder.bind(database)
       this.seenIn = isThere ? database : undefined

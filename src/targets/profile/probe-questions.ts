@@ -3,9 +3,9 @@ import {
   isInternalError,
   isSuccess,
   isTimeout,
+  listViolations,
   type Outcome,
   type Reply,
-  readLeniently,
   type Unknown,
   type Violation,
 } from '../../core/outcome.js'
@@ -98,8 +98,8 @@ export class ProbeQuestions {
       const session = this.host.sessions[options.isBeside ? 1 : 0]
       const reply = await session.ask(one, options.timeoutMs)
       const { sent = [] } = session
-      const raw = reply.outcomes.at(-1)
-      const last = readLeniently(raw)
+      const last = reply.outcomes.at(-1)
+      const raw = listViolations(last)[0] ?? last
       steps.push(one)
       // The question's next statement may restart the server, so this cannot wait.
       const isCrash = raw?.kind === 'unknown' && (await this.hasCrashed(raw))

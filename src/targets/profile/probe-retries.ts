@@ -6,7 +6,6 @@ import {
   isInternalError,
   isNotSent,
   type Outcome,
-  readLeniently,
 } from '../../core/outcome.js'
 import { statementKind } from '../../sql/statement-kind.js'
 import { saysUnsupported } from '../../sql/unsupported.js'
@@ -90,10 +89,9 @@ export class ProbeRetries {
 }
 
 async function classify(
-  given: Outcome,
+  outcome: Outcome,
   { isDown, isAnswer }: RetryRules,
 ): Promise<'final' | 'rejected' | 'failed'> {
-  const outcome = readLeniently(given)
   if (outcome.kind === 'unknown') {
     const isClosed = outcome.reason === 'connection-lost' && !outcome.isInvalidated
     return isClosed && !(await isDown?.()) ? 'failed' : 'final'

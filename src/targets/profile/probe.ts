@@ -4,6 +4,7 @@ import { UsageError } from '../../core/errors.js'
 import { type Failure, isInternalError, isSuccess } from '../../core/outcome.js'
 import type { Capability, Profile } from '../../core/profile.js'
 import { quoteString } from '../../sql/identifiers.js'
+import { isDuckDBSyntaxError } from '../../sql/unsupported.js'
 import { findMissingCatalog } from '../catalog-query.js'
 import { getFirstCell } from '../first-cell.js'
 import { readShapedValue, ZERO_LSN_CELL } from '../result-shape.js'
@@ -82,12 +83,14 @@ async function probeWrites(
     // Each attempt has its own key, because the write of a failed one may have been committed.
     let key = 0
     const nextKey = (): number => ++key
-    const takes = (build: (insert: string) => string): Promise<boolean> =>
-      hasFeature(session, (ask) =>
-        succeed(ask, build(`INSERT INTO ${table} VALUES (${nextKey()})`)),
-      )
-    found.set('returning', await takes((insert) => `${insert} RETURNING a`))
-    found.set('on-conflict', await takes((insert) => `${insert} ON CONFLICT (a) DO NOTHING`))
+    // Every DuckDB parses these clauses. If the server's does not, the cases must report that.
+    const takesClause = (clause: string): Promise<boolean> =>
+      hasFeature(session, async (ask) => {
+        const { last } = await ask(`INSERT INTO ${table} VALUES (${nextKey()}) ${clause}`)
+        return isSuccess(last) || isDuckDBSyntaxError(last)
+      })
+    found.set('returning', await takesClause('RETURNING a'))
+    found.set('on-conflict', await takesClause('ON CONFLICT (a) DO NOTHING'))
     for (const [capability, isSupported] of await probeCopyCapabilities(session, table, nextKey))
       found.set(capability, isSupported)
     const isOptimistic = (ask: Ask) => writesOptimistically(ask, table, nextKey())
@@ -95,8 +98,9 @@ async function probeWrites(
       'optimistic-writes',
       !!found.get('multi-session') && (await settle(isOptimistic)).value,
     )
-    const inWith = (insert: string) => `WITH added AS (${insert} RETURNING a) SELECT a FROM added`
-    found.set('write-in-with', await takes(inWith))
+    const inWith = (): string =>
+      `WITH added AS (INSERT INTO ${table} VALUES (${nextKey()}) RETURNING a) SELECT a FROM added`
+    found.set('write-in-with', await hasFeature(session, (ask) => succeed(ask, inWith())))
     if (hasKeys) batches = (await settle((ask) => probeBatchSemantics(ask, table, nextKey()))).value
     const alter = `ALTER TABLE ${table} ADD COLUMN b INTEGER, ADD COLUMN c INTEGER`
     const { value, isBuggy } = await change(session, alter)

@@ -1,5 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { listViolations } from '../../../src/core/outcome.js'
 import { parseViolation } from '../../../src/stored/log-outcomes.js'
 import { Binder } from '../../../src/targets/binder.js'
 import {
@@ -100,13 +101,8 @@ describe('an unparsable or unexpected message is a violation that closes the con
       "a message of type 'C' that nobody asked for",
     ],
     ['a second RowDescription', all(T, T), "a message of type 'T' has no place here"],
-    [
-      'ReadyForQuery in the middle of a result',
-      all(T, ROW, ready()),
-      "a message of type 'Z' has no place here",
-    ],
     ['ReadyForQuery without a result', ready(), "a message of type 'Z' has no place here"],
-    ['of the extended protocol', message('1'), "a message of type '1' has no place here"],
+    ['of the extended protocol', message('s'), "a message of type 's' has no place here"],
     [
       'a second ErrorResponse',
       all(failure('x'), failure('y')),
@@ -387,20 +383,54 @@ describe('valid responses are not violations', () => {
   })
 })
 
+describe('a lenient driver reads the result', () => {
+  const [parsed, bound, done] = [message('1'), message('2'), complete('SELECT 1')]
+
+  test.each<[name: string, answer: Buffer, unanswered?: string]>([
+    ['without ParseComplete', all(bound, T, ROW, done), 'Parse'],
+    ['without BindComplete', all(parsed, T, ROW, done), 'Bind'],
+    ['without both', all(T, ROW, done), 'Parse'],
+    ['without CommandComplete', all(parsed, bound, T, ROW)],
+    ['before a surplus CloseComplete', all(parsed, bound, T, ROW, done, message('3'))],
+  ])('%s', async (_, answer, unanswered) => {
+    const backend = await startBackend((type) => (type === 'S' ? all(answer, ready()) : undefined))
+    const { outcomes, status } = await run(await linkTo(backend), { delivery: 'extended' })
+    expect({ outcomes, status }).toMatchObject({ outcomes: [{ rows: [['1']] }], status: 'I' })
+    expect(outcomes.flatMap(listViolations).map((one) => one.unanswered)).toEqual([unanswered])
+  })
+})
+
+describe('the login', () => {
+  const [accepted, key] = [message('R', int32(0)), message('K', int32(7), int32(8))]
+
+  test.each<[fault: string, greeting: Buffer]>([
+    ['without AuthenticationOk', all(key, ready())],
+    ['4 bytes of protocol 3.0', all(accepted, message('K', Buffer.alloc(36)), ready())],
+    ['not allowed there', all(accepted, key, complete('SET'), ready())],
+    ['not a name and a value', all(accepted, message('S', 'a'), key, ready())],
+    ['no valid transaction status', all(accepted, key, ready('X'))],
+  ])('is a violation: %s', async (fault, greeting) => {
+    const link = await linkTo(await startBackend(() => undefined, greeting))
+    expect(link.loginViolations).toMatchObject([{ what: expect.stringContaining(fault), hex: '' }])
+  })
+
+  test('may have notices', async () => {
+    const greeting = all(accepted, message('N', 'SNOTICE\0Mhi\0\0'), key, ready())
+    expect((await linkTo(await startBackend(() => undefined, greeting))).loginViolations).toEqual(
+      [],
+    )
+  })
+})
+
 describe('portal pages', () => {
   const opening = all(message('1'), message('2'), T)
   const paged = { delivery: 'extended', wire: { fetchRows: 2 } } as const
 
   test.each<[name: string, page: Buffer, line: string]>([
     [
-      'a page with an extra row',
-      all(ROW, ROW, ROW, message('s')),
-      "violation: a message of type 'D' has a row more than the 2 that were asked for",
-    ],
-    [
-      'a page suspended too early',
-      all(ROW, message('s')),
-      "violation: a message of type 's' suspends a page of 1 rows of 2",
+      'an empty page',
+      message('s'),
+      "violation: a message of type 's' suspends a page of 0 rows of 2",
     ],
     ['a partial last page', all(ROW, complete('SELECT 1')), 'SELECT [["1"]]'],
     ['a full last page', all(ROW, ROW, complete('SELECT 2')), 'SELECT [["1"],["1"]]'],
@@ -414,6 +444,23 @@ describe('portal pages', () => {
     expect(linesOf(reply)).toEqual([line])
     expect(reply.status).toBe('I')
     expect(backend.heard.join('')).toMatch(/^PBDEHS$/)
+  })
+
+  test.each([
+    [3, "a message of type 'D' has a row more than the 2 that were asked for"],
+    [1, "a message of type 's' suspends a page of 1 rows of 2"],
+  ])('a page of %i rows is a violation, and the next page is still read', async (count, what) => {
+    const pages = [
+      all(opening, ...Array.from({ length: count }, () => ROW), message('s')),
+      all(ROW, complete('SELECT 1')),
+    ]
+    const backend = await startBackend((type) => {
+      if (type === 'H') return pages.shift()
+      return type === 'S' ? ready() : undefined
+    })
+    const reply = await run(await linkTo(backend), paged)
+    expect(linesOf(reply)).toEqual([`violation: ${what}`])
+    expect(reply).toMatchObject({ status: 'I', outcomes: [{ rows: { length: count + 1 } }] })
   })
 
   test.each([1, 2])(
@@ -430,10 +477,9 @@ describe('portal pages', () => {
 
   test('a missing description is reported as an unanswered Describe', async () => {
     const page = all(message('1'), message('2'), complete('SELECT 0'))
-    const backend = await startBackend((type) => (type === 'H' ? page : undefined))
-    expect((await run(await linkTo(backend), paged)).outcomes).toMatchObject([
-      { unanswered: 'Describe' },
-    ])
+    const backend = await startBackend((type) => ({ H: page, S: ready() })[type])
+    const { outcomes } = await run(await linkTo(backend), paged)
+    expect(outcomes.flatMap(listViolations)).toMatchObject([{ unanswered: 'Describe' }])
   })
 
   test('endless pages time out', async () => {

@@ -1,6 +1,6 @@
 import { createServer, type Socket } from 'node:net'
 import { onTestFinished } from 'vitest'
-import type { Outcome } from '../../../src/core/outcome.js'
+import { listViolations, type Outcome } from '../../../src/core/outcome.js'
 import type {
   WireReply,
   WireStatement,
@@ -52,6 +52,12 @@ export const ready = (status = 'I') => message('Z', status)
 export const failure = (text: string, code = '22P02') =>
   message('E', `SERROR\0C${code}\0M${text}\0\0`)
 
+const GREETING: Buffer = Buffer.concat([
+  message('R', int32(0)),
+  message('K', int32(7), int32(8)),
+  ready(),
+])
+
 /** Returns the server's response to a client message, given its type and body. */
 export type Script = (type: string, body: Buffer, socket: Socket) => Buffer | undefined
 
@@ -67,13 +73,13 @@ export interface Backend {
  * Starts a raw TCP server that speaks just enough of the protocol to send invalid responses. It
  * stops when the test ends.
  */
-export async function startBackend(script: Script): Promise<Backend> {
+export async function startBackend(script: Script, greeting = GREETING): Promise<Backend> {
   const sockets = new Set<Socket>()
   const backend = { port: 0, heard: [] as string[], cancels: 0 }
   const server = createServer((socket) => {
     sockets.add(socket)
     socket.on('error', () => undefined)
-    speak(socket, script, backend)
+    speak(socket, script, backend, greeting)
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   onTestFinished(async () => {
@@ -84,7 +90,7 @@ export async function startBackend(script: Script): Promise<Backend> {
   return backend
 }
 
-function speak(socket: Socket, script: Script, backend: Backend): void {
+function speak(socket: Socket, script: Script, backend: Backend, greeting: Buffer): void {
   let pending = Buffer.alloc(0)
   let isStarted = false
   socket.on('data', (chunk: Buffer) => {
@@ -108,8 +114,7 @@ function speak(socket: Socket, script: Script, backend: Backend): void {
       return void socket.end()
     }
     isStarted = true
-    const key = message('K', int32(7), int32(8))
-    socket.write(Buffer.concat([message('R', int32(0)), key, ready()]))
+    socket.write(greeting)
   }
   const converse = (frame: Buffer) => {
     const type = String.fromCharCode(frame[0] as number)
@@ -152,4 +157,5 @@ export function lineOf(outcome: Outcome): string {
   }
 }
 
-export const linesOf = ({ outcomes }: Pick<WireReply, 'outcomes'>) => outcomes.map(lineOf)
+export const linesOf = ({ outcomes }: Pick<WireReply, 'outcomes'>) =>
+  outcomes.map((one) => lineOf(listViolations(one)[0] ?? one))

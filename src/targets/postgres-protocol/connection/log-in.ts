@@ -1,6 +1,8 @@
 import type { Socket } from 'node:net'
+import type { Violation } from '../../../core/outcome.js'
 import { readMessage } from '../../../wire/client/backend-message.js'
 import { type BufferedMessage, FrameReader } from '../../../wire/client/frame-reader.js'
+import { WireViolation } from '../../../wire/client/wire-violation.js'
 import type { ConnectionSettings } from '../settings/connection-settings.js'
 import { Authentication } from './authentication.js'
 import { ConnectFailure } from './connect-failure.js'
@@ -23,6 +25,8 @@ export interface LoggedInConnection {
   readonly key: CancelKey | undefined
   /** The settings that the server has reported. */
   readonly reported: ReadonlyMap<string, string>
+  /** The faults of the login, at which libpq gives up. */
+  readonly violations: readonly Violation[]
 }
 
 /** The most bytes that an endpoint may send before it is ready. */
@@ -68,7 +72,9 @@ class LoginMessages {
   async untilReady(authentication: Authentication): Promise<LoggedInConnection> {
     const { socket, reader } = this
     let key: CancelKey | undefined
+    let isAccepted = false
     const reported = new Map<string, string>()
+    const violations: Violation[] = []
     socket.write(authentication.startup())
     for (;;) {
       const message = await this.next()
@@ -76,6 +82,10 @@ class LoginMessages {
       const content = buffer.subarray(body, end)
       const letter = String.fromCharCode(type)
       if (letter === 'E') throw toLoginError(message)
+      const breach = findBreach(letter, content, isAccepted)
+      // The bytes are left out, because they may hold the cancel key.
+      if (breach && violations.every(({ what }) => what !== breach))
+        violations.push(new WireViolation(breach, new Uint8Array()).asOutcome())
       if (letter === 'K' && content.length === 8)
         key = { processId: content.readInt32BE(), secretKey: content.readInt32BE(4) }
       if (letter === 'S') {
@@ -85,12 +95,12 @@ class LoginMessages {
       if (letter === 'R') {
         const answer = await authentication.answer(content)
         if (answer) socket.write(answer)
+        isAccepted ||= content.readInt32BE() === AUTHENTICATION_OK
       }
       if (letter !== 'Z') continue
-      // A server may skip AuthenticationOk.
       authentication.requireFinished()
       socket.off('data', this.receive).off('error', this.fail).off('close', this.fail)
-      return { socket, reader, key, reported }
+      return { socket, reader, key, reported, violations }
     }
   }
 
@@ -118,6 +128,23 @@ class LoginMessages {
       error instanceof Error ? error : new Error('Connection terminated unexpectedly')
     this.wake()
   }
+}
+
+const AUTHENTICATION_OK = 0
+
+/** Checks a message of a login with protocol 3.0. The sentences are part of finding ids. */
+function findBreach(letter: string, content: Buffer, isAccepted: boolean): string | undefined {
+  if (letter === 'N' || letter === 'v') return undefined
+  if (!'RKSZ'.includes(letter) || (letter === 'R' && isAccepted))
+    return 'the login has a message that is not allowed there'
+  if (letter !== 'R' && !isAccepted) return 'the login goes on without AuthenticationOk'
+  if (letter === 'K' && content.length !== 8)
+    return 'the key in BackendKeyData does not have the 4 bytes of protocol 3.0'
+  if (letter === 'S' && !/^[^\0]*\0[^\0]*\0$/.test(content.toString('latin1')))
+    return 'a ParameterStatus of the login is not a name and a value'
+  if (letter === 'Z' && !/^[ITE]$/.test(content.toString('latin1')))
+    return 'the ReadyForQuery of the login has no valid transaction status'
+  return undefined
 }
 
 function toLoginError(frame: BufferedMessage): Error {

@@ -1,5 +1,5 @@
 import { serialize } from 'pg-protocol/dist/serializer.js'
-import type { Column, Notice, Outcome, TransactionStatus } from '../../../core/outcome.js'
+import type { Column, Reply } from '../../../core/outcome.js'
 import type { Delivery, WireForm } from '../../../core/statement.js'
 import { type CopyLayout, hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
 import { parseCopyToStdout } from '../../../sql/copy-to-stdout.js'
@@ -29,11 +29,7 @@ export interface PreparedName {
   readonly columns?: readonly Column[]
 }
 
-export interface WireReply {
-  readonly outcomes: readonly Outcome[]
-  readonly status: TransactionStatus | undefined
-  readonly notices?: readonly Notice[]
-}
+export type WireReply = Pick<Reply, 'outcomes' | 'status' | 'notices' | 'isUnexecuted'>
 
 export interface Paging {
   /** Rows for each Execute, 1 or more. */
@@ -53,6 +49,8 @@ export type ExpectedResponse =
       readonly kind: 'query'
       readonly asRows: CopyOutFormat | undefined
       readonly layout?: CopyLayout
+      /** The text has no statement. */
+      readonly isEmpty?: boolean
     }
   | { readonly kind: 'parse' | 'sync' }
   /** `columns`: the result columns that a driver has cached and does not request again. */
@@ -126,9 +124,7 @@ function joinParts(parts: readonly Part[]): Pick<MessageBatch, 'bytes' | 'owed'>
 function buildParts(statement: WireStatement): readonly Part[] {
   switch (statement.delivery) {
     case 'simple':
-      return [
-        { bytes: [serialize.query(statement.text)], owed: [{ kind: 'query', asRows: undefined }] },
-      ]
+      return [{ bytes: [serialize.query(statement.text)], owed: [expectQuery(statement.text)] }]
     case 'copy':
       return [buildCopyOutMessage(statement)]
     case 'pipeline':
@@ -137,6 +133,10 @@ function buildParts(statement: WireStatement): readonly Part[] {
     case 'prepared':
       return buildExtendedQueryMessages(statement, statement.prepared)
   }
+}
+
+export function expectQuery(text: string): ExpectedResponse {
+  return { kind: 'query', asRows: undefined, isEmpty: splitStatements(text).length === 0 }
 }
 
 const COPY_OPTIONS = { text: '', csv: ' (FORMAT csv)', binary: ' (FORMAT "binary")' } as const

@@ -13,6 +13,7 @@ import type {
   TransactionStatus,
 } from '../../../core/outcome.js'
 import { TOLERATED } from '../../../core/outcome.js'
+import { saysNotSupported } from '../../../sql/unsupported.js'
 import { isByteEncodedType } from '../../../values/postgres/cell-encoding.js'
 import { findPgTypeByOid } from '../../../values/types/sql-types.js'
 import {
@@ -47,13 +48,29 @@ const UNANSWERED: Readonly<Partial<Record<ExpectedResponse['kind'], string>>> = 
   'describe-only': 'Describe',
 }
 
+type MessageKinds = readonly BackendMessage['kind'][]
+
+const DESCRIPTION: MessageKinds = ['parameter-description', 'row-description', 'no-data']
+
+/** The messages with which each response may begin, apart from an error. */
+const BEGINNINGS: Readonly<Partial<Record<ExpectedResponse['kind'], MessageKinds>>> = {
+  parse: ['parse-complete'],
+  bind: ['bind-complete'],
+  describe: ['row-description', 'no-data'],
+  'describe-first': DESCRIPTION,
+  'describe-only': DESCRIPTION,
+  execute: ['data-row', 'command-complete', 'empty-query', 'copy-in', 'copy-out'],
+  sync: ['ready'],
+}
+
 /** These messages carry no result, so drivers such as node-postgres ignore a surplus one. */
-const IGNORABLE: ReadonlySet<BackendMessage['kind']> = new Set([
+const IGNORABLE: MessageKinds = [
   'parse-complete',
   'bind-complete',
+  'close-complete',
   'parameter-description',
   'no-data',
-])
+]
 
 /** Ends an endless stream of surplus messages. */
 const SURPLUS_BYTES_MAX = 1 << 20
@@ -80,21 +97,23 @@ interface OpenCopy {
 
 /**
  * A state machine that turns the responses to one message batch into outcomes, and returns what to
- * send next. A violation becomes the outcome of its statement, and holds what a lenient driver would
- * have read. WireViolation is thrown only if the position in the response is lost.
+ * send next. It reads as a lenient driver would, and attaches the violations to the outcome. One that
+ * leaves nothing to read is the outcome. WireViolation is thrown only if the position in the response is lost.
  */
 export class ResponseCollector {
   readonly outcomes: Outcome[] = []
   status: TransactionStatus | undefined
+  /** See `Reply.isUnexecuted`. */
+  isUnexecuted = false
   private readonly owed: ExpectedResponse[]
   private result: OpenResult | undefined
   private copy: OpenCopy | undefined
   /** The columns of a statement that was described before its execution. */
   private known: readonly Column[] | undefined
-  /** The first violation in the response to the current statement. */
+  /** The first violation that makes the current statement's result meaningless. */
   private violation: WireViolation | undefined
-  /** Whether a violation makes the current statement's rows meaningless. */
-  private isResultInvalid = false
+  /** The first violation within a message that leaves the result readable. */
+  private tolerated: WireViolation | undefined
   /** The first surplus or missing message of the current statement, which may have caused a later violation. */
   private misplaced: WireViolation | undefined
   /** After an error, only ReadyForQuery is allowed. */
@@ -121,11 +140,13 @@ export class ResponseCollector {
   }
 
   /**
-   * Whether the last response violated the protocol. Extra messages after it are dropped, so that
-   * timing does not change the reply.
+   * The violation of the last response, if that was unreadable or ignored the row limit. Extra
+   * messages after it count as the same fault, so that timing does not change the reply.
    */
-  get isBroken(): boolean {
-    return this.outcomes.at(-1)?.kind === 'violation'
+  get lastViolation(): Outcome | undefined {
+    const last = this.outcomes.at(-1)
+    if (last?.kind === 'violation') return last
+    return last?.[TOLERATED]?.find(({ facts }) => facts?.code === 'row-limit-exceeded')
   }
 
   /** Increases with every row and every completed statement. */
@@ -138,37 +159,46 @@ export class ResponseCollector {
     if (frame.type === DATA_ROW) return this.takeRow(frame)
     const message = readMessage(frame)
     if (message.hasBrokenText) this.recordViolation(frame, 'has text that is not UTF-8')
-    const isOver = this.hasFailed || (this.isBroken && this.head === 'sync')
+    const isOver = this.hasFailed || (this.lastViolation && this.head === 'sync')
     if (isOver && message.kind !== 'ready') throw this.unexpectedMessage(frame)
-    if (this.isSurplus(message)) return this.tolerateMisplaced(frame)
-    const next = this.owed[1]
-    const isPaged = next?.kind === 'execute' && next.paging !== undefined
-    if (message.kind === 'command-complete' && this.head === 'describe' && !isPaged) {
-      // NoData is missing, which only tells a driver that no rows will come.
-      this.tolerateMisplaced(frame)
-      this.owed.shift()
-      this.known = undefined
-    }
+    const isDue = this.skipOmitted(message.kind, frame)
+    if (!isDue && IGNORABLE.includes(message.kind)) return this.tolerateMisplaced(frame)
     return this.takeMessage(message, frame) ?? this.takeHeld(0)
   }
 
-  private isSurplus({ kind }: BackendMessage): boolean {
-    if (this.head === 'describe') return kind !== 'no-data' && IGNORABLE.has(kind)
-    if (this.head === 'bind') return kind === 'parse-complete'
-    return this.head === 'execute' && IGNORABLE.has(kind)
+  /**
+   * Goes past the acknowledgements that the endpoint has omitted, if this message begins a later
+   * response. Returns whether it begins the response that is then due.
+   */
+  private skipOmitted(kind: BackendMessage['kind'], frame: BufferedMessage): boolean {
+    const begins = (owed?: ExpectedResponse) => owed && BEGINNINGS[owed.kind]?.includes(kind)
+    const count = this.owed.findIndex((owed) => begins(owed) || !UNANSWERED[owed.kind])
+    if (!begins(this.owed[count])) return false
+    for (let left = count; left > 0; left -= 1) {
+      this.tolerateMisplaced(frame)
+      if (this.head === 'parse') this.owed.shift()
+      else if (this.head === 'bind') this.onBindComplete(frame)
+      // Without any description, there is no sign that the statement returns no rows.
+      else if (this.head === 'describe-only' && !this.hasParameters)
+        throw this.unexpectedMessage(frame)
+      else {
+        this.hasParameters = true
+        this.onDescription(undefined, frame)
+      }
+    }
+    return true
   }
 
   private tolerateMisplaced(frame: BufferedMessage): undefined {
     this.surplusBytes += frame.end - frame.start
     if (this.surplusBytes > SURPLUS_BYTES_MAX) throw this.unexpectedMessage(frame)
     this.misplaced ??= this.unexpectedMessage(frame)
-    this.violation = this.misplaced
   }
 
   private takeMessage(message: BackendMessage, frame: BufferedMessage): Buffer | undefined {
     switch (message.kind) {
       case 'parse-complete':
-        return this.consumeExpected('parse', frame)
+        return void this.owed.shift()
       case 'bind-complete':
         return this.onBindComplete(frame)
       case 'parameter-description':
@@ -213,11 +243,6 @@ export class ResponseCollector {
     return head?.kind === 'execute' ? head.paging : undefined
   }
 
-  private consumeExpected(kind: ExpectedResponse['kind'], frame: BufferedMessage): undefined {
-    if (this.head !== kind) throw this.unexpectedMessage(frame)
-    this.owed.shift()
-  }
-
   /** If the portal is not described, rows are decoded with the columns that the client already knows. */
   private onBindComplete(frame: BufferedMessage): undefined {
     const head = this.owed[0]
@@ -239,8 +264,7 @@ export class ResponseCollector {
   private onParameterDescription(oids: readonly number[], frame: BufferedMessage): undefined {
     const head = this.owed[0]
     this.hasParameters = true
-    if (head?.kind === 'describe-only') return
-    if (head?.kind !== 'describe-first') throw this.unexpectedMessage(frame)
+    if (head?.kind !== 'describe-first') return
     const kindOf = (oid = 0) => findPgTypeByOid(oid)?.kind ?? oid
     const at = head.oids.findIndex((oid, index) => oid !== 0 && kindOf(oid) !== kindOf(oids[index]))
     if (at >= 0)
@@ -283,9 +307,7 @@ export class ResponseCollector {
       this.owed.shift()
       return
     }
-    // In a simple query RowDescription begins a result, and NoData is not allowed.
-    const isBeginning = this.head === 'query' && columns !== undefined
-    if ((this.head !== 'describe' && !isBeginning) || this.result || this.copy)
+    if ((this.head !== 'describe' && this.head !== 'query') || this.result || this.copy)
       throw this.unexpectedMessage(frame)
     if (this.head === 'describe') this.owed.shift()
     this.known = undefined
@@ -293,6 +315,7 @@ export class ResponseCollector {
   }
 
   private takeRow(frame: BufferedMessage): undefined {
+    if (!this.isRunning) this.skipOmitted('data-row', frame)
     this.openKnown()
     const { result, paging } = this
     if (!result || this.copy || !this.isRunning || this.hasFailed)
@@ -300,12 +323,12 @@ export class ResponseCollector {
     result.pageRows += 1
     this.countBytes(frame, ROW_BYTES + CELL_BYTES * result.columns.length)
     if (paging && result.pageRows > paging.rowsMax)
-      this.recordViolation(frame, {
+      this.recordWrongPage(frame, {
         code: 'row-limit-exceeded',
         what: `has a row more than the ${paging.rowsMax} that were asked for`,
         text: `exceeds the row limit of ${paging.rowsMax}`,
       })
-    if (this.isResultInvalid) return
+    if (this.violation) return
     try {
       result.rows.push(readDataRow(frame, result.isBinary))
     } catch (error) {
@@ -331,7 +354,10 @@ export class ResponseCollector {
 
   private outcomeOf(tag: string | undefined, frame: BufferedMessage): Rows | Done {
     const result = this.result ?? copyResult(this.copy)
-    if (tag === undefined) return { kind: 'done', affected: undefined }
+    if (tag === undefined)
+      return result
+        ? { kind: 'rows', columns: result.columns, rows: result.rows }
+        : { kind: 'done', affected: undefined }
     const verb = stripCommandTagCounts(tag)
     if (!result) return { kind: 'done', affected: parseAffectedRowCount(tag), tag: verb }
     const { columns, rows } = result
@@ -352,7 +378,7 @@ export class ResponseCollector {
     const { paging, result } = this
     if (!paging || !result) throw this.unexpectedMessage(frame)
     if (result.pageRows < paging.rowsMax)
-      this.recordViolation(frame, {
+      this.recordWrongPage(frame, {
         code: 'wrong-row-count',
         what: `suspends a page of ${result.pageRows} rows of ${paging.rowsMax}`,
         text: `suspends the portal after ${result.pageRows} of ${paging.rowsMax} requested rows`,
@@ -362,7 +388,7 @@ export class ResponseCollector {
         code: 'endless-paging',
         what: 'keeps suspending a portal that has returned all of its rows',
       })
-    if (!this.isResultInvalid && !paging.isAbandoned) {
+    if (!this.violation && !paging.isAbandoned) {
       result.pageRows = 0
       return Buffer.concat([serialize.execute({ rows: paging.rowsMax }), serialize.flush()])
     }
@@ -377,13 +403,15 @@ export class ResponseCollector {
   }
 
   private onError({ sqlstate, message }: ErrorOrNotice): Buffer | undefined {
-    this.push({
+    const failure: Failure = {
       kind: 'error',
       errorClass: classifyPgError(sqlstate || undefined, message),
       sqlstate: sqlstate || undefined,
       message,
       ...(!sqlstate && { lacksSqlstate: true as const }),
-    })
+    }
+    this.isUnexecuted = !!(this.head && UNANSWERED[this.head]) && saysNotSupported(failure)
+    this.push(failure)
     this.hasFailed = true
     if (this.head === 'query') this.owed[0] = { kind: 'sync' }
     const next = this.owed.findIndex(({ kind }) => kind === 'sync')
@@ -403,6 +431,12 @@ export class ResponseCollector {
   }
 
   private onReadyForQuery(status: TransactionStatus, frame: BufferedMessage): undefined {
+    if (this.lacksOnlyCompletion) {
+      this.openKnown()
+      this.tolerateMisplaced(frame)
+      this.push(this.outcomeOf(undefined, frame))
+      if (this.head === 'execute') this.owed.shift()
+    }
     const isAnswered = this.head === 'query' && this.outcomes.length > 0
     if ((this.head !== 'sync' && !isAnswered) || this.result || this.copy)
       throw this.unexpectedMessage(frame)
@@ -411,8 +445,21 @@ export class ResponseCollector {
     if (this.hasFailed && this.owed[0]?.kind === 'held') this.owed.length = 0
     this.hasFailed = false
     this.status = status
-    if (this.violation) this.outcomes.push(this.violation.asOutcome())
-    this.clearViolation()
+    // A violation after the last result belongs to that result.
+    const last = this.violation?.asOutcome() ?? (this.isFinished && this.outcomes.pop())
+    if (last) this.push(last)
+  }
+
+  /**
+   * Whether a ReadyForQuery shows that CommandComplete or EmptyQueryResponse was omitted. One that
+   * comes first may instead be left over from the previous statement.
+   */
+  private get lacksOnlyCompletion(): boolean {
+    const [head, next] = this.owed
+    if (this.copy) return false
+    if (head?.kind === 'execute') return next?.kind === 'sync'
+    if (head?.kind !== 'query') return false
+    return this.result !== undefined || (head.isEmpty === true && this.outcomes.length === 0)
   }
 
   private beginCopy({ columns, isBinary }: CopyMessage, frame: BufferedMessage): undefined {
@@ -468,37 +515,36 @@ export class ResponseCollector {
     return wasSynced ? Buffer.concat([data, serialize.sync()]) : data
   }
 
-  /** Finishes the current statement with its outcome, or with the violation found in its response. */
-  private push(outcome: Rows | Done | Failure): void {
-    const tolerated = !this.isResultInvalid && { [TOLERATED]: outcome }
-    this.outcomes.push(this.violation ? { ...this.violation.asOutcome(), ...tolerated } : outcome)
-    this.clearViolation()
+  /** Finishes the current statement with its outcome, or with the violation that made it unreadable. */
+  private push(read: Outcome): void {
+    const outcome = this.violation?.asOutcome() ?? read
+    const found = [this.misplaced, this.tolerated].flatMap((one) => one?.asOutcome() ?? [])
+    const tolerated = [...(read[TOLERATED] ?? []), ...found]
+    this.outcomes.push(found.length > 0 ? { ...outcome, [TOLERATED]: tolerated } : outcome)
+    this.violation = undefined
+    this.tolerated = undefined
+    this.misplaced = undefined
     this.result = undefined
     this.copy = undefined
-  }
-
-  private clearViolation(): void {
-    this.violation = undefined
-    this.misplaced = undefined
-    this.isResultInvalid = false
   }
 
   private keepViolation(error: unknown): void {
     if (!(error instanceof WireViolation)) throw error
     this.violation ??= error
-    this.isResultInvalid = true
   }
 
   private recordViolation(frame: BufferedMessage, breach: Breach): void {
-    this.tolerateViolation(frame, breach)
-    this.isResultInvalid = true
+    this.violation ??= buildViolation(frame, breach)
   }
 
   private tolerateViolation(frame: BufferedMessage, breach: Breach): void {
-    this.violation ??= new WireViolation(
-      describeMessage(frame.type, breach),
-      getMessageBytes(frame),
-    )
+    if (!this.violation) this.tolerated ??= buildViolation(frame, breach)
+  }
+
+  /** A driver that reads all pages gets the same rows whatever their size, unless they are empty. */
+  private recordWrongPage(frame: BufferedMessage, breach: Breach): void {
+    if (this.paging?.isAbandoned || !this.result?.pageRows) this.recordViolation(frame, breach)
+    else this.tolerateViolation(frame, breach)
   }
 
   private unexpectedMessage(frame: BufferedMessage): WireViolation {
@@ -519,6 +565,10 @@ export class ResponseCollector {
 }
 
 const NO_DATA = new Uint8Array()
+
+function buildViolation(frame: BufferedMessage, breach: Breach): WireViolation {
+  return new WireViolation(describeMessage(frame.type, breach), getMessageBytes(frame))
+}
 
 /** A single format code applies to all columns. */
 function isBinaryAt(formats: string, at: number): boolean {

@@ -5,7 +5,8 @@ import { connectEndpoint } from './connect.js'
 import type { LoggedInConnection } from './log-in.js'
 import { WireConnection } from './wire-connection.js'
 
-export interface StartedConnection extends Pick<LoggedInConnection, 'key' | 'reported'> {
+export interface StartedConnection
+  extends Pick<LoggedInConnection, 'key' | 'reported' | 'violations'> {
   readonly connection: WireConnection
   readonly isTls: boolean
 }

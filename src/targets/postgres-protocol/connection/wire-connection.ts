@@ -251,13 +251,17 @@ export class WireConnection {
     const { exchange } = this
     if (!exchange) return
     this.exchange = undefined
-    const { outcomes, status, isBroken } = exchange.answers
-    const isSurplus = isBroken && last?.kind === 'violation'
+    const { outcomes, status, lastViolation, isUnexecuted } = exchange.answers
+    const isSurplus = lastViolation && last?.kind === 'violation'
     const notices = exchange.notices.length > 0 ? { notices: exchange.notices } : {}
     exchange.settle(
       last
-        ? { outcomes: isSurplus ? outcomes : [...outcomes, last], status: undefined, ...notices }
-        : { outcomes, status, ...notices },
+        ? {
+            outcomes: isSurplus ? outcomes.with(-1, lastViolation) : [...outcomes, last],
+            status: undefined,
+            ...notices,
+          }
+        : { outcomes, status, ...notices, ...(isUnexecuted && { isUnexecuted }) },
     )
   }
 }

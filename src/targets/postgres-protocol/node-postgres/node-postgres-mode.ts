@@ -1,6 +1,12 @@
 import { assert } from '../../../core/errors.js'
+import { listViolations } from '../../../core/outcome.js'
 import { hasCopyFromStdin } from '../../../sql/copy-from-stdin.js'
-import type { ExpectedResponse, WireReply, WireStatement } from '../connection/message-batch.js'
+import {
+  type ExpectedResponse,
+  expectQuery,
+  type WireReply,
+  type WireStatement,
+} from '../connection/message-batch.js'
 import type { WireConnection } from '../connection/wire-connection.js'
 import { BridgedClient, type QueryRequest } from './bridged-client.js'
 import { applyResponse } from './observed-outcomes.js'
@@ -25,9 +31,15 @@ export class NodePostgresMode {
     const client = this.client ?? new BridgedClient()
     const bytes = client.query(this.buildRequest(statement))
     const onMessage = (message: Buffer) => client.receive(message)
-    const reply = await connection.ask({ bytes, owed: listExpectedResponses(bytes), onMessage })
+    const reply = await connection.ask({
+      bytes,
+      owed: listExpectedResponses(bytes, statement.text),
+      onMessage,
+    })
     const { response } = client
-    const isUsable = reply.status !== undefined && response && response.kind !== 'exception'
+    // Without ParseComplete, the client would prepare the same name again.
+    const isUnconfirmed = listViolations(reply.outcomes[0])[0]?.unanswered === 'Parse'
+    const isUsable = reply.status && response && response.kind !== 'exception' && !isUnconfirmed
     this.client = isUsable ? client : undefined
     if (!isUsable) this.generation += 1
     if (reply.status === undefined) return reply
@@ -46,7 +58,6 @@ export class NodePostgresMode {
 }
 
 const RESPONSES: Readonly<Record<string, ExpectedResponse>> = {
-  Q: { kind: 'query', asRows: undefined },
   P: { kind: 'parse' },
   B: { kind: 'bind', formats: '' },
   D: { kind: 'describe', formats: '' },
@@ -55,11 +66,11 @@ const RESPONSES: Readonly<Record<string, ExpectedResponse>> = {
 }
 
 /** The client decides which messages to send, such as whether a named statement needs a Parse. */
-function listExpectedResponses(messages: Buffer): readonly ExpectedResponse[] {
+function listExpectedResponses(messages: Buffer, text: string): readonly ExpectedResponse[] {
   const expected: ExpectedResponse[] = []
   for (let at = 0; at < messages.length; at += 1 + messages.readInt32BE(at + 1)) {
     const type = messages.toString('latin1', at, at + 1)
-    const response = RESPONSES[type]
+    const response = type === 'Q' ? expectQuery(text) : RESPONSES[type]
     assert(response, `node-postgres sent an unexpected message of type ${type}`)
     expected.push(response)
   }

@@ -1,5 +1,11 @@
 import type pg from 'pg'
-import { type Column, isSuccess, type Outcome, type Rows } from '../../../core/outcome.js'
+import {
+  type Column,
+  isSuccess,
+  type Outcome,
+  type Rows,
+  TOLERATED,
+} from '../../../core/outcome.js'
 import { sentText } from '../../../values/postgres/cell-encoding.js'
 import { checkNodePostgresValue } from '../../../values/postgres/node-postgres-values.js'
 import { WireViolation } from '../../../wire/client/wire-violation.js'
@@ -16,6 +22,7 @@ export function applyResponse(
 ): readonly Outcome[] {
   // These are mismatches in any protocol mode, and their own descriptions are more precise.
   if (outcomes.some((one) => one.kind === 'violation' || hasBinaryColumn(one))) return outcomes
+  if (response?.kind !== 'results' && outcomes.some((one) => one[TOLERATED])) return outcomes
   if (!response) return [buildFailure('never finishes the query')]
   if (response.kind === 'exception')
     return [buildFailure(`fails with ${describeError(response.error)}`, response.message)]

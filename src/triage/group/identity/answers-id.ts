@@ -1,7 +1,7 @@
 import { formatStoredSides } from '../../../compare/state-mismatch.js'
 import type { Evidence, StepRecord } from '../../../core/history.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
-import type { Outcome } from '../../../core/outcome.js'
+import { type Outcome, showViolation } from '../../../core/outcome.js'
 import type { Plan } from '../../../core/plan.js'
 import { shortHash } from '../../../core/short-hash.js'
 import type { Mismatch } from '../../../core/verdict.js'
@@ -43,7 +43,7 @@ export function computeResultsId(evidence: Evidence, mismatch: Mismatch): string
     params,
     delivery,
     wire,
-    ...records.map((one) => one && normalizeRecord(one, plan)),
+    ...records.map((one) => one && normalizeRecord(one, plan, mismatch)),
   ])
 }
 
@@ -55,8 +55,9 @@ function wasSent(outcome: Outcome): boolean {
  * Normalizes a step's results: sorts the rows, whose order may vary between runs, and removes
  * generated names from errors.
  */
-function normalizeRecord({ outcomes, status }: StepRecord, plan: Plan): unknown {
-  const end = outcomes.findIndex(isMisplacedMessage) + 1
+function normalizeRecord(record: StepRecord, plan: Plan, { facts }: Mismatch): unknown {
+  const outcomes = record.outcomes.map((one) => showViolation(one, facts?.detail))
+  const end = outcomes.findIndex((one, at) => isMisplacedMessage(one, record.outcomes[at])) + 1
   const answers = outcomes.slice(0, end || undefined).map((outcome) => {
     if (outcome.kind === 'rows')
       return { ...outcome, rows: outcome.rows.map((row) => JSON.stringify(row)).sort() }
@@ -66,13 +67,13 @@ function normalizeRecord({ outcomes, status }: StepRecord, plan: Plan): unknown 
     const { errorClass, sqlstate, message } = outcome
     return { errorClass, sqlstate, message: buildMessageTemplate(message, plan) }
   })
-  return [answers, end > 0 ? undefined : status]
+  return [answers, end > 0 ? undefined : record.status]
 }
 
 /** Whether the client may read past this message. The id ends there, so that it does not depend on what follows. */
-function isMisplacedMessage(outcome: Outcome): boolean {
-  const { code, messageType = '' } = (outcome.kind === 'violation' && outcome.facts) || {}
-  return code === 'unexpected-message' && /[12tnC]/.test(messageType)
+function isMisplacedMessage(shown: Outcome, read: Outcome | undefined): boolean {
+  const { code, messageType = '' } = (shown.kind === 'violation' && shown.facts) || {}
+  return code === 'unexpected-message' && (shown !== read || /[12tnC]/.test(messageType))
 }
 
 function hashParts(parts: readonly unknown[]): string {

@@ -4,8 +4,7 @@ import type { Evidence } from '../../../core/history.js'
 import { isLivenessCheck } from '../../../core/liveness-check.js'
 import { isAboutSqlstate } from '../../../core/mismatch-code.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
-import type { Outcome, Violation } from '../../../core/outcome.js'
-import { readLeniently } from '../../../core/outcome.js'
+import { type Outcome, showViolation, type Violation } from '../../../core/outcome.js'
 import { statementAt } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
 import { isProtocolTestCode } from '../../../core/protocol-test.js'
@@ -263,7 +262,9 @@ function listEquivalentSteps({ plan }: Evidence, { stepIndex = -1 }: Mismatch): 
 }
 
 function describeProtocolViolation(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
-  const outcomes = pairOutcomes(evidence, mismatch).flatMap(([, theirs]) => theirs ?? [])
+  const outcomes = pairOutcomes(evidence, mismatch).flatMap(
+    ([, theirs]) => showViolation(theirs, mismatch.facts?.detail) ?? [],
+  )
   const violation = outcomes.find((outcome): outcome is Violation => outcome.kind === 'violation')
   const pattern = {
     ...buildUntypedPattern(violation?.what ?? formatStoredSummary(mismatch)),
@@ -340,8 +341,7 @@ function describeRowCount(evidence: Evidence, mismatch: Mismatch): DifferencePat
   }
 }
 
-function countReturnedOrAffectedRows(given: Outcome | undefined): number {
-  const outcome = readLeniently(given)
+function countReturnedOrAffectedRows(outcome: Outcome | undefined): number {
   if (outcome?.kind === 'rows') return outcome.rows.length
   return outcome?.kind === 'done' ? (outcome.affected ?? 0) : 0
 }
@@ -349,7 +349,7 @@ function countReturnedOrAffectedRows(given: Outcome | undefined): number {
 function describeOutcomeKinds(evidence: Evidence, mismatch: Mismatch): DifferencePattern {
   const pairs = pairOutcomes(evidence, mismatch)
     .slice(mismatch[LOCATION]?.answer)
-    .map((pair) => pair.map((one) => describeOutcomeKind(readLeniently(one))))
+    .map((pair) => pair.map(describeOutcomeKind))
   const [expected, actual] = pairs.find(([ours, theirs]) => ours !== theirs) ?? []
   return expected && actual
     ? buildOutcomePattern(expected, actual)

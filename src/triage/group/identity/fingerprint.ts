@@ -2,6 +2,7 @@ import { volatileCall } from '../../../compare/determined/volatile.js'
 import type { Evidence } from '../../../core/history.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
+import { showViolation } from '../../../core/outcome.js'
 import { statementAt, statementsOf } from '../../../core/plan.js'
 import { shortHash } from '../../../core/short-hash.js'
 import {
@@ -211,7 +212,8 @@ function stripTypeParameters(name: string): string {
 
 function outcomeKindAt({ mismatch, evidence, part }: FindingFacts, side: 'reference' | 'subject') {
   const record = evidence[side].records.find(({ stepIndex }) => stepIndex === mismatch.stepIndex)
-  const outcome = record?.outcomes[part] ?? record?.outcomes.at(-1)
+  const given = record?.outcomes[part] ?? record?.outcomes.at(-1)
+  const outcome = showViolation(given, mismatch.facts?.detail)
   // Keep the kind of protocol violation, but not lengths or column counts.
   if (outcome?.kind === 'violation') return `violation ${outcome.what.replaceAll(/-?\d+/g, 'n')}`
   return describeOutcomeKind(outcome)

@@ -4,7 +4,7 @@ import type { Evidence, History } from '../../../core/history.js'
 import { findBlamedStatement, isLivenessCheck } from '../../../core/liveness-check.js'
 import type { DataEffect } from '../../../core/mismatch-code.js'
 import { LOCATION } from '../../../core/mismatch-location.js'
-import type { Outcome } from '../../../core/outcome.js'
+import { type Outcome, showViolation } from '../../../core/outcome.js'
 import { type Plan, statementAt, statementsOf } from '../../../core/plan.js'
 import type { Profile } from '../../../core/profile.js'
 import { SYMPTOMS } from '../../../core/symptom-text.js'
@@ -207,7 +207,7 @@ function isKindSubset(some: ReadonlySet<string>, all: ReadonlySet<string>): bool
 const ABOUT_ERRORS = new Set(['outcome', 'error-class'])
 
 function summarizeOutcomes(
-  { mismatch, stepIndex }: Mismatch,
+  { mismatch, stepIndex, facts }: Mismatch,
   { plan, reference, subject }: Evidence,
 ): readonly [string, string] {
   if (mismatch === 'server-report') return ['', '']
@@ -219,7 +219,7 @@ function summarizeOutcomes(
       ABOUT_ERRORS.has(mismatch) &&
       outcomes.at(-1)?.kind === 'violation' &&
       outcomes.at(-2)?.kind === 'error'
-    const outcome = outcomes.at(isViolationAfterError ? -2 : -1)
+    const outcome = showViolation(outcomes.at(isViolationAfterError ? -2 : -1), facts?.detail)
     const includesMessage = ABOUT_ERRORS.has(mismatch) && outcome?.kind === 'error'
     return includesMessage
       ? `${summarizeOutcome(outcome)}: ${buildMessageTemplate(outcome.message, plan)}`

@@ -1,4 +1,4 @@
-import { isSuccess, type Reply, readLeniently } from '../../../../core/outcome.js'
+import { isSuccess, type Reply } from '../../../../core/outcome.js'
 import type { Limits, Scope } from '../../../../core/target.js'
 import { splitStatements } from '../../../../sql/split.js'
 import { isDml } from '../../../../sql/statement-classes.js'
@@ -66,7 +66,7 @@ export class SessionBarrier {
 
   private changesNothing(sql: string, { outcomes }: Reply): boolean {
     if (splitStatements(sql).length !== 1) return false
-    const [kind, outcome] = [statementKind(sql), readLeniently(outcomes[0])]
+    const [kind, outcome] = [statementKind(sql), outcomes[0]]
     if (kind === 'ROLLBACK' || !isSuccess(outcome)) return true
     if (!isDml(kind)) return false
     const count = outcome.kind === 'done' ? outcome.affected : outcome.count

@@ -3,7 +3,7 @@ import { wire } from '../../../../../oracles/wire/wire.js'
 import { checkTrial } from '../../../../../src/commands/check/expectations/check-trial.js'
 import { compareResults } from '../../../../../src/commands/check/expectations/compare.js'
 import { recordExpectations } from '../../../../../src/commands/check/expectations/expectation.js'
-import { type Outcome, TOLERATED } from '../../../../../src/core/outcome.js'
+import type { Outcome } from '../../../../../src/core/outcome.js'
 import { type Mismatch, verdictOf } from '../../../../../src/core/verdict.js'
 import { generic } from '../../../../../src/targets/profile/generic.js'
 import { failed } from '../../../oracles/evidence.js'
@@ -11,14 +11,14 @@ import { checkEvidence, checkStatement, table } from './results.js'
 
 const RIGHT = table([[1, 10]])
 const ERROR = failed('22000', 'bad text')
-const BROKEN = { kind: 'violation', what: 'a message', hex: '54', [TOLERATED]: ERROR } as Outcome
+const BROKEN: Outcome = { kind: 'violation', what: 'a message', hex: '54' }
 
 /** Checks a statement whose response may also make a second oracle report this kind of mismatch. */
 function check(outcome: Outcome, anomaly?: string) {
-  const whole = checkStatement(RIGHT, outcome).trial.evidence
+  const whole = checkStatement(RIGHT, outcome === BROKEN ? ERROR : outcome).trial.evidence
   // A response that breaks off has no status.
   const records = whole.subject.records.map((one) =>
-    outcome === BROKEN ? { ...one, status: undefined } : one,
+    outcome === BROKEN ? { ...one, outcomes: [ERROR, BROKEN], status: undefined } : one,
   )
   const { trial } = checkEvidence({ ...whole, subject: { ...whole.subject, records } })
   const mismatches = [anomaly ?? []].flat().map((mismatch) => ({

@@ -1,0 +1,2 @@
+-- @delivery extended
+SELECT 1 AS v;

@@ -1,0 +1,2 @@
+-- @delivery extended
+CREATE TABLE t (i INTEGER);

@@ -1,0 +1,2 @@
+-- @delivery extended messages=PDHBE
+SELECT 1 AS v;
